@@ -39,13 +39,14 @@ const POLL_EVERY_MS = 50
 /** Sends SIGTERM, so that the process can clean up, and kills it if it does not end. */
 export async function stopProcess(target: BackgroundProcess): Promise<void> {
   kill(target, 'SIGTERM')
-  for (
-    const until = Date.now() + CLOSE_TIMEOUT_MS;
-    Date.now() < until;
-    await systemClock.sleep(POLL_EVERY_MS)
-  )
-    if (!isRunning(target)) return
-  kill(target, 'SIGKILL')
+  if (!(await endsSoon(() => !isRunning(target)))) kill(target, 'SIGKILL')
+}
+
+/** Whether work that was asked to stop ends within 5 s. */
+export async function endsSoon(hasEnded: () => boolean): Promise<boolean> {
+  const deadline = Date.now() + CLOSE_TIMEOUT_MS
+  while (!hasEnded() && Date.now() < deadline) await systemClock.sleep(POLL_EVERY_MS)
+  return hasEnded()
 }
 
 function kill(target: BackgroundProcess, signal: 'SIGTERM' | 'SIGKILL'): void {

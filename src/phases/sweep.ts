@@ -16,7 +16,7 @@ import { ClusterBusyError, type LeaseContext } from './lease/acquire-lease.ts'
 import { deleteExpiredLeases } from './lease/expired-leases.ts'
 import { withLease } from './lease/with-lease.ts'
 import { allKinds } from './leftovers/all-kinds.ts'
-import { type VolumeWarnings, warnAboutDetachedVolumes } from './leftovers/detached-volumes.ts'
+import { type VolumeClues, warnAboutDetachedVolumes } from './leftovers/detached-volumes.ts'
 import {
   type FailedSearch,
   type Found,
@@ -29,7 +29,7 @@ import { tagFound } from './leftovers/tag-found.ts'
 import { moveTimers } from './lifetime/move-timers.ts'
 import { costSoFar } from './plan/estimate-cost.ts'
 import { type SweptImage, sweepImages } from './sweep-images.ts'
-import { removeCluster } from './teardown.ts'
+import { prepareDeletion, removeCluster } from './teardown.ts'
 
 export type SweepContext = Omit<TeardownContext, 'cluster'> &
   Pick<LeaseContext, 'run'> & { readonly dryRun: boolean }
@@ -69,8 +69,7 @@ export async function sweep(context: SweepContext): Promise<Sweep> {
   const results: SweepResults = {
     failures: failedSearches.map(({ failure }) => failure),
     leases: [],
-    clusterStarts: [],
-    reportedIds: [],
+    volumeClues: [],
   }
   for (const { name } of clustersIn(taggedOf(found))) {
     context.signal.throwIfAborted()
@@ -83,13 +82,14 @@ export async function sweep(context: SweepContext): Promise<Sweep> {
   }
   if (!clusters.length && !failedSearches.length)
     context.log.info(`no clusters were found in ${context.aws.region}`)
-  if (results.clusterStarts.length) await warnAboutDetachedVolumes(context, results)
+  await warnAboutDetachedVolumes(context, results.volumeClues)
   const images = await sweepImages(context, results.failures)
   return { clusters, leases: results.leases, images, failures: results.failures }
 }
 
 /** Collected from cluster to cluster. */
-interface SweepResults extends VolumeWarnings {
+interface SweepResults {
+  readonly volumeClues: VolumeClues[]
   readonly failures: unknown[]
   readonly leases: string[]
 }
@@ -161,9 +161,11 @@ async function deleteCluster(
   const { name: cluster } = result
   try {
     const own = { ...context, cluster, log: context.log.scoped(`teardown ${cluster}`) }
-    const { removed: resourceNames } = await withLease(own, LEASE, (signal) =>
-      removeCluster({ ...own, signal }, results),
-    )
+    const { removed: resourceNames } = await withLease(own, LEASE, async (signal) => {
+      const prepared = await prepareDeletion({ ...own, signal })
+      results.volumeClues.push(prepared)
+      return removeCluster({ ...own, signal }, prepared)
+    })
     return { ...result, resourceNames, removed: true }
   } catch (error) {
     // It has expired, but a run is working on it and will move the expiry.

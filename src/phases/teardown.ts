@@ -14,19 +14,9 @@ import {
   withDeadline,
 } from './context/teardown-context.ts'
 import { dependentsHint, dependentsWarning, findDependents } from './leftovers/dependents.ts'
-import {
-  findClusterStart,
-  type VolumeWarnings,
-  warnAboutDetachedVolumes,
-} from './leftovers/detached-volumes.ts'
+import { findClusterStart, type VolumeClues, warnAboutDetachedVolumes } from './leftovers/detached-volumes.ts'
 import { findLeftovers, hasLateMachine } from './leftovers/find-leftovers.ts'
-import {
-  type Found,
-  formatCounts,
-  listNames,
-  type NamesByKind,
-  namesByKind,
-} from './leftovers/find-resources.ts'
+import { type Found, listNames, type NamesByKind, namesByKind } from './leftovers/find-resources.ts'
 import { findForeignBalancers, warnAboutForeignBalancers } from './leftovers/foreign-balancers.ts'
 import { type Removed, removeAll } from './leftovers/remove-all.ts'
 import { warnAboutSnapshots } from './leftovers/snapshots.ts'
@@ -47,24 +37,29 @@ const CONSISTENCY_SECONDS = 60
 export async function teardown(context: TeardownContext): Promise<Teardown> {
   // Don't wait for it: resources that cost money go first.
   void reportCaller(context).catch(() => undefined)
-  const volumeWarnings: VolumeWarnings = { clusterStarts: [], reportedIds: [] }
+  const prepared = await prepareDeletion(context)
   try {
-    return await removeCluster(context, volumeWarnings)
+    return await removeCluster(context, prepared)
   } finally {
-    if (volumeWarnings.clusterStarts.length) await warnAboutDetachedVolumes(context, volumeWarnings)
+    await warnAboutDetachedVolumes(context, [prepared])
   }
 }
 
-/** The same for one of several clusters. `volumeWarnings` collects what the caller needs to warn about volumes at the end. */
-export async function removeCluster(
-  context: TeardownContext,
-  volumeWarnings: VolumeWarnings,
-): Promise<Teardown> {
+type PreparedDeletion = VolumeClues & { readonly search: Search }
+
+/** Does what needs the cluster's machines: restores the user's own, and reads what nothing shows after the deletion. */
+export async function prepareDeletion(context: TeardownContext): Promise<PreparedDeletion> {
   await restoreMachines(context)
   const search = await retryOutage(context, 'EC2 to list machines', () => searchOf(context))
   const untagged = await untaggedVolumes(context, search)
-  // Before the deletion: afterwards nothing shows it.
-  volumeWarnings.clusterStarts.push(await findClusterStart(context.aws, context.cluster))
+  return { search, untagged, startedAt: await findClusterStart(context.aws, context.cluster) }
+}
+
+/** Deletes a cluster as `teardown` does, without the warning about detached volumes: a sweep has one for all clusters. */
+export async function removeCluster(
+  context: TeardownContext,
+  { search, untagged }: PreparedDeletion,
+): Promise<Teardown> {
   const [dependents, foreign] = await Promise.all([
     findDependents(context, search),
     findForeignBalancers(context, search),
@@ -72,7 +67,7 @@ export async function removeCluster(
   try {
     return await deleteInRounds(startDeletion(context, dependents), search, dependents)
   } finally {
-    volumeWarnings.reportedIds.push(...(await warnAboutUntaggedVolumes(context, untagged)))
+    await warnAboutUntaggedVolumes(context, untagged)
     await warnAboutSnapshots(context)
     // In the cluster's own VPC they block the deletion, and are reported with what else does.
     const blocking = dependents.map(({ command }) => command)
@@ -157,6 +152,6 @@ function concludeTeardown(
       ]
     : failures
   throwAll(all)
-  log.info(`nothing is left: ${formatCounts(residue)}`)
+  log.info('nothing is left: 0 instances, 0 load balancers, 0 other resources')
   return { removed: namesByKind(found), residue }
 }

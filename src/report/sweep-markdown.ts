@@ -49,7 +49,7 @@ const row = (swept: SweptCluster) =>
     swept.why,
     `${swept.repository} ${runUrl(swept)}`,
     costOf(swept),
-    formatCounts(swept.resourceNames, { zeros: false }),
+    formatCounts(swept.resourceNames),
   ].map(plain)
 
 function describeDecision({ decision, removed }: Pick<SweptCluster, 'decision' | 'removed'>): string {

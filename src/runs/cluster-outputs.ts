@@ -2,11 +2,12 @@ import type { ClusterNode } from '../cluster/state/nodes.ts'
 import { timeTag } from '../cluster/state/tags.ts'
 import type { Kit } from '../kit/define-action.ts'
 import type { Context } from '../phases/context/context.ts'
+import { runSteps, type Step } from './run-steps.ts'
 
 export type ClusterOutput = 'cluster' | 'rke2-version' | 'expires-at'
 
 /** Sets the outputs that are already known. */
-async function setClusterOutputs(context: Context, kit: Kit<ClusterOutput>): Promise<void> {
+export async function setClusterOutputs(context: Context, kit: Kit<ClusterOutput>): Promise<void> {
   const [{ servers, agents }, balancer] = await Promise.all([context.nodes(), context.balancer()])
   const host = balancer?.host ?? (context.spec.balancer === 'none' ? servers[0]?.privateIp : undefined)
   const endpoint = host && `https://${host}:6443`
@@ -29,17 +30,12 @@ async function setClusterOutputs(context: Context, kit: Kit<ClusterOutput>): Pro
   if (!Number.isNaN(node.expiresAt)) kit.output('expires-at', timeTag(node.expiresAt))
 }
 
+/** The step that sets the outputs again when the cluster has changed, also after a failure. It never fails the run. */
+export const updateClusterOutputs = (context: Context, kit: Kit<ClusterOutput>): Step => ({
+  if: 'always',
+  run: () => setClusterOutputs(context, kit).catch(() => undefined),
+})
+
 /** Sets the outputs before and after `work`, so that a failed or cancelled step has them too. */
-export async function withClusterOutputs(
-  context: Context,
-  kit: Kit<ClusterOutput>,
-  work: () => Promise<void>,
-): Promise<void> {
-  await setClusterOutputs(context, kit)
-  try {
-    await work()
-  } finally {
-    // Don't hide an error of the work.
-    await setClusterOutputs(context, kit).catch(() => undefined)
-  }
-}
+export const withClusterOutputs = (context: Context, kit: Kit<ClusterOutput>, work: Step): Promise<void> =>
+  runSteps([() => setClusterOutputs(context, kit), work, updateClusterOutputs(context, kit)])

@@ -25,11 +25,6 @@ export function reportCost(estimate: Estimate, { log, output }: CostKit): void {
   )
 }
 
-/** Estimates the cost while `work` runs. The estimate never makes it fail. */
-export async function withCostEstimate(
-  context: Context,
-  kit: CostKit,
-  work: () => Promise<void>,
-): Promise<void> {
-  await Promise.all([work(), estimateCost(context).then((estimate) => reportCost(estimate, kit))])
-}
+/** Estimates the cost and reports it. Never throws. */
+export const estimateAndReportCost = async (context: Context, kit: CostKit): Promise<void> =>
+  reportCost(await estimateCost(context), kit)

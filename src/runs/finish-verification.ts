@@ -1,14 +1,13 @@
-import { readFileSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
-import { stopProcess } from '../kit/background-process.ts'
-import { systemClock } from '../kit/clock.ts'
+import { endsSoon, lastLinesOf, stopProcess } from '../kit/background-process.ts'
 import type { Kit } from '../kit/define-action.ts'
 import { UserError } from '../kit/errors.ts'
 import { step } from '../kit/next-step.ts'
 import { waitFor } from '../kit/wait-for.ts'
 import type { Report } from '../report/report.ts'
-import { withHold } from './hold-on-failure.ts'
+import { holdOnFailure } from './hold-on-failure.ts'
 import { publishReport, type ReportOutput } from './publish-report.ts'
+import { runSteps } from './run-steps.ts'
 import { VERIFICATION_STATE } from './start-verification.ts'
 import {
   findDirectories,
@@ -44,35 +43,33 @@ export async function finishVerification(given: ReportKit): Promise<void> {
       throw new UserError(`there is no verdict: a step of this job has deleted ${directory}`, {
         hint: `Keep that directory, or set wait-for: verified. To verify the cluster now, run ${step('verify-ha')}.`,
       })
-    await withHold(contextOf(request, kit), async () => {
-      const report = await reportOf(directory, request, kit)
-      if (report.verdict === 'fail' && (await isDeleted(request, kit)))
-        throw new UserError(`${request.cluster} was deleted before it was verified, so there is no verdict`, {
-          hint: 'Another run or a person did that: the teardown of this job waits for the verdict.',
-        })
-      await publishReport(report, kit, request.paths)
-    })
+    await runSteps([() => publishVerdict(directory, request, kit), ...holdOnFailure(contextOf(request, kit))])
   } finally {
     await stopVerification(kit)
   }
 }
 
+async function publishVerdict(
+  directory: string,
+  request: VerificationRequest,
+  kit: ReportKit,
+): Promise<void> {
+  const report = await reportOf(directory, request, kit)
+  if (report.verdict === 'fail' && (await isDeleted(request, kit)))
+    throw new UserError(`${request.cluster} was deleted before it was verified, so there is no verdict`, {
+      hint: 'Another run or a person did that: the teardown of this job waits for the verdict.',
+    })
+  await publishReport(report, kit, request.paths)
+}
+
 async function reportOf(directory: string, request: VerificationRequest, kit: ReportKit): Promise<Report> {
   const outcome = await awaitOutcome(directory, request, kit)
-  kit.log.info(`the log of the verification in the background:\n${readLog(directory)}`)
+  kit.log.info(`the log of the verification in the background:\n${lastLinesOf(logOf(directory), Infinity)}`)
   if (outcome && 'report' in outcome) return outcome.report
   kit.log.warning(
     `the verification in the background ${outcome ? 'failed' : 'was killed, or has crashed'}: verifying ${request.cluster} now`,
   )
   return await verifyRequested(request, kit)
-}
-
-function readLog(directory: string): string {
-  try {
-    return readFileSync(logOf(directory), 'utf8').trimEnd()
-  } catch {
-    return '(there is none)'
-  }
 }
 
 const awaitOutcome = (
@@ -96,21 +93,14 @@ const isDeleted = async (request: VerificationRequest, kit: ReportKit): Promise<
   return servers.length + agents.length === 0
 }
 
-// As stopProcess.
-const END_SECONDS = 5
-const POLL_MS = 50
-
 /** Stops the verification, if it still runs, and deletes its files: after a cancel there is no verdict. */
 export async function stopVerification({ state }: Pick<Kit, 'state'>): Promise<void> {
   const directory = state.get(VERIFICATION_STATE)
   if (!directory) return
   const started = readProcess(directory)
-  if (started && started.pid !== process.pid) await stopProcess(started)
   // On the command line it is this process, whose signal has stopped it.
-  for (let polls = 0; started?.pid === process.pid && polls < (END_SECONDS * 1000) / POLL_MS; polls++) {
-    if ('ended' in progressOf(directory)) break
-    await systemClock.sleep(POLL_MS)
-  }
+  if (started?.pid === process.pid) await endsSoon(() => 'ended' in progressOf(directory))
+  else if (started) await stopProcess(started)
   await rm(directory, { recursive: true, force: true })
   state.save(VERIFICATION_STATE, '')
 }

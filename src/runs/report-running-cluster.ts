@@ -28,7 +28,7 @@ export async function reportRunningCluster(
       [tagKeys.expiresAt]: until,
       [tagKeys.cancelledAt]: timeTag(clock.now()),
     })
-  const resources = formatCounts(residue, { zeros: false })
+  const resources = formatCounts(residue)
   const costs = await isCharged(aws, cluster, found)
   const message = costs
     ? `The run ${how}. These resources of ${cluster} exist and cost money until ${until}: ${resources}. Then the machines shut down, and a sweep deletes the rest. To delete everything now, run ${step('teardown')}.`

@@ -7,13 +7,14 @@ import { runPhases } from '../phases/context/phase.ts'
 import { askEarly } from '../phases/nodes/ask-early.ts'
 import { openApiAccess } from './api-access.ts'
 import { withClusterLease } from './cluster-lease.ts'
-import { type ClusterOutput, withClusterOutputs } from './cluster-outputs.ts'
-import { type CostOutput, withCostEstimate } from './cost-estimate.ts'
-import { withHold } from './hold-on-failure.ts'
+import { type ClusterOutput, setClusterOutputs, updateClusterOutputs } from './cluster-outputs.ts'
+import { type CostOutput, estimateAndReportCost } from './cost-estimate.ts'
+import { holdOnFailure } from './hold-on-failure.ts'
 import { measureStartup, withStartup } from './measure-startup.ts'
 import { prepareTeardown } from './prepare-teardown.ts'
 import { publishReport, type ReportOutput } from './publish-report.ts'
 import { type Inputs, readRequest } from './read-spec.ts'
+import { runSteps } from './run-steps.ts'
 import { startVerification } from './start-verification.ts'
 import { requestOf } from './verification-request.ts'
 import { verifyCluster } from './verify-cluster.ts'
@@ -33,20 +34,16 @@ export async function runCluster(inputs: ClusterInputs, kit: ClusterKit): Promis
     void askEarly({ ...given, runner })
     const context = await keepSettings(given, requested)
     await prepareTeardown(context, note)
-    await withHold(context, async () => {
-      await withClusterOutputs(context, kit, () => bringUp({ ...context, runner }, kit))
-      if (isVerifiedLater(inputs, kit))
-        return startVerification(requestOf(context, { inputs, kit, startedAt }), kit)
-      // Beside the checks, so that it delays nobody.
-      const startup = measureStartup(context, startedAt)
-      await verify(context, inputs, kit, startup)
-    })
+    const cached = { ...context, runner }
+    await runSteps([
+      () => setClusterOutputs(context, kit),
+      () => Promise.all([runPhases(clusterPhases, cached), estimateAndReportCost(context, kit)]),
+      () => openApiAccess(cached, kit),
+      updateClusterOutputs(context, kit),
+      () => verify(context, inputs, kit, startedAt),
+      ...holdOnFailure(context),
+    ])
   })
-}
-
-async function bringUp(context: Context, kit: ClusterKit): Promise<void> {
-  await withCostEstimate(context, kit, () => runPhases(clusterPhases, context))
-  await openApiAccess(context, kit)
 }
 
 /** The post step has to wait for the verdict. */
@@ -59,10 +56,14 @@ function isVerifiedLater({ 'wait-for': until }: ClusterInputs, { hasPostStep, lo
 
 async function verify(
   context: Context,
-  inputs: VerifyInputs,
+  inputs: ClusterInputs,
   kit: ClusterKit,
-  startup: ReturnType<typeof measureStartup>,
+  startedAt: number,
 ): Promise<void> {
+  if (isVerifiedLater(inputs, kit))
+    return startVerification(requestOf(context, { inputs, kit, startedAt }), kit)
+  // Beside the checks, so that it delays nobody.
+  const startup = measureStartup(context, startedAt)
   const log = kit.log.scoped('verify-ha')
   const options = verifyOptions(inputs, kit)
   const verifyWith = (current: Context) => verifyCluster(current, options, context.spec)

@@ -10,9 +10,10 @@ import { joinAgents } from '../phases/join-agents.ts'
 import { joinServers } from '../phases/join-servers.ts'
 import { provisionNodes } from '../phases/provision-nodes.ts'
 import { withClusterLease } from './cluster-lease.ts'
-import { type ClusterOutput, withClusterOutputs } from './cluster-outputs.ts'
-import { withHold } from './hold-on-failure.ts'
+import { type ClusterOutput, setClusterOutputs, updateClusterOutputs } from './cluster-outputs.ts'
+import { holdOnFailure } from './hold-on-failure.ts'
 import { readRequest } from './read-spec.ts'
+import { runSteps } from './run-steps.ts'
 
 const PHASES = {
   'invite-machines': inviteMachines,
@@ -25,14 +26,12 @@ const PHASES = {
 
 export type PhaseName = keyof typeof PHASES
 
-type Work = () => Promise<void>
-
-/** Runs a single phase as an action. `wrap` can run something alongside its work. */
+/** Runs a single phase as an action. `alongside` runs at the same time. */
 export async function runPhase(
   name: PhaseName,
   given: Readonly<Record<string, unknown>>,
   kit: Kit<ClusterOutput>,
-  wrap: (context: Context, work: Work) => Promise<void> = (_, work) => work(),
+  alongside?: (context: Context) => Promise<void>,
 ): Promise<void> {
   const { spec, requested } = readRequest(given, kit.log)
   if (spec.teardown !== 'never')
@@ -41,15 +40,20 @@ export async function runPhase(
     )
   await withClusterLease({ ...spec, teardown: 'never' }, kit, async (opened) => {
     const context = await keepSettings(opened, requested)
-    const work = () =>
-      withHold(context, async () => {
-        await runPhases([PHASES[name]], context)
-        if (name === 'invite-machines') warnWithoutKey(context)
-        // For the next step, which may not have the same inputs. provision-nodes has stored them before it creates machines.
-        if (name !== 'provision-nodes') await storeSettings(context)
-      })
-    await withClusterOutputs(context, kit, () => wrap(context, work))
+    await runSteps([
+      () => setClusterOutputs(context, kit),
+      () => Promise.all([runAndStore(name, context), alongside?.(context)]),
+      ...holdOnFailure(context),
+      updateClusterOutputs(context, kit),
+    ])
   })
+}
+
+async function runAndStore(name: PhaseName, context: Context): Promise<void> {
+  await runPhases([PHASES[name]], context)
+  if (name === 'invite-machines') warnWithoutKey(context)
+  // For the next step, which may not have the same inputs. provision-nodes has stored them before it creates machines.
+  if (name !== 'provision-nodes') await storeSettings(context)
 }
 
 /** The machines would find out only after they have joined. */

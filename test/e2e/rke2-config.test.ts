@@ -87,6 +87,7 @@ test('a user’s settings, registries and manifests are in effect, in a VPC with
   )
 
   const down = await cloud.act('teardown', { 'cluster-name': 'own' })
-  expect(down.log).toMatch(/nothing is left: .* 0 VPC endpoints/)
+  expect(down.log).toContain('nothing is left')
+  expect(JSON.parse(down.outputs['residue'])).toMatchObject({ 'VPC endpoints': [] })
   expect(down.exitCode).toBe(0)
 }, 240_000)

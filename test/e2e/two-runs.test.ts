@@ -33,10 +33,13 @@ test('two runs with the same name: the second fails with the holder of the clust
   expect([next.exitCode, next.log]).toEqual([0, expect.stringContaining('the only machine exists already')])
   expect((await cloud.act('provision-nodes', inOwnVpc, { runId: '100', post: true })).exitCode).toBe(0)
   const removal = await cloud.act('teardown', shared, { runId: '200' })
-  expect([removal.exitCode, removal.log]).toEqual([
-    0,
-    expect.stringMatching(/nothing is left: .* 0 internet gateways, 0 subnets, 0 route tables, 0 VPCs/),
-  ])
+  expect([removal.exitCode, removal.log]).toEqual([0, expect.stringContaining('nothing is left')])
+  expect(JSON.parse(removal.outputs['residue'])).toMatchObject({
+    'internet gateways': [],
+    subnets: [],
+    'route tables': [],
+    VPCs: [],
+  })
 }, 120_000)
 
 test('a run that was killed is taken over at once on the same machine', async () => {

@@ -41,7 +41,7 @@ const NOTHING = { vpcs: 0, subnets: 0, gateways: 0, tables: 0 }
 const ALL = { vpcs: 1, subnets: 3, gateways: 1, tables: 1 }
 
 test('creates machines in the cluster’s own VPC, in three zones, and deletes all of it', async () => {
-  const { context, contextOf, world, lines, calls } = await recordedCluster({ ...OWN, agents: 0 })
+  const { context, contextOf, world, calls } = await recordedCluster({ ...OWN, agents: 0 })
   await runPhases([provisionNodes], context)
   expect(ownResources(world)).toEqual(ALL)
   const { servers } = await context.nodes()
@@ -59,7 +59,7 @@ test('creates machines in the cluster’s own VPC, in three zones, and deletes a
   expect(removed['subnets']).toHaveLength(3)
   expect(Object.values(residue).flat()).toEqual([])
   expect(ownResources(world)).toEqual(NOTHING)
-  expect(lines.join('\n')).toMatch(/0 internet gateways, 0 subnets, 0 route tables, 0 VPCs/)
+  expect(residue).toMatchObject({ 'internet gateways': [], subnets: [], 'route tables': [], VPCs: [] })
 }, 90_000)
 
 /** The first attempt loses its runner at the n-th call that changes the network, once that call has taken effect. */

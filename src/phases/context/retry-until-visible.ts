@@ -3,8 +3,13 @@ import { retry } from '../../aws/retry.ts'
 import { thisStep } from '../../kit/next-step.ts'
 import type { Context } from './context.ts'
 
-// AWS recommends retries for up to a minute (EC2 API, eventual consistency).
-const CONSISTENCY_SECONDS = 60
+// AWS recommends retries for up to a minute (EC2 API, eventual consistency); half as much again to be safe.
+const CONSISTENCY_SECONDS = 90
+
+/** For `work` that finds a new resource missing from a list, where AWS reports no error. */
+export class NotListedError extends Error {
+  override message = 'AWS does not list all of it yet'
+}
 
 /**
  * Retries work on newly created resources as long as AWS doesn't know one of them yet.
@@ -22,5 +27,5 @@ export function retryUntilVisible<T>(
     withinSeconds: CONSISTENCY_SECONDS,
     next: `Run ${thisStep()} again: it continues where it stopped.`,
   }
-  return retry(wait, isNotFound, work)
+  return retry(wait, (error) => error instanceof NotListedError || isNotFound(error), work)
 }

@@ -8,12 +8,12 @@ import type { TeardownContext } from '../context/teardown-context.ts'
 import { balancers } from './balancing.ts'
 import { deleteCommands, describeVolume } from './untagged-volumes.ts'
 
-/** Collected during the teardowns of a run, for the warning at its end. */
-export interface VolumeWarnings {
-  /** When each cluster was created, in milliseconds since the epoch; undefined when AWS no longer shows it. */
-  readonly clusterStarts: (number | undefined)[]
-  /** Ids of volumes that have had a warning. */
-  readonly reportedIds: string[]
+/** What shows whose volumes are left, read before a cluster is deleted. */
+export interface VolumeClues {
+  /** When the cluster was created, in milliseconds since the epoch; undefined when AWS no longer shows it. */
+  readonly startedAt: number | undefined
+  /** Volumes on its machines without its tag. They have a warning of their own. */
+  readonly untagged: readonly Leftover[]
 }
 
 /** The creation time of the cluster's oldest resource. EC2 lists machines for about an hour after their termination. Never throws. */
@@ -34,9 +34,11 @@ export async function findClusterStart(aws: AwsClients, cluster: string): Promis
  */
 export async function warnAboutDetachedVolumes(
   { aws, log }: Pick<TeardownContext, 'aws' | 'log'>,
-  { clusterStarts, reportedIds }: VolumeWarnings,
+  clusters: readonly VolumeClues[],
 ): Promise<void> {
-  const since = Math.min(...clusterStarts.map((time) => time ?? Number.NEGATIVE_INFINITY))
+  if (!clusters.length) return
+  const since = Math.min(...clusters.map(({ startedAt }) => startedAt ?? Number.NEGATIVE_INFINITY))
+  const reportedIds = clusters.flatMap(({ untagged }) => untagged.map(({ id }) => id))
   try {
     const detached = (await findUnownedVolumes(aws.ec2)).filter(
       ({ id, createdAt }) => !reportedIds.includes(id) && (createdAt ?? since) >= since,

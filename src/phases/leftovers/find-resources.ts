@@ -64,10 +64,10 @@ export function namesByKind(found: readonly Found[]): NamesByKind {
 export const listNames = (residue: NamesByKind): string[] =>
   Object.entries(residue).flatMap(([kind, items]) => items.map((item) => `${kind}: ${item}`))
 
-/** `0 instances, 0 load balancers, …` @param options.zeros whether to list kinds without resources */
-export const formatCounts = (residue: NamesByKind, { zeros = true } = {}): string =>
+/** `6 instances, 1 load balancer`, without the kinds that have none. */
+export const formatCounts = (residue: NamesByKind): string =>
   Object.entries(residue)
-    .filter(([, items]) => zeros || items.length)
+    .filter(([, items]) => items.length)
     .map(([kind, items]) => pluralize(items.length, singular(kind), kind))
     .join(', ')
 

@@ -24,16 +24,15 @@ export async function untaggedVolumes(context: TeardownContext, search: Search):
   }
 }
 
-/** Warns about the volumes that still exist. @returns their ids */
+/** Warns about the volumes that still exist. */
 export async function warnAboutUntaggedVolumes(
   { aws, cluster, log }: TeardownContext,
   volumes: readonly Leftover[],
-): Promise<string[]> {
+): Promise<void> {
   const ids = volumes.map(({ id }) => id)
   // If it is unknown whether the volumes exist, warn about all of them.
   const left = await volumesBy(aws.ec2, 'volume-id', ids).catch(() => volumes)
   if (left.length) log.warning(volumeWarning(cluster, aws.region, left))
-  return left.map(({ id }) => id)
 }
 
 function volumeWarning(cluster: string, region: string, left: readonly Leftover[]): string {

@@ -13,8 +13,7 @@ import { names } from '../../cluster/state/names.ts'
 import type { Tags } from '../../cluster/state/tags.ts'
 import { runTogether } from '../../nodes/run-together.ts'
 import type { Context } from '../context/context.ts'
-import { retryUntilVisible } from '../context/retry-until-visible.ts'
-import { waitUntilVisible } from './wait-until-visible.ts'
+import { NotListedError, retryUntilVisible } from '../context/retry-until-visible.ts'
 
 /** The network for the cluster: the user's own VPC, or one for this cluster, whose missing parts are created. */
 export async function ensureNetwork(context: Context, planned: Network, tags: Tags): Promise<Network> {
@@ -53,25 +52,26 @@ function createOnce<T>(
   create: () => Promise<void>,
 ): Promise<T> {
   let isCreated = false
-  return waitUntilVisible(context, what, async () => {
+  return retryUntilVisible(context, `the ${what}`, async () => {
     const existing = await find()
-    if (existing || isCreated) return existing
-    await create()
+    if (existing) return existing
+    if (!isCreated) await create()
     isCreated = true
-    return undefined
+    throw new NotListedError()
   })
 }
 
 function ensureSubnets(context: Context, own: OwnResource, zones: readonly string[]): Promise<OwnVpc> {
   const { ec2 } = context.aws
-  return waitUntilVisible(context, 'subnets', async () => {
+  return retryUntilVisible(context, 'the subnets', async () => {
     const vpc = await findOwnVpc(ec2, own.cluster)
-    if (!vpc) return undefined
+    if (!vpc) throw new NotListedError()
     const missing = missingSubnets(vpc.cidr, zones, vpc.subnets)
     await Promise.all(missing.map((subnet) => createSubnet(ec2, { ...own, ...subnet, vpcId: vpc.vpcId })))
     const closed = vpc.subnets.filter(({ publicAddresses }) => !publicAddresses)
     await Promise.all(closed.map(({ id }) => assignPublicAddresses(ec2, id)))
-    return missing.length || closed.length ? undefined : vpc
+    if (missing.length || closed.length) throw new NotListedError()
+    return vpc
   })
 }
 

@@ -6,10 +6,12 @@ import type { Context } from '../../../src/phases/context/context.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { teardown } from '../../../src/phases/teardown.ts'
 import { teardownUnlessKept } from '../../../src/phases/teardown-unless-kept.ts'
-import { withHold } from '../../../src/runs/hold-on-failure.ts'
+import { holdOnFailure } from '../../../src/runs/hold-on-failure.ts'
 import { reportRunningCluster } from '../../../src/runs/report-running-cluster.ts'
+import { runSteps } from '../../../src/runs/run-steps.ts'
 import { recordedCluster } from '../recorded-cluster.ts'
 
+const withHold = (context, work) => runSteps([work, ...holdOnFailure(context)])
 const fails = () => Promise.reject(new Error('the work failed'))
 
 /** The different expiries in the cluster's tags. Listeners don't count: they are deleted with their load balancer. */
