@@ -33,3 +33,5 @@ jobs:
       dry-run: ${{ inputs.dry-run }}
       # Your own tests: kubectl and KUBECONFIG work here.
       run: kubectl get nodes
+      # To measure what the users of your application notice:
+      # probe: http://shop.default/health

@@ -32,6 +32,30 @@ on:
         description: Only show the steps.
         type: boolean
         default: false
+      probe:
+        description: URL of your application, which is requested all the time meanwhile, such as http://shop.default/health.
+        type: string
+        default: ''
+      longest-probe-gap:
+        description: The longest time that probe may go without an answer. 20s by default.
+        type: string
+        default: ''
+      max-failed-probes:
+        description: How many requests to probe may fail. Any number by default.
+        type: string
+        default: ''
+      max-probe-latency:
+        description: Limit for the slowest 1 % of the answers to probe, such as 500ms. None by default.
+        type: string
+        default: ''
+      longest-write-gap:
+        description: The longest time that writes to the API may fail. 20s by default.
+        type: string
+        default: ''
+      max-write-latency:
+        description: Limit for the slowest 1 % of the writes, such as 500ms. None by default.
+        type: string
+        default: ''
       environment:
         description: GitHub environment that the role trusts. None by default.
         type: string
@@ -76,9 +100,23 @@ jobs:
           agents: ${{ inputs.agents }}
           drain-timeout: ${{ inputs.drain-timeout }}
           dry-run: ${{ inputs.dry-run }}
+          probe: ${{ inputs.probe }}
+          longest-probe-gap: ${{ inputs.longest-probe-gap }}
+          max-failed-probes: ${{ inputs.max-failed-probes }}
+          max-probe-latency: ${{ inputs.max-probe-latency }}
+          longest-write-gap: ${{ inputs.longest-write-gap }}
+          max-write-latency: ${{ inputs.max-write-latency }}
       - if: failure() && steps.scale.outcome == 'failure'
         continue-on-error: true # a diagnosis that fails must not hide what it was asked about
         uses: $/actions/diagnose
         with:
           cluster-name: ${{ inputs.cluster-name }}
           aws-region: ${{ inputs.aws-region }}
+      - if: always() && steps.scale.outputs.report-path != ''
+        uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
+        with:
+          name: scale-report-${{ inputs.cluster-name }}-${{ job.check_run_id }}
+          path: |
+            ${{ steps.scale.outputs.report-path }}
+            ${{ steps.scale.outputs.html-path }}
+            ${{ steps.scale.outputs.requests-path }}

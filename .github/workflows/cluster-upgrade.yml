@@ -32,6 +32,30 @@ on:
         description: Only show the steps.
         type: boolean
         default: false
+      probe:
+        description: URL of your application, which is requested all the time meanwhile, such as http://shop.default/health.
+        type: string
+        default: ''
+      longest-probe-gap:
+        description: The longest time that probe may go without an answer. 20s by default.
+        type: string
+        default: ''
+      max-failed-probes:
+        description: How many requests to probe may fail. Any number by default.
+        type: string
+        default: ''
+      max-probe-latency:
+        description: Limit for the slowest 1 % of the answers to probe, such as 500ms. None by default.
+        type: string
+        default: ''
+      longest-write-gap:
+        description: The longest time that writes to the API may fail. 20s by default.
+        type: string
+        default: ''
+      max-write-latency:
+        description: Limit for the slowest 1 % of the writes, such as 500ms. None by default.
+        type: string
+        default: ''
       environment:
         description: GitHub environment that the role trusts. None by default.
         type: string
@@ -57,7 +81,7 @@ jobs:
   upgrade:
     runs-on: ${{ startsWith(inputs.runs-on, '[') && fromJSON(inputs.runs-on) || inputs.runs-on || 'ubuntu-latest' }}
     environment: ${{ inputs.environment }}
-    timeout-minutes: 55 # the role's session ends after 60; the next run continues
+    timeout-minutes: 360 # the action renews its credentials; the next run continues
     permissions:
       contents: read
       id-token: write
@@ -80,9 +104,29 @@ jobs:
           run: ${{ inputs.run }}
           restart: ${{ inputs.restart }}
           dry-run: ${{ inputs.dry-run }}
+          probe: ${{ inputs.probe }}
+          longest-probe-gap: ${{ inputs.longest-probe-gap }}
+          max-failed-probes: ${{ inputs.max-failed-probes }}
+          max-probe-latency: ${{ inputs.max-probe-latency }}
+          longest-write-gap: ${{ inputs.longest-write-gap }}
+          max-write-latency: ${{ inputs.max-write-latency }}
+      - if: failure() && steps.upgrade.outcome == 'failure' # those of the job may have expired by now
+        uses: aws-actions/configure-aws-credentials@e1253824e5c10ff9df46874f81ed3ec929e19cfd # v6.3.0
+        with:
+          role-to-assume: ${{ inputs.role-to-assume }}
+          aws-region: ${{ inputs.aws-region }}
+          unset-current-credentials: true
       - if: failure() && steps.upgrade.outcome == 'failure'
         continue-on-error: true # a diagnosis that fails must not hide what it was asked about
         uses: $/actions/diagnose
         with:
           cluster-name: ${{ inputs.cluster-name }}
           aws-region: ${{ inputs.aws-region }}
+      - if: always() && steps.upgrade.outputs.report-path != ''
+        uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
+        with:
+          name: upgrade-report-${{ inputs.cluster-name }}-${{ job.check_run_id }}
+          path: |
+            ${{ steps.upgrade.outputs.report-path }}
+            ${{ steps.upgrade.outputs.html-path }}
+            ${{ steps.upgrade.outputs.requests-path }}

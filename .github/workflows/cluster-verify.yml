@@ -40,6 +40,30 @@ on:
         description: Failure drills to run after verification, none or names such as lose-leader.
         type: string
         default: none
+      probe:
+        description: URL of your application, which is requested all the time during drills, such as http://shop.default/health.
+        type: string
+        default: ''
+      longest-probe-gap:
+        description: The longest time that probe may go without an answer. 20s by default.
+        type: string
+        default: ''
+      max-failed-probes:
+        description: How many requests to probe may fail. Any number by default.
+        type: string
+        default: ''
+      max-probe-latency:
+        description: Limit for the slowest 1 % of the answers to probe, such as 500ms. None by default.
+        type: string
+        default: ''
+      longest-write-gap:
+        description: The longest time that writes to the API may fail. 20s by default.
+        type: string
+        default: ''
+      max-write-latency:
+        description: Limit for the slowest 1 % of the writes, such as 500ms. None by default.
+        type: string
+        default: ''
       environment:
         description: GitHub environment that the role trusts. None by default.
         type: string
@@ -94,6 +118,12 @@ jobs:
           skip-checks: ${{ inputs.skip-checks }}
           known-failures: ${{ inputs.known-failures }}
           drills: ${{ inputs.drills }}
+          probe: ${{ inputs.probe }}
+          longest-probe-gap: ${{ inputs.longest-probe-gap }}
+          max-failed-probes: ${{ inputs.max-failed-probes }}
+          max-probe-latency: ${{ inputs.max-probe-latency }}
+          longest-write-gap: ${{ inputs.longest-write-gap }}
+          max-write-latency: ${{ inputs.max-write-latency }}
           html-path: ${{ runner.temp }}/ha-report-${{ inputs.cluster-name }}-${{ job.check_run_id }}.html
       - if: failure() && steps.verify.outcome == 'failure'
         continue-on-error: true # a diagnosis that fails must not hide what it was asked about
@@ -106,6 +136,11 @@ jobs:
         with:
           name: ha-report-${{ inputs.cluster-name }}-${{ job.check_run_id }}
           path: ${{ steps.verify.outputs.report-path }}
+      - if: always() && steps.verify.outputs.requests-path != ''
+        uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
+        with:
+          name: requests-${{ inputs.cluster-name }}-${{ job.check_run_id }}
+          path: ${{ steps.verify.outputs.requests-path }}
       - id: page
         if: always() && steps.verify.outputs.html-path != ''
         uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2

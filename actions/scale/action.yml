@@ -37,6 +37,28 @@ inputs:
     description: Only show the steps.
     required: false
     default: "false"
+  longest-write-gap:
+    description: The longest time that writes to the API may fail during a drill, upgrade or scale. The default does not apply to upgrade and scale with a single server.
+    required: false
+    default: 20s
+  max-write-latency:
+    description: "Limit for the slowest 1 % of these writes, such as 500ms. Default: none."
+    required: false
+  probe:
+    description: "URL of your application, which two nodes request ten times a second during a drill, upgrade or scale. For the Service shop in the namespace default: http://shop.default/health."
+    required: false
+  longest-probe-gap:
+    description: "The longest time that probe may go without an answer. Default: 20s."
+    required: false
+  max-probe-latency:
+    description: "Limit for the slowest 1 % of the answers to probe, such as 500ms. Default: none."
+    required: false
+  max-failed-probes:
+    description: "How many requests to probe may fail in each drill, upgrade or scale. Default: any number."
+    required: false
+  report-path:
+    description: "Where to write the report of what users noticed. Default: scale-report.json in RUNNER_TEMP."
+    required: false
 outputs:
   cluster:
     description: "The cluster as JSON: name, region, endpoint (of the API), host (its load balancer), servers and agents, each with name and private address. It contains no secret."
@@ -44,6 +66,14 @@ outputs:
     description: The exact RKE2 version, such as v1.35.4+rke2r1.
   expires-at:
     description: "When the cluster expires and a sweep may delete it, in UTC: 2026-11-21T19:00:00Z."
+  verdict:
+    description: pass or fail.
+  report-path:
+    description: "Path of the report as JSON: every finding with its evidence, the topology, and the measurements of drills."
+  html-path:
+    description: Path of the report as a web page, for people.
+  requests-path:
+    description: Directory with the raw log of requests, a CSV file for each drill, upgrade or scale. Empty without these.
   steps:
     description: What was done, or in a dry run would be, as a JSON list of sentences. Empty if the cluster has its size.
 runs:

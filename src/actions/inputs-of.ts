@@ -5,13 +5,18 @@ import { defaultCounts } from '../cluster/settings/topology.ts'
 import { isObject } from '../cluster/values/yaml-object.ts'
 import { textOrFile } from '../kit/text-or-file.ts'
 import { selectionFaults } from '../machines/selection.ts'
-import { verifyFaults } from '../runs/verify-inputs.ts'
+import { trafficFaults } from '../runs/traffic-inputs.ts'
+import { hasDrills, verifyFaults } from '../runs/verify-inputs.ts'
 
 /**
  * The inputs of an action as one schema that also validates `config` and rules across several inputs, so that all errors are
  * reported at once.
+ * @param measuresChange whether the action sends requests while it changes the cluster, and not only during drills
  */
-export function inputsOf<Shape extends z.ZodRawShape>(shape: Shape): z.ZodObject<Shape> {
+export function inputsOf<Shape extends z.ZodRawShape>(
+  shape: Shape,
+  { measuresChange = false } = {},
+): z.ZodObject<Shape> {
   return z.object(shape).superRefine(
     (value, context) => {
       if (!isObject(value)) return
@@ -20,6 +25,7 @@ export function inputsOf<Shape extends z.ZodRawShape>(shape: Shape): z.ZodObject
       for (const { input, message } of [
         ...faults,
         ...verifyFaults(value),
+        ...trafficFaults(value, measuresChange || hasDrills(value)),
         ...selectionFaults(value, invalid),
       ])
         context.addIssue({ code: 'custom', path: [input], message })

@@ -17,4 +17,6 @@ export const reportOutputs = {
   'report-path':
     'Path of the report as JSON: every finding with its evidence, the topology, and the measurements of drills.',
   'html-path': 'Path of the report as a web page, for people.',
+  'requests-path':
+    'Directory with the raw log of requests, a CSV file for each drill, upgrade or scale. Empty without these.',
 } as const

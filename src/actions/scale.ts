@@ -1,8 +1,10 @@
 import { inputs, inputsFor } from '../cluster/settings/inputs.ts'
 import { duration, flag } from '../cluster/values/values.ts'
 import { defineAction } from '../kit/define-action.ts'
+import { trafficInputs } from '../runs/traffic-inputs.ts'
+import { verifyInputs } from '../runs/verify-inputs.ts'
 import { inputsOf } from './inputs-of.ts'
-import { clusterOutputs } from './outputs.ts'
+import { clusterOutputs, reportOutputs } from './outputs.ts'
 import { endJob, runs } from './runs.ts'
 
 /** What you don't set stays. */
@@ -15,19 +17,27 @@ export const scale = defineAction({
   description:
     'Adds or removes servers and agents of a running cluster. Nodes that leave are drained first, and servers leave etcd.',
   icon: 'maximize-2',
-  inputs: inputsOf({
-    ...inputsFor('scale'),
-    servers: inputs.servers.describe(`Number of servers: 1, 3, 5 or 7. ${KEPT}`),
-    agents: inputs.agents.describe(`Number of agents. ${KEPT}`),
-    'drain-timeout': duration
-      .prefault('5m')
-      .describe(
-        'How long the pods of a node may need to leave it. If a PodDisruptionBudget keeps one there for longer, the step fails, and that node stays.',
+  inputs: inputsOf(
+    {
+      ...inputsFor('scale'),
+      servers: inputs.servers.describe(`Number of servers: 1, 3, 5 or 7. ${KEPT}`),
+      agents: inputs.agents.describe(`Number of agents. ${KEPT}`),
+      'drain-timeout': duration
+        .prefault('5m')
+        .describe(
+          'How long the pods of a node may need to leave it. If a PodDisruptionBudget keeps one there for longer, the step fails, and that node stays.',
+        ),
+      'dry-run': flag.prefault('false').describe('Only show the steps.'),
+      ...trafficInputs,
+      'report-path': verifyInputs['report-path'].describe(
+        'Where to write the report of what users noticed. Default: scale-report.json in RUNNER_TEMP.',
       ),
-    'dry-run': flag.prefault('false').describe('Only show the steps.'),
-  }),
+    },
+    { measuresChange: true },
+  ),
   outputs: {
     ...clusterOutputs,
+    ...reportOutputs,
     steps:
       'What was done, or in a dry run would be, as a JSON list of sentences. Empty if the cluster has its size.',
   },

@@ -14,28 +14,31 @@ export const upgrade = defineAction({
   description:
     'Brings a running cluster to another version of RKE2, one node after another, and stops at the first one that does not come back.',
   icon: 'chevrons-up',
-  inputs: inputsOf({
-    ...inputsFor('upgrade'),
-    'rke2-version': inputs['rke2-version']
-      .unwrap()
-      .optional()
-      .describe(
-        'The version to upgrade to: stable, latest, a minor such as v1.36, or an exact one. Default: the newest that runs on a server, which finishes an upgrade that has stopped.',
-      ),
-    run: z
-      .string()
-      .optional()
-      .describe(
-        'A command for bash that runs while the nodes are upgraded, with access to the cluster: your tests. The step fails if it does.',
-      ),
-    restart: flag
-      .prefault('false')
-      .describe(
-        'Restart RKE2 on every node in the same careful way, even if there is nothing to upgrade. That renews certificates that end within 120 days.',
-      ),
-    'dry-run': flag.prefault('false').describe('Only show the steps.'),
-    ...verifyInputs,
-  }),
+  inputs: inputsOf(
+    {
+      ...inputsFor('upgrade'),
+      'rke2-version': inputs['rke2-version']
+        .unwrap()
+        .optional()
+        .describe(
+          'The version to upgrade to: stable, latest, a minor such as v1.36, or an exact one. Default: the newest that runs on a server, which finishes an upgrade that has stopped.',
+        ),
+      run: z
+        .string()
+        .optional()
+        .describe(
+          'A command for bash that runs while the nodes are upgraded, with access to the cluster: your tests. The step fails if it does.',
+        ),
+      restart: flag
+        .prefault('false')
+        .describe(
+          'Restart RKE2 on every node in the same careful way, even if there is nothing to upgrade. That renews certificates that end within 120 days.',
+        ),
+      'dry-run': flag.prefault('false').describe('Only show the steps.'),
+      ...verifyInputs,
+    },
+    { measuresChange: true },
+  ),
   outputs: {
     ...clusterOutputs,
     'kubeconfig-path': 'Path of the administrator’s kubeconfig, readable in this job only.',

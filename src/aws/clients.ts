@@ -55,6 +55,23 @@ const ATTEMPTS = 6
 
 const ANSWER_SECONDS = 60
 
+/**
+ * The SDK reads credentials from the environment once, but a job with an identity token renews them there while its clients are in use.
+ * Credentials that are about to expire make it ask again for each call.
+ */
+function renewableCredentials({ env } = process) {
+  // As in the SDK, a profile comes first.
+  if (!env['ACTIONS_ID_TOKEN_REQUEST_URL'] || !env['AWS_SESSION_TOKEN'] || env['AWS_PROFILE']) return {}
+  return {
+    credentials: async () => ({
+      accessKeyId: env['AWS_ACCESS_KEY_ID'] ?? '',
+      secretAccessKey: env['AWS_SECRET_ACCESS_KEY'] ?? '',
+      sessionToken: env['AWS_SESSION_TOKEN'] ?? '',
+      expiration: new Date(Date.now() + 60_000),
+    }),
+  }
+}
+
 /** Clients for `send(Command)`. The aggregated ones, such as `EC2`, would add every operation to the bundle. */
 export function awsClients(
   region: string,
@@ -66,6 +83,7 @@ export function awsClients(
 ): AwsClients {
   const common = {
     region,
+    ...renewableCredentials(),
     maxAttempts: ATTEMPTS,
     requestHandler: requestHandler(region, answerSeconds, 5),
     customUserAgent: 'rke2-action',

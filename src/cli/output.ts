@@ -62,6 +62,7 @@ export const printReport = (target: Target, report: Report): void =>
 const FILES = {
   'report-path': 'Report',
   'html-path': 'Web page',
+  'requests-path': 'Requests',
   'plan-path': 'Plan',
   directory: 'Logs',
   archive: 'Archive',

@@ -47,7 +47,7 @@ async function lose(context: CheckContext, longestWriteGap: number): Promise<Ver
   if (running.length < 2 || !writer) return skip('with fewer than 2 agents, pods have nowhere to go')
   const course: Course = { events: [] }
   const move: Move = {}
-  const { notStarted, error } = await runSafely(context, writer, course, (writing) =>
+  const { notStarted, error } = await runSafely(context, writer, { course, victims: agents }, (writing) =>
     measure(context, { writer, agents: running }, writing, move),
   )
   if (notStarted) return notStarted

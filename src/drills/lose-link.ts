@@ -56,7 +56,7 @@ async function cutOff(context: CheckContext, longestWriteGap: number): Promise<V
     return fail('not started: no server is running', 'Run the drill again when the api check passes.')
   const course: Course = { events: [] }
   try {
-    const measured = await whileWriting(context, writer, { course }, (writing) =>
+    const measured = await whileWriting(context, writer, { course, victims: [victim] }, (writing) =>
       measure(context, { victim, writer }, writing),
     )
     return { ...judge(victim, measured, longestWriteGap), ...course }

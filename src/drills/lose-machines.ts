@@ -68,8 +68,11 @@ export async function loseMachines(
     oldLeader: leader.name,
     course: { events: [] },
   }
-  const { notStarted, error } = await runSafely(context, writer, loss.course, (writing) =>
-    lose(context, { target, survivors }, writing, loss),
+  const { notStarted, error } = await runSafely(
+    context,
+    writer,
+    { course: loss.course, victims: target.machines },
+    (writing) => lose(context, { target, survivors }, writing, loss),
   )
   if (notStarted) return notStarted
   if (error) loss.error = error

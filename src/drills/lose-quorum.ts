@@ -68,8 +68,11 @@ async function loseMajority(context: CheckContext): Promise<Verdict> {
   const survivor = others[tolerated]
   if (!survivor) return fail('not started: no server would stay', 'This drill needs at least 3 servers.')
   const course: Course = { events: [] }
-  const { notStarted, error } = await runSafely(context, survivor, course, (writing) =>
-    measure(context, survivor, writing, outage),
+  const { notStarted, error } = await runSafely(
+    context,
+    survivor,
+    { course, victims: outage.victims },
+    (writing) => measure(context, survivor, writing, outage),
   )
   if (notStarted) return notStarted
   return { ...judge(outage, error), ...course }

@@ -52,7 +52,8 @@ const hasEnded = ({ holder, until, now }: FoundDrill) =>
   (holder !== null &&
     (!mayLive(holder.process) || (holder.process !== '' && holder.process === processMark())))
 
-const describe = ({ holder }: FoundDrill) => `${holder?.by || 'another run'} is running drills`
+const describe = ({ holder }: FoundDrill) =>
+  `${holder?.by || 'another run'} is running ${holder?.change ?? 'drills'}`
 
 const isBusy = ({ cluster }: CheckContext, drill: FoundDrill) =>
   new UserError(`${cluster} is in use by another run: ${describe(drill)}`, {
@@ -61,10 +62,10 @@ const isBusy = ({ cluster }: CheckContext, drill: FoundDrill) =>
 
 async function stopKilled(context: CheckContext, { run, holder, node }: OtherDrill): Promise<void> {
   const [result] = await queryNodes(context, stopWriter(run, 0), [node])
-  const who = holder?.by || 'another run'
+  const what = `the ${holder?.change ?? 'drill'} of ${holder?.by || 'another run'}`
   context.log.warning(
     result && 'reason' in result
-      ? `the drill of ${who} was killed, and what it wrote could not be deleted: ${firstLineOf(result.reason)}`
-      : `the drill of ${who} was killed: its writer is stopped`,
+      ? `${what} was killed, and what it wrote could not be deleted: ${firstLineOf(result.reason)}`
+      : `${what} was killed: its writer is stopped`,
   )
 }

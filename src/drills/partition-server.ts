@@ -59,7 +59,7 @@ async function partition(context: CheckContext, longestWriteGap: number): Promis
   if (!writer) return fail('not started: the leader has no peers', 'This drill needs at least 3 servers.')
   const course: Course = { events: [] }
   const measured: Partition = {}
-  const { notStarted, error } = await runSafely(context, writer, course, (writing) =>
+  const { notStarted, error } = await runSafely(context, writer, { course, victims: [victim] }, (writing) =>
     cutOff(context, { victim, peers }, writing, measured),
   )
   if (notStarted) return notStarted

@@ -51,7 +51,7 @@ async function restartAll(context: CheckContext, longestWriteGap: number): Promi
   const course: Course = { events: [] }
   // The one that writes comes last, so that the others are measured if its own API does not stay.
   const restarts: Restarts = { servers: [...others, writer], seconds: [] }
-  const { notStarted, error } = await runSafely(context, writer, course, (writing) =>
+  const { notStarted, error } = await runSafely(context, writer, { course }, (writing) =>
     restart(context, writing, restarts),
   )
   if (notStarted) return notStarted

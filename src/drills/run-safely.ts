@@ -3,7 +3,7 @@ import { fail, type Verdict } from '../checks/verdict/check.ts'
 import type { ClusterNode } from '../cluster/state/nodes.ts'
 import { describeError } from '../kit/errors.ts'
 import { saveSnapshot } from './save-snapshot.ts'
-import { type Course, type Writing, whileWriting } from './while-writing.ts'
+import { type WhileOptions, type Writing, whileWriting } from './while-writing.ts'
 
 interface Outcome {
   /** Nothing was broken. */
@@ -20,14 +20,14 @@ interface Outcome {
 export async function runSafely(
   context: CheckContext,
   writer: ClusterNode,
-  course: Course,
+  options: Pick<WhileOptions, 'course' | 'victims'>,
   measure: (writing: Writing) => Promise<void>,
 ): Promise<Outcome> {
   let isStarted = false
   try {
     await saveSnapshot(context, writer)
     const balancer = await context.balancer()
-    await whileWriting(context, writer, { balancer, course }, (writing) => {
+    await whileWriting(context, writer, { balancer, ...options }, (writing) => {
       isStarted = true
       return measure(writing)
     })

@@ -1,5 +1,5 @@
 import type { CheckContext } from '../checks/probes/check-context.ts'
-import { queryAnyNode } from '../checks/probes/query-nodes.ts'
+import { queryAnyNode, queryNodes } from '../checks/probes/query-nodes.ts'
 import type { ClusterNode } from '../cluster/state/nodes.ts'
 import { describeError, firstLineOf } from '../kit/errors.ts'
 import type { RunEvent } from '../kit/events.ts'
@@ -7,11 +7,13 @@ import { processMark } from '../kit/process-mark.ts'
 import { type Probe, waitFor } from '../kit/wait-for.ts'
 import type { Script } from '../nodes/node-runner.ts'
 import type { Finding } from '../report/report.ts'
+import { curvesOf, type Traffic } from '../report/traffic.ts'
 import { awaitOtherDrill } from './other-drill.ts'
+import { chooseProbers, startProbes } from './probe-application.ts'
+import { keepProbe } from './probe-scripts.ts'
+import { readTraffic } from './read-traffic.ts'
 import {
-  type Curve,
   KEEP_SECONDS,
-  readCurve,
   readWrites,
   startWriter,
   stopWriter,
@@ -27,6 +29,7 @@ const OTHER_DRILL_SECONDS = 3 * KEEP_SECONDS
 /** The requests of a drill over time, and what happened meanwhile. The report shows it. */
 export interface Course {
   requests?: NonNullable<Finding['requests']>
+  traffic?: Traffic
   readonly events: NonNullable<Finding['events']>
 }
 
@@ -37,44 +40,41 @@ export interface Writing {
   note(what: string, event?: RunEvent): void
 }
 
-interface WhileOptions extends Pick<WriterOptions, 'address' | 'balancer'> {
+export interface WhileOptions extends Pick<WriterOptions, 'address' | 'balancer'> {
   /** Filled in meanwhile. */
   readonly course: Course
+  /** Nodes that may be lost or cut off, so that they can't request the application. */
+  readonly victims?: readonly ClusterNode[]
+  /** What is measured, if it is no drill. */
+  readonly change?: string
 }
 
 /**
- * Writes to the API, and reads from it, while `measure` runs. Meanwhile no other run can start a drill.
+ * Writes to the API, reads from it, and requests the user's application, while `measure` runs. Meanwhile no other run can start a drill.
  * @param writer the server that does it
- * @throws UserError if another run has a drill on this cluster
+ * @throws UserError if another run has a drill on this cluster, or the application does not answer at the start
  */
 export async function whileWriting<Result>(
   context: CheckContext,
   writer: ClusterNode,
-  { course, ...options }: WhileOptions,
+  { course, victims = [], change, ...options }: WhileOptions,
   measure: (writing: Writing) => Promise<Result>,
 ): Promise<Result> {
   const run = String(context.clock.now())
-  const holder = { by: context.runUrl, process: processMark() }
+  const holder = { by: context.runUrl, process: processMark(), change }
   await awaitOtherDrill(context)
   const query = <Answer>(script: Script<Answer>) => queryAnyNode(context, script, [writer])
-  // The writer ends if its results are not read for a while. A single failed read does no harm.
+  const probers = context.probe ? chooseProbers(await context.nodes(), writer, victims) : []
+  const keepProbes = (seconds: number) => queryNodes(context, keepProbe(seconds), probers)
+  // Writer and probes end if they hear nothing of this run for a while. A single failed command does no harm.
   const keepAlive = setInterval(
-    () => void query(readWrites(0)).catch(() => undefined),
+    () => void Promise.allSettled([query(readWrites(0)), keepProbes(KEEP_SECONDS)]),
     (KEEP_SECONDS / 3) * 1000,
   )
   try {
     await startWrites(context, writer, { ...options, run, holder })
-    const { now } = await waitFor({
-      ...context,
-      what: 'writes to the API',
-      withinSeconds: 30,
-      next: 'Check the API server on the server that writes.',
-      probe: async (): Promise<Probe<Writes>> => {
-        const writes = await query(readWrites(0))
-        if (writes.accepted >= ENOUGH_WRITES) return { done: writes }
-        return { notYet: `${writes.accepted} of ${ENOUGH_WRITES} accepted` }
-      },
-    })
+    if (context.probe) await startProbes(context, context.probe, probers)
+    const { now } = await awaitPace(context, writer)
     const since = context.clock.now()
     try {
       return await measure({
@@ -85,40 +85,31 @@ export async function whileWriting<Result>(
         },
       })
     } finally {
-      course.requests = await readCurves((kind) => query(readCurve(kind, now)))
+      course.traffic = await readTraffic(context, { writer, probers, since: now })
+      course.requests = curvesOf(course.traffic, now)
     }
   } finally {
     clearInterval(keepAlive)
-    await stopWrites(context, writer, run)
+    // No drill has to follow a change, so the cluster is not reserved for one.
+    await Promise.allSettled([
+      stopWrites(context, writer, stopWriter(run, change ? 0 : KEEP_SECONDS)),
+      keepProbes(0),
+    ])
   }
 }
 
-const CURVES = { write: 'writes', read: 'reads', balancer: 'reads through the load balancer' } as const
-
-/** Without those that can't be read: the verdict doesn't depend on them. */
-async function readCurves(
-  query: (kind: keyof typeof CURVES) => Promise<Curve>,
-): Promise<NonNullable<Course['requests']>> {
-  const kinds = Object.keys(CURVES) as (keyof typeof CURVES)[]
-  const results = await Promise.allSettled(kinds.map(query))
-  return results.flatMap((result, at) => {
-    const kind = kinds[at]
-    if (result.status === 'rejected' || !kind) return []
-    const { stepSeconds, answered, failed, gaps = [] } = result.value
-    const isEmpty = [...answered, ...failed].every((count) => count === 0)
-    return isEmpty
-      ? []
-      : [
-          {
-            what: CURVES[kind],
-            stepSeconds,
-            answered,
-            failed,
-            gaps: gaps.map(([after, seconds]) => ({ after, seconds })),
-          },
-        ]
+const awaitPace = (context: CheckContext, writer: ClusterNode) =>
+  waitFor({
+    ...context,
+    what: 'writes to the API',
+    withinSeconds: 30,
+    next: `Check the API server of ${writer.name}, and the load balancer.`,
+    probe: async (): Promise<Probe<Writes>> => {
+      const writes = await queryAnyNode(context, readWrites(0), [writer])
+      if (writes.accepted >= ENOUGH_WRITES) return { done: writes }
+      return { notYet: `${writes.accepted} of ${ENOUGH_WRITES} accepted` }
+    },
   })
-}
 
 /** Another drill may also be why the API does not answer at first. */
 const startWrites = (context: CheckContext, writer: ClusterNode, options: WriterOptions) =>
@@ -137,12 +128,12 @@ const startWrites = (context: CheckContext, writer: ClusterNode, options: Writer
     },
   })
 
-async function stopWrites(context: CheckContext, writer: ClusterNode, run: string): Promise<void> {
+async function stopWrites(context: CheckContext, writer: ClusterNode, stop: Script<unknown>): Promise<void> {
   try {
-    await queryAnyNode(context, stopWriter(run, KEEP_SECONDS), [writer])
+    await queryAnyNode(context, stop, [writer])
   } catch (error) {
     context.log.warning(
-      `the writer of the drill could not be stopped, and will end by itself: ${describeError(error)}`,
+      `the test writes could not be stopped, and will end by themselves: ${describeError(error)}`,
     )
   }
 }

@@ -4,13 +4,13 @@ import { end } from '../checks/probes/answer-end.ts'
 import { EXPECTED_LEASES } from '../checks/probes/cluster-script.ts'
 import type { Script } from '../nodes/node-runner.ts'
 import { pythonFunction } from '../nodes/python-function.ts'
-import draw from '../nodes/scripts/drill-curve.py'
 import find from '../nodes/scripts/drill-find.sh'
 import sendRequests from '../nodes/scripts/drill-requests.py'
 import start from '../nodes/scripts/drill-writer.sh'
 import stop from '../nodes/scripts/drill-writer-stop.sh'
 import summarize from '../nodes/scripts/drill-writes.py'
 import readWritesBody from '../nodes/scripts/drill-writes.sh'
+import requestLoop from '../nodes/scripts/request-loop.py'
 
 export const CONFIG_MAP = 'rke2-action-drill'
 
@@ -56,6 +56,8 @@ const holder = z.object({
   by: z.string(),
   /** Its process; empty if unknown. */
   process: z.string(),
+  /** `upgrade` or `scale`, if it measures that instead of a drill. Then it only writes, and only through `balancer`. */
+  change: z.string().optional(),
 })
 type DrillHolder = z.output<typeof holder>
 
@@ -65,7 +67,7 @@ export interface WriterOptions {
   readonly holder: DrillHolder
   /** Address of a load balancer to write through, instead of the API of the writer's own server. */
   readonly address?: string | undefined
-  /** The load balancer to read through as well. */
+  /** The load balancer to write and read through as well. Without a name, the addresses are those of servers. */
   readonly balancer?: Pick<BalancerState, 'dnsName' | 'addresses'> | undefined
 }
 
@@ -77,10 +79,11 @@ export const startWriter = ({
   balancer,
 }: WriterOptions): Script<z.output<typeof started>> => ({
   name: 'drill-writer',
-  body: `${pythonFunction('send_requests', sendRequests)}${start}`,
+  body: `${pythonFunction('send_requests', requestLoop, sendRequests)}${start}`,
   settings: {
     RUN: run,
     HOLDER: JSON.stringify(by),
+    CHANGE: by.change ?? '',
     KEEP: String(KEEP_SECONDS),
     STALE: String(STALE_SECONDS),
     CONFIG_MAP,
@@ -101,25 +104,6 @@ export const readWrites = (since: number): Script<Writes> => ({
   body: `${pythonFunction('summarize', summarize)}${readWritesBody}`,
   settings: { SINCE: String(since), KEEP: String(KEEP_SECONDS) },
   answer: writes,
-  timeoutSeconds: 30,
-})
-
-const curve = z.object({
-  stepSeconds: z.number(),
-  answered: z.array(z.number()),
-  failed: z.array(z.number()),
-  /** When the longest times without a success began and how long they lasted, in seconds. */
-  gaps: z.array(z.tuple([z.number(), z.number()])).optional(),
-  end,
-})
-export type Curve = z.output<typeof curve>
-
-/** How requests of one kind went over time. Each kind is asked for by itself, because an answer has 2,500 bytes at most. */
-export const readCurve = (kind: 'write' | 'read' | 'balancer', since: number): Script<Curve> => ({
-  name: 'drill-curve',
-  body: `export DIR=$OWN_DATA/drill\n${pythonFunction('draw', draw)}draw >&3`,
-  settings: { KIND: kind, SINCE: String(since) },
-  answer: curve,
   timeoutSeconds: 30,
 })
 

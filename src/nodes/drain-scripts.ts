@@ -6,6 +6,7 @@ import etcdCall from './scripts/etcd-call.sh'
 import findLeaderBody from './scripts/find-leader.sh'
 import handOverLeadershipBody from './scripts/hand-over-leadership.sh'
 import leaveEtcdBody from './scripts/leave-etcd.sh'
+import setAsideMemberBody from './scripts/set-aside-member.sh'
 import tryKubectl from './scripts/try-kubectl.sh'
 import uncordonNodesBody from './scripts/uncordon-nodes.sh'
 
@@ -41,12 +42,13 @@ const uncordoned = z.object({ missing: z.string(), uncordoned: z.array(z.string(
  * Ends the cordon of those nodes that `drainNode` has cordoned. Runs on a server. `missing` says why the API was not ready for it; empty on
  * success.
  */
-export const uncordonNodes = (names: readonly string[]): Script<z.output<typeof uncordoned>> => ({
+export const uncordonNodes = (): Script<z.output<typeof uncordoned>> => ({
   name: 'uncordon-nodes',
   body: `${tryKubectl}\n${uncordonNodesBody}`,
-  settings: { NAMES: names.join(' '), MARK },
+  settings: { MARK },
   answer: uncordoned,
   timeoutSeconds: 120,
+  keepsProbes: true,
 })
 
 const handedOver = z.object({ led: z.boolean(), leader: z.string() })
@@ -79,4 +81,13 @@ export const findLeader = (): Script<{ address: string }> => ({
   settings: {},
   answer: z.object({ address: z.string() }),
   timeoutSeconds: 60,
+})
+
+/** Moves the database of a server aside if etcd has removed its member. `moved` is the new path, or empty. */
+export const setAsideMember = (): Script<{ moved: string }> => ({
+  name: 'set-aside-member',
+  body: setAsideMemberBody,
+  settings: {},
+  answer: z.object({ moved: z.string() }),
+  timeoutSeconds: 180,
 })

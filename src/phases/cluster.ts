@@ -3,8 +3,9 @@ import { bootstrapBeside } from './bootstrap-first-server.ts'
 import type { Context } from './context/context.ts'
 import { type Phase, runPhases } from './context/phase.ts'
 import { installCilium } from './install-cilium.ts'
-import { joinAgents } from './join-agents.ts'
+import { findSeed, joinAgents } from './join-agents.ts'
 import { joinServers } from './join-servers.ts'
+import { uncordonNodes } from './nodes/drain-node.ts'
 import { provisionNodes } from './provision-nodes.ts'
 import { finishRemovals } from './remove-nodes.ts'
 import { startOthers } from './start-others.ts'
@@ -17,8 +18,15 @@ const joinAll: Phase = {
     await runTogether(context, [
       (own) => runPhases([joinServers, installCilium], own),
       (own) => runPhases([joinAgents], own),
+      endCordons,
     ])
   },
+}
+
+/** A `scale` or `upgrade` that has stopped may have left a node cordoned. A new cluster has no stored settings, and no such node. */
+async function endCordons(context: Context): Promise<void> {
+  if (context.changes?.stored === undefined) return
+  await uncordonNodes(context, await findSeed(context, (await context.nodes()).servers))
 }
 
 /** Everything up to a working cluster; verify-ha proves that it is highly available. */

@@ -43,7 +43,8 @@ function warnAboutTaints({ spec, log }: Context): void {
   )
 }
 
-async function findSeed(context: Context, servers: readonly ClusterNode[]): Promise<ClusterNode> {
+/** A server whose API is ready. @throws UserError if there is none */
+export async function findSeed(context: Context, servers: readonly ClusterNode[]): Promise<ClusterNode> {
   const statuses = await probeServers(context, servers)
   const member = statuses.find(({ status }) => status.voter && !isDown(status))
   if (member) return member.node

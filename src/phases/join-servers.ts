@@ -1,10 +1,17 @@
-import { type EtcdMember, type JoinPlan, joinPlan, type ServerState } from '../cluster/machines/join-plan.ts'
+import {
+  type EtcdMember,
+  formerMembers,
+  type JoinPlan,
+  joinPlan,
+  type ServerState,
+} from '../cluster/machines/join-plan.ts'
 import { nodeOfMember } from '../cluster/state/etcd-member.ts'
 import type { ClusterNode } from '../cluster/state/nodes.ts'
 import { quorumOf } from '../cluster/state/quorum.ts'
 import { allOf } from '../kit/all-of.ts'
 import { UserError } from '../kit/errors.ts'
 import { nodesAre } from '../kit/events.ts'
+import { setAsideMember } from '../nodes/drain-scripts.ts'
 import { answersOf } from '../nodes/node-failure.ts'
 import { runTogether } from '../nodes/run-together.ts'
 import { removeMember, startServer } from '../nodes/scripts.ts'
@@ -32,7 +39,10 @@ export const joinServers: Phase = {
     const servers = all.filter(({ leaving }) => !leaving)
     if (!servers.length) throw noMachines(context.spec.clusterName)
     const stopped = servers.filter((server) => server.state !== 'running')
-    const states = await statesOf(context, servers)
+    const probed = await statesOf(context, servers)
+    const states = (await setAside(context, formerMembers(probed)))
+      ? await statesOf(context, servers)
+      : probed
     const plan = joinPlan(states, stopped, context.spec.join)
     if ('error' in plan) throw new UserError(plan.error, { hint: plan.hint })
     await restart(context, plan.start)
@@ -62,7 +72,7 @@ interface ProbedServer extends ServerState {
 }
 
 /** A server whose rke2-server keeps failing is still an etcd voter: it is waited for, not joined again. */
-async function statesOf(context: Context, servers: readonly ClusterNode[]): Promise<ProbedServer[]> {
+export async function statesOf(context: Context, servers: readonly ClusterNode[]): Promise<ProbedServer[]> {
   const statuses = await probeServers(context, servers)
   assertNoForeignData(statuses)
   return statuses.map(({ node, status }) => ({
@@ -73,6 +83,18 @@ async function statesOf(context: Context, servers: readonly ClusterNode[]): Prom
     mayRegister: mayRegister(status),
     members: status.members,
   }))
+}
+
+/** etcd never takes a removed member back, so its server has to join as a new one. @returns whether there was one */
+async function setAside({ runner, log }: Context, former: readonly ClusterNode[]): Promise<boolean> {
+  if (!former.length) return false
+  const answers = answersOf(await runner.run(setAsideMember(), former))
+  for (const [at, { moved }] of answers.entries())
+    if (moved)
+      log.warning(
+        `${former[at]?.name} was removed from etcd, as happens when its Node is deleted: it joins again, and its old data stays in ${moved}`,
+      )
+  return answers.some(({ moved }) => moved)
 }
 
 async function restart(context: Context, down: readonly ClusterNode[]): Promise<void> {

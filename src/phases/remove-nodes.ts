@@ -114,8 +114,7 @@ export const removeNodes = (drainSeconds: number): Phase => ({
 /** A run that was killed may have left the Node of a machine that it had terminated, or have drained one that stays now. */
 async function tidyNodes(context: Context, seed: ClusterNode): Promise<void> {
   await deleteGoneNodes(context, seed)
-  const { servers, agents } = await context.nodes()
-  await uncordonNodes(context, [...servers, ...agents], seed)
+  await uncordonNodes(context, seed)
 }
 
 /** Ends what an interrupted run has begun: a machine that was leaving can't simply stay. */

@@ -15,6 +15,8 @@ export function conclusionOf({ verdict, findings, topology }: Report): string {
     findings,
     ({ detail, skippedUntil }) => detail === NOT_CHOSEN || skippedUntil !== undefined,
   )
+  const change = conclusionOfChange(findings)
+  if (change) return change
   if (verdict === 'fail') {
     if (failed.length && findings.every(({ status, undecided }) => status !== 'fail' || undecided))
       return `could not be verified: ${failed.join(', ')}`
@@ -35,6 +37,20 @@ export function conclusionOf({ verdict, findings, topology }: Report): string {
     : `passed the selected checks (${servers} servers tolerate no more failures than ${servers - 1})`
 }
 
+/** The measurement of a change says nothing about the cluster as it is now. Undefined if other findings decide. */
+function conclusionOfChange(findings: readonly Finding[]): string | undefined {
+  const change = findings.find((finding) => finding.change)
+  if (!change || change.undecided) return undefined
+  const others = findings.filter((finding) => finding !== change)
+  if (change.status !== 'fail')
+    return others.length ? undefined : `passed the measurements during ${change.name}`
+  if (others.some(({ status }) => status === 'fail')) return undefined
+  return `${others.length ? 'passed its checks, but ' : ''}had a failure during ${change.name}`
+}
+
+/** The heading of a finding's figures. */
+export const figuresTitle = ({ name, change }: Finding): string => `${change ? 'During' : 'Drill'} ${name}`
+
 const namesOf = (findings: readonly Finding[], which: (finding: Finding) => boolean) =>
   findings.filter(which).map(({ name }) => name)
 
@@ -48,9 +64,10 @@ export function describeScope({ topology, rke2Version, region, seconds }: Report
   return `${pluralize(servers, 'server')} and ${pluralize(agents, 'agent')}, RKE2 ${rke2Version}, ${region}; checked in ${seconds.toFixed(0)} s.`
 }
 
-/** `3.4 s`, `120`. */
+/** `3.4 s`, `25 ms`, `120`. */
 export function formatFigure({ value, unit }: Finding['figures'][number]): string {
   if (unit === 'count') return String(value)
+  if (unit === 'ms' && value < 1000) return `${Math.round(value)} ms`
   return `${(unit === 'ms' ? value / 1000 : value).toFixed(1)} s`
 }
 

@@ -33,7 +33,7 @@ ${changes && html`<h2>${changesTitle(changes)}</h2><ul>${describeChanges(changes
 <h2>Topology</h2>
 ${topologyHtml(report)}
 ${startup && startupHtml(startup)}
-${drills.length > 0 && [html`<h2>Drills</h2>`, drills.map(drillHtml)]}
+${drills.length > 0 && [html`<h2>${drills.some(({ change }) => change) ? 'What users noticed' : 'Drills'}</h2>`, drills.map(drillHtml)]}
 ${connectionsHtml(report)}
 <h2>Checks and evidence</h2>
 <p class="dim bars">The bars show when each of them ran.</p>

@@ -1,6 +1,6 @@
 import { plain, table } from '../kit/markdown-table.ts'
 import { changesTitle, describeChanges } from './changes.ts'
-import { conclusionOf, describeScope, formatFigure, MAX_DETAIL, short } from './conclusion.ts'
+import { conclusionOf, describeScope, figuresTitle, formatFigure, MAX_DETAIL, short } from './conclusion.ts'
 import type { Finding, Report } from './report.ts'
 import { describeStartup, STARTUP_STEPS, type StartedNode, type Startup } from './startup.ts'
 
@@ -13,7 +13,9 @@ export function reportMarkdown(report: Report): string {
     findingsTable(report.findings),
     ...changesList(report),
     ...report.findings.filter(({ status }) => status === 'fail' || status === 'warn').map(problem),
-    ...report.findings.filter(({ kind, figures }) => kind === 'drill' && figures.length).map(drillFigures),
+    ...report.findings
+      .filter(({ kind, figures }) => kind === 'drill' && figures.length)
+      .map((finding) => drillFigures(figuresTitle(finding), finding)),
     topologyTable(report),
     ...(report.startup ? [startupTable(report.startup)] : []),
     evidence(report.findings),
@@ -55,9 +57,9 @@ const problem = ({ status, name, claim, detail, remedy }: Finding) =>
     `Expected: ${plain(claim)}  \nFound: ${plainDetail(detail)}  \n**What to do:** ${plainDetail(remedy ?? '')}`,
   ].join('\n\n')
 
-const drillFigures = ({ name, figures }: Finding) =>
+const drillFigures = (title: string, { figures }: Finding) =>
   [
-    `### Drill ${name}`,
+    `### ${title}`,
     figures.some(({ expected }) => expected)
       ? table(
           ['measured', { right: '' }, 'expected', 'guides say', 'because'],

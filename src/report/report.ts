@@ -75,6 +75,8 @@ const finding = z.object({
     .optional()
     .describe('Of `connectivity`: which nodes could not reach which; empty if all could.'),
   requests: z.array(requests).optional().describe('Of a drill: requests that it sent all the time.'),
+  requestLog: z.string().optional().describe('Of a drill: path of a CSV file with each of these requests.'),
+  change: z.boolean().optional().describe('Of a drill: it is the measurement during `upgrade` or `scale`.'),
   events: z.array(event).optional().describe('Of a drill: what happened meanwhile.'),
 })
 

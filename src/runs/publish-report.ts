@@ -1,5 +1,5 @@
 import { stat } from 'node:fs/promises'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import type { Kit } from '../kit/define-action.ts'
 import { UserError } from '../kit/errors.ts'
 import { compare } from '../report/changes.ts'
@@ -16,23 +16,18 @@ export interface ReportPaths extends ViewPaths {
   readonly 'compare-with'?: { readonly report: Report } | undefined
 }
 
-export type ReportOutput = 'verdict' | 'report-path' | 'html-path'
+export type ReportOutput = 'verdict' | 'report-path' | 'html-path' | 'requests-path'
+
+type ReportKit = Pick<Kit<ReportOutput>, 'log' | 'output' | 'summary' | 'tempDirectory'>
 
 /**
  * Writes a report to its files, the outputs, the job summary and the log, before it fails the step.
  * @throws UserError when the verdict is fail, or a file can't be written
  */
-export async function publishReport(
-  found: Report,
-  kit: Pick<Kit<ReportOutput>, 'log' | 'output' | 'summary' | 'tempDirectory'>,
-  paths: ReportPaths = {},
-): Promise<void> {
+export async function publishReport(found: Report, kit: ReportKit, paths: ReportPaths = {}): Promise<void> {
   const report = compare(found, paths['compare-with'])
   kit.output('verdict', report.verdict)
-  const { path, fault, page, faults } = await writeReport(report, kit, paths)
-  if (!fault) kit.output('report-path', path)
-  if (page) kit.output('html-path', page)
-  await kit.summary(reportMarkdown(report))
+  const { path, fault, faults } = await publishFiles(report, kit, paths)
   // It may have gone to /dev/stdout, which can't be read again.
   const isFile = !fault && (await stat(path)).isFile()
   logReport(report, kit.log, isFile)
@@ -46,6 +41,17 @@ export async function publishReport(
   throw new UserError(`${report.cluster} ${conclusionOf(report)}`, {
     hint: 'The findings above say why, and what to do.',
   })
+}
+
+/** Writes the files of a report and the job summary, and sets the outputs with their paths. */
+export async function publishFiles(report: Report, kit: ReportKit, paths: ReportPaths) {
+  const written = await writeReport(report, kit, paths)
+  const log = report.findings.find(({ requestLog }) => requestLog)?.requestLog
+  if (!written.fault) kit.output('report-path', written.path)
+  if (written.page) kit.output('html-path', written.page)
+  if (log) kit.output('requests-path', dirname(log))
+  await kit.summary(reportMarkdown(report))
+  return written
 }
 
 /** Writes the report as JSON, as a web page and, on request, as JUnit XML. @returns the paths, and the errors */

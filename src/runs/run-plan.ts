@@ -9,6 +9,7 @@ import { planCluster } from '../phases/plan/plan-cluster.ts'
 import { headlineOf, planMarkdown } from '../report/plan-markdown.ts'
 import { obstaclesOf } from '../report/plan-obstacles.ts'
 import { type CostOutput, reportCost } from './cost-estimate.ts'
+import { describePlanned, planSteps } from './plan-steps.ts'
 import { type Inputs, readRequest } from './read-spec.ts'
 
 export async function runPlan(
@@ -19,9 +20,10 @@ export async function runPlan(
   const { spec, requested } = readRequest(given, kit.log)
   const context = await keepSettings(openContext(spec, { ...kit, log }), requested)
   const planned = await planCluster(context)
+  const commands = await planSteps(context, requested)
   const { unapplied = [], movesEnd = false } = context.changes ?? {}
   const path = join(kit.tempDirectory, `plan-${planned.cluster}.json`)
-  await writeTextFile(path, `${JSON.stringify({ ...planned, unapplied, movesEnd }, null, 2)}\n`)
+  await writeTextFile(path, `${JSON.stringify({ ...planned, unapplied, movesEnd, commands }, null, 2)}\n`)
   kit.output('plan-path', path)
   kit.output('changes', String(planned.resources.filter(({ change }) => change === 'create').length))
   kit.output('obstacles', JSON.stringify(obstaclesOf(planned)))
@@ -30,6 +32,10 @@ export async function runPlan(
   if (movesEnd) log.notice(`ttl has changed: a run would move the expiry of ${spec.clusterName}`)
   for (const { kind, name, change, detail } of planned.resources)
     log.info(`${change.padEnd(6)} ${kind} ${name}: ${detail}`)
+  for (const lines of commands.map(describePlanned)) {
+    for (const line of lines) log.info(line)
+    await kit.summary(lines.map((line) => plain(line)).join('\n'))
+  }
   reportCost(planned.cost, { ...kit, log })
   for (const obstacle of obstaclesOf(planned)) log.warning(obstacle)
   log.info(headlineOf(planned))

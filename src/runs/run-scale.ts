@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import type { Kit } from '../kit/define-action.ts'
 import { pluralize } from '../kit/pluralize.ts'
 import type { Context } from '../phases/context/context.ts'
@@ -6,14 +7,17 @@ import { openContext } from '../phases/context/open-context.ts'
 import { assertClusterExists } from '../phases/known-clusters.ts'
 import { assertRemovable, planScale } from '../phases/remove-nodes.ts'
 import { describeScale, scaleCluster } from '../phases/scale.ts'
-import { withClusterLease } from './cluster-lease.ts'
 import { type ClusterOutput, withClusterOutputs } from './cluster-outputs.ts'
+import { measureChange } from './measure-change.ts'
+import { publishReport, type ReportOutput, type ReportPaths } from './publish-report.ts'
 import { type Inputs, readRequest } from './read-spec.ts'
+import type { TrafficInputs } from './traffic-inputs.ts'
+import { withLastingLease } from './with-lasting-lease.ts'
 
 /** Changes the size of a cluster, or only shows how. */
 export async function runScale(
-  inputs: Inputs & { 'drain-timeout': number; 'dry-run': boolean },
-  kit: Kit<ClusterOutput | 'steps'>,
+  inputs: Inputs & TrafficInputs & ReportPaths & { 'drain-timeout': number; 'dry-run': boolean },
+  kit: Kit<ClusterOutput | ReportOutput | 'steps'>,
 ): Promise<void> {
   const { 'drain-timeout': drainSeconds, 'dry-run': dryRun, ...given } = inputs
   const { spec, requested } = readRequest(given, kit.log)
@@ -29,15 +33,24 @@ export async function runScale(
         `${spec.clusterName} has ${pluralize(context.spec.servers, 'server')} and ${pluralize(context.spec.agents, 'agent')} already`,
       )
     kit.output('steps', JSON.stringify(steps))
-    return { context, plan }
+    return { context, plan, steps }
   }
   if (dryRun) {
     const { context, plan } = await open(openContext(spec, kit))
     assertRemovable(context, plan.faults)
     return
   }
-  await withClusterLease({ ...spec, teardown: 'never' }, kit, async (opened) => {
-    const { context, plan } = await open(opened)
-    await withClusterOutputs(context, kit, () => scaleCluster(context, plan, drainSeconds))
+  await withLastingLease(spec, kit, async (opened) => {
+    const { context, plan, steps } = await open(opened)
+    const work = () => withClusterOutputs(context, kit, () => scaleCluster(context, plan, drainSeconds))
+    if (!steps.length) return work()
+    if (!plan.seed || plan.faults.length) {
+      // It is repaired first, or refused.
+      kit.log.warning(`${spec.clusterName} is not healthy, so what its users notice is not measured`)
+      return work()
+    }
+    const paths = { 'report-path': inputs['report-path'] ?? join(kit.tempDirectory, 'scale-report.json') }
+    const change = { name: 'scale', writer: plan.seed, leaving: plan.remove, inputs, paths } as const
+    await publishReport(await measureChange(context, change, kit, work), kit, paths)
   })
 }

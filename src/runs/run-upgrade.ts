@@ -1,29 +1,25 @@
-import { describeSteps, type UpgradeStep, upgradePlan } from '../cluster/machines/upgrade-plan.ts'
-import { configChanges } from '../cluster/node-config/config-change.ts'
-import type { Role } from '../cluster/state/nodes.ts'
-import { compareVersions } from '../cluster/values/compare-versions.ts'
 import { deferAbort } from '../kit/defer-abort.ts'
 import type { Kit } from '../kit/define-action.ts'
-import { UserError } from '../kit/errors.ts'
-import { assertSettingsKnown } from '../phases/choose/assert-settings-known.ts'
 import type { Context } from '../phases/context/context.ts'
 import { keepSettings, storeSettings } from '../phases/context/keep-settings.ts'
 import { openContext } from '../phases/context/open-context.ts'
-import { resolveVersion } from '../phases/context/resolve-version.ts'
 import { withRunningVersions } from '../phases/context/running-versions.ts'
+import { findSeed } from '../phases/join-agents.ts'
 import { assertClusterExists } from '../phases/known-clusters.ts'
 import { uncordonNodes } from '../phases/nodes/drain-node.ts'
-import { readRunning } from '../phases/upgrade/running-nodes.ts'
+import { awaitRestarts } from '../phases/upgrade/await-settled.ts'
 import { prepareUpgrade, type Upgrade, upgradeNodes } from '../phases/upgrade/upgrade-nodes.ts'
-import type { Report } from '../report/report.ts'
+import { type Report, verdictOf } from '../report/report.ts'
 import { openApiAccess } from './api-access.ts'
-import { withClusterLease } from './cluster-lease.ts'
 import { type ClusterOutput, withClusterOutputs } from './cluster-outputs.ts'
+import { measureChange } from './measure-change.ts'
+import { describeUpgrade, planUpgrade } from './plan-upgrade.ts'
 import { publishReport, type ReportOutput } from './publish-report.ts'
 import { type Inputs, readRequest } from './read-spec.ts'
 import { runBeside } from './run-beside.ts'
 import { verifyCluster } from './verify-cluster.ts'
 import { type VerifyInputs, verifyOptions } from './verify-inputs.ts'
+import { withLastingLease } from './with-lasting-lease.ts'
 
 type UpgradeInputs = Inputs &
   VerifyInputs & {
@@ -41,7 +37,9 @@ export async function runUpgrade(inputs: UpgradeInputs, kit: UpgradeKit): Promis
   const open = async (opened: Context) => {
     await assertClusterExists(opened)
     const context = { ...(await keepSettings(opened, requested, { restarts: true })), log }
-    return { context, plan: await planUpgrade(context, inputs) }
+    const plan = await planUpgrade(context, inputs)
+    logSteps(context, plan)
+    return { context, plan }
   }
   if (inputs['dry-run']) {
     await open(openContext(spec, kit))
@@ -49,28 +47,28 @@ export async function runUpgrade(inputs: UpgradeInputs, kit: UpgradeKit): Promis
   }
   const deferred = deferAbort(kit.signal)
   const own = { ...kit, signal: deferred.signal }
-  await withClusterLease({ ...spec, teardown: 'never' }, own, async (opened) => {
+  await withLastingLease(spec, own, async (opened) => {
+    await awaitRestarts({ ...opened, log })
     const { context, plan } = await open(opened)
     const run = await withAccess(context, inputs.run, kit)
     await withClusterOutputs(context, own, async () => {
-      await endCordons(context)
-      if (!plan.steps.length) return run(() => Promise.resolve())
+      const writer = await findSeed(context, (await context.nodes()).servers)
+      // An upgrade that was killed may have left a cordon, or its last node unchecked.
+      await uncordonNodes(context, writer)
+      if (!plan.steps.length) return run(() => verify(context, inputs, own))
       await assertHealthy(context, inputs, own)
       await prepareUpgrade(context, plan)
       await run(async () => {
-        await upgradeNodes(context, plan, deferred)
-        await storeSettings(context)
-        await verify(await withRunningVersions(context), inputs, own)
+        const change = { name: 'upgrade', writer, inputs, paths: inputs } as const
+        const during = await measureChange(context, change, own, async () => {
+          await upgradeNodes(context, plan, deferred)
+          await storeSettings(context)
+        })
+        await verify(await withRunningVersions(context), inputs, own, during.findings)
       })
     })
     own.output('rke2-version', plan.version)
   })
-}
-
-/** Those of an upgrade that was killed. */
-async function endCordons(context: Context): Promise<void> {
-  const { servers, agents } = await context.nodes()
-  if (servers[0]) await uncordonNodes(context, agents, servers[0])
 }
 
 type Beside = (work: () => Promise<void>) => Promise<void>
@@ -89,57 +87,14 @@ async function withAccess(context: Context, command: string | undefined, kit: Up
   return (work) => runBeside(work, command, { ...kit, env: { ...kit.env, ...variables } })
 }
 
-/** What has to be done, which is logged. @throws UserError if RKE2 can't go to that version */
-async function planUpgrade(context: Context, inputs: UpgradeInputs): Promise<Upgrade> {
-  const { spec, log, changes } = context
-  const running = await readRunning(context)
-  const versions = running
-    .filter(({ node }) => node.role === 'server')
-    .map((one) => one.version)
-    .toSorted(compareVersions)
-  const [from = '', newest = from] = [versions[0], versions.at(-1)]
-  const version = inputs['rke2-version']
-    ? await resolveVersion({ ...spec, rke2Version: inputs['rke2-version'] }, log)
-    : newest
-  const { names: changed = [], former = spec } = changes?.restart ?? {}
-  const names = await certificateNames(context)
-  const asked = configChanges(former, spec, { from: version, to: version, names })
-  const hasNewSettings = (role: Role) =>
-    asked[role].keys.length > 0 || (role === 'server' && changed.includes('audit-policy'))
-  const plan = upgradePlan(
-    running.map((one) => ({ ...one, restart: inputs.restart || hasNewSettings(one.node.role) })),
-    version,
-  )
-  if ('error' in plan) throw new UserError(plan.error, { hint: plan.hint })
-  assertSettingsKnown(spec, version)
-  logSteps(context, plan.steps, version)
-  return {
-    running,
-    steps: plan.steps,
-    version,
-    config: configChanges(former, spec, { from, to: version, names }),
-  }
-}
-
-/** Besides `tls-san`. */
-async function certificateNames(context: Context): Promise<(string | undefined)[]> {
-  const [balancer, { servers }] = await Promise.all([context.balancer(), context.nodes()])
-  return [balancer?.host, ...servers.map(({ dnsName }) => dnsName)]
-}
-
-function logSteps({ spec, log, changes }: Context, steps: readonly UpgradeStep[], version: string): void {
-  if (!steps.length) {
-    log.notice(`nothing to upgrade: every node of ${spec.clusterName} runs RKE2 ${version}`)
+function logSteps({ spec, log, changes }: Context, plan: Upgrade): void {
+  if (!plan.steps.length) {
+    log.notice(`nothing to upgrade: every node of ${spec.clusterName} runs RKE2 ${plan.version}`)
     return
   }
   const names = changes?.restart?.names ?? []
-  const lines = [
-    'every check has to pass',
-    `a snapshot of etcd, and the download of RKE2 ${version}`,
-    ...describeSteps(steps),
-  ]
   if (names.length) log.info(`new settings: ${names.join(', ')}`)
-  for (const [at, line] of lines.entries()) log.info(`${at + 1}. ${line}`)
+  for (const [at, line] of describeUpgrade(plan).entries()) log.info(`${at + 1}. ${line}`)
 }
 
 /** @throws UserError with the findings, unless every check passes */
@@ -148,9 +103,17 @@ async function assertHealthy(context: Context, inputs: UpgradeInputs, kit: Upgra
   if (report.verdict !== 'pass') await publishReport(report, kit, inputs)
 }
 
-async function verify(context: Context, inputs: UpgradeInputs, kit: UpgradeKit): Promise<void> {
+/** @param during what was measured while the nodes were upgraded */
+async function verify(
+  context: Context,
+  inputs: UpgradeInputs,
+  kit: UpgradeKit,
+  during: Report['findings'] = [],
+): Promise<void> {
   const report = await findingsOf(context, inputs, kit)
-  await publishReport(report, { ...kit, log: kit.log.scoped('verify-ha') }, inputs)
+  const findings = [...report.findings, ...during]
+  const verdict = report.verdict === 'pass' ? verdictOf(findings) : report.verdict
+  await publishReport({ ...report, findings, verdict }, { ...kit, log: kit.log.scoped('verify-ha') }, inputs)
 }
 
 const findingsOf = (context: Context, inputs: UpgradeInputs, kit: UpgradeKit): Promise<Report> =>

@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import { loadChecks } from '../checks/all-checks.ts'
 import type { CheckContext } from '../checks/probes/check-context.ts'
 import { checkContextOf } from '../checks/probes/check-context-of.ts'
@@ -7,16 +8,20 @@ import { ifApplicable } from '../checks/verdict/if-applicable.ts'
 import { type KnownFailure, withKnownFailures } from '../checks/verdict/known-failures.ts'
 import { type Selection, selectChecks } from '../checks/verdict/select-checks.ts'
 import type { SkippedCheck } from '../checks/verdict/skipped-checks.ts'
-import type { MachineCounts } from '../cluster/state/nodes.ts'
+import type { ClusterNodes, MachineCounts } from '../cluster/state/nodes.ts'
 import { drillsOf, selectDrills } from '../drills/all-drills.ts'
 import type { Drill } from '../drills/drill.ts'
+import { evaluateTraffic } from '../drills/evaluate-traffic.ts'
 import { healKilledDrill } from '../drills/heal-killed-drill.ts'
 import { awaitOtherDrill } from '../drills/other-drill.ts'
 import { firstLineOf, UserError } from '../kit/errors.ts'
 import { redactSecrets } from '../nodes/redact-secrets.ts'
 import type { Context } from '../phases/context/context.ts'
 import { type Finding, NOT_CHOSEN, type Report, verdictOf } from '../report/report.ts'
+import { trafficCsv } from '../report/traffic.ts'
+import { writeText } from '../report/write-views.ts'
 import { runUndisturbed } from './run-undisturbed.ts'
+import type { TrafficOptions } from './traffic-inputs.ts'
 
 export interface VerifyOptions extends Selection {
   readonly knownFailures: readonly KnownFailure[]
@@ -26,6 +31,7 @@ export interface VerifyOptions extends Selection {
   readonly settleTime: number
   /** Seconds. */
   readonly longestWriteGap: number
+  readonly traffic?: TrafficOptions
   readonly conformance?: CheckContext['conformance']
   readonly connectivityTest?: CheckContext['connectivityTest']
   readonly cisImage?: CheckContext['cisImage']
@@ -72,8 +78,18 @@ export async function verifyWith(
   for (const drill of await selectDrills(drillsOf(options, servers.length)))
     findings.push({
       startedAfter: (context.clock.now() - startedAt) / 1000,
-      ...(await runDrill(context, drill, findings, options.longestWriteGap)),
+      ...(await runDrill(context, drill, findings, options)),
     })
+  return reportOf(context, { servers, agents }, findings, startedAt)
+}
+
+/** @param startedAt in ms since the epoch */
+export function reportOf(
+  context: CheckContext,
+  { servers, agents }: ClusterNodes,
+  findings: Finding[],
+  startedAt: number,
+): Report {
   return {
     version: 1,
     cluster: context.cluster,
@@ -98,23 +114,39 @@ async function runDrill(
   context: CheckContext,
   drill: Drill,
   findings: readonly Finding[],
-  longestWriteGap: number,
+  { longestWriteGap, traffic }: VerifyOptions,
 ): Promise<Finding> {
   const startedAt = context.clock.now()
   const verdict = notStarted(findings) ?? (await run())
-  return toFinding('drill', drill, verdict, (context.clock.now() - startedAt) / 1000)
+  return measuredFinding(context, { ...drill, verdict, startedAt }, traffic)
 
   async function run(): Promise<Verdict> {
     try {
       // It chooses its machines by the state of the cluster.
       await awaitOtherDrill(context)
-      return await drill.run(context, longestWriteGap)
+      return await drill.run({ ...context, probe: traffic?.probe }, longestWriteGap)
     } catch (error) {
       context.signal.throwIfAborted()
       const hint = error instanceof UserError ? error.hint : undefined
       return fail(`could not run: ${firstLineOf(error)}`, hint ?? 'Read the log above.')
     }
   }
+}
+
+/** The finding of a drill or a change, with what users have noticed meanwhile. Writes the raw log of its requests. */
+export async function measuredFinding(
+  { clock, log }: CheckContext,
+  { verdict, startedAt, ...drill }: Pick<Drill, 'name' | 'claim'> & { verdict: Verdict; startedAt: number },
+  options: TrafficOptions | undefined,
+): Promise<Finding> {
+  const { traffic } = verdict
+  const evaluated = traffic ? evaluateTraffic(verdict, traffic, options?.limits ?? {}) : verdict
+  const finding = toFinding('drill', drill, evaluated, (clock.now() - startedAt) / 1000)
+  if (!traffic || !options) return finding
+  const requestLog = join(options.directory, `${drill.name}.csv`)
+  const fault = await writeText(requestLog, trafficCsv(traffic))
+  if (fault) log.warning(fault)
+  return fault ? finding : { ...finding, requestLog }
 }
 
 /** Why a drill must not start on a cluster with these findings; undefined if it may. */

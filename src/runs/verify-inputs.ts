@@ -8,10 +8,11 @@ import { knownFailures } from '../checks/verdict/known-failures.ts'
 import { PROFILES } from '../checks/verdict/select-checks.ts'
 import { skippedChecks } from '../checks/verdict/skipped-checks.ts'
 import type { Fault } from '../cluster/settings/settings.ts'
-import { choice, duration, durationOrNone, list } from '../cluster/values/values.ts'
+import { choice, durationOrNone, list } from '../cluster/values/values.ts'
 import { DRILL_NAMES, NEEDS_PEERS } from '../drills/all-drills.ts'
 import { step } from '../kit/next-step.ts'
 import { reportFile } from '../report/report-file.ts'
+import { trafficInputs, trafficOptions } from './traffic-inputs.ts'
 import type { VerifyOptions } from './verify-cluster.ts'
 
 const oneOf = (names: readonly string[], kind: string) => (item: string) =>
@@ -72,9 +73,7 @@ export const verifyInputs = {
     .describe(
       'How long a failed check is retried, because a node may still be starting. 0s runs each check once. Load balancer targets that are still registering get the 5 minutes that AWS takes.',
     ),
-  'longest-write-gap': duration
-    .prefault('20s')
-    .describe('For drills: the longest time that writes to the API may fail.'),
+  ...trafficInputs,
   'report-path': z
     .string()
     .optional()
@@ -132,6 +131,9 @@ export const verifyFaults = (
     : []),
 ]
 
+export const hasDrills = ({ drills, profile }: Partial<VerifyInputs>): boolean =>
+  Boolean(drills?.length) || profile === 'full'
+
 /** What stops machines or pods on purpose. */
 const disturbances = ({ drills = [], profile, conformance }: Partial<VerifyInputs>): string[] => [
   ...(drills.length ? [`drills: ${drills.join(', ')}`] : []),
@@ -164,6 +166,7 @@ export function verifyOptions(
       mode: given['connectivity-test'] ?? 'smoke',
       directory: join(dirname(report), 'connectivity-test'),
     },
+    traffic: trafficOptions(given, { tempDirectory }),
     cisImage: given['cis-image'],
   }
 }

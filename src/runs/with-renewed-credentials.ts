@@ -1,11 +1,7 @@
-import { findBalancer } from '../balancers/find-balancer.ts'
-import { clusterNodes } from '../cluster/state/nodes.ts'
 import { hasIdentityToken } from '../github/identity-token.ts'
 import { anySignal } from '../kit/any-signal.ts'
 import { step } from '../kit/next-step.ts'
-import { findMachines } from '../machines/find-machines.ts'
 import { renewedClients } from '../nodes/session/renewed-clients.ts'
-import { ssmRunner } from '../nodes/ssm-runner.ts'
 import type { Context } from '../phases/context/context.ts'
 
 const CONSEQUENCE = `Once they expire, nothing waits for the tests, which continue in the cluster: then run ${step('verify-ha')} again.`
@@ -15,26 +11,16 @@ export async function withRenewedCredentials<Result>(
   context: Context,
   env: NodeJS.ProcessEnv,
   work: (context: Context) => Promise<Result>,
+  consequence = CONSEQUENCE,
 ): Promise<Result> {
-  const { spec, clock, log } = context
+  const { clock, log } = context
   const over = new AbortController()
   const signal = anySignal(context.signal, over.signal)
   if (env['AWS_SESSION_TOKEN'] && !hasIdentityToken(env))
-    log.notice(`without the permission id-token: write, this job can’t renew its credentials. ${CONSEQUENCE}`)
-  const clients = renewedClients(context.aws.region, { env, log, clock, signal, consequence: CONSEQUENCE })
+    log.notice(`without the permission id-token: write, this job can’t renew its credentials. ${consequence}`)
+  renewedClients(context.aws.region, { env, log, clock, signal, consequence })
   try {
-    return await work({
-      ...context,
-      get aws() {
-        return clients()
-      },
-      runner: {
-        run: (script, nodes, stop) =>
-          ssmRunner({ ssm: clients().ssm, clock, signal: context.signal }).run(script, nodes, stop),
-      },
-      nodes: async () => clusterNodes(await findMachines(clients(), spec.clusterName)),
-      balancer: () => findBalancer(clients(), spec.clusterName),
-    })
+    return await work(context)
   } finally {
     over.abort()
   }

@@ -1,3 +1,4 @@
+import { gzipSync } from 'node:zlib'
 import type { CheckContext } from '../../src/checks/probes/check-context.ts'
 import type { ClusterNodes } from '../../src/cluster/state/nodes.ts'
 import type { Clock } from '../../src/kit/clock.ts'
@@ -298,7 +299,7 @@ export const answersOf =
         leases: [{ name: 'kube-scheduler', idleMs: 16_200 }],
         end: true,
       }),
-      'drill-curve': () => ({ stepSeconds: 1, answered: [9, 0, 8], failed: [0, 2, 0], end: true }),
+      'request-log': () => packedLog('100 write ok 9 1\n200 write ok 9 2\n250 end\n'),
       'save-snapshot': () => ({ end: true }),
       'drill-writer-stop': () => ({ end: true }),
     }
@@ -307,3 +308,6 @@ export const answersOf =
 
 /** The same with 3 servers and 3 agents. */
 export const healthy: Reply = answersOf(aCluster(3, 3))
+
+/** The answer of a node with this log of requests. */
+export const packedLog = (text: string) => ({ parts: 1, part: gzipSync(text).toString('base64'), end: true })

@@ -3,8 +3,9 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { createServer, type RequestListener, type Server } from 'node:https'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { json } from 'node:stream/consumers'
 import { afterEach, beforeEach, expect, test } from '@jest/globals'
-import { findDrill, readCurve, readWrites, startWriter, stopWriter } from '../../src/drills/writer-scripts.ts'
+import { findDrill, readWrites, startWriter, stopWriter } from '../../src/drills/writer-scripts.ts'
 import { runScript } from '../checks/run-script.ts'
 
 let home: string
@@ -63,26 +64,6 @@ test.each([
     expect(await summaryOf(9000)).toMatchObject({ electionMs: null, leases: [] })
   },
 )
-
-test('a curve has one number per second, and fits into an answer, however long the drill was', async () => {
-  noted('1000 write ok\n1100 read ok\n1200 write ok\n2500 write no\n4100 write ok\n')
-  expect((await runScript(readCurve('write', 1000), {}, home)).answer).toMatchObject({
-    stepSeconds: 1,
-    answered: [2, 0, 0, 1],
-    failed: [0, 1, 0, 0],
-    gaps: [[0.2, 2.9]],
-  })
-  // Each second has a success, and yet there was none for 1.2 s.
-  noted('1000 write ok\n1700 write ok\n2900 write ok\n3000 write ok\n')
-  expect((await runScript(readCurve('write', 1000), {}, home)).answer).toMatchObject({
-    answered: [2, 1, 1],
-    gaps: [[0.7, 1.2]],
-  })
-  noted(Array.from({ length: 9000 }, (_, at) => `${at * 100} write ok\n`).join(''))
-  const { answer, bytes } = await runScript(readCurve('write', 0), {}, home)
-  expect(answer.answered.slice(0, 3)).toEqual([50, 50, 50])
-  expect(bytes).toBeLessThan(2_400)
-})
 
 /** A server with its own certificate, and the files of RKE2 that the writer reads. */
 function createCredentials() {
@@ -230,6 +211,42 @@ test('a server whose own API hangs is no outage while the load balancer passes w
   }
 }, 60_000)
 
+test('of numbered writes, only the one that was accepted and then forgotten is lost', async () => {
+  // As after many writes.
+  const data = new Map(Array.from({ length: 60 }, (_, at) => [String(at + 1), '']))
+  const api = createServer(createCredentials(), async (request, response) => {
+    const patch = request.method === 'PATCH' ? (await json(request)).data : {}
+    if ('62' in patch) return response.writeHead(500).end()
+    for (const [key, value] of Object.entries(patch)) value === null ? data.delete(key) : data.set(key, value)
+    response.end(JSON.stringify({ data: Object.fromEntries(data) }))
+    data.delete('63')
+  })
+  await listen(api, 6443, '127.0.0.78')
+  const balancer = { dnsName: '', addresses: ['127.0.0.78'] }
+  const script = startWriter({
+    run: 'one',
+    holder: { ...holder, change: 'upgrade' },
+    address: '127.0.0.78',
+    balancer,
+  })
+  try {
+    await runScript(
+      { ...script, body: script.body.replace('count(1)', 'count(61)') },
+      { kubectl: kubectl() },
+      home,
+    )
+    const log = await eventually(
+      async () => readFileSync(join(home, 'own/drill/requests'), 'utf8'),
+      (text) => text.includes(' 68 to ') && text.includes('lost'),
+    )
+    expect(log.match(/write lost.*/g)).toEqual(['write lost 0 63'])
+    expect(data.has('1')).toBe(false)
+  } finally {
+    await runScript(stopWriter('one', 0), { kubectl: kubectl() }, home)
+    api.close()
+  }
+}, 60_000)
+
 test('a writer that nobody stops, as after a cancel, deletes its ConfigMap, but not that of another drill', async () => {
   const credentials = createCredentials()
   const requests: string[] = []
@@ -259,7 +276,7 @@ test('a writer that nobody stops, as after a cancel, deletes its ConfigMap, but 
   } finally {
     api.close()
   }
-})
+}, 60_000)
 
 test('the writer of a killed run is replaced', async () => {
   createCredentials()

@@ -61,6 +61,8 @@ export function nodeAnswer(machines: Machines, command: RecordedCommand): Record
       return json({ missing: '', deleted: [] })
     case 'other-nodes':
       return json({ missing: '', others: [] })
+    case 'set-aside-member':
+      return json({ moved: '' })
     case 'find-leader':
       return json({ address: '' })
     case 'uncordon-nodes':

@@ -4,6 +4,7 @@ import type { Context } from '../../src/phases/context/context.ts'
 import { runPhases } from '../../src/phases/context/phase.ts'
 import { planScale } from '../../src/phases/remove-nodes.ts'
 import { describeScale, scaleCluster } from '../../src/phases/scale.ts'
+import { planSteps } from '../../src/runs/plan-steps.ts'
 import { recordedCluster } from './recorded-cluster.ts'
 
 const answer = (value: unknown) => ({ exitCode: 0, stdout: `${JSON.stringify(value)}\n` })
@@ -113,6 +114,8 @@ test('nothing changes if another server is not healthy, or a pod can’t leave',
   await expect(scaleTo(await nextRun({ agents: 1 }), 1)).rejects.toThrow(
     /pr-42-agent-2 is cordoned, but not drained after 1 s: shop\/web-1 \(its budget\)/,
   )
+  await runPhases(clusterPhases, await nextRun())
+  expect(machines.ran.join()).toContain('uncordon-nodes')
   await expect(scale({ agents: 0 })).rejects.toThrow(
     /leaves no node for pods, as the servers have the taint Crit/,
   )
@@ -127,4 +130,25 @@ test('nothing changes if another server is not healthy, or a pod can’t leave',
   )
   expect(machines.ran.join()).not.toContain('drain-node')
   expect(await names()).toHaveLength(5)
+}, 90_000)
+
+test('plan has the steps of scale, of upgrade and of a repair, and changes nothing', async () => {
+  const { machines, nextRun, ran } = await setUp({ servers: 1, agents: 2 })
+  const stepsOf = async (chosen: Record<string, unknown>, nodes: string[]) => {
+    const names = nodes.map((name) => [`pr-42-${name}`])
+    machines.answers['running-nodes'] = () =>
+      answer({ leads: true, groups: [{ version: 'v1.35.4+rke2r1', names }] })
+    return planSteps(await nextRun(chosen), { chosen, names: [] })
+  }
+  const all = ['server-1', 'agent-1', 'agent-2']
+  expect(await stepsOf({}, all)).toEqual([])
+  expect(await stepsOf({ agents: 1, 'rke2-version': 'v1.36.6+rke2r1' }, all)).toEqual([
+    { command: 'scale', steps: [expect.stringMatching(/^remove pr-42-agent-2/)] },
+    { command: 'upgrade', steps: expect.arrayContaining(['pr-42-server-1', 'pr-42-agent-2, drained first']) },
+  ])
+  expect(await stepsOf({ 'rke2-version': 'v1.36.6+rke2r1' }, all.slice(0, 2))).toEqual([
+    { command: 'up', steps: [expect.stringMatching(/deleted Node.* pr-42-agent-2$/)] },
+    { command: 'upgrade', steps: [], fault: expect.stringMatching(/pr-42-agent-2: not registered/) },
+  ])
+  expect(ran()).toEqual([])
 }, 90_000)

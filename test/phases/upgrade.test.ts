@@ -132,10 +132,10 @@ test('a server that does not come back stops the upgrade there, and is named wit
 })
 
 test('a full disk stops the upgrade before any node restarts', async () => {
-  const full = { output: 'curl: (23) Failure writing output to destination\nNo space left on device' }
+  const full = { output: 'curl: (23) Failure writing output to destination\ncannot download rke2.tar.gz' }
   const { restarted, error } = await upgrade({ 'download-rke2': only('a-agent-2', full, { version: NEW }) })
   expect(restarted).toEqual([])
-  expect(error).toMatch(/a-agent-2 failed.*\n.*\n.*No space left on device/)
+  expect(error).toMatch(/a-agent-2 failed.*the disk is full/)
 })
 
 test('a PodDisruptionBudget that blocks stops the upgrade there, and the agent takes pods again', async () => {

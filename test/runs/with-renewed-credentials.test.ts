@@ -15,8 +15,11 @@ const contextFor = (kit) => openContext(readSpec({ 'cluster-name': 'pr-42' }), k
 
 test('the clients of work that takes hours get new credentials', async () => {
   const { kit, lines } = stepKit()
-  const token = await withRenewedCredentials(contextFor(kit), process.env, async (context) => {
-    const current = async () => (await context.aws.ssm.config.credentials()).sessionToken
+  // As that of the lease, it is in use before.
+  const { ssm } = contextFor(kit).aws
+  await ssm.config.credentials()
+  const token = await withRenewedCredentials(contextFor(kit), process.env, async () => {
+    const current = async () => (await ssm.config.credentials()).sessionToken
     while ((await current()) === 'old token') await new Promise((resolve) => setTimeout(resolve, 20))
     return current()
   })

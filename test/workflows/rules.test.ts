@@ -52,8 +52,9 @@ describe('every job', () => {
     expect(permissions).toBeDefined()
   })
 
-  test.each(jobs.filter(([, job]) => !job.uses))('%s has a timeout', (_, { 'timeout-minutes': limit }) => {
-    expect(limit).toBeLessThanOrEqual(55)
+  test.each(jobs.filter(([, job]) => !job.uses))('%s has a timeout', (_, job) => {
+    // Credentials last an hour, unless the action renews them.
+    expect(job['timeout-minutes']).toBeLessThanOrEqual(usesOneOf(job, /actions\/upgrade/) ? 360 : 55)
   })
 
   // Otherwise GitHub rejects the whole run, even if the job would be skipped.

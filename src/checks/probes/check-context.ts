@@ -26,6 +26,8 @@ export interface CheckContext {
   readonly connectivityTest?: { readonly mode: ConnectivityTestMode; readonly directory: string } | undefined
   /** Image of kube-bench, if not the usual one. */
   readonly cisImage?: string | undefined
+  /** URL of the user's application, which drills request all the time. */
+  readonly probe?: string | undefined
   readonly runner: NodeRunner
   readonly clock: Clock
   readonly log: Log

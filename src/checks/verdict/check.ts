@@ -1,4 +1,5 @@
 import type { Finding } from '../../report/report.ts'
+import type { Traffic } from '../../report/traffic.ts'
 import type { Facts } from '../probes/facts.ts'
 
 /**
@@ -41,6 +42,8 @@ interface Details extends Partial<Pick<Finding, 'unreached' | 'requests' | 'even
   /** The facts behind it, one per line. */
   readonly evidence?: readonly string[]
   readonly figures?: readonly Figure[]
+  /** Of a drill: every request that it has sent. */
+  readonly traffic?: Traffic
   /** Other warnings for the log, such as outdated settings of the check. */
   readonly notes?: readonly string[]
 }

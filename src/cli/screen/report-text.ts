@@ -1,7 +1,13 @@
 import { styleText } from 'node:util'
 import { pluralize } from '../../kit/pluralize.ts'
 import { changesTitle, describeChanges } from '../../report/changes.ts'
-import { conclusionOf, describeExpected, describeScope, formatFigure } from '../../report/conclusion.ts'
+import {
+  conclusionOf,
+  describeExpected,
+  describeScope,
+  figuresTitle,
+  formatFigure,
+} from '../../report/conclusion.ts'
 import { type Finding, NOT_CHOSEN, type Report } from '../../report/report.ts'
 import { wrap } from './wrap.ts'
 
@@ -46,7 +52,8 @@ function findingLines(findings: readonly Finding[], width: number): string {
 }
 
 /** What is expected stands below a number if it does not fit beside it. */
-function drillLines({ name, figures }: Finding, width: number): string {
+function drillLines(finding: Finding, width: number): string {
+  const { figures } = finding
   const columns = alignColumns(figures.map((figure) => [figure.name, formatFigure(figure)])).split('\n')
   const indent = longest(columns) + 2
   const lines = figures.map((figure, at) => {
@@ -56,7 +63,7 @@ function drillLines({ name, figures }: Finding, width: number): string {
       ? `${column.padEnd(indent)}${expected}`
       : [column, ...wrap(expected, width - 6)].join('\n      ')
   })
-  return `  ${styleText('bold', `Drill ${name}`)}\n${lines.join('\n')}`
+  return `  ${styleText('bold', figuresTitle(finding))}\n${lines.join('\n')}`
 }
 
 const changeLines = (report: Report, width: number) =>

@@ -12,7 +12,8 @@ interface KnownMessage extends Cause {
 // before the errors that follow from it.
 export const KNOWN_MESSAGES: readonly KnownMessage[] = [
   {
-    pattern: /no space left on device|disk quota exceeded/i,
+    // curl only says that it could not write.
+    pattern: /no space left on device|disk quota exceeded|curl: \(23\)/i,
     cause: 'the disk is full',
     change: 'increase volume-size, or free space below /var/lib/rancher',
   },

@@ -89,6 +89,17 @@ export function joinPlan(
   }
 }
 
+/** Servers with data that a healthy etcd does not have as members: somebody may have deleted their Nodes. */
+export function formerMembers(states: readonly ServerState[]): ClusterNode[] {
+  const addresses = states
+    .filter(({ member }) => member)
+    .flatMap(({ members }) => members.map(({ address }) => address))
+  if (!addresses.length) return []
+  return states
+    .filter(({ node, member, empty }) => !member && !empty && !addresses.includes(node.privateIp))
+    .map(({ node }) => node)
+}
+
 function wavesOf(joining: readonly ClusterNode[], join: 'parallel' | 'serial'): ClusterNode[][] {
   if (!joining.length) return []
   return join === 'serial' ? joining.map((node) => [node]) : [[...joining]]

@@ -1,12 +1,12 @@
-# Sends requests to the API in the background, and logs their results, until the time in the file `until`.
-import calendar, http.client, itertools, json, os, socket, ssl, threading, time
+# Sends requests to the API in the background, and logs their results. Runs after request-loop.py.
+import calendar, itertools
 
-DIR, TIMEOUT, PAUSE = os.environ['DIR'], float(os.environ['REQUEST_TIMEOUT']), float(os.environ['PAUSE'])
+TIMEOUT, PAUSE = float(os.environ['REQUEST_TIMEOUT']), float(os.environ['PAUSE'])
 ADDRESS, BALANCER = os.environ['ADDRESS'], os.environ['BALANCER']
 CONFIG_MAP = '/api/v1/namespaces/kube-system/configmaps/' + os.environ['CONFIG_MAP']
 LEASES = '/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/'
 ETCD = os.environ['RKE2_DATA'] + '/server/tls/etcd/'
-BALANCER_PERIOD, BALANCER_TIMEOUT = 0.1, 3
+BALANCER_TIMEOUT = 3
 
 def identity(authority, certificate, key):
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
@@ -16,12 +16,8 @@ def identity(authority, certificate, key):
 
 admin = identity(*(DIR + '/' + name for name in ('certificate-authority-data', 'client-certificate-data', 'client-key-data')))
 etcd = identity(*(ETCD + name for name in ('server-ca.crt', 'client.crt', 'client.key')))
-log = os.open(DIR + '/requests', os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o600)
 
-def note(*words):
-    os.write(log, (' '.join([str(round(time.time() * 1000)), *words]) + '\n').encode())
-
-def request(method, path, body=None, address=ADDRESS, name=None, port=6443, context=admin, timeout=TIMEOUT):
+def request(method, path, body=None, address=ADDRESS, name=None, port=6443, context=admin, timeout=TIMEOUT, if_missing=None):
     """The JSON of the answer, or None. Each request has a connection of its own, as those of new clients have."""
     started = time.monotonic()
     connection = http.client.HTTPConnection(name or address, port)
@@ -31,27 +27,50 @@ def request(method, path, body=None, address=ADDRESS, name=None, port=6443, cont
         connection.request(method, path, body, {'Content-Type': 'application/merge-patch+json'} if body else {})
         answer = connection.getresponse()
         text = answer.read()
+        if answer.status == 404:
+            return if_missing
         return json.loads(text) if answer.status == 200 and time.monotonic() - started < timeout else None
     except (OSError, ValueError, http.client.HTTPException):
         return None
     finally:
         connection.close()
 
-def write():
-    body = json.dumps({'data': {'at': str(round(time.time()))}})
-    note('write', 'ok' if request('PATCH', CONFIG_MAP, body) else 'no')
+# The ConfigMap keeps only so many numbers, as etcd stores all of it again for each write.
+KEPT = 50
+numbers, lock = itertools.count(1), threading.Lock()
+# Accepted writes that it must have; those to delete from it; and the highest that ever was among these.
+kept, spent, floor = set(), [], 0
 
-def read():
-    note('read', 'ok' if request('GET', CONFIG_MAP) else 'no')
+def write(address=ADDRESS, **route):
+    """Adds a key with the next number. The answer has all keys, so it shows whether those that were accepted before are still there."""
+    global kept, spent, floor
+    with lock:
+        number, expected = next(numbers), set(kept)
+        data = {'at': str(round(time.time())), str(number): '', **{str(one): None for one in spent}}
+    started = time.monotonic()
+    answer = request('PATCH', CONFIG_MAP, json.dumps({'data': data}), address, if_missing={}, **route)
+    note_request('write', answer, started, number, 'to', address)
+    if answer is None:
+        return
+    present = {int(key) for key in answer.get('data', {}) if key.isdigit()}
+    with lock:
+        for lost in sorted((expected & kept) - present):
+            note('write', 'lost', 0, lost)
+            kept.remove(lost)
+        if answer:
+            kept.add(number)
+        spent = sorted(present)[:-KEPT]
+        floor = max([floor, *spent])
+        kept = {one for one in kept if one > floor}
 
-def write_through(address):
-    """One server whose API hangs is no outage: a write counts if any of them accepts it."""
-    body = json.dumps({'data': {'at': str(round(time.time()))}})
-    if request('PATCH', CONFIG_MAP, body, address=address, name=BALANCER, timeout=BALANCER_TIMEOUT):
-        note('write', 'ok')
+def read(kind='read', **route):
+    started = time.monotonic()
+    note_request(kind, request('GET', CONFIG_MAP, **route), started)
 
-def read_through(address):
-    note('balancer', 'ok' if request('GET', CONFIG_MAP, address=address, name=BALANCER, timeout=BALANCER_TIMEOUT) else 'no')
+def through_balancer(period, action, **arguments):
+    """Takes turns between its addresses, or without a load balancer between those of the servers."""
+    addresses = itertools.cycle(os.environ['ADDRESSES'].split() or [BALANCER])
+    start(at_rate, period, lambda: action(address=next(addresses), name=BALANCER, timeout=BALANCER_TIMEOUT, **arguments))
 
 def seconds(stamp):
     """Seconds since the epoch, of a time such as 2026-01-02T03:04:05.678901Z."""
@@ -78,10 +97,6 @@ def watch_leader():
         note('leader', leader)
         seen['leader'] = leader
 
-def is_over():
-    with open(DIR + '/until') as file:
-        return time.time() > float(file.read() or 'inf')
-
 def owner():
     """The id of the ConfigMap, which another drill may have replaced."""
     return (request('GET', CONFIG_MAP) or {}).get('metadata', {}).get('uid')
@@ -91,34 +106,25 @@ def repeat(pause, action, *arguments):
         action(*arguments)
         time.sleep(pause)
 
-def start(action, *arguments):
-    threading.Thread(target=action, args=arguments, daemon=True).start()
+def watch_drill():
+    start(repeat, PAUSE, write)
+    start(repeat, PAUSE, read)
+    start(repeat, 0.2, watch_leader)
+    for lease in os.environ['LEASES'].split():
+        start(repeat, 1, watch_lease, lease)
+    if BALANCER:
+        through_balancer(0.1, read, kind='balancer')
+        # One server whose API hangs is no outage: a write counts if any of them accepts it.
+        through_balancer(0.5, write)
 
-def ask_balancer():
-    """At a steady rate, however long the answers take. Two writes a second are enough to see that there is no outage."""
-    for turn, address in enumerate(itertools.cycle(os.environ['ADDRESSES'].split() or [BALANCER])):
-        start(read_through, address)
-        if turn % 5 == 0:
-            start(write_through, address)
-        time.sleep(BALANCER_PERIOD)
-
-child = os.fork()
-if child:
-    with open(DIR + '/pid', 'w') as file:
-        file.write(str(child))
-    os._exit(0)
-# Otherwise Run Command would wait for it, and end it.
-os.setsid()
+detach()
 own = owner()
-start(repeat, PAUSE, write)
-start(repeat, PAUSE, read)
-start(repeat, 0.2, watch_leader)
-for lease in os.environ['LEASES'].split():
-    start(repeat, 1, watch_lease, lease)
-if BALANCER:
-    start(ask_balancer)
-while not is_over():
-    time.sleep(1)
+# A change may take hours, and restarts this server too.
+if os.environ['CHANGE']:
+    through_balancer(0.2, write)
+else:
+    watch_drill()
+wait_until_over()
 # Nobody has stopped it, as after a cancel. The pod of the drill is deleted with its ConfigMap.
 if own and owner() == own:
     request('DELETE', CONFIG_MAP)

@@ -9,7 +9,7 @@ except OSError:
     entries = []
 
 def accepted(kind):
-    return [at for at, *words in entries if words == [kind, 'ok']]
+    return [at for at, *words in entries if words[:2] == [kind, 'ok']]
 
 def summary(kind):
     """The longest gap is the one between two accepted requests, or since the last one, as they may still be failing."""
@@ -17,7 +17,7 @@ def summary(kind):
     ends = times[1:] + ([now] if os.environ['RUNNING'] else [])
     return {
         'accepted': sum(at >= since for at in times),
-        'refused': sum(at >= since and words == [kind, 'no'] for at, *words in entries),
+        'refused': sum(at >= since and words[:2] == [kind, 'no'] for at, *words in entries),
         'longestGapMs': max([end - start for start, end in zip(times, ends) if end >= since], default=0),
     }
 

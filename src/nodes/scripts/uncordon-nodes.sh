@@ -1,9 +1,8 @@
 # shellcheck shell=bash
-# Lets pods be scheduled again on those of the nodes NAMES that drain-node.py has cordoned. Included after try-kubectl.sh.
-: "${NAMES:?}" "${MARK:?}"
-read -ra names <<<"$NAMES"
+# Lets pods be scheduled again on the nodes that drain-node.py has cordoned. Included after try-kubectl.sh.
+: "${MARK:?}"
 try_kubectl get node -l "$MARK" -o name
-mapfile -t marked < <(grep -Fxf <(printf 'node/%s\n' "${names[@]}") <<<"${output:-}" | cut -d / -f 2)
+mapfile -t marked < <(sed -n 's|^node/||p' <<<"${output:-}")
 if [ "${#marked[@]}" -gt 0 ]; then
   try_kubectl uncordon "${marked[@]}"
   try_kubectl label node "${marked[@]}" "$MARK-"

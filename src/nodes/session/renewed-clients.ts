@@ -24,12 +24,11 @@ export function renewedClients(
     consequence = 'Once they expire, a lost connection to the API can’t be restored. Run configure-aws-credentials and the kubeconfig action again before that.',
   }: { env: NodeJS.ProcessEnv; log: Log; clock: Clock; signal: AbortSignal; consequence?: string },
 ): () => AwsClients {
-  let clients = awsClients(region)
+  const clients = awsClients(region)
   const renew = async () => {
     const role = jobRoleOf(await callerIdentity(clients.sts))
     if (!role) return
     await renewCredentials(clients.sts, role, env)
-    clients = awsClients(region)
   }
   const keepRenewing = async () => {
     while (!signal.aborted) {

@@ -7,7 +7,7 @@ import { answersOf } from '../../nodes/node-failure.ts'
 import type { Context } from '../context/context.ts'
 import { secondsToProbe } from './await-nodes.ts'
 import { summarizeNames } from './await-ready.ts'
-import { runForNames } from './nodes-by-name.ts'
+import { runOnServer } from './nodes-by-name.ts'
 
 type Reach = Pick<Context, 'runner' | 'clock' | 'log' | 'signal'>
 
@@ -63,16 +63,10 @@ export async function drainNode(
 }
 
 /** Lets pods be scheduled again on those nodes that `drainNode` has cordoned, also in an earlier run. @param seed a server whose API is ready */
-export async function uncordonNodes(
-  context: Context,
-  nodes: readonly Pick<ClusterNode, 'name'>[],
-  seed: ClusterNode,
-): Promise<void> {
-  const done = await runForNames(
-    context,
-    nodes.map(({ name }) => name),
-    { what: 'end of the cordon', seed, script: uncordonScript },
-  )
-  const names = done.flatMap(({ uncordoned }) => uncordoned)
+export async function uncordonNodes(context: Context, seed: ClusterNode): Promise<void> {
+  const { uncordoned: names } = await runOnServer(context, uncordonScript(), {
+    what: 'end of the cordon',
+    seed,
+  })
   if (names.length) context.log.info(`pods may run again on ${summarizeNames(names)}`)
 }

@@ -6,7 +6,7 @@ import { waitFor } from '../../kit/wait-for.ts'
 import { answersOf } from '../../nodes/node-failure.ts'
 import { awaitSettled } from '../../nodes/upgrade-scripts.ts'
 import type { Context } from '../context/context.ts'
-import { awaitJoined, secondsToProbe } from '../nodes/await-nodes.ts'
+import { awaitJoined, isDown, isUp, probeServers, secondsToProbe } from '../nodes/await-nodes.ts'
 import { summarizeNames } from '../nodes/await-ready.ts'
 
 /**
@@ -24,6 +24,17 @@ export async function awaitCalm(
   await allOf(servers.map((server) => awaitJoined(context, server)))
   await awaitNodes(context, nodes, { version, seed })
   await awaitTargets(context)
+}
+
+// RKE2 v1.35.0 needed 67 s.
+const RESTART_SECONDS = 180
+
+/** Waits for a server that an upgrade was restarting when it was killed. @throws UserError with the log of one that does not come back */
+export async function awaitRestarts(context: Context): Promise<void> {
+  const probed = await probeServers(context, (await context.nodes()).servers)
+  const starting = probed.filter(({ status }) => !isDown(status) && !(isUp(status) && status.voter))
+  const spec = { ...context.spec, timeout: Math.min(context.spec.timeout, RESTART_SECONDS) }
+  await allOf(starting.map(({ node }) => awaitJoined({ ...context, spec }, node)))
 }
 
 async function awaitNodes(

@@ -85,7 +85,7 @@ function stoppedAt(names: readonly string[], nodes: readonly RunningNode[]): Use
   const others = nodes.filter(({ node }) => !names.includes(node.name))
   const state = others.length ? ` ${describeVersions(others)}.` : ''
   return new UserError(`The upgrade has stopped at ${summarizeNames(names)}.${state}`, {
-    hint: `Once the cause is gone, run ${thisStep()} again: it continues there. etcd’s snapshot ${SNAPSHOT} has the state from before.`,
+    hint: `Once the cause is gone, run ${thisStep()} again: it continues there. RKE2 has no downgrade: the way back is etcd’s snapshot ${SNAPSHOT}, with the former version (docs/running-a-cluster.md).`,
   })
 }
 

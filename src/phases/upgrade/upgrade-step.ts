@@ -68,7 +68,7 @@ async function upgradeAgents(
     await awaitRegistered(context, agents)
     await awaitCalm(context, agents, { version, seed })
   } finally {
-    await uncordonNodes(context, agents, seed)
+    await uncordonNodes(context, seed)
   }
 }
 

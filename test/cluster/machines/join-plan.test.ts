@@ -3,6 +3,7 @@ import {
   type EtcdMember,
   type FirstServerState,
   firstServerPlan,
+  formerMembers,
   joinPlan,
   type ServerState,
 } from '../../../src/cluster/machines/join-plan.ts'
@@ -199,4 +200,10 @@ test('a learner that is joining and has not stored anything yet stays', () => {
     remove: [],
     waves: [[2]],
   })
+})
+
+test('a server with data is a former member only if a healthy etcd does not have it', () => {
+  const two = up(1, [member(1), member(2)])
+  expect(formerMembers([two, down(2), down(3), { ...down(4), empty: true }])).toEqual([node(3)])
+  expect(formerMembers([{ ...two, member: false }, down(3)])).toEqual([])
 })

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { drainNode, uncordonNodes } from '../../../src/nodes/drain-scripts.ts'
+import { drainNode, setAsideMember, uncordonNodes } from '../../../src/nodes/drain-scripts.ts'
 import { createMachine } from './machine.ts'
 
 const script = drainNode({ name: 'demo-agent-2', withinSeconds: 20 })
@@ -60,7 +60,7 @@ test('while the API is busy, the caller tries again', () => {
   const refused = 'The connection to the server 127.0.0.1:6443 was refused'
   const { run } = machine(refused, 1)
   expect(run(script)).toMatchObject({ code: 0, answer: { missing: refused, gone: false } })
-  expect(run(uncordonNodes(['demo-agent-2']))).toMatchObject({ code: 0, answer: { missing: refused } })
+  expect(run(uncordonNodes())).toMatchObject({ code: 0, answer: { missing: refused } })
 })
 
 test('a cordon is marked, and only a marked one is ended', () => {
@@ -71,13 +71,29 @@ test('a cordon is marked, and only a marked one is ended', () => {
   byUser.run(script)
   expect(byUser.calls()).not.toContain('label')
   const { run, calls } = createMachine({
-    kubectl: `echo "$*" >>"$FAKE/calls"; case "$*" in *"get node"*) printf 'node/demo-agent-1\\nnode/demo-agent-2\\n' ;; esac`,
+    kubectl: `echo "$*" >>"$FAKE/calls"; case "$*" in *"get node"*) printf 'node/demo-agent-2\\n' ;; esac`,
   })
-  expect(run(uncordonNodes(['demo-agent-2', 'demo-agent-3']))).toMatchObject({
+  expect(run(uncordonNodes())).toMatchObject({
     code: 0,
     answer: { missing: '', uncordoned: ['demo-agent-2'] },
   })
   expect(calls()).toMatch(
     /get node -l rke2-action\/cordoned -o name\n.*uncordon demo-agent-2\n.*label node demo-agent-2 rke2-action\/cordoned-\n$/,
   )
+})
+
+test('a database is only moved aside if etcd says that its member was removed, and only once', () => {
+  const { run, enter, has } = createMachine({ systemctl: '', 'rke2-killall.sh': '' })
+  const [data, logs] = [
+    '/var/lib/rancher/rke2/server/db/etcd/member',
+    '/var/log/pods/kube-system_etcd-a_1/etcd',
+  ]
+  const after = (line: string) => {
+    enter(['sh', '-c', `mkdir -p ${data} ${logs}; echo ${line} >>${logs}/0.log`])
+    return run(setAsideMember()).answer
+  }
+  expect(after('no leader')).toEqual({ moved: '' })
+  const { moved } = after('the member has been permanently removed from the cluster')
+  expect([has(data), has(`${moved}/member`)]).toEqual([false, true])
+  expect(after('joined again')).toEqual({ moved: '' })
 })

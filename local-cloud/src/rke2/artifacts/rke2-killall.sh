@@ -27,6 +27,7 @@ ip link delete cilium_vxlan 2>/dev/null
 ip link delete cilium_net 2>/dev/null
 ip link delete cilium_wg0 2>/dev/null
 nft delete table ip cilium 2>/dev/null
+nft delete table ip cilium_services 2>/dev/null
 rm -f /etc/cni/net.d/05-cilium.conflist
 rm -rf /run/k3s /var/lib/cni
 for component in etcd kube-apiserver kube-controller-manager cloud-controller-manager kube-scheduler kube-proxy; do

@@ -17,6 +17,7 @@ import { type AgentState, execInAgent, newAgentState } from './exec.ts'
 import { followPolicies } from './follow-policies.ts'
 import { HEALTH_PORT, startProber } from './health.ts'
 import { followPeers, joinNetwork, writeCniConfig } from './join-network.ts'
+import { followPodServices } from './pod-services.ts'
 import { translateServices } from './translate-services.ts'
 import { hasWireguard, NO_WIREGUARD } from './wireguard.ts'
 
@@ -54,6 +55,7 @@ async function serveNode(context: ContainerContext, view: AgentState): Promise<n
     }
     followPeers(host, self, onPeers, serveApiAddress(self, node.critical.serviceCidr))
     followPolicies(host)
+    followPodServices(host, self)
     view.health = startProber({ ...host, known: () => view.nodes })
     writeCniConfig(paths.cniConfig, cniConfig(view.settings['cni-chaining-mode']))
     view.ready = true
@@ -90,7 +92,7 @@ async function startHealth({ name, podCidr }: PeerNode): Promise<void> {
   await listenInPod({ ...common, id: 'cilium-health-endpoint', netns: namespaceFile(sandbox.namespace) })
 }
 
-/** The only Service for pods of our own kubelet: the API at its cluster IP, balanced over the ready servers. */
+/** The API at its cluster IP, balanced over the ready servers. */
 function serveApiAddress({ podCidr }: PeerNode, serviceCidr: string) {
   const address = serviceCidr.replace(/\.\d+\/\d+$/, '.1')
   const servers = new Map<string, string>()

@@ -19,14 +19,14 @@ export async function translateServices(podCidr: string, frontends: readonly Fro
  * that connects to itself through a Service.
  * @param podCidr of this node
  */
-export function serviceTable(podCidr: string, frontends: readonly Frontend[]): string {
+export function serviceTable(podCidr: string, frontends: readonly Frontend[], table = 'cilium'): string {
   const translations = frontends.filter(({ backends }) => backends.length).map((one) => `  ${ruleOf(one)}`)
   const addresses = new Set(frontends.flatMap(({ backends }) => backends.map(({ address }) => address)))
   const itself = [...addresses].map((address) => `${address} . ${address}`)
   return [
-    'table ip cilium',
-    'delete table ip cilium',
-    'table ip cilium {',
+    `table ip ${table}`,
+    `delete table ip ${table}`,
+    `table ip ${table} {`,
     ' chain services {',
     '  type nat hook prerouting priority dstnat; policy accept;',
     ...translations,

@@ -47,6 +47,7 @@ function engineConfig({ config, version, speed }: ControlPlaneContext): Record<s
       cert: tls('etcd/client.crt'),
       key: tls('etcd/client.key'),
     },
+    serviceCidr: config.critical.serviceCidr,
     clusterCidr: config.critical.clusterCidr,
     version,
     speed,

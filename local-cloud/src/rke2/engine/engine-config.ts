@@ -12,6 +12,7 @@ export const EngineConfig = z.strictObject({
   kubeletClient: z.strictObject({ cert: path, key: path, ca: path }),
   etcd: z.strictObject({ endpoint: z.url(), ca: path, cert: path, key: path }),
   clusterCidr: z.cidrv4(),
+  serviceCidr: z.cidrv4().optional(),
   version: z.string().regex(/^v\d+\.\d+\.\d+/),
   /** How many times shorter waits are than in real Kubernetes. */
   speed: z.number().positive(),

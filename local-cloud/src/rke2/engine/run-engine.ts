@@ -55,7 +55,7 @@ export async function runEngine(given: EngineConfig): Promise<Engine> {
   const { signal } = stopping
   const etcd = createEtcd(config.etcd)
   const cache = createCache(etcd)
-  const objects = createObjects(etcd, cache)
+  const objects = createObjects(etcd, cache, config.serviceCidr)
   void cache.run(signal)
   void bootstrap(objects, signal)
   void keepIdentityLease(objects, hostname, speed, signal)

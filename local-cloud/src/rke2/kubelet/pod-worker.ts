@@ -87,6 +87,9 @@ export function startPod(pod: Pod, host: PodHost): PodWorker {
   }
 
   async function terminate(): Promise<void> {
+    // Not shortened: it is the time that nodes get to take the pod out of its Services.
+    const preStop = Math.max(0, ...containers.map(({ spec }) => spec.lifecycle?.preStop?.sleep?.seconds ?? 0))
+    if (preStop) await sleep(preStop * 1000)
     stop.abort()
     await Promise.race([ends.catch(() => undefined), sleep(host.scale(30, 2_000))])
     if (sandbox) await removeSandbox(sandbox.namespace)

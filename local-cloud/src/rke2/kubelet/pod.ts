@@ -7,7 +7,18 @@ const container = z.looseObject({
   command: z.array(z.string()).default([]),
   args: z.array(z.string()).default([]),
   env: z.array(z.looseObject({ name: z.string(), value: z.string().default('') })).default([]),
-  ports: z.array(z.looseObject({ containerPort: z.number(), hostPort: z.number().optional() })).default([]),
+  ports: z
+    .array(
+      z.looseObject({
+        name: z.string().optional(),
+        containerPort: z.number(),
+        hostPort: z.number().optional(),
+      }),
+    )
+    .default([]),
+  lifecycle: z
+    .object({ preStop: z.object({ sleep: z.object({ seconds: z.number() }).optional() }).optional() })
+    .optional(),
   terminationMessagePolicy: z.string().optional(),
 })
 
@@ -28,6 +39,7 @@ const pod = z.looseObject({
   }),
   status: z
     .looseObject({
+      podIP: z.string().optional(),
       phase: z.string().optional(),
       conditions: z.array(z.looseObject({ type: z.string(), status: z.string() })).default([]),
     })

@@ -136,19 +136,18 @@ const patch = (type: string, body: string) => ['patch', 'cm', 'patched', `--type
 
 test.each<[string, string[], string?]>([
   ['priorityclasses of scheduling.k8s.io/v1', ['get', '--raw', '/apis/scheduling.k8s.io/v1/priorityclasses']],
-  ['services of v1', ['get', '--raw', '/api/v1/services']],
+  ['endpoints of v1', ['get', '--raw', '/api/v1/endpoints']],
   ['/livez', ['get', '--raw', '/livez']],
   ['exec of pods', ['get', '--raw', '/api/v1/namespaces/default/pods/x/exec']],
   ['the parameter continue', ['get', '--raw', '/api/v1/pods?continue=x']],
   ['patches of type application/json-patch+json', patch('json', '[]')],
   ['strategic merge patches with lists', patch('strategic', '{"metadata":{"finalizers":["x/y"]}}')],
   ['objects in Kubernetes’ binary form', ['create', 'namespace', 'unserved']],
-  ['services of v1', ['get', 'svc']],
-  ['services of v1', ['apply', '-f', '-'], manifest({ apiVersion: 'v1', kind: 'Service' })],
+  ['endpoints of v1', ['get', 'ep']],
+  ['endpoints of v1', ['apply', '-f', '-'], manifest({ apiVersion: 'v1', kind: 'Endpoints' })],
   ['persistentvolumeclaims of v1', ['get', 'pvc,deploy']],
   ['nodes of metrics.k8s.io/v1beta1', ['top', 'nodes']],
   ['pods of metrics.k8s.io/v1beta1', ['top', 'pods']],
-  ['services of v1', ['cluster-info']],
   [
     'bodies of type application/apply-patch+yaml',
     ['apply', '--server-side', '-f', '-'],

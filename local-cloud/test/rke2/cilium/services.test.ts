@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals'
+import { podFrontends } from '../../../src/rke2/cilium/pod-services.ts'
 import { frontendsOf } from '../../../src/rke2/cilium/services.ts'
 import { serviceTable } from '../../../src/rke2/cilium/translate-services.ts'
 
@@ -86,4 +87,28 @@ test('a Service has a rule for pods and one for the node; without endpoints it h
   expect(rules([endpoint('10.42.1.9'), endpoint('10.42.0.4')]).split(rule)).toHaveLength(3)
   expect(rules([endpoint('10.42.1.9')])).toContain('ip saddr . ip daddr { 10.42.1.9 . 10.42.1.9 } masquerade')
   expect(rules([])).not.toMatch(/dnat to|saddr \. /)
+})
+
+test('without slices, a Service has the pods that it selects, while they are ready and not being deleted', () => {
+  const pod = (podIP: string, more = {}, status = 'True') => ({
+    metadata: { name: podIP, uid: podIP, namespace: 'a', labels: { app: 'shop' }, ...more },
+    spec: { containers: [{ name: 'web', image: 'web', ports: [{ name: 'http', containerPort: 8080 }] }] },
+    status: { podIP, conditions: [{ type: 'Ready', status }] },
+  })
+  const spec = {
+    clusterIP: '10.43.0.20',
+    selector: { app: 'shop' },
+    ports: [{ port: 80, targetPort: 'http' }],
+  }
+  const others = [{ deletionTimestamp: 'now' }, { namespace: 'b' }, { labels: {} }].map((more) =>
+    pod('10.42.0.9', more),
+  )
+  expect(
+    podFrontends(
+      [{ metadata: { name: 'shop', namespace: 'a' }, spec }],
+      [pod('10.42.0.3'), pod('10.42.0.4', {}, 'False'), ...others],
+    ),
+  ).toEqual([
+    { address: '10.43.0.20', protocol: 'tcp', port: 80, backends: [{ address: '10.42.0.3', port: 8080 }] },
+  ])
 })

@@ -106,7 +106,7 @@ test.each([
 
 test.each([
   ['/apis/autoscaling/v2/horizontalpodautoscalers', 'horizontalpodautoscalers of autoscaling/v2'],
-  ['/api/v1/namespaces/a/services', 'services of v1'],
+  ['/api/v1/namespaces/a/endpoints', 'endpoints of v1'],
   ['/apis/cilium.io/v2/ciliumnodes', 'ciliumnodes of cilium.io/v2'],
 ])('%s is reported as unsupported, with a hint', (path, name) => {
   const info = request('GET', path)

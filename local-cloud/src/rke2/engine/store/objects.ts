@@ -4,6 +4,7 @@ import type { KubeObject } from '../kubernetes.ts'
 import { alreadyExists, conflict, forbidden, notFound } from './api-error.ts'
 import type { Cache } from './cache.ts'
 import { objectOf } from './cache.ts'
+import { withClusterIp } from './cluster-ip.ts'
 import { type DeleteOptions, decideDeletion, isReleased } from './deletion.ts'
 import type { Etcd } from './etcd.ts'
 import { prepareCreate, prepareUpdate } from './prepare.ts'
@@ -40,7 +41,7 @@ const atRevision = (object: KubeObject, revision: number): KubeObject => ({
 })
 
 /** Reads and writes of objects with Kubernetes' rules: optimistic concurrency, defaults, finalizers. */
-export function createObjects(etcd: Etcd, cache: Cache) {
+export function createObjects(etcd: Etcd, cache: Cache, serviceCidr?: string) {
   /** Waits until the cache has all changes that are confirmed by a quorum. @throws EtcdUnavailable without a quorum. */
   const settle = async () => cache.reached(await etcd.revision(TIMEOUT_MS), TIMEOUT_MS)
 
@@ -107,7 +108,11 @@ export function createObjects(etcd: Etcd, cache: Cache) {
 
     async create(resource: Resource, given: KubeObject, namespace?: string): Promise<KubeObject> {
       const created = { now: timestamp(), uid: randomUUID(), suffix: randomSuffix() }
-      const object = prepareCreate(resource, given, namespace, created)
+      const prepared = prepareCreate(resource, given, namespace, created)
+      const object =
+        resource.kind === 'Service'
+          ? withClusterIp(prepared, cache.list(directoryOf(resource)), serviceCidr)
+          : prepared
       const { name } = object.metadata
       if (resource.namespaced) await checkNamespace(resource, namespace ?? '', name)
       const swap = await write({ resource, namespace, name }, 0, serialize(object))

@@ -41,6 +41,7 @@ export const builtinResources: readonly Resource[] = [
     ['pods', 'Pod', true, true, 'po'],
     ['secrets', 'Secret', true, false],
     ['serviceaccounts', 'ServiceAccount', true, false, 'sa'],
+    ['services', 'Service', true, true, 'svc'],
   ]),
   ...inGroup('apps', 'v1', [
     ['daemonsets', 'DaemonSet', true, true, 'ds'],
@@ -81,7 +82,6 @@ export const unservedResources: readonly Resource[] = [
     ['persistentvolumes', 'PersistentVolume', false, true, 'pv'],
     ['replicationcontrollers', 'ReplicationController', true, true, 'rc'],
     ['resourcequotas', 'ResourceQuota', true, true, 'quota'],
-    ['services', 'Service', true, true, 'svc'],
   ]),
   ...inGroup('apps', 'v1', [['statefulsets', 'StatefulSet', true, true, 'sts']]),
   ...inGroup('autoscaling', 'v2', [

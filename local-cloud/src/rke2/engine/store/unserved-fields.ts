@@ -38,6 +38,18 @@ const ofJob = ({ spec }: Job): Fields => ({
   ...ofTemplate(spec.template),
 })
 
+const ofService = ({
+  type = 'ClusterIP',
+  sessionAffinity = 'None',
+  internalTrafficPolicy,
+  externalIPs,
+}: Fields): Fields => ({
+  type: type !== 'ClusterIP',
+  sessionAffinity: sessionAffinity !== 'None',
+  internalTrafficPolicy: internalTrafficPolicy === 'Local',
+  externalIPs,
+})
+
 /**
  * A field of the object's spec that has an effect upstream but not in this engine, or undefined. Accepting such a
  * field would be misleading. Defaults must already be set.
@@ -56,6 +68,8 @@ function fieldsOf(object: KubeObject): Fields {
       return ofDeployment(object as Deployment)
     case 'DaemonSet':
       return ofDaemonSet(object as DaemonSet)
+    case 'Service':
+      return ofService((object.spec ?? {}) as Fields)
     case 'Job':
       return ofJob(object as Job)
     default:

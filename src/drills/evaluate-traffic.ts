@@ -1,0 +1,103 @@
+import { type Figure, fail, type Verdict } from '../checks/verdict/check.ts'
+import { pluralize } from '../kit/pluralize.ts'
+import { formatFigure } from '../report/conclusion.ts'
+import { gapsOf, logsOf, type Request, type Traffic } from '../report/traffic.ts'
+
+/** What users may notice; times in ms. One that is not set is only measured. */
+export type TrafficLimits = {
+  readonly [Name in 'writeGap' | 'writeLatency' | 'probeGap' | 'probeLatency' | 'failedProbes']?:
+    | number
+    | undefined
+}
+
+interface Measurement extends Figure {
+  readonly limit?: number | undefined
+  readonly remedy?: string
+}
+
+const LOST =
+  'etcd went back to an earlier state, or somebody changed the ConfigMap rke2-action-drill in kube-system. Check your own recent changes, and read the etcd log of each server.'
+const API =
+  'Compare the times in the log of requests with those of this run, and check the disks and the load of the servers.'
+const APPLICATION =
+  'Give the application replicas on several nodes, a PodDisruptionBudget, a readiness probe, and a preStop sleep of some seconds. The log of requests says when each one failed.'
+
+/** Adds what users have noticed to the verdict of a drill or a change. It fails above a limit, after a lost write, and without a complete log. */
+export function evaluateTraffic(verdict: Verdict, traffic: Traffic, limits: TrafficLimits): Verdict {
+  const measured = [...measureWrites(traffic, limits), ...measureProbes(traffic, limits)]
+  const exceeded = measured.filter(({ value, limit = Infinity }) => value > limit)
+  const unknown = [...traffic.faults, ...endedEarly(traffic)]
+  const { figures = [], evidence = [] } = verdict
+  // A drill has some of them already, with the values that it expects.
+  const added = measured.filter(({ name }) => !figures.some((figure) => figure.name === name))
+  const all = {
+    ...verdict,
+    figures: [...figures, ...added.map(({ name, value, unit }) => ({ name, value, unit }))],
+    evidence: [...evidence, ...evidenceOf(traffic), ...unknown],
+  }
+  const found = exceeded.map(describeExcess)
+  if (verdict.status === 'fail') return { ...all, detail: [verdict.detail, ...found].join('; ') }
+  if (exceeded.length)
+    return { ...all, ...fail(found.join('; '), [...new Set(exceeded.map(({ remedy }) => remedy))].join(' ')) }
+  if (!unknown.length) return all
+  const remedy =
+    'Check that these nodes are running and have free disk space, and that this run was not suspended.'
+  return { ...all, ...fail(`could not measure: ${unknown.join('; ')}`, remedy, { undecided: true }) }
+}
+
+const describeExcess = ({ limit = 0, ...figure }: Measurement) =>
+  `${figure.name}: ${formatFigure(figure)}, the limit is ${formatFigure({ ...figure, value: limit })}`
+
+function measureWrites(traffic: Traffic, { writeGap, writeLatency }: TrafficLimits): Measurement[] {
+  const { ok, no, lost, gap, slowest } = summarize(traffic, 'write')
+  if (!ok && !no) return []
+  return [
+    { name: 'longest write gap', value: gap, unit: 'ms', limit: writeGap, remedy: API },
+    { name: 'writes accepted', value: ok, unit: 'count' },
+    { name: 'writes refused', value: no, unit: 'count' },
+    { name: 'accepted writes lost', value: lost, unit: 'count', limit: 0, remedy: LOST },
+    { name: 'slowest 1 % of writes', value: slowest, unit: 'ms', limit: writeLatency, remedy: API },
+  ]
+}
+
+function measureProbes(traffic: Traffic, limits: TrafficLimits): Measurement[] {
+  const { ok, no, gap, slowest } = summarize(traffic, 'probe')
+  if (!ok && !no) return []
+  const remedy = APPLICATION
+  return [
+    { name: 'longest probe gap', value: gap, unit: 'ms', limit: limits.probeGap, remedy },
+    { name: 'probes answered', value: ok, unit: 'count' },
+    { name: 'probes failed', value: no, unit: 'count', limit: limits.failedProbes, remedy },
+    { name: 'slowest 1 % of probes', value: slowest, unit: 'ms', limit: limits.probeLatency, remedy },
+  ]
+}
+
+function summarize(traffic: Traffic, kind: Request['kind']) {
+  const logs = logsOf(traffic, kind)
+  const those = (outcome: Request['outcome']) =>
+    logs.flatMap(({ requests }) => requests.filter((one) => one.outcome === outcome))
+  const bySpeed = those('ok').toSorted((a, b) => a.ms - b.ms)
+  return {
+    ok: bySpeed.length,
+    no: those('no').length,
+    lost: those('lost').length,
+    // Of the node that fared worst: the success of another one does not help its users.
+    gap: Math.max(0, ...logs.map((log) => gapsOf(log)[0]?.ms ?? 0)),
+    slowest: bySpeed[Math.floor(bySpeed.length * 0.99)]?.ms ?? 0,
+  }
+}
+
+// Even a request without an answer is logged after 3 s.
+const SILENT_MS = 10_000
+
+const endedEarly = ({ logs }: Traffic) =>
+  logs
+    .filter(({ requests, until }) => until - (requests.at(-1)?.at ?? 0) > SILENT_MS)
+    .map(({ node }) => `${node} stopped sending requests before the end`)
+
+const evidenceOf = (traffic: Traffic) =>
+  logsOf(traffic, 'probe').map(({ node, requests }) => {
+    const reasons = requests.filter(({ outcome }) => outcome === 'no').map(({ detail }) => detail)
+    const why = reasons.length ? ` (${[...new Set(reasons)].join(', ')})` : ''
+    return `${node}: ${reasons.length} of ${pluralize(requests.length, 'request')} to the application failed${why}`
+  })

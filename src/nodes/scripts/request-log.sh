@@ -1,0 +1,7 @@
+# shellcheck shell=bash
+# Packs the log of request-loop.py in the directory SOURCE, with the time of its end. Included before file-part.sh.
+: "${SOURCE:?}" "${PART:?}"
+packed=$OWN_DATA/$SOURCE/requests.gz
+if ((PART == 0)); then
+  printf '\n%s end\n' $(($(date +%s%N) / 1000000)) | cat "$OWN_DATA/$SOURCE/requests" - | gzip >"$packed"
+fi

@@ -1,0 +1,108 @@
+import * as z from 'zod'
+import type { Finding } from './report.ts'
+
+const whole = z.string().regex(/^\d+$/).transform(Number)
+
+const request = z.object({
+  /** When it ended, by its node's clock, in ms since the epoch. */
+  at: whole,
+  kind: z.enum(['write', 'read', 'balancer', 'probe']),
+  /** `lost` is a second entry for a write that was accepted, and then missing. */
+  outcome: z.enum(['ok', 'no', 'lost']),
+  ms: whole,
+  /** The number and address of a write; the status or error of a probe. */
+  detail: z.string(),
+})
+export type Request = z.output<typeof request>
+
+/** The requests that one node has sent. */
+export interface RequestLog {
+  readonly node: string
+  /** By time. */
+  readonly requests: readonly Request[]
+  /** When it was read, by the node's clock. */
+  readonly until: number
+}
+
+/** All requests during a drill or a change. */
+export interface Traffic {
+  readonly logs: readonly RequestLog[]
+  /** Why logs are missing, a line for each. */
+  readonly faults: readonly string[]
+}
+
+/** Parses the log of request-loop.py, which has other events too. @param since earlier requests are left out; in ms since the epoch */
+export function parseRequestLog(node: string, text: string, since = 0): RequestLog {
+  const lines = text.trimEnd().split('\n')
+  const requests = lines.flatMap((line) => {
+    const [at, kind, outcome, ms, ...detail] = line.split(' ')
+    return request.safeParse({ at, kind, outcome, ms, detail: detail.join(' ') }).data ?? []
+  })
+  return {
+    node,
+    requests: requests.filter(({ at }) => at >= since).toSorted((a, b) => a.at - b.at),
+    until: whole.parse(lines.at(-1)?.split(' ')[0]),
+  }
+}
+
+/** The requests of one kind, for each node that has sent any. */
+export const logsOf = ({ logs }: Traffic, kind: Request['kind']): RequestLog[] =>
+  logs
+    .map((log) => ({ ...log, requests: log.requests.filter((one) => one.kind === kind) }))
+    .filter(({ requests }) => requests.length)
+
+/** The times without a success, the longest first. Failures before the first success and after the last one count too. */
+export function gapsOf({ requests }: RequestLog): { from: number; ms: number }[] {
+  const times = requests
+    .filter(({ outcome }, index) => outcome === 'ok' || index === 0 || index === requests.length - 1)
+    .map(({ at }) => at)
+  return times
+    .map((from, index) => ({ from, ms: (times[index + 1] ?? from) - from }))
+    .toSorted((a, b) => b.ms - a.ms)
+}
+
+const TITLES = {
+  write: () => 'writes',
+  read: () => 'reads',
+  balancer: () => 'reads through the load balancer',
+  probe: (node: string) => `requests to the application from ${node}`,
+}
+const MAX_STEPS = 200
+const MAX_GAPS = 10
+
+/** How each kind of request went over time. @param since in ms since the epoch */
+export const curvesOf = (traffic: Traffic, since: number): NonNullable<Finding['requests']> =>
+  request.shape.kind.options.flatMap((kind) =>
+    logsOf(traffic, kind).map((log) => ({ what: TITLES[kind](log.node), ...curveOf(log, since) })),
+  )
+
+function curveOf(log: RequestLog, since: number) {
+  const after = (at: number) => Math.max(0, at - since) / 1000
+  const seconds = after(log.requests.at(-1)?.at ?? since)
+  const stepSeconds = 1 + Math.floor(seconds / MAX_STEPS)
+  const count = (outcome: Request['outcome']) => {
+    const steps = Array.from({ length: 1 + Math.floor(seconds / stepSeconds) }, () => 0)
+    for (const { at } of log.requests.filter((one) => one.outcome === outcome && one.at >= since)) {
+      const step = Math.floor(after(at) / stepSeconds)
+      steps[step] = (steps[step] ?? 0) + 1
+    }
+    return steps
+  }
+  const gaps = gapsOf(log)
+    .slice(0, MAX_GAPS)
+    .filter(({ ms }) => ms > 1000)
+    .map(({ from, ms }) => ({ after: after(from), seconds: ms / 1000 }))
+  return { stepSeconds, answered: count('ok'), failed: count('no'), gaps }
+}
+
+/** The raw log: a line for each request, by time. */
+export function trafficCsv({ logs }: Traffic): string {
+  const lines = logs
+    .flatMap(({ node, requests }) => requests.map((one) => ({ node, ...one })))
+    .toSorted((a, b) => a.at - b.at)
+    .map(({ at, node, kind, outcome, ms, detail }) => {
+      const result = outcome === 'no' ? 'failed' : outcome
+      return `${new Date(at).toISOString()},${node},${kind},${result},${ms},"${detail.replaceAll('"', '""')}"\n`
+    })
+  return `time,node,request,result,ms,detail\n${lines.join('')}`
+}

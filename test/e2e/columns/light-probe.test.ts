@@ -1,0 +1,69 @@
+import { readFileSync } from 'node:fs'
+import { expect, test } from '@jest/globals'
+import { type LiveCluster, withLiveCluster } from '../../../bench/live-cluster.ts'
+import { deployShop, SHOP_URL } from '../../../bench/shop.ts'
+import { dist } from '../cloud.ts'
+
+const [OLD, NEW] = ['v1.35.10+rke2r1', 'v1.36.6+rke2r1']
+
+const logOf = async ({ run }: LiveCluster, ...call: Parameters<LiveCluster['run']>) =>
+  (await run(...call)).lines.join('\n')
+
+async function loseAReplica(cluster: LiveCluster) {
+  const inputs = { checks: 'etcd', drills: 'lose-agent', probe: SHOP_URL, 'max-failed-probes': 0 }
+  expect((await cluster.start('verify-ha', inputs).ended).code).toBe(1)
+  expect(cluster.report().findings.at(-1)?.detail).toMatch(/probes failed: \d+, the limit is 0/)
+}
+
+async function killScaleInItsDrain(cluster: LiveCluster) {
+  const budget = (least: number) =>
+    cluster.kubectl(`patch pdb shop --type=merge -p '{"spec":{"minAvailable":${least}}}'`)
+  await budget(2)
+  const { child, ended } = cluster.start('scale', { agents: 1 })
+  await cluster.kubectl(`wait node/bench-agent-2 --for='jsonpath={.spec.unschedulable}=true' --timeout=90s`)
+  child.kill('SIGKILL')
+  await ended
+  expect(await logOf(cluster, 'cluster', { checks: 'etcd' })).toContain('pods may run again on bench-agent-2')
+  await budget(1)
+}
+
+async function shrinkUnnoticed(cluster: LiveCluster) {
+  expect(await logOf(cluster, 'plan', { agents: 1, 'rke2-version': NEW })).toMatch(
+    /Steps of scale.*remove bench-agent-2.*Steps of upgrade/s,
+  )
+  await cluster.run('scale', { agents: 1, probe: SHOP_URL, 'max-failed-probes': 0 })
+  const log = readFileSync(cluster.report().findings[0]?.requestLog ?? '', 'utf8')
+  for (const line of ['server-1,write,ok', 'server-1,probe,ok', 'agent-1,probe,ok'])
+    expect(log).toContain(line)
+}
+
+async function upgradeByHand(cluster: LiveCluster) {
+  const url = `${cluster.artifactUrl}/${encodeURIComponent(NEW)}`
+  const arch = process.arch === 'x64' ? 'amd64' : process.arch
+  await cluster.shell(
+    'bench-server-1',
+    `curl -fs ${url}/rke2.linux-${arch}.tar.gz | tar -xz -C /usr/local`,
+    `curl -fs ${url}/rke2-images-core.linux-${arch}.tar.zst >/var/lib/rancher/rke2/agent/images/0.tar.zst`,
+    'systemctl restart rke2-server',
+  )
+  await cluster.terminate('bench-agent-1')
+  await cluster.run('cluster', { checks: 'etcd, nodes' })
+  expect(await cluster.kubectl('get node bench-agent-1')).toContain(NEW)
+  expect(cluster.report().rke2Version).toBe(NEW)
+}
+
+test(
+  'an application notices a lost agent, but not one that is removed; up follows a killed scale and an upgrade by hand',
+  () =>
+    withLiveCluster(
+      { dist, inputs: { servers: 1, agents: 2, balancer: 'none', 'rke2-version': OLD } },
+      async (cluster) => {
+        await deployShop(cluster)
+        await killScaleInItsDrain(cluster)
+        await loseAReplica(cluster)
+        await shrinkUnnoticed(cluster)
+        await upgradeByHand(cluster)
+      },
+    ),
+  480_000,
+)
