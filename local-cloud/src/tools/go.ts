@@ -6,6 +6,8 @@ export const goEnvironment = () => ({
   ...process.env,
   CGO_ENABLED: '0',
   GOFLAGS: '-mod=mod',
+  // The compiler collects its garbage less often.
+  GOGC: '300',
   GOWORK: 'off',
 })
 

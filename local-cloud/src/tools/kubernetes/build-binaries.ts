@@ -20,6 +20,9 @@ const execute = promisify(execFile)
 /** Measured with v1.35.4: 0.8 GB of modules, 3.6 GB of build cache, 0.4 GB of programs. */
 const BUILD_BYTES = 5_000_000_000
 
+/** No debug information, which the linker drops anyway, and no inlining outside the standard library: both slow down the build. */
+const COMPILER_FLAGS = ['-gcflags=all=-dwarf=false -l', '-gcflags=std=-dwarf=false']
+
 /** The default version: available from the Go proxy and tested with this build. */
 export const BUILT = 'v1.35.4'
 
@@ -55,7 +58,7 @@ export async function buildBinaries(
     const { GoMod } = z.object({ GoMod: z.string() }).parse(JSON.parse(stdout))
     await writeFile(join(work, 'go.mod'), goModule(version, readFileSync(GoMod, 'utf8')))
     return await writeCached(version, async (directory) => {
-      const flags = ['-trimpath', '-buildvcs=false', '-ldflags', linkerFlags(version)]
+      const flags = ['-trimpath', '-buildvcs=false', ...COMPILER_FLAGS, '-ldflags', linkerFlags(version)]
       await run(['build', ...flags, '-o', `${directory}/`, ...programs.map(packageOf)])
     })
   } finally {
