@@ -50,7 +50,7 @@ export function createHostApi({ world, cloud, state, aws, releases }: HostApi) {
     'GET /_local-cloud/balancers': balancers,
     'GET /_local-cloud/machines': () => cloud.machines(),
     'GET /_local-cloud/resources': () => listExistingResources(world),
-    // Its former name.
+    // The name in earlier releases, which keeps working.
     'GET /_local-cloud/standing': () => listExistingResources(world),
     'GET /_local-cloud/calls': () => Object.fromEntries(world.calls),
     // Machines outside EC2: { "machine": 1, "hostname": "a" } installs one, or reinstalls it. With "script", it runs that on it as root.

@@ -26,7 +26,7 @@ export const kubeconfig = defineAction({
   async run(given, kit): Promise<void> {
     await (await runs()).runKubeconfig(given, kit)
   },
-  async post(kit): Promise<void> {
-    await (await runs()).closeApiAccess(kit)
+  async post(kit, { jobStatus }): Promise<void> {
+    await (await runs()).closeApiAccess(kit, jobStatus)
   },
 })

@@ -26,7 +26,7 @@ export const leftOut = {
   },
 }
 
-/** The same for esbuild. */
+/** An esbuild plugin that removes code which no program uses. */
 export const programLeftOut = {
   name: 'left-out',
   setup: (build) =>

@@ -52,7 +52,7 @@ export async function runPrinted(
 
 export interface RunEnd {
   readonly exitCode: number
-  /** Of the run or of the user's command, in one line; undefined after a success. */
+  /** Why the run or the user's command failed, in one line; undefined after a success. */
   readonly error: string | undefined
   /** What the post step left. `unknown` if it failed. */
   readonly left: Stays | 'unknown' | undefined
@@ -103,7 +103,7 @@ export const useProgram: Use = async ({ call, session, signal }) => {
 interface PostStep extends Run {
   readonly lastWords: string
   readonly exitCode: number
-  /** Of the main step. */
+  /** How the main step ended. */
   readonly ending: Ending
 }
 

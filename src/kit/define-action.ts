@@ -49,7 +49,7 @@ export interface ActionDefinition<Inputs extends z.ZodObject = z.ZodObject, Outp
   outputs: Readonly<Record<Output, string>>
   /** The step itself. Whatever it throws, an Error or not, fails the step. */
   run(inputs: z.output<Inputs>, kit: Kit<NoInfer<Output>>): Promise<void>
-  /** Runs in the job's post step, also after a cancel. */
+  /** Runs in the job's post step, also if the job is cancelled. */
   post?(kit: Kit<string>, step: EndedStep<z.output<Inputs>>): Promise<void>
 }
 

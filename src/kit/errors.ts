@@ -19,13 +19,13 @@ export const hintOf = (error: unknown): string | undefined =>
 /** The full text of anything that was thrown, an Error or not, with an empty line between several errors. */
 export const describeError = (error: unknown): string => describeEach(error, fullText)
 
-/** The same in at most `maxLength` characters: without stacks, and if that is still too long, each error's first line and hint only. */
+/** Describes an error in at most `maxLength` characters: without stacks, and if that is still too long, each error's first line and hint only. */
 export function summarizeError(error: unknown, maxLength: number): string {
   const summary = describeEach(error, withoutStack)
   return summary.length <= maxLength ? summary : describeEach(error, firstLineAndHint)
 }
 
-/** The same in one line. */
+/** Describes an error in one line. */
 export function firstLineOf(error: unknown): string {
   const [first, ...more] = failuresOf(error)
   const line = firstLine(fullText(first))

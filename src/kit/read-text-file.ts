@@ -1,4 +1,4 @@
-import { closeSync, openSync, readSync } from 'node:fs'
+import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
 import { isAbsolute } from 'node:path'
 import { decodeText, type TextRead } from './decode-text.ts'
 
@@ -10,7 +10,7 @@ const SETTINGS = { mebibytes: 1, of: 'settings' }
 export function readTextFile(path: string, limit = SETTINGS): TextRead {
   try {
     const maxBytes = limit.mebibytes * MIB
-    const bytes = readAtMost(path, maxBytes + 1)
+    const bytes = pipes.get(path) ?? readAtMost(path, maxBytes + 1)
     if (bytes.length > maxBytes)
       return {
         fault: `the file ${path} is larger than ${limit.mebibytes} MiB, the limit for ${limit.of}: check the path`,
@@ -30,6 +30,9 @@ export function readTextFile(path: string, limit = SETTINGS): TextRead {
   }
 }
 
+/** A pipe is empty after it was read, and a file of settings is read to validate it and again to use it. */
+const pipes = new Map<string, Buffer>()
+
 /** Doesn't rely on the file size: a pipe has none. */
 function readAtMost(path: string, most: number): Buffer {
   const file = openSync(path, 'r')
@@ -38,6 +41,7 @@ function readAtMost(path: string, most: number): Buffer {
     let length = 0
     for (let read = -1; read !== 0 && length < most; length += read)
       read = readSync(file, bytes, length, most - length, null)
+    if (!fstatSync(file).isFile()) pipes.set(path, bytes.subarray(0, length))
     return bytes.subarray(0, length)
   } finally {
     closeSync(file)

@@ -3,7 +3,7 @@ import { list } from '../cluster/values/values.ts'
 
 /** Selects the machines of any RKE2 cluster, by `ids` or by `tags`; the other one is empty. */
 export interface MachineSelection {
-  /** Of EC2 instances, or of managed nodes outside of EC2 (mi-…). */
+  /** Ids of EC2 instances, or of managed nodes outside of EC2 (mi-…). */
   readonly ids: readonly string[]
   /** key=value. A machine must have all of them. */
   readonly tags: readonly string[]

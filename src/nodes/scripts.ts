@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import type { Script } from './node-runner.ts'
+import { preparationFor } from './prepare-machine.ts'
 import { pythonFunction } from './python-function.ts'
 import awaitAgentBody from './scripts/await-agent.sh'
 import awaitServerBody from './scripts/await-server.sh'
@@ -21,7 +22,7 @@ import nodeLogsBody from './scripts/node-logs.sh'
 import otherData from './scripts/other-data.sh'
 import parameterStore from './scripts/parameter-store.py'
 import podTroubles from './scripts/pod-troubles.py'
-import prepareProfile from './scripts/prepare-profile.sh'
+import prepareMachine from './scripts/prepare-machine.sh'
 import publishKubeconfigBody from './scripts/publish-kubeconfig.sh'
 import readyBody from './scripts/ready.sh'
 import removeMemberBody from './scripts/remove-member.sh'
@@ -44,7 +45,7 @@ const QUICK_SECONDS = 120
 const START_SECONDS = 300
 
 /** Shell functions that configure and start RKE2. */
-const CONFIGURED_START = `${PARAMETER_STORE}${writeConfig}\n${checkDropIns}\n${prepareProfile}\n${startConfigured}`
+const CONFIGURED_START = `${PARAMETER_STORE}${writeConfig}\n${checkDropIns}\n${prepareMachine}\n${startConfigured}`
 
 const script = <Answer>(
   name: string,
@@ -139,6 +140,7 @@ export const startFirstServer = (options: {
     {
       NODES: identities([options.node]),
       CONFIG: options.config,
+      ...preparationFor(options.config),
       TOKEN_PARAMETER: options.tokenParameter,
       REGISTRIES_PARAMETER: options.registriesParameter ?? '',
       CILIUM_MANIFEST: options.ciliumManifest,
@@ -183,6 +185,7 @@ const join = (unit: 'rke2-server' | 'rke2-agent', options: Join) =>
       UNIT: unit,
       NODES: identities(options.nodes),
       CONFIG: options.config,
+      ...preparationFor(options.config),
       TOKEN_PARAMETER: options.tokenParameter,
       REGISTRIES_PARAMETER: options.registriesParameter ?? '',
       JOIN_ADDRESS: options.through,

@@ -40,7 +40,7 @@ import { registriesParameter, storeRegistries } from './nodes/store-registries.t
  */
 export const bootstrapFirstServer: Phase = bootstrapBeside(() => undefined)
 
-/** The same, with something to do while the first server of a new cluster starts. */
+/** The phase `bootstrap-first-server`, with something to do while the first server of a new cluster starts. */
 export function bootstrapBeside(
   work: (context: Context, first: ClusterNode) => Promise<void> | undefined,
 ): Phase {

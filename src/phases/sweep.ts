@@ -38,9 +38,9 @@ export type SweepContext = Omit<TeardownContext, 'cluster'> &
 export interface SweptCluster extends FoundCluster, SweepDecision {
   /** Names by kind: what was deleted, or all that has our tags when the cluster stays. */
   readonly resourceNames: NamesByKind
-  /** Of `decision: remove` only. */
+  /** With `decision: remove`: what the cluster has cost. */
   readonly spent?: Spent
-  /** Of `decision: remove` only: whether it is deleted. False in a dry run, and when its teardown failed. */
+  /** With `decision: remove`: whether it is deleted. False in a dry run, and when its teardown failed. */
   readonly removed: boolean
 }
 

@@ -31,7 +31,7 @@ export function listLines(clusters: readonly ListedCluster[], now: number): stri
   )
 }
 
-/** The same for a job summary. Anybody can write tags, so their text must not become markup. */
+/** The list of clusters for a job summary. Anybody can write tags, so their text must not become markup. */
 export const listMarkdown = (clusters: readonly ListedCluster[], now: number): string =>
   table(
     COLUMNS,

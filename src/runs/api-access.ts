@@ -141,11 +141,14 @@ export function apiAccessFault(kit: Pick<Kit, 'state'>): string | undefined {
 }
 
 /** At the end of the job: closes the session. Its log may explain a failed job, if anything happened in it. */
-export async function closeApiAccess({ log, state, env }: Pick<Kit, 'log' | 'state' | 'env'>): Promise<void> {
+export async function closeApiAccess(
+  { log, state }: Pick<Kit, 'log' | 'state'>,
+  jobStatus?: string,
+): Promise<void> {
   const session = savedSession({ state })
   if (!session) return
-  const isTold = env['INPUT_JOB-STATUS'] !== 'success' && hasEvents(session)
-  const events = isTold ? `. Its log:\n${lastLinesOf(session.log)}` : ''
+  const showsLog = jobStatus !== 'success' && hasEvents(session)
+  const events = showsLog ? `. Its log:\n${lastLinesOf(session.log)}` : ''
   await stopProcess(session)
   log.info(`the session to the cluster’s API is closed${events}`)
 }

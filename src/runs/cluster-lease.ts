@@ -74,7 +74,7 @@ export async function endJob(
   { inputs, ended, jobStatus = jobStatusOf(kit.env) }: EndedStep<Readonly<Record<string, unknown>>>,
 ): Promise<void> {
   // A failure here must not prevent the deletion of machines.
-  await closeApiAccess(kit).catch((error: unknown) => kit.log.warning(describeError(error)))
+  await closeApiAccess(kit, jobStatus).catch((error: unknown) => kit.log.warning(describeError(error)))
   const record = readRecord(kit) ?? toRecord(readSpec(inputs()), kit.env)
   const spec = recordedCluster(record)
   await renewLostCredentials(record, kit)

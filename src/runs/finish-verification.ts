@@ -93,7 +93,7 @@ const isDeleted = async (request: VerificationRequest, kit: ReportKit): Promise<
   return servers.length + agents.length === 0
 }
 
-/** Stops the verification, if it still runs, and deletes its files: after a cancel there is no verdict. */
+/** Stops the verification, if it still runs, and deletes its files: a cancelled job has no verdict. */
 export async function stopVerification({ state }: Pick<Kit, 'state'>): Promise<void> {
   const directory = state.get(VERIFICATION_STATE)
   if (!directory) return

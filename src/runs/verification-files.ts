@@ -72,7 +72,7 @@ export function progressOf(directory: string): Progress {
   }
 }
 
-/** Of all verifications that steps of this job have started for the cluster. */
+/** The directories of all verifications that steps of this job have started for the cluster. */
 export function findDirectories(cluster: string, base: string): string[] {
   if (!existsSync(base)) return []
   return readdirSync(base)

@@ -1,7 +1,9 @@
 import { expect, test } from '@jest/globals'
-import { ingress } from '../../src/checks/ingress.ts'
+import { evaluateIngress, ingress } from '../../src/checks/ingress.ts'
 import { gatherFacts } from '../../src/checks/probes/facts.ts'
+import { aCluster } from './a-cluster.ts'
 import { aContext, healthy } from './a-context.ts'
+import { cases } from './verdict-cases.ts'
 
 /** The check, on a cluster whose exposed port 80 does not answer. */
 const checkSilent = (hasController: boolean) => {
@@ -19,3 +21,31 @@ test('a silent port is only waited for if there is an ingress controller', async
   expect(verdict).toMatchObject({ status: 'warn', detail: 'no node answers on 80' })
   expect(verdict).not.toHaveProperty('temporary')
 })
+
+const { servers } = aCluster(3, 3)
+const exposedTo = (port: number, ...states: string[]) =>
+  states.map((state, at) => ({
+    instanceId: servers[at]?.instanceId ?? '',
+    port,
+    state,
+    reason: '',
+    description: '',
+  }))
+cases('ingress', [
+  [
+    'some nodes answer, and a NodePort has no Service yet',
+    () =>
+      evaluateIngress(
+        [...exposedTo(80, 'healthy', 'unhealthy'), ...exposedTo(30_080, 'unhealthy', 'unhealthy')],
+        servers,
+      ),
+    'pass',
+    /^80: 1 of 2 nodes answer, 30080: 0 of 2 nodes answer$/,
+  ],
+  [
+    'no ingress controller',
+    () => evaluateIngress([...exposedTo(80, 'unhealthy'), ...exposedTo(443, 'healthy')], servers),
+    'warn',
+    /^no node answers on 80$/,
+  ],
+])

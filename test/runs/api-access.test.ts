@@ -92,7 +92,7 @@ test.each([
     writeFileSync(log, text)
     state.set('api-access', JSON.stringify({ pid: child.pid, mark: processMark(child.pid), log }))
     const ended = once(child, 'exit')
-    await closeApiAccess({ ...kit, env: { 'INPUT_JOB-STATUS': status } })
+    await closeApiAccess(kit, status)
     expect((await ended)[1]).toBe('SIGTERM')
     expect(lines.join('\n').includes('another server')).toBe(isLogged)
     expect(lines.join('\n')).not.toContain('SIGTERM')

@@ -19,7 +19,7 @@ export interface Comparison {
   readonly findings: readonly Finding[]
   /** Files with generated data that were changed. */
   readonly updated: readonly string[]
-  /** The same for people, as Markdown. */
+  /** The differences, as Markdown. */
   readonly report: string
 }
 

@@ -23,7 +23,7 @@ export function partsOf(template: string): Part[] {
 
 interface State {
   readonly variables: Map<string, Cases>
-  /** Of the blocks that have no `end` yet. */
+  /** The cases of the blocks that have no `end` yet. */
   readonly open: Cases[]
 }
 

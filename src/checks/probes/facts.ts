@@ -26,7 +26,7 @@ export interface Facts {
   network(): Promise<NodeAnswer<NodeProbe>[]>
   /** Nodes, leases and Cilium's rollout, from the Kubernetes API. @throws UserError if no server answers */
   cluster(): Promise<ClusterProbe>
-  /** The same without leases and Hubble, for tests that take long and should not start late. */
+  /** Nodes and Cilium's rollout without leases and Hubble, for tests that take long and should not start late. */
   clusterAtOnce(): Promise<Omit<ClusterProbe, 'leases'>>
   balancer(): Promise<BalancerState | undefined>
   /** The load balancer as seen from a node of the cluster. @throws UserError if no node answers */

@@ -49,7 +49,7 @@ interface Summary {
   readonly seconds: number
   /** Why ginkgo stopped before the end; empty if it did not. */
   readonly stopped: string
-  /** Of failed tests. */
+  /** The names of failed tests. */
   readonly names: readonly string[]
 }
 

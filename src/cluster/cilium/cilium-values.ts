@@ -20,7 +20,7 @@ export interface CiliumOptions {
   rke2ServerConfig?: Rke2Settings
 }
 
-/** Of the interface of Tailscale. Cilium would take the larger one of another interface, and large packets between pods would be lost. */
+/** The MTU of Tailscale's interface. Cilium would take the larger one of another interface, and large packets between pods would be lost. */
 const TAILSCALE_MTU = 1280
 
 const CHART = 'rke2-cilium'

@@ -113,7 +113,7 @@ export function removalFaults(health: readonly ServerHealth[], next: ClusterNode
   ]
 }
 
-/** The same settings, with at least as many machines as there are: what is too many leaves after all others have joined. */
+/** `spec` with at least as many machines as exist: surplus ones leave after all others have joined. */
 export const withPresent = (spec: ClusterSpec, { servers, agents }: ClusterNodes): ClusterSpec => ({
   ...spec,
   servers: Math.max(spec.servers, stayingOf(servers).length),

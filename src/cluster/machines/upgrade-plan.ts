@@ -29,7 +29,7 @@ export type UpgradePlan =
   /** Empty if there is nothing to do. */
   | { readonly steps: readonly UpgradeStep[] }
 
-/** Of the agents, so that the others have room for the pods. */
+/** The share of agents that are upgraded together, so that the others have room for the pods. */
 const BATCH_SHARE = 0.1
 
 /**

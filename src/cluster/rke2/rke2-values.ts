@@ -87,7 +87,7 @@ const FAULTS: Readonly<Record<string, FaultOf>> = {
   disable: each(disabledFault),
 }
 
-/** The same in a sentence of its own, which names the value. */
+/** What is wrong with a value, as a whole sentence that names it. */
 const SENTENCES: Readonly<Record<string, FaultOf>> = {
   'cluster-cidr': cidrFault,
   'service-cidr': cidrFault,

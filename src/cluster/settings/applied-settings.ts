@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { type Tags, tagKeys } from '../state/tags.ts'
 import { type KnownSettings, keptNames, unappliedChange } from './kept-settings.ts'
 
-/** Of the first releases, which recorded a short hash of each setting in the tags of the join token. */
+/** The short hash of a setting that the first releases recorded in the tags of the join token. */
 const hashOf = (value: unknown): string =>
   createHash('sha256')
     .update(JSON.stringify(value ?? null))

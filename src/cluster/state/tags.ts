@@ -10,7 +10,7 @@ export const tagKeys = {
   servers: 'rke2-action:servers',
   agents: 'rke2-action:agents',
   group: 'rke2-action:group',
-  /** Of the user's own machines, which keep theirs. */
+  /** On the user's own machines, which keep their host names. */
   hostname: 'rke2-action:hostname',
   address: 'rke2-action:address',
   /** On machines that reach one another through a tailnet, which also gives them a name. */

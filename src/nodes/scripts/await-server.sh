@@ -2,6 +2,7 @@
 # Waits until this server is a healthy member, for at most WITHIN seconds: its API is ready, its Node has EtcdIsVoter=True, its etcd has
 # a leader, and its unit is active. Each alone proves nothing: EtcdIsVoter stays True on a dead server, and etcd and the API keep running
 # without the unit. Ends early if the unit keeps crashing.
+# Needs other-data.sh.
 : "${WITHIN:?}"
 tls=$RKE2_DATA/server/tls
 node=$(sed -n 's/^node-name: *//p' "$CONFIG_FILE" 2>/dev/null || true)

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # User data: runs once at the first boot. Contains no secret, as anyone on the node can read it. Installs RKE2 while the cluster is still
 # being created, shuts the machine down when the cluster expires (which terminates it), and restarts an SSM agent that got no credentials.
+# Needs install.sh.
 set -euo pipefail
 : "${EXPIRES_AT:?}"
 export HOME=/root

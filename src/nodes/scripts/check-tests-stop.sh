@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Deletes a test run, without waiting for the end of the deletion.
+# Needs check-tests-run.sh.
 
 rm -f "$OWN_DATA/$NAMESPACE"-*.gz
 delete_run || fail "the test run is not deleted: HTTP ${code:-}"

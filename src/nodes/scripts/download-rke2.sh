@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # Downloads a version of RKE2 beside the one that runs, and lets that import the new images: as soon as the first server is upgraded, the new Cilium
 # starts on all nodes. Deletes the files of former versions first.
+# Needs install.sh.
 installed=$(cat "$OWN_DATA/installed" 2>/dev/null || true)
 for directory in "$OWN_DATA/artifacts"/*/; do
   case $(basename "$directory") in "$installed" | "$RKE2_VERSION" | '*') ;; *) rm -rf "$directory" ;; esac

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Installs RKE2, unless user data has already done it at boot. Does not start it.
+# Needs install.sh, check-image.sh and keep-routes.sh.
 check_image
 install_rke2
 keep_routes

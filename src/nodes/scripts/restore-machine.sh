@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # Cleans one of the user's own machines: runs RKE2's uninstaller, then removes what our scripts have written.
 # Answers with what is left. The registration with Systems Manager ends last, as this answer needs it.
+# Needs remove-cilium.sh.
 uninstaller=$(command -v rke2-uninstall.sh || true)
 if [ -n "$uninstaller" ]; then
   "$uninstaller"

@@ -1,14 +1,7 @@
 # shellcheck shell=bash
-# Included between write-config.sh and a script that starts RKE2.
+# Included before a script that starts RKE2. Needs write-config.sh, check-drop-ins.sh and prepare-machine.sh.
 
 is_up() { [ "$(systemctl is-active "$1" || true)" = active ]; }
-
-# RKE2 takes no snapshot if this directory is missing, and creates only its default one.
-create_snapshot_directory() {
-  local directory
-  directory=$(sed -n 's/^etcd-snapshot-dir: *//p' <<<"$CONFIG")
-  [ -z "$directory" ] || mkdir -p "$directory"
-}
 
 # While a server with data starts, RKE2 compares that data with its files, and ignores signals: a restart then takes the 90 s after which systemd
 # kills it (k3s, pkg/cluster/bootstrap.go, reconcileEtcd). So this waits until the server is up, or its start has failed. A start that takes
@@ -29,8 +22,7 @@ await_start() {
 start_configured() {
   local restarts
   check_drop_ins
-  prepare_profile "$1"
-  create_snapshot_directory
+  prepare_machine "$1"
   write_config
   restarts=$(systemctl show -p NRestarts --value "$1" || true)
   # systemd does not reset the counter if a unit is stopped between two attempts, and old failures would count as new ones.

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Starts the first server, which creates the cluster. Cilium's values must exist before its first start, so that the chart is installed with them.
+# Needs start-configured.sh.
 : "${CILIUM_MANIFEST:?}"
 # An existing cluster keeps the storage that it has.
 write_storage() {

@@ -46,7 +46,7 @@ export interface SettingChanges {
 }
 
 /**
- * The same context with the settings of the existing cluster, except for those that the user has set in this run. Warns about changes that
+ * Returns the context with the settings of the existing cluster, except for those that the user has set in this run. Warns about changes that
  * are not applied.
  * @param restarts whether the run restarts RKE2 on the nodes
  * @throws UserError when the settings of the run don't fit those of the cluster

@@ -16,7 +16,7 @@ const serverVersions: Script<z.output<typeof answer>> = {
 }
 
 /**
- * The same context, whose servers have the version that runs on them. Their tags have the one that they were launched with, and RKE2 may have
+ * Returns a context whose servers have the version that runs on them. Their tags have the one that they were launched with, and RKE2 may have
  * been upgraded since. While no API answers, the tags count.
  */
 export async function withRunningVersions<Reach extends Pick<Context, 'nodes' | 'runner'>>(

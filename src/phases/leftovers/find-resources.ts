@@ -24,7 +24,7 @@ export interface FailedSearch {
   readonly failure: UserError
 }
 
-/** The same without throwing: also returns what could not be listed. To prove that nothing is left, use `findAll`. */
+/** Finds resources without throwing: also returns what could not be listed. To prove that nothing is left, use `findAll`. */
 export async function tryFindAll(
   aws: AwsClients,
   search: Search,

@@ -122,8 +122,8 @@ test('without a profile the machine’s users and kernel settings stay', () => {
 
 test('a server gets the directory for snapshots that its settings name', () => {
   const { run, has } = machine()
-  run(joinServer({ ...joining, config: `${config}etcd-snapshot-dir: /var/lib/backups/etcd\n` }))
-  expect(has('/var/lib/backups/etcd')).toBe(true)
+  run(joinServer({ ...joining, config: `${config}etcd-snapshot-dir: "/var/lib/backups/etcd #1"\n` }))
+  expect(has('/var/lib/backups/etcd #1')).toBe(true)
 })
 
 test('the secret is only in the configuration', () => {
@@ -282,7 +282,7 @@ test('the largest configuration fits into the command for the most nodes', () =>
     name: `a-cluster-of-27-characters-x-agent-${at + 950}`,
   }))
   expect(() =>
-    commandLine(joinServer({ ...joining, nodes, config: 'x'.repeat(2 * 8192 + 1024) })),
+    commandLine(joinServer({ ...joining, nodes, config: 'x: '.padEnd(2 * 8192 + 1024, 'x') })),
   ).not.toThrow()
 })
 
