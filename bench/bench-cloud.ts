@@ -35,6 +35,12 @@ export async function startRealCloud(dist: string, flags: readonly string[] = []
   }
 }
 
+/** As the helpers of the end-to-end tests take it. */
+export const accountOf = ({ endpoint, accessKeyId, secretAccessKey }: BenchCloud) => ({
+  endpoint,
+  env: { AWS_ACCESS_KEY_ID: accessKeyId, AWS_SECRET_ACCESS_KEY: secretAccessKey },
+})
+
 /** One line per resource. */
 export const formatResources = (resources: readonly ExistingResource[]): string =>
   resources.map(({ kind, id }) => `${kind} ${id}`).join('\n')

@@ -4,7 +4,7 @@ import { FLOATING_ADDRESS, joinOwnMachines, startTailnet } from '../src/cli/own-
 import type { MachineRole } from '../src/cluster/state/nodes.ts'
 import type { ClusterExample } from '../test/docs/cluster-examples.ts'
 import { ec2, machines, onNode } from '../test/e2e/run-command.ts'
-import type { BenchCloud } from './bench-cloud.ts'
+import { accountOf, type BenchCloud } from './bench-cloud.ts'
 import { onCloud } from './bench-cluster.ts'
 import { ssmOf } from './own-cluster.ts'
 import type { Inputs } from './run-action.ts'
@@ -83,11 +83,6 @@ const resourcesOf = async (cloud: BenchCloud) =>
 
 const linesFrom = (machine: string, output: string) =>
   output.split('\n').flatMap((line) => (line.trim() ? `${machine}: ${line}` : []))
-
-const accountOf = ({ endpoint, accessKeyId, secretAccessKey }: BenchCloud) => ({
-  endpoint,
-  env: { AWS_ACCESS_KEY_ID: accessKeyId, AWS_SECRET_ACCESS_KEY: secretAccessKey },
-})
 
 async function subnetsOf(cloud: BenchCloud): Promise<string[]> {
   const { Subnets = [] } = await ec2(accountOf(cloud)).send(new DescribeSubnetsCommand({}))

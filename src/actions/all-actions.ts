@@ -11,6 +11,7 @@ import { list } from './list.ts'
 import { nodeLogs } from './node-logs.ts'
 import { plan } from './plan.ts'
 import { provisionNodes } from './provision-nodes.ts'
+import { recover } from './recover.ts'
 import { scale } from './scale.ts'
 import { sweep } from './sweep.ts'
 import { teardown } from './teardown.ts'
@@ -31,6 +32,7 @@ export const allActions: readonly ActionDefinition[] = [
   upgrade,
   kubeconfig,
   scale,
+  recover,
   list,
   teardown,
   sweep,

@@ -14,6 +14,7 @@ const COMMANDS: Readonly<Record<StepName, string>> = {
   upgrade: 'upgrade',
   scale: 'scale',
   kubeconfig: 'kubeconfig',
+  recover: 'recover',
   teardown: 'down',
   sweep: 'sweep',
   plan: 'plan',

@@ -6,6 +6,7 @@ import { kubeconfig } from '../actions/kubeconfig.ts'
 import { list } from '../actions/list.ts'
 import { nodeLogs } from '../actions/node-logs.ts'
 import { plan } from '../actions/plan.ts'
+import { recover } from '../actions/recover.ts'
 import { scale } from '../actions/scale.ts'
 import { sweep } from '../actions/sweep.ts'
 import { teardown } from '../actions/teardown.ts'
@@ -108,6 +109,15 @@ export const commands: readonly Command[] = [
     word: 'cluster-name',
     takesCommand: false,
     run: async (call) => (await runs()).runScale(call),
+  },
+  {
+    name: 'recover',
+    summary: 'Bring back a cluster that has lost most of its servers. Shows what would be lost, and asks.',
+    examples: ['recover pr-42 --confirm pr-42', 'recover pr-42'],
+    inputs: recover.inputs.shape,
+    word: 'cluster-name',
+    takesCommand: false,
+    run: async (call) => (await import('./recover-command.ts')).recoverCommand(call),
   },
   {
     name: 'list',

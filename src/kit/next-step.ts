@@ -10,6 +10,7 @@ export type StepName =
   | 'upgrade'
   | 'scale'
   | 'kubeconfig'
+  | 'recover'
   | 'teardown'
   | 'sweep'
   | 'plan'

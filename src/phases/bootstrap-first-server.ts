@@ -104,7 +104,7 @@ async function resume(
   } catch (error) {
     if (!(error instanceof UserError)) throw error
     throw new UserError(error.message, {
-      hint: `${error.hint ?? ''} The data of the cluster is still on ${holding}. Run ${step('verify-ha')}: its report says which servers are missing, and how to go on.`.trim(),
+      hint: `${error.hint ?? ''} The data of the cluster is still on ${holding}. Run ${step('verify-ha')}: its report says which servers are missing. If most no longer exist, run ${step('recover')}.`.trim(),
       cause: error,
     })
   }
@@ -148,13 +148,19 @@ async function start(context: Context, first: ClusterNode): Promise<void> {
 
 /** Publishes the address of the API and the kubeconfig. */
 async function publish(context: Context, server: ClusterNode): Promise<void> {
-  await allOf([passToJoined(context), storeKubeconfig(context, server)])
+  await allOf([passToJoined(context), ensureKubeconfig(context, server)])
 }
 
-async function storeKubeconfig(context: Context, server: ClusterNode): Promise<void> {
-  const { spec, aws, runner, log } = context
+async function ensureKubeconfig(context: Context, server: ClusterNode): Promise<void> {
+  const { clusterName } = context.spec
+  const stored = await findParameters(context.aws.ssm, names.parameters(clusterName))
+  if (!stored.includes(names.kubeconfig(clusterName))) await storeKubeconfig(context, server)
+}
+
+/** Stores the kubeconfig with the address of the load balancer or, without one, of this server. */
+export async function storeKubeconfig(context: Context, server: ClusterNode): Promise<void> {
+  const { spec, runner, log } = context
   const parameter = names.kubeconfig(spec.clusterName)
-  if ((await findParameters(aws.ssm, names.parameters(spec.clusterName))).includes(parameter)) return
   const [balancer, owner] = await Promise.all([context.balancer(), ownership(context)])
   const endpoint = `https://${balancer?.host ?? server.privateIp}:6443`
   const script = publishKubeconfig({ endpoint, parameter, tags: clusterTags(owner) })

@@ -1,4 +1,4 @@
-import { restoreAdvice } from '../../cluster/failures/last-resort.ts'
+import { recoverAdvice } from '../../cluster/failures/last-resort.ts'
 import { quorumOf } from '../../cluster/state/quorum.ts'
 import { formatNames } from '../../kit/name-ranges.ts'
 import { step } from '../../kit/next-step.ts'
@@ -40,9 +40,7 @@ function remedyForLoss(all: readonly Voter[]): string {
   const [stopped, down, gone] = [namesIn(all, 'stopped'), namesIn(all, 'down'), namesIn(all, 'gone')]
   const left = all.filter(({ state }) => state !== 'gone')
   const isKnown = left.every(({ state }) => state === 'unhealthy' || state === 'down')
-  const [survivor, ...others] = [...namesIn(left, 'unhealthy'), ...namesIn(left, 'down')]
-  if (left.length < quorumOf(all.length).needed && isKnown && survivor)
-    return restoreAdvice(gone, survivor, others)
+  if (left.length < quorumOf(all.length).needed && isKnown) return recoverAdvice(gone)
   return [
     ...(stopped.length ? [`Start ${formatNames(stopped)}.`] : []),
     ...(down.length
@@ -51,6 +49,7 @@ function remedyForLoss(all: readonly Voter[]): string {
         ]
       : []),
     'Until a majority is back, the API does not work. Then it recovers by itself.',
+    `If no majority can come back, and rke2-action has created the cluster, run ${step('recover')}.`,
   ].join(' ')
 }
 

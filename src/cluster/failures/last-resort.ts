@@ -8,23 +8,19 @@ import type { ClusterNode } from '../state/nodes.ts'
 export const showsEveryMachine = (machines: readonly Pick<ClusterNode, 'instanceId'>[]): boolean =>
   machines.length > 0 && machines.every(({ instanceId }) => instanceId.startsWith('i-'))
 
-/**
- * What to do when most members of etcd no longer exist.
- * @param gone names of their nodes
- * @param survivor a server that still has the data
- * @param others further servers that still have it
- */
-export const restoreAdvice = (
-  gone: readonly string[],
-  survivor: string,
-  others: readonly string[] = [],
-): string =>
-  [
-    `The machines of ${gone.join(', ')} no longer exist, so ${survivor} has to continue alone.`,
-    ...(others.length ? [`Stop RKE2 on ${others.join(', ')} with rke2-killall.sh.`] : []),
-    `On ${survivor}, as root: systemctl stop rke2-server; sed -i '/^server:/d' /etc/rancher/rke2/config.yaml; rke2 server --cluster-reset; systemctl start rke2-server.`,
-    `After that, run ${step(['provision-nodes', 'join-servers'])}, to create and join the missing servers.`,
-  ].join(' ')
+/** What to do when most members of etcd no longer exist. @param gone names of their nodes */
+export const recoverAdvice = (gone: readonly string[]): string =>
+  `The machines of ${gone.join(', ')} no longer exist, so the quorum can’t come back. Run ${step('recover')}: it shows what would be lost, and once you confirm, continues from the server with the newest data.`
+
+/** How an owner gives that proof for machines that only the owner can know to be lost. No sentence without machines. */
+export function giveUpAdvice(machines: readonly Pick<ClusterNode, 'instanceId' | 'name'>[]): string[] {
+  if (!machines.length) return []
+  const how = showsEveryMachine(machines)
+    ? 'terminate it'
+    : 'make sure that it never starts with its data again, and deregister it (aws ssm deregister-managed-instance --instance-id ID)'
+  const ids = machines.map(({ name, instanceId }) => `${name} is ${instanceId}`).join(', ')
+  return [`Only if you know that a machine is beyond repair, ${how}: ${ids}.`]
+}
 
 /** What to do about Nodes that stay after their machines. */
 export const leftoverNodesAdvice = (gone: readonly string[]): string =>

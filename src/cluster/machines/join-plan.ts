@@ -105,9 +105,9 @@ function wavesOf(joining: readonly ClusterNode[], join: 'parallel' | 'serial'): 
   return join === 'serial' ? joining.map((node) => [node]) : [[...joining]]
 }
 
-/** Only a verification asks every member, so only that can say that machines are gone for good. */
+/** Only a recovery asks every member, so only that can say that machines are gone for good. */
 const withoutQuorum = () =>
-  `Run ${step('provision-nodes')}, which starts stopped machines: with a majority etcd recovers by itself. If machines no longer exist, run ${step('verify-ha')}: its report says how to continue without them.`
+  `Run ${step('provision-nodes')}, which starts stopped machines: with a majority etcd recovers by itself. If machines no longer exist, run ${step('recover')}, which continues without them.`
 
 function errorWithoutSeed(states: readonly ServerState[]): JoinPlan {
   const members = Math.max(0, ...states.map((state) => state.members.length))

@@ -66,6 +66,7 @@ export type Action =
   | (typeof PHASES)[number]
   | 'bake-image'
   | 'verify-ha'
+  | 'recover'
   | 'scale'
   | 'list'
   | 'upgrade'

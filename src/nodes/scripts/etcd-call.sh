@@ -5,7 +5,7 @@
 etcd_call() {
   local port answer tls=$RKE2_DATA/server/tls/etcd
   for port in 2382 2379; do
-    answer=$(curl -sS --max-time 20 --cacert "$tls/server-ca.crt" --cert "$tls/client.crt" --key "$tls/client.key" \
+    answer=$(curl -sS --max-time "${ETCD_SECONDS:-20}" --cacert "$tls/server-ca.crt" --cert "$tls/client.crt" --key "$tls/client.key" \
       -X POST -d "$2" "https://127.0.0.1:$port/v3/$1") || continue
     if [[ $answer != *'"error"'* ]]; then
       printf '%s\n' "$answer"

@@ -62,6 +62,7 @@ test('covers every trigger of the workflows to copy', () => {
     ['workflows/deploy-application.yml', 'workflow_dispatch'],
     ['workflows/pr-status-check.yml', 'pull_request'],
     ['workflows/pr-status-check.yml', 'merge_group'],
+    ['workflows/recover-cluster.yml', 'workflow_dispatch'],
     ['workflows/scale-cluster.yml', 'workflow_dispatch'],
     ['workflows/scheduled-teardown.yml', 'schedule'],
     ['workflows/scheduled-teardown.yml', 'workflow_dispatch'],

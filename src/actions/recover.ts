@@ -1,0 +1,41 @@
+import * as z from 'zod'
+import { inputsFor } from '../cluster/settings/inputs.ts'
+import { flag } from '../cluster/values/values.ts'
+import { defineAction } from '../kit/define-action.ts'
+import { verifyInputs } from '../runs/verify-inputs.ts'
+import { inputsOf } from './inputs-of.ts'
+import { clusterOutputs, reportOutputs } from './outputs.ts'
+import { endJob, runs } from './runs.ts'
+
+/** Brings back a cluster that has lost its quorum for good. */
+export const recover = defineAction({
+  id: 'recover',
+  name: 'Recover an RKE2 cluster',
+  description:
+    'Brings back a cluster that has lost most of its servers, from the one with the newest data, and replaces the others.',
+  icon: 'life-buoy',
+  inputs: inputsOf({
+    ...inputsFor('recover'),
+    confirm: z
+      .string()
+      .optional()
+      .describe(
+        'The name of the cluster again, to give up its lost servers. Without it nothing changes. In a terminal, the command asks for it.',
+      ),
+    'dry-run': flag.prefault('false').describe('Only show what would be lost, and the steps.'),
+    ...verifyInputs,
+  }).refine((given) => [undefined, given['cluster-name']].includes(given.confirm), {
+    path: ['confirm'],
+    error: 'must be the name of the cluster',
+  }),
+  outputs: {
+    ...clusterOutputs,
+    steps:
+      'What was done, or in a dry run would be, as a JSON list of sentences. Empty if all servers are healthy.',
+    ...reportOutputs,
+  },
+  async run(given, kit): Promise<void> {
+    await (await runs()).runRecover(given, kit)
+  },
+  post: endJob,
+})

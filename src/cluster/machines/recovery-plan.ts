@@ -1,0 +1,178 @@
+import { settingOf, step, thisStep } from '../../kit/next-step.ts'
+import { giveUpAdvice } from '../failures/last-resort.ts'
+import { nodeOfMember } from '../state/etcd-member.ts'
+import type { ClusterNode } from '../state/nodes.ts'
+import { quorumOf } from '../state/quorum.ts'
+import type { EtcdMember } from './join-plan.ts'
+
+interface Member extends Omit<EtcdMember, 'id'> {
+  /** Something accepts connections on its peer port. */
+  readonly listens: boolean
+}
+
+interface Content {
+  readonly revision: number
+  readonly objects: number
+  /** About when the last write was, in seconds since the epoch. */
+  readonly writtenAt: number | null
+}
+
+/** What a server has of etcd. */
+export interface ServerData {
+  /** Its etcd reads through a majority. */
+  readonly healthy: boolean
+  readonly empty: boolean
+  /** Null if it is healthy or empty, or with a `fault`. */
+  readonly data: Content | null
+  /** Why its data can't be read. */
+  readonly fault: string
+  readonly members: readonly Member[]
+  /** RKE2 has noted that it was removed from etcd, and would put its data aside at the next start (k3s, pkg/etcd/etcd.go, tombstone). */
+  readonly removed: boolean
+  /** A recovery has saved a copy of these data. */
+  readonly copied: boolean
+  /** A reset has begun here, and has not ended. */
+  readonly resetting: boolean
+  /** Servers that a reset has given up, and whose Nodes may still exist. */
+  readonly givenUp: readonly string[]
+}
+
+export type Inspected = ServerData & { readonly node: ClusterNode }
+export type Survivor = Inspected & { readonly data: Content }
+
+/** All that is known of the servers. */
+export interface Survey {
+  readonly inspected: readonly Inspected[]
+  /** Servers that are off or did not answer. `why` follows their name. */
+  readonly unseen: readonly { readonly node: ClusterNode; readonly why: string }[]
+  /** Instances outside the cluster that have the address of a member. */
+  readonly untagged: readonly { readonly id: string; readonly address: string }[]
+}
+
+export type RecoveryPlan = {
+  /** Names of the servers that are given up. */
+  readonly lost: readonly string[]
+  /** Servers that drop their data, and join again. */
+  readonly outdated: readonly Survivor[]
+} & (
+  | { readonly reset: true; readonly source: Survivor }
+  /** The source has a quorum, or is one by itself. */
+  | { readonly reset: false; readonly source: Inspected }
+)
+
+interface Refusal {
+  readonly error: string
+  readonly hint: string
+}
+
+export const COPIES = '/var/lib/rancher/rke2/before-recover/revision-'
+
+/** The directory on a server with the copy of its data. */
+export const copyOf = ({ data }: Pick<Survivor, 'data'>): string => `${COPIES}${data.revision}`
+
+const nameOf = ({ name, address }: Member) => nodeOfMember(name) || address
+const isOn = (node: ClusterNode, member: Member) =>
+  member.address === node.privateIp || nameOf(member) === node.name
+const votersOf = ({ members }: ServerData) => members.filter(({ learner }) => !learner)
+const hasData = (server: Inspected): server is Survivor => server.data !== null
+// etcd panics if a reset leaves no voter (etcd-io/etcd#13848).
+const canReset = (server: Survivor) =>
+  !server.removed && votersOf(server).some((member) => isOn(server.node, member))
+
+/**
+ * Decides from which server a cluster continues. Members are given up only if no majority of them can come back, and only when the data of
+ * all others are known. It needs no record of earlier runs: the server that was reset still has the newest data, and its etcd has no other member.
+ */
+export function recoveryPlan(survey: Survey): RecoveryPlan | Refusal {
+  const healthy = survey.inspected.find((server) => server.healthy)
+  if (healthy) return withoutReset(healthy, survey)
+  const survivors = survey.inspected
+    .filter(hasData)
+    .toSorted((a, b) => b.data.revision - a.data.revision || a.node.index - b.node.index)
+  const source = survivors.find(canReset)
+  if (!source) return unknownData([], survey) ?? noData()
+  const voters = votersOf(source)
+  if (voters.length === 1 && !source.resetting) return withoutReset(source, survey)
+  const left = voters.flatMap((member) => signOfLife(member, survey) ?? [])
+  if (voters.length > 1 && left.length >= quorumOf(voters.length).needed)
+    return canComeBack(left, voters.length, survey)
+  const lost = source.members.filter((member) => !signOfLife(member, survey)).map(nameOf)
+  return (
+    unknownData(voters, survey) ?? {
+      reset: true,
+      source,
+      outdated: survivors.filter((server) => server !== source),
+      lost: [...new Set([...source.givenUp, ...lost])].toSorted((a, b) => a.localeCompare(b)),
+    }
+  )
+}
+
+/** What is left of a recovery that was interrupted, if anything. */
+const withoutReset = (source: Inspected, { inspected }: Survey): RecoveryPlan => ({
+  reset: false,
+  source,
+  outdated: inspected
+    .filter(hasData)
+    .filter(({ node, copied }) => copied && !source.members.some((member) => isOn(node, member))),
+  lost: source.givenUp.filter((name) => !source.members.map(nameOf).includes(name)),
+})
+
+/** Why a member may vote again; undefined if it is proven lost. */
+function signOfLife(member: Member, survey: Survey): string | undefined {
+  const server = survey.inspected.find(({ node, empty }) => !empty && isOn(node, member))
+  if (server?.fault) return unreadable(server)
+  if (server) return server.removed ? undefined : `${server.node.name} has its data`
+  const unseen = survey.unseen.find(({ node }) => isOn(node, member))
+  return unseen ? `${unseen.node.name} ${unseen.why}` : signOutside(member, survey)
+}
+
+/** Of a member whose machine may only have lost its tags or its registration. */
+function signOutside(member: Member, { inspected, unseen, untagged }: Survey): string | undefined {
+  if ([...inspected, ...unseen].some(({ node }) => node.privateIp === member.address)) return undefined
+  const instance = untagged.find(({ address }) => address === member.address)
+  if (instance) return `${instance.id} has the address of ${nameOf(member)}, but not the tags of this cluster`
+  return member.listens ? `etcd of ${nameOf(member)} still answers at ${member.address}` : undefined
+}
+
+const unreadable = ({ node, fault }: Inspected) => `${node.name} has data that can’t be read (${fault})`
+
+const doubtful = ({ inspected, unseen }: Survey) =>
+  [...unseen, ...inspected.filter(({ fault }) => fault)].map(({ node }) => node)
+
+const canComeBack = (left: readonly string[], voters: number, survey: Survey): Refusal => ({
+  error: `nothing is reset, as the quorum can come back with all data: it takes ${quorumOf(voters).needed} of ${voters} servers, and ${left.toSorted().join('; ')}`,
+  hint: [
+    ...startAdvice(survey),
+    `etcd recovers by itself when they run and reach each other. If it doesn’t, run ${step('verify-ha')}, which says why.`,
+    ...giveUpAdvice(doubtful(survey)),
+  ].join(' '),
+})
+
+function unknownData(voters: readonly Member[], survey: Survey): Refusal | undefined {
+  const doubts = [
+    ...survey.unseen.map(({ node, why }) => `${node.name} ${why}`),
+    ...survey.inspected.filter(({ fault }) => fault).map(unreadable),
+    ...voters.flatMap((member) => signOutside(member, survey) ?? []),
+  ]
+  if (!doubts.length) return undefined
+  return {
+    error: `nothing is reset, as it is unknown which server has the newest data: ${doubts.join('; ')}`,
+    hint: [
+      ...startAdvice(survey),
+      `Run ${thisStep()} again when every server that still exists can be read.`,
+      ...giveUpAdvice(doubtful(survey)),
+    ].join(' '),
+  }
+}
+
+function startAdvice({ unseen }: Survey): string[] {
+  const off = unseen.map(({ node }) => node).filter(({ state }) => state.startsWith('stop'))
+  const ids = off.flatMap(({ instanceId }) => (instanceId.startsWith('i-') ? instanceId : []))
+  const command = ids.length ? ` (aws ec2 start-instances --instance-ids ${ids.join(' ')})` : ''
+  return off.length ? [`Start ${off.map(({ name }) => name).join(', ')}${command}.`] : []
+}
+
+const noData = (): Refusal => ({
+  error: 'no server is left that has the data of a voting member of etcd',
+  hint: `Only a backup helps: create a cluster with another name, and ${settingOf('restore-from', 's3://BUCKET/FOLDER')}.`,
+})

@@ -1,0 +1,76 @@
+import * as z from 'zod'
+import { COPIES, copyOf, type ServerData, type Survivor } from '../cluster/machines/recovery-plan.ts'
+import type { Script } from './node-runner.ts'
+import { pythonFunction } from './python-function.ts'
+import copyDataBody from './scripts/copy-data.sh'
+import dropDataBody from './scripts/drop-data.sh'
+import etcdCall from './scripts/etcd-call.sh'
+import etcdFile from './scripts/etcd-file.py'
+import inspectDataProgram from './scripts/inspect-data.py'
+import inspectDataBody from './scripts/inspect-data.sh'
+import recovery from './scripts/recovery.sh'
+import redirectAgentBody from './scripts/redirect-agent.sh'
+import resetMembersBody from './scripts/reset-members.sh'
+
+const busy = z.object({ busy: z.literal(true) })
+
+/** It does nothing, and answers `busy`, while another one runs on its server. */
+export type RecoveryScript<Answer = object> = Script<Answer | z.output<typeof busy>>
+
+const script = (name: string, body: string, settings: Record<string, string> = {}): RecoveryScript => ({
+  name,
+  body: `${recovery}\n${body}`,
+  settings,
+  answer: busy.or(z.object({})),
+  timeoutSeconds: 1200,
+})
+
+/** What a server has of etcd, also while that does not run. */
+export const inspectData = (): RecoveryScript<ServerData> => ({
+  ...script(
+    'inspect-data',
+    `${etcdCall}\n${pythonFunction('inspect_data', etcdFile, inspectDataProgram)}${inspectDataBody}`,
+    { COPIES },
+  ),
+  // A server that hangs is waited for that long too.
+  timeoutSeconds: 90,
+  answer: busy.or(
+    z.object({
+      healthy: z.boolean(),
+      empty: z.boolean(),
+      data: z.object({ revision: z.int(), objects: z.int(), writtenAt: z.int().nullable() }).nullable(),
+      fault: z.string(),
+      members: z.array(
+        z.object({ name: z.string(), address: z.string(), learner: z.boolean(), listens: z.boolean() }),
+      ),
+      removed: z.boolean(),
+      copied: z.boolean(),
+      resetting: z.boolean(),
+      givenUp: z.array(z.string()),
+    }),
+  ),
+})
+
+type Copied = Pick<Survivor, 'data'>
+
+/** Stops RKE2 and copies its data. Fails, with RKE2 still running, if etcd has a quorum or the disk has no room. */
+export const copyData = (server: Copied) => script('copy-data', copyDataBody, { COPY: copyOf(server) })
+
+/** Makes a server the only member of etcd, and starts it. Fails without a copy. @param lost names of the nodes that are given up */
+export const resetMembers = (server: Copied, lost: readonly string[]) =>
+  script('reset-members', resetMembersBody, { COPY: copyOf(server), LOST: lost.join(' ') })
+
+/** Deletes the data of a former member. Fails without a copy. */
+export const dropData = (server: Copied) => script('drop-data', dropDataBody, { COPY: copyOf(server) })
+
+/** Notes that the Nodes of the lost servers are deleted. */
+export const forgetLost = () => script('forget-lost', `rm -f "$GIVEN_UP" "$RESETTING"\nanswer '{}'`)
+
+/** Points an agent at a server or a load balancer, and restarts it if it reaches no API. */
+export const redirectAgent = (address: string): Script<{ restarted: boolean }> => ({
+  name: 'redirect-agent',
+  body: redirectAgentBody,
+  settings: { ADDRESS: address },
+  answer: z.object({ restarted: z.boolean() }),
+  timeoutSeconds: 180,
+})

@@ -1,0 +1,12 @@
+# shellcheck shell=bash
+# Deletes the data of a former member of etcd, so that its server can join again. Its snapshots stay.
+: "${COPY:?}"
+[ -d "$COPY" ] || fail "there is no copy of the data in $COPY"
+if [ -d "$ETCD_DATA" ] && ! has_quorum; then
+  stop_rke2
+  # In one step: RKE2 would take half of the files for a member.
+  rm -rf "$ETCD_DATA.dropped"
+  mv "$ETCD_DATA" "$ETCD_DATA.dropped"
+fi
+rm -rf "$ETCD_DATA.dropped"
+answer '{}'

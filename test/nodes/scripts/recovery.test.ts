@@ -1,0 +1,94 @@
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { gunzipSync } from 'node:zlib'
+import { expect, test } from '@jest/globals'
+import { copyOf } from '../../../src/cluster/machines/recovery-plan.ts'
+import {
+  copyData,
+  dropData,
+  inspectData,
+  redirectAgent,
+  resetMembers,
+} from '../../../src/nodes/recovery-scripts.ts'
+import { createMachine, FAKE_SYSTEMCTL } from './machine.ts'
+
+const SERVER = '/var/lib/rancher/rke2/server'
+const DATABASE = `${SERVER}/db/etcd/member/snap/db`
+// Written by etcd 3.4: 300 ConfigMaps of which one is deleted, and a Lease in protobuf.
+const RECORDED = gunzipSync(readFileSync('test/fixtures/etcd-database.gz'))
+const survivor = { data: { revision: 303, objects: 300, writtenAt: 1_800_000_000 } }
+const COPY = `${copyOf(survivor)}/etcd/member/snap/db`
+
+// As RKE2, it writes its flag first. The first time it is stopped then, and exits with 0.
+const RKE2 = `
+if grep -q ^server: /etc/rancher/rke2/config.yaml || [ -e ${SERVER}/db/reset-flag ]; then exit 1; fi
+touch ${SERVER}/db/reset-flag
+echo reset >>${DATABASE}
+if [ -e "$FAKE/tried" ]; then echo 'Managed etcd cluster membership has been reset'; else touch "$FAKE/tried"; fi`
+
+function createServer(fakes = {}, database: string | Buffer = 'data\n') {
+  const machine = createMachine({
+    systemctl: FAKE_SYSTEMCTL,
+    rke2: RKE2,
+    'rke2-killall.sh': '',
+    sync: '',
+    ...fakes,
+  })
+  const files = {
+    [DATABASE]: database,
+    [`${SERVER}/token`]: '',
+    [`${SERVER}/tls/key`]: '',
+    [`${SERVER}/cred/passwd`]: '',
+    '/etc/rancher/rke2/config.yaml': 'server: https://10.0.0.1:9345\n',
+  }
+  for (const [path, content] of Object.entries(files)) {
+    mkdirSync(dirname(machine.disk(path)), { recursive: true })
+    writeFileSync(machine.disk(path), content)
+  }
+  return machine
+}
+
+test('the data of an etcd that does not run are read from its file', () => {
+  expect(createServer({}, RECORDED).run(inspectData()).answer).toMatchObject({
+    ...survivor,
+    members: [{ name: 's1-0123abcd', address: '127.0.0.1', learner: false, listens: false }],
+  })
+})
+
+test('a truncated file is a fault, and no empty server', () => {
+  const { answer } = createServer({}, RECORDED.subarray(0, 20_000)).run(inspectData())
+  expect(answer).toMatchObject({ empty: false, data: null, fault: expect.stringContaining(DATABASE) })
+})
+
+test.each([
+  ['a quorum again', { curl: `echo '{"health":"true"}'` }],
+  ['no space left', { df: 'echo; echo disk 9 9 0' }],
+])('RKE2 is not stopped with %s', (reason, fakes) => {
+  const server = createServer(fakes)
+  expect(server.run(copyData(survivor))).toMatchObject({ code: 1, stdout: expect.stringContaining(reason) })
+  expect(server.calls()).toBe('')
+})
+
+test('nothing is reset or dropped without a copy', () => {
+  const server = createServer()
+  for (const script of [resetMembers(survivor, []), dropData(survivor)])
+    expect(server.run(script).code).toBe(1)
+  expect(server.read(DATABASE)).toBe('data\n')
+})
+
+test('a reset that was stopped is repeated, one that succeeded is not, and the copy stays as it was', () => {
+  const server = createServer()
+  const [copy, reset] = [copyData(survivor), resetMembers(survivor, ['s2'])]
+  expect([copy, reset, copy, reset, reset].map((script) => server.run(script).code)).toEqual([0, 1, 0, 0, 0])
+  expect([server.read(DATABASE), server.read(COPY)]).toEqual(['data\nreset\nreset\n', 'data\n'])
+})
+
+test.each([
+  ['exit 0', ''],
+  ['exit 35', 'systemctl stop rke2-agent\nsystemctl start rke2-agent\n'],
+])('an agent gets the new address, and is restarted only if it reaches no API: %s', (curl, calls) => {
+  const agent = createServer({ curl })
+  agent.run(redirectAgent('10.0.0.3'))
+  expect(agent.read('/etc/rancher/rke2/config.yaml')).toBe('server: https://10.0.0.3:9345\n')
+  expect(agent.calls()).toBe(calls)
+})
