@@ -36,7 +36,7 @@ export function distinctExamples(): ClusterExample[] {
 const READS = /^(Describe|Get|List|Simulate)/
 /** Scripts that only read, or find out on the machine that nothing has changed. */
 const QUIET =
-  /^(ready|await-.*|check-.*|server-.*|label-nodes|other-nodes|cilium-rollout|cilium-values|fetch-rke2|failed-manifests|publish-.*|install-balancer|join-mesh)$/
+  /^(ready|await-.*|check-.*|server-.*|label-nodes|uncordon-nodes|other-nodes|cilium-rollout|cilium-values|fetch-rke2|failed-manifests|publish-.*|install-balancer|join-mesh)$/
 /** These change nothing if they get the same settings as before. */
 const CONFIGURES = /^(cilium-config|configure-balancer)$/
 

@@ -1,4 +1,5 @@
 import { groupedEvidence, groupRemarks, type Remark } from '../kit/grouped-evidence.ts'
+import { step } from '../kit/next-step.ts'
 import { pluralize } from '../kit/pluralize.ts'
 import type { CertificateFiles, NodeProbe } from './probes/node-script.ts'
 import { answers, type NodeAnswer } from './probes/query-nodes.ts'
@@ -34,7 +35,9 @@ export function evaluateCertificates(nodes: readonly NodeAnswer<NodeProbe>[]): V
   if (soon.length)
     return warn(
       summary(soon.map((some) => ({ name: some.name, what: expiry(some) }))),
-      soon.some(({ limit }) => limit === RENEW_DAYS) ? RESTART : REPLACE_AUTHORITIES,
+      soon.some(({ limit }) => limit === RENEW_DAYS)
+        ? `${RESTART} For a cluster of rke2-action, run ${step('upgrade', { restart: true })}.`
+        : REPLACE_AUTHORITIES,
       { evidence },
     )
   const [next] = files.toSorted((one, other) => daysLeft(one) - daysLeft(other))

@@ -1,5 +1,6 @@
 import { machineRequests } from '../cluster/machines/plan.ts'
 import {
+  launchedFor,
   membersOf,
   removalFaults,
   type ScalePlan,
@@ -27,6 +28,8 @@ import { removeNode, tagMachines } from './remove-node.ts'
 const DRAIN_SECONDS = 300
 
 export interface CheckedPlan extends ScalePlan {
+  /** Machines of an earlier run that may not have joined yet. */
+  readonly joining: readonly ClusterNode[]
   /** Why machines can't leave now. */
   readonly faults: readonly string[]
   /** A healthy server that stays. */
@@ -37,7 +40,15 @@ export interface CheckedPlan extends ScalePlan {
 export async function planScale(context: Context): Promise<CheckedPlan> {
   const [nodes, balancer] = await Promise.all([context.nodes(), context.balancer()])
   if (nodes.agents.length) assertRoomForPods(context)
-  const health = await serverHealth(context, nodes.servers)
+  const joining = launchedFor(context.spec, nodes)
+  const health = await serverHealth(context, nodes.servers).catch((error: unknown) => {
+    if (!joining.length) throw error
+    // Run Command may not know them yet.
+    return serverHealth(
+      context,
+      nodes.servers.filter((server) => !joining.includes(server)),
+    )
+  })
   const leader = await leaderOf(context, health)
   const plan = scalePlan(machineRequests(context.spec), nodes, {
     sick: health.filter(({ healthy }) => !healthy).map(({ node }) => node.name),
@@ -45,7 +56,7 @@ export async function planScale(context: Context): Promise<CheckedPlan> {
     endpoint: balancer ? undefined : nodes.servers[0]?.name,
   })
   const seed = health.find(({ node, healthy }) => healthy && !plan.remove.includes(node))?.node
-  if (!plan.remove.length) return { ...plan, seed, faults: [] }
+  if (!plan.remove.length) return { ...plan, seed, joining, faults: [] }
   const offline = plan.remove.filter(
     ({ instanceId, state }) => instanceId.startsWith('mi-') && state !== 'running',
   )
@@ -55,7 +66,7 @@ export async function planScale(context: Context): Promise<CheckedPlan> {
       ({ name }) => `${name} is offline, so what the cluster installed could not be removed from it`,
     ),
   ]
-  return { ...plan, seed, faults }
+  return { ...plan, seed, joining, faults }
 }
 
 /** The servers of a cluster with agents have a taint, which stays without them. */

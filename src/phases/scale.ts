@@ -1,5 +1,6 @@
-import { type ScalePlan, withPresent } from '../cluster/machines/scale-plan.ts'
+import { withPresent } from '../cluster/machines/scale-plan.ts'
 import type { ClusterNode } from '../cluster/state/nodes.ts'
+import { formatNames } from '../kit/name-ranges.ts'
 import { pluralize } from '../kit/pluralize.ts'
 import { clusterPhases } from './cluster.ts'
 import type { Context } from './context/context.ts'
@@ -11,28 +12,31 @@ import { assertRemovable, type CheckedPlan, removeNodes } from './remove-nodes.t
  * Gives the cluster the requested size: missing machines join first, then others leave. Run again after an interruption, it goes on.
  * @throws UserError before anything changes, if machines can't leave now
  */
-export async function scaleCluster(
-  context: Context,
-  { add, faults }: Pick<CheckedPlan, 'add' | 'faults'>,
-  drainSeconds: number,
-): Promise<void> {
-  const grows = add.servers + add.agents > 0
+export async function scaleCluster(context: Context, plan: CheckedPlan, drainSeconds: number): Promise<void> {
+  // With nothing to remove, a killed run may have launched a machine in the place of a lost one.
+  const grows = isGrowing(plan) || !plan.remove.length
   // New machines come with a repair of the others.
   if (grows)
     await runPhases(clusterPhases, { ...context, spec: withPresent(context.spec, await context.nodes()) })
-  else assertRemovable(context, faults)
+  else assertRemovable(context, plan.faults)
   await runPhases([removeNodes(drainSeconds)], context)
   if (!grows && context.changes?.cilium.length) await runPhases([installCilium], context)
 }
 
+export const isGrowing = ({ add, joining }: CheckedPlan): boolean =>
+  add.servers + add.agents + joining.length > 0
+
 /** The steps of a run, in their order, to read. */
-export function describeScale({ add, remove }: ScalePlan): string[] {
+export function describeScale({ add, joining, remove }: CheckedPlan): string[] {
   const added = [
     ...(add.servers ? [pluralize(add.servers, 'server')] : []),
     ...(add.agents ? [pluralize(add.agents, 'agent')] : []),
   ]
   return [
     ...(added.length ? [`create and join ${added.join(' and ')}`] : []),
+    ...(joining.length
+      ? [`finish joining ${formatNames(joining.map(({ name }) => name))}, if necessary`]
+      : []),
     ...remove.map(
       (node) =>
         `remove ${node.name} (${[node.instanceId, node.zone].filter(Boolean).join(', ')}): ${stepsOf(node)}`,

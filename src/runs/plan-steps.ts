@@ -5,7 +5,7 @@ import type { Context } from '../phases/context/context.ts'
 import { keepSettings, type Requested } from '../phases/context/keep-settings.ts'
 import { planRepairs } from '../phases/plan-repairs.ts'
 import { assertRemovable, planScale } from '../phases/remove-nodes.ts'
-import { describeScale } from '../phases/scale.ts'
+import { describeScale, isGrowing } from '../phases/scale.ts'
 import { describeUpgrade, planUpgrade } from './plan-upgrade.ts'
 
 /** What one command would do to a running cluster. */
@@ -41,7 +41,7 @@ export async function planSteps(given: Context, requested: Requested): Promise<P
 async function scaleSteps(context: Context, { chosen }: Requested): Promise<string[]> {
   if (!['servers', 'agents', 'node-groups'].some((name) => name in chosen)) return []
   const plan = await planScale(context)
-  if (!plan.add.servers && !plan.add.agents) assertRemovable(context, plan.faults)
+  if (!isGrowing(plan)) assertRemovable(context, plan.faults)
   return describeScale(plan)
 }
 

@@ -6,7 +6,7 @@ import { keepSettings } from '../phases/context/keep-settings.ts'
 import { openContext } from '../phases/context/open-context.ts'
 import { assertClusterExists } from '../phases/known-clusters.ts'
 import { assertRemovable, planScale } from '../phases/remove-nodes.ts'
-import { describeScale, scaleCluster } from '../phases/scale.ts'
+import { describeScale, isGrowing, scaleCluster } from '../phases/scale.ts'
 import { type ClusterOutput, withClusterOutputs } from './cluster-outputs.ts'
 import { measureChange } from './measure-change.ts'
 import { publishReport, type ReportOutput, type ReportPaths } from './publish-report.ts'
@@ -33,20 +33,19 @@ export async function runScale(
         `${spec.clusterName} has ${pluralize(context.spec.servers, 'server')} and ${pluralize(context.spec.agents, 'agent')} already`,
       )
     kit.output('steps', JSON.stringify(steps))
+    if (!isGrowing(plan)) assertRemovable(context, plan.faults)
     return { context, plan, steps }
   }
   if (dryRun) {
-    const { context, plan } = await open(openContext(spec, kit))
-    assertRemovable(context, plan.faults)
+    await open(openContext(spec, kit))
     return
   }
   await withLastingLease(spec, kit, async (opened) => {
     const { context, plan, steps } = await open(opened)
     const work = () => withClusterOutputs(context, kit, () => scaleCluster(context, plan, drainSeconds))
     if (!steps.length) return work()
-    if (!plan.seed || plan.faults.length) {
-      // It is repaired first, or refused.
-      kit.log.warning(`${spec.clusterName} is not healthy, so what its users notice is not measured`)
+    if (!plan.seed) {
+      kit.log.warning(`${spec.clusterName} has no healthy server, so what its users notice is not measured`)
       return work()
     }
     const paths = { 'report-path': inputs['report-path'] ?? join(kit.tempDirectory, 'scale-report.json') }

@@ -13,6 +13,7 @@ import { evaluateTraffic } from '../../src/drills/evaluate-traffic.ts'
 import { serviceOf } from '../../src/drills/probe-application.ts'
 import { keepProbe, requestLog, startProbe } from '../../src/drills/probe-scripts.ts'
 import { parseInputs } from '../../src/kit/inputs.ts'
+import { conclusionOf } from '../../src/report/conclusion.ts'
 import { curvesOf, parseRequestLog } from '../../src/report/traffic.ts'
 import { verifyWith } from '../../src/runs/verify-cluster.ts'
 import { verifyOptions } from '../../src/runs/verify-inputs.ts'
@@ -99,6 +100,22 @@ test.each([
 ])('%j is refused', (given, message, action) => {
   expect(() => parseInputs(action.inputs, { 'cluster-name': 'a', ...given })).toThrow(message)
 })
+
+test.each([
+  ['pass', [], 'passed the measurements during scale'],
+  ['fail', [], 'had a failure during scale'],
+  ['fail', ['pass'], 'passed its checks, but had a failure during scale'],
+  ['fail', ['fail'], 'is not highly available: etcd, scale'],
+])(
+  'only checks say whether a cluster is highly available: change %s, checks %j',
+  (status, checks, conclusion) => {
+    const findings = [
+      ...checks.map((found) => ({ name: 'etcd', status: found })),
+      { name: 'scale', change: true, status },
+    ]
+    expect(conclusionOf({ verdict: status, findings, topology: [] })).toBe(conclusion)
+  },
+)
 
 async function drillWithProbe(started: object) {
   const probers = new Set<string>()

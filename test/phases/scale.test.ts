@@ -107,6 +107,14 @@ test('a run that was killed is finished by the next one, also if that is another
   expect(members.size).toBe(1)
 }, 90_000)
 
+test('machines that a killed run has launched join before others leave', async () => {
+  const { scale, members, names, nextRun } = await setUp({ servers: 1, agents: 2 })
+  await runPhases(clusterPhases.slice(0, 1), await nextRun({ servers: 3 }))
+  await scale({ servers: 3, agents: 1 })
+  expect([members.size, (await names()).length]).toEqual([3, 4])
+  expect(describeScale(await planScale(await nextRun()))).toEqual([])
+}, 90_000)
+
 test('nothing changes if another server is not healthy, or a pod can’t leave', async () => {
   const { scale, names, machines, members, nextRun } = await setUp({ servers: 3, agents: 2 })
   machines.answers['drain-node'] = () =>

@@ -43,7 +43,7 @@ const joined = {
 }
 
 /** Upgrades a cluster of these machines, in which time passes only while something waits. */
-async function upgrade(broken: Answers = {}, signal = new AbortController().signal) {
+async function upgrade(broken: Answers = {}, signal = new AbortController().signal, ofServers = OLD) {
   const restarted: string[] = []
   const calls: string[] = []
   const runner: NodeRunner = {
@@ -79,7 +79,7 @@ async function upgrade(broken: Answers = {}, signal = new AbortController().sign
   } as unknown as Context
   const running: RunningNode[] = [...servers, ...agents].map((node) => ({
     node,
-    version: OLD,
+    version: node.role === 'server' ? ofServers : OLD,
     leads: node.index === 1,
     restart: false,
   }))
@@ -98,6 +98,11 @@ test('every node is upgraded, servers first and the leader last of them', async 
   expect(error).toBe('')
   expect(restarted).toEqual(['a-server-2', 'a-server-3', 'a-server-1', 'a-agent-1', 'a-agent-2'])
   expect(calls.indexOf('hand-over-leadership a-server-1')).toBe(calls.indexOf('upgrade-rke2 a-server-1') - 1)
+})
+
+test('an upgrade that continues with the agents saves no second snapshot as the one from before', async () => {
+  expect((await upgrade()).calls.join()).toContain('save-snapshot')
+  expect((await upgrade({}, undefined, NEW)).calls.join()).not.toContain('save-snapshot')
 })
 
 const only = (name: string, broken: object, well: object) => (node: NodeAddress) =>

@@ -1,5 +1,5 @@
 import type { ClusterSpec } from '../settings/spec.ts'
-import type { ClusterNode, ClusterNodes } from '../state/nodes.ts'
+import type { ClusterNode, ClusterNodes, MachineCounts } from '../state/nodes.ts'
 import { type MachineRequest, nodesOf } from './plan.ts'
 
 /** How a cluster gets its requested size. */
@@ -121,3 +121,15 @@ export const withPresent = (spec: ClusterSpec, { servers, agents }: ClusterNodes
 })
 
 const stayingOf = (nodes: readonly ClusterNode[]) => nodes.filter(({ leaving }) => !leaving)
+
+/**
+ * Machines that a run has launched for this size, and that may not have joined. The older ones keep the smaller size in their tags until all
+ * have.
+ */
+export function launchedFor(size: MachineCounts, { servers, agents }: ClusterNodes): ClusterNode[] {
+  const all = [...servers, ...agents]
+  const grown = (['servers', 'agents'] as const).filter((role) =>
+    all.some(({ wanted }) => wanted && wanted[role] < size[role]),
+  )
+  return all.filter(({ wanted }) => grown.some((role) => wanted?.[role] === size[role]))
+}

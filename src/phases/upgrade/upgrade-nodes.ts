@@ -35,7 +35,7 @@ export async function prepareUpgrade(context: Context, { running, steps, version
   // It has the charts that are applied.
   const newest = servers.toSorted((a, b) => compareVersions(b.version, a.version))[0]
   if (!newest) return
-  const continues = new Set(servers.map((one) => one.version)).size > 1
+  const continues = newest.version === version && running.some((one) => one.version !== version)
   // The one from before the first run is worth more.
   if (!continues) await saveSnapshot(context, newest.node)
   await download(context, steps.flatMap(nodesOf), version)
