@@ -1,3 +1,4 @@
+import { s3Operations } from './services/s3/buckets.ts'
 import { parse } from 'yaml'
 import * as z from 'zod'
 import { UserError } from '../../src/kit/errors.ts'
@@ -6,7 +7,7 @@ import { models } from './wire/models.ts'
 import { checkFaultMessage, checkFaultName, operationOf } from './world/fault.ts'
 
 const OPERATIONS: ReadonlySet<string> = new Set(
-  Object.values(models).flatMap(({ operations }) => Object.keys(operations)),
+  [...Object.values(models).flatMap(({ operations }) => Object.keys(operations)), ...Object.keys(s3Operations)]
 )
 
 const seed = z.int().min(0)

@@ -1,3 +1,4 @@
+import { serveS3 } from './services/s3/serve-s3.ts'
 import { once } from 'node:events'
 import { chmod } from 'node:fs/promises'
 import { createServer } from 'node:http'
@@ -103,7 +104,7 @@ export async function runCloud(program: string, settings: string): Promise<void>
   const handlers = createServices(world, cloud.hypervisor, { report, channels })
   const authority = authorityOf(world)
   const gateway = createSessionGateway({ handlers, authority, region, channels })
-  const aws = gateway.before(createWire(handlers, { region, authority }))
+  const aws = serveS3(world, gateway.before(createWire(handlers, { region, authority })))
   const releases = own?.versions ?? RELEASES
   const releaseOptions = { directory: join(store.path, 'artifacts'), arch: hostArchitecture(), bundled }
   const mirror = createMirror(own ? userReleases(own, releaseOptions) : standInReleases(releaseOptions))

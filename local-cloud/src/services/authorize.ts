@@ -26,6 +26,17 @@ export function authorize(world: World, call: Call, input: Readonly<Record<strin
   for (const demand of rule(world, input)) grant(world, call, principal, rights, { action, ...demand })
 }
 
+/** The same for one action of S3, which has no model here. @throws AwsFault AccessDenied */
+export function authorizeAction(world: World, call: Pick<Call, 'accessKeyId' | 'region'>, action: string, resource: string): void {
+  const session = principalOf(world, call)
+  const rights = session ? rightsOf(world, session.roleName) : userRights(world)
+  if (!rights) return
+  const principal = session ?? accountUser(world)
+  const question = { action, resource, keys: commonKeys(world, call, principal) }
+  const decision = decideWithin(rights.policies, rights.boundary, question)
+  if (decision.answer !== 'allowed') throw new AwsFault('AccessDenied', sentence(principal, question, decision), { status: 403 })
+}
+
 function grant(
   world: World,
   call: Call,
@@ -46,7 +57,7 @@ function grant(
 
 const commonKeys = (
   { account, roles }: World,
-  { region, service }: Call,
+  { region, service }: { region: string; service?: ServiceName },
   { arn, userId, roleName }: Principal,
 ) => ({
   'aws:requestedregion': [region],

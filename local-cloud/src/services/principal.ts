@@ -19,7 +19,7 @@ export const accountUser = ({ account, userKey }: World): Principal => ({
 })
 
 /** The role session of a machine or an assumed role that signed the call; undefined for the account's user. */
-export function principalOf(world: World, call: Call): Principal | undefined {
+export function principalOf(world: World, call: Pick<Call, 'accessKeyId'>): Principal | undefined {
   const node = callingNode(world, call)
   const session = world.sessions.get(call.accessKeyId ?? '')
   const roleName = node ? node.roleName : session?.roleName

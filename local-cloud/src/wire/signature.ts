@@ -45,13 +45,15 @@ function signingKey(secretAccessKey: string, scope: string): Buffer {
 function canonicalRequest({ method, url, headers, body }: SignedRequest, authorization: Authorization) {
   const [path = '/', query = ''] = url.split(/\?(.*)/s)
   const lines = authorization.signedHeaders.map((name) => `${name}:${canonicalValue(headers[name])}\n`)
+  // S3 does not encode the path a second time, and has the hash of the body in a header.
+  const isS3 = authorization.signingName === 's3'
   return [
     method,
-    path.split('/').map(encodeRfc3986).join('/'),
+    isS3 ? path : path.split('/').map(encodeRfc3986).join('/'),
     canonicalQuery(new URLSearchParams(query)),
     lines.join(''),
     authorization.signedHeaders.join(';'),
-    sha256(body),
+    isS3 ? headers['x-amz-content-sha256'] : sha256(body),
   ].join('\n')
 }
 

@@ -21,6 +21,7 @@ const member = z.object({
 export type Member = z.infer<typeof member>
 
 const memberList = z.object({ members: z.array(member).default([]) })
+const range = z.object({ kvs: z.array(z.object({ value: z.base64().transform((text) => atob(text)) })).default([]) })
 const status = z.object({
   header: z.object({ member_id: z.string() }),
   leader: z.string().optional(),
@@ -36,6 +37,8 @@ export interface Etcd {
   addLearner(peerUrl: string): Promise<Member[]>
   promote(id: string): Promise<void>
   remove(id: string): Promise<void>
+  get(key: string): Promise<string | undefined>
+  put(key: string, value: string): Promise<void>
   /** Resolves when a quorum has confirmed a read. @throws EtcdError after `timeoutMs`. */
   reachQuorum(timeoutMs: number): Promise<void>
 }
@@ -73,6 +76,8 @@ export function connectEtcd(...endpoints: readonly string[]): Etcd {
         .members,
     promote: async (id) => void (await call('/v3/cluster/member/promote', { ID: id })),
     remove: async (id) => void (await call('/v3/cluster/member/remove', { ID: id })),
+    get: async (key) => range.parse(await call('/v3/kv/range', { key: btoa(key) })).kvs[0]?.value,
+    put: async (key, value) => void (await call('/v3/kv/put', { key: btoa(key), value: btoa(value) })),
     reachQuorum: async (timeoutMs) => void (await call('/v3/kv/range', { key: ANY_KEY }, timeoutMs)),
   }
 }

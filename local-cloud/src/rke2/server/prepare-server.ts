@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { NodeConfig } from '../config/node-config.ts'
 import { hasEtcdData } from '../etcd/member-name.ts'
@@ -19,7 +19,6 @@ import {
 import { connectSupervisor, type Supervisor } from '../supervisor/supervisor-client.ts'
 import { fullToken, parseToken } from '../token.ts'
 import { controlConfig, mismatches, toControlConfig } from './critical-config.ts'
-import { clearResetFlag } from './reset-cluster.ts'
 
 export interface PreparedServer {
   caPem: string
@@ -38,7 +37,8 @@ const FAILED = 'Error: preparing server: failed to bootstrap cluster data'
  */
 export async function prepareServer(config: NodeConfig, timeoutMs: number): Promise<PreparedServer> {
   await makeServerDirectories(paths.server)
-  clearResetFlag()
+  // A normal start allows another reset.
+  rmSync(paths.resetFlag, { force: true })
   const known = existsSync(join(paths.tls, 'server-ca.crt')) && hasEtcdData()
   const joining = known || config.server === undefined ? undefined : await joinCluster(config, timeoutMs)
   if (!known && !joining && !existsSync(join(paths.tls, 'server-ca.crt')))

@@ -1,3 +1,6 @@
+import { type BootstrapData, writeBootstrapData } from '../pki/bootstrap-data.ts'
+import { fetchBootstrap } from '../pki/stored-bootstrap.ts'
+import { prepareServer } from './prepare-server.ts'
 import { execFile, spawn } from 'node:child_process'
 import { existsSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { cp, rename, rm } from 'node:fs/promises'
@@ -6,7 +9,7 @@ import { promisify } from 'node:util'
 import { parse, stringify } from 'yaml'
 import type { NodeConfig } from '../config/node-config.ts'
 import { etcdConfig, etcdTiming } from '../etcd/etcd-config.ts'
-import { connectEtcd, EtcdError } from '../etcd/gateway.ts'
+import { connectEtcd, type Etcd, EtcdError } from '../etcd/gateway.ts'
 import { hasEtcdData, memberName } from '../etcd/member-name.ts'
 import { FatalError, log } from '../log.ts'
 import { paths } from '../paths.ts'
@@ -29,12 +32,15 @@ export async function resetCluster(
 ): Promise<void> {
   checkResetConfig(config, restorePath)
   endContainers()
+  // On a new machine etcd first runs with certificates of a CA of its own.
+  const fresh = hasEtcdData() ? undefined : await prepareServer(config, LIMIT_MS)
   const self = { name: await memberName(config.nodeName), ip: config.nodeIp }
   const file = join(paths.etcd, 'config')
   const peers = [{ name: self.name, peerUrl: `https://${self.ip}:2380` }]
   writeFileSync(file, etcdConfig(self, peers, 'new', etcdTiming(speed)), { mode: 0o600 })
   if (restorePath !== undefined) await restore(restorePath, self.name, peers[0]?.peerUrl ?? '')
-  await runAlone(file)
+  const stored = await runAlone(file, async (etcd) => fresh && fetchBootstrap(etcd, fresh.secret))
+  if (stored) await adoptAuthorities(config, stored)
   writeFileSync(paths.resetFlag, '', { mode: 0o600 })
   log.info(DONE)
 }
@@ -46,14 +52,18 @@ function checkResetConfig({ server }: NodeConfig, restorePath: string | undefine
     throw new FatalError(
       `Error: Managed etcd cluster membership was previously reset, please remove the cluster-reset flag and start rke2 normally. If you need to perform another cluster reset, you must first manually delete the file at ${paths.resetFlag}`,
     )
-  if (!hasEtcdData() || !existsSync(paths.etcdTls))
+  if (restorePath === undefined && !(hasEtcdData() && existsSync(paths.etcdTls)))
     throw new FatalError(`Error: etcd database not found in ${paths.data}`)
   if (restorePath !== undefined && !existsSync(restorePath))
     throw new FatalError(`Error: etcd: snapshot path does not exist: ${restorePath}`)
 }
 
-/** Called at a normal start, which allows another reset later. */
-export const clearResetFlag = (): void => rmSync(paths.resetFlag, { force: true })
+/** The snapshot's CAs replace those that the machine made for itself, and it gets new certificates from them. */
+async function adoptAuthorities(config: NodeConfig, data: BootstrapData): Promise<void> {
+  for (const directory of [paths.tls, join(paths.server, 'cred')]) await rm(directory, { recursive: true })
+  await writeBootstrapData(paths.server, data)
+  await prepareServer(config, LIMIT_MS)
+}
 
 /** Stops containers from a previous run of RKE2, which would block the database and its ports. */
 function endContainers(): void {
@@ -88,7 +98,7 @@ async function restore(snapshot: string, name: string, peerUrl: string): Promise
     throw new FatalError(`Error: failed to restore ${snapshot}: ${(error as Error).message}`)
   }
   await cp(paths.etcd, `${paths.etcd}-old-${Math.floor(Date.now() / 1000)}`, { recursive: true })
-  await rm(join(paths.etcd, 'member'), { recursive: true })
+  await rm(join(paths.etcd, 'member'), { recursive: true, force: true })
   await rename(join(restored, 'member'), join(paths.etcd, 'member'))
   await rm(restored, { recursive: true })
 }
@@ -96,8 +106,8 @@ async function restore(snapshot: string, name: string, peerUrl: string): Promise
 const POLL_MS = 200
 const LIMIT_MS = 60_000
 
-/** Runs etcd as the only member until it is the leader, then stops it. @throws FatalError when that fails */
-async function runAlone(file: string): Promise<void> {
+/** Runs etcd as the only member until it is the leader, reads from it, then stops it. @throws FatalError when that fails */
+async function runAlone<T>(file: string, read: (etcd: Etcd) => Promise<T>): Promise<T> {
   const alone = join(paths.etcd, 'reset-config')
   const settings = parse(readFileSync(file, 'utf8')) as Record<string, unknown>
   writeFileSync(alone, stringify({ ...settings, 'force-new-cluster': true }), { mode: 0o600 })
@@ -105,7 +115,7 @@ async function runAlone(file: string): Promise<void> {
   const etcd = spawn(etcdProgram(), [`--config-file=${alone}`], { stdio: ['ignore', output, output] })
   const ended = new Promise<void>((resolve) => etcd.once('close', () => resolve()))
   try {
-    await awaitLeadership()
+    return await read(await awaitLeadership())
   } finally {
     etcd.kill('SIGTERM')
     await ended
@@ -113,13 +123,13 @@ async function runAlone(file: string): Promise<void> {
   }
 }
 
-async function awaitLeadership(): Promise<void> {
+async function awaitLeadership(): Promise<Etcd> {
   const etcd = connectEtcd('https://127.0.0.1:2379')
   const deadline = performance.now() + LIMIT_MS
   while (performance.now() < deadline) {
     try {
       const { leader, header } = await etcd.status()
-      if (leader === header.member_id && (await etcd.members()).length === 1) return
+      if (leader === header.member_id && (await etcd.members()).length === 1) return etcd
     } catch (error) {
       if (!(error instanceof EtcdError)) throw error
     }

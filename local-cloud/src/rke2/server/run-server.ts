@@ -1,3 +1,4 @@
+import { storeBootstrap } from '../pki/stored-bootstrap.ts'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { NodeConfig } from '../config/node-config.ts'
@@ -84,6 +85,7 @@ export async function runServer(config: NodeConfig, version: string, speed: numb
   const kubelet = startKubelet(config, version, scale, signal)
   const api = serverApi('client-supervisor')
   const { etcd, memberName } = await startEtcd(config, version, joined?.members, { scale, speed })
+  if (config.server === undefined) await storeBootstrap(etcd, prepared.secret)
   void promoteLearners(etcd, scale(MANAGE_SECONDS, 500), signal)
   await startApiServer(plane, version, api)
   state.api = api

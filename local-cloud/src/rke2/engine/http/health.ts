@@ -16,7 +16,7 @@ const etcdAnswers = ({ etcd }: Api) =>
   )
 const cacheIsFilled = async ({ cache }: Api) => cache.revision() > 0
 const namespaceExists = async ({ cache }: Api) =>
-  cache.get('/registry/core/namespaces/kube-system') !== undefined
+  cache.get('/registry/namespaces/kube-system') !== undefined
 const hook = (name: string, check: HealthCheck['check']) => ({ name: `poststarthook/${name}`, check })
 
 const CHECKS: readonly HealthCheck[] = [

@@ -4,7 +4,7 @@ import { EtcdUnavailable } from './etcd.ts'
 
 export interface Change {
   type: 'ADDED' | 'MODIFIED' | 'DELETED'
-  /** `/registry/core/pods/`: the object's key prefix in etcd. */
+  /** `/registry/pods/`: the object's key prefix in etcd. */
   directory: string
   key: string
   /** The object after the change. For a deletion, its last state with the revision of the deletion. */
@@ -19,7 +19,7 @@ const HISTORY = 4_000
 const RETRY_MS = 250
 const SYNC_TIMEOUT_MS = 5_000
 
-const directoryIn = (key: string) => key.slice(0, key.indexOf('/', key.indexOf('/', ROOT.length) + 1) + 1)
+const directoryIn = (key: string) => /^\/registry\/(?:[^/.]*\.[^/]*\/)?[^/]*\//.exec(key)?.[0] ?? ''
 
 const read = ({ value, revision }: Pick<KeyValue, 'value' | 'revision'>): KubeObject => {
   const object = JSON.parse(value) as KubeObject

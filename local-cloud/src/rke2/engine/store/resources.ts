@@ -135,9 +135,9 @@ export const apiVersionOf = ({ group, version }: Pick<Resource, 'group' | 'versi
 export const qualifiedName = ({ group, plural }: Pick<Resource, 'group' | 'plural'>) =>
   group ? `${plural}.${group}` : plural
 
-/** Key prefix of a resource type in etcd, with a trailing slash. */
+/** Key prefix of a resource type in etcd, with a trailing slash. Core and custom resources have those of Kubernetes, which readers of snapshots know. */
 export const directoryOf = ({ group, plural }: Pick<Resource, 'group' | 'plural'>) =>
-  `/registry/${group || 'core'}/${plural}/`
+  group.includes('.') ? `/registry/${group}/${plural}/` : `/registry/${plural === 'nodes' ? 'minions' : plural}/`
 
 /** Key of an object in etcd. */
 export const keyOf = (resource: Resource, namespace: string | undefined, name: string) =>
