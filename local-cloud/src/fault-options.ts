@@ -1,14 +1,15 @@
-import { s3Operations } from './services/s3/buckets.ts'
 import { parse } from 'yaml'
 import * as z from 'zod'
 import { UserError } from '../../src/kit/errors.ts'
 import { readTextFile } from '../../src/kit/read-text-file.ts'
+import { s3Operations } from './services/s3/buckets.ts'
 import { models } from './wire/models.ts'
 import { checkFaultMessage, checkFaultName, operationOf } from './world/fault.ts'
 
-const OPERATIONS: ReadonlySet<string> = new Set(
-  [...Object.values(models).flatMap(({ operations }) => Object.keys(operations)), ...Object.keys(s3Operations)]
-)
+const OPERATIONS: ReadonlySet<string> = new Set([
+  ...Object.values(models).flatMap(({ operations }) => Object.keys(operations)),
+  ...Object.keys(s3Operations),
+])
 
 const seed = z.int().min(0)
 

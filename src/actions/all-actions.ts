@@ -1,4 +1,5 @@
 import type { ActionDefinition } from '../kit/define-action.ts'
+import { backup } from './backup.ts'
 import { bakeImage } from './bake-image.ts'
 import { bootstrapFirstServer } from './bootstrap-first-server.ts'
 import { cluster } from './cluster.ts'
@@ -30,6 +31,7 @@ export const allActions: readonly ActionDefinition[] = [
   installCilium,
   verifyHa,
   upgrade,
+  backup,
   kubeconfig,
   scale,
   recover,

@@ -1,5 +1,6 @@
 import { accessSettings } from '../cluster/settings/access.ts'
 import { accountSettings } from '../cluster/settings/account.ts'
+import { backupSettings } from '../cluster/settings/backup-settings.ts'
 import { jobStatusInput, lifetimeSettings } from '../cluster/settings/lifetime.ts'
 import { machineSettings } from '../cluster/settings/machines.ts'
 import { networkSettings } from '../cluster/settings/network.ts'
@@ -15,4 +16,5 @@ export const inputGroups: Readonly<Record<string, readonly string[]>> = {
   Network: Object.keys(networkSettings),
   'AWS account': Object.keys(accountSettings),
   'RKE2 and Cilium': Object.keys(rke2Settings),
+  'Backup and restore': Object.keys(backupSettings),
 }

@@ -31,7 +31,7 @@ export async function createParameter(
 ): Promise<boolean> {
   const parameter = { Name: name, Value: value, Type: type, Description: description }
   const create = async (Tags?: Tag[]) => {
-    const call = ssm.send(new PutParameterCommand({ ...parameter, ...(Tags ? { Tags } : {}) }))
+    const call = ssm.send(new PutParameterCommand({ ...parameter, ...(Tags?.length ? { Tags } : {}) }))
     return (await ignoreErrors(['ParameterAlreadyExists'], call)) !== undefined
   }
   try {

@@ -1,5 +1,7 @@
 import { longestGapSeconds } from '../cluster/values/cron.ts'
+import { formatAge } from '../cluster/values/format-age.ts'
 import { pluralize } from '../kit/pluralize.ts'
+import { evaluateBackups } from './etcd/evaluate-backups.ts'
 import { answers, type NodeAnswer } from './probes/query-nodes.ts'
 import type { ServerProbe } from './probes/server-script.ts'
 import { type Check, pass, skip, type Verdict, warn } from './verdict/check.ts'
@@ -21,6 +23,15 @@ export function evaluateSnapshots(servers: readonly NodeAnswer<ServerProbe>[]): 
   const incomplete = noAnswer(servers)
   if (incomplete) return incomplete
   const found = answers(servers).map(({ node: { name }, answer }) => ({ name, ...answer.snapshots }))
+  const own = evaluateOnDisks(found)
+  const backups = evaluateBackups(found.flatMap(({ name, backup }) => (backup ? { name, ...backup } : [])))
+  if (!backups) return own
+  if (own.status === 'warn') return { ...own, detail: `${own.detail}; ${backups.detail}` }
+  return { ...backups, evidence: own.evidence ?? [] }
+}
+
+/** The snapshots of RKE2's own schedule. */
+function evaluateOnDisks(found: readonly Snapshots[]): Verdict {
   const evidence = found.map(describe)
   const broken = found.filter(({ fault }) => fault)
   if (broken.length)
@@ -52,7 +63,7 @@ export function evaluateSnapshots(servers: readonly NodeAnswer<ServerProbe>[]): 
   if (scheduled.length && overdue.length === scheduled.length)
     return warn(
       newest
-        ? `the newest snapshot is ${age(newest.ageSeconds)} old`
+        ? `the newest snapshot is ${formatAge(newest.ageSeconds)} old`
         : 'there is no snapshot, although one was due',
       `See why in journalctl -u rke2-server | grep -i snapshot on a server, and take one now: ${SAVE}`,
       { evidence },
@@ -63,7 +74,7 @@ export function evaluateSnapshots(servers: readonly NodeAnswer<ServerProbe>[]): 
       ? `the newest of ${pluralize(
           found.reduce((sum, { count }) => sum + count, 0),
           'snapshot',
-        )} is ${age(newest.ageSeconds)} old; ${where}`
+        )} is ${formatAge(newest.ageSeconds)} old; ${where}`
       : 'etcd has just started: its first snapshot is not due yet',
     { evidence },
   )
@@ -75,12 +86,6 @@ const SAVE = 'rke2 etcd-snapshot save'
 function isOverdue({ count, ageSeconds, upSeconds }: Snapshots, gapSeconds = 0): boolean {
   const limit = gapSeconds + LATE_SECONDS
   return upSeconds > limit && (!count || ageSeconds > limit)
-}
-
-function age(seconds: number): string {
-  const hours = Math.floor(seconds / 3600)
-  if (hours >= 48) return pluralize(Math.floor(hours / 24), 'day')
-  return hours ? pluralize(hours, 'hour') : pluralize(Math.floor(seconds / 60), 'minute')
 }
 
 function describe({
@@ -96,7 +101,7 @@ function describe({
 }: Snapshots): string {
   const plan = disabled ? 'turned off' : `schedule ${schedule}${s3 ? ', copied to S3' : ''}`
   const last = count
-    ? `; newest: ${newest}, ${age(ageSeconds)} old, ${(bytes / 1_000_000).toFixed(1)} MB`
+    ? `; newest: ${newest}, ${formatAge(ageSeconds)} old, ${(bytes / 1_000_000).toFixed(1)} MB`
     : ''
   return `${name}: ${pluralize(count, 'snapshot')} in ${directory}, ${plan}${last}`
 }

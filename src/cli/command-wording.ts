@@ -18,6 +18,7 @@ const COMMANDS: Readonly<Record<StepName, string>> = {
   teardown: 'down',
   sweep: 'sweep',
   plan: 'plan',
+  backup: 'backup',
   'node-logs': 'logs',
   'invite-machines': 'invite',
   'bake-image': 'bake-image',

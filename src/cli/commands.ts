@@ -1,4 +1,5 @@
 import type * as z from 'zod'
+import { backup } from '../actions/backup.ts'
 import { bakeImage } from '../actions/bake-image.ts'
 import { cluster } from '../actions/cluster.ts'
 import { inviteMachines } from '../actions/invite-machines.ts'
@@ -83,6 +84,11 @@ export const commands: readonly Command[] = [
     takesCommand: true,
     run: async (call) => (await import('./run-upgrade.ts')).runUpgrade(call),
   },
+  actionCommand('backup', backup, {
+    summary: 'Back up a cluster to S3, now and on a schedule. up --restore-from restores it.',
+    examples: ['backup prod --backup-to s3://acme-backups --backup-every 6h', 'backup prod'],
+    word: 'cluster-name',
+  }),
   {
     name: 'report',
     summary: 'Show a report that verify has written, and make a web page of it.',

@@ -49,6 +49,7 @@ async function run([name, ...args]: readonly string[]): Promise<number> {
 /** What people type, since other programs have these commands. */
 const SAME: Readonly<Record<string, string>> = {
   create: 'up',
+  restore: 'up --restore-from',
   delete: 'down',
   destroy: 'down',
   ls: 'list',

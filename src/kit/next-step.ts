@@ -14,6 +14,7 @@ export type StepName =
   | 'teardown'
   | 'sweep'
   | 'plan'
+  | 'backup'
   | 'node-logs'
   | 'invite-machines'
   | 'bake-image'

@@ -27,6 +27,7 @@ import publishKubeconfigBody from './scripts/publish-kubeconfig.sh'
 import readyBody from './scripts/ready.sh'
 import removeMemberBody from './scripts/remove-member.sh'
 import serverCaHashBody from './scripts/server-ca-hash.sh'
+import signRequest from './scripts/sign-request.py'
 import ssmEndpoint from './scripts/ssm-endpoint.py'
 import startConfigured from './scripts/start-configured.sh'
 import startFirstServerBody from './scripts/start-first-server.sh'
@@ -36,7 +37,7 @@ import writeConfig from './scripts/write-config.sh'
 import writeFilesBody from './scripts/write-files.sh'
 
 /** A shell function `parameter_store get|put NAME`. The program is an argument of python3, since `put` reads its input. */
-export const PARAMETER_STORE = `PARAMETER_STORE_PY=$(cat <<'END_OF_PYTHON'\n${ssmEndpoint}\n${parameterStore}\nEND_OF_PYTHON\n)\nparameter_store() { python3 -IS -c "$PARAMETER_STORE_PY" "$@"; }\n`
+export const PARAMETER_STORE = `PARAMETER_STORE_PY=$(cat <<'END_OF_PYTHON'\n${ssmEndpoint}\n${signRequest}\n${parameterStore}\nEND_OF_PYTHON\n)\nparameter_store() { python3 -IS -c "$PARAMETER_STORE_PY" "$@"; }\n`
 
 // Scripts that only read, or only write files, take seconds. The rest is reserve for a node under load.
 const QUICK_SECONDS = 120
@@ -45,9 +46,9 @@ const QUICK_SECONDS = 120
 const START_SECONDS = 300
 
 /** Shell functions that configure and start RKE2. */
-const CONFIGURED_START = `${PARAMETER_STORE}${writeConfig}\n${checkDropIns}\n${prepareMachine}\n${startConfigured}`
+export const CONFIGURED_START = `${PARAMETER_STORE}${writeConfig}\n${checkDropIns}\n${prepareMachine}\n${startConfigured}`
 
-const script = <Answer>(
+export const script = <Answer>(
   name: string,
   body: string,
   answer: z.ZodType<Answer>,
@@ -64,7 +65,7 @@ export interface NodeIdentity {
   zone?: string
 }
 
-const identities = (nodes: readonly NodeIdentity[]) =>
+export const identities = (nodes: readonly NodeIdentity[]) =>
   nodes
     .map(({ instanceId, name, privateIp, zone = '' }) => `${instanceId} ${name} ${privateIp} ${zone}`.trim())
     .join('\n')

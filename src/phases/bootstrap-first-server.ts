@@ -49,6 +49,7 @@ export function bootstrapBeside(
 
 async function bootstrap(context: Context, beside: Parameters<typeof bootstrapBeside>[0]): Promise<void> {
   const { servers } = await settledNodes(context, ['server'])
+  await assertRestored(context)
   await storeRegistries(context)
   const [first] = servers
   if (!first) throw noMachines(context.spec.clusterName)
@@ -61,9 +62,9 @@ async function bootstrap(context: Context, beside: Parameters<typeof bootstrapBe
     context.log.info(`${plan.member.name} has joined already`, nodesAre('joined', [plan.member]))
     if (Object.keys(context.spec.manifests).length)
       context.log.info('manifests are only applied when a cluster is created: apply changes with kubectl')
-    return await publish(context, plan.member)
+    return await publishFirst(context, plan.member)
   }
-  if ('resume' in plan) return await publish(context, await resume(context, plan.resume, first))
+  if ('resume' in plan) return await publishFirst(context, await resume(context, plan.resume, first))
   const isNew = statuses.every(({ status }) => !status.data)
   await runTogether(context, [
     (own) => startAndAwait(own, plan.start),
@@ -71,11 +72,21 @@ async function bootstrap(context: Context, beside: Parameters<typeof bootstrapBe
   ])
 }
 
+/** An empty cluster must not take the place of one whose restore was interrupted. */
+async function assertRestored({ aws, spec: { clusterName, restoreFrom } }: Context): Promise<void> {
+  if (!restoreFrom) return
+  if ((await findParameters(aws.ssm, names.parameters(clusterName))).includes(names.kubeconfig(clusterName)))
+    return
+  throw new UserError(`the restore of ${clusterName} is not finished`, {
+    hint: `Run ${step('cluster', { 'restore-from': restoreFrom })}: it continues there.`,
+  })
+}
+
 async function startAndAwait(context: Context, first: ClusterNode): Promise<void> {
-  await start(context, first)
+  await startFirst(context, first)
   await awaitJoined(context, first)
   context.log.info(`${first.name}: API ready, etcd has its first voter`, nodesAre('joined', [first]))
-  await publish(context, first)
+  await publishFirst(context, first)
 }
 
 const stateOf = ({ node, status }: { node: ClusterNode; status: ServerStatus }): FirstServerState => ({
@@ -111,7 +122,8 @@ async function resume(
   return one
 }
 
-async function start(context: Context, first: ClusterNode): Promise<void> {
+/** Installs, configures and starts the first server. Does not wait for it. */
+export async function startFirst(context: Context, first: ClusterNode): Promise<void> {
   const { spec, runner, log } = context
   // The mesh in the machines' tags counts, not the inputs of this step.
   const cilium = { ...spec, ...(first.mesh ? { mesh: first.mesh } : {}) }
@@ -147,7 +159,7 @@ async function start(context: Context, first: ClusterNode): Promise<void> {
 }
 
 /** Publishes the address of the API and the kubeconfig. */
-async function publish(context: Context, server: ClusterNode): Promise<void> {
+export async function publishFirst(context: Context, server: ClusterNode): Promise<void> {
   await allOf([passToJoined(context), ensureKubeconfig(context, server)])
 }
 

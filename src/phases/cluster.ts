@@ -1,4 +1,6 @@
+import { isIsolated } from '../cluster/settings/backup-settings.ts'
 import { runTogether } from '../nodes/run-together.ts'
+import { renewBackups } from './backup/configure-backups.ts'
 import { bootstrapBeside } from './bootstrap-first-server.ts'
 import type { Context } from './context/context.ts'
 import { type Phase, runPhases } from './context/phase.ts'
@@ -8,6 +10,8 @@ import { joinServers } from './join-servers.ts'
 import { uncordonNodes } from './nodes/drain-node.ts'
 import { provisionNodes } from './provision-nodes.ts'
 import { finishRemovals } from './remove-nodes.ts'
+import type { Restore } from './restore/prepare-restore.ts'
+import { restoreFirstServer } from './restore-first-server.ts'
 import { startOthers } from './start-others.ts'
 
 /** Agents need only one API server, so they join while the other servers join, and Cilium rolls out to each as it registers. */
@@ -15,11 +19,13 @@ const joinAll: Phase = {
   name: 'join',
   async run(context: Context) {
     await finishRemovals(context)
+    if (isIsolated(context.spec)) return runPhases([joinServers], context)
     await runTogether(context, [
       (own) => runPhases([joinServers, installCilium], own),
       (own) => runPhases([joinAgents], own),
       endCordons,
     ])
+    await renewBackups(context)
   },
 }
 
@@ -31,3 +37,10 @@ async function endCordons(context: Context): Promise<void> {
 
 /** Everything up to a working cluster; verify-ha proves that it is highly available. */
 export const clusterPhases: readonly Phase[] = [provisionNodes, bootstrapBeside(startOthers), joinAll]
+
+/** The same for a new cluster from a snapshot. */
+export const restorePhases = (restore: Restore): readonly Phase[] => [
+  provisionNodes,
+  restoreFirstServer(restore),
+  joinAll,
+]

@@ -1,5 +1,5 @@
 import { pluralize } from '../kit/pluralize.ts'
-import { type Finding, NOT_CHOSEN, type Report } from './report.ts'
+import { type Finding, ISOLATED, NOT_CHOSEN, type Report } from './report.ts'
 
 export const MARKS = { pass: '✓', warn: '!', fail: '✗', skip: '-' } as const
 
@@ -29,6 +29,8 @@ export function conclusionOf({ verdict, findings, topology }: Report): string {
     ...caveatOf('warnings', warned),
   ]
   if (caveats.length) return `passed the selected checks (${caveats.join('; ')})`
+  if (findings.some(({ detail }) => detail === ISOLATED))
+    return 'has a healthy control plane (isolated: no workloads)'
   const servers = topology.filter(({ role }) => role === 'server').length
   if (servers === 1) return 'is healthy (one server: no fault tolerance)'
   // If servers were missing, a check would have failed.

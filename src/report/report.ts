@@ -154,3 +154,6 @@ export function verdictOf(findings: readonly Pick<Finding, 'status'>[]): Report[
   const wasChecked = findings.some(({ status }) => status === 'pass' || status === 'warn')
   return wasChecked && findings.every(({ status }) => status !== 'fail') ? 'pass' : 'fail'
 }
+
+/** Why checks that need pods are skipped in a restored cluster. */
+export const ISOLATED = 'the cluster is isolated: only its control plane is checked'

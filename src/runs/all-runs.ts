@@ -1,6 +1,7 @@
 export { apiAccessFault, closeApiAccess } from './api-access.ts'
 export { endJob } from './cluster-lease.ts'
 export { finishVerification } from './finish-verification.ts'
+export { runBackup } from './run-backup.ts'
 export { endBaking, runBakeImage } from './run-bake-image.ts'
 export { runCluster } from './run-cluster.ts'
 export { runKubeconfig } from './run-kubeconfig.ts'

@@ -1,10 +1,11 @@
 import type { Kit } from '../kit/define-action.ts'
 import { cacheProbes } from '../nodes/cache-probes.ts'
-import { clusterPhases } from '../phases/cluster.ts'
+import { assertBucketExists } from '../phases/backup/configure-backups.ts'
+import { clusterPhases, restorePhases } from '../phases/cluster.ts'
 import type { Context } from '../phases/context/context.ts'
-import { keepSettings } from '../phases/context/keep-settings.ts'
 import { runPhases } from '../phases/context/phase.ts'
 import { askEarly } from '../phases/nodes/ask-early.ts'
+import { prepareRestore } from '../phases/restore/prepare-restore.ts'
 import { openApiAccess } from './api-access.ts'
 import { withClusterLease } from './cluster-lease.ts'
 import { type ClusterOutput, setClusterOutputs, updateClusterOutputs } from './cluster-outputs.ts'
@@ -32,12 +33,14 @@ export async function runCluster(inputs: ClusterInputs, kit: ClusterKit): Promis
     // Only for the phases: checks and drills must see how the nodes change.
     const runner = cacheProbes(given.runner)
     void askEarly({ ...given, runner })
-    const context = await keepSettings(given, requested)
+    const { context, restore } = await prepareRestore(given, requested)
+    const phases = restore ? restorePhases(restore) : clusterPhases
+    await assertBucketExists(context)
     await prepareTeardown(context, note)
     const cached = { ...context, runner }
     await runSteps([
       () => setClusterOutputs(context, kit),
-      () => Promise.all([runPhases(clusterPhases, cached), estimateAndReportCost(context, kit)]),
+      () => Promise.all([runPhases(phases, cached), estimateAndReportCost(context, kit)]),
       () => openApiAccess(cached, kit),
       updateClusterOutputs(context, kit),
       () => verify(context, inputs, kit, startedAt),

@@ -3,9 +3,9 @@ import { describeUnapplied } from '../cluster/settings/applied-settings.ts'
 import type { Kit } from '../kit/define-action.ts'
 import { plain } from '../kit/markdown-table.ts'
 import { writeTextFile } from '../kit/write-fault.ts'
-import { keepSettings } from '../phases/context/keep-settings.ts'
 import { openContext } from '../phases/context/open-context.ts'
 import { planCluster } from '../phases/plan/plan-cluster.ts'
+import { prepareRestore } from '../phases/restore/prepare-restore.ts'
 import { headlineOf, planMarkdown } from '../report/plan-markdown.ts'
 import { obstaclesOf } from '../report/plan-obstacles.ts'
 import { type CostOutput, reportCost } from './cost-estimate.ts'
@@ -18,7 +18,7 @@ export async function runPlan(
 ): Promise<void> {
   const log = kit.log.scoped('plan')
   const { spec, requested } = readRequest(given, kit.log)
-  const context = await keepSettings(openContext(spec, { ...kit, log }), requested)
+  const { context } = await prepareRestore(openContext(spec, { ...kit, log }), requested)
   const planned = await planCluster(context)
   const commands = await planSteps(context, requested)
   const { unapplied = [], movesEnd = false } = context.changes ?? {}

@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import { loadChecks } from '../checks/all-checks.ts'
 import type { CheckContext } from '../checks/probes/check-context.ts'
 import { checkContextOf } from '../checks/probes/check-context-of.ts'
+import { ifWithoutPods, restore } from '../checks/restore.ts'
 import { type Check, fail, skip, type Verdict } from '../checks/verdict/check.ts'
 import { followCauses } from '../checks/verdict/follow-causes.ts'
 import { ifApplicable } from '../checks/verdict/if-applicable.ts'
@@ -9,6 +10,7 @@ import { type KnownFailure, withKnownFailures } from '../checks/verdict/known-fa
 import { type Selection, selectChecks } from '../checks/verdict/select-checks.ts'
 import type { SkippedCheck } from '../checks/verdict/skipped-checks.ts'
 import type { ClusterNodes, MachineCounts } from '../cluster/state/nodes.ts'
+import { isIsolated } from '../cluster/settings/backup-settings.ts'
 import { drillsOf, selectDrills } from '../drills/all-drills.ts'
 import type { Drill } from '../drills/drill.ts'
 import { evaluateTraffic } from '../drills/evaluate-traffic.ts'
@@ -41,14 +43,22 @@ export interface VerifyOptions extends Selection {
  * Runs the selected checks, then, only if none failed, the drills. An unhealthy cluster is a result, never an exception.
  * @param wanted how many machines there should be, if this run knows: the machines' own tags may be from a larger cluster
  */
-export function verifyCluster(
+export async function verifyCluster(
   context: Context,
   options: VerifyOptions,
   wanted?: MachineCounts,
 ): Promise<Report> {
   const { conformance, connectivityTest, cisImage } = options
   const checkContext = { ...checkContextOf(context, wanted), conformance, connectivityTest, cisImage }
-  return verifyWith(checkContext, options)
+  if (!context.spec.restoreFrom) return verifyWith(checkContext, options)
+  const usual = await loadChecks()
+  const checks = [restore, ...(isIsolated(context.spec) ? usual.map(ifWithoutPods) : usual)]
+  const hasNames = options.checks.some((item) => !item.startsWith('!'))
+  return verifyWith(
+    checkContext,
+    hasNames ? { ...options, checks: [restore.name, ...options.checks] } : options,
+    checks,
+  )
 }
 
 /** Verifies any cluster, also outside of AWS. */

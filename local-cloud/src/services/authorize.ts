@@ -27,14 +27,20 @@ export function authorize(world: World, call: Call, input: Readonly<Record<strin
 }
 
 /** The same for one action of S3, which has no model here. @throws AwsFault AccessDenied */
-export function authorizeAction(world: World, call: Pick<Call, 'accessKeyId' | 'region'>, action: string, resource: string): void {
+export function authorizeAction(
+  world: World,
+  call: Pick<Call, 'accessKeyId' | 'region'>,
+  action: string,
+  resource: string,
+): void {
   const session = principalOf(world, call)
   const rights = session ? rightsOf(world, session.roleName) : userRights(world)
   if (!rights) return
   const principal = session ?? accountUser(world)
   const question = { action, resource, keys: commonKeys(world, call, principal) }
   const decision = decideWithin(rights.policies, rights.boundary, question)
-  if (decision.answer !== 'allowed') throw new AwsFault('AccessDenied', sentence(principal, question, decision), { status: 403 })
+  if (decision.answer !== 'allowed')
+    throw new AwsFault('AccessDenied', sentence(principal, question, decision), { status: 403 })
 }
 
 function grant(

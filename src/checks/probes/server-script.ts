@@ -60,6 +60,16 @@ const serverProbe = z.object({
     fault: z.string(),
     /** How long etcd has been running here. */
     upSeconds: z.number(),
+    /** The newest backup that it knows, and its own last failure. Without a place, the age is that of the schedule. */
+    backup: z
+      .object({
+        everySeconds: z.number(),
+        place: z.string(),
+        ageSeconds: z.number(),
+        error: z.string(),
+        errorAgeSeconds: z.number(),
+      })
+      .optional(),
   }),
   /** How this server's API server encrypts Secrets in etcd. */
   encryption: z.object({

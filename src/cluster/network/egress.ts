@@ -38,7 +38,7 @@ export interface Endpoint {
  * The services that the SSM agent needs since version 3.3.40, which all supported images have. Older versions also need
  * `ec2messages`, which regions since 2024 don't have (Systems Manager user guide, "Reference: ec2messages, ssmmessages, and other API operations").
  */
-const AGENT_SERVICES = ['ssm', 'ssmmessages'] as const
+export const AGENT_SERVICES = ['ssm', 'ssmmessages'] as const
 
 /** Subnets from which AWS's services can't be reached, and why. */
 export interface Isolation {

@@ -1,3 +1,4 @@
+import { backups } from './backup-permissions.ts'
 import { bakedImages } from './baked-images.ts'
 import { balancers } from './balancers.ts'
 import { holds } from './holds.ts'
@@ -24,6 +25,7 @@ export const permissions: readonly Permission[] = [
   ...sweepTags,
   ...holdTags,
   ...holds,
+  ...backups,
   ...leases,
   ...outsideEc2,
   ...kubernetesResources,

@@ -1,10 +1,11 @@
 /**
- * The roles that workflows assume. Each has its own policy. `network` is an addition to `deploy`, `bake` to `deploy` and `teardown`, and
+ * The roles that workflows assume. Each has its own policy. `network` and `backup` are additions to `deploy`, `bake` to `deploy` and `teardown`, and
  * `kubernetes`, for one cluster, to `teardown` or `sweep`. `access` is for jobs that use a cluster.
  */
 export const POLICY_ROLES = [
   'deploy',
   'network',
+  'backup',
   'access',
   'verify',
   'teardown',

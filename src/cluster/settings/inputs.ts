@@ -1,5 +1,6 @@
 import { accessSettings } from './access.ts'
 import { accountSettings } from './account.ts'
+import { backupSettings } from './backup-settings.ts'
 import { lifetimeSettings } from './lifetime.ts'
 import { machineSettings } from './machines.ts'
 import { networkSettings } from './network.ts'
@@ -13,6 +14,7 @@ const all = {
   ...networkSettings,
   ...accountSettings,
   ...rke2Settings,
+  ...backupSettings,
 }
 type All = typeof all
 export type InputName = keyof All

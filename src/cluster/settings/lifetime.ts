@@ -30,13 +30,13 @@ export const lifetimeSettings = {
     description:
       'What to do if another run is using the cluster: fail immediately and name that run, or wait for it, at most for timeout.',
     onChange: 'not-kept',
-    actions: [...PHASES, 'bake-image', 'verify-ha', 'upgrade', 'scale', 'recover', 'teardown'],
+    actions: [...PHASES, 'backup', 'bake-image', 'verify-ha', 'upgrade', 'scale', 'recover', 'teardown'],
   },
   timeout: {
     schema: duration.prefault('20m'),
     description: 'Timeout for each single wait. A phase may have several.',
     onChange: 'not-kept',
-    actions: [...PHASES, 'bake-image', 'verify-ha', 'upgrade', 'scale', 'recover', 'teardown', 'sweep'],
+    actions: [...PHASES, 'backup', 'bake-image', 'verify-ha', 'upgrade', 'scale', 'recover', 'teardown', 'sweep'],
   },
 } as const satisfies Record<string, Setting>
 

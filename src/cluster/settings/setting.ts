@@ -64,6 +64,7 @@ export const PHASES = [
 /** Actions with some of the settings, and the command `local`. */
 export type Action =
   | (typeof PHASES)[number]
+  | 'backup'
   | 'bake-image'
   | 'verify-ha'
   | 'recover'

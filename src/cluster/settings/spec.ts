@@ -103,9 +103,9 @@ export function defaults(): Values {
 const withAgentCount = (whole: Complete): Complete =>
   whole['node-groups'].length ? { ...whole, agents: agentsIn(whole['node-groups']) } : whole
 
-/** Without agents, workloads must run on the servers, which therefore get no taints. */
+/** Without agents, workloads must run on the servers, which therefore get no taints. In an isolated cluster they must not run. */
 const withoutUselessTaints = (whole: Complete): Complete =>
-  whole.agents === 0 ? { ...whole, 'server-taints': [] } : whole
+  whole.agents === 0 && !whole.isolate ? { ...whole, 'server-taints': [] } : whole
 
 interface Config {
   readonly values: Values

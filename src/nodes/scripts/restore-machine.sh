@@ -2,6 +2,11 @@
 # Cleans one of the user's own machines: runs RKE2's uninstaller, then removes what our scripts have written.
 # Answers with what is left. The registration with Systems Manager ends last, as this answer needs it.
 # Needs remove-cilium.sh.
+if [ -e /etc/systemd/system/rke2-action-backup.service ]; then
+  systemctl disable --now rke2-action-backup || true
+  rm /etc/systemd/system/rke2-action-backup.service
+fi
+rm -rf "$OWN_DATA"/{backups,restore}
 uninstaller=$(command -v rke2-uninstall.sh || true)
 if [ -n "$uninstaller" ]; then
   "$uninstaller"

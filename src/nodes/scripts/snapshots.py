@@ -1,5 +1,5 @@
 # Looks at this server's snapshots of etcd. Included before other programs.
-import glob, os, re, time, zipfile
+import glob, json, os, re, time, zipfile
 
 def rke2_setting(name, default):
     """A simple value of RKE2's configuration. Later files win, as in RKE2."""
@@ -26,8 +26,23 @@ def snapshot_fault(path, size):
         return 'is no database of etcd'
     return '' if size % 512 == 32 else 'is not complete'
 
+def snapshot_directory():
+    return rke2_setting('etcd-snapshot-dir', os.environ['RKE2_DATA'] + '/server/db/snapshots')
+
+def backup_status(now):
+    """What take-backup.py has noted. Nothing on a server that takes no backups."""
+    home, known = '/var/lib/rke2-action/backups/', {}
+    for path in filter(os.path.exists, [home + 'config.json', home + 'status.json']):
+        with open(path) as file:
+            known.update(json.load(file))
+        known.setdefault('takenAt', os.path.getmtime(path))
+    return known and {'backup': {
+        'everySeconds': known.get('everySeconds', 0), 'place': known.get('place', ''), 'ageSeconds': round(now - known['takenAt']),
+        'error': known.get('error', ''), 'errorAgeSeconds': round(now - known.get('failedAt', now)),
+    }}
+
 def snapshots(etcd_started):
-    directory = rke2_setting('etcd-snapshot-dir', os.environ['RKE2_DATA'] + '/server/db/snapshots')
+    directory = snapshot_directory()
     found, now = [], time.time()
     for path in glob.glob(glob.escape(directory) + '/*'):
         # etcd writes to NAME.part until a snapshot is complete.
@@ -40,5 +55,5 @@ def snapshots(etcd_started):
         'schedule': rke2_setting('etcd-snapshot-schedule-cron', '0 */12 * * *'), 'directory': directory,
         's3': rke2_setting('etcd-s3', 'false').lower() == 'true', 'count': len(found), 'newest': os.path.basename(path),
         'ageSeconds': round(now - created), 'bytes': size, 'fault': snapshot_fault(path, size) if path else '',
-        'upSeconds': round(now - etcd_started) if etcd_started else 0,
+        'upSeconds': round(now - etcd_started) if etcd_started else 0, **backup_status(now),
     }

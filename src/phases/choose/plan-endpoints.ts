@@ -7,6 +7,7 @@ import {
 import { endpointServices } from '../../aws/endpoints.ts'
 import type { Network } from '../../aws/network.ts'
 import {
+  AGENT_SERVICES,
   describeIsolation,
   type Isolation,
   isInS3,
@@ -16,6 +17,7 @@ import {
   unreachableArtifacts,
   unreachableBalancer,
 } from '../../cluster/network/egress.ts'
+import { isIsolated } from '../../cluster/settings/backup-settings.ts'
 import { UserError } from '../../kit/errors.ts'
 import type { Context } from '../context/context.ts'
 
@@ -32,11 +34,15 @@ export interface PlannedEndpoints {
 const NO_ENDPOINTS: PlannedEndpoints = { services: [], subnetIds: [], gateways: [], tableIds: [] }
 
 /**
- * The endpoints that are missing in private subnets, when `create-endpoints` is set.
+ * The endpoints that are missing in private subnets, when `create-endpoints` is set, and those of an isolated cluster.
  * @throws UserError when machines in these subnets could not reach AWS, and no endpoint may be created or none would help
  */
 export async function planEndpoints(context: Context, network: Network): Promise<PlannedEndpoints> {
   const { aws, spec } = context
+  if (isIsolated(spec)) {
+    const services = await endpointServices(aws.ec2, aws.region, AGENT_SERVICES)
+    return { ...NO_ENDPOINTS, services, subnetIds: network.subnets.map(({ id }) => id) }
+  }
   if (spec.createVpc) return NO_ENDPOINTS
   const tables = await routeTablesOf(aws.ec2, network.vpcId)
   const unreachable = spec.loadBalancer === 'internet-facing' && unreachableBalancer(network.subnets, tables)

@@ -3,6 +3,7 @@ import { readSecret } from '../../aws/parameters.ts'
 import { readSettings, writeSettings } from '../../aws/settings.ts'
 import { changedCiliumValues } from '../../cluster/cilium/cilium-settings.ts'
 import { describeUnapplied } from '../../cluster/settings/applied-settings.ts'
+import { backupFaults } from '../../cluster/settings/backup-faults.ts'
 import {
   type KnownSettings,
   mergeSettings,
@@ -66,7 +67,7 @@ export async function keepSettings(
       : { known: settingsBefore(stored, stands), unknown: [] }
   const merged = mergeSettings(requested.chosen, kept, stands)
   const settings = merged.settings as Partial<Settings>
-  const faults = validateCombinations(settings)
+  const faults = [...validateCombinations(settings), ...backupFaults(settings)]
   if (faults.length) throw settingsError(faults)
   const registries = stands ? await keptRegistries(context, requested) : given.registries
   // A step of the run may have changed it.
@@ -133,8 +134,17 @@ export async function withStoredSettings(context: Context, { chosen }: Requested
   const { aws, spec } = context
   // A role that only verifies may not read them. Then the defaults are expected.
   const stored = await ignoreErrors(['AccessDenied'], readSettings(aws.ssm, spec.clusterName))
-  const { serverTaints, serverLabels, agentTaints, agentLabels, nodeGroups, wireguard, ciliumValues } =
-    specOf({ ...parseSettings(stored ?? '{}'), ...chosen } as Partial<Settings>)
+  const {
+    serverTaints,
+    serverLabels,
+    agentTaints,
+    agentLabels,
+    nodeGroups,
+    wireguard,
+    ciliumValues,
+    restoreFrom,
+    isolate,
+  } = specOf({ ...parseSettings(stored ?? '{}'), ...chosen } as Partial<Settings>)
   const expected = {
     serverTaints,
     serverLabels,
@@ -143,6 +153,8 @@ export async function withStoredSettings(context: Context, { chosen }: Requested
     nodeGroups,
     wireguard,
     ciliumValues,
+    // Any other restored cluster has moved on from its backup.
+    ...(isolate && { restoreFrom, isolate }),
   }
   return await withRunningVersions(
     stored === undefined ? context : { ...context, spec: { ...spec, ...expected } },

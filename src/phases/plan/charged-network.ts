@@ -1,7 +1,9 @@
 import { findOwnEndpoints } from '../../aws/endpoints.ts'
 import { findNetwork } from '../../aws/network.ts'
 import { endpointInterfaces, publicAddresses } from '../../cluster/network/charged-network.ts'
+import { AGENT_SERVICES } from '../../cluster/network/egress.ts'
 import { zoneCountOfNewVpc } from '../../cluster/network/own-vpc.ts'
+import { isIsolated } from '../../cluster/settings/backup-settings.ts'
 import { type ClusterNodes, subnetsInUse } from '../../cluster/state/nodes.ts'
 import type { Choice } from '../choose/choose-machines.ts'
 import { planEndpoints } from '../choose/plan-endpoints.ts'
@@ -24,10 +26,13 @@ export async function chargedNetwork(
     machines,
     internetFacing: spec.loadBalancer === 'internet-facing',
   }
-  // A VPC that we create has public subnets and no endpoints.
+  // A VPC that we create has public subnets, and endpoints only for an isolated cluster.
   if (spec.createVpc) {
     const place = { zones: zoneCountOfNewVpc(spec.minZones), publicZones: 'all' } as const
-    return { addresses: publicAddresses(place, options), interfaces: 0 }
+    return {
+      addresses: publicAddresses(place, options),
+      interfaces: isIsolated(spec) ? AGENT_SERVICES.length * place.zones : 0,
+    }
   }
   const network = chosen?.network ?? (await findNetwork(aws.ec2, spec, subnetsInUse(nodes)))
   const publicZones = network.subnets.flatMap(({ zone, publicAddresses: given }) => (given ? [zone] : []))

@@ -2,6 +2,7 @@ import { findOwnEndpoints } from '../../aws/endpoints.ts'
 import { findGateways, findRouteTables } from '../../aws/network-leftovers.ts'
 import { findSecurityGroups } from '../../aws/security-groups.ts'
 import { named, type PlannedResource, type ResourceKind } from '../../cluster/machines/plan.ts'
+import { isIsolated } from '../../cluster/settings/backup-settings.ts'
 import { names } from '../../cluster/state/names.ts'
 import type { Choice } from '../choose/choose-machines.ts'
 import type { Context } from '../context/context.ts'
@@ -35,7 +36,7 @@ export async function planOwnEndpoints(
   { aws, spec }: Context,
   { endpoints }: Choice,
 ): Promise<PlannedResource[]> {
-  if (!spec.createEndpoints) return []
+  if (!spec.createEndpoints && !isIsolated(spec)) return []
   const own = await findOwnEndpoints(aws.ec2, spec.clusterName)
   const existing = own.map(({ service }) => service)
   const all = [...new Set([...existing, ...endpoints.services, ...endpoints.gateways])]

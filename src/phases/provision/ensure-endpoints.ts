@@ -1,7 +1,9 @@
+import { enableDnsHostnames } from '../../aws/closed-network.ts'
 import { createEndpoint, createGatewayEndpoint, findOwnEndpoints } from '../../aws/endpoints.ts'
 import { authorizeHttpsFromNodes } from '../../aws/ingress-rules.ts'
 import { retry } from '../../aws/retry.ts'
 import { ensureSecurityGroup } from '../../aws/security-groups.ts'
+import { isIsolated } from '../../cluster/settings/backup-settings.ts'
 import { names } from '../../cluster/state/names.ts'
 import type { Tags } from '../../cluster/state/tags.ts'
 import { messageOf, UserError } from '../../kit/errors.ts'
@@ -18,15 +20,28 @@ import { retryUntilVisible } from '../context/retry-until-visible.ts'
  */
 export async function ensureEndpoints(
   context: Context,
-  choice: Pick<Choice, 'network' | 'endpoints'>,
+  planned: Pick<Choice, 'network' | 'endpoints'>,
   { nodesGroup, tags }: { nodesGroup: string; tags: Tags },
 ): Promise<void> {
-  if (!context.spec.createEndpoints) return
+  if (!context.spec.createEndpoints && !isIsolated(context.spec)) return
+  const choice = context.spec.createVpc ? await inOwnVpc(context, planned) : planned
   await runTogether(context, [
     (own) => ensureInterfaces(own, choice, { nodesGroup, tags }),
     (own) => ensureGateways(own, choice, tags),
   ])
   await awaitEndpoints(context)
+}
+
+/** Prepares the cluster's own VPC for endpoints. Its subnets had no ids yet when those were planned. */
+async function inOwnVpc(context: Context, { network, endpoints }: Pick<Choice, 'network' | 'endpoints'>) {
+  const { aws, spec } = context
+  const existing = await findOwnEndpoints(aws.ec2, spec.clusterName)
+  const services = endpoints.services.filter(
+    (name) => !existing.some(({ service, state }) => service === name && !state.startsWith('delet')),
+  )
+  if (services.length)
+    await retryUntilVisible(context, network.vpcId, () => enableDnsHostnames(aws.ec2, network.vpcId))
+  return { network, endpoints: { ...endpoints, services, subnetIds: network.subnets.map(({ id }) => id) } }
 }
 
 async function ensureInterfaces(

@@ -21,7 +21,9 @@ const member = z.object({
 export type Member = z.infer<typeof member>
 
 const memberList = z.object({ members: z.array(member).default([]) })
-const range = z.object({ kvs: z.array(z.object({ value: z.base64().transform((text) => atob(text)) })).default([]) })
+const range = z.object({
+  kvs: z.array(z.object({ value: z.base64().transform((text) => atob(text)) })).default([]),
+})
 const status = z.object({
   header: z.object({ member_id: z.string() }),
   leader: z.string().optional(),

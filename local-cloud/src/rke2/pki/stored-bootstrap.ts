@@ -1,27 +1,34 @@
-import { paths } from '../paths.ts'
 import { createCipheriv, createDecipheriv, createHash, pbkdf2Sync, randomBytes } from 'node:crypto'
 import type { Etcd } from '../etcd/gateway.ts'
 import { FatalError } from '../log.ts'
+import { paths } from '../paths.ts'
 import { type BootstrapData, bootstrapData, readBootstrapData } from './bootstrap-data.ts'
 
 // The cluster's CAs and keys are also in etcd, encrypted with the token, so that a snapshot and the token are all that a restore needs
 // (k3s-io/k3s, pkg/cluster/storage.go and encrypt.go).
 
-export const bootstrapKey = (secret: string) => `/bootstrap/${createHash('sha256').update(secret).digest('hex').slice(0, 12)}`
+export const bootstrapKey = (secret: string) =>
+  `/bootstrap/${createHash('sha256').update(secret).digest('hex').slice(0, 12)}`
 
 const deriveKey = (secret: string, salt: string) => pbkdf2Sync(secret, salt, 4096, 32, 'sha1')
 
 export function encryptBootstrap(secret: string, data: BootstrapData): string {
   const [salt, nonce] = [randomBytes(8).toString('hex'), randomBytes(12)]
   const cipher = createCipheriv('aes-256-gcm', deriveKey(secret, salt), nonce)
-  const sealed = Buffer.concat([nonce, cipher.update(JSON.stringify(data)), cipher.final(), cipher.getAuthTag()])
+  const sealed = Buffer.concat([
+    nonce,
+    cipher.update(JSON.stringify(data)),
+    cipher.final(),
+    cipher.getAuthTag(),
+  ])
   return `${salt}:${sealed.toString('base64')}`
 }
 
 /** Stores this server's files, unless etcd has them. */
 export async function storeBootstrap(etcd: Etcd, secret: string): Promise<void> {
   const key = bootstrapKey(secret)
-  if (!(await etcd.get(key))) await etcd.put(key, encryptBootstrap(secret, await readBootstrapData(paths.server)))
+  if (!(await etcd.get(key)))
+    await etcd.put(key, encryptBootstrap(secret, await readBootstrapData(paths.server)))
 }
 
 /** @throws FatalError if etcd has none for this token */

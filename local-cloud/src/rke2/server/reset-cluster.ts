@@ -1,6 +1,3 @@
-import { type BootstrapData, writeBootstrapData } from '../pki/bootstrap-data.ts'
-import { fetchBootstrap } from '../pki/stored-bootstrap.ts'
-import { prepareServer } from './prepare-server.ts'
 import { execFile, spawn } from 'node:child_process'
 import { existsSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { cp, rename, rm } from 'node:fs/promises'
@@ -13,7 +10,10 @@ import { connectEtcd, type Etcd, EtcdError } from '../etcd/gateway.ts'
 import { hasEtcdData, memberName } from '../etcd/member-name.ts'
 import { FatalError, log } from '../log.ts'
 import { paths } from '../paths.ts'
+import { type BootstrapData, writeBootstrapData } from '../pki/bootstrap-data.ts'
+import { fetchBootstrap } from '../pki/stored-bootstrap.ts'
 import { sleep } from '../timing.ts'
+import { prepareServer } from './prepare-server.ts'
 import { etcdProgram } from './static-manifests.ts'
 
 const run = promisify(execFile)

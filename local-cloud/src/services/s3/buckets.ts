@@ -42,10 +42,13 @@ interface S3Operation {
 }
 
 /** Codes, statuses and messages: S3 API reference, "Error responses". */
-export const s3Fault = (code: string, status: number, message: string) => new AwsFault(code, message, { status })
+export const s3Fault = (code: string, status: number, message: string) =>
+  new AwsFault(code, message, { status })
 
 export const xmlFields = (fields: Readonly<Record<string, string | number | boolean>>): string =>
-  Object.entries(fields).map(([tag, value]) => element(tag, escapeXml(String(value)))).join('')
+  Object.entries(fields)
+    .map(([tag, value]) => element(tag, escapeXml(String(value))))
+    .join('')
 
 const result = (tag: string, inner: string): S3Reply => ({
   body: `<${tag} xmlns="http://s3.amazonaws.com/doc/2006-03-01/">${inner}</${tag}>`,
@@ -63,14 +66,19 @@ function createBucket({ buckets, name, body }: S3Request): S3Reply {
   if (!/^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/.test(name))
     throw s3Fault('InvalidBucketName', 400, 'The specified bucket is not valid.')
   if (buckets.has(name))
-    throw s3Fault('BucketAlreadyOwnedByYou', 409, 'Your previous request to create the named bucket succeeded and you already own it.')
+    throw s3Fault(
+      'BucketAlreadyOwnedByYou',
+      409,
+      'Your previous request to create the named bucket succeeded and you already own it.',
+    )
   const region = /<LocationConstraint>([\w-]+)</.exec(body.toString())?.[1] ?? 'us-east-1'
   buckets.set(name, { region, objects: new Map(), uploads: new Map() })
   return {}
 }
 
 function deleteBucket(request: S3Request): S3Reply {
-  if (bucketOf(request).objects.size) throw s3Fault('BucketNotEmpty', 409, 'The bucket you tried to delete is not empty')
+  if (bucketOf(request).objects.size)
+    throw s3Fault('BucketNotEmpty', 409, 'The bucket you tried to delete is not empty')
   request.buckets.delete(request.name)
   return { status: 204 }
 }
@@ -82,14 +90,19 @@ function listObjects(request: S3Request): S3Reply {
   const after = Buffer.from(query.get('continuation-token') ?? '', 'base64').toString()
   const encode = query.has('encoding-type') ? encodeRfc3986 : String
   const folderOf = (key: string) => (delimiter ? key.slice(0, key.indexOf(delimiter, prefix.length) + 1) : '')
-  const entries = [...objects.keys()].filter((key) => key.startsWith(prefix)).map((key) => folderOf(key) || key)
+  const entries = [...objects.keys()]
+    .filter((key) => key.startsWith(prefix))
+    .map((key) => folderOf(key) || key)
   const rest = [...new Set(entries)].sort().filter((entry) => entry > after)
   const page = rest.slice(0, Math.min(Number(query.get('max-keys') ?? 1000), 1000))
   const items = page.map((entry) => {
     const object = objects.get(entry)
     if (!object || folderOf(entry)) return element('CommonPrefixes', xmlFields({ Prefix: encode(entry) }))
     const { modified, etag, body } = object
-    return element('Contents', xmlFields({ Key: encode(entry), LastModified: modified.toISOString(), ETag: etag, Size: body.length }))
+    return element(
+      'Contents',
+      xmlFields({ Key: encode(entry), LastModified: modified.toISOString(), ETag: etag, Size: body.length }),
+    )
   })
   const IsTruncated = rest.length > page.length
   const head = xmlFields({
@@ -118,7 +131,11 @@ function getObject(request: S3Request): S3Reply {
   if (!first) return { headers, body }
   const end = Math.min(last ? Number(last) + 1 : body.length, body.length)
   const range = `bytes ${first}-${end - 1}/${body.length}`
-  return { status: 206, headers: { ...headers, 'content-range': range }, body: body.subarray(Number(first), end) }
+  return {
+    status: 206,
+    headers: { ...headers, 'content-range': range },
+    body: body.subarray(Number(first), end),
+  }
 }
 
 function deleteObject(request: S3Request): S3Reply {
@@ -168,6 +185,11 @@ export const s3Operations: Readonly<Record<string, S3Operation>> = {
   HeadObject: { route: 'HEAD object', action: 'GetObject', handle: getObject },
   DeleteObject: { route: 'DELETE object', action: 'DeleteObject', handle: deleteObject },
   CreateMultipartUpload: { route: 'POST object uploads', action: 'PutObject', handle: createUpload },
-  UploadPart: { route: 'PUT object uploadId', action: 'PutObject', parameters: ['partNumber'], handle: uploadPart },
+  UploadPart: {
+    route: 'PUT object uploadId',
+    action: 'PutObject',
+    parameters: ['partNumber'],
+    handle: uploadPart,
+  },
   CompleteMultipartUpload: { route: 'POST object uploadId', action: 'PutObject', handle: completeUpload },
 }

@@ -45,30 +45,55 @@ export function serveS3(world: World, next: Serve): Serve {
 
 function send(response: ServerResponse, { status = 200, headers, body = '' }: S3Reply): void {
   const length = Buffer.byteLength(body)
-  response.writeHead(status, { 'content-type': 'application/xml', 'content-length': length, ...headers }).end(body)
+  response
+    .writeHead(status, { 'content-type': 'application/xml', 'content-length': length, ...headers })
+    .end(body)
 }
 
 const CALLER_FAULTS: Readonly<Record<CallerFault['kind'], Parameters<typeof s3Fault>>> = {
   unsigned: ['AccessDenied', 403, 'Access Denied'],
   incomplete: ['AuthorizationHeaderMalformed', 400, 'The authorization header is malformed.'],
-  'unknown-key': ['InvalidAccessKeyId', 403, 'The AWS Access Key Id you provided does not exist in our records.'],
+  'unknown-key': [
+    'InvalidAccessKeyId',
+    403,
+    'The AWS Access Key Id you provided does not exist in our records.',
+  ],
   'expired-token': ['ExpiredToken', 400, 'The provided token has expired.'],
-  'wrong-signature': ['SignatureDoesNotMatch', 403, 'The request signature we calculated does not match the signature you provided.'],
-  skewed: ['RequestTimeTooSkewed', 403, 'The difference between the request time and the current time is too large.'],
+  'wrong-signature': [
+    'SignatureDoesNotMatch',
+    403,
+    'The request signature we calculated does not match the signature you provided.',
+  ],
+  skewed: [
+    'RequestTimeTooSkewed',
+    403,
+    'The difference between the request time and the current time is too large.',
+  ],
 }
 
-function authenticate(world: World, { method = '', url = '', headers }: IncomingMessage, { query, body }: S3Request): void {
+function authenticate(
+  world: World,
+  { method = '', url = '', headers }: IncomingMessage,
+  { query, body }: S3Request,
+): void {
   const hash = headers['x-amz-content-sha256']
-  if (!hash) throw s3Fault('InvalidRequest', 400, 'Missing required header for this request: x-amz-content-sha256')
-  if (hash.includes('STREAMING') || headers['x-amz-copy-source']) throw notImplemented('chunked uploads and copies')
+  if (!hash)
+    throw s3Fault('InvalidRequest', 400, 'Missing required header for this request: x-amz-content-sha256')
+  if (hash.includes('STREAMING') || headers['x-amz-copy-source'])
+    throw notImplemented('chunked uploads and copies')
   const demand = { authority: authorityOf(world), signingName: 's3', toleranceMinutes: 15 }
   const fault = verifyCaller({ method, url, headers, body }, query, demand)
   if (fault) throw s3Fault(...CALLER_FAULTS[fault.kind])
   if (hash !== 'UNSIGNED-PAYLOAD' && hash !== createHash('sha256').update(body).digest('hex'))
-    throw s3Fault('XAmzContentSHA256Mismatch', 400, "The provided 'x-amz-content-sha256' header does not match what was computed.")
+    throw s3Fault(
+      'XAmzContentSHA256Mismatch',
+      400,
+      "The provided 'x-amz-content-sha256' header does not match what was computed.",
+    )
 }
 
-const notImplemented = (what: string) => s3Fault('NotImplemented', 501, `the local cloud does not support ${what} in S3`)
+const notImplemented = (what: string) =>
+  s3Fault('NotImplemented', 501, `the local cloud does not support ${what} in S3`)
 
 function route({ method, url }: IncomingMessage, { key, query }: S3Request) {
   const found = Object.entries(s3Operations).find(([, { route, parameters = [] }]) => {
@@ -79,21 +104,37 @@ function route({ method, url }: IncomingMessage, { key, query }: S3Request) {
   return found
 }
 
-function perform(world: World, incoming: IncomingMessage, request: S3Request, caller: Authorization): S3Reply {
+function perform(
+  world: World,
+  incoming: IncomingMessage,
+  request: S3Request,
+  caller: Authorization,
+): S3Reply {
   const [operation, { action, handle }] = route(incoming, request)
   const { name, key, buckets } = request
   const bucket = buckets.get(name)
   world.calls.set(`s3:${operation}`, (world.calls.get(`s3:${operation}`) ?? 0) + 1)
   if (bucket && bucket.region !== caller.region)
-    throw s3Fault('PermanentRedirect', 301, 'The bucket you are attempting to access must be addressed using the specified endpoint.')
+    throw s3Fault(
+      'PermanentRedirect',
+      301,
+      'The bucket you are attempting to access must be addressed using the specified endpoint.',
+    )
   const arn = `arn:aws:s3:::${name}`
   // Anybody learns that a bucket does not exist. That a key does not exist, only those who may list the bucket.
-  if (bucket || action === 'CreateBucket') authorizeAction(world, caller, `s3:${action}`, key ? `${arn}/${key}` : arn)
-  if (action === 'GetObject' && bucket?.objects.has(key) === false) authorizeAction(world, caller, 's3:ListBucket', arn)
+  if (bucket || action === 'CreateBucket')
+    authorizeAction(world, caller, `s3:${action}`, key ? `${arn}/${key}` : arn)
+  if (action === 'GetObject' && bucket?.objects.has(key) === false)
+    authorizeAction(world, caller, 's3:ListBucket', arn)
   return withFaults(world, operation, caller, () => handle(request))
 }
 
-function withFaults({ faults, keys }: World, operation: string, caller: Authorization, work: () => S3Reply): S3Reply {
+function withFaults(
+  { faults, keys }: World,
+  operation: string,
+  caller: Authorization,
+  work: () => S3Reply,
+): S3Reply {
   const possible = ['throttle', 'error-before', 'error-after', 'lose-answer'] as const
   const fault = faults.nextCallFault(operation, { possible, byMachine: keys.has(caller.accessKeyId) })
   const internal = () => s3Fault('InternalError', 500, 'We encountered an internal error. Please try again.')

@@ -12,7 +12,10 @@ export interface CallingNode {
 const IDENTITY_ROLE = 'aws:ec2-instance'
 
 /** The machine that signed the call; undefined for other or expired keys. */
-export function callingNode(world: World, { accessKeyId = '' }: Pick<Call, 'accessKeyId'>): CallingNode | undefined {
+export function callingNode(
+  world: World,
+  { accessKeyId = '' }: Pick<Call, 'accessKeyId'>,
+): CallingNode | undefined {
   const key = world.keys.get(accessKeyId)
   if (!key || key.credentials.expiresAt <= world.clock.now()) return undefined
   const { nodeId: id, of } = key

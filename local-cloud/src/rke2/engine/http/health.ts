@@ -15,8 +15,7 @@ const etcdAnswers = ({ etcd }: Api) =>
     () => false,
   )
 const cacheIsFilled = async ({ cache }: Api) => cache.revision() > 0
-const namespaceExists = async ({ cache }: Api) =>
-  cache.get('/registry/namespaces/kube-system') !== undefined
+const namespaceExists = async ({ cache }: Api) => cache.get('/registry/namespaces/kube-system') !== undefined
 const hook = (name: string, check: HealthCheck['check']) => ({ name: `poststarthook/${name}`, check })
 
 const CHECKS: readonly HealthCheck[] = [

@@ -137,7 +137,9 @@ export const qualifiedName = ({ group, plural }: Pick<Resource, 'group' | 'plura
 
 /** Key prefix of a resource type in etcd, with a trailing slash. Core and custom resources have those of Kubernetes, which readers of snapshots know. */
 export const directoryOf = ({ group, plural }: Pick<Resource, 'group' | 'plural'>) =>
-  group.includes('.') ? `/registry/${group}/${plural}/` : `/registry/${plural === 'nodes' ? 'minions' : plural}/`
+  group.includes('.')
+    ? `/registry/${group}/${plural}/`
+    : `/registry/${plural === 'nodes' ? 'minions' : plural}/`
 
 /** Key of an object in etcd. */
 export const keyOf = (resource: Resource, namespace: string | undefined, name: string) =>

@@ -1,0 +1,22 @@
+import { inputsFor } from '../cluster/settings/inputs.ts'
+import { defineAction } from '../kit/define-action.ts'
+import { inputsOf } from './inputs-of.ts'
+import { endJob, runs } from './runs.ts'
+
+/** Backs up a running cluster. */
+export const backup = defineAction({
+  id: 'backup',
+  name: 'Back up an RKE2 cluster',
+  description:
+    'Saves a snapshot of etcd in S3 with all that a restore needs, and reads it back. Now, and on a schedule.',
+  icon: 'archive',
+  inputs: inputsOf(inputsFor('backup')),
+  outputs: {
+    backup: 'URL of the snapshot, for restore-from. Without backup-to, its path on the server.',
+    objects: 'Number of Kubernetes objects in it.',
+  },
+  async run(given, kit): Promise<void> {
+    await (await runs()).runBackup(given, kit)
+  },
+  post: endJob,
+})

@@ -1,0 +1,91 @@
+import { formatAge } from '../cluster/values/format-age.ts'
+import { pluralize, pluralizeAll } from '../kit/pluralize.ts'
+import { answersOf } from '../nodes/node-failure.ts'
+import { type Comparison, compareRestored, digestObjects } from '../nodes/restore-scripts.ts'
+import { ISOLATED } from '../report/report.ts'
+import { type Check, fail, pass, skip, type Verdict, warn } from './verdict/check.ts'
+
+/** Part of every verification of a restored cluster, and of no other. */
+export const restore: Check = {
+  name: 'restore',
+  claim: 'The cluster got every object of its backup, unchanged.',
+  async run({ context: { runner, clock }, nodes }) {
+    const servers = (await nodes()).servers.filter(({ state }) => state === 'running')
+    const comparison = answersOf(await runner.run(compareRestored(clock.now()), servers)).find(Boolean)
+    if (!comparison) return skip('the server that restored the backup, and has its list, no longer runs')
+    return evaluateRestore(
+      comparison,
+      answersOf(await runner.run(digestObjects(comparison.revision), servers)),
+    )
+  },
+}
+
+const OF_CONTROL_PLANE = [
+  'machines',
+  'etcd',
+  'api',
+  'balancer',
+  'leases',
+  'zones',
+  'certificates',
+  'clock',
+  'disk',
+  'secrets',
+]
+
+/** An isolated cluster has no node for pods and can't pull their images. */
+export const ifWithoutPods = (check: Check): Check =>
+  OF_CONTROL_PLANE.includes(check.name) ? check : { ...check, run: async () => skip(ISOLATED) }
+
+/** @param digests of all objects, one from each server */
+export function evaluateRestore(found: Comparison, digests: readonly string[]): Verdict {
+  const age = Math.max(0, found.startedAt - found.takenAt) / 1000
+  const seconds = (found.endedAt - found.startedAt) / 1000
+  const figures = [
+    { name: 'age of the backup', value: age, unit: 's' },
+    { name: 'time to restore', value: seconds, unit: 's' },
+    { name: 'objects restored', value: found.objects, unit: 'count' },
+    { name: 'objects missing', value: found.missingCount, unit: 'count' },
+  ] as const
+  const more = { evidence: evidenceOf(found), figures }
+  const faults = [
+    ...found.kinds.filter(({ same }) => !same).map(describeKind),
+    ...(found.secretsFault ? [`Secrets can’t be read: ${found.secretsFault}`] : []),
+    ...(new Set(digests).size > 1 ? ['the servers have different objects at the same revision'] : []),
+  ]
+  if (faults.length)
+    return fail(faults.join('; '), 'Don’t rely on this backup. Restore another one under a new name.', more)
+  const missing = found.missingCount
+    ? `${found.missingCount} deleted since, such as ${found.missing[0]}`
+    : 'nothing is missing'
+  const detail = `${found.objects} objects of ${found.kindCount} kinds restored in ${seconds.toFixed(0)} s from a backup that was ${formatAge(age)} old, the same on ${pluralizeAll(digests.length, 'server')}; ${missing}. The content of volumes is not part of etcd`
+  return found.missingCount
+    ? warn(
+        detail,
+        'The backup has them. If you did not delete them, a controller did: check their owners in the original cluster.',
+        more,
+      )
+    : pass(detail, more)
+}
+
+const describeKind = ({ kind, count, restored, same, hash }: Comparison['kinds'][number]) =>
+  `${kind}: ${restored} of ${count} restored, ${same ? `same hash ${hash}` : 'with another hash'}`
+
+const evidenceOf = ({
+  place,
+  takenAt,
+  hasList,
+  kinds,
+  kindCount,
+  replaced,
+  missing,
+  volumes,
+}: Comparison) => [
+  `${place}, taken ${new Date(takenAt).toISOString()}`,
+  hasList ? 'compared with the list beside it' : 'it has no list, so compared with what the file contains',
+  `not restored: the content of ${pluralize(volumes, 'PersistentVolume')}`,
+  `gone as expected, such as the old Nodes and their pods: ${pluralize(replaced, 'object')}`,
+  ...missing.map((key) => `missing: ${key}`),
+  ...kinds.map(describeKind),
+  ...(kindCount > kinds.length ? [`and ${kindCount - kinds.length} smaller kinds`] : []),
+]

@@ -1,0 +1,52 @@
+import * as z from 'zod'
+
+const kinds = z.record(z.string(), z.object({ count: z.int(), hash: z.string() }))
+/** The objects of a cluster by kind: how many, and one hash of their keys and values. */
+export type Kinds = z.output<typeof kinds>
+
+/** NAME.json, which a server writes beside NAME.db after it has read that back. */
+export const backupRecord = z.object({
+  format: z.literal(1),
+  region: z.string().regex(/^[a-z0-9-]+$/),
+  createdAt: z.iso.datetime(),
+  sha256: z.string(),
+  /** The revision of etcd at which the objects were listed. */
+  revision: z.int(),
+  kinds,
+  /** Token and settings, encrypted. */
+  sealed: z.base64(),
+})
+export type BackupRecord = z.output<typeof backupRecord>
+
+export const recordOf = (snapshot: string): string => `${snapshot.replace(/\.db$/, '')}.json`
+
+export const countObjects = (all: Kinds): number =>
+  Object.values(all).reduce((sum, { count }) => sum + count, 0)
+
+export interface StoredFile {
+  readonly key: string
+  /** Milliseconds since the epoch. */
+  readonly modifiedAt: number
+}
+
+const OWN_NAME = /(\d{8}T\d\d)(\d\d)(\d\dZ)-[0-9a-f]{8}\.db$/
+// NAME-NODE-SECONDS (k3s-io/k3s, pkg/etcd/snapshot.go)
+const RKE2_NAME = /-(\d{10})(\.zip)?$/
+
+/** When a snapshot was taken, in milliseconds since the epoch. Its name knows better than a copied file. */
+export function takenAt({ key, modifiedAt }: StoredFile): number {
+  const own = OWN_NAME.exec(key)
+    ?.slice(1)
+    .join(':')
+    .replace(/^(....)(..)/, '$1-$2-')
+  return Date.parse(own ?? '') || Number(RKE2_NAME.exec(key)?.[1]) * 1000 || modifiedAt
+}
+
+/** The newest snapshot of a folder. A backup without its record was interrupted, and does not count. */
+export function newestSnapshot(files: readonly StoredFile[]): StoredFile | undefined {
+  const keys = new Set(files.map(({ key }) => key))
+  return files
+    .filter(({ key }) => RKE2_NAME.test(key) || (OWN_NAME.test(key) && keys.has(recordOf(key))))
+    .toSorted((one, other) => takenAt(one) - takenAt(other))
+    .at(-1)
+}

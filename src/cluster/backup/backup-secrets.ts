@@ -1,0 +1,69 @@
+import {
+  createCipheriv,
+  createDecipheriv,
+  createHash,
+  pbkdf2Sync,
+  randomBytes,
+  X509Certificate,
+} from 'node:crypto'
+import { gunzipSync, gzipSync } from 'node:zlib'
+import * as z from 'zod'
+import { parseJson } from '../../kit/parse-json.ts'
+
+/** The parameter with the key of all backups of a region. It is outside of the path of clusters: it outlives them, and nodes can't read it. */
+export const BACKUP_KEY = '/rke2-action-backups/key'
+
+const secrets = z.object({ token: z.string(), settings: z.string(), registries: z.string() })
+export type BackupSecrets = z.output<typeof secrets>
+
+const digest = (text: string) => createHash('sha256').update(text).digest()
+
+/** AES-256-GCM, as base64 of nonce, text and tag. */
+export function sealSecrets(key: string, content: BackupSecrets): string {
+  const nonce = randomBytes(12)
+  const cipher = createCipheriv('aes-256-gcm', digest(key), nonce)
+  return Buffer.concat([
+    nonce,
+    cipher.update(gzipSync(JSON.stringify(content))),
+    cipher.final(),
+    cipher.getAuthTag(),
+  ]).toString('base64')
+}
+
+/** Undefined if they were sealed with another key, or changed. */
+export function unsealSecrets(key: string, sealed: string): BackupSecrets | undefined {
+  const packed = decrypt(digest(key), sealed)
+  return packed && secrets.parse(JSON.parse(gunzipSync(packed).toString()))
+}
+
+function decrypt(key: Buffer, encoded: string): Buffer | undefined {
+  const sealed = Buffer.from(encoded, 'base64')
+  try {
+    const decipher = createDecipheriv('aes-256-gcm', key, sealed.subarray(0, 12), { authTagLength: 16 })
+    decipher.setAuthTag(sealed.subarray(-16))
+    return Buffer.concat([decipher.update(sealed.subarray(12, -16)), decipher.final()])
+  } catch {
+    return undefined
+  }
+}
+
+/** Where RKE2 keeps its CAs in etcd. That, and their encryption: k3s-io/k3s, pkg/cluster/encrypt.go. */
+export const bootstrapKeyOf = (token: string): string =>
+  `/bootstrap/${digest(token).toString('hex').slice(0, 12)}`
+
+const bootstrapFiles = z.record(z.string(), z.object({ Content: z.string().nullable() }))
+
+/** The CAs of a snapshot, and their ends in milliseconds since the epoch. Undefined if the token is not its own. */
+export function readAuthorities(
+  bootstrap: Readonly<Record<string, string>>,
+  token: string,
+): { name: string; endsAt: number }[] | undefined {
+  const [salt = '', sealed = ''] = bootstrap[bootstrapKeyOf(token)]?.split(':') ?? []
+  const text = decrypt(pbkdf2Sync(token, salt, 4096, 32, 'sha1'), sealed)
+  if (!text) return undefined
+  return Object.entries(bootstrapFiles.parse(parseJson(text.toString()))).flatMap(([name, { Content }]) =>
+    name.endsWith('CA') && Content
+      ? { name, endsAt: Date.parse(new X509Certificate(Buffer.from(Content, 'base64')).validTo) }
+      : [],
+  )
+}

@@ -1,0 +1,87 @@
+import type { Settings } from '../settings/settings.ts'
+import { cidrFault } from '../values/cidr.ts'
+import { formatAge } from '../values/format-age.ts'
+import { excludes } from '../values/version.ts'
+import type { BackupRecord } from './backup-record.ts'
+import { readAuthorities } from './backup-secrets.ts'
+import type { SnapshotContent } from './snapshot-content.ts'
+
+/** A snapshot whose checksum is right. */
+export interface Snapshot {
+  /** Its URL in S3, or its path. */
+  readonly place: string
+  /** Milliseconds since the epoch. */
+  readonly takenAt: number
+  /** Of the database, also if it is stored as a ZIP file. */
+  readonly sha256: string
+  readonly content: SnapshotContent
+  /** Undefined for a snapshot that `backup` did not take. */
+  readonly record: BackupRecord | undefined
+}
+
+/** All reasons not to restore a snapshot, each with what to do. */
+export function restoreFaults(
+  snapshot: Snapshot,
+  token: string,
+  chosen: Partial<Settings>,
+  now: number,
+): string[] {
+  const age = (now - snapshot.takenAt) / 1000
+  return [
+    ...recordFaults(snapshot),
+    ...tokenFaults(snapshot.content, token, now),
+    ...settingFaults(snapshot.content, chosen),
+    ...(age > (chosen['restore-max-age'] ?? age)
+      ? [
+          `it is ${formatAge(age)} old, more than restore-max-age allows: verify the original cluster, whose backups may have stopped`,
+        ]
+      : []),
+  ]
+}
+
+function recordFaults({ record, sha256, content }: Snapshot): string[] {
+  if (!record) return []
+  if (record.sha256 !== sha256)
+    return ['it is not the snapshot that the list beside it describes: choose another backup']
+  return Object.keys({ ...record.kinds, ...content.kinds }).flatMap((kind) => {
+    const [listed, found] = [record.kinds[kind], content.kinds[kind]]
+    if (listed?.hash === found?.hash && listed?.count === found?.count) return []
+    return `its ${found?.count ?? 0} ${kind} differ from the ${listed?.count ?? 0} in its list: choose another backup`
+  })
+}
+
+function tokenFaults({ bootstrap }: SnapshotContent, token: string, now: number): string[] {
+  const authorities = readAuthorities(bootstrap, token)
+  if (!authorities)
+    return [
+      'the token does not fit: set restore-token-file to the server token that its cluster had when the snapshot was taken',
+    ]
+  return authorities
+    .filter(({ endsAt }) => endsAt < now)
+    .map(
+      ({ name, endsAt }) =>
+        `its certificate ${name} expired on ${new Date(endsAt).toISOString().slice(0, 10)}, and RKE2 renews no CA: choose a snapshot from after rke2 certificate rotate-ca`,
+    )
+}
+
+function settingFaults(
+  { rke2Version = '', ranges, cni }: SnapshotContent,
+  chosen: Partial<Settings>,
+): string[] {
+  const version = chosen['rke2-version'] ?? rke2Version
+  return [
+    ...(excludes(version, rke2Version)
+      ? [
+          `it is from RKE2 ${rke2Version}, not ${version}: remove rke2-version. RKE2 has no downgrade, and an upgrade can follow the restore`,
+        ]
+      : []),
+    ...Object.entries(ranges).flatMap(([name, range]) => {
+      const asked = chosen[name as keyof typeof ranges] ?? range
+      if (cidrFault(range)) return `its ${name} is ${range}, and only one IPv4 range is supported`
+      return asked === range ? [] : `its objects have addresses in ${range}, not in ${asked}: remove ${name}`
+    }),
+    ...(chosen.isolate === false && !cni.includes('cilium')
+      ? [`its pod network is ${cni}, and these nodes run Cilium: it can only be restored isolated`]
+      : []),
+  ]
+}

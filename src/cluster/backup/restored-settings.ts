@@ -1,0 +1,67 @@
+import { entries, type InputName } from '../settings/inputs.ts'
+import { type KnownSettings, parseSettings } from '../settings/kept-settings.ts'
+import { RKE2_FILES } from '../settings/rke2-faults.ts'
+import type { Settings } from '../settings/settings.ts'
+import { chosenMachines } from '../settings/topology.ts'
+import type { BackupSecrets } from './backup-secrets.ts'
+import type { Snapshot } from './restore-faults.ts'
+
+const OF_CONTROL_PLANE: readonly InputName[] = [
+  'artifact-url',
+  'server-instance-type',
+  'volume-size',
+  'rke2-config',
+  'rke2-server-config',
+  'audit-policy',
+  'pod-security',
+  'hubble',
+  'wireguard',
+  'cilium-values',
+]
+const OF_WORKLOADS: readonly InputName[] = [
+  'servers',
+  'agents',
+  'node-groups',
+  'agent-instance-type',
+  'rke2-agent-config',
+  'server-labels',
+  'server-taints',
+  'agent-labels',
+  'agent-taints',
+  'storage',
+  'cloud-provider',
+  'ports-between-nodes',
+  'registries',
+]
+
+/** The settings of a restored cluster: the user's, then those of the original. Where that was, who reached it and where its backups went is not passed on. */
+export function restoredSettings(
+  { place, content }: Pick<Snapshot, 'place' | 'content'>,
+  { settings, registries }: Omit<BackupSecrets, 'token'>,
+  chosen: Partial<Settings>,
+): KnownSettings {
+  const isolate = chosen.isolate ?? true
+  const original: Record<string, unknown> = { ...parseSettings(settings), registries }
+  // RKE2 would delete the original's snapshots in that bucket, to keep its own.
+  for (const name of RKE2_FILES)
+    original[name] = Object.fromEntries(
+      Object.entries(original[name] ?? {}).filter(([key]) => !key.startsWith('etcd-s3')),
+    )
+  const { machines } = chosenMachines(chosen)
+  const replaced = 'agents' in chosen || 'node-groups' in chosen ? ['agents', 'node-groups'] : []
+  const inherited = [...OF_CONTROL_PLANE, ...(isolate ? [] : OF_WORKLOADS)].filter(
+    (name) =>
+      original[name] !== undefined &&
+      !replaced.includes(name) &&
+      (entries[name].only?.machines ?? machines) === machines,
+  )
+  return {
+    ...Object.fromEntries(inherited.map((name) => [name, original[name]])),
+    ...(isolate && { agents: 0, 'create-vpc': true }),
+    ...chosen,
+    ...content.ranges,
+    'rke2-version': content.rke2Version,
+    'restore-from': place,
+    isolate,
+  }
+}

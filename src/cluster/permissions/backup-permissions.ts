@@ -1,0 +1,23 @@
+import { BACKUP_KEY } from '../backup/backup-secrets.ts'
+import type { Permission } from './permission.ts'
+import { ec2, OURS, OWN_ROLE, on } from './terms.ts'
+
+const backup = ['backup'] as const
+
+export const backups: readonly Permission[] = [
+  ...on(`ssm:*:*:parameter${BACKUP_KEY}`, backup, 'create and read the key of backups', [
+    'ssm:GetParameter',
+    'ssm:PutParameter',
+  ]),
+  ...on(OWN_ROLE, backup, 'add the bucket to the policy of the nodes', ['iam:GetRolePolicy'], OURS),
+  ...on('s3:::BUCKET', backup, 'check the bucket, and find the newest backup', ['s3:ListBucket']),
+  ...on('s3:::BUCKET/*', backup, 'check a snapshot before it is restored', ['s3:GetObject']),
+  ...on(ec2('vpc'), backup, 'let an isolated cluster find its endpoints', ['ec2:ModifyVpcAttribute'], OURS),
+  ...on(
+    ec2('security-group'),
+    backup,
+    'close the way out of an isolated cluster',
+    ['ec2:AuthorizeSecurityGroupEgress', 'ec2:RevokeSecurityGroupEgress'],
+    OURS,
+  ),
+]

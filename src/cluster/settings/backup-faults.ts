@@ -1,0 +1,47 @@
+import { parseS3Url } from '../values/s3-url.ts'
+import type { Fault, Settings } from './settings.ts'
+import { chosenMachines } from './topology.ts'
+
+const NEEDS = {
+  'backup-every': 'backup-to',
+  'restore-token-file': 'restore-from',
+  'restore-max-age': 'restore-from',
+  isolate: 'restore-from',
+} as const
+
+/** Rules for backups and restores. They need the settings that the cluster has kept too. */
+export function backupFaults(settings: Partial<Settings>): Fault[] {
+  const alone = Object.entries(NEEDS)
+    .filter(([input, other]) => settings[input as keyof typeof NEEDS] && !settings[other])
+    .map(([input, other]) => ({ input, message: `it has no effect without ${other}` }))
+  const source = settings['restore-from']
+  if (!source) return alone
+  const isOwn = chosenMachines(settings).machines === 'own'
+  return [
+    ...alone,
+    ...(isOwn && !parseS3Url(source)
+      ? [{ input: 'restore-from', message: 'a file can’t be sent to your own machines: copy it to S3' }]
+      : []),
+    ...(settings.isolate === false ? [] : isolationFaults(settings, isOwn)),
+  ]
+}
+
+function isolationFaults(settings: Partial<Settings>, isOwn: boolean): Fault[] {
+  const conflicts = {
+    machines: isOwn,
+    agents: settings.agents,
+    'node-groups': settings['node-groups']?.length,
+    'create-vpc': settings['create-vpc'] === false,
+    'vpc-id': settings['vpc-id'],
+    'subnet-ids': settings['subnet-ids']?.length,
+    'security-group-ids': settings['security-group-ids']?.length,
+    'load-balancer': settings['load-balancer'] === 'internet-facing',
+    expose: settings.expose?.length,
+    storage: settings.storage === 'ebs',
+    'cloud-provider': settings['cloud-provider'] === 'aws',
+    'backup-to': settings['backup-to'],
+  }
+  const message =
+    'a restored cluster is isolated: servers only, in a closed VPC of their own. Remove this, or restore with isolate: false, which lets its workloads act'
+  return Object.entries(conflicts).flatMap(([input, conflict]) => (conflict ? { input, message } : []))
+}

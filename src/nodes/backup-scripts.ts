@@ -1,0 +1,61 @@
+import { gzipSync } from 'node:zlib'
+import * as z from 'zod'
+import backupFiles from './scripts/backup-files.py'
+import installBody from './scripts/install-backup.sh'
+import listObjects from './scripts/list-objects.py'
+import s3Client from './scripts/s3-client.py'
+import signRequest from './scripts/sign-request.py'
+import snapshots from './scripts/snapshots.py'
+import ssmEndpoint from './scripts/ssm-endpoint.py'
+import takeBackupBody from './scripts/take-backup.py'
+import { script } from './scripts.ts'
+
+/** Python that moves snapshots between a node and S3. */
+export const S3_FILES = [ssmEndpoint, signRequest, s3Client, backupFiles]
+
+export const backupProgram = () => [...S3_FILES, snapshots, listObjects, takeBackupBody].join('\n')
+
+/** For a database of some gigabytes. */
+export const SNAPSHOT_SECONDS = 3600
+
+interface BackupConfig {
+  /** Empty if backups stay on the server. */
+  readonly bucket: string
+  readonly folder: string
+  readonly keep: number
+  /** 0 without a schedule. */
+  readonly everySeconds: number
+  /** Instance ids, in the order in which they take a backup that is due. */
+  readonly servers: readonly string[]
+  /** etcd has this key as long as the sealed token is the cluster's. */
+  readonly bootstrapKey: string
+  /** What is the same in all records. */
+  readonly record: object
+}
+
+/** Prepares a server for backups. Waits for one that is being taken. */
+export const installBackup = (config: BackupConfig) =>
+  script(
+    'install-backup',
+    installBody,
+    z.object({}),
+    {
+      PROGRAM: gzipSync(backupProgram()).toString('base64'),
+      BACKUP_CONFIG: JSON.stringify(config),
+      SCHEDULED: String(config.everySeconds > 0),
+    },
+    SNAPSHOT_SECONDS,
+  )
+
+const takenBackup = z.object({ place: z.string(), objects: z.int(), bytes: z.int() })
+export type TakenBackup = z.output<typeof takenBackup>
+
+/** Takes a backup and reads it back. */
+export const backUpNow = () =>
+  script(
+    'take-backup',
+    'python3 -IS "$OWN_DATA/backups/backup.py" now >&3',
+    takenBackup,
+    {},
+    SNAPSHOT_SECONDS,
+  )

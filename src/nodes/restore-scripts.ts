@@ -1,0 +1,112 @@
+import { gzipSync } from 'node:zlib'
+import * as z from 'zod'
+import type { Snapshot } from '../cluster/backup/restore-faults.ts'
+import { S3_FILES, SNAPSHOT_SECONDS } from './backup-scripts.ts'
+import { pythonFunction } from './python-function.ts'
+import adoptBody from './scripts/adopt-restored.sh'
+import backupFiles from './scripts/backup-files.py'
+import fetchBody from './scripts/fetch-snapshot.py'
+import listObjects from './scripts/list-objects.py'
+import restoreBody from './scripts/restore-snapshot.sh'
+import restoredObjects from './scripts/restored-objects.py'
+import startConfigured from './scripts/start-configured.sh'
+import { CONFIGURED_START, identities, type NodeIdentity, script } from './scripts.ts'
+
+const RESTORED_OBJECTS = pythonFunction('restored_objects', backupFiles, listObjects, restoredObjects)
+const LIST_SECONDS = 900
+
+/** Downloads a snapshot, or receives it as gzip on a local port. Without a source it only looks for it. */
+export const fetchSnapshot = (sha256: string, source?: { BUCKET: string; KEY: string } | { PORT: string }) =>
+  script(
+    'fetch-snapshot',
+    `${pythonFunction('fetch', ...S3_FILES, fetchBody)}fetch >&3`,
+    z.object({ present: z.boolean() }),
+    { SHA256: sha256, ...source },
+    SNAPSHOT_SECONDS,
+  )
+
+/** Makes the fetched snapshot the data of a server that has none. */
+export const restoreSnapshot = (options: {
+  node: NodeIdentity
+  config: string
+  tokenParameter: string
+  registriesParameter: string
+  sha256: string
+}) =>
+  script(
+    'restore-snapshot',
+    `${CONFIGURED_START}\n${restoreBody}`,
+    z.object({}),
+    {
+      NODES: identities([options.node]),
+      CONFIG: options.config,
+      TOKEN_PARAMETER: options.tokenParameter,
+      REGISTRIES_PARAMETER: options.registriesParameter,
+      SHA256: options.sha256,
+    },
+    SNAPSHOT_SECONDS,
+  )
+
+/** Records what the restored etcd has, and removes the Nodes of the original. `startedAt` is in milliseconds since the epoch. */
+export function adoptRestored(
+  nodeName: string,
+  { place, takenAt, content, record }: Snapshot,
+  startedAt: number,
+) {
+  const { revision, kinds } = record ?? content
+  const about = { place, takenAt, startedAt, hasList: record !== undefined }
+  const SOURCE = gzipSync(JSON.stringify({ revision, kinds, about })).toString('base64')
+  return script(
+    'adopt-restored',
+    `${RESTORED_OBJECTS}${startConfigured}\n${adoptBody}`,
+    z.object({}),
+    { NODE_NAME: nodeName, SOURCE },
+    LIST_SECONDS,
+  )
+}
+
+const comparison = z.object({
+  place: z.string(),
+  /** These three are milliseconds since the epoch. */
+  takenAt: z.number(),
+  startedAt: z.number(),
+  endedAt: z.number(),
+  /** Otherwise the list was made from the snapshot itself. */
+  hasList: z.boolean(),
+  /** The current one of etcd. */
+  revision: z.int(),
+  objects: z.int(),
+  volumes: z.int(),
+  kindCount: z.int(),
+  /** At most 100: those that differ, then the largest. */
+  kinds: z.array(
+    z.object({ kind: z.string(), count: z.int(), hash: z.string(), restored: z.int(), same: z.boolean() }),
+  ),
+  /** Restored objects that are gone as expected, such as Nodes and their pods. */
+  replaced: z.int(),
+  /** Others that are gone, and the first of them. */
+  missingCount: z.int(),
+  missing: z.array(z.string()),
+  secretsFault: z.string(),
+})
+export type Comparison = z.output<typeof comparison>
+
+/** Compares the restored objects with the list. Null on a server that did not restore them. */
+export const compareRestored = (now: number) =>
+  script(
+    'compare-restored',
+    `${RESTORED_OBJECTS}restored_objects compare >&3`,
+    comparison.nullable(),
+    { NOW: String(Math.round(now)) },
+    LIST_SECONDS,
+  )
+
+/** One hash of all objects that a server's own etcd has at a revision. */
+export const digestObjects = (revision: number) =>
+  script(
+    'digest-objects',
+    `${RESTORED_OBJECTS}restored_objects digest >&3`,
+    z.string(),
+    { REVISION: String(revision) },
+    LIST_SECONDS,
+  )

@@ -1,0 +1,17 @@
+# shellcheck shell=bash
+# Records what the restored etcd has, and removes the machines of the original cluster from it.
+home=$OWN_DATA/restore
+exec 9>"$home/lock"
+flock 9
+
+if [ ! -e "$home/done" ]; then
+  removed=$(restored_objects adopt)
+  # A kubelet registers only when it starts.
+  if grep -qxF "${NODE_NAME:?}" <<<"$removed"; then
+    await_start rke2-server
+    systemctl reset-failed rke2-server || true
+    systemctl restart --no-block rke2-server
+  fi
+  touch "$home/done"
+fi
+answer '{}'

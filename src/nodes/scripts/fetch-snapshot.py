@@ -1,0 +1,31 @@
+# Gets the snapshot to restore: from S3, or from the runner through a port session. With neither, only says whether it is here.
+import gzip, socket, tempfile
+
+HOME = os.environ['OWN_DATA'] + '/restore/'
+TARGET = HOME + os.environ['SHA256']
+
+def store(stream):
+    with tempfile.TemporaryFile(dir=HOME) as received, tempfile.NamedTemporaryFile(dir=HOME) as file:
+        shutil.copyfileobj(stream, received)
+        copy_database(received, file)
+        if sha256_of(file) != os.environ['SHA256']:
+            raise OSError('the snapshot arrived with other content than was checked')
+        if not os.path.exists(TARGET):
+            os.link(file.name, TARGET)
+
+def receive(port):
+    with socket.socket() as server:
+        server.settimeout(120)
+        server.bind(('127.0.0.1', port))
+        server.listen(1)
+        connection, _ = server.accept()
+    connection.settimeout(120)
+    connection.sendall(b'ready')
+    store(gzip.open(connection.makefile('rb')))
+
+os.makedirs(HOME, exist_ok=True)
+if 'PORT' in os.environ:
+    receive(int(os.environ['PORT']))
+elif 'BUCKET' in os.environ:
+    s3('GET', os.environ['BUCKET'], os.environ['KEY'], consume=store)
+print(json.dumps({'present': os.path.exists(TARGET)}))

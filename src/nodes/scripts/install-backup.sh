@@ -1,0 +1,39 @@
+# shellcheck shell=bash
+# Installs the program that takes backups on a server, and starts or stops its schedule.
+: "${PROGRAM:?}" "${BACKUP_CONFIG:?}" "${SCHEDULED:?}"
+home=$OWN_DATA/backups
+unit=rke2-action-backup
+mkdir -p "$home"
+exec 9>"$home/lock"
+flock 9
+
+place() { cat >"$home/$1.new" && mv "$home/$1.new" "$home/$1"; }
+base64 -d <<<"$PROGRAM" | gunzip | place backup.py
+place config.json <<<"$BACKUP_CONFIG"
+# What the SSM agent tells its scripts: who this machine is, and the way to AWS.
+env | grep -iE '^(AWS_(SSM_|ENDPOINT_URL|SHARED_CRED)|(https?_proxy|no_proxy|PATH|HOME|RKE2_DATA)=)' | place environment
+
+if [ "$SCHEDULED" = true ]; then
+  cat >"/etc/systemd/system/$unit.service" <<UNIT
+[Unit]
+Description=Backups of etcd to S3
+
+[Service]
+EnvironmentFile=$home/environment
+ExecStart=$(command -v python3) -IS $home/backup.py schedule
+Restart=always
+RestartSec=60
+
+[Install]
+WantedBy=multi-user.target
+UNIT
+  chmod 644 "/etc/systemd/system/$unit.service"
+  systemctl daemon-reload
+  systemctl enable "$unit"
+  systemctl restart "$unit"
+elif [ -e "/etc/systemd/system/$unit.service" ]; then
+  systemctl disable --now "$unit"
+  rm "/etc/systemd/system/$unit.service"
+  systemctl daemon-reload
+fi
+answer '{}'

@@ -1,0 +1,26 @@
+# shellcheck shell=bash
+# Restores a snapshot on the first server of a new cluster, which is started afterwards. An attempt that did not get as far as the comparison is
+# discarded: no other node has joined it.
+: "${SHA256:?}"
+home=$OWN_DATA/restore
+exec 9>"$home/lock"
+flock 9
+
+if [ ! -e "$home/done" ]; then
+  if [ -e "$home/begun" ]; then
+    systemctl disable rke2-server || true
+    rke2-killall.sh 3>&- 9>&-
+    rm -rf "$RKE2_DATA"/server/{db,tls,cred} "$RKE2_DATA"/agent/*.{crt,key}
+  elif [ -d "$RKE2_DATA/server/db/etcd/member" ]; then
+    fail 'this server has the data of a cluster, which a restore would replace'
+  fi
+  touch "$home/begun"
+  check_drop_ins
+  prepare_profile rke2-server
+  create_snapshot_directory
+  write_config
+  place_config
+  # With etcd-s3, RKE2 would look for this path in the bucket.
+  rke2 server --cluster-reset --cluster-reset-restore-path="$home/$SHA256" --etcd-s3=false 3>&- 9>&-
+fi
+answer '{}'

@@ -1,0 +1,95 @@
+import { randomBytes } from 'node:crypto'
+import { ensureSecret, readSecret } from '../../aws/parameters.ts'
+import { listObjects } from '../../aws/s3.ts'
+import { BACKUP_KEY, bootstrapKeyOf, sealSecrets } from '../../cluster/backup/backup-secrets.ts'
+import { snapshotStatements } from '../../cluster/permissions/snapshot-policy.ts'
+import { names } from '../../cluster/state/names.ts'
+import type { ClusterNode } from '../../cluster/state/nodes.ts'
+import { formatAge } from '../../cluster/values/format-age.ts'
+import { parseS3Url, s3Url } from '../../cluster/values/s3-url.ts'
+import { UserError } from '../../kit/errors.ts'
+import { step, thisStep } from '../../kit/next-step.ts'
+import { installBackup } from '../../nodes/backup-scripts.ts'
+import { answersOf } from '../../nodes/node-failure.ts'
+import type { Context } from '../context/context.ts'
+import { waitUntilVisible } from '../provision/wait-until-visible.ts'
+import { allowNodes } from './allow-nodes.ts'
+
+const folderOf = ({ spec: { backupTo, clusterName } }: Context) =>
+  backupTo ? parseS3Url(`${backupTo.replace(/\/$/, '')}/${clusterName}`) : undefined
+
+/** @throws UserError if the bucket of `backup-to` does not exist, or can't be read */
+export async function assertBucketExists(context: Context): Promise<void> {
+  const folder = folderOf(context)
+  if (folder) await listObjects(context, folder)
+}
+
+/** Gives new servers the schedule, and all of them the current settings. */
+export async function renewBackups(context: Context): Promise<void> {
+  if (context.spec.backupTo) await configureBackups(context)
+}
+
+/** Gives the servers all that a backup needs, and starts their schedule. @returns those that have it, at least one */
+export async function configureBackups(context: Context): Promise<ClusterNode[]> {
+  const { spec, runner, log } = context
+  const { servers } = await context.nodes()
+  const running = servers.filter(({ state }) => state === 'running')
+  if (!running.length)
+    throw new UserError(`no server of ${spec.clusterName} is running`, {
+      hint: `Run ${step('cluster')} first.`,
+    })
+  const place = folderOf(context)
+  const destination = { bucket: place?.bucket ?? '', folder: place?.key ?? '' }
+  if (place) await allowNodes(context, 'Backup', (partition) => snapshotStatements(destination, partition))
+  const script = installBackup({
+    ...destination,
+    ...(await sealCluster(context)),
+    keep: spec.backupKeep,
+    everySeconds: spec.backupEvery ?? 0,
+    servers: servers.map(({ instanceId }) => instanceId),
+  })
+  const outcomes = await runner.run(script, running)
+  const ready = running.filter((_, at) => outcomes[at]?.ok)
+  if (!ready.length) answersOf(outcomes)
+  for (const { name } of servers.filter((server) => !ready.includes(server)))
+    log.warning(`${name} did not get the settings for backups: run ${thisStep()} again when it is back`)
+  if (place && spec.backupEvery)
+    log.info(
+      `a backup goes to ${s3Url(place)} every ${formatAge(spec.backupEvery).replace(/^1 /, '')}, and the last ${spec.backupKeep} stay`,
+    )
+  return ready
+}
+
+async function sealCluster(context: Context) {
+  const { aws, spec, log, changes } = context
+  const { clusterName: cluster, registries } = spec
+  const [key, token] = await Promise.all([
+    ensureKey(context),
+    waitUntilVisible(context, names.token(cluster), () => readSecret(aws.ssm, names.token(cluster))),
+  ])
+  log.secret(key)
+  log.secret(token)
+  const sealed = sealSecrets(key, { token, registries, settings: changes?.after ?? '{}' })
+  return { bootstrapKey: bootstrapKeyOf(token), record: { format: 1, cluster, region: aws.region, sealed } }
+}
+
+/** Of two runs that create it at once, both get the same one. */
+const ensureKey = (context: Context): Promise<string> =>
+  waitUntilVisible(context, BACKUP_KEY, async () => {
+    const { aws, log } = context
+    const key = await readSecret(aws.ssm, BACKUP_KEY)
+    if (key) return key
+    const description = 'Decrypts the tokens in backups of rke2-action. Without it they cannot be restored.'
+    if (
+      await ensureSecret(aws.ssm, {
+        name: BACKUP_KEY,
+        value: randomBytes(32).toString('hex'),
+        description,
+        tags: {},
+      })
+    )
+      log.notice(
+        `created the parameter ${BACKUP_KEY}, which a restore needs. It stays when clusters are deleted: keep a copy outside of this account`,
+      )
+    return undefined
+  })
