@@ -1,5 +1,6 @@
 import './kit/parse-without-compiling.ts'
 
+export { backup } from './actions/backup.ts'
 export { bakeImage } from './actions/bake-image.ts'
 export { bootstrapFirstServer } from './actions/bootstrap-first-server.ts'
 export { cluster } from './actions/cluster.ts'

@@ -227,6 +227,27 @@ inputs:
   cilium-values:
     description: More values for the rke2-cilium chart, as YAML or as a whole HelmChartConfig. Unknown keys, and values that can’t work on AWS, are rejected.
     required: false
+  backup-to:
+    description: "Where backups go: s3://BUCKET/FOLDER. Each cluster gets a folder with its name there. Default: they stay on a server’s disk."
+    required: false
+  backup-every:
+    description: The servers take a backup this often, such as 6h, or 1d for each midnight UTC. 0s ends that. It needs backup-to.
+    required: false
+  backup-keep:
+    description: "How many backups stay in S3. Older ones are deleted after a new one was read back. Default: 14."
+    required: false
+  restore-from:
+    description: "Create the cluster from a snapshot of etcd: a file, s3://BUCKET/KEY, or a folder in S3 for its newest one."
+    required: false
+  restore-token-file:
+    description: File with the token of the snapshot’s cluster, such as a copy of /var/lib/rancher/rke2/server/token. A backup of rke2-action needs none.
+    required: false
+  restore-max-age:
+    description: Refuse a snapshot that is older than this, so that a nightly test notices when backups have stopped.
+    required: false
+  isolate:
+    description: "A restored cluster gets no agents, and a VPC with no way out. With false, its workloads start, with the credentials of the original cluster. Default: true."
+    required: false
   wait-for:
     description: "When the step ends. verified: after the verification. nodes: as soon as all nodes are ready. The checks then run beside your next steps, and the job waits for the verdict at its end: it fails if that is not pass. Can’t be combined with drills."
     required: false

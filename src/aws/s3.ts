@@ -7,7 +7,7 @@ import { type S3Location, s3Url } from '../cluster/values/s3-url.ts'
 import { UserError } from '../kit/errors.ts'
 import { thisStep } from '../kit/next-step.ts'
 import type { Wait } from '../kit/wait-for.ts'
-import type { AwsClients } from './clients.ts'
+import { type AwsClients, awsClients } from './clients.ts'
 import { isRetryable } from './errors.ts'
 import { errorHint } from './explain-error.ts'
 import { retry } from './retry.ts'
@@ -70,7 +70,8 @@ async function send(
   { bucket, key }: S3Location,
   query: Query,
 ): Promise<IncomingMessage> {
-  const { credentials, sha256, requestHandler } = aws.ssm.config
+  const { credentials, sha256 } = aws.ssm.config
+  const { requestHandler } = awsClients(region).ssm.config
   const { AWS_ENDPOINT_URL_S3: own, AWS_ENDPOINT_URL: common } = process.env
   const { protocol, hostname, host, port } = new URL(
     own || common || `https://s3.${region}.${awsDomain(region)}`,

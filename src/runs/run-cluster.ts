@@ -33,7 +33,10 @@ export async function runCluster(inputs: ClusterInputs, kit: ClusterKit): Promis
     // Only for the phases: checks and drills must see how the nodes change.
     const runner = cacheProbes(given.runner)
     void askEarly({ ...given, runner })
+    // A restore that is refused, as for the name of the original by mistake, must not end with the teardown of that cluster.
+    note({ heldLease: !spec.restoreFrom })
     const { context, restore } = await prepareRestore(given, requested)
+    note({ heldLease: true })
     const phases = restore ? restorePhases(restore) : clusterPhases
     await assertBucketExists(context)
     await prepareTeardown(context, note)
@@ -43,11 +46,15 @@ export async function runCluster(inputs: ClusterInputs, kit: ClusterKit): Promis
       () => Promise.all([runPhases(phases, cached), estimateAndReportCost(context, kit)]),
       () => openApiAccess(cached, kit),
       updateClusterOutputs(context, kit),
-      () => verify(context, inputs, kit, startedAt),
+      () => verify(spec.restoreFrom ? context : withoutProof(context), inputs, kit, startedAt),
       ...holdOnFailure(context),
     ])
   })
 }
+
+/** A restored cluster that is in use has moved on from its backup. */
+const withoutProof = (context: Context): Context =>
+  context.spec.isolate ? context : { ...context, spec: { ...context.spec, restoreFrom: undefined } }
 
 /** The post step has to wait for the verdict. */
 function isVerifiedLater({ 'wait-for': until }: ClusterInputs, { hasPostStep, log }: ClusterKit): boolean {

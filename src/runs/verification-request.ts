@@ -20,6 +20,7 @@ export interface VerificationRequest {
   readonly region: string
   readonly whenBusy: Pick<ClusterSpec, 'onBusy' | 'timeout'>
   readonly wanted: MachineCounts
+  readonly restored?: Pick<ClusterSpec, 'restoreFrom' | 'isolate'>
   /** How long to keep the cluster in seconds if the verdict is not pass. */
   readonly holdOnFailure?: number | undefined
   /** When the step began, and when the cluster was up, in milliseconds since the epoch. */
@@ -38,6 +39,7 @@ export const requestOf = (
   region: aws.region,
   whenBusy: { onBusy: spec.onBusy, timeout: spec.timeout },
   wanted: { servers: spec.servers, agents: spec.agents },
+  ...(spec.restoreFrom && { restored: { restoreFrom: spec.restoreFrom, isolate: spec.isolate } }),
   holdOnFailure: spec.holdOnFailure,
   startedAt,
   reachedAt: clock.now(),
@@ -72,7 +74,8 @@ export async function verifyRequested(
 ): Promise<Report> {
   const { options, wanted, startedAt, reachedAt } = request
   const context = await withStoredSettings(contextOf(request, kit), { chosen: {}, names: [] })
-  const verify = (current: Context) => verifyCluster(current, options, wanted)
+  const verify = (current: Context) =>
+    verifyCluster({ ...current, spec: { ...current.spec, ...request.restored } }, options, wanted)
   const [report, startup] = await Promise.all([
     outlivesCredentials(options) ? withRenewedCredentials(context, kit.env, verify) : verify(context),
     measureStartup(context, startedAt),

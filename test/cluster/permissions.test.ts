@@ -25,6 +25,9 @@ const BESIDES = [
   'iam:TagRole',
   'route53:AssociateVPCWithHostedZone',
   'ssm:AddTagsToResource',
+  // Signed without a client of the SDK.
+  's3:GetObject',
+  's3:ListBucket',
   // For a session's websocket, which is not an SDK call.
   'ssmmessages:OpenDataChannel',
 ]

@@ -29,6 +29,7 @@ const writtenDown =
 /** Policies that are attached in addition to another one. */
 const BENEATH: Partial<Readonly<Record<PolicyRole, readonly PolicyRole[]>>> = {
   network: ['deploy'],
+  backup: ['deploy', 'network'],
   kubernetes: ['teardown'],
   'own-machines': ['deploy'],
   bake: ['deploy', 'teardown'],
@@ -38,7 +39,7 @@ const withThoseBeneath = (role: PolicyRole): PolicyRole[] => [...(BENEATH[role] 
 
 /** A policy as a user attaches it. */
 const filledIn = (rights: readonly Permission[], role: PolicyRole) =>
-  JSON.stringify(rolePolicy(rights, role)).replaceAll('CLUSTER', 'pr-42')
+  JSON.stringify(rolePolicy(rights, role)).replaceAll('CLUSTER', 'pr-42').replaceAll('BUCKET', 'acme')
 
 async function runUnder(role: PolicyRole, rights: readonly Permission[], demands: Question[] = []) {
   const cluster = await recordedCluster(SETTINGS, writtenDown(demands), fastClock(15))
@@ -75,6 +76,8 @@ const CONSOLE = 'ec2:GetConsoleOutput on ec2:*:*:instance/*'
 const NOT_REACHED: Readonly<Record<PolicyRole, readonly string[]>> = {
   deploy: ['servicequotas:GetAWSDefaultServiceQuota on *', CONSOLE, ...SESSIONS],
   network: [],
+  // The local cloud requires them, but calls to S3 are not written down.
+  backup: ['s3:ListBucket on s3:::BUCKET', 's3:GetObject on s3:::BUCKET/*'],
   access: SESSIONS,
   verify: [CONSOLE],
   teardown: OUTSIDE_EC2,

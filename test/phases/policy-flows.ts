@@ -10,8 +10,9 @@ import { tagKeys } from '../../src/cluster/state/tags.ts'
 import { type Clock, systemClock } from '../../src/kit/clock.ts'
 import { findApiServers } from '../../src/nodes/session/api-servers.ts'
 import { ssmRunner } from '../../src/nodes/ssm-runner.ts'
+import { configureBackups } from '../../src/phases/backup/configure-backups.ts'
 import { bakeImage, chooseRecipe } from '../../src/phases/bake-image.ts'
-import { clusterPhases } from '../../src/phases/cluster.ts'
+import { clusterPhases, restorePhases } from '../../src/phases/cluster.ts'
 import type { Context } from '../../src/phases/context/context.ts'
 import { withStoredSettings } from '../../src/phases/context/keep-settings.ts'
 import { runPhases } from '../../src/phases/context/phase.ts'
@@ -27,6 +28,7 @@ import { sweep } from '../../src/phases/sweep.ts'
 import { teardown } from '../../src/phases/teardown.ts'
 import { reportRunningCluster } from '../../src/runs/report-running-cluster.ts'
 import { writeKubeconfig } from '../../src/runs/write-kubeconfig.ts'
+import { FOREIGN, withSnapshot } from '../backup/recorded-restore.ts'
 import { addImage } from './add-image.ts'
 import { createdByController, createdByKubernetes } from './attachments.ts'
 import { makeSubnetsPrivate } from './make-subnets-private.ts'
@@ -257,10 +259,23 @@ async function bakeTwice({ world }: Cluster, context: Context): Promise<void> {
   await teardown(teardownOf(context))
 }
 
+/** An isolated restore, then the settings for backups. */
+async function restoreAndBackUp(cluster: Cluster): Promise<void> {
+  const { context, restore } = await cluster.restoreRun({
+    ...FOREIGN,
+    servers: 1,
+    balancer: 'none',
+    timeout: 600,
+  })
+  await runPhases(restore ? restorePhases(restore) : [], context)
+  await configureBackups(cluster.contextOf({ 'backup-to': 's3://acme' }))
+}
+
 /** What each role is taken on for, at its fullest: every call that the actions may make under it. */
 export const flows: Readonly<Record<PolicyRole, Flow>> = {
   deploy: { before: withBoundary, run: deploy },
   network: { before: async () => {}, run: networks },
+  backup: { before: async (cluster) => void (await withSnapshot(cluster)), run: restoreAndBackUp },
   access: { before: ({ context }) => runPhases(clusterPhases, context), run: access },
   verify: { before: internetFacing, run: verify },
   teardown: { before: withLeftovers, run: tearDown },

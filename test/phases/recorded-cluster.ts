@@ -2,6 +2,7 @@ import { afterAll, afterEach } from '@jest/globals'
 import { authorityOf } from '../../local-cloud/src/services/authority.ts'
 import { createServices } from '../../local-cloud/src/services/create-services.ts'
 import { recordHypervisor } from '../../local-cloud/src/services/record-hypervisor.ts'
+import { serveS3 } from '../../local-cloud/src/services/s3/serve-s3.ts'
 import type { AwsFault, Handlers } from '../../local-cloud/src/wire/service.ts'
 import { createWorld, type World } from '../../local-cloud/src/world/world.ts'
 import { directHandler } from '../../local-cloud/test/wire/direct-handler.ts'
@@ -13,6 +14,7 @@ import { createLog, formatEntry, type Log } from '../../src/kit/log.ts'
 import type { Context } from '../../src/phases/context/context.ts'
 import { keepSettings } from '../../src/phases/context/keep-settings.ts'
 import { openContext } from '../../src/phases/context/open-context.ts'
+import { prepareRestore } from '../../src/phases/restore/prepare-restore.ts'
 import { countCalls, type Machines, nodeAnswer } from './recorded-machines.ts'
 
 const closing: (() => Promise<void>)[] = []
@@ -47,7 +49,7 @@ export async function recordedCluster(
   hypervisor.connect(handlers)
   const served = countCalls(watch(world, handlers), calls, refusals)
   const options = { authority: authorityOf(world) }
-  const server = await startWireServer(served, options)
+  const server = await startWireServer(served, options, (wire) => serveS3(world, wire))
   closing.push(async () => {
     controller.abort()
     await server.close()
@@ -84,9 +86,25 @@ export async function recordedCluster(
     const { context, requested } = open(more, {})
     return keepSettings(context, requested)
   }
+  const restoreRun = (more: Record<string, unknown>) => {
+    const { context, requested } = open(more, {})
+    return prepareRestore(context, requested)
+  }
   /** From now on this operation fails. */
   const failCall = (operation: string, fault: () => AwsFault) => refusals.set(operation, fault)
-  return { world, handlers, machines, calls, lines, failCall, context: contextOf(), contextOf, nextRun }
+  return {
+    world,
+    handlers,
+    machines,
+    calls,
+    lines,
+    failCall,
+    context: contextOf(),
+    contextOf,
+    nextRun,
+    restoreRun,
+    endpoint: server.endpoint,
+  }
 }
 
 /** A clock on which time passes so many times faster: for runs that wait long until they give up. */

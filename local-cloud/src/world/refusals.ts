@@ -4,7 +4,7 @@ export interface Refusal {
   readonly message: string
 }
 
-/** What AWS answers to accounts that are new, on the free plan, or held for verification, word for word: by operation and code. */
+/** What AWS answers to accounts that are new, on the free plan, or held for verification, and what buckets refuse, word for word: by operation and code. */
 export const REFUSALS = {
   'CreateLoadBalancer/OperationNotPermitted':
     'This AWS account currently does not support creating load balancers. For more information, please contact AWS Support.',
@@ -16,6 +16,8 @@ export const REFUSALS = {
     'This account is currently blocked and not recognized as a valid account. Please contact aws-verification@amazon.com if you have questions.',
   'RunInstances/OptInRequired':
     'You are not subscribed to this service. Please go to http://aws.amazon.com to subscribe.',
+  'GetObject/InvalidObjectState': "The operation is not valid for the object's storage class",
+  'PutObject/AccessDenied': 'Access Denied',
 } as const satisfies Readonly<Record<string, string>>
 
 type Known = keyof typeof REFUSALS

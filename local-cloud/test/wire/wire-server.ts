@@ -20,8 +20,9 @@ const testAuthority: WireOptions['authority'] = {
 export async function startWireServer(
   handlers: Handlers,
   options: Partial<WireOptions> = {},
+  wrap = (serve: ReturnType<typeof createWire>) => serve,
 ): Promise<WireServer> {
-  const wire = createWire(handlers, { authority: testAuthority, ...options })
+  const wire = wrap(createWire(handlers, { authority: testAuthority, ...options }))
   // Longer than a client on a slow host is silent, or its next request meets a connection that is being closed.
   const server: Server = createServer(
     { keepAliveTimeout: 60_000 },

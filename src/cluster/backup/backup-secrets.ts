@@ -1,42 +1,17 @@
-import {
-  createCipheriv,
-  createDecipheriv,
-  createHash,
-  pbkdf2Sync,
-  randomBytes,
-  X509Certificate,
-} from 'node:crypto'
-import { gunzipSync, gzipSync } from 'node:zlib'
+import { createDecipheriv, createHash, pbkdf2Sync, X509Certificate } from 'node:crypto'
 import * as z from 'zod'
 import { parseJson } from '../../kit/parse-json.ts'
 
 /** The parameter with the key of all backups of a region. It is outside of the path of clusters: it outlives them, and nodes can't read it. */
 export const BACKUP_KEY = '/rke2-action-backups/key'
 
-const secrets = z.object({ token: z.string(), settings: z.string(), registries: z.string() })
-export type BackupSecrets = z.output<typeof secrets>
+export const backupSecrets = z.object({ token: z.string(), settings: z.string(), registries: z.string() })
+export type BackupSecrets = z.output<typeof backupSecrets>
 
-const digest = (text: string) => createHash('sha256').update(text).digest()
+export const digest = (text: string) => createHash('sha256').update(text).digest()
 
-/** AES-256-GCM, as base64 of nonce, text and tag. */
-export function sealSecrets(key: string, content: BackupSecrets): string {
-  const nonce = randomBytes(12)
-  const cipher = createCipheriv('aes-256-gcm', digest(key), nonce)
-  return Buffer.concat([
-    nonce,
-    cipher.update(gzipSync(JSON.stringify(content))),
-    cipher.final(),
-    cipher.getAuthTag(),
-  ]).toString('base64')
-}
-
-/** Undefined if they were sealed with another key, or changed. */
-export function unsealSecrets(key: string, sealed: string): BackupSecrets | undefined {
-  const packed = decrypt(digest(key), sealed)
-  return packed && secrets.parse(JSON.parse(gunzipSync(packed).toString()))
-}
-
-function decrypt(key: Buffer, encoded: string): Buffer | undefined {
+/** AES-256-GCM. Undefined for another key, or a changed text. */
+export function decrypt(key: Buffer, encoded: string): Buffer | undefined {
   const sealed = Buffer.from(encoded, 'base64')
   try {
     const decipher = createDecipheriv('aes-256-gcm', key, sealed.subarray(0, 12), { authTagLength: 16 })

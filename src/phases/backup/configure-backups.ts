@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { ensureSecret, readSecret } from '../../aws/parameters.ts'
 import { listObjects } from '../../aws/s3.ts'
-import { BACKUP_KEY, bootstrapKeyOf, sealSecrets } from '../../cluster/backup/backup-secrets.ts'
+import { BACKUP_KEY, bootstrapKeyOf } from '../../cluster/backup/backup-secrets.ts'
 import { snapshotStatements } from '../../cluster/permissions/snapshot-policy.ts'
 import { names } from '../../cluster/state/names.ts'
 import type { ClusterNode } from '../../cluster/state/nodes.ts'
@@ -12,8 +12,9 @@ import { step, thisStep } from '../../kit/next-step.ts'
 import { installBackup } from '../../nodes/backup-scripts.ts'
 import { answersOf } from '../../nodes/node-failure.ts'
 import type { Context } from '../context/context.ts'
-import { waitUntilVisible } from '../provision/wait-until-visible.ts'
+import { NotListedError, retryUntilVisible } from '../context/retry-until-visible.ts'
 import { allowNodes } from './allow-nodes.ts'
+import { sealSecrets } from './seal-secrets.ts'
 
 const folderOf = ({ spec: { backupTo, clusterName } }: Context) =>
   backupTo ? parseS3Url(`${backupTo.replace(/\/$/, '')}/${clusterName}`) : undefined
@@ -63,10 +64,11 @@ export async function configureBackups(context: Context): Promise<ClusterNode[]>
 async function sealCluster(context: Context) {
   const { aws, spec, log, changes } = context
   const { clusterName: cluster, registries } = spec
-  const [key, token] = await Promise.all([
-    ensureKey(context),
-    waitUntilVisible(context, names.token(cluster), () => readSecret(aws.ssm, names.token(cluster))),
-  ])
+  const [key, token] = await Promise.all([ensureKey(context), readSecret(aws.ssm, names.token(cluster))])
+  if (!token)
+    throw new UserError(`the parameter ${names.token(cluster)} is missing, and a backup needs it`, {
+      hint: 'Create it from /var/lib/rancher/rke2/server/token on a server, without K10…::server:.',
+    })
   log.secret(key)
   log.secret(token)
   const sealed = sealSecrets(key, { token, registries, settings: changes?.after ?? '{}' })
@@ -75,7 +77,7 @@ async function sealCluster(context: Context) {
 
 /** Of two runs that create it at once, both get the same one. */
 const ensureKey = (context: Context): Promise<string> =>
-  waitUntilVisible(context, BACKUP_KEY, async () => {
+  retryUntilVisible(context, BACKUP_KEY, async () => {
     const { aws, log } = context
     const key = await readSecret(aws.ssm, BACKUP_KEY)
     if (key) return key
@@ -91,5 +93,5 @@ const ensureKey = (context: Context): Promise<string> =>
       log.notice(
         `created the parameter ${BACKUP_KEY}, which a restore needs. It stays when clusters are deleted: keep a copy outside of this account`,
       )
-    return undefined
+    throw new NotListedError()
   })

@@ -4,15 +4,19 @@ import { names } from '../../cluster/state/names.ts'
 import { thisStep } from '../../kit/next-step.ts'
 import { waitFor } from '../../kit/wait-for.ts'
 import type { Context } from '../context/context.ts'
-import { waitUntilVisible } from '../provision/wait-until-visible.ts'
+import { NotListedError, retryUntilVisible } from '../context/retry-until-visible.ts'
 
 /** Lets the nodes connect to nothing but their own VPC, which has endpoints for Systems Manager. Their downloads must be over. */
 export async function isolateCluster(context: Context): Promise<void> {
   const { aws, spec, log } = context
   const name = names.nodesSecurityGroup(spec.clusterName)
-  const { id } = await waitUntilVisible(context, name, async () =>
-    (await findSecurityGroups(aws.ec2, { cluster: spec.clusterName })).find((group) => group.name === name),
-  )
+  const { id } = await retryUntilVisible(context, name, async () => {
+    const group = (await findSecurityGroups(aws.ec2, { cluster: spec.clusterName })).find(
+      (one) => one.name === name,
+    )
+    if (!group) throw new NotListedError()
+    return group
+  })
   await limitEgress(aws.ec2, id, spec.vpcCidr)
   await waitFor({
     ...context,

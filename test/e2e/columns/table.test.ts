@@ -16,7 +16,7 @@ test('the table that is committed has both columns of every row, equal or with t
 test('every action on one cluster has a row', () => {
   // The root action is the one that is killed while it provisions and joins; sweep is of many clusters, plan and bake-image of none.
   // Others have a cluster of their own: see api-access, own-machines and light-day-two.test.ts.
-  const elsewhere = ['kubeconfig', 'invite-machines', 'list', 'recover', 'scale', 'upgrade']
+  const elsewhere = ['backup', 'kubeconfig', 'invite-machines', 'list', 'recover', 'scale', 'upgrade']
   const doors = allActions
     .map(({ id }) => id)
     .filter((id) => !['.', 'plan', 'bake-image', 'sweep', ...elsewhere].includes(id))

@@ -31,16 +31,19 @@ export function serveS3(world: World, next: Serve): Serve {
       authenticate(world, incoming, request)
       send(response, perform(world, incoming, request, caller))
     } catch (error) {
-      if (error instanceof LostAnswer) return void response.destroy()
-      if (!(error instanceof AwsFault)) throw error
-      const region = buckets.get(name)?.region
-      send(response, {
-        status: error.status ?? 400,
-        headers: region ? { 'x-amz-bucket-region': region } : {},
-        body: element('Error', xmlFields({ Code: error.code, Message: error.message })),
-      })
+      sendError(response, error, buckets.get(name)?.region)
     }
   }
+}
+
+function sendError(response: ServerResponse, error: unknown, region: string | undefined): void {
+  if (error instanceof LostAnswer) return void response.destroy()
+  if (!(error instanceof AwsFault)) throw error
+  send(response, {
+    status: error.status ?? 400,
+    headers: region ? { 'x-amz-bucket-region': region } : {},
+    body: element('Error', xmlFields({ Code: error.code, Message: error.message })),
+  })
 }
 
 function send(response: ServerResponse, { status = 200, headers, body = '' }: S3Reply): void {

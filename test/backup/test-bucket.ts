@@ -1,0 +1,51 @@
+import { SSMClient } from '@aws-sdk/client-ssm'
+import { SignatureV4 } from '@smithy/signature-v4'
+
+interface Account {
+  readonly endpoint: string
+  readonly accessKeyId: string
+  readonly secretAccessKey: string
+}
+
+/** Creates a bucket in a local cloud, as its user would. */
+export async function createBucket(
+  { endpoint, ...credentials }: Account,
+  name: string,
+  region = 'eu-west-1',
+) {
+  const { sha256 } = new SSMClient({ region, credentials }).config
+  const signer = new SignatureV4({ service: 's3', region, credentials, sha256, uriEscapePath: false })
+  const call = async (method: string, key: string, body?: Buffer | string) => {
+    const url = new URL(`${endpoint}/${name}/${key}`)
+    const { protocol, hostname, host, pathname: path } = url
+    const query = Object.fromEntries(url.searchParams)
+    const { headers } = await signer.sign({
+      method,
+      protocol,
+      hostname,
+      path,
+      query,
+      body,
+      headers: { host },
+    })
+    const response = await fetch(url, {
+      method,
+      headers: { ...headers, connection: 'close' },
+      body: body ?? null,
+    })
+    if (!response.ok) throw new Error(await response.text())
+    return Buffer.from(await response.arrayBuffer())
+  }
+  await call(
+    'PUT',
+    '',
+    `<CreateBucketConfiguration><LocationConstraint>${region}</LocationConstraint></CreateBucketConfiguration>`,
+  )
+  return {
+    put: (key: string, body: Buffer | string) => call('PUT', key, body),
+    get: (key: string) => call('GET', key),
+    keys: async (prefix: string) => [
+      ...(String(await call('GET', `?list-type=2&prefix=${prefix}`)).match(/(?<=<Key>)[^<]+/g) ?? []),
+    ],
+  }
+}

@@ -1,0 +1,81 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { afterAll, beforeAll, expect, test } from '@jest/globals'
+import { createBucket } from '../../backup/test-bucket.ts'
+import { type Cloud, startCloud } from '../cloud.ts'
+import { onNode } from '../run-command.ts'
+
+const directory = mkdtempSync(join(tmpdir(), 'rke2-action-backup-'))
+let cloud: Cloud
+beforeAll(async () => {
+  cloud = await startCloud()
+}, 120_000)
+afterAll(async () => {
+  await cloud.stop()
+  rmSync(directory, { recursive: true })
+})
+
+const SMALL = {
+  servers: '1',
+  agents: '0',
+  balancer: 'none',
+  hubble: 'false',
+  profile: 'quick',
+  'api-access': 'none',
+}
+const KUBECTL = '/var/lib/rancher/rke2/bin/kubectl --kubeconfig /etc/rancher/rke2/rke2.yaml'
+
+async function act(action: string, name: string, inputs: Record<string, string> = {}): Promise<string> {
+  const { exitCode, log } = await cloud.act(action, { 'cluster-name': name, ...inputs })
+  if (exitCode) throw new Error(log)
+  return log
+}
+
+test('a backup is proven in an isolated cluster, and its bare snapshot replaces the lost original', async () => {
+  const { AWS_ACCESS_KEY_ID: accessKeyId = '', AWS_SECRET_ACCESS_KEY: secretAccessKey = '' } = cloud.env
+  const bucket = await createBucket(
+    { endpoint: cloud.endpoint, accessKeyId, secretAccessKey },
+    'acme',
+    'us-west-2',
+  )
+  await act('cluster', 'prod', { ...SMALL, 'cluster-cidr': '10.50.0.0/16' })
+  await onNode(cloud, 'prod-server-1', `${KUBECTL} create secret generic shop --from-literal=a=b`)
+  await act('backup', 'prod', { 'backup-to': 's3://acme', 'backup-every': '1m' })
+  const [first = '', record = ''] = await bucket.keys('prod/')
+  const token = await onNode(cloud, 'prod-server-1', 'cat /var/lib/rancher/rke2/server/token')
+  expect(String(await bucket.get(record))).not.toContain(token.trim().split(':').at(-1))
+
+  const proof = await act('cluster', 'test', { ...SMALL, 'restore-from': 's3://acme/prod' })
+  expect(proof).toMatch(/objects of \d+ kinds restored.*nothing is missing/)
+  const download = `curl -s -m 2 -o /dev/null ${cloud.urls['artifact-url']}; printf $?`
+  expect([
+    await onNode(cloud, 'prod-server-1', download),
+    await onNode(cloud, 'test-server-1', download),
+  ]).toEqual(['0', '28'])
+  await onNode(cloud, 'test-server-1', `${KUBECTL} delete secret shop`)
+  expect(await act('verify-ha', 'test', { checks: 'etcd' })).toMatch(
+    /1 deleted since, such as secrets\/default\/shop/,
+  )
+  await act('teardown', 'test')
+
+  while ((await bucket.keys('prod/')).length < 4) await sleep(1000)
+  expect(await act('verify-ha', 'prod', { checks: 'snapshots' })).toMatch(
+    /newest backup is .* old: s3:\/\/acme\/prod\//,
+  )
+  await act('teardown', 'prod')
+
+  const files = {
+    'restore-from': join(directory, 'snapshot'),
+    'restore-token-file': join(directory, 'token'),
+  }
+  writeFileSync(files['restore-from'], await bucket.get(first))
+  writeFileSync(files['restore-token-file'], token)
+  expect(await act('cluster', 'prod', { ...SMALL, ...files, isolate: 'false', agents: '1' })).toMatch(
+    /nothing is missing/,
+  )
+  expect(await onNode(cloud, 'prod-server-1', `${KUBECTL} get secret shop -o jsonpath={.data.a}`)).toBe(
+    btoa('b'),
+  )
+}, 600_000)
