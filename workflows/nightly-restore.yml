@@ -45,9 +45,7 @@ jobs:
         uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         with:
           name: restore-report-${{ github.run_attempt }}
-          path: |
-            ${{ steps.cluster.outputs.report-path }}
-            ${{ steps.cluster.outputs.html-path }}
+          path: ${{ steps.cluster.outputs.report-path }}
           retention-days: 90
 
   teardown:

@@ -33,19 +33,13 @@ interface BackupConfig {
   readonly record: object
 }
 
-/** Prepares a server for backups. Waits for one that is being taken. */
+/** Prepares a server for backups. A scheduled one that is being taken starts again. */
 export const installBackup = (config: BackupConfig) =>
-  script(
-    'install-backup',
-    installBody,
-    z.object({}),
-    {
-      PROGRAM: gzipSync(backupProgram()).toString('base64'),
-      BACKUP_CONFIG: JSON.stringify(config),
-      SCHEDULED: String(config.everySeconds > 0),
-    },
-    SNAPSHOT_SECONDS,
-  )
+  script('install-backup', installBody, z.object({}), {
+    PROGRAM: gzipSync(backupProgram()).toString('base64'),
+    BACKUP_CONFIG: JSON.stringify(config),
+    SCHEDULED: String(config.everySeconds > 0),
+  })
 
 const takenBackup = z.object({ place: z.string(), objects: z.int(), bytes: z.int() })
 export type TakenBackup = z.output<typeof takenBackup>

@@ -38,7 +38,7 @@ export async function runCluster(inputs: ClusterInputs, kit: ClusterKit): Promis
     const { context, restore } = await prepareRestore(given, requested)
     note({ heldLease: true })
     const phases = restore ? restorePhases(restore) : clusterPhases
-    await assertBucketExists(context)
+    if (spec.backupTo) await assertBucketExists(context)
     await prepareTeardown(context, note)
     const cached = { ...context, runner }
     await runSteps([

@@ -19,19 +19,19 @@ export interface Snapshot {
   readonly record: BackupRecord | undefined
 }
 
-/** All reasons not to restore a snapshot, each with what to do. */
+/** All reasons not to restore a snapshot, each with what to do. `maxAge` is in seconds. */
 export function restoreFaults(
   snapshot: Snapshot,
   token: string,
   chosen: Partial<Settings>,
-  now: number,
+  { now, maxAge }: { now: number; maxAge: number | undefined },
 ): string[] {
   const age = (now - snapshot.takenAt) / 1000
   return [
     ...recordFaults(snapshot),
     ...tokenFaults(snapshot.content, token, now),
     ...settingFaults(snapshot.content, chosen),
-    ...(age > (chosen['restore-max-age'] ?? age)
+    ...(age > (maxAge ?? age)
       ? [
           `it is ${formatAge(age)} old, more than restore-max-age allows: verify the original cluster, whose backups may have stopped`,
         ]

@@ -4,10 +4,8 @@
 home=$OWN_DATA/backups
 unit=rke2-action-backup
 mkdir -p "$home"
-exec 9>"$home/lock"
-flock 9
 
-place() { cat >"$home/$1.new" && mv "$home/$1.new" "$home/$1"; }
+place() { cat >"$home/$1.$$" && mv "$home/$1.$$" "$home/$1"; }
 base64 -d <<<"$PROGRAM" | gunzip | place backup.py
 place config.json <<<"$BACKUP_CONFIG"
 # What the SSM agent tells its scripts: who this machine is, and the way to AWS.

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Restores a snapshot on the first server of a new cluster, which is started afterwards. An attempt that did not get as far as the comparison is
-# discarded: no other node has joined it.
+# discarded: no other node has joined it. Needs write-config.sh, check-drop-ins.sh and prepare-machine.sh.
 : "${SHA256:?}"
 home=$OWN_DATA/restore
 exec 9>"$home/lock"
@@ -16,8 +16,7 @@ if [ ! -e "$home/done" ]; then
   fi
   touch "$home/begun"
   check_drop_ins
-  prepare_profile rke2-server
-  create_snapshot_directory
+  prepare_machine rke2-server
   write_config
   place_config
   # With etcd-s3, RKE2 would look for this path in the bucket.

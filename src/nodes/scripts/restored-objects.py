@@ -29,6 +29,9 @@ def adopt():
         etcd('kv/deleterange', key='/registry/minions/' + name)
         etcd('kv/deleterange', key='/registry/secrets/kube-system/%s.node-password.rke2' % name)
         print(name)
+    # By these the original's API servers would count as this cluster's.
+    for key in filter(re.compile('/leases/kube-system/apiserver-|^/registry/masterleases/').search, objects):
+        etcd('kv/deleterange', key=key)
 
 def secrets_fault():
     """The API server lists Secrets only if it can decrypt all of them."""

@@ -7,7 +7,7 @@ import { names } from '../../cluster/state/names.ts'
 import type { ClusterNode } from '../../cluster/state/nodes.ts'
 import { formatAge } from '../../cluster/values/format-age.ts'
 import { parseS3Url, s3Url } from '../../cluster/values/s3-url.ts'
-import { UserError } from '../../kit/errors.ts'
+import { firstLineOf, UserError } from '../../kit/errors.ts'
 import { step, thisStep } from '../../kit/next-step.ts'
 import { installBackup } from '../../nodes/backup-scripts.ts'
 import { answersOf } from '../../nodes/node-failure.ts'
@@ -25,9 +25,13 @@ export async function assertBucketExists(context: Context): Promise<void> {
   if (folder) await listObjects(context, folder)
 }
 
-/** Gives new servers the schedule, and all of them the current settings. */
+/** Gives new servers the schedule, and all of them the current settings. The repair of a cluster does not fail for that. */
 export async function renewBackups(context: Context): Promise<void> {
-  if (context.spec.backupTo) await configureBackups(context)
+  if (!context.spec.backupTo) return
+  await configureBackups(context).catch((error: unknown) => {
+    context.signal.throwIfAborted()
+    context.log.warning(`backups could not be set up: ${firstLineOf(error)}. Run ${step('backup')}`)
+  })
 }
 
 /** Gives the servers all that a backup needs, and starts their schedule. @returns those that have it, at least one */
@@ -82,16 +86,11 @@ const ensureKey = (context: Context): Promise<string> =>
     const key = await readSecret(aws.ssm, BACKUP_KEY)
     if (key) return key
     const description = 'Decrypts the tokens in backups of rke2-action. Without it they cannot be restored.'
-    if (
-      await ensureSecret(aws.ssm, {
-        name: BACKUP_KEY,
-        value: randomBytes(32).toString('hex'),
-        description,
-        tags: {},
-      })
+    const value = randomBytes(32).toString('hex')
+    if (!(await ensureSecret(aws.ssm, { name: BACKUP_KEY, value, description, tags: {} })))
+      throw new NotListedError()
+    log.notice(
+      `created the parameter ${BACKUP_KEY}, which a restore needs. It stays when clusters are deleted: keep a copy outside of this account`,
     )
-      log.notice(
-        `created the parameter ${BACKUP_KEY}, which a restore needs. It stays when clusters are deleted: keep a copy outside of this account`,
-      )
-    throw new NotListedError()
+    return value
   })

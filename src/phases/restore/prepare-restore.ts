@@ -53,7 +53,7 @@ export async function prepareRestore(
   const snapshot = await readSnapshot(own, place ?? source)
   const { token, ...original } = await findSecrets(own, snapshot)
   own.log.secret(token)
-  const faults = restoreFaults(snapshot, token, chosen, startedAt)
+  const faults = restoreFaults(snapshot, token, chosen, { now: startedAt, maxAge: given.spec.restoreMaxAge })
   if (faults.length) throw cannotRestore(snapshot.place, faults)
   const { kinds, rke2Version } = snapshot.content
   own.log.info(

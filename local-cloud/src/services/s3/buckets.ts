@@ -93,7 +93,9 @@ function listObjects(request: S3Request): S3Reply {
   const entries = [...objects.keys()]
     .filter((key) => key.startsWith(prefix))
     .map((key) => folderOf(key) || key)
-  const rest = [...new Set(entries)].sort((one, other) => (one < other ? -1 : 1)).filter((entry) => entry > after)
+  const rest = [...new Set(entries)]
+    .sort((one, other) => (one < other ? -1 : 1))
+    .filter((entry) => entry > after)
   const page = rest.slice(0, Math.min(Number(query.get('max-keys') ?? 1000), 1000))
   const items = page.map((entry) => {
     const object = objects.get(entry)
