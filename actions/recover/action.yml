@@ -61,9 +61,24 @@ inputs:
     required: false
     default: 60s
   longest-write-gap:
-    description: "For drills: the longest time that writes to the API may fail."
+    description: The longest time that writes to the API may fail during a drill, upgrade or scale. The default does not apply to upgrade and scale with a single server.
     required: false
     default: 20s
+  max-write-latency:
+    description: "Limit for the slowest 1 % of these writes, such as 500ms. Default: none."
+    required: false
+  probe:
+    description: "URL of your application, which two nodes request ten times a second during a drill, upgrade or scale. For the Service shop in the namespace default: http://shop.default/health."
+    required: false
+  longest-probe-gap:
+    description: "The longest time that probe may go without an answer. Default: 20s."
+    required: false
+  max-probe-latency:
+    description: "Limit for the slowest 1 % of the answers to probe, such as 500ms. Default: none."
+    required: false
+  max-failed-probes:
+    description: "How many requests to probe may fail in each drill, upgrade or scale. Default: any number."
+    required: false
   report-path:
     description: "Where to write the report. Default: ha-report.json in RUNNER_TEMP."
     required: false
@@ -91,6 +106,8 @@ outputs:
     description: "Path of the report as JSON: every finding with its evidence, the topology, and the measurements of drills."
   html-path:
     description: Path of the report as a web page, for people.
+  requests-path:
+    description: Directory with the raw log of requests, a CSV file for each drill, upgrade or scale. Empty without these.
 runs:
   using: node24
   main: ../../dist/recover/index.js

@@ -21,6 +21,7 @@ import {
   writeManifests,
 } from '../nodes/scripts.ts'
 import { assertCiliumStarts } from './choose/assert-cilium-starts.ts'
+import { hasStarted } from './choose/choose-version.ts'
 import type { Context } from './context/context.ts'
 import { ownership } from './context/ownership.ts'
 import type { Phase } from './context/phase.ts'
@@ -73,10 +74,9 @@ async function bootstrap(context: Context, beside: Parameters<typeof bootstrapBe
 }
 
 /** An empty cluster must not take the place of one whose restore was interrupted. */
-async function assertRestored({ aws, spec: { clusterName, restoreFrom } }: Context): Promise<void> {
-  if (!restoreFrom) return
-  if ((await findParameters(aws.ssm, names.parameters(clusterName))).includes(names.kubeconfig(clusterName)))
-    return
+async function assertRestored(context: Context): Promise<void> {
+  const { clusterName, restoreFrom } = context.spec
+  if (!restoreFrom || (await hasStarted(context))) return
   throw new UserError(`the restore of ${clusterName} is not finished`, {
     hint: `Run ${step('cluster', { 'restore-from': restoreFrom })}: it continues there.`,
   })

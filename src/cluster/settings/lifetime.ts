@@ -36,7 +36,17 @@ export const lifetimeSettings = {
     schema: duration.prefault('20m'),
     description: 'Timeout for each single wait. A phase may have several.',
     onChange: 'not-kept',
-    actions: [...PHASES, 'backup', 'bake-image', 'verify-ha', 'upgrade', 'scale', 'recover', 'teardown', 'sweep'],
+    actions: [
+      ...PHASES,
+      'backup',
+      'bake-image',
+      'verify-ha',
+      'upgrade',
+      'scale',
+      'recover',
+      'teardown',
+      'sweep',
+    ],
   },
 } as const satisfies Record<string, Setting>
 

@@ -20,7 +20,17 @@ export const machineSettings = {
     schema: clusterName,
     description: 'Name of the cluster. Every resource is tagged with it, and found by it in later steps.',
     onChange: 'not-kept',
-    actions: [...PHASES, 'backup', 'verify-ha', 'upgrade', 'scale', 'recover', 'kubeconfig', 'teardown', 'node-logs'],
+    actions: [
+      ...PHASES,
+      'backup',
+      'verify-ha',
+      'upgrade',
+      'scale',
+      'recover',
+      'kubeconfig',
+      'teardown',
+      'node-logs',
+    ],
   },
   'aws-region': {
     schema: text(/^[a-z]{2,}(-[a-z]+)+-\d$/, 'must be an AWS region, such as eu-west-1').optional(),

@@ -42,7 +42,7 @@ async function findVersion(context: Context, { servers, agents }: ClusterNodes):
 }
 
 /** The first server stores the kubeconfig as the last step of its start. */
-const hasStarted = async ({ aws, spec }: Context) =>
+export const hasStarted = async ({ aws, spec }: Context) =>
   (await findParameters(aws.ssm, names.parameters(spec.clusterName))).includes(
     names.kubeconfig(spec.clusterName),
   )
