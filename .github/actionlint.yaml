@@ -10,3 +10,6 @@ paths:
     ignore:
       - reusable workflow call "\$/\.github/workflows/(ci|real-cluster)\.yml" at "uses" is not following the format
       - unexpected key "queue" for "concurrency" section
+  workflows/saved-cluster.yml:
+    ignore:
+      - unexpected key "queue" for "concurrency" section

@@ -61,7 +61,7 @@ export async function callsOfChain({ dist, start }: Bench): Promise<string[]> {
 export async function crashAt({ dist, start }: Bench, one: CrashCase): Promise<CrashOutcome> {
   const cloud = await start()
   try {
-    const operation = await killedRun(join(dist, 'cluster/index.js'), cloud, one)
+    const operation = await killedRun(join(dist, 'cluster/index.js'), cloud, chainInputs(cloud), one)
     const again = await startAction(join(dist, 'cluster/index.js'), cloud, chainInputs(cloud)).ended
     const failures = [failureOf('the run after it', again)]
     failures.push(await checkTeardown(dist, cloud))
@@ -72,7 +72,12 @@ export async function crashAt({ dist, start }: Bench, one: CrashCase): Promise<C
 }
 
 /** @returns the operation at which it was killed */
-async function killedRun(file: string, cloud: BenchCloud, { call, when }: CrashCase): Promise<string> {
+export async function killedRun(
+  file: string,
+  cloud: BenchCloud,
+  inputs: Inputs,
+  { call, when }: CrashCase,
+): Promise<string> {
   let operation = ''
   const kill = (seen: ProxiedCall): boolean => {
     if (seen.number !== call) return true
@@ -82,7 +87,7 @@ async function killedRun(file: string, cloud: BenchCloud, { call, when }: CrashC
   }
   const watch: Watch = { [when]: kill }
   const proxy = await startProxy(cloud.endpoint, watch)
-  const action = startAction(file, { ...cloud, endpoint: proxy.endpoint }, chainInputs(cloud))
+  const action = startAction(file, { ...cloud, endpoint: proxy.endpoint }, inputs)
   await action.ended
   await proxy.stop()
   return operation

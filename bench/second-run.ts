@@ -27,6 +27,8 @@ export function distinctExamples(): ClusterExample[] {
     const { 'cluster-name': _, 'aws-region': __, teardown: ___, ...rest } = values
     // A file that the page does not show, and a password that only exists in a job.
     if (Object.values(rest).some((value) => value.includes('${{') || /\.ya?ml$/.test(value))) continue
+    // It needs a saved cluster: the measurement `saved` runs copies twice.
+    if (rest['from']) continue
     const key = JSON.stringify(rest)
     if (!seen.has(key)) seen.set(key, { place, values: rest })
   }

@@ -5,7 +5,7 @@ export const title =
   'the critical path to kubectl on a cluster of 3 + 3 on AWS, from documented and measured delays, or of your own cluster: --report ha-report.json'
 
 /** Seconds. */
-const MOST = { 'plain image': 220, 'baked image': 150 }
+const MOST = { 'plain image': 220, 'baked image': 150, 'copy of 1 + 1': 90, 'copy of 3 + 3': 120 }
 
 export async function measure(args) {
   const { values } = parseArgs({ args, options: { report: { type: 'string' }, json: { type: 'boolean' } } })

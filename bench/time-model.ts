@@ -95,7 +95,24 @@ const session: Step = {
   measured: ({ nodes, seconds }) => seconds - Math.max(...nodes.map(({ ready = 0 }) => ready)),
 }
 
-/** 3 + 3, from the first call to AWS until the next step of the job can use `kubectl`. It does not wait for the load balancer. */
+const COPY_TRIAL = 'measured: copy of RKE2 v1.35.0, 1 + 1 on 2 busy cores'
+
+/** A copy of a saved cluster, until its application answers. User data starts RKE2, so nothing waits for Systems Manager. */
+const copyOf = (servers: number): Step[] =>
+  [
+    { name: 'its VPC exists', seconds: 3, source: 'estimate: a dozen calls to EC2, one after another' },
+    launch,
+    boot,
+    loading(0.6),
+    { name: 'API ready', seconds: API_ANSWERS_IMPORTED, source: `${REAL_RKE2}, with imported containers` },
+    ...(servers > 1
+      ? [{ name: 'etcd elects a leader', seconds: 6.8, source: 'measured: `drills`, with RKE2’s timeouts' }]
+      : []),
+    { name: 'all nodes are Ready, with a new heartbeat', seconds: 16, source: COPY_TRIAL },
+    { name: 'the application answers with its old data', seconds: 11, source: COPY_TRIAL },
+  ].map((step, at, all) => ({ ...step, after: all.slice(0, at).map(({ name }) => name) }))
+
+/** 3 + 3 unless it says otherwise, from the first call to AWS until the next step of the job can use `kubectl`. It does not wait for the load balancer. */
 export const models: Readonly<Record<string, readonly Step[]>> = {
   'plain image': [
     launch,
@@ -128,6 +145,8 @@ export const models: Readonly<Record<string, readonly Step[]>> = {
     allReady,
     session,
   ],
+  'copy of 1 + 1': copyOf(1),
+  'copy of 3 + 3': copyOf(3),
 }
 
 /** The steps of the cluster in `file`, an ha-report.json, with the seconds that they took. @throws Error if it has no times */

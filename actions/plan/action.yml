@@ -15,6 +15,9 @@ inputs:
   config:
     description: "Settings as YAML: inline, or the path of a file. Keys are the names of the inputs. An input that differs from its default overrides the file."
     required: false
+  from:
+    description: Name of a saved cluster. The new cluster is a copy of it, with its settings, applications and data, in a VPC of its own. All copies share their keys.
+    required: false
   topology:
     description: "Where the cluster is. cloud: on EC2 instances behind a network load balancer. datacenter: on your own machines, behind two machines with nginx and keepalived. edge: on your own machines in different places, connected by Tailscale. It selects machines, balancer, mesh and network, which you can also set by themselves. Default: cloud."
     required: false

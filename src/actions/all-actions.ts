@@ -13,6 +13,7 @@ import { nodeLogs } from './node-logs.ts'
 import { plan } from './plan.ts'
 import { provisionNodes } from './provision-nodes.ts'
 import { recover } from './recover.ts'
+import { save } from './save.ts'
 import { scale } from './scale.ts'
 import { sweep } from './sweep.ts'
 import { teardown } from './teardown.ts'
@@ -39,6 +40,7 @@ export const allActions: readonly ActionDefinition[] = [
   teardown,
   sweep,
   bakeImage,
+  save,
   plan,
   nodeLogs,
 ] as unknown as readonly ActionDefinition[]

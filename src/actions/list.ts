@@ -7,12 +7,14 @@ export const list = defineAction({
   id: 'list',
   name: 'List RKE2 clusters',
   description:
-    'Lists every cluster of the region, with its size, version, age, end and cost. Changes nothing.',
+    'Lists every cluster and saved cluster of the region, with its size, version, age, end and cost. Changes nothing.',
   icon: 'list',
   inputs: inputsOf(inputsFor('list')),
   outputs: {
     clusters:
       'The clusters as a JSON list: name, region, topology, servers, agents, notRunning (how many of these are down), rke2Version, createdAt, expiresAt, usd (cost so far), run and repository (which created it). What is unknown is null.',
+    saved:
+      'The saved clusters as a JSON list: id, name, cluster (the original), servers, agents, status (ready, expired, replaced, incomplete), rke2Version, savedAt, expiresAt, gib and usdPerMonth.',
   },
   async run(given, kit): Promise<void> {
     await (await runs()).runList(given, kit)

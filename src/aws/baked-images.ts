@@ -14,26 +14,31 @@ import { type Tags, tagKeys } from '../cluster/state/tags.ts'
 import { ignoreErrors, isDeleted } from './errors.ts'
 import { tagList, tagsOf } from './tag-list.ts'
 
-const OWN = [{ Name: 'tag-key', Values: [tagKeys.baseImage] }] satisfies Filter[]
+const withTag = (key: string): Filter[] => [{ Name: 'tag-key', Values: [key] }]
+
+/** The images of this account that have a tag, in any state. */
+export async function findTaggedImages(client: EC2Client, key: string) {
+  const found: Image[] = []
+  // Another account could share an image with the same tags.
+  for await (const page of paginateDescribeImages({ client }, { Owners: ['self'], Filters: withTag(key) }))
+    found.push(...(page.Images ?? []))
+  return found.map(({ ImageId: id = '', Name: name = '', State: state = '', ...image }) => ({
+    id,
+    name,
+    state,
+    architecture: architectureOf(image.Architecture),
+    createdAt: Date.parse(image.CreationDate ?? ''),
+    snapshotIds: (image.BlockDeviceMappings ?? []).flatMap(({ Ebs }) => Ebs?.SnapshotId ?? []),
+    tags: tagsOf(image.Tags),
+  }))
+}
 
 /** The images of this account that bake-image made, in any state. */
-export async function findBakedImages(client: EC2Client): Promise<BakedImage[]> {
-  const found: BakedImage[] = []
-  // Another account could share an image with the same tags.
-  for await (const page of paginateDescribeImages({ client }, { Owners: ['self'], Filters: OWN }))
-    found.push(...(page.Images ?? []).flatMap((image) => toBakedImage(image) ?? []))
-  return found
-}
-
-function toBakedImage(image: Image): BakedImage | undefined {
-  const architecture = architectureOf(image.Architecture)
-  if (!architecture) return undefined
-  const { ImageId: id = '', Name: name = '', State: state = '' } = image
-  const { CreationDate = '', BlockDeviceMappings = [] } = image
-  const snapshotIds = BlockDeviceMappings.flatMap(({ Ebs }) => Ebs?.SnapshotId ?? [])
-  const createdAt = Date.parse(CreationDate)
-  return bakedImageOf({ id, name, state, architecture, createdAt, snapshotIds }, tagsOf(image.Tags))
-}
+export const findBakedImages = async (ec2: EC2Client): Promise<BakedImage[]> =>
+  (await findTaggedImages(ec2, tagKeys.baseImage)).flatMap(
+    ({ architecture, tags, ...image }) =>
+      (architecture && bakedImageOf({ ...image, architecture }, tags)) ?? [],
+  )
 
 /** Creates an image of a stopped machine. The name makes it idempotent: if it is taken, an earlier call has succeeded. */
 export async function createImage(
@@ -59,7 +64,10 @@ export async function createImage(
  * separate call often finds them still in use for a while (boto issue 3019). Those that it could not delete are tried once more, for the error.
  * @returns whether all snapshots are deleted; false if an image that was created in another way needs one
  */
-export async function deleteBakedImage(ec2: EC2Client, { id, snapshotIds }: BakedImage): Promise<boolean> {
+export async function deleteImage(
+  ec2: EC2Client,
+  { id, snapshotIds }: Pick<BakedImage, 'id' | 'snapshotIds'>,
+): Promise<boolean> {
   const answer = await ignoreErrors(
     ['InvalidAMIID.Unavailable', 'InvalidAMIID.NotFound'],
     ec2.send(new DeregisterImageCommand({ ImageId: id, DeleteAssociatedSnapshots: true })),
@@ -87,10 +95,13 @@ export interface ImageSnapshot {
   readonly createdAt: number
 }
 
-/** The snapshots of all images that bake-image made, also of those that no longer exist. */
-export async function findImageSnapshots(client: EC2Client): Promise<ImageSnapshot[]> {
+/** The snapshots of all images with a tag, also of those that no longer exist. */
+export async function findImageSnapshots(client: EC2Client, key: string): Promise<ImageSnapshot[]> {
   const found: ImageSnapshot[] = []
-  for await (const page of paginateDescribeSnapshots({ client }, { OwnerIds: ['self'], Filters: OWN }))
+  for await (const page of paginateDescribeSnapshots(
+    { client },
+    { OwnerIds: ['self'], Filters: withTag(key) },
+  ))
     for (const { SnapshotId: id = '', StartTime, ...size } of page.Snapshots ?? []) {
       // The volume may be almost empty, and only written blocks cost money.
       const bytes = size.FullSnapshotSizeInBytes

@@ -101,16 +101,26 @@ export async function ensureLoadBalancer(
     name: string
     scheme: 'internal' | 'internet-facing'
     subnetIds: readonly string[]
+    /** Of an internal one, for each subnet. Default: AWS chooses. */
+    addresses?: readonly string[] | undefined
     securityGroupId: string
     tags: Tags
   },
 ): Promise<Omit<LoadBalancer, 'targetGroups'>> {
+  const { subnetIds, addresses } = options
   const { LoadBalancers: [balancer] = [] } = await elb.send(
     new CreateLoadBalancerCommand({
       Name: options.name,
       Type: 'network',
       Scheme: options.scheme,
-      Subnets: [...options.subnetIds],
+      ...(addresses
+        ? {
+            SubnetMappings: subnetIds.map((SubnetId, at) => ({
+              SubnetId,
+              PrivateIPv4Address: addresses[at],
+            })),
+          }
+        : { Subnets: [...subnetIds] }),
       // A security group can't be added later if there is none at creation.
       SecurityGroups: [options.securityGroupId],
       Tags: tagList(options.tags),

@@ -47,7 +47,7 @@ export async function findImage(aws: AwsClients, options: Options): Promise<Imag
 }
 
 /** The disks of an image, by its id. @throws UserError if it does not exist in this region */
-export const findImageDisks = (ec2: EC2Client, id: string): Promise<ImageDisks> => describeImage(ec2, id)
+export const findImageDisks = (ec2: EC2Client, id: string): Promise<Image> => describeImage(ec2, id)
 
 const imageFaults = (found: ImageDescription, options: Options): UserError[] =>
   [missingAgentFault(found), architectureFault(found, options), rootSizeFault(found, options)].flatMap(

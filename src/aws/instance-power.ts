@@ -18,12 +18,19 @@ export async function cutPower(ec2: EC2Client, instanceId: string): Promise<void
   await ec2.send(new StopInstancesCommand({ InstanceIds: [instanceId], SkipOsShutdown: true }))
 }
 
-/** Shuts a machine down, and keeps its disk. */
-export const stopInstance = (ec2: EC2Client, instanceId: string) =>
-  ec2.send(new StopInstancesCommand({ InstanceIds: [instanceId] }))
+/** Shuts machines down, and keeps their disks. */
+export const stopInstances = (ec2: EC2Client, InstanceIds: string[]) =>
+  ec2.send(new StopInstancesCommand({ InstanceIds }))
+
+/** EC2 refuses this while one is still stopping. Does nothing to those that are running. */
+export const startInstances = (ec2: EC2Client, InstanceIds: string[]) =>
+  ec2.send(new StartInstancesCommand({ InstanceIds }))
+
+export const untagInstances = (ec2: EC2Client, Resources: string[], Key: string) =>
+  ec2.send(new DeleteTagsCommand({ Resources, Tags: [{ Key }] }))
 
 /** EC2 refuses this while the machine is still stopping. Does nothing if it is running. */
 export async function restorePower(ec2: EC2Client, instanceId: string): Promise<void> {
-  await ec2.send(new StartInstancesCommand({ InstanceIds: [instanceId] }))
-  await ec2.send(new DeleteTagsCommand({ Resources: [instanceId], Tags: [{ Key: tagKeys.drill }] }))
+  await startInstances(ec2, [instanceId])
+  await untagInstances(ec2, [instanceId], tagKeys.drill)
 }

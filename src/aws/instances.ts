@@ -20,6 +20,7 @@ export interface TaggedInstance {
   readonly tags: Tags
   readonly instanceType: string
   readonly imageId: string
+  readonly spot: boolean
   /** Time of its last start, in milliseconds since the epoch. */
   readonly launchedAt: number
   /** When it stopped running, in milliseconds since the epoch; undefined while it is running, NaN if EC2 doesn't say. */
@@ -134,6 +135,7 @@ export function toInstance(instance: Instance): TaggedInstance {
     tags,
     instanceType,
     imageId: instance.ImageId ?? '',
+    spot: instance.InstanceLifecycle === 'spot',
     launchedAt: LaunchTime?.getTime() ?? 0,
     endedAt,
     machine,

@@ -24,6 +24,8 @@ export interface Launch {
   readonly hopLimit: number
   readonly instanceType: string
   readonly subnetId: string
+  /** For one machine only. Default: EC2 chooses. */
+  readonly privateIp?: string
   readonly securityGroupIds: readonly string[]
   readonly instanceProfile: string
   readonly userData: string
@@ -67,6 +69,7 @@ export function launchRequest(launch: Launch): RunInstancesCommandInput {
     ImageId: launch.imageId,
     InstanceType: launch.instanceType as never,
     SubnetId: launch.subnetId,
+    ...(launch.privateIp ? { PrivateIpAddress: launch.privateIp } : {}),
     SecurityGroupIds: [...launch.securityGroupIds],
     IamInstanceProfile: { Name: launch.instanceProfile },
     UserData: Buffer.from(launch.userData).toString('base64'),

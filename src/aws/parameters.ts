@@ -56,6 +56,11 @@ export async function replaceSecret(
   await ssm.send(new PutParameterCommand({ Name: name, Value: value, Type: 'SecureString', Overwrite: true }))
 }
 
+/** Stores a secret, also over an existing one. */
+export async function writeSecret(ssm: SSMClient, secret: Omit<NewParameter, 'type'>): Promise<void> {
+  if (!(await ensureSecret(ssm, secret))) await replaceSecret(ssm, secret)
+}
+
 /** All parameters below a path, and when each was last written, in milliseconds since the epoch. Does not read their values. */
 export async function listParameters(
   ssm: SSMClient,

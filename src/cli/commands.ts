@@ -8,6 +8,7 @@ import { list } from '../actions/list.ts'
 import { nodeLogs } from '../actions/node-logs.ts'
 import { plan } from '../actions/plan.ts'
 import { recover } from '../actions/recover.ts'
+import { save } from '../actions/save.ts'
 import { scale } from '../actions/scale.ts'
 import { sweep } from '../actions/sweep.ts'
 import { teardown } from '../actions/teardown.ts'
@@ -165,6 +166,15 @@ export const commands: readonly Command[] = [
     inputs: bakeImage.inputs.shape,
     takesCommand: false,
     run: async (call) => (await runs()).runBakeImage(call),
+  },
+  {
+    name: 'save',
+    summary: 'Save a cluster with its applications and data, for copies: up --from.',
+    examples: ['save demo --as shop', 'save demo --as shop --then delete'],
+    inputs: save.inputs.shape,
+    word: 'cluster-name',
+    takesCommand: false,
+    run: async (call) => (await runs()).runSave(call),
   },
   {
     name: 'local',

@@ -2,12 +2,14 @@ import { bakeImage } from '../actions/bake-image.ts'
 import { cluster } from '../actions/cluster.ts'
 import { kubeconfig } from '../actions/kubeconfig.ts'
 import { runs } from '../actions/runs.ts'
+import { save } from '../actions/save.ts'
 import { scale } from '../actions/scale.ts'
 import { chosenMachines } from '../cluster/settings/topology.ts'
 import { systemClock } from '../kit/clock.ts'
 import type { ActionDefinition, InputsOf, KitOf } from '../kit/define-action.ts'
 import { describeError, firstLineOf } from '../kit/errors.ts'
 import { parseInputs } from '../kit/inputs.ts'
+import { step } from '../kit/next-step.ts'
 import { cancelledBySignals } from './cancel.ts'
 import type { Call } from './commands.ts'
 import { exitCodeOf, exitCodes } from './exit-codes.ts'
@@ -105,6 +107,18 @@ export async function runBakeImage(call: Call): Promise<number> {
   )
   const run = { call, session: newSession(), signal, use: useProgram, lastWords }
   return conclude(run, await runWithEnd(bakeImage, inputs, run))
+}
+
+/** Saves a cluster, and starts it again also after Ctrl-C. */
+export async function runSave(call: Call): Promise<number> {
+  const inputs = parseInputs(save.inputs, call.values)
+  const lastWords = `${nameOf(call)} may be stopped. Run the same command again to finish the save, or ${step('cluster')} to start it.`
+  const signal = cancelledBySignals(
+    `If ${nameOf(call)} is stopped, it is started again now. Ctrl-C again skips that.`,
+    lastWords,
+  )
+  const run = { call, session: newSession(), signal, use: useProgram, lastWords }
+  return conclude(run, await runWithEnd(save, inputs, run))
 }
 
 /** Connects to a cluster's API for the user's command, or until Ctrl-C. */

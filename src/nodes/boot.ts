@@ -1,6 +1,9 @@
 import { exportLines } from './quote.ts'
+import adaptCopy from './scripts/adapt-copy.sh'
 import boot from './scripts/boot.sh'
+import editConfig from './scripts/edit-config.sh'
 import install from './scripts/install.sh'
+import instanceId from './scripts/instance-id.sh'
 
 // EC2's limit, before base64.
 const MAX_USER_DATA = 16_384
@@ -11,12 +14,26 @@ const MAX_USER_DATA = 16_384
  * @throws Error if it is too long for EC2, which would be a bug
  */
 export function bootScript(options: { version: string; artifactsUrl: string; expiresAt: number }): string {
-  const settings = exportLines({
-    RKE2_VERSION: options.version,
-    ARTIFACTS_URL: options.artifactsUrl,
-    EXPIRES_AT: String(Math.ceil(options.expiresAt / 1000)),
-  })
-  const text = `#!/usr/bin/env bash\n${settings}\n${install}\n${boot}`
+  return userData(
+    install,
+    { RKE2_VERSION: options.version, ARTIFACTS_URL: options.artifactsUrl },
+    options.expiresAt,
+  )
+}
+
+/** User data of a machine from a saved cluster: replaces the `keys` of RKE2's configuration by `config`, and starts it. */
+export function copyBootScript(options: {
+  keys: readonly string[]
+  config: string
+  expiresAt: number
+}): string {
+  const settings = { KEYS: options.keys.join(' '), CONFIG: options.config }
+  return userData(`${instanceId}\n${editConfig}\n${adaptCopy}`, settings, options.expiresAt)
+}
+
+function userData(functions: string, own: Record<string, string>, expiresAt: number): string {
+  const settings = exportLines({ ...own, EXPIRES_AT: String(Math.ceil(expiresAt / 1000)) })
+  const text = `#!/usr/bin/env bash\n${settings}\n${functions}\n${boot}`
   if (Buffer.byteLength(text) > MAX_USER_DATA)
     throw new Error(`user data has ${Buffer.byteLength(text)} bytes, but EC2 allows ${MAX_USER_DATA}`)
   return text

@@ -6,6 +6,7 @@ import awaitAgentBody from './scripts/await-agent.sh'
 import awaitServerBody from './scripts/await-server.sh'
 import checkDropIns from './scripts/check-drop-ins.sh'
 import checkImage from './scripts/check-image.sh'
+import containerdAlone from './scripts/containerd-alone.sh'
 import crashedContainer from './scripts/crashed-container.py'
 import deleteNodesBody from './scripts/delete-nodes.sh'
 import failedManifestsBody from './scripts/failed-manifests.py'
@@ -114,7 +115,13 @@ export const fetchRke2 = (options: { version: string; artifactsUrl: string }) =>
 
 /** Imports the container images of RKE2 on a machine whose disk becomes an image, and deletes their archives. RKE2 must be installed. */
 export const importImages = () =>
-  script('import-images', importImagesBody, z.object({ images: z.number() }), {}, 900)
+  script(
+    'import-images',
+    `${containerdAlone}\n${importImagesBody}`,
+    z.object({ images: z.number() }),
+    {},
+    900,
+  )
 
 /**
  * Removes what identifies a machine, before its disk becomes an image: it must be the last script on it, and the machine must be stopped

@@ -4,6 +4,7 @@ import type { Script } from './node-runner.ts'
 import { pythonFunction } from './python-function.ts'
 import awaitSettledBody from './scripts/await-settled.py'
 import downloadRke2Body from './scripts/download-rke2.sh'
+import editConfig from './scripts/edit-config.sh'
 import install from './scripts/install.sh'
 import ranges from './scripts/name-ranges.py'
 import troubles from './scripts/pod-troubles.py'
@@ -64,7 +65,7 @@ export const upgradeRke2 = (
   }: Release & { readonly order: string; readonly keys?: readonly string[]; readonly config?: string },
 ): Script<z.output<typeof upgraded>> => ({
   name: 'upgrade-rke2',
-  body: `${install}\n${upgradeRke2Body}`,
+  body: `${install}\n${editConfig}\n${upgradeRke2Body}`,
   settings: {
     ...releaseSettings(release),
     UNIT: unit,

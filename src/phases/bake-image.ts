@@ -1,8 +1,6 @@
-import { createImage, deleteBakedImage, findBakedImages } from '../aws/baked-images.ts'
+import { createImage, deleteImage, findBakedImages } from '../aws/baked-images.ts'
 import { findImage } from '../aws/images.ts'
-import { stopInstance } from '../aws/instance-power.ts'
 import { describeTypes } from '../aws/instance-types.ts'
-import { instancesById } from '../aws/instances.ts'
 import {
   type BakedImage,
   bakedImageName,
@@ -11,7 +9,6 @@ import {
   type Recipe,
 } from '../cluster/machines/baked-image.ts'
 import { timeFrom } from '../cluster/state/expiry.ts'
-import type { ClusterNode } from '../cluster/state/nodes.ts'
 import { timeTag } from '../cluster/state/tags.ts'
 import { userTags } from '../cluster/state/user-tags.ts'
 import { UserError } from '../kit/errors.ts'
@@ -24,6 +21,7 @@ import type { Context } from './context/context.ts'
 import { runPhases } from './context/phase.ts'
 import { resolveVersion } from './context/resolve-version.ts'
 import { installOn } from './nodes/install-on.ts'
+import { stopMachines } from './provision/switch-machines.ts'
 import { provisionNodes } from './provision-nodes.ts'
 
 /**
@@ -77,7 +75,7 @@ async function imageOfNewMachine(context: Context, { recipe, lifetime }: Baking)
   }
   answersOf(await context.runner.run(forgetMachine(), [machine]))
   log.info(`RKE2 ${recipe.rke2Version} is installed; ${machine.name} is stopped for an image of its disk`)
-  await stopMachine(context, machine)
+  await stopMachines(context, [machine])
   const name = bakedImageName(recipe, machine.instanceId)
   await createImage(aws.ec2, {
     name,
@@ -91,21 +89,6 @@ async function imageOfNewMachine(context: Context, { recipe, lifetime }: Baking)
     }),
   })
   return name
-}
-
-async function stopMachine(context: Context, { instanceId, name }: ClusterNode): Promise<void> {
-  const { aws, spec } = context
-  await stopInstance(aws.ec2, instanceId)
-  await waitFor({
-    ...context,
-    what: `${name} to stop`,
-    withinSeconds: spec.timeout,
-    next: `Run ${step('bake-image')} again.`,
-    probe: async () => {
-      const [machine] = await instancesById(aws.ec2, [instanceId])
-      return machine?.state === 'stopped' ? { done: undefined } : { notYet: `it is ${machine?.state}` }
-    },
-  })
 }
 
 /** @throws UserError when EC2 gives the image up, or needs longer than the timeout */
@@ -129,7 +112,7 @@ async function awaitImage(context: Context, name: string): Promise<BakedImage> {
     )
     return image
   }
-  await deleteBakedImage(aws.ec2, image)
+  await deleteImage(aws.ec2, image)
   throw new UserError(`EC2 could not create the image ${image.id}: its state is ${image.state}`, {
     hint: `Run ${step('bake-image')} again. The image was deleted.`,
   })

@@ -12,6 +12,7 @@ import { provisionNodes } from './provision-nodes.ts'
 import { finishRemovals } from './remove-nodes.ts'
 import type { Restore } from './restore/prepare-restore.ts'
 import { restoreFirstServer } from './restore-first-server.ts'
+import { startCopy } from './start-copy.ts'
 import { startOthers } from './start-others.ts'
 
 /** Agents need only one API server, so they join while the other servers join, and Cilium rolls out to each as it registers. */
@@ -44,3 +45,7 @@ export const restorePhases = (restore: Restore): readonly Phase[] => [
   restoreFirstServer(restore),
   joinAll,
 ]
+
+/** The phases of a run. A new copy of a saved cluster has fewer, as its nodes have joined already. */
+export const phasesOf = ({ copy }: Context): readonly Phase[] =>
+  copy ? [provisionNodes, startCopy(copy)] : clusterPhases

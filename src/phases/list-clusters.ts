@@ -2,11 +2,13 @@ import { ignoreErrors } from '../aws/errors.ts'
 import { findInstances } from '../aws/instances.ts'
 import { listParameters, parameterTags } from '../aws/parameters.ts'
 import { readSettings } from '../aws/settings.ts'
+import { findBalancer } from '../balancers/find-balancer.ts'
 import type { Spent } from '../cluster/price/cost-so-far.ts'
-import { type KnownSettings, parseSettings } from '../cluster/settings/kept-settings.ts'
+import { parseSettings } from '../cluster/settings/kept-settings.ts'
+import { guessTopology } from '../cluster/settings/topology.ts'
 import { clustersIn, type FoundCluster, latestTime } from '../cluster/state/expiry.ts'
 import { OWN_PATH } from '../cluster/state/names.ts'
-import { type ClusterNode, clusterNodes } from '../cluster/state/nodes.ts'
+import { clusterNodes } from '../cluster/state/nodes.ts'
 import { tagKeys } from '../cluster/state/tags.ts'
 import { anySignal } from '../kit/any-signal.ts'
 import { firstLineOf } from '../kit/errors.ts'
@@ -85,10 +87,14 @@ async function describe(
     ignoreErrors(['AccessDenied'], readSettings(aws.ssm, name)),
     costSoFar(context, name),
   ])
+  const { topology } = parseSettings(settings ?? '{}')
   const nodes = [...servers, ...agents]
   return {
     name,
-    topology: topologyOf(parseSettings(settings ?? '{}'), nodes),
+    topology:
+      typeof topology === 'string'
+        ? topology
+        : guessTopology(nodes, (await findBalancer(aws, name)) !== undefined),
     servers: servers.length,
     agents: agents.length,
     notRunning: nodes.filter(({ state }) => state !== 'running').length,
@@ -109,11 +115,4 @@ async function nodesOf({ aws, clock, signal }: ListContext, cluster: string) {
   const found = clusterNodes(await findMachines(aws, cluster))
   const context = { nodes: async () => found, runner: ssmRunner({ ssm: aws.ssm, clock, signal: limited }) }
   return (await withRunningVersions(context)).nodes()
-}
-
-/** Clusters of earlier releases have no settings. */
-function topologyOf({ topology }: KnownSettings, nodes: readonly ClusterNode[]): string {
-  if (typeof topology === 'string') return topology
-  if (!nodes.some(({ instanceId }) => instanceId.startsWith('mi-'))) return 'cloud'
-  return nodes.some(({ mesh }) => mesh) ? 'edge' : 'datacenter'
 }

@@ -28,12 +28,14 @@ import { ensureNetwork } from './provision/ensure-network.ts'
 import { ensureProfile } from './provision/ensure-profile.ts'
 import { ensureSecurityGroups } from './provision/ensure-security-groups.ts'
 import { ensureTargets } from './provision/ensure-targets.ts'
+import { undoInterruptedSave } from './save/resume-original.ts'
 
 /** Creates everything that the cluster needs in AWS. Done when every machine answers a command over SSM. */
 export const provisionNodes: Phase = {
   name: 'provision-nodes',
   async run(context) {
     if (context.spec.machines === 'own') return provisionOwnMachines(context)
+    await undoInterruptedSave(context)
     const chosen = await chooseMachines(context)
     await allOf([
       reportCaller(context),
@@ -60,6 +62,7 @@ export const provisionNodes: Phase = {
       choice,
       securityGroup: groups.nodes,
       instanceProfile,
+      balancer: balancer?.dnsName,
       tags,
       expiresAt: owner.expiresAt,
     })

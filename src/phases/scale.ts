@@ -2,7 +2,7 @@ import { withPresent } from '../cluster/machines/scale-plan.ts'
 import type { ClusterNode } from '../cluster/state/nodes.ts'
 import { formatNames } from '../kit/name-ranges.ts'
 import { pluralize } from '../kit/pluralize.ts'
-import { clusterPhases } from './cluster.ts'
+import { phasesOf } from './cluster.ts'
 import type { Context } from './context/context.ts'
 import { runPhases } from './context/phase.ts'
 import { installCilium } from './install-cilium.ts'
@@ -17,7 +17,7 @@ export async function scaleCluster(context: Context, plan: CheckedPlan, drainSec
   const grows = isGrowing(plan) || !plan.remove.length
   // New machines come with a repair of the others.
   if (grows)
-    await runPhases(clusterPhases, { ...context, spec: withPresent(context.spec, await context.nodes()) })
+    await runPhases(phasesOf(context), { ...context, spec: withPresent(context.spec, await context.nodes()) })
   else assertRemovable(context, plan.faults)
   await runPhases([removeNodes(drainSeconds)], context)
   if (!grows && context.changes?.cilium.length) await runPhases([installCilium], context)

@@ -11,7 +11,6 @@ import { tagKeys, timeTag } from '../cluster/state/tags.ts'
 import { pluralize } from '../kit/pluralize.ts'
 import { ssmRunner } from '../nodes/ssm-runner.ts'
 import { reportCaller } from './context/report-caller.ts'
-import type { TeardownContext } from './context/teardown-context.ts'
 import { ClusterBusyError, type LeaseContext } from './lease/acquire-lease.ts'
 import { deleteExpiredLeases } from './lease/expired-leases.ts'
 import { withLease } from './lease/with-lease.ts'
@@ -28,11 +27,10 @@ import { hybridNodes } from './leftovers/hybrid.ts'
 import { tagFound } from './leftovers/tag-found.ts'
 import { moveTimers } from './lifetime/move-timers.ts'
 import { costSoFar } from './plan/estimate-cost.ts'
-import { type SweptImage, sweepImages } from './sweep-images.ts'
+import { type ImageContext, type SweptImage, sweepImages } from './sweep-images.ts'
 import { prepareDeletion, removeCluster } from './teardown.ts'
 
-export type SweepContext = Omit<TeardownContext, 'cluster'> &
-  Pick<LeaseContext, 'run'> & { readonly dryRun: boolean }
+export type SweepContext = ImageContext & Pick<LeaseContext, 'run'>
 
 /** What a sweep decided and did about a cluster. */
 export interface SweptCluster extends FoundCluster, SweepDecision {
@@ -48,7 +46,7 @@ export interface Sweep {
   readonly clusters: readonly SweptCluster[]
   /** Names of clusters that had nothing left but expired leases. These are deleted, except in a dry run. */
   readonly leases: readonly string[]
-  /** Images of bake-image, and snapshots that have lost theirs. */
+  /** Images of bake-image, saved clusters, and snapshots that have lost their image. */
   readonly images: readonly SweptImage[]
   /** Failed searches, and errors of single clusters: the others were swept all the same. */
   readonly failures: readonly unknown[]

@@ -5,6 +5,7 @@ import { runUrl } from '../github/run-url.ts'
 import { plain, table } from '../kit/markdown-table.ts'
 import { pluralize } from '../kit/pluralize.ts'
 import type { ListedCluster } from '../phases/list-clusters.ts'
+import type { ListedSave } from '../phases/list-saves.ts'
 
 const COLUMNS = [
   'name',
@@ -19,11 +20,40 @@ const COLUMNS = [
   'created by',
 ]
 
-/** Lines for a log or a terminal, with aligned columns. @param now in milliseconds since the epoch */
-export function listLines(clusters: readonly ListedCluster[], now: number): string[] {
-  const rows = [COLUMNS.map((name) => name.toUpperCase()), ...clusters.map((one) => cellsOf(one, now))]
-  const widths = COLUMNS.map((_, at) => Math.max(...rows.map((row) => row[at]?.length ?? 0)))
-  return rows.map((row) =>
+const SAVE_COLUMNS = [
+  'saved as',
+  'from',
+  'servers',
+  'agents',
+  'status',
+  'RKE2',
+  'age',
+  'ends',
+  'GiB',
+  'USD a month',
+]
+
+interface List {
+  readonly columns: readonly string[]
+  readonly rows: readonly (readonly string[])[]
+}
+
+/** The lists of clusters and of saved clusters, as far as there are any. @param now in milliseconds since the epoch */
+export const listsOf = (
+  clusters: readonly ListedCluster[],
+  saves: readonly ListedSave[],
+  now: number,
+): List[] =>
+  [
+    { columns: COLUMNS, rows: clusters.map((one) => cellsOf(one, now)) },
+    { columns: SAVE_COLUMNS, rows: saves.map((one) => saveCells(one, now)) },
+  ].filter(({ rows }) => rows.length)
+
+/** Lines for a log or a terminal, with aligned columns. */
+export function listLines({ columns, rows }: List): string[] {
+  const all = [columns.map((name) => name.toUpperCase()), ...rows]
+  const widths = columns.map((_, at) => Math.max(...all.map((row) => row[at]?.length ?? 0)))
+  return all.map((row) =>
     row
       .map((cell, at) => cell.padEnd(widths[at] ?? 0))
       .join('  ')
@@ -31,12 +61,25 @@ export function listLines(clusters: readonly ListedCluster[], now: number): stri
   )
 }
 
-/** The list of clusters for a job summary. Anybody can write tags, so their text must not become markup. */
-export const listMarkdown = (clusters: readonly ListedCluster[], now: number): string =>
+/** A list for a job summary. Anybody can write tags, so their text must not become markup. */
+export const listMarkdown = ({ columns, rows }: List): string =>
   table(
-    COLUMNS,
-    clusters.map((one) => cellsOf(one, now).map(plain)),
+    columns,
+    rows.map((row) => row.map(plain)),
   )
+
+const saveCells = (save: ListedSave, now: number): string[] => [
+  save.name,
+  save.cluster,
+  String(save.servers),
+  String(save.agents),
+  save.status,
+  save.rke2Version || '-',
+  roughly(now - save.savedAt),
+  endOf(save.expiresAt, now),
+  save.gib?.toFixed(1) ?? '-',
+  save.usdPerMonth === undefined ? '-' : usdText(save.usdPerMonth),
+]
 
 const cellsOf = (cluster: ListedCluster, now: number): string[] => [
   cluster.name,
@@ -46,7 +89,7 @@ const cellsOf = (cluster: ListedCluster, now: number): string[] => [
   statusOf(cluster),
   cluster.rke2Version || '-',
   Number.isNaN(cluster.createdAt) ? '-' : roughly(now - cluster.createdAt),
-  endOf(cluster, now),
+  endOf(cluster.endsAt, now),
   'usd' in cluster.spent ? spentText(cluster.spent) : '-',
   runUrl(cluster),
 ]
@@ -56,7 +99,7 @@ function statusOf({ servers, agents, notRunning }: ListedCluster): string {
   return notRunning ? `${pluralize(notRunning, 'machine')} down` : 'running'
 }
 
-function endOf({ endsAt }: ListedCluster, now: number): string {
+function endOf(endsAt: number, now: number): string {
   if (Number.isNaN(endsAt)) return '-'
   return endsAt > now ? `in ${roughly(endsAt - now)}` : 'expired'
 }
@@ -83,6 +126,16 @@ export const listOutput = (clusters: readonly ListedCluster[], region: string) =
     usd: 'usd' in spent ? usdText(spent.usd) : null,
     run: runUrl({ run, repository }),
     repository,
+  }))
+
+/** The output `saved`. Workflows read its keys. */
+export const savedOutput = (saves: readonly ListedSave[]) =>
+  saves.map(({ images: _, parameters: _parameters, complete: _complete, ...save }) => ({
+    ...save,
+    savedAt: timeTag(save.savedAt),
+    expiresAt: timeOrNull(save.expiresAt),
+    gib: save.gib ?? null,
+    usdPerMonth: save.usdPerMonth === undefined ? null : usdText(save.usdPerMonth),
   }))
 
 const timeOrNull = (time: number) => (Number.isNaN(time) ? null : timeTag(time))

@@ -1,7 +1,7 @@
 import type { Kit } from '../kit/define-action.ts'
 import { cacheProbes } from '../nodes/cache-probes.ts'
 import { assertBucketExists } from '../phases/backup/configure-backups.ts'
-import { clusterPhases, restorePhases } from '../phases/cluster.ts'
+import { phasesOf, restorePhases } from '../phases/cluster.ts'
 import type { Context } from '../phases/context/context.ts'
 import { runPhases } from '../phases/context/phase.ts'
 import { askEarly } from '../phases/nodes/ask-early.ts'
@@ -33,11 +33,11 @@ export async function runCluster(inputs: ClusterInputs, kit: ClusterKit): Promis
     // Only for the phases: checks and drills must see how the nodes change.
     const runner = cacheProbes(given.runner)
     void askEarly({ ...given, runner })
-    // A restore that is refused, as for the name of the original by mistake, must not end with the teardown of that cluster.
-    note({ heldLease: !spec.restoreFrom })
+    // A restore or a copy that is refused, as for the name of the original by mistake, must not end with the teardown of that cluster.
+    note({ heldLease: !spec.restoreFrom && !spec.from })
     const { context, restore } = await prepareRestore(given, requested)
     note({ heldLease: true })
-    const phases = restore ? restorePhases(restore) : clusterPhases
+    const phases = restore ? restorePhases(restore) : phasesOf(context)
     if (spec.backupTo) await assertBucketExists(context)
     await prepareTeardown(context, note)
     const cached = { ...context, runner }

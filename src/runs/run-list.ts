@@ -3,20 +3,22 @@ import type { Settings } from '../cluster/settings/settings.ts'
 import type { Kit } from '../kit/define-action.ts'
 import { regionOf } from '../phases/context/open-context.ts'
 import { listClusters } from '../phases/list-clusters.ts'
-import { listLines, listMarkdown, listOutput } from '../report/cluster-list.ts'
+import { listSaves } from '../phases/list-saves.ts'
+import { listLines, listMarkdown, listOutput, listsOf, savedOutput } from '../report/cluster-list.ts'
 
 export async function runList(
   { 'aws-region': given }: Pick<Settings, 'aws-region'>,
-  kit: Kit<'clusters'>,
+  kit: Kit<'clusters' | 'saved'>,
 ): Promise<void> {
   const { log, clock, signal, env } = kit
   const region = regionOf(given, env)
-  const clusters = await listClusters({ aws: awsClients(region, { clock, signal }), clock, log, signal })
+  const context = { aws: awsClients(region, { clock, signal }), clock, log, signal }
+  const clusters = await listClusters(context)
+  const saves = await listSaves(context)
   kit.output('clusters', JSON.stringify(listOutput(clusters, region)))
-  if (!clusters.length) {
-    log.info(`${region} has no clusters of rke2-action`)
-    return
-  }
-  for (const line of listLines(clusters, clock.now())) log.info(line)
-  await kit.summary(listMarkdown(clusters, clock.now()))
+  kit.output('saved', JSON.stringify(savedOutput(saves)))
+  if (!clusters.length) log.info(`${region} has no clusters of rke2-action`)
+  const lists = listsOf(clusters, saves, clock.now())
+  for (const line of lists.flatMap((list) => ['', ...listLines(list)]).slice(1)) log.info(line)
+  if (lists.length) await kit.summary(lists.map(listMarkdown).join('\n\n'))
 }

@@ -16,7 +16,8 @@ export async function runSweep(
     'aws-region': region,
     timeout,
     'dry-run': dryRun,
-  }: Pick<Settings, 'aws-region' | 'timeout'> & { 'dry-run': boolean },
+    'delete-saved': unwanted,
+  }: Pick<Settings, 'aws-region' | 'timeout'> & { 'dry-run': boolean; 'delete-saved': readonly string[] },
   kit: Kit<'swept' | 'kept' | 'images' | 'report'>,
 ): Promise<void> {
   const { log, clock, signal, env, output } = kit
@@ -28,6 +29,7 @@ export async function runSweep(
     run: runIdentity(env),
     timeout,
     dryRun,
+    unwanted,
   })
   const { clusters, images, failures } = swept
   const namesOf = (group: readonly SweptCluster[]) => JSON.stringify(group.map(({ name }) => name))

@@ -6,7 +6,7 @@ import { storeSettings } from '../../src/phases/context/keep-settings.ts'
 import { runPhases } from '../../src/phases/context/phase.ts'
 import { inviteMachines } from '../../src/phases/invite-machines.ts'
 import { listClusters } from '../../src/phases/list-clusters.ts'
-import { listLines, listOutput } from '../../src/report/cluster-list.ts'
+import { listLines, listOutput, listsOf } from '../../src/report/cluster-list.ts'
 import { siteOf } from './own-site.ts'
 import { recordedCluster } from './recorded-cluster.ts'
 
@@ -25,7 +25,7 @@ test('shows size, version, age, end, cost and run of each cluster', async () => 
   })
   const later = Date.now() + 2 * HOUR
   const found = await listClusters({ ...context, clock: { ...context.clock, now: () => later } })
-  expect(listLines(found, later)).toEqual([
+  expect(listsOf(found, [], later).flatMap(listLines)).toEqual([
     expect.stringMatching(/^NAME +TOPOLOGY +SERVERS +AGENTS +STATUS +RKE2 +AGE +ENDS +USD +CREATED BY$/),
     expect.stringMatching(
       /^pr-42 +cloud +1 +2 +running +v1\.36\.3\+rke2r1 +(2 h|1\d\d min) +in (2 h|1\d\d min) +0\.78 +\S+@\S+$/,
@@ -61,4 +61,13 @@ test('a cluster of own machines is found without EC2', async () => {
   await storeSettings(context)
   await siteOf(cluster).join('hv-1', 'server')
   expect(await listClusters(context)).toMatchObject([{ name: 'pr-42', topology: 'edge' }])
+}, 60_000)
+
+test('own machines without stored settings, a mesh or a load balancer have the topology that a run finds', async () => {
+  const cluster = await recordedCluster({ machines: 'own', servers: 1, agents: 0 })
+  await runPhases([inviteMachines], cluster.context)
+  await siteOf(cluster).join('hv-1', 'server')
+  await runPhases(clusterPhases, cluster.context)
+  expect((await cluster.nextRun()).spec.topology).toBe('cloud')
+  expect(await listClusters(cluster.context)).toMatchObject([{ servers: 1, topology: 'cloud' }])
 }, 60_000)

@@ -33,6 +33,7 @@ const BENEATH: Partial<Readonly<Record<PolicyRole, readonly PolicyRole[]>>> = {
   kubernetes: ['teardown'],
   'own-machines': ['deploy'],
   bake: ['deploy', 'teardown'],
+  save: ['deploy'],
 }
 
 const withThoseBeneath = (role: PolicyRole): PolicyRole[] => [...(BENEATH[role] ?? []), role]
@@ -91,6 +92,7 @@ const NOT_REACHED: Readonly<Record<PolicyRole, readonly string[]>> = {
   ],
   kubernetes: [],
   bake: [],
+  save: [],
   // Those that deploy.json has too: teardown.json and verify.json don't.
   'own-machines': [
     'ssm:DescribeInstanceInformation on *',

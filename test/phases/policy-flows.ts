@@ -2,6 +2,7 @@ import { tmpdir } from 'node:os'
 import { AuthorizeSecurityGroupIngressCommand } from '@aws-sdk/client-ec2'
 import { CreatePolicyCommand } from '@aws-sdk/client-iam'
 import * as z from 'zod'
+import { snapshotOf } from '../../local-cloud/src/world/image.ts'
 import type { World } from '../../local-cloud/src/world/world.ts'
 import { terminateInstances } from '../../src/aws/instances.ts'
 import { checkContextOf } from '../../src/checks/probes/check-context-of.ts'
@@ -23,6 +24,7 @@ import { planCluster } from '../../src/phases/plan/plan-cluster.ts'
 import { startStopped } from '../../src/phases/provision/start-stopped.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { planScale } from '../../src/phases/remove-nodes.ts'
+import { saveCluster } from '../../src/phases/save-cluster.ts'
 import { scaleCluster } from '../../src/phases/scale.ts'
 import { sweep } from '../../src/phases/sweep.ts'
 import { teardown } from '../../src/phases/teardown.ts'
@@ -271,6 +273,18 @@ async function restoreAndBackUp(cluster: Cluster): Promise<void> {
   await configureBackups(cluster.contextOf({ 'backup-to': 's3://acme' }))
 }
 
+const ON_DEMAND = { servers: 1, agents: 0, timeout: 600 }
+
+/** The first save fails, and is deleted. */
+async function saveTwice({ world, nextRun }: Cluster): Promise<void> {
+  world.faults.inject({ name: 'image-fails', count: 1 })
+  const context = await nextRun(ON_DEMAND)
+  const request = { name: 'shop', lifetime: 3600 }
+  const failure = await saveCluster(context, request).catch((error: unknown) => error)
+  if (!String(failure).includes('could not create the image')) throw failure
+  await saveCluster(context, request)
+}
+
 /** What each role is taken on for, at its fullest: every call that the actions may make under it. */
 export const flows: Readonly<Record<PolicyRole, Flow>> = {
   deploy: { before: withBoundary, run: deploy },
@@ -282,11 +296,16 @@ export const flows: Readonly<Record<PolicyRole, Flow>> = {
   kubernetes: { before: withAttachments, run: tearDown },
   'own-machines': { before: async () => {}, run: ownMachines },
   bake: { before: async () => {}, run: bakeTwice },
+  save: { before: async ({ nextRun }) => runPhases(clusterPhases, await nextRun(ON_DEMAND)), run: saveTwice },
   sweep: {
     before: async (cluster) => {
       await withLeftovers(cluster)
       await holdByHand(cluster, 2)
       addImage(cluster.world, { left: -1 })
+      const { images, tags } = cluster.world
+      const saved = images.get(addImage(cluster.world, {}))
+      for (const id of saved ? [saved.id, ...saved.disks.map((disk) => snapshotOf(saved, disk))] : [])
+        tags.set(id, { [tagKeys.saved]: 'shop/20200101T000000Z-demo' })
     },
     run: async (_, context) => {
       await sweep({ ...teardownOf(context), clock: hoursLater(context.clock, 1) })

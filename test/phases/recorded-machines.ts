@@ -16,6 +16,16 @@ export interface Machines {
 
 const json = (value: unknown): RecordedAnswer => ({ exitCode: 0, stdout: `${JSON.stringify(value)}\n` })
 
+export const NO_BELONGINGS = {
+  ebsVolumes: [],
+  otherVolumes: [],
+  balancers: [],
+  controllers: [],
+  otherNodes: [],
+  unreadyNodes: [],
+  unreadyPods: [],
+}
+
 /** The answer of a healthy machine to a script. */
 export function nodeAnswer(machines: Machines, command: RecordedCommand): RecordedAnswer {
   const script = command.comment.replace('rke2-action ', '')
@@ -31,6 +41,16 @@ export function nodeAnswer(machines: Machines, command: RecordedCommand): Record
       return json({ version: 'v1.35.4+rke2r1', fresh: !up })
     case 'forget-machine':
       return json({ forgotten: true })
+    case 'find-belongings':
+      return json(NO_BELONGINGS)
+    case 'pause-node':
+      machines.started.delete(instanceId)
+      return json({ paused: true })
+    case 'resume-node':
+      machines.started.add(instanceId)
+      return json({ pausedAt: 1 })
+    case 'await-resumed':
+      return json({ missing: '' })
     case 'start-first-server':
     case 'join-server':
     case 'join-agent':

@@ -1,6 +1,7 @@
 import { createServer, type IncomingMessage } from 'node:http'
 import { connect } from 'node:net'
 import type { Duplex } from 'node:stream'
+import { movePrefix, prefixOf } from './address-prefix.ts'
 import { type BalancerSocket, createBalancers } from './balancer.ts'
 import { deleteSavedDisk } from './disk.ts'
 import { API_ADDRESS, INTERNET_ADDRESS, METADATA_ADDRESS, RESOLVER_ADDRESS, S3_ADDRESS } from './firewall.ts'
@@ -12,6 +13,7 @@ import { createQueue } from './queue.ts'
 import { type RequestHandler, requestListener, type UpgradeHandler } from './request-listener.ts'
 import { type Names, startResolver } from './resolver.ts'
 import { createRouter, probeTcp } from './router.ts'
+import { routedIpOf } from './sandbox.ts'
 import { isOnSite } from './site.ts'
 import { type Programs, prepareStore, type Store } from './store.ts'
 import { createNotifySockets } from './units/notify-sockets.ts'
@@ -36,6 +38,8 @@ export interface HypervisorOptions {
 interface MachineView {
   instanceId: string
   privateIp: string
+  /** By which the host reaches it. */
+  routedIp: string
   hostname: string
   on: boolean
   /** Pid of its init process in the cloud's pid namespace; undefined when it is off. */
@@ -75,13 +79,24 @@ export async function createHypervisor(options: HypervisorOptions): Promise<Clou
     if (!machine) throw new Error(`the machine ${instanceId} does not exist`)
     return machine
   }
-  const byAddress = (address: string) => [...machines.values()].find(({ spec }) => spec.privateIp === address)
+  const byAddress = (address: string) =>
+    [...machines.values()].find(({ spec }) => routedIpOf(spec) === address)
+  /** With addresses as the machine that asks knows them. */
+  const namesFor = (asker: string): Names => {
+    const own = prefixOf(byAddress(asker)?.spec.privateIp ?? asker)
+    return Object.fromEntries(
+      Object.entries(names).map(([name, all]) => [
+        name,
+        all.map((one) => movePrefix(one, prefixOf(asker), own)),
+      ]),
+    )
+  }
 
   const hypervisor: Hypervisor = {
     create: (spec) =>
       inOrder(spec.instanceId, async () => {
         // A load balancer may have used the address before, and the router still has it for its health checks.
-        await router.releaseAddress(spec.privateIp)
+        await router.releaseAddress(routedIpOf(spec))
         const machine = await createMachine({
           spec,
           store,
@@ -134,6 +149,7 @@ export async function createHypervisor(options: HypervisorOptions): Promise<Clou
       [...machines.values()].map(({ spec, init }) => ({
         instanceId: spec.instanceId,
         privateIp: spec.privateIp,
+        routedIp: routedIpOf(spec),
         hostname: spec.hostname,
         on: init() !== undefined,
         init: init(),
@@ -150,7 +166,7 @@ export async function createHypervisor(options: HypervisorOptions): Promise<Clou
           }
         },
       })
-      await startResolver(RESOLVER_ADDRESS, () => names)
+      await startResolver(RESOLVER_ADDRESS, namesFor)
       await new Promise<void>((resolve) => metadata.listen(80, METADATA_ADDRESS, resolve))
       for (const address of [API_ADDRESS, S3_ADDRESS, INTERNET_ADDRESS]) {
         const server = createServer(requestListener(handle, report)).on('upgrade', upgrade)

@@ -59,6 +59,8 @@ export async function createDisk(
   else await runCommand({ argv: ['mount', '-t', 'tmpfs', '-o', `size=${DISK_GIB}g,mode=0755`, 'disk', disk] })
   if (spec.imageId !== undefined)
     await runCommand({ argv: ['cp', '--archive', `${savedDisk(store, spec.imageId)}/.`, disk] })
+  // cloud-init keeps its state by instance id, so a machine from an image runs its own user data.
+  await rm(join(disk, 'root/var/lib/cloud/instance'), { recursive: true, force: true })
   for (const directory of [...MACHINE_DIRECTORIES, ...LAYERS, ...USR_LOCAL])
     await mkdir(join(disk, directory), { recursive: true })
   if (spec.imageId === undefined) await linkDirectories(join(disk, 'root'))

@@ -3,6 +3,8 @@ export interface MachineSpec {
   instanceId: string
   /** Inside a subnet of a VPC, in a private range. */
   privateIp: string
+  /** Its address at the router, and so in all rules, listeners and names. Default: `privateIp`, which machines in other VPCs may have too. */
+  routedIp?: string
   /** As EC2 names it: `ip-172-31-0-11`. */
   hostname: string
   /** Whose disk the machine starts with; undefined for an empty one. */

@@ -25,10 +25,10 @@ export function answerQuery(query: Packet, names: Names): Packet {
 }
 
 /** The VPC's DNS resolver on UDP 53. `names` is called for each query. */
-export function startResolver(address: string, names: () => Names): Promise<void> {
+export function startResolver(address: string, names: (asker: string) => Names): Promise<void> {
   const socket = createSocket('udp4')
   socket.on('message', (message: Buffer, from: RemoteInfo) => {
-    const reply = replyTo(message, names())
+    const reply = replyTo(message, names(from.address))
     if (reply) socket.send(reply, from.port, from.address)
   })
   return new Promise((resolve, reject) => {

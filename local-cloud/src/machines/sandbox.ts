@@ -32,6 +32,8 @@ export interface Boot {
   link: string
 }
 
+export const routedIpOf = ({ routedIp, privateIp }: MachineSpec): string => routedIp ?? privateIp
+
 /** The gateway of a machine: the first address of its /20, as in a default VPC. The router answers there for smaller subnets too. */
 export function gatewayOf(address: string): string {
   const [a, b, c = 0] = address.split('.').map(Number)
@@ -82,6 +84,7 @@ const environmentOf = ({ spec, store, disk, cgroups, link }: Boot): Record<strin
   CGROUPS: cgroupMounts(cgroups),
   LINK: link,
   ADDRESS: spec.privateIp,
+  ROUTED: routedIpOf(spec),
   GATEWAY: gatewayOf(spec.privateIp),
   MACHINE_HOSTNAME: spec.hostname,
   SITE: isOnSite(spec) ? 'yes' : '',

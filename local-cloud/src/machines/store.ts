@@ -13,6 +13,7 @@ import prepareScript from './scripts/prepare-host.sh'
 import userDataScript from './scripts/run-user-data.sh'
 import runcScript from './scripts/runc.sh'
 import shimScript from './scripts/shim.sh'
+import translateScript from './scripts/translate-addresses.sh'
 import { networkdUnit, userDataUnit } from './system-units.ts'
 
 /** Programs of the host that every machine gets. Paths on the host; empty when not available. */
@@ -56,6 +57,7 @@ export async function prepareStore(store: Store, programs: Programs, settings: o
   for (const directory of ['programs', 'usr/bin', 'usr/lib/systemd/system', 'etc', 'machines'])
     await mkdir(path(directory), { recursive: true })
   await writeFile(path('boot.sh'), bootScript)
+  await writeFile(path('translate-addresses.sh'), translateScript)
   await writeFile(path('mount-cgroups.sh'), mountCgroupsScript)
   await writeFile(path('join-cgroups.sh'), joinCgroupsScript)
   await writeFile(path('programs/settings.json'), JSON.stringify(settings))

@@ -2,6 +2,8 @@ import type { EgressLimit, FirewallRule, Hypervisor } from '../machines/hypervis
 import { balancersOf, namesOf, type Route } from '../world/balancers.ts'
 import { egressLimitsOf } from '../world/egress-limits.ts'
 import { firewallOf } from '../world/firewall.ts'
+import type { LoadBalancer } from '../world/load-balancer.ts'
+import { routed, vpcOfSubnet } from '../world/routed-addresses.ts'
 import { targetHealth } from '../world/target-health.ts'
 import type { World } from '../world/world.ts'
 import { targetContext } from './elbv2/target-context.ts'
@@ -18,12 +20,37 @@ export function createNetworkSync(world: World, hypervisor: Hypervisor): () => P
   const names = whenChanged(async (value: Record<string, string[]>) => hypervisor.setNames(value))
   const once = async () => {
     const routes = routesOf(world)
-    await firewall([firewallOf(world.interfaces.values(), world.securityGroups), egressLimitsOf(world)])
+    await firewall([routedFirewall(world), egressLimitsOf(world)])
     await balancers(balancersOf(routes))
-    await names(namesOf(world.loadBalancers.values(), routes))
+    await names(
+      namesOf(
+        [...world.loadBalancers.values()].map((one) => routedBalancer(world, one)),
+        routes,
+      ),
+    )
   }
   return coalesce(once)
 }
+
+const routedFirewall = ({ network, interfaces, securityGroups }: World): FirewallRule[] =>
+  [...network.vpcs.values()].flatMap((vpc) => {
+    const own = [...interfaces.values()].filter(
+      ({ subnetId }) => vpcOfSubnet(network, subnetId)?.id === vpc.id,
+    )
+    return firewallOf(own, securityGroups).map((rule) => ({
+      ...rule,
+      to: routed(vpc, rule.to),
+      from: routed(vpc, rule.from),
+    }))
+  })
+
+const routedBalancer = ({ network }: World, balancer: LoadBalancer): LoadBalancer => ({
+  ...balancer,
+  nodes: balancer.nodes.map((node) => ({
+    ...node,
+    address: routed(vpcOfSubnet(network, node.subnetId), node.address),
+  })),
+})
 
 /** Every listener with its balancer, its target group and the health of each target. */
 function routesOf(world: World): Route[] {
@@ -32,10 +59,10 @@ function routesOf(world: World): Route[] {
     const group = world.targetGroups.get(listener.targetGroupArn)
     if (!balancer || !group) return []
     const targets = [...group.targets.values()].map((target) => ({
-      target,
+      target: { ...target, address: routed(world.network.vpcs.get(group.vpcId), target.address) },
       health: targetHealth(target, targetContext(world, group, target)),
     }))
-    return [{ balancer, listener, group, targets }]
+    return [{ balancer: routedBalancer(world, balancer), listener, group, targets }]
   })
 }
 

@@ -34,6 +34,12 @@ export function isWithin(inner: string, outer: string): boolean {
 /** Number of usable addresses in a subnet. */
 export const addressesIn = ({ cidr }: Subnet) => (rangeOf(cidr)?.size ?? RESERVED) - RESERVED
 
+/** Whether an address lies in the subnet, and is not reserved. */
+export function isUsable(subnet: Subnet, address: string): boolean {
+  const at = toNumber(address) - (rangeOf(subnet.cidr)?.first ?? 0) - RESERVED_FIRST
+  return at >= 0 && at < addressesIn(subnet)
+}
+
 /** The subnet of a VPC that an address lies in. */
 export const subnetOf = ({ subnets }: Network, vpcId: string, address: string): Subnet | undefined =>
   [...subnets.values()].find((subnet) => subnet.vpcId === vpcId && isWithin(`${address}/32`, subnet.cidr))

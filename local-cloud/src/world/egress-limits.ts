@@ -5,6 +5,7 @@ import { canReach, egressRulesOf, reachesInternet, reachesSystemsManager } from 
 import { membersByGroup, peersOf, trafficOf } from './firewall.ts'
 import type { Instance } from './instance.ts'
 import type { NetworkInterface } from './network-interface.ts'
+import { routed, vpcOfSubnet } from './routed-addresses.ts'
 import { allEgress, sameRule } from './security-group.ts'
 import type { World } from './world.ts'
 
@@ -28,15 +29,14 @@ function limitOf(
   const services = machine ? reachableServices(world, machine) : ALL_SERVICES
   const allowsAll = one.groupIds.length === 0 || rules.some((rule) => sameRule(rule, allEgress(rule.id)))
   if (allowsAll && services.length === ALL_SERVICES.length) return undefined
-  const vpcId = world.network.subnets.get(one.subnetId)?.vpcId ?? ''
-  const range = world.network.vpcs.get(vpcId)?.cidr ?? ''
+  const vpc = vpcOfSubnet(world.network, one.subnetId)
   return {
-    from: one.privateIp,
+    from: routed(vpc, one.privateIp),
     rules: [
       ...services.map((to) => ({ to, protocol: 'tcp' as const })),
       ...rules.flatMap((rule) =>
         peersOf(rule, members).flatMap((peer) =>
-          partWithin(range, peer).map((to) => ({ to, ...trafficOf(rule) })),
+          partWithin(vpc?.cidr ?? '', peer).map((to) => ({ to: routed(vpc, to), ...trafficOf(rule) })),
         ),
       ),
     ],

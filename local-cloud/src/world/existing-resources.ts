@@ -28,6 +28,8 @@ export function listExistingResources(world: World): ExistingResource[] {
       .filter(({ state }) => state !== 'terminated')
       .map(({ id }) => row('instance', id)),
     ...[...world.volumes.keys()].map((id) => row('volume', id)),
+    ...[...world.images.keys()].map((id) => row('image', id)),
+    ...[...world.snapshots.keys()].map((id) => row('snapshot', id)),
     ...[...world.interfaces.values()].map(({ id, balancerArn, endpointId }) =>
       row('network-interface', id, id, (balancerArn ?? endpointId) !== undefined),
     ),

@@ -14,6 +14,8 @@ export interface Vpc {
   defaultGroupId: string
   dnsSupport: boolean
   dnsHostnames: boolean
+  /** If another VPC had its range first: the /16 by which the router knows it, such as `10.255`. */
+  routedPrefix?: string | undefined
 }
 
 export interface Subnet {

@@ -238,3 +238,18 @@ test('a VPC keeps the private DNS name of an endpoint for a while after its dele
     (code) => code === fine,
   )
 })
+
+test('a chosen address is used once in a VPC, and again in another one with the same range', async () => {
+  const cloud = startCloud()
+  const [one, other] = [await publicVpc(cloud), await publicVpc(cloud)]
+  const launch = ({ SubnetId }: typeof one, PrivateIpAddress: string) =>
+    errorCode(cloud.launch({ SubnetId, PrivateIpAddress }))
+  expect(await launch(one, '10.40.3.7')).toBe(fine)
+  expect(await launch(one, '10.40.3.7')).toBe('InvalidIPAddress.InUse')
+  expect(await launch(one, '10.40.16.7')).toBe('InvalidParameterValue')
+  expect(await launch(other, '10.40.3.7')).toBe(fine)
+  expect(cloud.ether.firewall.map(({ from, to }) => `${from} ${to}`)).toEqual([
+    '10.40.3.7 10.40.3.7',
+    '10.255.3.7 10.255.3.7',
+  ])
+})

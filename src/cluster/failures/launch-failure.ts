@@ -28,6 +28,8 @@ export function launchFailure(code: string, message: string): LaunchFailure {
   if (QUOTA.includes(code)) return 'quota'
   if (isBeingVerified(code)) return 'being verified'
   if (code === 'InvalidGroup.NotFound') return 'not yet known'
+  // A copy's machine that is replaced has its address until it is terminated.
+  if (code === 'InvalidIPAddress.InUse') return 'not yet known'
   if (code === 'InvalidParameterValue' && /iam instance profile/i.test(message)) return 'not yet known'
   return 'final'
 }

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { Architecture } from '../settings/image.ts'
+import type { ImageDecision } from '../state/expiry.ts'
 import { type Tags, tagKeys, timeOfTag, timeTag } from '../state/tags.ts'
 
 /** What a baked image is made of: an RKE2 version on an operating system. */
@@ -107,12 +108,6 @@ export const currentImage = (
       image.expiresAt - now >= lifetime * 500,
   )
 
-/** What a sweep does with an image, and why. */
-export interface ImageDecision {
-  readonly decision: 'keep' | 'remove'
-  readonly why: string
-}
-
 interface Surroundings {
   /** All baked images of the region. */
   readonly images: readonly BakedImage[]
@@ -137,10 +132,15 @@ export function decideImage(image: BakedImage, { images, inUse, now }: Surroundi
   return { decision: 'keep', why }
 }
 
+export const snapshotsOf = <Snapshot extends { readonly id: string }>(
+  images: readonly Pick<BakedImage, 'snapshotIds'>[],
+  snapshots: readonly Snapshot[],
+): Snapshot[] => snapshots.filter(({ id }) => images.some(({ snapshotIds }) => snapshotIds.includes(id)))
+
 /** Snapshots whose image was deregistered without them. They still cost money. */
 export function orphans<Snapshot extends { readonly id: string; readonly createdAt: number }>(
   snapshots: readonly Snapshot[],
-  images: readonly BakedImage[],
+  images: readonly Pick<BakedImage, 'snapshotIds'>[],
   now: number,
 ): Snapshot[] {
   const used = new Set(images.flatMap(({ snapshotIds }) => snapshotIds))

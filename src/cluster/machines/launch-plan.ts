@@ -1,3 +1,4 @@
+import type { SavedMachine } from '../saved/saved-cluster.ts'
 import { DEFAULT_GROUP } from '../settings/agent-groups.ts'
 import {
   addLoad,
@@ -7,7 +8,8 @@ import {
   rankOptions,
 } from '../settings/capacity-options.ts'
 import { names } from '../state/names.ts'
-import type { ClusterNode, ClusterNodes, Role } from '../state/nodes.ts'
+import { type ClusterNode, type ClusterNodes, nodePrefixOf, type Role } from '../state/nodes.ts'
+import type { ImageDisks } from './disks.ts'
 
 /** Missing machines that are launched in one call. */
 export interface PlannedLaunch {
@@ -20,6 +22,13 @@ export interface PlannedLaunch {
   readonly count: number
   /** The option to try first. */
   readonly first: CapacityOption
+  readonly copied?: CopiedMachine
+}
+
+/** A machine of a saved cluster, with its image. It can only be launched in its zone. */
+export interface CopiedMachine extends SavedMachine {
+  readonly name: string
+  readonly image: ImageDisks & { readonly id: string }
 }
 
 /** How many machines a pool should have, and all options to launch them. */
@@ -27,6 +36,8 @@ export interface PoolRequest {
   readonly group: string | undefined
   readonly count: number
   readonly capacity: PoolCapacity
+  /** In a new copy of a saved cluster: the machines that it has to have. */
+  readonly copied?: readonly CopiedMachine[]
 }
 
 /** The launches of a pool, and the load of each zone with existing and new machines. */
@@ -50,18 +61,34 @@ export function launchPlan<Pool extends PoolRequest>(
     const machines = machinesOf(pool, existing)
     const present = machines.filter(({ leaving }) => !leaving)
     const load = loadOf(present)
+    if (pool.copied) return { pool, load, launches: planCopies(pool, machines) }
     const used = pool.capacity.role === 'server' ? new Set(machines.map(({ index }) => index)) : taken
     const indexes = reserveIndexes(used, pool.count - present.length)
     const runs =
       pool.capacity.role === 'server'
         ? indexes.map((index) => [index])
         : evenRuns(indexes, preferredZones(pool.capacity))
-    return { pool, load, launches: runs.flatMap((run) => planLaunch(cluster, pool, load, run)) }
+    return {
+      pool,
+      load,
+      launches: runs.flatMap((run) => planLaunch(nodePrefixOf(cluster, existing), pool, load, run)),
+    }
   })
 }
 
 const machinesOf = ({ group, capacity }: PoolRequest, { servers, agents }: ClusterNodes) =>
   capacity.role === 'server' ? servers : agents.filter((agent) => (agent.group ?? DEFAULT_GROUP) === group)
+
+const planCopies = (
+  { copied: all = [], group, capacity }: PoolRequest,
+  existing: readonly ClusterNode[],
+): PlannedLaunch[] =>
+  all.flatMap((copied) => {
+    const { name, role, index, zone } = copied
+    const first = capacity.options.find((option) => option.zone === zone)
+    if (!first || existing.some((one) => one.index === index)) return []
+    return { name, role, group, firstIndex: index, count: 1, first, copied }
+  })
 
 function planLaunch(cluster: string, pool: PoolRequest, load: Load, run: readonly number[]): PlannedLaunch[] {
   const { group, capacity } = pool

@@ -54,7 +54,8 @@ export function vcpuQuota(instanceType: string, market: CapacityType): QuotaName
 }
 
 const DELETE_CLUSTERS = 'delete unused clusters'
-const NAMED_VPC = 'use an existing VPC with vpc-id or subnet-ids instead of create-vpc'
+const NAMED_VPC =
+  'use an existing VPC with vpc-id or subnet-ids instead of create-vpc (a copy of a saved cluster needs its own: delete other copies)'
 const NAMED_PROFILE = 'use an existing instance profile with instance-profile'
 
 /** Quotas of everything except machines. */

@@ -44,12 +44,15 @@ export function chooseZones(
 
 const byName = (a: string, b: string) => a.localeCompare(b)
 
-/** The missing subnets, each in the next free block of the VPC. */
+/** The missing subnets: those of `fixed` as they are, each other one in the next free block of the VPC. */
 export function missingSubnets(
   vpcCidr: string,
   zones: readonly string[],
   existing: readonly PlannedSubnet[],
+  fixed: readonly PlannedSubnet[] = [],
 ): PlannedSubnet[] {
+  const first = fixed.filter(({ zone }) => !existing.some((subnet) => subnet.zone === zone))
+  if (first.length) return [...first, ...missingSubnets(vpcCidr, zones, [...existing, ...first])]
   const free = blocksOf(vpcCidr, BLOCK_BITS).filter(
     (block) => !existing.some(({ cidr }) => overlap(cidr, block)),
   )

@@ -58,3 +58,9 @@ export function configChanges(
     agent: configChange(agentConfig(group, former), agentConfig(group, spec)),
   }
 }
+
+/** What a server changes in a copy of a saved cluster: it has another load balancer, and keeps out of the original's bucket. */
+export const changeForCopy = (spec: ClusterSpec, balancer: string | undefined): ConfigChange => ({
+  keys: ['tls-san', 'etcd-s3'],
+  values: { 'tls-san': serverConfig(spec, balancer)['tls-san'] ?? [] },
+})

@@ -10,6 +10,7 @@ import { roles } from './node-role.ts'
 import { leases, nodes, outsideEc2 } from './nodes.ts'
 import { ownMachines } from './own-machines.ts'
 import type { Permission } from './permission.ts'
+import { savedClusters } from './save-permissions.ts'
 import { apiAccess, sessions } from './sessions.ts'
 
 /** Every permission that the actions need, and why. sts:GetCallerIdentity needs none, and sts:AssumeRoleWithWebIdentity needs a trust policy. */
@@ -31,4 +32,5 @@ export const permissions: readonly Permission[] = [
   ...kubernetesResources,
   ...ownMachines,
   ...bakedImages,
+  ...savedClusters,
 ]

@@ -1,22 +1,31 @@
-import type { Permission } from './permission.ts'
-import { ec2, IMAGE_TAGGED, OUR_IMAGES, OURS, on, tagsOnly } from './terms.ts'
+import { tagKeys } from '../state/tags.ts'
+import type { Permission, PolicyRole } from './permission.ts'
+import { ec2, OURS, on, tagsOnly } from './terms.ts'
 
-const bake = ['bake'] as const
 const IMAGE = 'ec2:*::image/*'
 const SNAPSHOT = 'ec2:*::snapshot/*'
 
-export const bakedImages: readonly Permission[] = [
-  ...on(ec2('instance'), bake, 'create an image of a machine', ['ec2:CreateImage'], OURS),
-  ...[IMAGE, SNAPSHOT].flatMap((one) => [
-    ...on(one, bake, 'create the image and its snapshots', ['ec2:CreateImage'], IMAGE_TAGGED),
-    ...on(
-      one,
-      bake,
-      'only allows tags in the call that creates the image',
-      ['ec2:CreateTags'],
-      tagsOnly('ec2', 'CreateImage'),
-    ),
-  ]),
-  ...on(IMAGE, ['bake', 'sweep'], 'delete images of bake-image', ['ec2:DeregisterImage'], OUR_IMAGES),
-  ...on(SNAPSHOT, ['bake', 'sweep'], 'delete their snapshots', ['ec2:DeleteSnapshot'], OUR_IMAGES),
-]
+/** For creating and deleting images and snapshots with the tag `key`. They belong to no cluster, but have an expiry too. */
+export function imagePermissions(role: PolicyRole, key: string, whose: string): Permission[] {
+  const tagged = {
+    Null: { [`aws:RequestTag/${key}`]: 'false', [`aws:RequestTag/${tagKeys.expiresAt}`]: 'false' },
+  }
+  const ours = { Null: { [`aws:ResourceTag/${key}`]: 'false' } }
+  return [
+    ...on(ec2('instance'), [role], 'create an image of a machine', ['ec2:CreateImage'], OURS),
+    ...[IMAGE, SNAPSHOT].flatMap((one) => [
+      ...on(one, [role], 'create the image and its snapshots', ['ec2:CreateImage'], tagged),
+      ...on(
+        one,
+        [role],
+        'only allows tags in the call that creates the image',
+        ['ec2:CreateTags'],
+        tagsOnly('ec2', 'CreateImage'),
+      ),
+    ]),
+    ...on(IMAGE, [role, 'sweep'], `delete images of ${whose}`, ['ec2:DeregisterImage'], ours),
+    ...on(SNAPSHOT, [role, 'sweep'], 'delete their snapshots', ['ec2:DeleteSnapshot'], ours),
+  ]
+}
+
+export const bakedImages: readonly Permission[] = imagePermissions('bake', tagKeys.baseImage, 'bake-image')

@@ -1,5 +1,5 @@
 /**
- * The roles that workflows assume. Each has its own policy. `network` and `backup` are additions to `deploy`, `bake` to `deploy` and `teardown`, and
+ * The roles that workflows assume. Each has its own policy. `network`, `backup` and `save` are additions to `deploy`, `bake` to `deploy` and `teardown`, and
  * `kubernetes`, for one cluster, to `teardown` or `sweep`. `access` is for jobs that use a cluster.
  */
 export const POLICY_ROLES = [
@@ -13,6 +13,7 @@ export const POLICY_ROLES = [
   'kubernetes',
   'own-machines',
   'bake',
+  'save',
 ] as const
 export type PolicyRole = (typeof POLICY_ROLES)[number]
 

@@ -17,12 +17,6 @@ export const OURS: Condition = { Null: { [`aws:ResourceTag/${tagKeys.cluster}`]:
 export const TAGGED: Condition = {
   Null: { [`aws:RequestTag/${tagKeys.cluster}`]: 'false', [`aws:RequestTag/${tagKeys.expiresAt}`]: 'false' },
 }
-const IMAGE_TAGS = [tagKeys.baseImage, tagKeys.expiresAt]
-/** Images and snapshots belong to no cluster, but have an expiry too. */
-export const IMAGE_TAGGED: Condition = {
-  Null: Object.fromEntries(IMAGE_TAGS.map((key) => [`aws:RequestTag/${key}`, 'false'])),
-}
-export const OUR_IMAGES: Condition = { Null: { [`aws:ResourceTag/${tagKeys.baseImage}`]: 'false' } }
 export const OURS_TAGGED: Condition = { Null: { ...OURS['Null'], ...TAGGED['Null'] } }
 export const tagsOnly = (service: string, ...actions: string[]): Condition => ({
   StringEquals: { [`${service}:CreateAction`]: actions },

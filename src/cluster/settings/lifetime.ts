@@ -30,7 +30,7 @@ export const lifetimeSettings = {
     description:
       'What to do if another run is using the cluster: fail immediately and name that run, or wait for it, at most for timeout.',
     onChange: 'not-kept',
-    actions: [...PHASES, 'backup', 'bake-image', 'verify-ha', 'upgrade', 'scale', 'recover', 'teardown'],
+    actions: [...PHASES, 'backup', 'bake-image', 'verify-ha', 'upgrade', 'scale', 'recover', 'save', 'teardown'],
   },
   timeout: {
     schema: duration.prefault('20m'),
@@ -43,7 +43,7 @@ export const lifetimeSettings = {
       'verify-ha',
       'upgrade',
       'scale',
-      'recover',
+      'recover', 'save',
       'teardown',
       'sweep',
     ],

@@ -26,7 +26,7 @@ export const machineSettings = {
       'verify-ha',
       'upgrade',
       'scale',
-      'recover',
+      'recover', 'save',
       'kubeconfig',
       'teardown',
       'node-logs',
@@ -44,7 +44,7 @@ export const machineSettings = {
       'verify-ha',
       'upgrade',
       'scale',
-      'recover',
+      'recover', 'save',
       'kubeconfig',
       'list',
       'teardown',
@@ -58,6 +58,14 @@ export const machineSettings = {
       'Settings as YAML: inline, or the path of a file. Keys are the names of the inputs. An input that differs from its default overrides the file.',
     onChange: 'not-kept',
     actions: [...PHASES, 'verify-ha', 'local'],
+  },
+  from: {
+    schema: clusterName.optional(),
+    description:
+      'Name of a saved cluster. The new cluster is a copy of it, with its settings, applications and data, in a VPC of its own. All copies share their keys.',
+    only: { machines: 'ec2' },
+    onChange: NEW_CLUSTER,
+    actions: [],
   },
   topology: {
     schema: choice('cloud', 'datacenter', 'edge').prefault('cloud'),

@@ -66,6 +66,7 @@ export type Action =
   | (typeof PHASES)[number]
   | 'backup'
   | 'bake-image'
+  | 'save'
   | 'verify-ha'
   | 'recover'
   | 'scale'

@@ -80,6 +80,12 @@ export interface SweepDecision {
   readonly why: string
 }
 
+/** What a sweep does with an image, and why. */
+export interface ImageDecision {
+  readonly decision: 'keep' | 'remove'
+  readonly why: string
+}
+
 /** How long a cluster without an expiry is kept after it was marked. */
 export const GRACE_MS = 30 * 60_000
 

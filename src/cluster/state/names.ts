@@ -24,6 +24,10 @@ export const names = {
   kubeconfig: (cluster: string) => `${OWN_PATH}${cluster}/kubeconfig`,
   // Outside the path that nodes may read and write. A cluster's name can't contain a dot.
   settings: (cluster: string) => `${OWN_PATH}settings.${cluster}`,
+  /** Of a copy: the id of its save, until it has started. */
+  copySource: (cluster: string) => `${OWN_PATH}settings.${cluster}/copy`,
+  /** What a save keeps besides its images. */
+  saved: (id: string, part: 'layout' | 'registries' | 'token') => `${OWN_PATH}saved.${id}/${part}`,
   leases: (cluster: string) => `${OWN_PATH}lease.${cluster}`,
   lease: (cluster: string, number: number) => `${OWN_PATH}lease.${cluster}/${number}`,
 } as const

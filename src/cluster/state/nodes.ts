@@ -44,6 +44,10 @@ export interface ClusterNode {
   readonly underDrill: boolean
   /** It is being removed from the cluster: the removal is running, or was interrupted. */
   readonly leaving?: boolean
+  /** The id of the save that has stopped RKE2 on it: that is running, or was interrupted. */
+  readonly saving?: string
+  /** What its name begins with, if not with that of its cluster. */
+  readonly prefix?: string
 }
 
 /** Each list is sorted by index. */
@@ -58,6 +62,10 @@ export function clusterNodes(machines: readonly ClusterNode[]): ClusterNodes {
     machines.filter((machine) => machine.role === role).toSorted((a, b) => a.index - b.index)
   return { servers: of('server'), agents: of('agent') }
 }
+
+/** What the names of a cluster's nodes in EC2 begin with. A copy has those of its original, also for later machines. */
+export const nodePrefixOf = (cluster: string, { servers, agents }: ClusterNodes): string =>
+  (servers[0] ?? agents[0])?.prefix ?? cluster
 
 /** The subnets of the machines. */
 export const subnetsInUse = ({ servers, agents }: ClusterNodes): string[] => [

@@ -30,6 +30,12 @@ export const tagKeys = {
   baseImageId: 'rke2-action:base-image-id',
   /** On such an image: containerd has the container images already. */
   imported: 'rke2-action:imported',
+  /** On the images, snapshots and parameters of a saved cluster: the id of that save. */
+  saved: 'rke2-action:saved',
+  /** The same id on the machines of the original, until RKE2 runs on them again. */
+  saving: 'rke2-action:saving',
+  /** On the machines of a copy, whose nodes keep the names of the original: what these begin with. */
+  nodePrefix: 'rke2-action:node-prefix',
   /** On a machine that a drill has powered off, until it is started again. */
   drill: 'rke2-action:drill',
   /** On a machine that is being removed from its cluster: the next run finishes that. */
@@ -133,6 +139,8 @@ type Tagged = Pick<
   | 'expiresAt'
   | 'underDrill'
   | 'leaving'
+  | 'saving'
+  | 'prefix'
 >
 
 /** Reads a machine's tags; undefined if it is not a node of ours. @param launchIndex starts at 0 */
@@ -142,11 +150,15 @@ export function nodeOfTags(tags: Tags, launchIndex: number): Tagged | undefined 
     [tagKeys.rke2Version]: rke2Version = '',
     [tagKeys.group]: group,
     [tagKeys.plannedZone]: zone,
+    [tagKeys.saving]: saving,
+    [tagKeys.nodePrefix]: prefix,
   } = tags
   if (!cluster || (role !== 'server' && role !== 'agent') || !/^\d+$/.test(first ?? '')) return undefined
   const index = Number(first) + launchIndex
   return {
-    name: names.node(cluster, role, index),
+    name: names.node(prefix ?? cluster, role, index),
+    ...(prefix ? { prefix } : {}),
+    ...(saving ? { saving } : {}),
     role,
     index,
     ...(group ? { group } : {}),

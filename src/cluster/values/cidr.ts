@@ -66,5 +66,12 @@ export function blocksOf(cidr: string, bits: number): string[] {
 /** How many machines fit into a subnet of that range: AWS reserves five addresses. */
 export const roomIn = (cidr: string) => 2 ** (32 - rangeSize(cidr)) - 5
 
+/** The highest address of a subnet that is not taken. AWS reserves the very last one. */
+export function lastFreeAddress(cidr: string, taken: readonly string[]): string {
+  let address = rangeOf(cidr).last - 1
+  while (taken.includes(formatAddress(address))) address--
+  return formatAddress(address)
+}
+
 const formatAddress = (address: number) =>
   [24, 16, 8, 0].map((shift) => Math.floor(address / 2 ** shift) % 256).join('.')

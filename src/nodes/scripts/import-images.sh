@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # Lets RKE2 import its container images, on a machine whose disk becomes an image. What stays is containerd's data, RKE2's programs, and a list
 # of the images. RKE2 would create the rest only once: certificates, a token, a cluster. Can run again after it was interrupted.
-export CRI_CONFIG_FILE=$RKE2_DATA/agent/etc/crictl.yaml
 images=$RKE2_DATA/agent/images
 # install_rke2 deletes files with such a name before it installs another version.
 list=$images/rke2-images-imported.txt
@@ -28,15 +27,6 @@ await_import() {
       fi
       sleep 1
     done
-  done
-}
-
-start_containerd() {
-  setsid "$RKE2_DATA/bin/containerd" -c "$RKE2_DATA/agent/etc/containerd/config.toml" >/dev/null 2>&1 3>&- &
-  containerd=$!
-  until crictl pods >/dev/null 2>&1; do
-    if ! kill -0 "$containerd" || [ "$SECONDS" -gt 700 ]; then fail "containerd does not answer"; fi
-    sleep 0.3
   done
 }
 
@@ -73,8 +63,7 @@ import_images() {
   await_import
   systemctl stop rke2-server
   start_containerd
-  # The default of 2 s is too short on a busy machine. What could not be removed is tried once more.
-  crictl --timeout=60s rmp -a -f || crictl --timeout=60s rmp -a -f
+  remove_pods
   remove_runtime_image
   names=$(ctr_k8s images ls -q | grep -v '@sha256:\|^sha256:')
   # shellcheck disable=SC2086 # names of images have no spaces
@@ -82,8 +71,7 @@ import_images() {
   # The compressed layers are no longer needed. containerd deletes them a moment later.
   ctr_k8s content prune references
   sleep 3
-  kill "$containerd"
-  wait "$containerd" || true
+  stop_containerd
   remove_node
   printf '%s\n' "$names" >"$list.part"
   # RKE2 looks each of them up at its start, and protects it from the kubelet's cleanup.

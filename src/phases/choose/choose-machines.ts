@@ -1,20 +1,23 @@
 import type { Image } from '../../aws/images.ts'
 import { describeTypes } from '../../aws/instance-types.ts'
 import { findNetwork, type Network } from '../../aws/network.ts'
+import type { PoolRequest } from '../../cluster/machines/launch-plan.ts'
 import {
   type MachinePool,
   machinePools,
   poolFaults,
   type TypeFacts,
 } from '../../cluster/machines/machine-pools.ts'
-import { capacityOptions, type PoolCapacity } from '../../cluster/settings/capacity-options.ts'
+import { capacityOptions } from '../../cluster/settings/capacity-options.ts'
 import { type ClusterNodes, subnetsInUse } from '../../cluster/state/nodes.ts'
+import { timeTag } from '../../cluster/state/tags.ts'
 import { allOf } from '../../kit/all-of.ts'
 import { UserError } from '../../kit/errors.ts'
 import type { Context } from '../context/context.ts'
 import { type ClientRanges, clientRanges } from './allowed-ranges.ts'
 import { checkNodeRights } from './check-node-rights.ts'
 import { checkSecurityGroups } from './check-security-groups.ts'
+import { chooseCopied } from './choose-copied.ts'
 import { chooseImage } from './choose-image.ts'
 import { chooseVersion } from './choose-version.ts'
 import { type PlannedEndpoints, planEndpoints } from './plan-endpoints.ts'
@@ -22,8 +25,7 @@ import { planNetwork } from './plan-network.ts'
 import { validateNetwork } from './validate-network.ts'
 
 /** A pool of machines with all that its launches need. */
-export interface ChosenPool extends MachinePool {
-  readonly capacity: PoolCapacity
+export interface ChosenPool extends MachinePool, PoolRequest {
   readonly imageFound: Image
 }
 
@@ -42,7 +44,7 @@ export interface Choice {
 
 /** @throws UserError with every invalid setting */
 export async function chooseMachines(context: Context): Promise<Choice> {
-  const { spec, aws, log } = context
+  const { spec, aws, log, copy } = context
   const existing = await context.nodes()
   const requested = machinePools(spec)
   const types = describeTypes(
@@ -69,11 +71,13 @@ export async function chooseMachines(context: Context): Promise<Choice> {
     checkNodeRights(context),
     network.then(({ vpcId }) => checkSecurityGroups(context, vpcId)),
   ])
+  if (copy)
+    log.info(`a copy of ${copy.name}, which was saved from ${copy.cluster} at ${timeTag(copy.savedAt)}`)
   if (found.chosen) log.info(found.chosen)
   log.info(`RKE2 ${rke2Version} in ${zonesOf(found).join(', ')}`)
-  for (const { imageFound, instanceTypes, group } of pools)
+  for (const { imageFound, instanceTypes, group, copied } of pools)
     log.info(
-      `${group ?? 'servers'}: ${instanceTypes.join(', ')} with ${imageFound.id} (${imageFound.architecture})${describeBaked(imageFound)}`,
+      `${group ?? 'servers'}: ${instanceTypes.join(', ')} with ${copied ? 'the saved disks' : imageFound.id} (${imageFound.architecture})${describeBaked(imageFound)}`,
     )
   return { network: found, endpoints, ranges, pools, rke2Version, existing }
 }
@@ -93,7 +97,7 @@ async function choosePools(
     version,
   }: { zones: readonly string[]; facts: ReadonlyMap<string, TypeFacts>; version: Promise<string> },
 ): Promise<ChosenPool[]> {
-  const { aws } = context
+  const { aws, copy } = context
   const place = { region: aws.region, zones }
   const images = new Map<string, Promise<Image>>()
   const choose = async (pool: MachinePool): Promise<ChosenPool> => {
@@ -101,11 +105,13 @@ async function choosePools(
     if (faults.length)
       throw new UserError(faults.join('\n'), { hint: 'Nothing was created. Choose other instance types.' })
     const architecture = facts.get(pool.instanceTypes[0] ?? '')?.architecture ?? 'amd64'
+    const capacity = capacityOptions({ ...pool, zones, offered: (name) => facts.get(name)?.zones ?? [] })
+    const copied = copy ? await chooseCopied(context, copy, { ...pool, architecture, capacity }) : []
+    if (copied[0]) return { ...pool, capacity, copied, imageFound: copied[0].image }
     const key = `${pool.image} ${architecture}`
     const image = images.get(key) ?? chooseImage(context, { image: pool.image, architecture, version })
     images.set(key, image)
-    const offered = (name: string) => facts.get(name)?.zones ?? []
-    return { ...pool, capacity: capacityOptions({ ...pool, zones, offered }), imageFound: await image }
+    return { ...pool, capacity, imageFound: await image }
   }
   return await allOf(requested.map(choose))
 }

@@ -17,6 +17,7 @@ import { assertSettingsKnown } from './assert-settings-known.ts'
  */
 export async function chooseVersion(context: Context, existing: ClusterNodes): Promise<string> {
   const { spec, log } = context
+  if (context.copy) return context.copy.rke2Version
   const version = await findVersion(context, existing)
   assertSettingsKnown(spec, version)
   if (!existing.servers.length) assertCiliumStarts(context, version)

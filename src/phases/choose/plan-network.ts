@@ -8,7 +8,7 @@ import type { Context } from '../context/context.ts'
 
 /** The cluster's own VPC as it will be after the run. Resources that don't exist yet have an empty id. */
 export async function planNetwork(
-  { aws, spec }: Context,
+  { aws, spec, copy }: Context,
   pools: readonly MachinePool[],
   types: Promise<ReadonlyMap<string, TypeFacts>>,
 ): Promise<Network> {
@@ -20,11 +20,11 @@ export async function planNetwork(
   const { vpcId = '', cidr = spec.vpcCidr, subnets = [] } = existing ?? {}
   const chosen = chooseZones(zones, {
     count: zoneCountOfNewVpc(spec.minZones),
-    existing: subnets.map(({ zone }) => zone),
+    existing: [...new Set([...subnets, ...(copy?.subnets ?? [])].map(({ zone }) => zone))],
     pools,
     offered: (name) => facts.get(name)?.zones ?? [],
   })
-  const missing = missingSubnets(cidr, chosen, subnets).map((subnet) => ({
+  const missing = missingSubnets(cidr, chosen, subnets, copy?.subnets).map((subnet) => ({
     ...subnet,
     id: '',
     vpcId,

@@ -1,5 +1,6 @@
 import type { AwsClients } from '../../aws/clients.ts'
 import type { Balancer } from '../../balancers/balancer.ts'
+import type { CopySource } from '../../cluster/saved/saved-cluster.ts'
 import type { ClusterSpec } from '../../cluster/settings/spec.ts'
 import type { ClusterNodes } from '../../cluster/state/nodes.ts'
 import type { RunIdentity } from '../../github/run-identity.ts'
@@ -25,6 +26,8 @@ export interface Context<Spec extends ClusterRef = ClusterSpec> {
   readonly signal: AbortSignal
   /** How the settings of this run differ from those of the cluster, which `spec` has. Undefined for a run without settings. */
   readonly changes?: SettingChanges
+  /** The saved cluster that this one is a copy of, until it has started for the first time. */
+  readonly copy?: CopySource | undefined
   /** The current run, for tags. */
   readonly run: RunIdentity
   /** The cluster's machines that are pending, running, stopping or stopped, found by tags. Each call queries EC2. */

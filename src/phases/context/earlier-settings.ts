@@ -5,6 +5,7 @@ import { ciliumSettings } from '../../cluster/cilium/cilium-settings.ts'
 import { settingsInTags } from '../../cluster/settings/applied-settings.ts'
 import type { KnownSettings } from '../../cluster/settings/kept-settings.ts'
 import { defaults } from '../../cluster/settings/spec.ts'
+import { guessTopology } from '../../cluster/settings/topology.ts'
 import { names } from '../../cluster/state/names.ts'
 import { type ClusterNodes, wantedOf } from '../../cluster/state/nodes.ts'
 import { userTagsIn } from '../../cluster/state/user-tags.ts'
@@ -46,9 +47,10 @@ export async function earlierSettings(
 async function linksOf(context: Context, { servers, agents }: ClusterNodes): Promise<KnownSettings> {
   const balancer = await context.balancer()
   const nodes = [...servers, ...agents]
+  const topology = guessTopology(nodes, balancer !== undefined)
   if (!nodes.some(({ instanceId }) => instanceId.startsWith('mi-')))
     return {
-      topology: 'cloud',
+      topology,
       machines: 'ec2',
       mesh: 'none',
       ...typesOf('server', servers),
@@ -57,7 +59,7 @@ async function linksOf(context: Context, { servers, agents }: ClusterNodes): Pro
     }
   const mesh = nodes.some((node) => node.mesh) ? 'tailscale' : 'none'
   return {
-    topology: mesh === 'tailscale' ? 'edge' : balancer ? 'datacenter' : 'cloud',
+    topology,
     machines: 'own',
     mesh,
     balancer: balancer ? 'nginx' : 'none',

@@ -18,6 +18,7 @@ import { type ClusterSpec, specOf } from '../../cluster/settings/spec.ts'
 import { names } from '../../cluster/state/names.ts'
 import { clusterTags } from '../../cluster/state/tags.ts'
 import type { Context } from './context.ts'
+import { findCopySource } from './copy-source.ts'
 import { earlierSettings } from './earlier-settings.ts'
 import { ownership } from './ownership.ts'
 import { withRunningVersions } from './running-versions.ts'
@@ -61,15 +62,17 @@ export async function keepSettings(
   const cluster = given.clusterName
   const [stored, nodes] = await Promise.all([readSettings(aws.ssm, cluster), context.nodes()])
   const stands = nodes.servers.length + nodes.agents.length > 0
-  const { known: kept, unknown } =
+  const { known, unknown } =
     stored === undefined && stands
       ? await earlierSettings(context, nodes, requested.chosen)
       : { known: settingsBefore(stored, stands), unknown: [] }
+  const copy = await findCopySource(context, requested.chosen, stands ? known : undefined)
+  const kept = copy && !stands ? parseSettings(copy.settings) : known
   const merged = mergeSettings(requested.chosen, kept, stands)
   const settings = merged.settings as Partial<Settings>
   const faults = [...validateCombinations(settings), ...backupFaults(settings)]
   if (faults.length) throw settingsError(faults)
-  const registries = stands ? await keptRegistries(context, requested) : given.registries
+  const registries = stands || copy ? await keptRegistries({ ...context, copy }, requested) : given.registries
   // A step of the run may have changed it.
   const spec = { ...specOf(settings), registries, teardown: given.teardown }
   const changed = [...new Set([...merged.unapplied, ...unknown])].filter((name) => name !== 'ttl')
@@ -94,7 +97,7 @@ export async function keepSettings(
     ),
     stored,
   }
-  return await withRunningVersions({ ...context, spec, changes })
+  return await withRunningVersions({ ...context, spec, changes, copy })
 }
 
 const pickFrom = (kept: KnownSettings, some: readonly string[]): Partial<Settings> =>
@@ -116,9 +119,14 @@ const ciliumBefore = ({ hubble, wireguard, 'cilium-values': ciliumValues, mesh }
   )
 
 /** They have a parameter of their own, as nodes read them. */
-async function keptRegistries({ aws, spec }: Context, { chosen }: Requested): Promise<string> {
+async function keptRegistries({ aws, spec, copy }: Context, { chosen }: Requested): Promise<string> {
   if ('registries' in chosen) return spec.registries
-  return (await readSecret(aws.ssm, names.registries(spec.clusterName))) ?? ''
+  return (
+    (await readSecret(
+      aws.ssm,
+      copy ? names.saved(copy.id, 'registries') : names.registries(spec.clusterName),
+    )) ?? ''
+  )
 }
 
 /** Stores the settings for the next run, unless they are the same. Not before the checks that create nothing when they fail. */

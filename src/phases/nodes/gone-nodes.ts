@@ -29,7 +29,7 @@ async function findOthers(
   seed: ClusterNode,
 ): Promise<readonly OtherNode[]> {
   const known = [...servers, ...agents].map(({ name }) => name)
-  const prefix = seed.vpcId ? `${context.spec.clusterName}-` : ''
+  const prefix = seed.vpcId ? `${seed.prefix ?? context.spec.clusterName}-` : ''
   const { others } = await runOnServer(context, otherNodes(prefix, known), {
     what: 'list of Nodes',
     seed,
@@ -41,9 +41,9 @@ async function findOthers(
 async function goneOf(
   { aws, spec }: Context,
   others: readonly OtherNode[],
-  { vpcId }: ClusterNode,
+  { vpcId, prefix = spec.clusterName }: ClusterNode,
 ): Promise<readonly OtherNode[]> {
-  const own = others.filter(({ name, address }) => address && isOwnName(spec.clusterName, name))
+  const own = others.filter(({ name, address }) => address && isOwnName(prefix, name))
   if (!vpcId || !own.length) return []
   const found = await instancesWithAddress(
     aws.ec2,

@@ -5,6 +5,7 @@ import { type Subnet, zonesWithoutBalancers } from '../../cluster/network/networ
 import { BALANCED_PORTS } from '../../cluster/network/port-matrix.ts'
 import { names } from '../../cluster/state/names.ts'
 import type { Tags } from '../../cluster/state/tags.ts'
+import { lastFreeAddress } from '../../cluster/values/cidr.ts'
 import { messageOf } from '../../kit/errors.ts'
 import { runTogether } from '../../nodes/run-together.ts'
 import type { Context } from '../context/context.ts'
@@ -23,12 +24,15 @@ export async function ensureBalancer(
   const isComplete = (port: number) => existing?.targetGroups.some((group) => group.port === port)
   const missing = [...BALANCED_PORTS, ...spec.expose].filter((port) => !isComplete(port))
   if (existing && !missing.length) return existing
+  // AWS might choose an address that a machine of a copy needs.
+  const taken = context.copy?.machines.map(({ privateIp }) => privateIp)
   const create = (subnets: readonly Subnet[]) =>
     retryUntilVisible(context, name, () =>
       ensureLoadBalancer(aws.elb, {
         name,
         scheme: spec.loadBalancer,
         subnetIds: subnets.map(({ id }) => id),
+        addresses: taken && subnets.map(({ cidr }) => lastFreeAddress(cidr, taken)),
         securityGroupId: securityGroup,
         // A repeated call must have the same tags, or AWS may reject it.
         tags,

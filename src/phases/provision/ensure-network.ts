@@ -57,6 +57,8 @@ function createOnce<T>(
     if (existing) return existing
     if (!isCreated) await create()
     isCreated = true
+    const created = await find()
+    if (created) return created
     throw new NotListedError()
   })
 }
@@ -66,7 +68,7 @@ function ensureSubnets(context: Context, own: OwnResource, zones: readonly strin
   return retryUntilVisible(context, 'the subnets', async () => {
     const vpc = await findOwnVpc(ec2, own.cluster)
     if (!vpc) throw new NotListedError()
-    const missing = missingSubnets(vpc.cidr, zones, vpc.subnets)
+    const missing = missingSubnets(vpc.cidr, zones, vpc.subnets, context.copy?.subnets)
     await Promise.all(missing.map((subnet) => createSubnet(ec2, { ...own, ...subnet, vpcId: vpc.vpcId })))
     const closed = vpc.subnets.filter(({ publicAddresses }) => !publicAddresses)
     await Promise.all(closed.map(({ id }) => assignPublicAddresses(ec2, id)))

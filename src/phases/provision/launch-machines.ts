@@ -1,16 +1,17 @@
 import type { Launch } from '../../aws/launch-instances.ts'
 import { machineDisks } from '../../cluster/machines/disks.ts'
 import { type CallPace, launchDelays, nextCall } from '../../cluster/machines/launch-pace.ts'
-import { launchPlan, type PlannedLaunch } from '../../cluster/machines/launch-plan.ts'
+import { type CopiedMachine, launchPlan, type PlannedLaunch } from '../../cluster/machines/launch-plan.ts'
+import { changeForCopy, changeText } from '../../cluster/node-config/config-change.ts'
 import { hopLimitOf } from '../../cluster/node-config/ebs-storage.ts'
 import type { CapacityOption } from '../../cluster/settings/capacity-options.ts'
-import type { ClusterNode, ClusterNodes } from '../../cluster/state/nodes.ts'
-import { launchTags, type Tags } from '../../cluster/state/tags.ts'
+import { type ClusterNode, type ClusterNodes, nodePrefixOf } from '../../cluster/state/nodes.ts'
+import { launchTags, type Tags, tagKeys } from '../../cluster/state/tags.ts'
 import { artifactsUrl } from '../../cluster/values/version.ts'
 import { thisStep } from '../../kit/next-step.ts'
 import { pluralize, pluralizeAll } from '../../kit/pluralize.ts'
 import { waitFor } from '../../kit/wait-for.ts'
-import { bootScript } from '../../nodes/boot.ts'
+import { bootScript, copyBootScript } from '../../nodes/boot.ts'
 import { runTogether } from '../../nodes/run-together.ts'
 import type { Choice, ChosenPool } from '../choose/choose-machines.ts'
 import type { Context } from '../context/context.ts'
@@ -22,6 +23,8 @@ export interface LaunchSettings {
   readonly choice: Choice
   readonly securityGroup: string
   readonly instanceProfile: string
+  /** DNS name of the load balancer, if there is one. */
+  readonly balancer?: string | undefined
   readonly tags: Tags
   /** Milliseconds since the epoch. */
   readonly expiresAt: number
@@ -38,8 +41,10 @@ export async function launchMachines(context: Context, settings: LaunchSettings)
   const present = existing.servers.length + existing.agents.length
   if (!plans.some(({ launches }) => launches.length))
     return log.info(`${pluralizeAll(present, 'machine')} ${present === 1 ? 'exists' : 'exist'} already`)
+  const prefix = context.copy?.nodePrefix ?? nodePrefixOf(spec.clusterName, existing)
+  const tags = { ...settings.tags, ...(prefix === spec.clusterName ? {} : { [tagKeys.nodePrefix]: prefix }) }
   const all = plans.flatMap(({ pool, load, launches }) =>
-    launches.map((planned) => ({ pool, load, planned })),
+    launches.map((planned) => ({ pool, load, planned: { ...planned, prefix } })),
   )
   const delays = launchDelays(all.map(({ planned }) => planned.count))
   const awaitTurn = paceCalls(context)
@@ -49,7 +54,7 @@ export async function launchMachines(context: Context, settings: LaunchSettings)
     all.map((one, at) => async (own: Context) => {
       await clock.sleep((delays[at] ?? 0) * 1000, own.signal)
       await tryCapacityOptions(own, one, async (planned, option) => {
-        const launch = launchAt(own, settings, { pool: one.pool, planned, option })
+        const launch = launchAt(own, { ...settings, tags }, { pool: one.pool, planned, option })
         const instances = await launchOnce(own, launch, awaitTurn)
         launched.push(...instances.map(({ id }) => id))
         return instances.length
@@ -96,7 +101,18 @@ function launchAt(
       expiresAt: settings.expiresAt,
     }),
     tags: { ...settings.tags, ...launchTags({ ...planned, plannedZone, rke2Version, wanted: spec }) },
+    ...(planned.copied && fromSavedDisk(spec, planned.copied, settings)),
   }
+}
+
+function fromSavedDisk(
+  spec: Context['spec'],
+  { role, image, privateIp }: CopiedMachine,
+  { balancer, expiresAt }: Pick<LaunchSettings, 'balancer' | 'expiresAt'>,
+) {
+  const change = role === 'server' ? changeForCopy(spec, balancer) : { keys: [], values: {} }
+  const userData = copyBootScript({ keys: change.keys, config: changeText(change), expiresAt })
+  return { imageId: image.id, disks: image.disks, privateIp, userData }
 }
 
 const isRunning = ({ state, privateIp }: ClusterNode) => state === 'running' && privateIp !== ''

@@ -4,6 +4,7 @@ import type { ClusterNode, ClusterNodes } from '../../cluster/state/nodes.ts'
 import { waitFor } from '../../kit/wait-for.ts'
 import type { Context } from '../context/context.ts'
 import { summarizeNames } from '../nodes/await-ready.ts'
+import { idsOf } from './switch-machines.ts'
 
 // Agents register 30 s to 6 minutes after the launch; about one machine in 200 never does.
 const REGISTRATION_SECONDS = 480
@@ -54,7 +55,5 @@ async function findUnregistered({ aws }: Context, nodes: readonly ClusterNode[])
   const shown = await managedInstances(aws.ssm, idsOf(nodes))
   return nodes.filter(({ instanceId }) => !shown.has(instanceId))
 }
-
-const idsOf = (nodes: readonly ClusterNode[]) => nodes.map(({ instanceId }) => instanceId)
 
 const namesOf = (nodes: readonly ClusterNode[]) => summarizeNames(nodes.map(({ name }) => name))

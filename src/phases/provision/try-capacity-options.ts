@@ -21,6 +21,9 @@ import type { Context } from '../context/context.ts'
 /** Launches machines with one capacity option. @returns how many EC2 had capacity for */
 type Launcher = (planned: PlannedLaunch, option: CapacityOption) => Promise<number>
 
+/** With what the names of its nodes begin with. */
+type NamedLaunch = PlannedLaunch & { readonly prefix: string }
+
 interface Refusal {
   readonly option: CapacityOption
   readonly code: string
@@ -33,7 +36,7 @@ interface Refusal {
  */
 export async function tryCapacityOptions(
   context: Context,
-  { pool, load, planned }: { pool: ChosenPool; load: Load; planned: PlannedLaunch },
+  { pool, load, planned }: { pool: ChosenPool; load: Load; planned: NamedLaunch },
   launch: Launcher,
 ): Promise<void> {
   const refusals: Refusal[] = []
@@ -46,12 +49,12 @@ export async function tryCapacityOptions(
     if (!missing.count) return
     const refusal = { option, code }
     refusals.push(refusal)
-    option = nextOption(pool, load, { refusals, refusal, count: missing.count })
+    option = nextOption(pool, load, { refusals, refusal, missing })
     context.log.warning(
-      `no capacity for ${rangeOf(nodesOf(context, missing))}: ${describeRefusal(refusal)}; ${option ? `trying ${describeOption(option)}` : 'no option is left'}`,
+      `no capacity for ${rangeOf(nodesOf(missing))}: ${describeRefusal(refusal)}; ${option ? `trying ${describeOption(option)}` : 'no option is left'}`,
     )
   }
-  throw noCapacity(rangeOf(nodesOf(context, missing)), refusals, pool)
+  throw noCapacity(rangeOf(nodesOf(missing)), refusals, pool)
 }
 
 /** EC2 may launch fewer machines than requested: then it has no capacity for the others. */
@@ -79,21 +82,25 @@ async function tryOption(
 function nextOption(
   { capacity }: ChosenPool,
   load: Load,
-  { refusals, refusal, count }: { refusals: readonly Refusal[]; refusal: Refusal; count: number },
+  {
+    refusals,
+    refusal,
+    missing: { count, copied },
+  }: { refusals: readonly Refusal[]; refusal: Refusal; missing: PlannedLaunch },
 ): CapacityOption | undefined {
   addLoad(load, refusal.option.zone, -count)
-  const next = rankOptions(capacity, load).find(
-    (option) => !refusals.some((refused) => isRuledOut(option, refused.option, refused.code)),
-  )
+  const next = rankOptions(capacity, load)
+    .filter(({ zone }) => !copied || zone === copied.zone)
+    .find((option) => !refusals.some((refused) => isRuledOut(option, refused.option, refused.code)))
   if (next) addLoad(load, next.zone, count)
   return next
 }
 
 const describeRefusal = ({ option, code }: Refusal) => `${describeOption(option)} (${code})`
 
-function reportLaunch(context: Context, planned: PlannedLaunch, option: CapacityOption): void {
+function reportLaunch(context: Context, planned: NamedLaunch, option: CapacityOption): void {
   const market = option.capacityType === 'spot' ? 'spot ' : ''
-  const launched = nodesOf(context, planned)
+  const launched = nodesOf(planned)
   context.log.info(
     `${rangeOf(launched)} in ${option.zone} (${market}${option.instanceType})`,
     nodesAre('launched', launched),
@@ -104,12 +111,12 @@ function reportLaunch(context: Context, planned: PlannedLaunch, option: Capacity
 const rangeOf = (nodes: readonly { name: string }[]) =>
   [...new Set([nodes[0]?.name, nodes.at(-1)?.name])].join(' to ')
 
-const nodesOf = ({ spec }: Context, { role, firstIndex, count }: PlannedLaunch) =>
-  Array.from({ length: count }, (_, at) => ({ name: names.node(spec.clusterName, role, firstIndex + at) }))
+const nodesOf = ({ prefix, role, firstIndex, count }: NamedLaunch) =>
+  Array.from({ length: count }, (_, at) => ({ name: names.node(prefix, role, firstIndex + at) }))
 
-const noCapacity = (machines: string, refusals: readonly Refusal[], { input }: ChosenPool) =>
+const noCapacity = (machines: string, refusals: readonly Refusal[], { input, copied }: ChosenPool) =>
   new UserError(`no zone has capacity for ${machines}: ${refusals.map(describeRefusal).join('; ')}`, {
-    hint: `Add instance types to ${input}, add zones to subnet-ids, or try again later.`,
+    hint: `Add instance types to ${input}${copied ? ', as a copy has to stay in its zones' : ', add zones to subnet-ids'}, or try again later.`,
   })
 
 function launchError(

@@ -15,11 +15,12 @@ test('the table that is committed has both columns of every row, equal or with t
 
 test('every action on one cluster has a row', () => {
   // The root action is the one that is killed while it provisions and joins; sweep is of many clusters, plan and bake-image of none.
+  // save has light-saved.test.ts.
   // Others have a cluster of their own: see api-access, own-machines and light-day-two.test.ts.
   const elsewhere = ['backup', 'kubeconfig', 'invite-machines', 'list', 'recover', 'scale', 'upgrade']
   const doors = allActions
     .map(({ id }) => id)
-    .filter((id) => !['.', 'plan', 'bake-image', 'sweep', ...elsewhere].includes(id))
+    .filter((id) => !['.', 'plan', 'bake-image', 'save', 'sweep', ...elsewhere].includes(id))
   const names = ROWS.filter(({ kind }) => kind === 'phase').map(({ name }) => name)
   expect(doors.filter((door) => !names.some((name) => name.startsWith(door)))).toEqual([])
 })

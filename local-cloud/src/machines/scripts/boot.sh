@@ -2,12 +2,17 @@
 # Runs as pid 1 of a machine's new namespaces, still on the cloud's file system: connects the network, mounts the
 # disk, and executes the machine's init.
 set -euo pipefail
-: "${STORE:?}" "${DISK:?}" "${CONTROL:?}" "${LINK:?}" "${ADDRESS:?}" "${GATEWAY:?}" "${MACHINE_HOSTNAME:?}" "${OVERLAY_OPTIONS?}" "${CGROUPS?}" "${SITE?}"
+: "${STORE:?}" "${DISK:?}" "${CONTROL:?}" "${LINK:?}" "${ADDRESS:?}" "${ROUTED:?}" "${GATEWAY:?}" "${MACHINE_HOSTNAME:?}" "${OVERLAY_OPTIONS?}" "${CGROUPS?}" "${SITE?}"
 root=$DISK/root
 
 # /proc is still the cloud's here, so pid 1 is in the router's network namespace.
 router=/proc/1/ns/net
-ip link add eth0 mtu 9001 type veth peer name "$LINK" mtu 9001 netns "$router"
+if [ "$ROUTED" = "$ADDRESS" ]; then
+  ip link add eth0 mtu 9001 type veth peer name "$LINK" mtu 9001 netns "$router"
+else
+  # shellcheck source-path=SCRIPTDIR source=translate-addresses.sh
+  . "$STORE/translate-addresses.sh"
+fi
 ip -batch - <<GUEST
 link set lo up
 addr add $ADDRESS/20 dev eth0
@@ -36,7 +41,7 @@ if [ -n "$SITE" ]; then
   join_network="link set $LINK master site"
 else
   join_network="ntable change name arp_cache dev $LINK proxy_delay 0
-route replace $ADDRESS/32 dev $LINK"
+route replace $ROUTED/32 dev $LINK"
 fi
 nsenter --net="$router" ip -batch - <<ROUTER
 link set $LINK up

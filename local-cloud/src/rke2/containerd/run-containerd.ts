@@ -33,6 +33,7 @@ export function answer(given: readonly string[]): string {
   const last = words.at(-1) ?? ''
   switch (command) {
     case 'pods':
+    case 'ps':
     case 'rmp':
     case 'ctr images unmount':
     case 'ctr content prune':

@@ -1,5 +1,5 @@
-import { createHash, randomBytes } from 'node:crypto'
-import { existsSync } from 'node:fs'
+import { createHash, randomBytes, X509Certificate } from 'node:crypto'
+import { existsSync, readFileSync } from 'node:fs'
 import { chmod, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Authority, Leaf } from './certificate-plan.ts'
@@ -56,16 +56,25 @@ export async function writeEncryptionState(server: string): Promise<void> {
 }
 
 /**
- * Creates missing certificates, and copies of the CA certificates without their chain, which joining servers don't receive. RKE2 renews only
- * certificates that expire soon, which can't happen here.
+ * Creates missing certificates, and copies of the CA certificates without their chain, which joining servers don't receive. As in RKE2, one
+ * that lacks a name of `tls-san` is replaced. None expires here.
  */
 export async function createLeaves(server: string, leaves: readonly Leaf[]): Promise<void> {
   const tls = join(server, 'tls')
-  const missing = leaves.filter(({ path }) => !existsSync(join(tls, `${path}.crt`)))
+  const missing = leaves.filter(({ path, sans }) => !hasNames(join(tls, `${path}.crt`), sans))
   await runScripts(tls, [
     ...missing.map((leaf) => leafScript(leaf)),
     'for ca in client-ca server-ca; do install -m 644 $ca.crt $ca.nochain.crt; done\n',
   ])
+}
+
+/** @param sans as openssl takes them: `DNS:localhost`, `IP:127.0.0.1` */
+function hasNames(file: string, sans: readonly string[] = []): boolean {
+  if (!existsSync(file)) return false
+  const certificate = new X509Certificate(readFileSync(file))
+  return sans.every((san) =>
+    san.startsWith('IP:') ? certificate.checkIP(san.slice(3)) : certificate.checkHost(san.slice(4)),
+  )
 }
 
 /** Creates a key and certificate for a kubelet or a pod, without keeping a copy. */

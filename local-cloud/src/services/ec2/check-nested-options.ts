@@ -11,6 +11,7 @@ const KNOWN = {
     'Description',
     'DeviceIndex',
     'Groups',
+    'PrivateIpAddress',
     'SubnetId',
   ],
   InstanceMarketOptions: ['MarketType', 'SpotOptions'],
@@ -31,7 +32,16 @@ export function checkNestedOptions(input: RunInstancesRequest): void {
   if (input.MetadataOptions?.HttpEndpoint === 'disabled')
     throw new AwsFault('UnsupportedOperation', 'the local cloud can’t disable instance metadata')
   checkNetworkInterfaces(input)
+  // "You cannot specify this option if you're launching more than one instance in the request" (API reference).
+  if (chosenAddress(input) && (input.MaxCount ?? 1) > 1)
+    throw new AwsFault(
+      'InvalidParameterCombination',
+      'A private IP address can be specified for one instance only',
+    )
 }
+
+export const chosenAddress = (input: RunInstancesRequest): string | undefined =>
+  input.NetworkInterfaces?.[0]?.PrivateIpAddress ?? input.PrivateIpAddress
 
 /** Only one-time spot requests are supported. */
 function checkMarketOptions({ InstanceMarketOptions: options }: RunInstancesRequest): void {

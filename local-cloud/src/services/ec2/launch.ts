@@ -1,10 +1,12 @@
 import type { RunInstancesRequest } from '@aws-sdk/client-ec2'
 import { AwsFault } from '../../wire/service.ts'
-import { nextAddress, toAddress, toNumber } from '../../world/addresses.ts'
+import { isUsable, nextAddress, toAddress, toNumber } from '../../world/addresses.ts'
 import { newId } from '../../world/ids.ts'
 import type { Instance } from '../../world/instance.ts'
+import type { Subnet } from '../../world/network.ts'
 import { macOf } from '../../world/network-interface.ts'
 import type { World } from '../../world/world.ts'
+import { chosenAddress } from './check-nested-options.ts'
 import type { LaunchPlan } from './launch-plan.ts'
 import { addTags } from './tags.ts'
 
@@ -23,7 +25,7 @@ export function recordLaunch(
   input: RunInstancesRequest,
   reservation: { id: string; index: number },
 ): Instance {
-  const privateIp = allocatePrivateIp(world, plan.subnet.id)
+  const privateIp = allocatePrivateIp(world, plan.subnet.id, chosenAddress(input))
   const id = newId('i')
   const interfaceId = newId('eni')
   world.interfaces.set(interfaceId, {
@@ -45,10 +47,23 @@ export function recordLaunch(
   return instance
 }
 
-/** Allocates the next free address of a subnet. @throws AwsFault InsufficientFreeAddressesInSubnet */
-export function allocatePrivateIp(world: World, subnetId: string): string {
+/** Messages from aws/aws-cli#7178 and JamesWoolfenden/terraform-aws-cassandra#18. @throws AwsFault */
+function checkAddress(subnet: Subnet, used: ReadonlySet<string>, address: string): string {
+  if (!isUsable(subnet, address))
+    throw new AwsFault(
+      'InvalidParameterValue',
+      `Address ${address} does not fall within the subnet's address range`,
+    )
+  if (used.has(address)) throw new AwsFault('InvalidIPAddress.InUse', `Address ${address} is in use.`)
+  return address
+}
+
+/** Allocates the chosen address of a subnet, or the next free one. @throws AwsFault InsufficientFreeAddressesInSubnet, InvalidIPAddress.InUse */
+export function allocatePrivateIp(world: World, subnetId: string, chosen?: string): string {
   const subnet = world.network.subnets.get(subnetId)
-  const used = new Set([...world.interfaces.values()].map(({ privateIp }) => privateIp))
+  const inSubnet = [...world.interfaces.values()].filter((one) => one.subnetId === subnetId)
+  const used = new Set(inSubnet.map(({ privateIp }) => privateIp))
+  if (subnet && chosen) return checkAddress(subnet, used, chosen)
   const address = subnet && nextAddress(subnet, used, world.lastAddresses.get(subnetId))
   if (address === undefined)
     throw new AwsFault(

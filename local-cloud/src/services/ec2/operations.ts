@@ -40,6 +40,7 @@ export const ec2Operations: Readonly<Record<string, Operation>> = {
     'MinCount',
     'NetworkInterfaces',
     'Placement',
+    'PrivateIpAddress',
     'SecurityGroupIds',
     'SecurityGroups',
     'SubnetId',

@@ -7,6 +7,7 @@ import {
   reasonOf,
 } from '../../world/instance.ts'
 import { revokeKeys } from '../../world/issued-key.ts'
+import { routed, vpcOfSubnet } from '../../world/routed-addresses.ts'
 import type { World } from '../../world/world.ts'
 import { delay, inBackground } from '../background.ts'
 import type { Cloud } from '../cloud.ts'
@@ -57,6 +58,7 @@ async function bootMachine(cloud: Cloud, id: string, how: 'create' | 'start'): P
     await hypervisor.create({
       instanceId: id,
       privateIp: instance.privateIp,
+      routedIp: routed(vpcOfSubnet(world.network, instance.subnetId), instance.privateIp),
       hostname: hostnameOf(instance.privateIp),
       imageId: world.images.has(instance.imageId) ? instance.imageId : undefined,
       userData:

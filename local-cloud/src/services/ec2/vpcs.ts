@@ -10,6 +10,7 @@ import { AwsFault } from '../../wire/service.ts'
 import { rangeOf } from '../../world/addresses.ts'
 import { newId } from '../../world/ids.ts'
 import { mainTable, newVpc, type Vpc } from '../../world/network.ts'
+import { chooseRoutedPrefix } from '../../world/routed-addresses.ts'
 import { defaultGroup } from '../../world/security-group.ts'
 import type { World } from '../../world/world.ts'
 import type { Cloud } from '../cloud.ts'
@@ -69,7 +70,10 @@ export function createVpc({ world }: Cloud, input: CreateVpcRequest) {
     throw new AwsFault('VpcLimitExceeded', 'The maximum number of VPCs has been reached.')
   const tags = specifiedTags(input.TagSpecifications, ['vpc'])
   endDryRun(input)
-  const vpc = newVpc(newId('vpc'), cidr, newId('sg'))
+  const vpc = {
+    ...newVpc(newId('vpc'), cidr, newId('sg')),
+    routedPrefix: chooseRoutedPrefix(world.network, cidr),
+  }
   const table = mainTable(newId('rtb'), vpc)
   vpcs.set(vpc.id, vpc)
   routeTables.set(table.id, table)

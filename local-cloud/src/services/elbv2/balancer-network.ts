@@ -13,7 +13,7 @@ export function subnetsFor(
   world: World,
   input: Pick<CreateLoadBalancerInput, 'Subnets' | 'SubnetMappings' | 'Scheme'>,
 ): Subnet[] {
-  const fromMappings = (input.SubnetMappings ?? []).map(({ SubnetId, ...rest }) => {
+  const fromMappings = (input.SubnetMappings ?? []).map(({ SubnetId, PrivateIPv4Address: _, ...rest }) => {
     if (Object.values(rest).some((value) => value !== undefined))
       throw new AwsFault(
         'UnsupportedOperation',
@@ -75,12 +75,12 @@ export function checkFreeAddresses(world: World, subnets: readonly Subnet[]): vo
 /** Creates the load balancer's network interface in a zone. */
 export function attach(
   world: World,
-  { id: subnetId, zone }: Subnet,
+  { id: subnetId, zone, chosen }: Subnet & { chosen?: string | undefined },
   balancerArn: string,
   description: string,
   groupIds: readonly string[],
 ): BalancerNode {
-  const address = allocatePrivateIp(world, subnetId)
+  const address = allocatePrivateIp(world, subnetId, chosen)
   const interfaceId = newId('eni')
   world.interfaces.set(interfaceId, {
     id: interfaceId,

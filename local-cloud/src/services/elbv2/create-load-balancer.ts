@@ -25,7 +25,10 @@ export async function createLoadBalancer(cloud: Cloud, input: CreateLoadBalancer
     throw new AwsFault('ValidationError', `Load balancer name '${name}' cannot begin with 'internal-'`)
   if (input.Type !== 'network')
     throw new AwsFault('InvalidConfigurationRequest', 'the local cloud supports only network load balancers')
-  const subnets = subnetsFor(world, input)
+  const subnets = subnetsFor(world, input).map((subnet) => ({
+    ...subnet,
+    chosen: input.SubnetMappings?.find(({ SubnetId }) => SubnetId === subnet.id)?.PrivateIPv4Address,
+  }))
   const groupIds = input.SecurityGroups ?? []
   checkSecurityGroups(world, groupIds)
   const wanted = {

@@ -1,3 +1,4 @@
+import { routed } from '../../world/routed-addresses.ts'
 import { afterCheck, type Target, type TargetGroup, UNCHECKED } from '../../world/target-group.ts'
 import { isCheckable, targetHealth } from '../../world/target-health.ts'
 import type { World } from '../../world/world.ts'
@@ -43,9 +44,10 @@ async function check(cloud: Cloud, group: TargetGroup, key: string, target: Targ
   const from = nodes.find(({ zone }) => zone === target.zone) ?? nodes[0]
   if (!from) return
   const { port, timeoutSeconds } = group.healthCheck
+  const vpc = world.network.vpcs.get(group.vpcId)
   const passed = await hypervisor.probeTcp({
-    from: from.address,
-    address: target.address,
+    from: routed(vpc, from.address),
+    address: routed(vpc, target.address),
     port: port === 'traffic-port' ? target.port : Number(port),
     timeoutMs: Math.max((timeoutSeconds * 1000) / world.speed, SHORTEST_TIMEOUT_MS),
   })

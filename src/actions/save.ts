@@ -1,0 +1,42 @@
+import { inputs, inputsFor } from '../cluster/settings/inputs.ts'
+import { choice, duration } from '../cluster/values/values.ts'
+import { defineAction } from '../kit/define-action.ts'
+import { inputsOf } from './inputs-of.ts'
+import { runs } from './runs.ts'
+
+export const save = defineAction({
+  id: 'save',
+  name: 'Save an RKE2 cluster',
+  description:
+    'Stops a cluster and saves it with its applications and data, so that copies of it can be started.',
+  icon: 'save',
+  inputs: inputsOf({
+    ...inputsFor('save'),
+    as: inputs['cluster-name'].describe(
+      'Name of the saved cluster, for the input from. Once this save is complete, it replaces an earlier one of that name.',
+    ),
+    // biome-ignore lint/suspicious/noThenProperty: it is no function, so nothing takes the inputs for a promise
+    then: choice('start', 'delete')
+      .prefault('start')
+      .describe(
+        'What happens to the cluster once it is saved: start it again, or delete it. If the save fails, it is always started again.',
+      ),
+    ttl: duration
+      .refine((seconds) => seconds >= 3600, { error: 'must be at least 1h: the save itself takes minutes' })
+      .prefault('7d')
+      .describe(
+        'How long copies may start from it. After that, sweep deletes it. The cluster keeps its own ttl.',
+      ),
+  }),
+  outputs: {
+    saved: 'The id of this save: shop/20261121T190000Z-demo.',
+    'image-ids': 'The image of each machine, as a JSON list.',
+    'expires-at': 'When a sweep may delete it, in UTC: 2026-11-28T19:00:00Z.',
+  },
+  async run(given, kit): Promise<void> {
+    await (await runs()).runSave(given, kit)
+  },
+  async post(kit, step): Promise<void> {
+    await (await runs()).endSave(kit, step)
+  },
+})

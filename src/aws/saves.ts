@@ -1,0 +1,53 @@
+import { parseSaveId, type Save, type SavedLayout, savedLayout } from '../cluster/saved/saved-cluster.ts'
+import { names, OWN_PATH } from '../cluster/state/names.ts'
+import { tagKeys, timeOfTag } from '../cluster/state/tags.ts'
+import { parseJson } from '../kit/parse-json.ts'
+import { deleteImage, findTaggedImages } from './baked-images.ts'
+import type { AwsClients } from './clients.ts'
+import { deleteParameters, findParameters } from './parameters.ts'
+import { readParts } from './settings.ts'
+
+const ID_IN_NAME = new RegExp(`^${OWN_PATH}saved\\.([^/]+/[^/]+)/`)
+const idOf = (parameter: string) => ID_IN_NAME.exec(parameter)?.[1]
+
+/** The saves of the region, or those with one name; by name, then the oldest first. Reads no secret. */
+export async function findSaves({ ec2, ssm }: AwsClients, name?: string): Promise<Save[]> {
+  const [allImages, allParameters] = await Promise.all([
+    findTaggedImages(ec2, tagKeys.saved),
+    findParameters(ssm, name ? `${OWN_PATH}saved.${name}` : OWN_PATH),
+  ])
+  const ids = new Set([...allImages.map(({ tags }) => tags[tagKeys.saved]), ...allParameters.map(idOf)])
+  const saves = [...ids].flatMap((id) => parseSaveId(id) ?? []).toSorted((a, b) => a.id.localeCompare(b.id))
+  return saves
+    .filter((save) => !name || save.name === name)
+    .map((save) => {
+      const images = allImages.filter((image) => image.tags[tagKeys.saved] === save.id)
+      const parameters = allParameters.filter((one) => idOf(one) === save.id)
+      const tags = images[0]?.tags ?? {}
+      return {
+        ...save,
+        images,
+        parameters,
+        complete: parameters.includes(names.saved(save.id, 'token')),
+        rke2Version: tags[tagKeys.rke2Version] ?? '',
+        servers: Number(tags[tagKeys.servers] ?? 0),
+        agents: Number(tags[tagKeys.agents] ?? 0),
+        expiresAt: timeOfTag(tags[tagKeys.expiresAt]),
+      }
+    })
+}
+
+/** Undefined if it is missing, or in the format of a newer release. */
+export const readLayout = async ({ ssm }: AwsClients, id: string): Promise<SavedLayout | undefined> =>
+  savedLayout.safeParse(parseJson((await readParts(ssm, names.saved(id, 'layout'))) ?? '')).data
+
+/**
+ * Deletes the parameters first, so that no new copy starts from half a save.
+ * @returns whether all snapshots are deleted; false if another image needs one
+ */
+export async function deleteSave({ ec2, ssm }: AwsClients, { parameters, images }: Save): Promise<boolean> {
+  await deleteParameters(ssm, parameters)
+  const deleted: boolean[] = []
+  for (const image of images) deleted.push(await deleteImage(ec2, image))
+  return deleted.every(Boolean)
+}

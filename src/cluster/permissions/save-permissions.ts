@@ -1,0 +1,24 @@
+import { OWN_PATH } from '../state/names.ts'
+import { tagKeys } from '../state/tags.ts'
+import { imagePermissions } from './baked-images.ts'
+import type { Permission } from './permission.ts'
+import { ec2, OURS, on } from './terms.ts'
+
+const save = ['save'] as const
+
+export const savedClusters: readonly Permission[] = [
+  ...imagePermissions('save', tagKeys.saved, 'saved clusters'),
+  ...on(
+    ec2('instance'),
+    save,
+    'tag the machines while they are saved',
+    ['ec2:CreateTags', 'ec2:DeleteTags'],
+    {
+      ...OURS,
+      'ForAllValues:StringEquals': { 'aws:TagKeys': [tagKeys.saving] },
+    },
+  ),
+  ...on(`ssm:*:*:parameter${OWN_PATH}saved.*`, save, 'delete what a failed save has stored', [
+    'ssm:DeleteParameters',
+  ]),
+]

@@ -1,0 +1,91 @@
+import type { InputName } from '../settings/inputs.ts'
+import { type KnownSettings, parseSettings } from '../settings/kept-settings.ts'
+import { RKE2_FILES } from '../settings/rke2-faults.ts'
+import type { Fault } from '../settings/settings.ts'
+import { defaults } from '../settings/spec.ts'
+import { excludes } from '../values/version.ts'
+import { isObject } from '../values/yaml-object.ts'
+import type { CopySource } from './saved-cluster.ts'
+
+/** They belong to the original: its network, who may reach it, and its end. */
+const NOT_INHERITED: readonly string[] = [
+  'vpc-id',
+  'subnet-ids',
+  'security-group-ids',
+  'create-endpoints',
+  'load-balancer',
+  'allowed-cidrs',
+  'expose-cidrs',
+  'ttl',
+] satisfies InputName[]
+
+/** The settings of the copies of a cluster. */
+export function settingsForCopies(
+  original: KnownSettings,
+  own: { from: string; 'vpc-cidr': string },
+): KnownSettings {
+  const inherited = Object.entries(original)
+    .filter(([name]) => !NOT_INHERITED.includes(name))
+    .map(([name, value]) => [name, RKE2_FILES.some((file) => file === name) ? withoutBucket(value) : value])
+  return { ...Object.fromEntries(inherited), ...own, 'create-vpc': true }
+}
+
+/** A copy would upload its etcd snapshots among those of the original, and delete these as its own old ones. */
+const withoutBucket = (config: unknown) =>
+  isObject(config)
+    ? Object.fromEntries(Object.entries(config).filter(([key]) => !key.startsWith('etcd-s3')))
+    : config
+
+/** Nothing on the disks depends on these. */
+const FREE: readonly string[] = [
+  'cluster-name',
+  'aws-region',
+  'server-instance-type',
+  'agent-instance-type',
+  'baked-image',
+  'teardown',
+  'ttl',
+  'hold-on-failure',
+  'on-busy',
+  'timeout',
+  'api-access',
+  'balancer',
+  'expose',
+  'health-check',
+  'ports-between-nodes',
+  'tags',
+  'instance-profile',
+  'permissions-boundary',
+  'iam-path',
+  'metadata-hop-limit',
+  'channel-url',
+  'artifact-url',
+] satisfies InputName[]
+
+const PUBLIC: readonly string[] = ['load-balancer', 'allowed-cidrs', 'expose-cidrs'] satisfies InputName[]
+
+/** The chosen settings that a new copy can't have. */
+export function copyFaults(
+  chosen: KnownSettings,
+  source: Pick<CopySource, 'name' | 'settings' | 'rke2Version'>,
+): Fault[] {
+  const saved = { ...defaults(), ...parseSettings(source.settings) }
+  const differs = (name: string) =>
+    name === 'rke2-version'
+      ? excludes(String(chosen[name]), source.rke2Version)
+      : JSON.stringify(chosen[name]) !== JSON.stringify(saved[name])
+  return Object.keys(chosen)
+    .filter((name) => !FREE.includes(name) && differs(name))
+    .map((input) => ({ input, message: `${reasonOf(input, source)}: remove it` }))
+}
+
+function reasonOf(input: string, { name, rke2Version }: Pick<CopySource, 'name' | 'rke2Version'>): string {
+  if (PUBLIC.includes(input))
+    return `all copies of ${name} share their keys, so none is opened to other networks`
+  if (NOT_INHERITED.includes(input)) return `a copy gets a VPC of its own, with the addresses of ${name}`
+  if (input === 'rke2-version')
+    return `a copy starts with RKE2 ${rke2Version}, and can be upgraded afterwards`
+  if (input === 'servers' || input === 'agents')
+    return `a copy starts with the machines of ${name}, and can be scaled afterwards`
+  return `a copy starts with the value that ${name} was saved with`
+}

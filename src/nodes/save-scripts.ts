@@ -1,0 +1,69 @@
+import * as z from 'zod'
+import type { Script } from './node-runner.ts'
+import { pythonFunction } from './python-function.ts'
+import awaitResumedBody from './scripts/await-resumed.py'
+import containerdAlone from './scripts/containerd-alone.sh'
+import findBelongingsBody from './scripts/find-belongings.py'
+import instanceId from './scripts/instance-id.sh'
+import lastingPods from './scripts/lasting-pods.py'
+import pauseNodeBody from './scripts/pause-node.sh'
+import troubles from './scripts/pod-troubles.py'
+import resume from './scripts/resume.sh'
+import resumeNodeBody from './scripts/resume-node.sh'
+
+const withPods = (program: string) => `${pythonFunction('look', troubles, lastingPods, program)}look >&3`
+
+const some = z.array(z.string())
+const belongings = z.object({
+  ebsVolumes: some,
+  otherVolumes: some,
+  balancers: some,
+  controllers: some,
+  otherNodes: some,
+  unreadyNodes: some,
+  unreadyPods: some,
+})
+
+/** What a cluster with these nodes has besides their disks. Runs on the first server. */
+export const findBelongings = (names: readonly string[]): Script<z.output<typeof belongings>> => ({
+  name: 'find-belongings',
+  body: withPods(findBelongingsBody),
+  settings: { NAMES: names.join(' ') },
+  answer: belongings,
+  timeoutSeconds: 120,
+})
+
+/** Stops RKE2 and removes its pods, for the save with this id. */
+export const pauseNode = (id: string): Script<unknown> => ({
+  name: 'pause-node',
+  body: `${containerdAlone}\n${pauseNodeBody}`,
+  settings: { SAVE: id, RESUME_SCRIPT: `${instanceId}\n${resume}` },
+  answer: z.object({ paused: z.literal(true) }),
+  timeoutSeconds: 600,
+})
+
+/** Starts RKE2 after that save. `pausedAt` is in seconds since the epoch; 0 if the node's pods were not removed. */
+export const resumeNode = (id: string): Script<{ pausedAt: number }> => ({
+  name: 'resume-node',
+  body: resumeNodeBody,
+  settings: { SAVE: id },
+  answer: z.object({ pausedAt: z.int() }),
+  timeoutSeconds: 600,
+})
+
+/** Waits for nodes and pods that report after `since`, in seconds since the epoch. Runs where `findBelongings` ran. */
+export const awaitResumed = (options: {
+  names: readonly string[]
+  since: number
+  withinSeconds: number
+}): Script<{ missing: string }> => ({
+  name: 'await-resumed',
+  body: withPods(awaitResumedBody),
+  settings: {
+    NAMES: options.names.join(' '),
+    SINCE: String(options.since),
+    WITHIN: String(options.withinSeconds),
+  },
+  answer: z.object({ missing: z.string() }),
+  timeoutSeconds: 120,
+})

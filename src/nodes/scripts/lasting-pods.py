@@ -1,0 +1,32 @@
+# Included before the programs that look at a cluster before and after a save, after pod-troubles.py.
+NAMES = os.environ['NAMES'].split()
+# The owners of the pods that were not ready before the save.
+UNREADY_FILE = os.environ['OWN_DATA'] + '/unready-owners'
+
+def items(path):
+    done = subprocess.run(['kubectl', '--kubeconfig', '/etc/rancher/rke2/rke2.yaml', '--request-timeout=10s', 'get', '--raw', path],
+                          stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+    # A kind that the API does not serve has no objects.
+    if b'(NotFound)' in done.stderr:
+        return []
+    if done.returncode:
+        raise SystemExit('the API does not answer: ' + last_words(done.stderr.decode(errors='replace')))
+    return json.loads(done.stdout)['items'] or []
+
+def name_of(one):
+    return '/'.join(filter(None, [one['metadata'].get('namespace'), one['metadata']['name']]))
+
+def owner_of(pod):
+    return (pod['metadata'].get('ownerReferences') or [pod['metadata']])[0]
+
+def lasting_pods():
+    """Those that are meant to run on, but for RKE2's static ones."""
+    return [pod for pod in items('/api/v1/pods')
+            if pod['spec'].get('restartPolicy', 'Always') == 'Always' and pod.get('status', {}).get('phase') not in ('Succeeded', 'Failed')
+            and 'deletionTimestamp' not in pod['metadata'] and 'kubernetes.io/config.mirror' not in pod['metadata'].get('annotations', {})]
+
+def ready_of(node):
+    return next((c for c in node.get('status', {}).get('conditions', []) if c['type'] == 'Ready'), {})
+
+def few(names):
+    return names[:5] + ['%d more' % (len(names) - 5)] if len(names) > 6 else names

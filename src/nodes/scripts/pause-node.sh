@@ -1,0 +1,41 @@
+# shellcheck shell=bash
+# Stops RKE2 and removes its pods, for an image of the disk: with pods left, its next start waits for them in steps of 20 s. This machine
+# resumes by itself at its next boot. One from the image does not, as it has to change its configuration and its expiry first.
+: "${SAVE:?}" "${RESUME_SCRIPT:?}" "${AWS_SSM_INSTANCE_ID:?}"
+exec 9>/run/rke2-action-pause.lock
+flock 9
+[ "$(cat "$OWN_DATA/resumed" 2>/dev/null)" != "$SAVE" ] || fail "the save $SAVE is over"
+unit=rke2-agent
+if [ -d "$RKE2_DATA/server/db" ]; then unit=rke2-server; fi
+
+printf '%s' "$RESUME_SCRIPT" >"$OWN_DATA/resume.sh"
+cat >/etc/systemd/system/rke2-action-resume.service <<UNIT
+[Unit]
+Description=Starts RKE2 again on the machine that was saved
+Wants=network-online.target
+After=network-online.target
+
+[Service]
+ExecStart=/bin/bash $OWN_DATA/resume.sh if-original
+Restart=on-failure
+RestartSec=5
+
+[Install]
+WantedBy=multi-user.target
+UNIT
+printf '%s\n' "$AWS_SSM_INSTANCE_ID $unit" >"$OWN_DATA/paused"
+systemctl daemon-reload
+systemctl enable rke2-action-resume.service
+# The timer goes on until this machine stops.
+systemctl disable "$unit" rke2-action-expiry.service
+systemctl stop "$unit"
+
+start_containerd
+# Removing a pod kills it, so databases get Kubernetes' usual 30 s first. What fails here only makes the next start slower.
+crictl ps -q | xargs -r -n 1 -P 0 crictl --timeout=60s stop --timeout 30 || true
+remove_pods || true
+stop_containerd
+rke2-killall.sh 9>&- || true
+printf '%s\n' "$SAVE $(date +%s)" >"$OWN_DATA/paused-at"
+sync
+answer '{"paused":true}'

@@ -1,0 +1,22 @@
+# shellcheck shell=bash
+# Undoes pause-node.sh, which leaves this file on the disk. With `if-original`, only on the machine that was paused.
+set -euo pipefail
+paused=/var/lib/rke2-action/paused
+
+exec 9>/run/rke2-action-pause.lock
+flock 9
+[ -e "$paused" ] || exit 0
+read -r original unit <"$paused"
+if [ "${1:-}" = if-original ]; then
+  own=$(instance_id)
+  [ "$own" = "$original" ] || exit 0
+fi
+# A pause that was cancelled may have left its containerd.
+if [ -e /run/rke2-action-containerd.pid ]; then
+  kill "$(cat /run/rke2-action-containerd.pid)" || true
+  rm /run/rke2-action-containerd.pid
+fi
+systemctl enable "$unit" rke2-action-expiry.service
+systemctl start --no-block "$unit" rke2-action-expiry.service
+rm "$paused"
+systemctl disable rke2-action-resume.service

@@ -1,0 +1,130 @@
+import { expect, test } from '@jest/globals'
+import { listExistingResources } from '../../local-cloud/src/world/existing-resources.ts'
+import { readSecret } from '../../src/aws/parameters.ts'
+import { copyFaults, settingsForCopies } from '../../src/cluster/saved/copy-settings.ts'
+import { names } from '../../src/cluster/state/names.ts'
+import { describeError } from '../../src/kit/errors.ts'
+import { phasesOf } from '../../src/phases/cluster.ts'
+import type { Context } from '../../src/phases/context/context.ts'
+import { runPhases } from '../../src/phases/context/phase.ts'
+import { listSaves } from '../../src/phases/list-saves.ts'
+import { provisionNodes } from '../../src/phases/provision-nodes.ts'
+import { resumeOriginal } from '../../src/phases/save/resume-original.ts'
+import { saveCluster } from '../../src/phases/save-cluster.ts'
+import { sweepImages } from '../../src/phases/sweep-images.ts'
+import { recordedCluster } from './recorded-cluster.ts'
+import { NO_BELONGINGS } from './recorded-machines.ts'
+
+const SHOP = { name: 'shop', lifetime: 86_400 }
+const COPY = { 'cluster-name': 'copy', from: 'shop' }
+
+const up = (context: Context) => runPhases(phasesOf(context), context)
+const nodesOf = async (context: Context) => Object.values(await context.nodes()).flat()
+const later = (context: Context, hours: number) => ({
+  ...context,
+  clock: { ...context.clock, now: () => Date.now() + hours * 3_600_000 },
+})
+
+async function original(settings: Record<string, unknown> = {}) {
+  const cluster = await recordedCluster()
+  await up(await cluster.nextRun({ servers: 1, agents: 1, balancer: 'none', ...settings }))
+  return { ...cluster, context: await cluster.nextRun() }
+}
+
+test('a copy has the names, addresses and token of its original, stays with its save, and needs it no more once it runs', async () => {
+  const { context, nextRun, world } = await original()
+  const first = await saveCluster(context, SHOP)
+  await resumeOriginal(context, first)
+  await expect(nextRun({ ...COPY, from: 'shpo' })).rejects.toThrow(/no saved cluster shpo/)
+  await expect(nextRun({ from: 'shop' })).rejects.toThrow('pr-42 exists already, and is no copy of shop')
+  // The load balancer would get the first address of each subnet, which the machines need.
+  await provisionNodes.run(await nextRun({ ...COPY, balancer: 'nlb' }))
+  await resumeOriginal(context, await saveCluster(later(context, 1), SHOP))
+  const copy = await nextRun({ 'cluster-name': 'copy' })
+  expect(copy.copy?.id).toBe(first.id)
+  await up(copy)
+  const same = (await nodesOf(context)).map(({ name, privateIp, zone }) => ({ name, privateIp, zone }))
+  expect(await nodesOf(copy)).toMatchObject(same)
+  const { ssm } = context.aws
+  expect(await readSecret(ssm, names.token('copy'))).toBe(await readSecret(ssm, names.token('pr-42')))
+  expect(await listSaves(context)).toMatchObject([
+    { status: 'replaced' },
+    { status: 'ready', servers: 1, agents: 1, gib: 60, usdPerMonth: expect.closeTo(3, 0) },
+  ])
+
+  const sweepAfter = async (hours: number) =>
+    (await sweepImages({ ...later(context, hours), timeout: 20, dryRun: false }, [])).map(
+      ({ removed }) => removed,
+    )
+  expect([await sweepAfter(1.5), await sweepAfter(3), await sweepAfter(26)]).toEqual([
+    [false, false],
+    [true, false],
+    [true],
+  ])
+  expect(listExistingResources(world).filter(({ tags }) => tags['rke2-action:saved'])).toEqual([])
+  await up(await nextRun({ ...COPY, agents: 2 }))
+  expect((await nodesOf(copy)).at(-1)?.name).toBe('pr-42-agent-2')
+}, 120_000)
+
+test('a failed save is put back; an interrupted one is put back by up, or finished by save', async () => {
+  const { context, machines, world, lines } = await original()
+  const expectAsBefore = async () => {
+    const nodes = await nodesOf(context)
+    expect(nodes.filter(({ state, saving }) => state !== 'running' || saving)).toEqual([])
+    expect([machines.started.size, world.snapshots.size, await listSaves(context)]).toEqual([2, 0, []])
+  }
+  const interrupt = async () => {
+    const controller = new AbortController()
+    const waiting = (what: string) => what === 'images' && controller.abort(new Error('cancelled'))
+    const cancelled = { ...context, signal: controller.signal, log: { ...context.log, waiting } }
+    // So that the images are still pending on a busy machine.
+    Object.assign(world, { speed: 60 })
+    await expect(saveCluster(cancelled, SHOP)).rejects.toThrow()
+    expect(await listSaves(context)).toMatchObject([{ status: 'incomplete' }])
+  }
+  world.faults.inject({ name: 'image-fails', count: 1 })
+  await expect(saveCluster(context, SHOP)).rejects.toThrow('could not create the image')
+  await expectAsBefore()
+  await interrupt()
+  await up(context)
+  await expectAsBefore()
+  await interrupt()
+  await saveCluster(context, SHOP)
+  expect(lines).toContainEqual(expect.stringContaining('continuing the save'))
+  expect(await listSaves(context)).toMatchObject([{ status: 'ready' }])
+}, 120_000)
+
+test('all that can’t be copied is named before anything is stopped', async () => {
+  const { context, machines, nextRun } = await original({ 'agent-capacity-type': 'spot' })
+  const found = { ...NO_BELONGINGS, ebsVolumes: ['pvc-1'], balancers: ['shop/web'] }
+  machines.answers['find-belongings'] = () => ({ exitCode: 0, stdout: JSON.stringify(found) })
+  const refusal = (spec: object) =>
+    saveCluster({ ...context, spec: { ...context.spec, ...spec } }, SHOP).catch(describeError)
+  expect(await refusal({})).toMatch(/pr-42-agent-1: .*spot.*\n.*pvc-1: EBS.*\n.*shop\/web: load balancers/)
+  expect(await refusal({ cloudProvider: 'aws', storage: 'ebs' })).toMatch(
+    /cloud-provider: aws.*\n.*storage: ebs/,
+  )
+  expect(await refusal({ machines: 'own' })).toContain('your own machines')
+  const foreign = await nextRun({ 'cluster-name': 'by-terraform' })
+  expect(await saveCluster(foreign, SHOP).catch(describeError)).toContain(
+    'Only clusters that rke2-action has created',
+  )
+  expect(machines.started.size).toBe(2)
+}, 60_000)
+
+test('a copy inherits neither the network nor the bucket of its original, and refuses what its disks contradict', () => {
+  const kept = {
+    servers: 1,
+    'load-balancer': 'internet-facing',
+    'vpc-id': 'vpc-01234567',
+    'rke2-config': { 'etcd-s3': true, debug: true },
+  }
+  const own = { from: 'shop', 'vpc-cidr': '172.31.0.0/16' }
+  const settings = settingsForCopies(kept, own)
+  expect(settings).toEqual({ ...own, servers: 1, 'create-vpc': true, 'rke2-config': { debug: true } })
+  const source = { name: 'shop', settings: JSON.stringify(settings), rke2Version: 'v1.35.4+rke2r1' }
+  const wrong = { servers: 3, 'load-balancer': 'internet-facing', 'rke2-version': 'v1.36' }
+  expect(
+    copyFaults({ ...wrong, from: 'shop', ttl: 60, hubble: true }, source).map(({ input }) => input),
+  ).toEqual(Object.keys(wrong))
+})
