@@ -1,5 +1,5 @@
-import { runTogether } from '../nodes/run-together.ts'
 import type { CopySource } from '../cluster/saved/saved-cluster.ts'
+import { runTogether } from '../nodes/run-together.ts'
 import { storeKubeconfig } from './bootstrap-first-server.ts'
 import { finishCopy } from './context/copy-source.ts'
 import type { Phase } from './context/phase.ts'
@@ -16,7 +16,10 @@ export const startCopy = ({ id }: CopySource): Phase => ({
     if (!first) throw noMachines(context.spec.clusterName)
     await storeRegistries(context)
     const since = await resumeNodes(context, nodes, id)
-    await runTogether(context, [(own) => storeKubeconfig(own, first), (own) => awaitNodesAndPods(own, nodes, since)])
+    await runTogether(context, [
+      (own) => storeKubeconfig(own, first),
+      (own) => awaitNodesAndPods(own, nodes, since),
+    ])
     await finishCopy(context)
   },
 })

@@ -1,9 +1,11 @@
 import { expect, test } from '@jest/globals'
 import { listExistingResources } from '../../local-cloud/src/world/existing-resources.ts'
+import { cluster as rootAction } from '../../src/actions/cluster.ts'
 import { readSecret } from '../../src/aws/parameters.ts'
 import { copyFaults, settingsForCopies } from '../../src/cluster/saved/copy-settings.ts'
 import { names } from '../../src/cluster/state/names.ts'
 import { describeError } from '../../src/kit/errors.ts'
+import { parseInputs } from '../../src/kit/inputs.ts'
 import { phasesOf } from '../../src/phases/cluster.ts'
 import type { Context } from '../../src/phases/context/context.ts'
 import { runPhases } from '../../src/phases/context/phase.ts'
@@ -12,6 +14,7 @@ import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { resumeOriginal } from '../../src/phases/save/resume-original.ts'
 import { saveCluster } from '../../src/phases/save-cluster.ts'
 import { sweepImages } from '../../src/phases/sweep-images.ts'
+import { stepKit } from '../runs/step-kit.ts'
 import { recordedCluster } from './recorded-cluster.ts'
 import { NO_BELONGINGS } from './recorded-machines.ts'
 
@@ -36,7 +39,6 @@ test('a copy has the names, addresses and token of its original, stays with its 
   const first = await saveCluster(context, SHOP)
   await resumeOriginal(context, first)
   await expect(nextRun({ ...COPY, from: 'shpo' })).rejects.toThrow(/no saved cluster shpo/)
-  await expect(nextRun({ from: 'shop' })).rejects.toThrow('pr-42 exists already, and is no copy of shop')
   // The load balancer would get the first address of each subnet, which the machines need.
   await provisionNodes.run(await nextRun({ ...COPY, balancer: 'nlb' }))
   await resumeOriginal(context, await saveCluster(later(context, 1), SHOP))
@@ -117,6 +119,7 @@ test('a copy inherits neither the network nor the bucket of its original, and re
     servers: 1,
     'load-balancer': 'internet-facing',
     'vpc-id': 'vpc-01234567',
+    'backup-to': 's3://acme',
     'rke2-config': { 'etcd-s3': true, debug: true },
   }
   const own = { from: 'shop', 'vpc-cidr': '172.31.0.0/16' }
@@ -128,3 +131,13 @@ test('a copy inherits neither the network nor the bucket of its original, and re
     copyFaults({ ...wrong, from: 'shop', ttl: 60, hubble: true }, source).map(({ input }) => input),
   ).toEqual(Object.keys(wrong))
 })
+
+test('from with the name of the original is refused, and teardown: always does not delete that', async () => {
+  const { context } = await original({ agents: 0 })
+  const inputs = () =>
+    parseInputs(rootAction.inputs, { 'cluster-name': 'pr-42', from: 'shop', teardown: 'always' })
+  const { kit } = stepKit()
+  await expect(rootAction.run(inputs(), kit)).rejects.toThrow('pr-42 exists already, and is no copy of shop')
+  await rootAction.post?.(kit, { inputs, ended: true, jobStatus: 'failure' })
+  expect(await nodesOf(context)).toMatchObject([{ state: 'running' }])
+}, 60_000)

@@ -91,7 +91,9 @@ export const plannedMachines = (
       ...launch,
       disks: machineDisks(imageFound, rootGib),
       instanceTypes: [...new Set(capacity.options.map(({ instanceType }) => instanceType))],
-      zones: launch.copied ? [launch.first.zone] : [...new Set([launch.first.zone, ...capacity.options.map(({ zone }) => zone)])],
+      zones: launch.copied
+        ? [launch.first.zone]
+        : [...new Set([launch.first.zone, ...capacity.options.map(({ zone }) => zone)])],
     })),
   )
 

@@ -1,3 +1,4 @@
+import { backupSettings } from '../settings/backup-settings.ts'
 import type { InputName } from '../settings/inputs.ts'
 import { type KnownSettings, parseSettings } from '../settings/kept-settings.ts'
 import { RKE2_FILES } from '../settings/rke2-faults.ts'
@@ -7,17 +8,16 @@ import { excludes } from '../values/version.ts'
 import { isObject } from '../values/yaml-object.ts'
 import type { CopySource } from './saved-cluster.ts'
 
-/** They belong to the original: its network, who may reach it, and its end. */
-const NOT_INHERITED: readonly string[] = [
+const NETWORK: readonly string[] = [
   'vpc-id',
   'subnet-ids',
   'security-group-ids',
   'create-endpoints',
-  'load-balancer',
-  'allowed-cidrs',
-  'expose-cidrs',
-  'ttl',
 ] satisfies InputName[]
+const PUBLIC: readonly string[] = ['load-balancer', 'allowed-cidrs', 'expose-cidrs'] satisfies InputName[]
+
+/** They belong to the original: its network, who may reach it, its backups, and its end. */
+const NOT_INHERITED: readonly string[] = [...NETWORK, ...PUBLIC, ...Object.keys(backupSettings), 'ttl']
 
 /** The settings of the copies of a cluster. */
 export function settingsForCopies(
@@ -62,8 +62,6 @@ const FREE: readonly string[] = [
   'artifact-url',
 ] satisfies InputName[]
 
-const PUBLIC: readonly string[] = ['load-balancer', 'allowed-cidrs', 'expose-cidrs'] satisfies InputName[]
-
 /** The chosen settings that a new copy can't have. */
 export function copyFaults(
   chosen: KnownSettings,
@@ -82,7 +80,9 @@ export function copyFaults(
 function reasonOf(input: string, { name, rke2Version }: Pick<CopySource, 'name' | 'rke2Version'>): string {
   if (PUBLIC.includes(input))
     return `all copies of ${name} share their keys, so none is opened to other networks`
-  if (NOT_INHERITED.includes(input)) return `a copy gets a VPC of its own, with the addresses of ${name}`
+  if (input in backupSettings)
+    return `a copy starts with the data of ${name}, and can be backed up afterwards`
+  if (NETWORK.includes(input)) return `a copy gets a VPC of its own, with the addresses of ${name}`
   if (input === 'rke2-version')
     return `a copy starts with RKE2 ${rke2Version}, and can be upgraded afterwards`
   if (input === 'servers' || input === 'agents')

@@ -1,6 +1,7 @@
 import { step } from '../../kit/next-step.ts'
 import { pluralize } from '../../kit/pluralize.ts'
 import type { PlannedSubnet } from '../network/own-vpc.ts'
+import { isIsolated } from '../settings/backup-settings.ts'
 import type { ClusterSpec } from '../settings/spec.ts'
 import type { ClusterNodes } from '../state/nodes.ts'
 import { contains, rangeSize } from '../values/cidr.ts'
@@ -18,6 +19,7 @@ export function settingFaults(spec: ClusterSpec, { servers, agents }: ClusterNod
   const away = nodes.filter(({ state, leaving }) => state !== 'running' || leaving).map(({ name }) => name)
   const size = `${pluralize(spec.servers, 'server')} and ${pluralize(spec.agents, 'agent')}`
   return [
+    isIsolated(spec) && 'it is an isolated restore, and its copies would not be isolated',
     spec.cloudProvider === 'aws' && `cloud-provider: aws: ${CONTROLLER}`,
     spec.storage === 'ebs' && `storage: ebs: ${VOLUMES}`,
     nodes.length > MAX_MACHINES &&
@@ -59,7 +61,9 @@ export const belongingFaults = (found: Belongings): string[] => [
 /** How copies differ from the original. */
 export function saveWarnings(spec: ClusterSpec, found: Belongings): string[] {
   const hasNetwork = spec.vpcId !== undefined || spec.subnetIds.length + spec.securityGroupIds.length > 0
-  const hasBucket = [spec.rke2Config, spec.rke2ServerConfig].some((config) => 'etcd-s3' in config)
+  const hasBucket =
+    spec.backupTo !== undefined ||
+    [spec.rke2Config, spec.rke2ServerConfig].some((config) => 'etcd-s3' in config)
   return [
     ...named(
       found.otherVolumes,
@@ -70,7 +74,7 @@ export function saveWarnings(spec: ClusterSpec, found: Belongings): string[] {
       'each copy gets a new VPC with public subnets, and reaches nothing in the VPC of the original',
     spec.loadBalancer === 'internet-facing' &&
       'copies get an internal load balancer, as they share all keys with this cluster',
-    hasBucket && 'copies upload no etcd snapshots to S3',
+    hasBucket && 'copies upload no backups or etcd snapshots to S3',
   ].filter((warning) => warning !== false)
 }
 

@@ -30,7 +30,17 @@ export const lifetimeSettings = {
     description:
       'What to do if another run is using the cluster: fail immediately and name that run, or wait for it, at most for timeout.',
     onChange: 'not-kept',
-    actions: [...PHASES, 'backup', 'bake-image', 'verify-ha', 'upgrade', 'scale', 'recover', 'save', 'teardown'],
+    actions: [
+      ...PHASES,
+      'backup',
+      'bake-image',
+      'verify-ha',
+      'upgrade',
+      'scale',
+      'recover',
+      'save',
+      'teardown',
+    ],
   },
   timeout: {
     schema: duration.prefault('20m'),
@@ -43,7 +53,8 @@ export const lifetimeSettings = {
       'verify-ha',
       'upgrade',
       'scale',
-      'recover', 'save',
+      'recover',
+      'save',
       'teardown',
       'sweep',
     ],

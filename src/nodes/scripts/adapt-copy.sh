@@ -4,6 +4,8 @@
 CONFIG_FILE=/etc/rancher/rke2/config.yaml
 # Before the timer starts: the original may have expired long ago.
 rm -f /var/lib/rke2-action/{expires-at,ready,kubeconfig.sha256}
+# Its backups would replace those of the original.
+rm -rf /etc/systemd/system/rke2-action-backup.service /var/lib/rke2-action/{backups,restore}
 
 # All before RKE2 starts: a server that is restarted in its first seconds hangs for 90 s (k3s, pkg/cluster/bootstrap.go).
 install_rke2() {

@@ -28,6 +28,7 @@ systemctl daemon-reload
 systemctl enable rke2-action-resume.service
 # The timer goes on until this machine stops.
 systemctl disable "$unit" rke2-action-expiry.service
+if [ -e /etc/systemd/system/rke2-action-backup.service ]; then systemctl disable --now rke2-action-backup; fi
 systemctl stop "$unit"
 
 start_containerd

@@ -16,7 +16,9 @@ if [ -e /run/rke2-action-containerd.pid ]; then
   kill "$(cat /run/rke2-action-containerd.pid)" || true
   rm /run/rke2-action-containerd.pid
 fi
-systemctl enable "$unit" rke2-action-expiry.service
-systemctl start --no-block "$unit" rke2-action-expiry.service
+units=("$unit" rke2-action-expiry)
+if [ -e /etc/systemd/system/rke2-action-backup.service ]; then units+=(rke2-action-backup); fi
+systemctl enable "${units[@]}"
+systemctl start --no-block "${units[@]}"
 rm "$paused"
 systemctl disable rke2-action-resume.service
