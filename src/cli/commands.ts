@@ -87,7 +87,7 @@ export const commands: readonly Command[] = [
   },
   actionCommand('backup', backup, {
     summary: 'Back up a cluster to S3, now and on a schedule. up --restore-from restores it.',
-    examples: ['backup prod --backup-to s3://acme-backups --backup-every 6h', 'backup prod'],
+    examples: ['backup prod --backup-to s3://acme-backups', 'backup prod --backup-every 6h'],
     word: 'cluster-name',
   }),
   {

@@ -60,6 +60,8 @@ test('covers every trigger of the workflows to copy', () => {
     ['workflows/create-edge-cluster.yml', 'workflow_dispatch'],
     ['workflows/create-ephemeral-cluster.yml', 'workflow_dispatch'],
     ['workflows/deploy-application.yml', 'workflow_dispatch'],
+    ['workflows/nightly-restore.yml', 'schedule'],
+    ['workflows/nightly-restore.yml', 'workflow_dispatch'],
     ['workflows/pr-status-check.yml', 'pull_request'],
     ['workflows/pr-status-check.yml', 'merge_group'],
     ['workflows/recover-cluster.yml', 'workflow_dispatch'],
