@@ -124,7 +124,14 @@ test('a copy inherits neither the network nor the bucket of its original, and re
   }
   const own = { from: 'shop', 'vpc-cidr': '172.31.0.0/16' }
   const settings = settingsForCopies(kept, own)
-  expect(settings).toEqual({ ...own, servers: 1, 'create-vpc': true, 'rke2-config': { debug: true } })
+  expect(settings).toEqual({
+    ...own,
+    servers: 1,
+    'create-vpc': true,
+    'rke2-config': { debug: true },
+    'rke2-server-config': {},
+    'rke2-agent-config': {},
+  })
   const source = { name: 'shop', settings: JSON.stringify(settings), rke2Version: 'v1.35.4+rke2r1' }
   const wrong = { servers: 3, 'load-balancer': 'internet-facing', 'rke2-version': 'v1.36' }
   expect(

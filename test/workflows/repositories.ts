@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { parse, stringify } from 'yaml'
 
 export const root = join(import.meta.dirname, '..', '..')
@@ -11,6 +11,8 @@ export const OURS_REF = 'v1'
 
 /** Third-party actions with our replacements, as they can't be downloaded from GitHub. */
 const STAND_INS = ['aws-actions/configure-aws-credentials', 'actions/upload-artifact']
+
+const QUEUE = /^ +queue: max.*\n/m
 
 const REF = /uses: (?<repository>[\w-]+\/[\w-]+)@(?<ref>[0-9a-f]{40})/g
 
@@ -36,7 +38,7 @@ export function copyOurs(directory: string): void {
   cpSync(join(root, '.github/workflows'), join(directory, '.github/workflows'), { recursive: true })
   for (const file of yamlFiles(directory)) {
     const text = readFileSync(file, 'utf8')
-      .replace(/^ {2}queue: max.*\n/m, '')
+      .replace(QUEUE, '')
       .replaceAll(/\$\{\{ job\.check_run_id \}\}/g, 'CHECK-RUN-ID')
     writeFileSync(file, text.replaceAll(/uses: \$\/(\S+)/g, `uses: ${OURS}/$1@${OURS_REF}`))
   }
@@ -44,7 +46,12 @@ export function copyOurs(directory: string): void {
 
 /** Another repository with our caller workflows, copied as the README describes. */
 export function makeCaller(directory: string): void {
-  cpSync(join(root, 'workflows'), join(directory, '.github', 'workflows'), { recursive: true })
+  for (const file of readdirSync(join(root, 'workflows')).filter((name) => name.endsWith('.yml')))
+    writeWorkflow(
+      directory,
+      basename(file, '.yml'),
+      readFileSync(join(root, 'workflows', file), 'utf8').replace(QUEUE, ''),
+    )
   const git = (...args: string[]) =>
     execFileSync('git', ['-c', 'user.name=caller', '-c', 'user.email=caller@example.com', ...args], {
       cwd: directory,

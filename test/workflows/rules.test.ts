@@ -25,7 +25,7 @@ const written = (permissions: Job['permissions'] = {}) =>
     .join()
 
 test('every reusable workflow and every caller is tested', () => {
-  expect({ reusable: reusable.length, callers: callers.length }).toEqual({ reusable: 7, callers: 11 })
+  expect({ reusable: reusable.length, callers: callers.length }).toEqual({ reusable: 8, callers: 11 })
 })
 
 describe('every workflow', () => {

@@ -1,8 +1,8 @@
 import { entries, type InputName } from '../settings/inputs.ts'
 import { type KnownSettings, parseSettings } from '../settings/kept-settings.ts'
-import { RKE2_FILES } from '../settings/rke2-faults.ts'
 import type { Settings } from '../settings/settings.ts'
 import { chosenMachines } from '../settings/topology.ts'
+import { withoutBucket } from '../settings/without-bucket.ts'
 import type { BackupSecrets } from './backup-secrets.ts'
 import type { Snapshot } from './restore-faults.ts'
 
@@ -41,12 +41,7 @@ export function restoredSettings(
   chosen: Partial<Settings>,
 ): KnownSettings {
   const isolate = chosen.isolate ?? true
-  const original: Record<string, unknown> = { ...parseSettings(settings), registries }
-  // RKE2 would delete the original's snapshots in that bucket, to keep its own.
-  for (const name of RKE2_FILES)
-    original[name] = Object.fromEntries(
-      Object.entries(original[name] ?? {}).filter(([key]) => !key.startsWith('etcd-s3')),
-    )
+  const original = withoutBucket({ ...parseSettings(settings), registries })
   const { machines } = chosenMachines(chosen)
   const replaced = 'agents' in chosen || 'node-groups' in chosen ? ['agents', 'node-groups'] : []
   const inherited = [...OF_CONTROL_PLANE, ...(isolate ? [] : OF_WORKLOADS)].filter(

@@ -1,11 +1,10 @@
 import { backupSettings } from '../settings/backup-settings.ts'
 import type { InputName } from '../settings/inputs.ts'
 import { type KnownSettings, parseSettings } from '../settings/kept-settings.ts'
-import { RKE2_FILES } from '../settings/rke2-faults.ts'
 import type { Fault } from '../settings/settings.ts'
 import { defaults } from '../settings/spec.ts'
+import { withoutBucket } from '../settings/without-bucket.ts'
 import { excludes } from '../values/version.ts'
-import { isObject } from '../values/yaml-object.ts'
 import type { CopySource } from './saved-cluster.ts'
 
 const NETWORK: readonly string[] = [
@@ -24,17 +23,9 @@ export function settingsForCopies(
   original: KnownSettings,
   own: { from: string; 'vpc-cidr': string },
 ): KnownSettings {
-  const inherited = Object.entries(original)
-    .filter(([name]) => !NOT_INHERITED.includes(name))
-    .map(([name, value]) => [name, RKE2_FILES.some((file) => file === name) ? withoutBucket(value) : value])
+  const inherited = Object.entries(withoutBucket(original)).filter(([name]) => !NOT_INHERITED.includes(name))
   return { ...Object.fromEntries(inherited), ...own, 'create-vpc': true }
 }
-
-/** A copy would upload its etcd snapshots among those of the original, and delete these as its own old ones. */
-const withoutBucket = (config: unknown) =>
-  isObject(config)
-    ? Object.fromEntries(Object.entries(config).filter(([key]) => !key.startsWith('etcd-s3')))
-    : config
 
 /** Nothing on the disks depends on these. */
 const FREE: readonly string[] = [

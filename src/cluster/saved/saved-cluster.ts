@@ -62,7 +62,7 @@ export interface CopySource extends SavedLayout, SaveRef {
   readonly machines: (SavedMachine & { readonly imageId: string })[]
 }
 
-export interface SavedImage {
+interface SavedImage {
   readonly id: string
   readonly name: string
   readonly state: string

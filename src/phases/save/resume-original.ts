@@ -12,7 +12,7 @@ import { idsOf, startMachines } from '../provision/switch-machines.ts'
 import { awaitNodesAndPods, resumeNodes } from './resume-nodes.ts'
 
 /** The save that has stopped RKE2 on these machines, if any. */
-export const saveOf = ({ servers, agents }: ClusterNodes): SaveRef | undefined =>
+const saveOf = ({ servers, agents }: ClusterNodes): SaveRef | undefined =>
   parseSaveId([...servers, ...agents].find(({ saving }) => saving)?.saving)
 
 /** By the token itself, as a list of parameters may be outdated. */

@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # Included by boot.sh for a machine whose VPC has the range of another one: connects it to the router through a network namespace that
 # translates between the /16 of ADDRESS and that of ROUTED. Neither side notices.
+: "${ADDRESS:?}" "${ROUTED:?}"
 translator=$DISK/translator
 : >"$translator"
 unshare --net mount --bind /proc/self/ns/net "$translator"
