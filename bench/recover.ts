@@ -131,7 +131,7 @@ export async function interruptRecovery(cluster: Filled, kill: Kill): Promise<vo
     if ('line' in kill && kill.line.test(String(text))) setTimeout(() => child.kill('SIGKILL'), KILL_AFTER_MS)
   })
   const killed = await ended
-  const wasKilled = 'line' in kill ? killed.code === null : /exit code 137|TimedOut/.test(lastLines(killed))
+  const wasKilled = 'line' in kill ? killed.code === null : lastLines(killed).includes(': killed')
   await runAction(file, cloud, INPUTS)
   await assertNothingLost(cluster, survivor)
   assert.ok(wasKilled, `it was not killed:\n${lastLines(killed)}`)

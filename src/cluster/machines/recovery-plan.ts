@@ -148,6 +148,7 @@ const canComeBack = (left: readonly string[], voters: number, survey: Survey): R
   ].join(' '),
 })
 
+/** @param voters those of the source; none without one */
 function unknownData(voters: readonly Member[], survey: Survey): Refusal | undefined {
   const doubts = [
     ...survey.unseen.map(({ node, why }) => `${node.name} ${why}`),
@@ -160,7 +161,8 @@ function unknownData(voters: readonly Member[], survey: Survey): Refusal | undef
     hint: [
       ...startAdvice(survey),
       `Run ${thisStep()} again when every server that still exists can be read.`,
-      ...giveUpAdvice(doubtful(survey)),
+      // Without a source, these machines have the last data.
+      ...(voters.length ? giveUpAdvice(doubtful(survey)) : [lastHope()]),
     ].join(' '),
   }
 }
@@ -172,7 +174,10 @@ function startAdvice({ unseen }: Survey): string[] {
   return off.length ? [`Start ${off.map(({ name }) => name).join(', ')}${command}.`] : []
 }
 
+const lastHope = () =>
+  `An earlier recovery may have left a copy in ${COPIES}N: docs/recover.md says how to put it back. For a backup, create a cluster with another name, and ${settingOf('restore-from', 's3://BUCKET/FOLDER')}.`
+
 const noData = (): Refusal => ({
   error: 'no server is left that has the data of a voting member of etcd',
-  hint: `Only a backup helps: create a cluster with another name, and ${settingOf('restore-from', 's3://BUCKET/FOLDER')}.`,
+  hint: lastHope(),
 })

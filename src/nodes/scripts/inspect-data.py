@@ -22,6 +22,8 @@ data, stored, fault = None, [], ''
 if not healthy and not empty:
     try:
         data, stored = read_database(env['DATABASE'])
+    except struct.error:
+        fault = env['DATABASE'] + ' is truncated or damaged'
     except Exception as error:
         fault = ('%s: %s' % (env['DATABASE'], error))[:300]
 print(json.dumps({

@@ -101,3 +101,9 @@ test.each([
 ])('no reset without proof, case %#', (inspected, more, refusal) =>
   expect(decide(inspected, more)).toMatch(refusal),
 )
+
+test('nobody is advised to give up the last machines that may have data', () => {
+  const refusal = decide([server(4, 0, { data: null, fault: 'damaged' })], off(5))
+  expect(refusal).toContain('before-recover')
+  expect(refusal).not.toContain('terminate')
+})

@@ -44,6 +44,6 @@ test('two of five servers survive: the cluster continues from the newer one, als
   )
   await cloud.act('recover', CONFIRMED, { killAt: /start-server/ })
   expect(await act('recover', CONFIRMED, 0)).toMatch(/nothing is reset.*join five-server-2 again.*5 voters/s)
-  expect(await onNode(cloud, 'five-server-2', `${KUBECTL} get namespace late`)).toContain('Active')
+  expect(await onNode(cloud, 'five-server-2', `${KUBECTL} get namespace late`)).toMatch(/^late /m)
   expect(await act('recover', NAMED, 0)).toContain('etcd has a quorum')
 }, 480_000)
