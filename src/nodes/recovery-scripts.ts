@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { COPIES, copyOf, type ServerData, type Survivor } from '../cluster/machines/recovery-plan.ts'
+import { COPIES, copyOf, type ServerData, type Survivor } from '../cluster/recovery/recovery-plan.ts'
 import type { Script } from './node-runner.ts'
 import { pythonFunction } from './python-function.ts'
 import copyDataBody from './scripts/copy-data.sh'

@@ -1,5 +1,5 @@
-import { recoveryPlan } from '../cluster/machines/recovery-plan.ts'
-import { describeLoss, describeRecovery } from '../cluster/machines/recovery-text.ts'
+import { recoveryPlan } from '../cluster/recovery/recovery-plan.ts'
+import { describeLoss, describeRecovery } from '../cluster/recovery/recovery-text.ts'
 import type { Kit } from '../kit/define-action.ts'
 import { UserError } from '../kit/errors.ts'
 import { plain } from '../kit/markdown-table.ts'

@@ -1,4 +1,4 @@
-import { copyOf, type RecoveryPlan, type Survivor } from '../../cluster/machines/recovery-plan.ts'
+import { copyOf, type RecoveryPlan, type Survivor } from '../../cluster/recovery/recovery-plan.ts'
 import { allOf } from '../../kit/all-of.ts'
 import { answersOf } from '../../nodes/node-failure.ts'
 import { copyData, dropData, forgetLost, redirectAgent, resetMembers } from '../../nodes/recovery-scripts.ts'

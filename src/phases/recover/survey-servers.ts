@@ -1,6 +1,6 @@
 import { awsCode } from '../../aws/errors.ts'
 import { instancesWithAddress } from '../../aws/instances.ts'
-import type { Inspected, Survey } from '../../cluster/machines/recovery-plan.ts'
+import type { Inspected, Survey } from '../../cluster/recovery/recovery-plan.ts'
 import type { ClusterNode, ClusterNodes } from '../../cluster/state/nodes.ts'
 import { inspectData } from '../../nodes/recovery-scripts.ts'
 import type { Context } from '../context/context.ts'

@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from '@jest/globals'
-import { copyOf } from '../../../src/cluster/machines/recovery-plan.ts'
+import { copyOf } from '../../../src/cluster/recovery/recovery-plan.ts'
 import {
   copyData,
   dropData,

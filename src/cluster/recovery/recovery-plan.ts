@@ -1,9 +1,9 @@
 import { settingOf, step, thisStep } from '../../kit/next-step.ts'
 import { giveUpAdvice } from '../failures/last-resort.ts'
+import type { EtcdMember } from '../machines/join-plan.ts'
 import { nodeOfMember } from '../state/etcd-member.ts'
 import type { ClusterNode } from '../state/nodes.ts'
 import { quorumOf } from '../state/quorum.ts'
-import type { EtcdMember } from './join-plan.ts'
 
 interface Member extends Omit<EtcdMember, 'id'> {
   /** Something accepts connections on its peer port. */

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { type Inspected, recoveryPlan, type Survey } from '../../../src/cluster/machines/recovery-plan.ts'
+import { type Inspected, recoveryPlan, type Survey } from '../../../src/cluster/recovery/recovery-plan.ts'
 import type { ClusterNode } from '../../../src/cluster/state/nodes.ts'
 
 const node = (index: number, more = {}) =>
