@@ -2,6 +2,7 @@ import { gzipSync } from 'node:zlib'
 import * as z from 'zod'
 import type { Snapshot } from '../cluster/backup/restore-faults.ts'
 import { S3_FILES, SNAPSHOT_SECONDS } from './backup-scripts.ts'
+import { preparationFor } from './prepare-machine.ts'
 import { pythonFunction } from './python-function.ts'
 import adoptBody from './scripts/adopt-restored.sh'
 import backupFiles from './scripts/backup-files.py'
@@ -40,6 +41,7 @@ export const restoreSnapshot = (options: {
     {
       NODES: identities([options.node]),
       CONFIG: options.config,
+      ...preparationFor(options.config),
       TOKEN_PARAMETER: options.tokenParameter,
       REGISTRIES_PARAMETER: options.registriesParameter,
       SHA256: options.sha256,
