@@ -4,6 +4,7 @@ import { readSecret } from '../../src/aws/parameters.ts'
 import { restoredSettings } from '../../src/cluster/backup/restored-settings.ts'
 import { snapshotContent } from '../../src/cluster/backup/snapshot-content.ts'
 import { describeError } from '../../src/kit/errors.ts'
+import { restoreSnapshot } from '../../src/nodes/restore-scripts.ts'
 import { clusterPhases, restorePhases } from '../../src/phases/cluster.ts'
 import { runPhases } from '../../src/phases/context/phase.ts'
 import { recordedCluster } from '../phases/recorded-cluster.ts'
@@ -34,6 +35,7 @@ test('what can’t be restored is refused with its reason, and nothing is create
       { 'rke2-version': 'v1.34', 'service-cidr': '10.9.0.0/16', 'restore-max-age': 60 },
       /v1.35.4.*10.43.0.0.*days old/s,
     ],
+    [{ from: 'base' }, /can’t be combined with from/],
     [{ agents: 2 }, /agents: a restored cluster is isolated/],
     [{ isolate: false }, /can only be restored isolated/],
   ] as const)
@@ -75,4 +77,12 @@ test('a restored cluster has the settings of the original, but not its buckets',
     restoredSettings({ place: '/a', content: snapshotContent([]) }, { settings, registries: '' }, { isolate })
   expect([of(true)['agents'], of(false)['agents'], of(false)['backup-to']]).toEqual([0, 5, undefined])
   expect(of(false)['rke2-server-config']).toEqual({ debug: true })
+})
+
+test('the script of a restore gets every setting that its parts require', () => {
+  const node = { instanceId: 'i-1', name: 's1', privateIp: '10.0.0.1' }
+  const options = { node, config: '', tokenParameter: 't', registriesParameter: '', sha256: 'a' }
+  const { body, settings } = restoreSnapshot(options)
+  const required = body.match(/(?<=^: .*\$\{)\w+(?=:?\?)/gm) ?? []
+  expect(required.filter((name) => !(name in settings))).toEqual(['AWS_SSM_INSTANCE_ID'])
 })

@@ -16,6 +16,8 @@ export function backupFaults(settings: Partial<Settings>): Fault[] {
     .map(([input, other]) => ({ input, message: `it has no effect without ${other}` }))
   const source = settings['restore-from']
   if (!source) return alone
+  if (settings.from)
+    return [{ input: 'restore-from', message: 'it can’t be combined with from: remove one of them' }]
   const isOwn = chosenMachines(settings).machines === 'own'
   return [
     ...alone,
