@@ -55,7 +55,7 @@ export async function killSeries(
   name: keyof ReturnType<typeof seriesOf>,
   wanted: (operation: string, call: number) => boolean,
 ) {
-  const cloud = await startRecordedCloud({ speed: 1000 })
+  const cloud = await startRecordedCloud({ speed: 150 })
   // Recorded machines count those of all clusters as their peers.
   const peers = { started: new Set(['server', 'agent']), ran: [], answers: {} }
   cloud.machines.answers['check-node'] = (command) => nodeAnswer(peers, command)

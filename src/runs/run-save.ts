@@ -23,10 +23,10 @@ export async function runSave(
   inputs: SaveInputs,
   kit: Kit<'saved' | 'image-ids' | 'expires-at'>,
 ): Promise<void> {
-  const { as: name, then, ttl: lifetime } = inputs
+  const { as: name, ttl: lifetime } = inputs
   const { spec, requested } = readRequest(settingsOf(inputs), kit.log)
   const run = async (context: Context) => {
-    const earlier = then === 'delete' ? await findSaveOfDeleted(context, name) : undefined
+    const earlier = inputs.then === 'delete' ? await findSaveOfDeleted(context, name) : undefined
     const save = earlier ?? (await saveCluster(context, { name, lifetime }))
     kit.output('saved', save.id)
     kit.output('image-ids', JSON.stringify(save.images.map(({ id }) => id)))
@@ -34,7 +34,7 @@ export async function runSave(
     context.log.notice(
       `${save.cluster} was saved at ${timeTag(save.savedAt)}: start copies with ${settingOf('from', name)}, until ${timeTag(save.expiresAt)}`,
     )
-    if (then === 'start') await resumeOriginal(context, save)
+    if (inputs.then === 'start') await resumeOriginal(context, save)
     else await teardown({ ...context, cluster: spec.clusterName, timeout: spec.timeout })
   }
   await withClusterLease(spec, kit, async (opened) =>
