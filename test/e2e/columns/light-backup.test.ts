@@ -41,7 +41,8 @@ test('a backup is proven in an isolated cluster, and its bare snapshot replaces 
     'us-west-2',
   )
   await act('cluster', 'prod', { ...SMALL, 'cluster-cidr': '10.50.0.0/16' })
-  await onNode(cloud, 'prod-server-1', `${KUBECTL} create secret generic shop --from-literal=a=b`)
+  const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'shop' }, data: { a: btoa('b') } }
+  await onNode(cloud, 'prod-server-1', `echo '${JSON.stringify(secret)}' | ${KUBECTL} apply -f -`)
   await act('backup', 'prod', { 'backup-to': 's3://acme', 'backup-every': '1m' })
   const [first = '', record = ''] = await bucket.keys('prod/')
   const token = await onNode(cloud, 'prod-server-1', 'cat /var/lib/rancher/rke2/server/token')
