@@ -61,6 +61,15 @@ function clusterOn(cloud: BenchCloud, dist: string, reportPath: string) {
       const [server = ''] = await names('server')
       return onNode(account, server, `printf %s ${quote(JSON.stringify(input))} | ${KUBECTL} ${words}`)
     },
+    /** From another server, as the API of a deleted one stops. */
+    async deleteNode(node: string) {
+      const server = (await names('server')).find((name) => name !== node) ?? ''
+      const command = `${KUBECTL} delete node ${node} --ignore-not-found --timeout=90s`
+      // If it has led etcd, kubectl's wait fails in the election.
+      await onNode(account, server, `${command} || ${command}`)
+    },
+    reinstall: (node: string) =>
+      onNode(account, node, '/usr/local/bin/rke2-uninstall.sh && rm -rf /etc/rancher /var/lib/rke2-action'),
     async terminate(node: string) {
       const id = (await machines(account))[node] ?? ''
       await ec2(account).send(new TerminateInstancesCommand({ InstanceIds: [id] }))

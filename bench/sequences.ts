@@ -124,13 +124,8 @@ async function operationsOf({ cluster, state }: Life, random: () => number): Pro
       ? { ...upgrade(`upgrade to ${version}`, { 'rke2-version': version }), changes: { version } }
       : upgrade('restart', { restart: 'true' }),
     repair(`the end of ${victim}`, () => cluster.terminate(victim)),
-    // The API that deletes its own server may not answer any more.
-    repair(`kubectl delete node ${victim}`, () =>
-      cluster.kubectl(`delete node ${victim} --timeout=15s || true`),
-    ),
-    repair(`a reinstall of ${victim}`, () =>
-      cluster.shell(victim, '/usr/local/bin/rke2-uninstall.sh', 'rm -rf /etc/rancher /var/lib/rke2-action'),
-    ),
+    repair(`kubectl delete node ${victim}`, () => cluster.deleteNode(victim)),
+    repair(`a reinstall of ${victim}`, () => cluster.reinstall(victim)),
   ]
 }
 
@@ -144,7 +139,11 @@ async function perform(
   const { child, ended } = cluster.start(action, { timeout: '3m', ...checks, ...inputs })
   let lines = 0
   child.stdout?.on('data', (text: Buffer) => {
-    lines += text.toString().split('\n').length - 1
+    // How many lines say what it waits for depends on the load.
+    lines += text
+      .toString()
+      .split('\n')
+      .filter((line) => line && !line.includes('…')).length
     if (kill && lines >= kill.line) setTimeout(() => child.kill('SIGKILL'), kill.delayMs)
   })
   const end = await ended

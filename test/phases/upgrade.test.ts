@@ -6,6 +6,7 @@ import { describeError, UserError } from '../../src/kit/errors.ts'
 import { silentLog } from '../../src/kit/log.ts'
 import type { NodeAddress, NodeRunner, Script } from '../../src/nodes/node-runner.ts'
 import type { Context } from '../../src/phases/context/context.ts'
+import { withRunningVersions } from '../../src/phases/context/running-versions.ts'
 import { prepareUpgrade, type Upgrade, upgradeNodes } from '../../src/phases/upgrade/upgrade-nodes.ts'
 import { readSpec } from '../../src/runs/read-spec.ts'
 
@@ -188,4 +189,14 @@ test('a cancelled upgrade finishes its node, and stops between two', async () =>
   expect(error).toMatch(
     /^Cancelled \(SIGINT\)\. The upgrade has stopped between two nodes: .*a-server-2 runs v1\.36/,
   )
+})
+
+test('a machine that joins again gets the version of the servers, not the one that it was launched with', async () => {
+  const launched = (nodes: ClusterNode[]) => nodes.map((node) => ({ ...node, rke2Version: OLD }))
+  const context = await withRunningVersions({
+    nodes: async () => ({ servers: launched(servers), agents: launched(agents) }),
+    runner: { run: async () => [{ ok: true, answer: { 'a-server-2': NEW, 'a-server-3': NEW } }] },
+  })
+  const found = await context.nodes()
+  expect([found.servers[0]?.rke2Version, found.agents[0]?.rke2Version]).toEqual([NEW, NEW])
 })

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import type { ClusterNode } from '../../cluster/state/nodes.ts'
+import { compareVersions } from '../../cluster/values/compare-versions.ts'
 import type { Script } from '../../nodes/node-runner.ts'
 import body from '../../nodes/scripts/server-versions.sh'
 import type { Context } from './context.ts'
@@ -17,7 +18,8 @@ const serverVersions: Script<z.output<typeof answer>> = {
 
 /**
  * Returns a context whose servers have the version that runs on them. Their tags have the one that they were launched with, and RKE2 may have
- * been upgraded since. While no API answers, the tags count.
+ * been upgraded since. Agents, and servers without a Node, have that of the oldest server, which a repair installs there.
+ * While no API answers, the tags count.
  */
 export async function withRunningVersions<Reach extends Pick<Context, 'nodes' | 'runner'>>(
   context: Reach,
@@ -28,15 +30,16 @@ export async function withRunningVersions<Reach extends Pick<Context, 'nodes' | 
   // A machine that has not registered yet refuses the command.
   const outcomes = await context.runner.run(serverVersions, running).catch(() => [])
   const [versions = {}] = outcomes.flatMap((outcome) => (outcome.ok ? [outcome.answer] : []))
+  const [oldest] = Object.values(versions).filter(Boolean).toSorted(compareVersions)
   const withVersion = (node: ClusterNode) => ({
     ...node,
-    rke2Version: versions[node.name] || node.rke2Version,
+    rke2Version: versions[node.name] || oldest || node.rke2Version,
   })
   return {
     ...context,
     nodes: async () => {
       const nodes = await context.nodes()
-      return { ...nodes, servers: nodes.servers.map(withVersion) }
+      return { ...nodes, servers: nodes.servers.map(withVersion), agents: nodes.agents.map(withVersion) }
     },
   }
 }

@@ -86,7 +86,7 @@ export async function deleteNodesByName(
 }
 
 /** Runs a script on a server for batches of Node names, and retries while its API server isn't ready. */
-export function runForNames<Answer extends { missing: string }>(
+function runForNames<Answer extends { missing: string }>(
   context: Context,
   nodeNames: readonly string[],
   {

@@ -67,3 +67,24 @@ test(
     ),
   480_000,
 )
+
+test(
+  'after an upgrade, up repairs a deleted Node and reinstalled machines with the new version; then the loss of the leader loses no write',
+  () =>
+    withLiveCluster({ dist, inputs: { servers: 3, agents: 1, 'rke2-version': OLD } }, async (cluster) => {
+      const inputs = { checks: 'etcd, nodes', timeout: '2m' }
+      await cluster.run('upgrade', { ...inputs, 'rke2-version': NEW })
+      await cluster.reinstall('bench-agent-1')
+      await cluster.deleteNode('bench-server-1')
+      expect(await logOf(cluster, 'cluster', inputs)).toContain('bench-server-1 was removed from etcd')
+      expect(await cluster.kubectl('get nodes')).not.toContain(OLD)
+      await cluster.reinstall('bench-server-2')
+      await cluster.run('cluster', { ...inputs, drills: 'lose-leader' })
+      expect(cluster.report().findings.at(-1)?.figures).toContainEqual({
+        name: 'accepted writes lost',
+        value: 0,
+        unit: 'count',
+      })
+    }),
+  480_000,
+)
