@@ -4,11 +4,10 @@ import type { ClusterNode } from '../cluster/state/nodes.ts'
 import { type Course, whileWriting } from '../drills/while-writing.ts'
 import type { Kit } from '../kit/define-action.ts'
 import { firstLineOf } from '../kit/errors.ts'
-import { withoutDefaults } from '../kit/inputs.ts'
 import type { Context } from '../phases/context/context.ts'
 import type { Report } from '../report/report.ts'
 import { publishFiles, type ReportOutput, type ReportPaths } from './publish-report.ts'
-import { type TrafficInputs, trafficOptions } from './traffic-inputs.ts'
+import { type TrafficInputs, trafficOptions, writeGapOfChange } from './traffic-inputs.ts'
 import { measuredFinding, reportOf } from './verify-cluster.ts'
 
 interface Change {
@@ -43,9 +42,7 @@ export async function measureChange(
     dnsName: '',
     addresses: staying.map((one) => one.privateIp),
   }
-  // The API of a single server is down while it restarts.
-  const hasLimit = staying.length > 1 || 'longest-write-gap' in withoutDefaults(inputs)
-  const limits = { ...options.limits, writeGap: hasLimit ? inputs['longest-write-gap'] * 1000 : undefined }
+  const limits = { ...options.limits, writeGap: writeGapOfChange(inputs, staying.length) }
   const course: Course = { events: [] }
   const startedAt = context.clock.now()
   const report = async (verdict: Verdict) => {

@@ -23,14 +23,16 @@ const probeUrl = z
   })
   .transform(({ href }) => href)
 
+export const WRITE_GAP_SECONDS = 20
 const PROBE_GAP_SECONDS = 20
 
 /** Inputs of every action that measures what users notice: during drills, an upgrade, or a change of size. */
 export const trafficInputs = {
   'longest-write-gap': duration
-    .prefault('20s')
+    // Not in action.yml: GitHub passes a default as if the user had set it.
+    .optional()
     .describe(
-      'The longest time that writes to the API may fail during a drill, upgrade or scale. The default does not apply to upgrade and scale with a single server.',
+      `The longest time that writes to the API may fail during a drill, upgrade or scale. Default: ${WRITE_GAP_SECONDS}s; none for upgrade and scale with a single server.`,
     ),
   'max-write-latency': milliseconds
     .optional()
@@ -66,6 +68,12 @@ export function trafficFaults(given: Partial<TrafficInputs>, measures: boolean):
           'needs probe, the URL of your application',
         )),
   ]
+}
+
+/** The limit of the write gap during an upgrade or a change of size, in ms. The API of a single server is down while it restarts. */
+export function writeGapOfChange(given: TrafficInputs, servers: number): number | undefined {
+  const seconds = given['longest-write-gap'] ?? (servers > 1 ? WRITE_GAP_SECONDS : undefined)
+  return seconds && seconds * 1000
 }
 
 export interface TrafficOptions {

@@ -12,7 +12,7 @@ import { choice, durationOrNone, list } from '../cluster/values/values.ts'
 import { DRILL_NAMES, NEEDS_PEERS } from '../drills/all-drills.ts'
 import { step } from '../kit/next-step.ts'
 import { reportFile } from '../report/report-file.ts'
-import { trafficInputs, trafficOptions } from './traffic-inputs.ts'
+import { trafficInputs, trafficOptions, WRITE_GAP_SECONDS } from './traffic-inputs.ts'
 import type { VerifyOptions } from './verify-cluster.ts'
 
 const oneOf = (names: readonly string[], kind: string) => (item: string) =>
@@ -160,7 +160,7 @@ export function verifyOptions(
     knownFailures: given['known-failures'],
     drills: given.drills,
     settleTime: given['settle-time'],
-    longestWriteGap: given['longest-write-gap'],
+    longestWriteGap: given['longest-write-gap'] ?? WRITE_GAP_SECONDS,
     conformance: { mode: given.conformance ?? 'smoke', directory: join(dirname(report), 'conformance') },
     connectivityTest: {
       mode: given['connectivity-test'] ?? 'smoke',

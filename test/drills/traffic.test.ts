@@ -15,10 +15,12 @@ import { keepProbe, requestLog, startProbe } from '../../src/drills/probe-script
 import { parseInputs } from '../../src/kit/inputs.ts'
 import { conclusionOf } from '../../src/report/conclusion.ts'
 import { curvesOf, parseRequestLog } from '../../src/report/traffic.ts'
+import { writeGapOfChange } from '../../src/runs/traffic-inputs.ts'
 import { verifyWith } from '../../src/runs/verify-cluster.ts'
 import { verifyOptions } from '../../src/runs/verify-inputs.ts'
 import { healthy, packedLog } from '../checks/a-context.ts'
 import { runScript } from '../checks/run-script.ts'
+import { actionOf } from '../workflows/workflow-files.ts'
 import { figureOf, poweredCluster } from './powered-cluster.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'traffic-'))
@@ -99,6 +101,19 @@ test.each([
   [{ probe: 'http://shop/' }, 'probe: only applies during drills', verifyHa],
 ])('%j is refused', (given, message, action) => {
   expect(() => parseInputs(action.inputs, { 'cluster-name': 'a', ...given })).toThrow(message)
+})
+
+test.each([
+  [1, {}, undefined],
+  [1, { 'longest-write-gap': '20s' }, 20_000],
+  [3, {}, 20_000],
+])('the write gap of a change with %i servers and %j, as GitHub passes inputs', (servers, set, limit) => {
+  const defaults = Object.entries(actionOf('actions/scale/action.yml').inputs).map(([name, input]) => [
+    name,
+    String(input.default ?? ''),
+  ])
+  const given = parseInputs(scale.inputs, { ...Object.fromEntries(defaults), 'cluster-name': 'a', ...set })
+  expect(writeGapOfChange(given, servers)).toBe(limit)
 })
 
 test.each([

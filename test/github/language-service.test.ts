@@ -35,6 +35,7 @@ const OTHERS: Readonly<Record<string, Readonly<Record<string, boolean>>>> = {
     'aws-region': true,
     'role-to-assume': false,
     'role-duration-seconds': false,
+    'unset-current-credentials': false,
   },
 }
 
