@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
+import { loadTypeScript } from '../bin/load-typescript.mjs'
 import { root } from '../bin/set-up.mjs'
-import { loadTypeScript } from './load-typescript.mjs'
 
 export const title = 'the SSM agent: message to final reply; 50 commands on 50 recorded machines'
 

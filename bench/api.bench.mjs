@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
+import { loadTypeScript } from '../bin/load-typescript.mjs'
 import { root } from '../bin/set-up.mjs'
-import { loadTypeScript } from './load-typescript.mjs'
 
 export const title = 'the API of a cluster through a port session, as the next steps of its job use it'
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
+import { loadTypeScript } from '../bin/load-typescript.mjs'
 import { root } from '../bin/set-up.mjs'
-import { loadTypeScript } from './load-typescript.mjs'
 
 export const title =
   'a backup of 10,000 objects restored and proven; bad backups; backups and restores that are killed'

@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util'
-import { loadTypeScript } from './load-typescript.mjs'
+import { loadTypeScript } from '../bin/load-typescript.mjs'
 
 export const title = 'verify-ha on recorded clusters with one or two faults, and on healthy ones'
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
+import { loadTypeScript } from '../bin/load-typescript.mjs'
 import { root } from '../bin/set-up.mjs'
-import { loadTypeScript } from './load-typescript.mjs'
 
 export const title =
   'API calls by operation and memory of the root action for 3 servers and 10, 100, 1,000 agents; with --seeds, random changes of a running cluster'

@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util'
-import { loadTypeScript } from './load-typescript.mjs'
+import { loadTypeScript } from '../bin/load-typescript.mjs'
 
 export const title = 'three servers started together at real speed, until each is READY; needs root'
 

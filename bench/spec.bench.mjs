@@ -1,4 +1,4 @@
-import { loadTypeScript } from './load-typescript.mjs'
+import { loadTypeScript } from '../bin/load-typescript.mjs'
 
 export const title = 'settings of 7 servers and 1,000 agents in 20 groups, validated and rendered'
 

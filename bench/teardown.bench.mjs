@@ -1,6 +1,6 @@
 import { join } from 'node:path'
+import { loadTypeScript } from '../bin/load-typescript.mjs'
 import { root } from '../bin/set-up.mjs'
-import { loadTypeScript } from './load-typescript.mjs'
 
 export const title =
   "teardown of a 3+3 cluster with everything attached: calls by operation, and time at AWS's own delays (minutes)"

@@ -1,7 +1,6 @@
-import { findBinaries } from '../local-cloud/src/tools/kubernetes/find-binaries.ts'
 import { createSandbox, type SandboxNode, until } from '../local-cloud/test/contract/rke2/sandbox.ts'
+import { findKubernetes } from '../local-cloud/test/contract/upstream-kubernetes.ts'
 
-const RELEASE = 'v1.35.4+rke2r1'
 const FIRST = '172.31.0.11'
 const PING = `curl -sk -m 1 https://${FIRST}:9345/ping || true`
 const LIMIT_SECONDS = 240
@@ -21,9 +20,9 @@ async function readyAt(node: SandboxNode, started: number): Promise<number> {
  * @throws Error if the programs of upstream Kubernetes are not on this machine
  */
 export async function timeThreeServers(controlPlane: 'light' | 'upstream'): Promise<number[]> {
-  const kubernetes = controlPlane === 'upstream' ? findBinaries(RELEASE)?.directory : undefined
+  const kubernetes = controlPlane === 'upstream' ? findKubernetes() : undefined
   if (controlPlane === 'upstream' && kubernetes === undefined)
-    throw new Error('no upstream Kubernetes on this machine: npm run build:kubernetes')
+    throw new Error('no upstream Kubernetes on this machine: npm test -- kubernetes')
   const sandbox = await createSandbox(kubernetes, 1)
   try {
     const first = await sandbox.node('n1', FIRST)

@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util'
-import { loadTypeScript } from './load-typescript.mjs'
+import { loadTypeScript } from '../bin/load-typescript.mjs'
 
 export const title =
   'the critical path to kubectl on a cluster of 3 + 3 on AWS, from documented and measured delays, or of your own cluster: --report ha-report.json'

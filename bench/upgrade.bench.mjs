@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
+import { loadTypeScript } from '../bin/load-typescript.mjs'
 import { root } from '../bin/set-up.mjs'
-import { loadTypeScript } from './load-typescript.mjs'
 
 export const title =
   'an upgrade of 3 + 3 nodes: what users of the API and of an application notice; with --sabotage, where it stops'

@@ -11,9 +11,10 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { aptGet, cache, ensureDebianPackage, has, run, say } from './set-up.mjs'
+import { loadTypeScript } from './load-typescript.mjs'
+import { aptGet, cache, ensureDebianPackage, run, say } from './set-up.mjs'
 
-// What tests with genuine parts need, from registries and once into the cache: Kubernetes' programs from Go modules;
+// What tests with genuine parts need, from registries and once into the cache: Kubernetes' programs from conda-forge;
 // containerd, runc and a static busybox as Debian or Ubuntu packages them, unpacked and not installed.
 
 const PACKAGES = {
@@ -62,18 +63,10 @@ function containerParts() {
   ensureDebianPackage('zstd', 'zstd')
 }
 
-/** Where some version of them lies, with its kubelet. */
-function kubernetesIsThere() {
-  const versions = join(cache, 'kubernetes')
-  return (
-    existsSync(versions) && readdirSync(versions).some((name) => existsSync(join(versions, name, 'kubelet')))
-  )
-}
-
-function kubernetes() {
-  if (kubernetesIsThere()) return
-  if (!has('go')) throw new Error('building Kubernetes needs Go ≥ 1.25: https://go.dev/dl')
-  run('nice', ['-n', '19', process.execPath, 'dist/local-cloud/index.js', 'build-kubernetes', '--kubelet'])
+async function kubernetes() {
+  ensureDebianPackage('zstd', 'zstd')
+  const { ensureKubernetes } = await loadTypeScript('local-cloud/test/contract/upstream-kubernetes.ts')
+  await ensureKubernetes(say)
 }
 
 const parts = {
@@ -82,7 +75,7 @@ const parts = {
 }
 for (const [name, get] of Object.entries(parts)) {
   try {
-    get()
+    await get()
     say(`${name}: in ${cache}`)
   } catch (error) {
     // Not red: a contributor's machine may lack what it takes. Never silent: the tests say so in their names as well.

@@ -13,6 +13,17 @@ const LINGERING_SECONDS = 30
 /** Enough for what was expected and what came. */
 const REASON_LINES = 6
 
+/**
+ * Each test file gets its own copy of all modules, so code that V8 optimizes early is thrown away before that pays off. Later releases of
+ * Node optimize later by themselves, and may not have the last flag. Workers inherit them.
+ */
+const V8_FLAGS = [
+  '--min-semi-space-size=32',
+  '--max-semi-space-size=32',
+  '--single-threaded-gc',
+  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=1500000'] : []),
+]
+
 const groups = new Set()
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
   process.on(signal, () => {
@@ -38,6 +49,7 @@ export async function runJest(project, scratch, options) {
   const child = spawn(
     process.execPath,
     [
+      ...V8_FLAGS,
       '--experimental-vm-modules',
       '--disable-warning=ExperimentalWarning',
       'node_modules/jest/bin/jest.js',

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import { loadTypeScript } from '../bench/load-typescript.mjs'
+import { loadTypeScript } from './load-typescript.mjs'
 import { ensureDebianPackage, ensurePackages, requireNode, root } from './set-up.mjs'
 
 const HELP = `npm run upstream -- RELEASE... [--json | --update]

@@ -21,7 +21,7 @@ jobs:
       matrix:
         stage: ['', light] # the first is all that `npm test` runs by itself
     runs-on: ubuntu-24.04
-    timeout-minutes: 50 # the first run also builds Kubernetes
+    timeout-minutes: 50
     permissions:
       contents: read
     steps:
@@ -43,7 +43,7 @@ jobs:
           path: |
             ~/.cache/rke2-action
             ~/.npm
-          key: tools-${{ runner.os }}-${{ hashFiles('package-lock.json', 'bin/tools.mjs', 'bin/genuine-parts.mjs', 'local-cloud/src/tools/**/*.ts') }}
+          key: tools-${{ runner.os }}-${{ hashFiles('package-lock.json', 'bin/tools.mjs', 'bin/genuine-parts.mjs', 'local-cloud/test/contract/upstream-kubernetes.ts', 'local-cloud/src/tools/**/*.ts') }}
           restore-keys: tools-${{ runner.os }}-
       - run: bash .ci/run ${STAGE:+"$STAGE"}
         env:

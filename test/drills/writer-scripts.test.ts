@@ -108,7 +108,10 @@ esac`
 const holder = { by: 'https://github.example/acme/shop/actions/runs/7', process: 'b/1/2/3' }
 const find = async () => (await runScript(findDrill(), {}, home)).answer
 
-const PATIENCE_MS = 20_000
+const PATIENCE_MS = 60_000
+
+/** On a busy machine the usual timeouts would let no request through. */
+const patient = (script) => ({ ...script, settings: { ...script.settings, REQUEST_TIMEOUT: '20' } })
 
 /** The first correct answer, or the last one within {@link PATIENCE_MS}. */
 async function eventually<T>(ask: () => Promise<T>, isRight: (answer: T) => boolean): Promise<T> {
@@ -135,7 +138,7 @@ test('a drill writes and reads with the admin’s certificate until it is stoppe
   const start = async (run: string) =>
     (
       await runScript(
-        startWriter({ run, holder, address: '127.0.0.78', balancer }),
+        patient(startWriter({ run, holder, address: '127.0.0.78', balancer })),
         { kubectl: kubectl() },
         home,
       )
@@ -148,7 +151,6 @@ test('a drill writes and reads with the admin’s certificate until it is stoppe
       () => summaryOf(0),
       ({ accepted, reads, balancer: through }) => accepted > 1 && reads.accepted > 1 && through.accepted > 1,
     )
-    // On a busy machine some requests time out.
     expect(well.running).toBe(true)
     for (const { accepted } of [well, well.reads, well.balancer]) expect(accepted).toBeGreaterThan(1)
     expect([...requests]).toEqual(
@@ -257,7 +259,7 @@ test('a writer that nobody stops, as after a cancel, deletes its ConfigMap, but 
     response.end(JSON.stringify({ metadata: { uid } }))
   })
   await listen(api, 6443, '127.0.0.78')
-  const { settings, ...script } = startWriter({ run: 'one', holder, address: '127.0.0.78' })
+  const { settings, ...script } = patient(startWriter({ run: 'one', holder, address: '127.0.0.78' }))
   const run = async () => {
     // It is over at once.
     await runScript({ ...script, settings: { ...settings, KEEP: '-1' } }, { kubectl: kubectl() }, home)

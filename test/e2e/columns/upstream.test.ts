@@ -1,12 +1,8 @@
 import { describe } from '@jest/globals'
-import { BUILT } from '../../../local-cloud/src/tools/kubernetes/build-binaries.ts'
-import { findBinaries } from '../../../local-cloud/src/tools/kubernetes/find-binaries.ts'
+import { findKubernetes, NOT_RUN } from '../../../local-cloud/test/contract/upstream-kubernetes.ts'
 import { columnTests } from './column.ts'
 
-const programs = findBinaries(BUILT)
+const programs = findKubernetes()
 
-// Said in the name of what is skipped, so that no report of this run can hide it.
 if (programs) describe("upstream's control plane", () => columnTests('upstream', programs))
-else
-  describe.skip('NOT RUN: no upstream Kubernetes here (npm run build:kubernetes)', () =>
-    columnTests('upstream'))
+else describe.skip(NOT_RUN, () => columnTests('upstream'))

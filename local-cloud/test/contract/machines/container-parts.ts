@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { cacheDirectory } from '../../../src/tools/cache-directory.ts'
 import { ensureEtcd } from '../../../src/tools/etcd.ts'
-import { cachedPath, cachedVersions } from '../../../src/tools/kubernetes/cached-binaries.ts'
+import { findKubernetes } from '../upstream-kubernetes.ts'
 
 /** Genuine programs that `node bin/genuine-parts.mjs` has downloaded into the cache. */
 const CONTAINERS = ['containerd', 'containerd-shim-runc-v2', 'ctr', 'runc', 'busybox'] as const
@@ -21,13 +21,12 @@ const PARTS = ['etcd', ...CONTAINERS, ...KUBERNETES] as const
 type Part = (typeof PARTS)[number]
 
 const directory = cacheDirectory('container-parts')
+const kubernetes = findKubernetes()
 
-/** Uses the newest version of Kubernetes that includes a kubelet. */
 function pathOf(part: Part): string {
   if (part === 'etcd') return ensureEtcd(() => undefined).etcd
   if (CONTAINERS.some((one) => one === part)) return join(directory, part)
-  const versions = cachedVersions().map((version) => cachedPath(version))
-  return join(versions.find((path) => existsSync(join(path, 'kubelet'))) ?? '', part)
+  return join(kubernetes?.directory ?? '', part)
 }
 
 const isPart = (name: string): name is Part => (PARTS as readonly string[]).includes(name)

@@ -1,17 +1,13 @@
 import { afterAll, beforeAll, describe } from '@jest/globals'
-import { findBinaries } from '../../../src/tools/kubernetes/find-binaries.ts'
+import { findKubernetes, NOT_RUN } from '../upstream-kubernetes.ts'
 import { answerRows } from './genuine/answer-rows.ts'
 import { type Cluster, startCluster } from './genuine/cluster.ts'
 import { objectRows } from './genuine/object-rows.ts'
 import { quorumRows } from './genuine/quorum-rows.ts'
 import { startRows } from './genuine/start-rows.ts'
 
-const found = findBinaries('v1.35.4+rke2r1')
-// The reason is in the name of the skipped tests, so that every report shows it.
-const upstream = found
-  ? describe
-  : (_: string, work: () => void) =>
-      describe.skip('NOT RUN: no upstream Kubernetes here (npm run build:kubernetes)', work)
+const found = findKubernetes()
+const upstream = found ? describe : (_: string, work: () => void) => describe.skip(NOT_RUN, work)
 
 // The rows of genuine.test.ts that involve the control plane, with upstream's. The others test RKE2's files, commands and
 // processes, which are the same for both. All 68 have passed.
@@ -19,7 +15,7 @@ upstream("what was seen on a genuine RKE2, seen on the stand-in with upstream's 
   const cluster = {} as Cluster
 
   beforeAll(async () => {
-    Object.assign(cluster, await startCluster(found?.directory))
+    Object.assign(cluster, await startCluster(found))
   }, 300_000)
   afterAll(() => cluster.sandbox?.destroy())
 

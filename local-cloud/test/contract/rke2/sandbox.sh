@@ -39,7 +39,7 @@ case $role in
       ln -s "$etcd" /opt/local-cloud/etcd
       ln -s "$etcdctl" /opt/local-cloud/etcdctl
       mkdir /opt/local-cloud/kubernetes
-      [ -z "$kubernetes" ] || ln -s "$kubernetes" /opt/local-cloud/kubernetes/v1.35
+      [ -z "$kubernetes" ] || ln -s "$kubernetes" /opt/local-cloud/kubernetes/"$MINOR"
       printf "%s" "$settings" >/opt/local-cloud/settings.json
       mkdir -p /etc/rancher/rke2 /run/bin
       printf "#!/bin/sh\necho ready >/run/ready\n" >/run/bin/systemd-notify

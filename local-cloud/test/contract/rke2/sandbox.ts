@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path'
 import { build } from 'esbuild'
 import { buildArtifacts } from '../../../src/rke2/artifacts.ts'
 import { ensureEtcd } from '../../../src/tools/etcd.ts'
+import { type KubernetesBinaries, minorOf } from '../../../src/tools/kubernetes/binaries.ts'
 import { ensureKubernetesClients } from '../../../src/tools/kubernetes-clients.ts'
 
 // Relative to the root of the repository, because benchmarks bundle this file elsewhere.
@@ -29,8 +30,8 @@ export interface Sandbox {
   destroy(): void
 }
 
-/** Needs root: namespaces, a bridge, veth pairs. `kubernetes` is a directory with the upstream programs; default: the light engine. */
-export async function createSandbox(kubernetes?: string, speed = 20): Promise<Sandbox> {
+/** Needs root: namespaces, a bridge, veth pairs. `kubernetes` has the upstream programs; default: the light engine. */
+export async function createSandbox(kubernetes?: KubernetesBinaries, speed = 20): Promise<Sandbox> {
   const directory = mkdtempSync(join(tmpdir(), 'rke2-sandbox-'))
   const program = join(directory, 'rke2.js')
   await build({
@@ -49,7 +50,8 @@ export async function createSandbox(kubernetes?: string, speed = 20): Promise<Sa
   const charts = join(directory, 'charts')
   cpSync(CHARTS, charts, { recursive: true })
   const release = join(directory, 'release')
-  await buildArtifacts({ version: 'v1.35.4+rke2r1', directory: release, program, charts, arch: 'amd64' })
+  const version = `${kubernetes?.version ?? 'v1.35.4'}+rke2r1`
+  await buildArtifacts({ version, directory: release, program, charts, arch: 'amd64' })
   const settings = { speed, controlPlane: kubernetes === undefined ? 'light' : 'upstream' }
   const { helm } = ensureKubernetesClients(() => undefined)
   const { etcd, etcdctl } = ensureEtcd(() => undefined)
@@ -64,7 +66,7 @@ export async function createSandbox(kubernetes?: string, speed = 20): Promise<Sa
         ETCD: etcd,
         ETCDCTL: etcdctl,
         SETTINGS: JSON.stringify(settings),
-        ...(kubernetes === undefined ? {} : { KUBERNETES: kubernetes }),
+        ...(kubernetes && { KUBERNETES: kubernetes.directory, MINOR: minorOf(kubernetes.version) }),
       },
     })
     children.push(child)

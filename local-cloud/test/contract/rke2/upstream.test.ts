@@ -1,15 +1,10 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals'
 import killall from '../../../src/rke2/artifacts/rke2-killall.sh'
-import { findBinaries } from '../../../src/tools/kubernetes/find-binaries.ts'
+import { findKubernetes, NOT_RUN } from '../upstream-kubernetes.ts'
 import { createSandbox, type Sandbox, type SandboxNode, until } from './sandbox.ts'
 
-const RELEASE = 'v1.35.4+rke2r1'
-const found = findBinaries(RELEASE)
-// The reason is in the name of the skipped tests, so that every report shows it.
-const upstream = found
-  ? describe
-  : (_: string, work: () => void) =>
-      describe.skip('NOT RUN: no upstream Kubernetes here (npm run build:kubernetes)', work)
+const found = findKubernetes()
+const upstream = found ? describe : (_: string, work: () => void) => describe.skip(NOT_RUN, work)
 
 const TLS = '/var/lib/rancher/rke2/server/tls'
 const AGENT = '/var/lib/rancher/rke2/agent'
@@ -44,7 +39,7 @@ upstream("upstream's control plane", () => {
   }
 
   beforeAll(async () => {
-    sandbox = await createSandbox(found?.directory)
+    sandbox = await createSandbox(found)
     first = await sandbox.node('n1', '172.31.0.11')
     first.start(
       'server',

@@ -66,7 +66,8 @@ test('it uses AWS JSON 1.1, registers with its instance identity, and makes all 
   }
 })
 
-test('it listens for sessions on a separate channel, and works without it', () => {
+test('it listens for sessions on a separate channel, and works without it', async () => {
+  await hypervisor.service.until(() => hypervisor.service.channels.length > 0)
   const [{ path, headers } = { path: '', headers: {} }] = hypervisor.service.channels
   expect(path).toBe(`/v1/control-channel/${INSTANCE}`)
   expect(headers.authorization).toMatch(/Credential=ASIALOCALCLOUD000000\/\d{8}\/eu-west-1\/ssmmessages\//)

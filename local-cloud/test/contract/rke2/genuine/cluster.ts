@@ -1,3 +1,4 @@
+import type { KubernetesBinaries } from '../../../../src/tools/kubernetes/binaries.ts'
 import { condition, type Item, isUp, type Member, members, nodeNamed, nodesSeenBy } from '../requests.ts'
 import { createSandbox, type Sandbox, type SandboxNode, until } from '../sandbox.ts'
 
@@ -49,9 +50,9 @@ done`
 
 /**
  * Starts the cluster. The other nodes start as soon as the first server has its token and port 9345. `sandbox.destroy()` deletes it.
- * @param kubernetes directory with the upstream programs; default: the light engine
+ * @param kubernetes the upstream programs; default: the light engine
  */
-export async function startCluster(kubernetes?: string): Promise<Cluster> {
+export async function startCluster(kubernetes?: KubernetesBinaries): Promise<Cluster> {
   const sandbox = await createSandbox(kubernetes)
   try {
     return await startIn(sandbox)

@@ -1,13 +1,13 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { build } from 'esbuild'
-import { root } from '../bin/set-up.mjs'
+import { root } from './set-up.mjs'
 
 /** Imports a TypeScript file of this repository with all that it imports. */
 export async function loadTypeScript(entry) {
   // Inside the repository, where its packages are found.
   mkdirSync(join(root, 'build'), { recursive: true })
-  const directory = mkdtempSync(join(root, 'build/bench-'))
+  const directory = mkdtempSync(join(root, 'build/loaded-'))
   const file = join(directory, 'entry.mjs')
   try {
     await build({
