@@ -64,7 +64,7 @@ const badBackups = (good: Buffer, kinds: object): readonly BadBackup[] => [
   [/is truncated/, { snapshot: good.subarray(0, good.length >> 1) }],
   [/is empty/, { snapshot: Buffer.alloc(0) }],
   [/checksum does not match/, { snapshot: Buffer.from(good).fill('damage', 20_000, 20_006) }],
-  [/token does not fit/, { inputs: TOKEN }],
+  [/token does not match/, { inputs: TOKEN }],
   [/encrypted with a key that is not/, { record: { sealed: btoa('x'.repeat(90)) } }],
   [/RKE2 has no downgrade/, { inputs: { 'rke2-version': 'v1.33' } }],
   [/not in 10.99.0.0\/16/, { inputs: { 'service-cidr': '10.99.0.0/16' } }],

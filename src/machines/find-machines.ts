@@ -1,4 +1,5 @@
 import type { AwsClients } from '../aws/clients.ts'
+import { isOwnMachine } from '../cluster/state/instance-id.ts'
 import type { ClusterNode } from '../cluster/state/nodes.ts'
 import { ec2Machines } from './ec2.ts'
 import type { MachineSource } from './machine-source.ts'
@@ -10,6 +11,5 @@ export async function findMachines(aws: AwsClients, cluster: string): Promise<Cl
   return instances.length ? instances : ownMachines.find(aws, cluster)
 }
 
-/** The source of a machine. Outside of EC2 its id begins with `mi-`. */
-export const sourceOf = ({ instanceId }: Pick<ClusterNode, 'instanceId'>): MachineSource =>
-  instanceId.startsWith('mi-') ? ownMachines : ec2Machines
+export const sourceOf = (node: Pick<ClusterNode, 'instanceId'>): MachineSource =>
+  isOwnMachine(node) ? ownMachines : ec2Machines

@@ -1,6 +1,7 @@
 import type { AwsClients } from '../aws/clients.ts'
 import { findManagedMachines, type OwnMachine } from '../aws/hybrid-nodes.ts'
 import { instancesById, instancesWithTags, type TaggedInstance } from '../aws/instances.ts'
+import { isOwnMachine } from '../cluster/state/instance-id.ts'
 import type { ClusterNode } from '../cluster/state/nodes.ts'
 import { tagKeys } from '../cluster/state/tags.ts'
 import { UserError } from '../kit/errors.ts'
@@ -8,8 +9,8 @@ import type { MachineSelection } from './selection.ts'
 
 /** The selected machines, with their names in AWS. Their roles are unknown until the machines are queried. */
 export async function findSelected(aws: AwsClients, { ids, tags }: MachineSelection): Promise<ClusterNode[]> {
-  const own = ids.filter((id) => id.startsWith('mi-'))
-  const inEc2 = ids.filter((id) => !id.startsWith('mi-'))
+  const own = ids.filter((instanceId) => isOwnMachine({ instanceId }))
+  const inEc2 = ids.filter((id) => !own.includes(id))
   const [instances, machines] = await Promise.all([
     tags.length ? instancesWithTags(aws.ec2, tags) : instancesById(aws.ec2, inEc2),
     own.length ? findManagedMachines(aws.ssm, [{ Key: 'InstanceIds', Values: own }]) : [],

@@ -39,7 +39,7 @@ async function endCordons(context: Context): Promise<void> {
 /** Everything up to a working cluster; verify-ha proves that it is highly available. */
 export const clusterPhases: readonly Phase[] = [provisionNodes, bootstrapBeside(startOthers), joinAll]
 
-/** The same for a new cluster from a snapshot. */
+/** Everything up to a working cluster with the data of a snapshot. */
 export const restorePhases = (restore: Restore): readonly Phase[] => [
   provisionNodes,
   restoreFirstServer(restore),

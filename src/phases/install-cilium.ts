@@ -49,8 +49,10 @@ async function applyValues(
   const [config] = answersOf(
     await runner.run(ciliumConfig({ manifest, version: server.rke2Version }), [server]),
   )
-  const changed = changes?.cilium.length ? `: ${changes.cilium.join(', ')}` : ''
-  log.info(config?.changed ? `new Cilium values applied${changed}` : 'Cilium values are up to date')
+  if (!config?.changed) log.info('Cilium values are up to date')
+  else if (changes?.cilium.length) log.info(`new Cilium values applied: ${changes.cilium.join(', ')}`)
+  // A replaced first server gets the same ones again.
+  else log.info('Cilium values applied')
 }
 
 async function awaitRollout(context: Context, server: ClusterNode, machines: number): Promise<number> {

@@ -2,6 +2,7 @@ import { tagHybridNode } from '../aws/hybrid-nodes.ts'
 import { terminateInstances } from '../aws/instances.ts'
 import { tagResources } from '../aws/leftovers.ts'
 import type { Balancer } from '../balancers/balancer.ts'
+import { isOwnMachine } from '../cluster/state/instance-id.ts'
 import type { ClusterNode } from '../cluster/state/nodes.ts'
 import { clusterTags, type Tags, tagKeys } from '../cluster/state/tags.ts'
 import { nodesAre } from '../kit/events.ts'
@@ -45,13 +46,11 @@ export async function removeNode(context: Context, node: ClusterNode, removal: R
     log.info(`${node.name} has left etcd`)
   }
   // A machine of the user's own is forgotten last, as a later run could not find it then. That of an instance which is gone is deleted by name.
-  if (isOwn(node)) await deleteNodesByName(context, [node.name], seed)
+  if (isOwnMachine(node)) await deleteNodesByName(context, [node.name], seed)
   await endMachine(context, node)
-  if (!isOwn(node)) await deleteNodesByName(context, [node.name], seed)
+  if (!isOwnMachine(node)) await deleteNodesByName(context, [node.name], seed)
   log.info(`${node.name} is removed`, nodesAre('deleted', [node]))
 }
-
-const isOwn = ({ instanceId }: ClusterNode) => instanceId.startsWith('mi-')
 
 /** Sets tags on the cluster's own machines, wherever they are. */
 export async function tagMachines(
@@ -59,9 +58,9 @@ export async function tagMachines(
   nodes: readonly ClusterNode[],
   tags: Tags,
 ): Promise<void> {
-  const ids = nodes.filter((node) => !isOwn(node)).map(({ instanceId }) => instanceId)
+  const ids = nodes.filter((node) => !isOwnMachine(node)).map(({ instanceId }) => instanceId)
   if (ids.length) await tagResources(aws.ec2, ids, tags)
-  for (const node of nodes.filter(isOwn)) await tagHybridNode(aws.ssm, node.instanceId, tags)
+  for (const node of nodes.filter(isOwnMachine)) await tagHybridNode(aws.ssm, node.instanceId, tags)
 }
 
 async function leaveBalancer(
@@ -100,7 +99,7 @@ const awaitConnections = (context: Context, balancer: Balancer, { name, instance
 
 /** Terminates an instance, or restores a machine of the user's own. */
 async function endMachine(context: Context, node: ClusterNode): Promise<void> {
-  if (isOwn(node)) return restoreOne(context, node)
+  if (isOwnMachine(node)) return restoreOne(context, node)
   const { aws, spec, log } = context
   log.info(`terminating ${node.name} (${node.instanceId})`, nodesAre('deleting', [node]))
   await terminateInstances(aws.ec2, [node.instanceId])

@@ -8,6 +8,7 @@ import {
   scalePlan,
 } from '../cluster/machines/scale-plan.ts'
 import { parseSettings } from '../cluster/settings/kept-settings.ts'
+import { isOwnMachine } from '../cluster/state/instance-id.ts'
 import type { ClusterNode } from '../cluster/state/nodes.ts'
 import { tagKeys } from '../cluster/state/tags.ts'
 import { blocksPods } from '../cluster/values/labels.ts'
@@ -57,9 +58,7 @@ export async function planScale(context: Context): Promise<CheckedPlan> {
   })
   const seed = health.find(({ node, healthy }) => healthy && !plan.remove.includes(node))?.node
   if (!plan.remove.length) return { ...plan, seed, joining, faults: [] }
-  const offline = plan.remove.filter(
-    ({ instanceId, state }) => instanceId.startsWith('mi-') && state !== 'running',
-  )
+  const offline = plan.remove.filter((node) => isOwnMachine(node) && node.state !== 'running')
   const faults = [
     ...removalFaults(health, firstServer(plan.remove)),
     ...offline.map(

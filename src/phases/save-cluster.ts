@@ -67,7 +67,7 @@ export async function saveCluster(context: Context, request: SaveRequest): Promi
     })
     return save
   } catch (error) {
-    // After a cancel there is no time for it here.
+    // After a cancellation there is no time for it here.
     if (!context.signal.aborted)
       await resumeOriginal(context, saving).catch((next: unknown) => throwAll([error, next]))
     throw error

@@ -1,4 +1,5 @@
 import { withPresent } from '../cluster/machines/scale-plan.ts'
+import { isOwnMachine } from '../cluster/state/instance-id.ts'
 import type { ClusterNode } from '../cluster/state/nodes.ts'
 import { formatNames } from '../kit/name-ranges.ts'
 import { pluralize } from '../kit/pluralize.ts'
@@ -48,6 +49,6 @@ const stepsOf = ({ role, state, instanceId }: ClusterNode): string =>
   [
     ...(state === 'running' ? ['drain it'] : []),
     ...(role === 'server' ? ['take it out of etcd'] : []),
-    instanceId.startsWith('mi-') ? 'remove what the cluster installed' : 'terminate its machine',
+    isOwnMachine({ instanceId }) ? 'remove what the cluster installed' : 'terminate its machine',
     'unregister it',
   ].join(', ')

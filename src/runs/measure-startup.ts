@@ -1,5 +1,5 @@
 import { instancesById } from '../aws/instances.ts'
-import type { ClusterNode } from '../cluster/state/nodes.ts'
+import { isOwnMachine } from '../cluster/state/instance-id.ts'
 import { firstLineOf } from '../kit/errors.ts'
 import { BATCH } from '../nodes/node-runner.ts'
 import { readStartTimes, type StartTimes } from '../nodes/start-times.ts'
@@ -40,17 +40,15 @@ export async function measureStartup(context: Context, startedAt: number): Promi
 async function startedMachines(context: Context, startedAt: number) {
   const { servers, agents } = await context.nodes()
   const nodes = [...servers, ...agents].filter(({ state }) => state === 'running').slice(0, BATCH)
-  const inEc2 = nodes.filter(isInEc2).map(({ instanceId }) => instanceId)
+  const inEc2 = nodes.filter((node) => !isOwnMachine(node)).map(({ instanceId }) => instanceId)
   const instances = inEc2.length ? await instancesById(context.aws.ec2, inEc2) : []
   return nodes
     .map((node) => ({
       node,
       launchedAt: instances.find(({ id }) => id === node.instanceId)?.launchedAt ?? 0,
     }))
-    .filter(({ node, launchedAt }) => !isInEc2(node) || launchedAt >= startedAt - 1000)
+    .filter(({ node, launchedAt }) => isOwnMachine(node) || launchedAt >= startedAt - 1000)
 }
-
-const isInEc2 = ({ instanceId }: ClusterNode) => !instanceId.startsWith('mi-')
 
 /** A step that ended earlier was done already: a baked image has RKE2. */
 const sinceStart = (times: StartTimes & { launched: number }, startedAt: number) =>

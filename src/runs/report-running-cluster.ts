@@ -9,7 +9,7 @@ import { tagFound } from '../phases/leftovers/tag-found.ts'
 import { latestExpiry } from '../phases/lifetime/hold.ts'
 
 /**
- * After a cancel, or a failure without a teardown: reports what exists, and until when it costs money. A cancelled run may have been between
+ * After a cancellation, or a failure without a teardown: reports what exists, and until when it costs money. A cancelled run may have been between
  * two calls, so it gives all resources the same expiry.
  */
 export async function reportRunningCluster(

@@ -17,7 +17,7 @@ export async function runBeside(
   command: string,
   kit: Pick<Kit<'exit-code'>, 'env' | 'signal' | 'output' | 'log'>,
 ): Promise<void> {
-  kit.log.info(`running beside: ${command}`)
+  kit.log.info(`running meanwhile: ${command}`)
   await allOf([work(), runCommand(command, kit)])
 }
 

@@ -99,7 +99,9 @@ function logSteps({ spec, log, changes }: Context, plan: Upgrade): void {
 
 /** @throws UserError with the findings, unless every check passes */
 async function assertHealthy(context: Context, inputs: UpgradeInputs, kit: UpgradeKit): Promise<void> {
-  const report = await findingsOf(context, { ...inputs, drills: [], profile: 'quick' }, kit)
+  // Drills, also those of the profile full, only follow the upgrade.
+  const profile = inputs.profile === 'full' ? 'standard' : inputs.profile
+  const report = await findingsOf(context, { ...inputs, drills: [], profile }, kit)
   if (report.verdict !== 'pass') await publishReport(report, kit, inputs)
 }
 

@@ -26,7 +26,7 @@ test('what can’t be restored is refused with its reason, and nothing is create
     [{ 'restore-from': 's3://typo' }, /NoSuchBucket.*aws s3 mb/s],
     [{ 'restore-from': 's3://acme' }, /folder of one cluster: s3:\/\/acme\/prod/],
     [{ 'restore-from': 'nowhere.db' }, /no such file/],
-    [{ 'restore-from': 's3://acme/other' }, /token does not fit/],
+    [{ 'restore-from': 's3://acme/other' }, /token does not match/],
     [{ 'restore-from': 's3://acme/expired' }, /ServerCA expired on 2020-01-01/],
     [{ 'restore-from': 's3://acme/kubeadm' }, /not from an RKE2 cluster/],
     [{ 'restore-from': undefined }, /no effect without restore-from/],

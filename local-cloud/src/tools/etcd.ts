@@ -19,7 +19,8 @@ export type EtcdPrograms = Record<Program, string>
  */
 export const ensureEtcd = (log: (line: string) => void): EtcdPrograms => ({
   etcd: ensureProgram('etcd', log),
-  etcdctl: ensureProgram('etcdctl', log),
+  // Only for restores, which etcd 3.6 has moved to etcdutl, with the same arguments.
+  etcdctl: onPath('etcdutl') ?? ensureProgram('etcdctl', log),
 })
 
 function ensureProgram(program: Program, log: (line: string) => void): string {

@@ -180,7 +180,7 @@ function describeProgress({ phase, reason, done, total, failed }: TestProgress):
   return total ? `${state}, ${done} of ${total} tests${failed ? `, ${failed} failed` : ''}` : state
 }
 
-/** A failure here must not hide the verdict. After a cancel there is no time for it: then the server does it that started the run. */
+/** A failure here must not hide the verdict. After a cancellation there is no time for it: then the server does it that started the run. */
 async function cleanUp({ context, run, servers }: Options): Promise<void> {
   try {
     await queryAnyNode(context, stopScript(run), servers)

@@ -12,7 +12,7 @@ export interface Snapshot {
   readonly place: string
   /** Milliseconds since the epoch. */
   readonly takenAt: number
-  /** Of the database, also if it is stored as a ZIP file. */
+  /** The checksum of the database, also if it is stored as a ZIP file. */
   readonly sha256: string
   readonly content: SnapshotContent
   /** Undefined for a snapshot that `backup` did not take. */
@@ -54,7 +54,7 @@ function tokenFaults({ bootstrap }: SnapshotContent, token: string, now: number)
   const authorities = readAuthorities(bootstrap, token)
   if (!authorities)
     return [
-      'the token does not fit: set restore-token-file to the server token that its cluster had when the snapshot was taken',
+      'the token does not match: set restore-token-file to the server token that its cluster had when the snapshot was taken',
     ]
   return authorities
     .filter(({ endsAt }) => endsAt < now)

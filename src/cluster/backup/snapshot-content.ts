@@ -9,7 +9,7 @@ export interface SnapshotContent {
   readonly kinds: Kinds
   /** RKE2's encrypted CAs and keys, by their key in etcd. */
   readonly bootstrap: Readonly<Record<string, string>>
-  /** Of the newest node; undefined if none runs RKE2. */
+  /** The version of the newest node; undefined if none runs RKE2. */
   readonly rke2Version: string | undefined
   readonly ranges: Readonly<Record<'cluster-cidr' | 'service-cidr', string>>
   readonly cni: string

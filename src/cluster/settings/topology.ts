@@ -1,4 +1,5 @@
 import type { NETWORKS } from '../rke2/network-timeouts.ts'
+import { isOwnMachine } from '../state/instance-id.ts'
 import type { ClusterNode } from '../state/nodes.ts'
 
 /** Settings whose defaults depend on others. */
@@ -44,5 +45,5 @@ export function guessTopology(
   hasBalancer: boolean,
 ): keyof typeof TOPOLOGIES {
   if (nodes.some(({ mesh }) => mesh)) return 'edge'
-  return hasBalancer && nodes.some(({ instanceId }) => instanceId.startsWith('mi-')) ? 'datacenter' : 'cloud'
+  return hasBalancer && nodes.some(isOwnMachine) ? 'datacenter' : 'cloud'
 }

@@ -60,7 +60,7 @@ function isOver({ state, process, run, repository, job }: LeaseText, request: Le
   if (!isSameRun({ run, repository }, request)) return false
   // Its own, created by a call whose response was lost.
   if (process && process === request.process) return true
-  // After a cancel GitLab kills the job's container, and runs its after_script in a new one.
+  // After a cancellation GitLab kills the job's container, and runs its after_script in a new one.
   if (job && job === request.job && life === 'unknown') return true
   // GitHub never runs two attempts of a run at the same time.
   return parts(run)[1] < parts(request.run)[1] || state === 'idle'

@@ -125,6 +125,6 @@ if os.environ['CHANGE']:
 else:
     watch_drill()
 wait_until_over()
-# Nobody has stopped it, as after a cancel. The pod of the drill is deleted with its ConfigMap.
+# Nobody has stopped it, as after a cancellation. The pod of the drill is deleted with its ConfigMap.
 if own and owner() == own:
     request('DELETE', CONFIG_MAP)

@@ -6,6 +6,7 @@ import { settingsInTags } from '../../cluster/settings/applied-settings.ts'
 import type { KnownSettings } from '../../cluster/settings/kept-settings.ts'
 import { defaults } from '../../cluster/settings/spec.ts'
 import { guessTopology } from '../../cluster/settings/topology.ts'
+import { isOwnMachine } from '../../cluster/state/instance-id.ts'
 import { names } from '../../cluster/state/names.ts'
 import { type ClusterNodes, wantedOf } from '../../cluster/state/nodes.ts'
 import { userTagsIn } from '../../cluster/state/user-tags.ts'
@@ -48,7 +49,7 @@ async function linksOf(context: Context, { servers, agents }: ClusterNodes): Pro
   const balancer = await context.balancer()
   const nodes = [...servers, ...agents]
   const topology = guessTopology(nodes, balancer !== undefined)
-  if (!nodes.some(({ instanceId }) => instanceId.startsWith('mi-')))
+  if (!nodes.some(isOwnMachine))
     return {
       topology,
       machines: 'ec2',

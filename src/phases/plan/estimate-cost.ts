@@ -20,8 +20,8 @@ import type { Choice } from '../choose/choose-machines.ts'
 import type { Context } from '../context/context.ts'
 import { ownership } from '../context/ownership.ts'
 import { balancers } from '../leftovers/balancing.ts'
-import { chargedNetwork } from './charged-network.ts'
 import { dataDisksGib } from './data-disks.ts'
+import { chargedNetwork } from './find-charged-network.ts'
 
 /** What a cluster costs, or why that is unknown. Prices are never guessed. */
 export type Estimate = { readonly cost: Cost } | { readonly unknown: string }

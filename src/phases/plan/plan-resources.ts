@@ -10,7 +10,7 @@ import { names } from '../../cluster/state/names.ts'
 import type { Tags } from '../../cluster/state/tags.ts'
 import type { Choice } from '../choose/choose-machines.ts'
 import type { Context } from '../context/context.ts'
-import { planOwnEndpoints, planOwnNetwork } from './plan-network.ts'
+import { planOwnEndpoints, planOwnNetwork } from './plan-own-network.ts'
 
 /** All resources of a cluster except its machines: those that exist, and those that a run would create. */
 export async function planResources(context: Context, choice: Choice): Promise<PlannedResource[]> {

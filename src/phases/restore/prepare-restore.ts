@@ -57,7 +57,7 @@ export async function prepareRestore(
   if (faults.length) throw cannotRestore(snapshot.place, faults)
   const { kinds, rke2Version } = snapshot.content
   own.log.info(
-    `it is whole and ${formatAge((startedAt - snapshot.takenAt) / 1000)} old, and the token fits: ${countObjects(kinds)} objects, to restore with its own RKE2 ${rke2Version}`,
+    `the snapshot is intact and the token matches: ${countObjects(kinds)} objects, RKE2 ${rke2Version}, ${formatAge((startedAt - snapshot.takenAt) / 1000)} old`,
   )
   const settings = restoredSettings(snapshot, original, chosen)
   const spec = { ...given.spec, registries: String(settings['registries'] ?? '') }

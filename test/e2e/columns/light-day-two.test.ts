@@ -24,6 +24,8 @@ test('a cluster is listed, grows, shrinks, and restarts node after node', async 
   await act('scale', { agents: '1' })
   expect(Object.keys(await machines(cloud))).toHaveLength(2)
   expect(await act('upgrade', { profile: 'quick' })).toMatch(/nothing to upgrade/)
-  expect(await act('upgrade', { restart: 'true', profile: 'quick' })).toMatch(/day-two-agent-1/)
+  expect(await act('upgrade', { restart: 'true' })).toMatch(
+    /running checks: [^\n]*conformance.*day-two-agent-1: restarting/s,
+  )
   await act('teardown')
 }, 300_000)
