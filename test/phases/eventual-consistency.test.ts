@@ -33,6 +33,19 @@ test.each([
   30_000,
 )
 
+test('only the first server asks until EC2 knows the instance profile, so that the others are not held up by its rate limit', async () => {
+  const asked: unknown[] = []
+  const { context, world } = await recordedCluster({ servers: 3, agents: 1 }, (_, handlers) =>
+    wrapHandlers(handlers, (input, { operation }) => {
+      if (operation === 'RunInstances' && !input.DryRun)
+        asked.push(/pr-42-(server|agent)-\d/.exec(JSON.stringify(input))?.[0])
+    }),
+  )
+  world.faults.inject({ name: 'unknown-profile', count: 3 })
+  await runPhases([provisionNodes], context)
+  expect(new Set(asked.slice(0, -3))).toEqual(new Set(['pr-42-server-1']))
+}, 30_000)
+
 test('a security group whose creation got no response is reused once EC2 lists it', async () => {
   const { context, world } = await recordedCluster({ servers: 1, agents: 0 })
   world.faults.inject({ name: 'lose-answer:CreateSecurityGroup', count: 2 })

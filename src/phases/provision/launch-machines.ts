@@ -49,18 +49,18 @@ export async function launchMachines(context: Context, settings: LaunchSettings)
   const delays = launchDelays(all.map(({ planned }) => planned.count))
   const awaitTurn = paceCalls(context)
   const launched: string[] = []
-  await runTogether(
-    context,
-    all.map((one, at) => async (own: Context) => {
-      await clock.sleep((delays[at] ?? 0) * 1000, own.signal)
-      await tryCapacityOptions(own, one, async (planned, option) => {
-        const launch = launchAt(own, { ...settings, tags }, { pool: one.pool, planned, option })
-        const instances = await launchOnce(own, launch, awaitTurn)
-        launched.push(...instances.map(({ id }) => id))
-        return instances.length
-      })
-    }),
-  )
+  const launches = all.map((one, at) => async (own: Context) => {
+    await clock.sleep((delays[at] ?? 0) * 1000, own.signal)
+    await tryCapacityOptions(own, one, async (planned, option) => {
+      const launch = launchAt(own, { ...settings, tags }, { pool: one.pool, planned, option })
+      const instances = await launchOnce(own, launch, awaitTurn)
+      launched.push(...instances.map(({ id }) => id))
+      return instances.length
+    })
+  })
+  // EC2 refuses a new instance profile for some seconds. If all launches asked meanwhile, they would use up the rate limit.
+  await runTogether(context, launches.slice(0, 1))
+  await runTogether(context, launches.slice(1))
   await awaitStarted(context, launched)
 }
 

@@ -1,2 +1,0 @@
-import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);
-import{o as a,p as b,q as c}from"./chunk-BL5IHT5U.js";import"./chunk-C366XMO4.js";import"./chunk-OQBM3EFS.js";import"./chunk-3NZB63YC.js";import"./chunk-4GJEGBFL.js";import"./chunk-4AKMVUFH.js";import"./chunk-XY7QUVLB.js";export{a as faultSchema,b as faultSettings,c as readFaultFlags};

@@ -1,2 +1,0 @@
-import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);
-import{g as a,h as b}from"./chunk-LY6TQOL7.js";import"./chunk-TXSSHGG7.js";import"./chunk-MDG3JQPZ.js";import"./chunk-LK654E6K.js";import"./chunk-T24CLHIF.js";import"./chunk-B4LYPUEK.js";import"./chunk-QGT6SCRJ.js";import"./chunk-NUFXMOFA.js";import"./chunk-TGPVRA23.js";import"./chunk-C366XMO4.js";import"./chunk-3NZB63YC.js";import"./chunk-4GJEGBFL.js";import"./chunk-XY7QUVLB.js";export{b as clearResetFlag,a as resetCluster};
