@@ -1,7 +1,10 @@
 import { connect, createServer, type Socket } from 'node:net'
 import { log } from '../log.ts'
+import { readSavedServers, saveServers } from './saved-servers.ts'
 
 export interface LoadBalancer {
+  /** Whether it has started with the servers from before a restart. */
+  readonly isRestored: boolean
   /** Sets the known servers as `host:port`. Failed ones are tried last. */
   setServers(addresses: readonly string[]): void
 }
@@ -12,16 +15,18 @@ const DIAL_MS = 1_000
 
 /**
  * Forwards TCP from 127.0.0.1:`port` to the first healthy server, and closes the connections of a server that fails.
- * `first` is the server from the configuration.
+ * `first` is the server from the configuration, and the last resort.
  */
 export function startLoadBalancer(name: string, port: number, first: string): LoadBalancer {
-  let servers = [first]
+  const saved = readSavedServers(name, first)
+  let servers = saved.length ? saved : [first]
   const failed = new Set<string>()
   const open = new Map<Socket, string>()
 
   const serve = async (client: Socket) => {
     client.on('error', () => client.destroy())
-    for (const address of [...servers].sort((a, b) => Number(failed.has(a)) - Number(failed.has(b)))) {
+    const byHealth = servers.toSorted((a, b) => Number(failed.has(a)) - Number(failed.has(b)))
+    for (const address of new Set([...byHealth, first])) {
       const server = await dial(address)
       if (!server) continue
       open.set(client, address)
@@ -51,10 +56,12 @@ export function startLoadBalancer(name: string, port: number, first: string): Lo
   createServer((client) => void serve(client)).listen(port, '127.0.0.1')
   log.info(`Running load balancer ${name} 127.0.0.1:${port} -> [] [default: ${first}]`)
   return {
+    isRestored: saved.length > 0,
     setServers(addresses) {
       const next = addresses.length ? [...addresses].sort((a, b) => a.localeCompare(b)) : [first]
       if (next.join() === [...servers].sort((a, b) => a.localeCompare(b)).join()) return
       servers = next
+      saveServers(name, first, next)
       log.info(`Updated load balancer ${name} server addresses -> [${next.join(' ')}] [default: ${first}]`)
     },
   }

@@ -39,7 +39,7 @@ export async function runAgent(config: NodeConfig, version: string, speed: numbe
     host.replace(/:\d+$/, ':6443'),
   )
 
-  const local = await connectWithRetry(server, token, scale)
+  const local = await connectWithRetry(server, token, scale, supervisorRelay.isRestored)
   const { servers, controlPlane } = await configure(local, config, scale)
   const refresh = (addresses: readonly string[]) => {
     apiRelay.setServers(addresses)
@@ -55,11 +55,19 @@ export async function runAgent(config: NodeConfig, version: string, speed: numbe
   notifyReady()
 }
 
-/** Connects to the supervisor at `server:`. Once its CA is verified, requests go through the local load balancer, so that any server can respond. */
-async function connectWithRetry(server: string, token: string, scale: Scale): Promise<Supervisor> {
+/**
+ * Connects to the supervisor at `server:`. Once its CA is verified, requests go through the local load balancer, so that any server can respond.
+ * @param knowsOthers whether that has a list of servers already: then `server:` may be gone
+ */
+async function connectWithRetry(
+  server: string,
+  token: string,
+  scale: Scale,
+  knowsOthers: boolean,
+): Promise<Supervisor> {
   for (;;) {
     try {
-      await connectSupervisor(server, token, 'node', scale(10, 4_000), log.warning)
+      if (!knowsOthers) await connectSupervisor(server, token, 'node', scale(10, 4_000), log.warning)
       return await connectSupervisor(
         'https://127.0.0.1:6444',
         token,
