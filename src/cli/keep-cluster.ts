@@ -30,7 +30,12 @@ export async function keepCluster(stage: Stage, { failed }: { failed: boolean })
   const { kubectl, runsWorkloads } = cloud.ready
   const kubeconfig = await writeKubeconfig(stage)
   const environment = join(directory, 'environment')
-  const variables = { ...(kubeconfig && { KUBECONFIG: kubeconfig }), ...environmentOf(cloud.ready) }
+  const variables = {
+    ...(kubeconfig && { KUBECONFIG: kubeconfig }),
+    ...environmentOf(cloud.ready),
+    // Version 1 of the AWS CLI reads only this one.
+    AWS_DEFAULT_REGION: cloud.ready.region,
+  }
   writeFileSync(environment, exports(variables), { mode: 0o600 })
   const { name } = options
   print(call, describeKept({ name, failed, kubeconfig, environment, kubectl, runsWorkloads }))

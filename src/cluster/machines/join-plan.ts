@@ -67,7 +67,7 @@ export function joinPlan(
 ): JoinPlan {
   const joined = states.filter((state) => state.member)
   const seed = joined.find((state) => !state.down) ?? joined[0]
-  if (!seed) return errorWithoutSeed(states)
+  if (!seed) return errorWithoutSeed(states, stopped)
   const isVoter = ({ privateIp }: ClusterNode) =>
     seed.members.some((member) => member.address === privateIp && !member.learner)
   const missing = states.filter((state) => !state.member)
@@ -106,10 +106,12 @@ function wavesOf(joining: readonly ClusterNode[], join: 'parallel' | 'serial'): 
 }
 
 /** Only a recovery asks every member, so only that can say that machines are gone for good. */
-const withoutQuorum = () =>
-  `Run ${step('provision-nodes')}, which starts stopped machines: with a majority etcd recovers by itself. If machines no longer exist, run ${step('recover')}, which continues without them.`
+const withoutQuorum = (stopped: readonly ClusterNode[]) =>
+  stopped.length
+    ? `Run ${step('provision-nodes')}, which starts stopped machines: with a majority etcd recovers by itself. If machines no longer exist, run ${step('recover')}, which continues without them.`
+    : `No server is stopped. Run ${step('recover')}: it says whether the quorum can come back, or what would be lost, and changes nothing until you confirm.`
 
-function errorWithoutSeed(states: readonly ServerState[]): JoinPlan {
+function errorWithoutSeed(states: readonly ServerState[], stopped: readonly ClusterNode[]): JoinPlan {
   const members = Math.max(0, ...states.map((state) => state.members.length))
   if (members < 2)
     return {
@@ -119,7 +121,7 @@ function errorWithoutSeed(states: readonly ServerState[]): JoinPlan {
   const { needed } = quorumOf(members)
   return {
     error: `etcd has lost its quorum: fewer than ${needed} of its ${members} members are running, so no server can join`,
-    hint: withoutQuorum(),
+    hint: withoutQuorum(stopped),
   }
 }
 
@@ -148,7 +150,7 @@ export function firstServerPlan(
   if (member) return { member: member.node }
   // Its unit is starting, or keeps failing. It has its data, so it starts no new cluster; it may need a new configuration.
   if (voters[0]) return { start: voters[0].node }
-  const error = errorWithoutQuorum(states)
+  const error = errorWithoutQuorum(states, stopped)
   if (error) return error
   const holders = states.filter(({ data }) => data).map(({ node }) => node)
   if (holders.some(({ instanceId }) => instanceId === first.instanceId)) return { start: first }
@@ -165,7 +167,10 @@ function errorWithUnseenDisks(stopped: readonly ClusterNode[]): FirstServerPlan 
 }
 
 /** Fewer voters than the quorum have a running machine, so waiting would not help. */
-function errorWithoutQuorum(states: readonly FirstServerState[]): FirstServerPlan | undefined {
+function errorWithoutQuorum(
+  states: readonly FirstServerState[],
+  stopped: readonly ClusterNode[],
+): FirstServerPlan | undefined {
   const member = states.find(({ members }) => members.length > 1)
   if (!member) return undefined
   const voters = member.members.filter(({ learner }) => !learner)
@@ -173,6 +178,6 @@ function errorWithoutQuorum(states: readonly FirstServerState[]): FirstServerPla
   if (running.length >= quorumOf(voters.length).needed) return undefined
   return {
     error: `${member.node.name} belongs to an etcd cluster of ${member.members.length} members without a quorum: starting a first server now would create a second cluster`,
-    hint: withoutQuorum(),
+    hint: withoutQuorum(stopped),
   }
 }

@@ -116,6 +116,16 @@ test('without a quorum no server joins, and no new cluster is started', () => {
   )
 })
 
+test.each([
+  [[stopped(2)], /starts stopped machines.*recover/],
+  [[], /^No server is stopped\. Run recover/],
+])('without a quorum, starting machines is only advised if some are stopped: %#', (off, hint) => {
+  const alone = { ...down(1), members: [member(1), member(2), member(3)] }
+  expect(joinPlan([alone], off, 'parallel').hint).toMatch(hint)
+  const first = { ...alone, voter: false, unit: 'up', data: true } as const
+  expect(firstServerPlan([first], alone.node, off).hint).toMatch(hint)
+})
+
 test('a complete cluster needs no changes', () => {
   const members = [member(1), member(2), member(3)]
   const plan = joinPlan([up(1, members), up(2, members), up(3, members)], [], 'serial')
