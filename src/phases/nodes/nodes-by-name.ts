@@ -33,7 +33,7 @@ export async function labelAgents(
   const deleted = agents.filter(({ name }) => absent.includes(name))
   if (!deleted.length) return
   context.log.warning(
-    `${summarizeNames(absent)}: the Node was deleted, but its machine still runs RKE2: restarting that, so that it registers again`,
+    `${summarizeNames(absent)}: the Node was deleted, but its machine still runs RKE2: restarting RKE2 and its pods, so that it registers again`,
   )
   answersOf(await context.runner.run(registerAgain(), deleted))
   const still = (await label(deleted)).flatMap((answer) => answer.absent)

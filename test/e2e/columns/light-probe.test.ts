@@ -89,6 +89,19 @@ test(
 )
 
 test(
+  'an agent whose Node was deleted gets another range for pods, and its pods are reached there',
+  () =>
+    withLiveCluster({ dist, inputs: { servers: 1, agents: 1, balancer: 'none' } }, async (cluster) => {
+      const range = () => cluster.kubectl('get node bench-agent-1 -o jsonpath={.spec.podCIDR}')
+      const before = await range()
+      await cluster.deleteNode('bench-agent-1')
+      await cluster.run('cluster', { checks: 'cilium, connectivity', 'settle-time': '20s' })
+      expect(await range()).not.toBe(before)
+    }),
+  240_000,
+)
+
+test(
   'after an upgrade, up repairs a deleted Node and reinstalled machines with the new version; then the loss of the leader loses no write',
   () =>
     withLiveCluster({ dist, inputs: { servers: 3, agents: 1, 'rke2-version': OLD } }, async (cluster) => {

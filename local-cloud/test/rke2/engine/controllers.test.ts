@@ -52,6 +52,13 @@ test.each([
   expect(nextPodCidr('10.42.0.0/16', new Set(leased))).toBe(expected)
 })
 
+test.each([
+  ['10.42.1.0/24', '10.42.2.0/24'],
+  ['10.42.3.0/24', '10.42.1.0/24'],
+])('a released podCIDR is used last: after %s comes %s', (last, expected) => {
+  expect(nextPodCidr('10.42.0.0/22', new Set(['10.42.0.0/24']), last)).toBe(expected)
+})
+
 test('an exhausted pod network is an error', () => {
   expect(() => nextPodCidr('10.42.0.0/23', new Set(['10.42.0.0/24', '10.42.1.0/24']))).toThrow(
     'no /24 is left',

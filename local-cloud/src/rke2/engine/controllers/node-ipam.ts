@@ -5,18 +5,30 @@ import type { Controller } from './controller.ts'
 /** Kubernetes' --node-cidr-mask-size: each node gets 256 addresses. */
 const NODE_MASK = 24
 
-/** The first free /24 of `clusterCidr`. @throws RangeError when none is free */
-export function nextPodCidr(clusterCidr: string, taken: ReadonlySet<string>): string {
+/**
+ * The next free /24 of `clusterCidr`. A released one is only used again after all others (Kubernetes, nodeipam/ipam/cidrset, AllocateNext).
+ * @param last the one that was assigned last
+ * @throws RangeError when none is free
+ */
+export function nextPodCidr(clusterCidr: string, taken: ReadonlySet<string>, last?: string): string {
   const [address = '', mask = '16'] = clusterCidr.split('/')
-  const base = address.split('.').reduce((sum, byte) => sum * 256 + Number(byte), 0)
-  for (let index = 0; index < 2 ** (NODE_MASK - Number(mask)); index++) {
-    const start = base + index * 256
+  const base = numberOf(address)
+  const count = 2 ** (NODE_MASK - Number(mask))
+  const first = last ? (numberOf(last) - base) / 256 + 1 : 0
+  for (let index = first; index < first + count; index++) {
+    const start = base + (index % count) * 256
     const bytes = [24, 16, 8, 0].map((shift) => Math.floor(start / 2 ** shift) % 256)
     const cidr = `${bytes.join('.')}/${NODE_MASK}`
     if (!taken.has(cidr)) return cidr
   }
   throw new RangeError(`no /${NODE_MASK} is left in ${clusterCidr}`)
 }
+
+const numberOf = (address: string) =>
+  address.split('.').reduce((sum, byte) => sum * 256 + Number.parseInt(byte, 10), 0)
+
+/** By the configuration of an engine. It is lost with the process, as in Kubernetes. */
+const lastAssigned = new WeakMap<object, string>()
 
 /** Assigns a podCIDR to each node. */
 export const nodeIpam: Controller = {
@@ -26,12 +38,13 @@ export const nodeIpam: Controller = {
     const nodes = list<NodeObject>('nodes')
     const taken = new Set(nodes.map(({ spec }) => spec?.podCIDR ?? ''))
     for (const node of nodes.filter(({ spec }) => !spec?.podCIDR)) {
-      const cidr = nextPodCidr(config.clusterCidr, taken)
+      const cidr = nextPodCidr(config.clusterCidr, taken, lastAssigned.get(config))
       taken.add(cidr)
       await update(builtin('nodes'), node, (current) => ({
         ...current,
         spec: { podCIDR: cidr, podCIDRs: [cidr], ...(current as NodeObject).spec },
       }))
+      lastAssigned.set(config, cidr)
     }
     return undefined
   },
