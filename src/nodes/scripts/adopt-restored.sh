@@ -6,11 +6,12 @@ flock 9
 
 if [ ! -e "$home/done" ]; then
   removed=$(restored_objects adopt)
-  # A kubelet registers only when it starts.
+  # A kubelet registers only when it starts, and Cilium may have started with the pod range of the old Node.
   if grep -qxF "${NODE_NAME:?}" <<<"$removed"; then
     await_start rke2-server
+    rke2-killall.sh 3>&- 9>&-
     systemctl reset-failed rke2-server || true
-    systemctl restart --no-block rke2-server
+    systemctl start --no-block rke2-server
   fi
   touch "$home/done"
 fi
