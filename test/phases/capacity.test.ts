@@ -1,11 +1,13 @@
 import { expect, test } from '@jest/globals'
 import * as z from 'zod'
+import { AwsFault } from '../../local-cloud/src/wire/service.ts'
 import { inputs } from '../../src/cluster/settings/inputs.ts'
 import { describeError } from '../../src/kit/errors.ts'
 import type { Context } from '../../src/phases/context/context.ts'
 import { runPhases } from '../../src/phases/context/phase.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { recordedCluster } from './recorded-cluster.ts'
+import { wrapHandlers } from './wrap-handlers.ts'
 
 async function provisioned(settings: Record<string, unknown>, faults: Record<string, number>) {
   const wanted = Object.keys(settings) as (keyof typeof inputs)[]
@@ -175,3 +177,15 @@ test('a zone without network load balancers is served from the other zones', asy
   expect((await describeNodes(context)).map((machine) => machine.split(' ')[1])).toEqual(['a', 'b', 'c'])
   expect(lines.join('\n')).toContain('AWS offers no network load balancers in eu-west-1a')
 }, 60_000)
+
+test('a machine that was replaced a dozen times today is replaced again', async () => {
+  const used = new Set()
+  const { context } = await recordedCluster({ servers: 1, agents: 0 }, (_, handlers) =>
+    wrapHandlers(handlers, ({ ClientToken, DryRun }, { operation }) => {
+      if (operation === 'RunInstances' && !DryRun && used.add(ClientToken).size <= 12)
+        throw new AwsFault('IdempotentInstanceTerminated', 'The instance of this token was terminated')
+    }),
+  )
+  await runPhases([provisionNodes], context)
+  expect([used.size, (await context.nodes()).servers.length]).toEqual([13, 1])
+}, 90_000)

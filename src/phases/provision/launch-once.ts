@@ -12,8 +12,8 @@ import type { Context } from '../context/context.ts'
 const PROFILE_SECONDS = 180
 // "While normally resolved within minutes, please allow up to 4 hours" (EC2's message). A job that waits costs money too.
 const VERIFICATION_SECONDS = 600
-// For a day after its machine was terminated, a client token returns that machine.
-const MAX_ATTEMPTS = 10
+// For a day after its machine was terminated, a client token returns that machine. So this is how often one can be replaced in a day.
+const MAX_ATTEMPTS = 100
 
 /** Resolves when EC2 may be called. */
 export type LaunchTurn = (signal: AbortSignal) => Promise<void>
@@ -75,6 +75,6 @@ async function launchWithToken(
       return launched
   }
   throw new UserError(`EC2 keeps returning terminated machines for ${launch.tags['Name']}`, {
-    hint: 'Use another cluster-name, or try again after a day.',
+    hint: 'It was replaced too often today: find out what terminates it. Another instance type works at once, the same one after a day.',
   })
 }
