@@ -1,0 +1,2 @@
+import { main, backup } from '../index.js'
+await main(backup, 'post')

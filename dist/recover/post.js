@@ -1,0 +1,2 @@
+import { main, recover } from '../index.js'
+await main(recover, 'post')

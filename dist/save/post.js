@@ -1,0 +1,2 @@
+import { main, save } from '../index.js'
+await main(save, 'post')
