@@ -119,8 +119,8 @@ test('defaults: every check, no drill, a minute to settle', () => {
     'known-failures': [],
     drills: [],
     'settle-time': 60,
-    'longest-write-gap': 20,
   })
+  expect(verifyOptions(inputs.parse({}), { tempDirectory: '/tmp' }).longestWriteGap).toBe(20)
 })
 
 test('all errors at once, with the valid names', () => {
