@@ -76,11 +76,8 @@ const stages = {
 
 /** One after another: the others need what they make, or would be useless after them. */
 const first = ['types', 'lint', 'build', 'tools', 'kubernetes']
-/**
- * Three at a time. Clusters come first: even an idle one takes half a core, so they should not wait for the processor. The many short unit
- * tests fill both cores until the end.
- */
-const beside = ['upstream', 'e2e', 'machines', 'contract', 'workflows', 'peers', 'unit']
+/** Three at a time. The longest come first, so that all end at about the same time on machines of any speed. */
+const beside = ['e2e', 'unit', 'upstream', 'contract', 'machines', 'workflows', 'peers']
 const AT_ONCE = 3
 /**
  * Only when named: the second day of a cluster, and tests that others do with upstream's control plane, here with the light engine, which
