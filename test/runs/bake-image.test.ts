@@ -91,12 +91,15 @@ test('after a cancel the post step deletes the machine', async () => {
 test('the next run continues with the machine of a killed one', async () => {
   const room = await recordedCluster()
   const { kit } = await cancelledRun(room)
+  const [first] = room.world.instances.keys()
+  // Not by their number: EC2 forgets a terminated machine after an hour, which is seconds here.
+  const others = () => [...room.world.instances.keys()].filter((id) => id !== first)
   await runBakeImage(inputs(), kit)
-  expect([room.world.instances.size, room.world.images.size]).toEqual([1, 1])
+  expect([others(), room.world.images.size]).toEqual([[], 1])
   // Nothing has changed since, so a third run only looks.
   await runBakeImage(inputs(), kit)
   await endBaking(kit, { inputs, ended: true })
-  expect([room.world.instances.size, room.world.images.size, standing(room.world)]).toEqual([1, 1, []])
+  expect([others(), room.world.images.size, standing(room.world)]).toEqual([[], 1, []])
 }, 60_000)
 
 test('without baked-image, and for another version, machines start from the operating system’s own image', async () => {
