@@ -1,3 +1,4 @@
+import { RENEW_DAYS } from '../cluster/rke2/upgrade-rules.ts'
 import { groupedEvidence, groupRemarks, type Remark } from '../kit/grouped-evidence.ts'
 import { step } from '../kit/next-step.ts'
 import { pluralize } from '../kit/pluralize.ts'
@@ -13,8 +14,7 @@ export const certificates: Check = {
   run: async (facts) => evaluateCertificates(await facts.network()),
 }
 
-// RKE2's own limits (pkg/certmonitor of k3s): it warns from then on, and renews certificates at a start, but never authorities.
-const RENEW_DAYS = 120
+// RKE2 warns from then on (pkg/certmonitor of k3s).
 const AUTHORITY_DAYS = 365
 
 const DAY_SECONDS = 86_400

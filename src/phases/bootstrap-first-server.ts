@@ -1,4 +1,3 @@
-import { findParameters } from '../aws/parameters.ts'
 import { ciliumValues, encryptsWithWireguard, helmChartConfig } from '../cluster/cilium/cilium-values.ts'
 import { type FirstServerState, firstServerPlan } from '../cluster/machines/join-plan.ts'
 import { cloudProviderManifest } from '../cluster/node-config/cloud-provider.ts'
@@ -13,13 +12,7 @@ import { nodesAre } from '../kit/events.ts'
 import { step } from '../kit/next-step.ts'
 import { answersOf } from '../nodes/node-failure.ts'
 import { runTogether } from '../nodes/run-together.ts'
-import {
-  publishKubeconfig,
-  type ServerStatus,
-  startFirstServer,
-  startServer,
-  writeManifests,
-} from '../nodes/scripts.ts'
+import { type ServerStatus, startFirstServer, startServer, writeManifests } from '../nodes/scripts.ts'
 import { assertCiliumStarts } from './choose/assert-cilium-starts.ts'
 import { hasStarted } from './choose/choose-version.ts'
 import type { Context } from './context/context.ts'
@@ -32,6 +25,7 @@ import { installOn } from './nodes/install-on.ts'
 import { passToJoined } from './nodes/pass-to-joined.ts'
 import { serverConfigText } from './nodes/server-config-text.ts'
 import { noMachines, settledNodes } from './nodes/settled-nodes.ts'
+import { ensureKubeconfig } from './nodes/store-kubeconfig.ts'
 import { storePolicies } from './nodes/store-policies.ts'
 import { registriesParameter, storeRegistries } from './nodes/store-registries.ts'
 
@@ -161,21 +155,4 @@ export async function startFirst(context: Context, first: ClusterNode): Promise<
 /** Publishes the address of the API and the kubeconfig. */
 export async function publishFirst(context: Context, server: ClusterNode): Promise<void> {
   await allOf([passToJoined(context), ensureKubeconfig(context, server)])
-}
-
-async function ensureKubeconfig(context: Context, server: ClusterNode): Promise<void> {
-  const { clusterName } = context.spec
-  const stored = await findParameters(context.aws.ssm, names.parameters(clusterName))
-  if (!stored.includes(names.kubeconfig(clusterName))) await storeKubeconfig(context, server)
-}
-
-/** Stores the kubeconfig with the address of the load balancer or, without one, of this server. */
-export async function storeKubeconfig(context: Context, server: ClusterNode): Promise<void> {
-  const { spec, runner, log } = context
-  const parameter = names.kubeconfig(spec.clusterName)
-  const [balancer, owner] = await Promise.all([context.balancer(), ownership(context)])
-  const endpoint = `https://${balancer?.host ?? server.privateIp}:6443`
-  const script = publishKubeconfig({ endpoint, parameter, tags: clusterTags(owner) })
-  const [published] = answersOf(await runner.run(script, [server]))
-  if (published?.fresh) log.info(`kubeconfig stored in ${parameter}`)
 }

@@ -1,9 +1,9 @@
 import type { CopySource } from '../cluster/saved/saved-cluster.ts'
 import { runTogether } from '../nodes/run-together.ts'
-import { storeKubeconfig } from './bootstrap-first-server.ts'
 import { finishCopy } from './context/copy-source.ts'
 import type { Phase } from './context/phase.ts'
 import { noMachines, settledNodes } from './nodes/settled-nodes.ts'
+import { storeKubeconfig } from './nodes/store-kubeconfig.ts'
 import { storeRegistries } from './nodes/store-registries.ts'
 import { awaitNodesAndPods, resumeNodes } from './save/resume-nodes.ts'
 

@@ -1,7 +1,9 @@
 import { awsClients } from '../aws/clients.ts'
 import type { Settings } from '../cluster/settings/settings.ts'
+import { impendingExpiry } from '../cluster/state/kubeconfig.ts'
 import type { Kit } from '../kit/define-action.ts'
 import { UserError } from '../kit/errors.ts'
+import { step } from '../kit/next-step.ts'
 import { regionOf } from '../phases/context/open-context.ts'
 import { exportAccess } from './api-access.ts'
 import { writeKubeconfig } from './write-kubeconfig.ts'
@@ -20,5 +22,10 @@ export async function runKubeconfig(
     throw new UserError(`${clusterName} has no kubeconfig in ${access.aws.region}`, {
       hint: 'Check cluster-name and aws-region. A cluster has a kubeconfig as soon as its first server is up.',
     })
+  const endsAt = impendingExpiry(file.text, kit.clock.now())
+  if (endsAt)
+    kit.log.warning(
+      `The certificate in the kubeconfig of ${clusterName} is valid until ${new Date(endsAt).toISOString().slice(0, 10)}. To renew it, run ${step('upgrade', { restart: true })}.`,
+    )
   await exportAccess(access, file, { ...kit, log: kit.log.scoped('api-access') })
 }

@@ -7,6 +7,7 @@ import { withRunningVersions } from '../phases/context/running-versions.ts'
 import { findSeed } from '../phases/join-agents.ts'
 import { assertClusterExists } from '../phases/known-clusters.ts'
 import { uncordonNodes } from '../phases/nodes/drain-node.ts'
+import { ensureKubeconfig } from '../phases/nodes/store-kubeconfig.ts'
 import { awaitRestarts } from '../phases/upgrade/await-settled.ts'
 import { prepareUpgrade, type Upgrade, upgradeNodes } from '../phases/upgrade/upgrade-nodes.ts'
 import { type Report, verdictOf } from '../report/report.ts'
@@ -50,11 +51,13 @@ export async function runUpgrade(inputs: UpgradeInputs, kit: UpgradeKit): Promis
   await withLastingLease(spec, own, async (opened) => {
     await awaitRestarts({ ...opened, log })
     const { context, plan } = await open(opened)
-    const run = await withAccess(context, inputs.run, kit)
     await withClusterOutputs(context, own, async () => {
       const writer = await findSeed(context, (await context.nodes()).servers)
       // An upgrade that was killed may have left a cordon, or its last node unchecked.
       await uncordonNodes(context, writer)
+      // Or an old kubeconfig, as does RKE2 that somebody has restarted.
+      await ensureKubeconfig(context, writer)
+      const run = await withAccess(context, inputs.run, kit)
       if (!plan.steps.length) return run(() => verify(context, inputs, own))
       await assertHealthy(context, inputs, own)
       await prepareUpgrade(context, plan)
@@ -64,6 +67,7 @@ export async function runUpgrade(inputs: UpgradeInputs, kit: UpgradeKit): Promis
           await upgradeNodes(context, plan, deferred)
           await storeSettings(context)
         })
+        await ensureKubeconfig(context, writer)
         await verify(await withRunningVersions(context), inputs, own, during.findings)
       })
     })

@@ -1,5 +1,7 @@
+import { X509Certificate } from 'node:crypto'
 import { parse, stringify } from 'yaml'
 import * as z from 'zod'
+import { RENEW_DAYS } from '../rke2/upgrade-rules.ts'
 
 const named = { name: z.string() }
 
@@ -45,6 +47,19 @@ export function apiAddress(kubeconfig: string): ApiAddress {
     ca: decodeBase64(cluster['certificate-authority-data']),
     cert: decodeBase64(user['client-certificate-data']),
     key: decodeBase64(user['client-key-data']),
+  }
+}
+
+/**
+ * When the administrator's certificate ends, if that is soon enough for RKE2 to renew it. Both times are in milliseconds since the epoch.
+ * Undefined also if the text has no readable certificate: whoever connects with it reports that.
+ */
+export function impendingExpiry(kubeconfig: string, now: number): number | undefined {
+  try {
+    const endsAt = Date.parse(new X509Certificate(apiAddress(kubeconfig).cert).validTo)
+    return endsAt - now < RENEW_DAYS * 86_400_000 ? endsAt : undefined
+  } catch {
+    return undefined
   }
 }
 

@@ -3,11 +3,11 @@ import { allOf } from '../../kit/all-of.ts'
 import { answersOf } from '../../nodes/node-failure.ts'
 import { copyData, dropData, forgetLost, redirectAgent, resetMembers } from '../../nodes/recovery-scripts.ts'
 import { startServer } from '../../nodes/scripts.ts'
-import { storeKubeconfig } from '../bootstrap-first-server.ts'
 import type { Phase } from '../context/phase.ts'
 import { awaitJoined } from '../nodes/await-nodes.ts'
 import { summarizeNames } from '../nodes/await-ready.ts'
 import { deleteNodesByName } from '../nodes/nodes-by-name.ts'
+import { storeKubeconfig } from '../nodes/store-kubeconfig.ts'
 import { runWhenFree } from './run-when-free.ts'
 
 /** From a plan to a cluster that servers can join. No data change before all are copied, and none are dropped before the cluster works again. */

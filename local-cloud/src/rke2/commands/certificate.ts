@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { FatalError, log } from '../log.ts'
 import { paths } from '../paths.ts'
+import { RENEW_DAYS } from '../pki/certificate-plan.ts'
 import { table } from './table.ts'
 
 /** Certificate files in the order of RKE2's services. Not every node has all of them. */
@@ -63,8 +64,6 @@ const PURPOSES: Readonly<Record<string, string>> = {
   '1.3.6.1.5.5.7.3.2': 'ClientAuth',
 }
 const DAY_MS = 86_400_000
-// With fewer days left, RKE2 warns, and renews the certificate at its next start.
-const RENEW_DAYS = 120
 
 function row(file: string, certificate: X509Certificate, now: Date): string[] {
   const end = new Date(certificate.validTo)

@@ -9,6 +9,9 @@ export const authorities: Readonly<Record<Authority, string>> = {
   'etcd/peer-ca': 'etcd-peer-ca',
 }
 
+/** With fewer days left, RKE2 warns, and renews a certificate at its next start. */
+export const RENEW_DAYS = 120
+
 export interface Leaf {
   /** Path below the certificate directory, without extension. */
   path: string

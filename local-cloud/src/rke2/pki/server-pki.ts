@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { chmod, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Authority, Leaf } from './certificate-plan.ts'
-import { authorities } from './certificate-plan.ts'
+import { authorities, RENEW_DAYS } from './certificate-plan.ts'
 import { authorityScript, leafScript, runScripts } from './openssl.ts'
 
 const directories = [
@@ -57,11 +57,11 @@ export async function writeEncryptionState(server: string): Promise<void> {
 
 /**
  * Creates missing certificates, and copies of the CA certificates without their chain, which joining servers don't receive. As in RKE2, one
- * that lacks a name of `tls-san` is replaced. None expires here.
+ * that lacks a name of `tls-san` or ends soon is replaced (createClientCertKey in k3s's pkg/daemons/control/deps).
  */
 export async function createLeaves(server: string, leaves: readonly Leaf[]): Promise<void> {
   const tls = join(server, 'tls')
-  const missing = leaves.filter(({ path, sans }) => !hasNames(join(tls, `${path}.crt`), sans))
+  const missing = leaves.filter(({ path, sans }) => !isUsable(join(tls, `${path}.crt`), sans))
   await runScripts(tls, [
     ...missing.map((leaf) => leafScript(leaf)),
     'for ca in client-ca server-ca; do install -m 644 $ca.crt $ca.nochain.crt; done\n',
@@ -69,9 +69,10 @@ export async function createLeaves(server: string, leaves: readonly Leaf[]): Pro
 }
 
 /** @param sans as openssl takes them: `DNS:localhost`, `IP:127.0.0.1` */
-function hasNames(file: string, sans: readonly string[] = []): boolean {
+function isUsable(file: string, sans: readonly string[] = []): boolean {
   if (!existsSync(file)) return false
   const certificate = new X509Certificate(readFileSync(file))
+  if (Date.parse(certificate.validTo) - Date.now() < RENEW_DAYS * 86_400_000) return false
   return sans.every((san) =>
     san.startsWith('IP:') ? certificate.checkIP(san.slice(3)) : certificate.checkHost(san.slice(4)),
   )

@@ -1,0 +1,26 @@
+import { readSecret } from '../../aws/parameters.ts'
+import { impendingExpiry } from '../../cluster/state/kubeconfig.ts'
+import { names } from '../../cluster/state/names.ts'
+import type { ClusterNode } from '../../cluster/state/nodes.ts'
+import { clusterTags } from '../../cluster/state/tags.ts'
+import { answersOf } from '../../nodes/node-failure.ts'
+import { publishKubeconfig } from '../../nodes/scripts.ts'
+import type { Context } from '../context/context.ts'
+import { ownership } from '../context/ownership.ts'
+
+/** Stores the server's kubeconfig if none is stored, or if that one ends soon: RKE2 renews only its own copy. */
+export async function ensureKubeconfig(context: Context, server: ClusterNode): Promise<void> {
+  const stored = await readSecret(context.aws.ssm, names.kubeconfig(context.spec.clusterName))
+  if (!stored || impendingExpiry(stored, context.clock.now())) await storeKubeconfig(context, server)
+}
+
+/** Stores the kubeconfig with the address of the load balancer or, without one, of this server. */
+export async function storeKubeconfig(context: Context, server: ClusterNode): Promise<void> {
+  const { spec, runner, log } = context
+  const parameter = names.kubeconfig(spec.clusterName)
+  const [balancer, owner] = await Promise.all([context.balancer(), ownership(context)])
+  const endpoint = `https://${balancer?.host ?? server.privateIp}:6443`
+  const script = publishKubeconfig({ endpoint, parameter, tags: clusterTags(owner) })
+  const [published] = answersOf(await runner.run(script, [server]))
+  if (published?.fresh) log.info(`kubeconfig stored in ${parameter}`)
+}

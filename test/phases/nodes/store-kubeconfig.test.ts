@@ -1,0 +1,33 @@
+import { execFileSync } from 'node:child_process'
+import { expect, test } from '@jest/globals'
+import { ensureSecret } from '../../../src/aws/parameters.ts'
+import { names } from '../../../src/cluster/state/names.ts'
+import { ensureKubeconfig } from '../../../src/phases/nodes/store-kubeconfig.ts'
+import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
+import { recordedCluster } from '../recorded-cluster.ts'
+
+function kubeconfigFor(days: number) {
+  const request = `req -x509 -newkey ed25519 -nodes -keyout /dev/null -subj /CN=system:admin -days ${days}`
+  const certificate = execFileSync('openssl', request.split(' '), { stdio: 'pipe' }).toString('base64')
+  return JSON.stringify({
+    clusters: [{ name: 'default', cluster: { server: '', 'certificate-authority-data': '' } }],
+    users: [{ name: 'default', user: { 'client-certificate-data': certificate, 'client-key-data': '' } }],
+    contexts: [],
+  })
+}
+
+test.each([
+  [119, 1],
+  [121, 0],
+])(
+  'a stored kubeconfig with %d days left is stored again %d times',
+  async (days, times) => {
+    const { context, machines } = await recordedCluster({ servers: 1, agents: 0, balancer: 'none' })
+    await provisionNodes.run(context)
+    const name = names.kubeconfig('pr-42')
+    await ensureSecret(context.aws.ssm, { name, value: kubeconfigFor(days), description: 'Old', tags: {} })
+    await ensureKubeconfig(context, (await context.nodes()).servers[0])
+    expect(machines.ran.filter((script) => script.startsWith('publish-kubeconfig'))).toHaveLength(times)
+  },
+  60_000,
+)
