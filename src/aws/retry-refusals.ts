@@ -50,6 +50,7 @@ export function retryRefusals({ now, sleep }: Clock = systemClock, signal?: Abor
   return (next, { commandName = '' }) =>
     async (call) => {
       const startedAt = now()
+      // Not waitFor: each error has its own deadline, and is itself what the caller gets after it.
       for (let pause = FIRST_PAUSE_MS; ; pause *= 1.5) {
         try {
           const answer = await next(call)

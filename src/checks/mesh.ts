@@ -4,6 +4,7 @@ import { firstLines, shorten } from '../kit/grouped-evidence.ts'
 import { formatNames } from '../kit/name-ranges.ts'
 import { step } from '../kit/next-step.ts'
 import { isOrAre, pluralize } from '../kit/pluralize.ts'
+import { defineScript } from '../nodes/define-script.ts'
 import type { Script } from '../nodes/node-runner.ts'
 import { pythonFunction } from '../nodes/python-function.ts'
 import report from '../nodes/scripts/check-mesh.py'
@@ -59,13 +60,13 @@ const meshProbe = z.object({
 })
 export type MeshProbe = z.output<typeof meshProbe>
 
-export const meshScript = (peers: readonly Pick<ClusterNode, 'name' | 'privateIp'>[]): Script<MeshProbe> => ({
-  name: 'check-mesh',
-  body: `${pythonFunction('report', report)}${body}`,
-  settings: { PEERS: JSON.stringify(Object.fromEntries(peers.map((peer) => [peer.name, peer.privateIp]))) },
-  answer: meshProbe,
-  timeoutSeconds: 120,
-})
+export const meshScript = (peers: readonly Pick<ClusterNode, 'name' | 'privateIp'>[]): Script<MeshProbe> =>
+  defineScript({
+    name: 'check-mesh',
+    body: `${pythonFunction('report', report)}${body}`,
+    settings: { PEERS: JSON.stringify(Object.fromEntries(peers.map((peer) => [peer.name, peer.privateIp]))) },
+    answer: meshProbe,
+  })
 
 export function evaluateMesh(nodes: readonly NodeAnswer<MeshProbe>[]): Verdict {
   const probes = answers(nodes)

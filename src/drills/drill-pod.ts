@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { end } from '../checks/probes/answer-end.ts'
+import { defineScript } from '../nodes/define-script.ts'
 import type { Script } from '../nodes/node-runner.ts'
 import body from '../nodes/scripts/drill-pod.sh'
 import { CONFIG_MAP } from './writer-scripts.ts'
@@ -62,10 +63,11 @@ const placed = z.object({
 export type PlacedPod = z.output<typeof placed>
 
 /** @param victim name of a node on which the pod doesn't count; empty at first */
-export const drillPod = (victim: string): Script<PlacedPod> => ({
-  name: 'drill-pod',
-  body,
-  settings: { CONFIG_MAP, DEPLOYMENT: JSON.stringify(DEPLOYMENT), VICTIM: victim },
-  answer: placed,
-  timeoutSeconds: 60,
-})
+export const drillPod = (victim: string): Script<PlacedPod> =>
+  defineScript({
+    name: 'drill-pod',
+    body,
+    settings: { CONFIG_MAP, DEPLOYMENT: JSON.stringify(DEPLOYMENT), VICTIM: victim },
+    answer: placed,
+    timeoutSeconds: 60,
+  })

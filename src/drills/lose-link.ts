@@ -4,7 +4,7 @@ import { queryAnyNode } from '../checks/probes/query-nodes.ts'
 import { fail, pass, skip, type Verdict, warn } from '../checks/verdict/check.ts'
 import type { ClusterNode } from '../cluster/state/nodes.ts'
 import { describeError } from '../kit/errors.ts'
-import type { Script } from '../nodes/node-runner.ts'
+import { defineScript } from '../nodes/define-script.ts'
 import awaitNodeBody from '../nodes/scripts/await-node.sh'
 import loseLinkBody from '../nodes/scripts/lose-link.sh'
 import type { Drill } from './drill.ts'
@@ -24,13 +24,14 @@ const RETURN_SECONDS = 90
 
 const cut = z.object({ containers: z.number(), kept: z.number() })
 
-export const loseLinkScript = (seconds: number): Script<z.output<typeof cut>> => ({
-  name: 'lose-link',
-  body: loseLinkBody,
-  settings: { AWAY: String(seconds) },
-  answer: cut,
-  timeoutSeconds: seconds + 90,
-})
+export const loseLinkScript = (seconds: number) =>
+  defineScript({
+    name: 'lose-link',
+    body: loseLinkBody,
+    settings: { AWAY: String(seconds) },
+    answer: cut,
+    timeoutSeconds: seconds + 90,
+  })
 
 const returned = z.object({
   back: z.boolean(),
@@ -39,13 +40,14 @@ const returned = z.object({
   changedAgo: z.number(),
 })
 
-export const awaitNode = (node: string, withinSeconds: number): Script<z.output<typeof returned>> => ({
-  name: 'await-node',
-  body: awaitNodeBody,
-  settings: { NODE: node, WITHIN: String(withinSeconds) },
-  answer: returned,
-  timeoutSeconds: withinSeconds + 30,
-})
+export const awaitNode = (node: string, withinSeconds: number) =>
+  defineScript({
+    name: 'await-node',
+    body: awaitNodeBody,
+    settings: { NODE: node, WITHIN: String(withinSeconds) },
+    answer: returned,
+    timeoutSeconds: withinSeconds + 30,
+  })
 
 async function cutOff(context: CheckContext, longestWriteGap: number): Promise<Verdict> {
   const { servers, agents } = await context.nodes()

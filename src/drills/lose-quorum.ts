@@ -7,6 +7,7 @@ import type { ClusterNode } from '../cluster/state/nodes.ts'
 import { quorumOf } from '../cluster/state/quorum.ts'
 import { nodesAre } from '../kit/events.ts'
 import { type Probe, waitFor } from '../kit/wait-for.ts'
+import { defineScript } from '../nodes/define-script.ts'
 import type { Script } from '../nodes/node-runner.ts'
 import body from '../nodes/scripts/drill-view.sh'
 import type { Drill } from './drill.ts'
@@ -37,13 +38,8 @@ const view = z.object({
 })
 type View = z.output<typeof view>
 
-export const viewScript = (): Script<View> => ({
-  name: 'drill-view',
-  body,
-  settings: {},
-  answer: view,
-  timeoutSeconds: 60,
-})
+export const viewScript = (): Script<View> =>
+  defineScript({ name: 'drill-view', body, answer: view, timeoutSeconds: 60 })
 
 /** The measurements of the drill. Fields are missing if it ended earlier. */
 interface Outage {

@@ -4,7 +4,7 @@ import type { CheckContext } from '../checks/probes/check-context.ts'
 import { queryAnyNode } from '../checks/probes/query-nodes.ts'
 import { fail, pass, type Verdict } from '../checks/verdict/check.ts'
 import type { ClusterNode } from '../cluster/state/nodes.ts'
-import type { Script } from '../nodes/node-runner.ts'
+import { defineScript } from '../nodes/define-script.ts'
 import body from '../nodes/scripts/partition-server.sh'
 import type { Drill } from './drill.ts'
 import { gapFault, remedyForGap, requestEvidence, requestFigures } from './evaluate-loss.ts'
@@ -32,16 +32,14 @@ const isolated = z.object({
 })
 
 /** @param peers addresses of the other servers */
-export const partitionScript = (
-  peers: readonly string[],
-  seconds = AWAY_SECONDS,
-): Script<z.output<typeof isolated>> => ({
-  name: 'partition-server',
-  body,
-  settings: { PEERS: peers.join(' '), AWAY: String(seconds), CONFIG_MAP },
-  answer: isolated,
-  timeoutSeconds: seconds + 60,
-})
+export const partitionScript = (peers: readonly string[], seconds = AWAY_SECONDS) =>
+  defineScript({
+    name: 'partition-server',
+    body,
+    settings: { PEERS: peers.join(' '), AWAY: String(seconds), CONFIG_MAP },
+    answer: isolated,
+    timeoutSeconds: seconds + 60,
+  })
 
 /** The measurements of the drill. Fields are missing if it ended earlier. */
 interface Partition {

@@ -5,7 +5,7 @@ import { queryAnyNode } from '../checks/probes/query-nodes.ts'
 import { fail, pass, type Verdict } from '../checks/verdict/check.ts'
 import type { ClusterNode } from '../cluster/state/nodes.ts'
 import { pluralizeAll } from '../kit/pluralize.ts'
-import type { Script } from '../nodes/node-runner.ts'
+import { defineScript } from '../nodes/define-script.ts'
 import body from '../nodes/scripts/restart-server.sh'
 import type { Drill } from './drill.ts'
 import { gapFault, requestEvidence, requestFigures } from './evaluate-loss.ts'
@@ -24,14 +24,14 @@ export const restartServers: Drill = {
 
 const restarted = z.object({ seconds: z.number(), end })
 
-const restartScript = (): Script<z.output<typeof restarted>> => ({
-  name: 'restart-server',
-  body,
-  settings: {},
-  answer: restarted,
-  // After a power loss RKE2 was measured to need 132 s; this is a lot easier.
-  timeoutSeconds: 600,
-})
+const restartScript = () =>
+  defineScript({
+    name: 'restart-server',
+    body,
+    answer: restarted,
+    // After a power loss RKE2 was measured to need 132 s; this is a lot easier.
+    timeoutSeconds: 600,
+  })
 
 /** The progress of the drill. */
 interface Restarts {

@@ -2,6 +2,7 @@ import * as z from 'zod'
 import type { BalancerState } from '../balancers/balancer.ts'
 import { end } from '../checks/probes/answer-end.ts'
 import { EXPECTED_LEASES } from '../checks/probes/cluster-script.ts'
+import { defineScript } from '../nodes/define-script.ts'
 import type { Script } from '../nodes/node-runner.ts'
 import { pythonFunction } from '../nodes/python-function.ts'
 import find from '../nodes/scripts/drill-find.sh'
@@ -72,40 +73,37 @@ export interface WriterOptions {
 }
 
 /** Answers `busy` if another drill is running. */
-export const startWriter = ({
-  run,
-  holder: by,
-  address,
-  balancer,
-}: WriterOptions): Script<z.output<typeof started>> => ({
-  name: 'drill-writer',
-  body: `${pythonFunction('send_requests', requestLoop, sendRequests)}${start}`,
-  settings: {
-    RUN: run,
-    HOLDER: JSON.stringify(by),
-    CHANGE: by.change ?? '',
-    KEEP: String(KEEP_SECONDS),
-    STALE: String(STALE_SECONDS),
-    CONFIG_MAP,
-    LEASES: EXPECTED_LEASES.join(' '),
-    ADDRESS: address ?? '127.0.0.1',
-    BALANCER: balancer?.dnsName ?? '',
-    ADDRESSES: balancer?.addresses.join(' ') ?? '',
-    REQUEST_TIMEOUT: String(address ? THROUGH_BALANCER_SECONDS : REQUEST_TIMEOUT_SECONDS),
-    PAUSE: String(PAUSE_SECONDS),
-  },
-  answer: started,
-  timeoutSeconds: 60,
-})
+export const startWriter = ({ run, holder: by, address, balancer }: WriterOptions) =>
+  defineScript({
+    name: 'drill-writer',
+    body: `${pythonFunction('send_requests', requestLoop, sendRequests)}${start}`,
+    settings: {
+      RUN: run,
+      HOLDER: JSON.stringify(by),
+      CHANGE: by.change ?? '',
+      KEEP: String(KEEP_SECONDS),
+      STALE: String(STALE_SECONDS),
+      CONFIG_MAP,
+      LEASES: EXPECTED_LEASES.join(' '),
+      ADDRESS: address ?? '127.0.0.1',
+      BALANCER: balancer?.dnsName ?? '',
+      ADDRESSES: balancer?.addresses.join(' ') ?? '',
+      REQUEST_TIMEOUT: String(address ? THROUGH_BALANCER_SECONDS : REQUEST_TIMEOUT_SECONDS),
+      PAUSE: String(PAUSE_SECONDS),
+    },
+    answer: started,
+    timeoutSeconds: 60,
+  })
 
 /** @param since by the node's clock, in ms since the epoch */
-export const readWrites = (since: number): Script<Writes> => ({
-  name: 'drill-writes',
-  body: `${pythonFunction('summarize', summarize)}${readWritesBody}`,
-  settings: { SINCE: String(since), KEEP: String(KEEP_SECONDS) },
-  answer: writes,
-  timeoutSeconds: 30,
-})
+export const readWrites = (since: number): Script<Writes> =>
+  defineScript({
+    name: 'drill-writes',
+    body: `${pythonFunction('summarize', summarize)}${readWritesBody}`,
+    settings: { SINCE: String(since), KEEP: String(KEEP_SECONDS) },
+    answer: writes,
+    timeoutSeconds: 30,
+  })
 
 const foundDrill = z.object({
   /** Empty if there is none. */
@@ -122,22 +120,18 @@ const foundDrill = z.object({
 export type FoundDrill = z.output<typeof foundDrill>
 
 /** Finds the drill that writes on a server. It works without the API, which may be what the drill has switched off. */
-export const findDrill = (): Script<FoundDrill> => ({
-  name: 'drill-find',
-  body: find,
-  settings: {},
-  answer: foundDrill,
-  timeoutSeconds: 30,
-})
+export const findDrill = (): Script<FoundDrill> =>
+  defineScript({ name: 'drill-find', body: find, answer: foundDrill, timeoutSeconds: 30 })
 
 /**
  * Does nothing if another drill has started the writer.
  * @param keepSeconds how long other runs then wait for the next drill of this one
  */
-export const stopWriter = (run: string, keepSeconds: number): Script<{ end: true }> => ({
-  name: 'drill-writer-stop',
-  body: stop,
-  settings: { RUN: run, KEEP: String(keepSeconds), CONFIG_MAP },
-  answer: z.object({ end }),
-  timeoutSeconds: 40,
-})
+export const stopWriter = (run: string, keepSeconds: number) =>
+  defineScript({
+    name: 'drill-writer-stop',
+    body: stop,
+    settings: { RUN: run, KEEP: String(keepSeconds), CONFIG_MAP },
+    answer: z.object({ end }),
+    timeoutSeconds: 40,
+  })

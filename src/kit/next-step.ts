@@ -35,7 +35,8 @@ const setting = (name: string, value: string | number | boolean) => `${name}: ${
 const inActions: Wording = {
   steps: (names, settings) => {
     const given = Object.entries(settings).map(([name, value]) => setting(name, value))
-    return `${names.join(', then ')}${given.length ? ` with ${given.join(' and ')}` : ''}`
+    const actions = names.map((name) => (name === 'cluster' ? 'the root action' : name))
+    return `${actions.join(', then ')}${given.length ? ` with ${given.join(' and ')}` : ''}`
   },
   setting,
   thisStep: 'the action',

@@ -10,7 +10,7 @@ import type { MachineSelection } from './selection.ts'
 /** The selected machines, with their names in AWS. Their roles are unknown until the machines are queried. */
 export async function findSelected(aws: AwsClients, { ids, tags }: MachineSelection): Promise<ClusterNode[]> {
   const own = ids.filter((instanceId) => isOwnMachine({ instanceId }))
-  const inEc2 = ids.filter((id) => !own.includes(id))
+  const inEc2 = ids.filter((instanceId) => !isOwnMachine({ instanceId }))
   const [instances, machines] = await Promise.all([
     tags.length ? instancesWithTags(aws.ec2, tags) : instancesById(aws.ec2, inEc2),
     own.length ? findManagedMachines(aws.ssm, [{ Key: 'InstanceIds', Values: own }]) : [],

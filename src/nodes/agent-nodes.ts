@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import type { Script } from './node-runner.ts'
+import { defineScript } from './define-script.ts'
 import labelNodesBody from './scripts/label-nodes.sh'
 import otherNodesBody from './scripts/other-nodes.sh'
 import registerAgainBody from './scripts/register-again.sh'
@@ -13,28 +13,26 @@ const labelled = z.object({ missing: z.string(), absent: z.array(z.string()) })
  * Sets a label on nodes. Runs on a server. `missing` says why the API was not ready for it; empty on success. `absent` are names without a
  * Node.
  */
-export const labelNodes = (options: {
-  names: readonly string[]
-  label: string
-}): Script<z.output<typeof labelled>> => ({
-  name: 'label-nodes',
-  body: `${tryKubectl}\n${labelNodesBody}`,
-  settings: { NAMES: options.names.join(' '), LABEL: options.label },
-  answer: labelled,
-  timeoutSeconds: TIMEOUT_SECONDS,
-  keepsProbes: true,
-})
+export const labelNodes = (options: { names: readonly string[]; label: string }) =>
+  defineScript({
+    name: 'label-nodes',
+    body: `${tryKubectl}\n${labelNodesBody}`,
+    settings: { NAMES: options.names.join(' '), LABEL: options.label },
+    answer: labelled,
+    timeoutSeconds: TIMEOUT_SECONDS,
+    keepsProbes: true,
+  })
 
 const restarted = z.object({ restarted: z.literal(true) })
 
 /** Lets an agent whose Node was deleted register again. */
-export const registerAgain = (): Script<z.output<typeof restarted>> => ({
-  name: 'register-again',
-  body: registerAgainBody,
-  settings: {},
-  answer: restarted,
-  timeoutSeconds: TIMEOUT_SECONDS,
-})
+export const registerAgain = () =>
+  defineScript({
+    name: 'register-again',
+    body: registerAgainBody,
+    answer: restarted,
+    timeoutSeconds: TIMEOUT_SECONDS,
+  })
 
 const others = z.object({
   missing: z.string(),
@@ -46,10 +44,11 @@ export type OtherNode = z.output<typeof others>['others'][number]
  * Lists Nodes that have none of these names, at most 200. Runs on a server.
  * @param prefix what all names begin with: a command has room for 1,000 without it
  */
-export const otherNodes = (prefix: string, names: readonly string[]): Script<z.output<typeof others>> => ({
-  name: 'other-nodes',
-  body: `${tryKubectl}\n${otherNodesBody}`,
-  settings: { PREFIX: prefix, NAMES: names.map((name) => name.slice(prefix.length)).join(' ') },
-  answer: others,
-  timeoutSeconds: TIMEOUT_SECONDS,
-})
+export const otherNodes = (prefix: string, names: readonly string[]) =>
+  defineScript({
+    name: 'other-nodes',
+    body: `${tryKubectl}\n${otherNodesBody}`,
+    settings: { PREFIX: prefix, NAMES: names.map((name) => name.slice(prefix.length)).join(' ') },
+    answer: others,
+    timeoutSeconds: TIMEOUT_SECONDS,
+  })

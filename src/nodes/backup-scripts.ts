@@ -1,5 +1,6 @@
 import { gzipSync } from 'node:zlib'
 import * as z from 'zod'
+import { defineScript } from './define-script.ts'
 import backupFiles from './scripts/backup-files.py'
 import installBody from './scripts/install-backup.sh'
 import listObjects from './scripts/list-objects.py'
@@ -8,7 +9,6 @@ import signRequest from './scripts/sign-request.py'
 import snapshots from './scripts/snapshots.py'
 import ssmEndpoint from './scripts/ssm-endpoint.py'
 import takeBackupBody from './scripts/take-backup.py'
-import { script } from './scripts.ts'
 
 /** Python that moves snapshots between a node and S3. */
 export const S3_FILES = [ssmEndpoint, signRequest, s3Client, backupFiles]
@@ -35,10 +35,15 @@ interface BackupConfig {
 
 /** Prepares a server for backups. A scheduled one that is being taken starts again. */
 export const installBackup = (config: BackupConfig) =>
-  script('install-backup', installBody, z.object({}), {
-    PROGRAM: gzipSync(backupProgram()).toString('base64'),
-    BACKUP_CONFIG: JSON.stringify(config),
-    SCHEDULED: String(config.everySeconds > 0),
+  defineScript({
+    name: 'install-backup',
+    body: installBody,
+    answer: z.object({}),
+    settings: {
+      PROGRAM: gzipSync(backupProgram()).toString('base64'),
+      BACKUP_CONFIG: JSON.stringify(config),
+      SCHEDULED: String(config.everySeconds > 0),
+    },
   })
 
 const takenBackup = z.object({ place: z.string(), objects: z.int(), bytes: z.int() })
@@ -46,10 +51,9 @@ export type TakenBackup = z.output<typeof takenBackup>
 
 /** Takes a backup and reads it back. */
 export const backUpNow = () =>
-  script(
-    'take-backup',
-    'python3 -IS "$OWN_DATA/backups/backup.py" now >&3',
-    takenBackup,
-    {},
-    SNAPSHOT_SECONDS,
-  )
+  defineScript({
+    name: 'take-backup',
+    body: 'python3 -IS "$OWN_DATA/backups/backup.py" now >&3',
+    answer: takenBackup,
+    timeoutSeconds: SNAPSHOT_SECONDS,
+  })

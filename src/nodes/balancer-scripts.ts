@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { defineScript } from './define-script.ts'
 import type { Script } from './node-runner.ts'
 import awaitBalancerBody from './scripts/await-balancer.sh'
 import checkAddressBody from './scripts/check-address.sh'
@@ -21,39 +22,37 @@ const addressUse = z.object({
 export type AddressUse = z.output<typeof addressUse>
 
 /** Checks whether a machine can use the floating address. `peers` are the addresses of the whole pair. */
-export const checkAddress = (floating: string, peers: readonly string[]): Script<AddressUse> => ({
-  name: 'check-address',
-  body: checkAddressBody,
-  settings: { FLOATING: floating, PEERS: peers.join(' ') },
-  answer: addressUse,
-  timeoutSeconds: 60,
-})
+export const checkAddress = (floating: string, peers: readonly string[]): Script<AddressUse> =>
+  defineScript({
+    name: 'check-address',
+    body: checkAddressBody,
+    settings: { FLOATING: floating, PEERS: peers.join(' ') },
+    answer: addressUse,
+    timeoutSeconds: 60,
+  })
 
 /** Installs nginx and keepalived, and starts neither. */
-export const installBalancer = (): Script<{ fresh: boolean }> => ({
-  name: 'install-balancer',
-  body: `${ownPackages}${installBalancerBody}`,
-  settings: {},
-  answer: z.object({ fresh: z.boolean() }),
-  timeoutSeconds: 900,
-})
+export const installBalancer = () =>
+  defineScript({
+    name: 'install-balancer',
+    body: `${ownPackages}${installBalancerBody}`,
+    answer: z.object({ fresh: z.boolean() }),
+    timeoutSeconds: 900,
+  })
 
 /** Stores a client certificate for the pair in Parameter Store. Runs on a server. */
-export const publishIdentity = (
-  parameter: string,
-  tags: Readonly<Record<string, string>>,
-): Script<{ published: true }> => ({
-  name: 'publish-identity',
-  body: `${PARAMETER_STORE}${publishIdentityBody}`,
-  settings: {
-    PARAMETER: parameter,
-    TAGS: Object.entries(tags)
-      .map(([key, value]) => `${key}=${value}`)
-      .join('\n'),
-  },
-  answer: z.object({ published: z.literal(true) }),
-  timeoutSeconds: 120,
-})
+export const publishIdentity = (parameter: string, tags: Readonly<Record<string, string>>) =>
+  defineScript({
+    name: 'publish-identity',
+    body: `${PARAMETER_STORE}${publishIdentityBody}`,
+    settings: {
+      PARAMETER: parameter,
+      TAGS: Object.entries(tags)
+        .map(([key, value]) => `${key}=${value}`)
+        .join('\n'),
+    },
+    answer: z.object({ published: z.literal(true) }),
+  })
 
 /** Configures and starts one side, or updates it without closing a connection. */
 export const configureBalancer = (options: {
@@ -63,29 +62,30 @@ export const configureBalancer = (options: {
   ownAddress: string
   /** The parameter that `publishIdentity` has written. */
   identity: string
-}): Script<{ changed: boolean }> => ({
-  name: 'configure-balancer',
-  body: `${PARAMETER_STORE}${configureBalancerBody}`,
-  settings: {
-    // nginx itself reads a variable NGINX.
-    NGINX_CONFIG: options.nginx,
-    KEEPALIVED_CONFIG: options.keepalived,
-    FLOATING: options.floating,
-    OWN_ADDRESS: options.ownAddress,
-    IDENTITY: options.identity,
-  },
-  answer: z.object({ changed: z.boolean() }),
-  timeoutSeconds: 120,
-})
+}) =>
+  defineScript({
+    name: 'configure-balancer',
+    body: `${PARAMETER_STORE}${configureBalancerBody}`,
+    settings: {
+      // nginx itself reads a variable NGINX.
+      NGINX_CONFIG: options.nginx,
+      KEEPALIVED_CONFIG: options.keepalived,
+      FLOATING: options.floating,
+      OWN_ADDRESS: options.ownAddress,
+      IDENTITY: options.identity,
+    },
+    answer: z.object({ changed: z.boolean() }),
+  })
 
 /** Waits until a server reaches the API and RKE2 through the floating address. `error` is empty when it does. */
-export const awaitBalancer = (floating: string, withinSeconds: number): Script<{ error: string }> => ({
-  name: 'await-balancer',
-  body: awaitBalancerBody,
-  settings: { FLOATING: floating, WITHIN: String(withinSeconds) },
-  answer: z.object({ error: z.string() }),
-  timeoutSeconds: withinSeconds + 30,
-})
+export const awaitBalancer = (floating: string, withinSeconds: number) =>
+  defineScript({
+    name: 'await-balancer',
+    body: awaitBalancerBody,
+    settings: { FLOATING: floating, WITHIN: String(withinSeconds) },
+    answer: z.object({ error: z.string() }),
+    timeoutSeconds: withinSeconds + 30,
+  })
 
 const side = z.object({
   nginx: z.boolean(),
@@ -94,19 +94,21 @@ const side = z.object({
   active: z.boolean(),
 })
 
-export const checkSide = (floating: string): Script<z.output<typeof side>> => ({
-  name: 'check-side',
-  body: checkSideBody,
-  settings: { FLOATING: floating },
-  answer: side,
-  timeoutSeconds: 30,
-})
+export const checkSide = (floating: string) =>
+  defineScript({
+    name: 'check-side',
+    body: checkSideBody,
+    settings: { FLOATING: floating },
+    answer: side,
+    timeoutSeconds: 30,
+  })
 
 /** Makes a machine of the load balancer silent for some seconds, as a power loss does. It comes back by itself. */
-export const loseSide = (floating: string, seconds: number): Script<{ back: true }> => ({
-  name: 'lose-side',
-  body: loseSideBody,
-  settings: { FLOATING: floating, AWAY: String(seconds) },
-  answer: z.object({ back: z.literal(true) }),
-  timeoutSeconds: seconds + 60,
-})
+export const loseSide = (floating: string, seconds: number) =>
+  defineScript({
+    name: 'lose-side',
+    body: loseSideBody,
+    settings: { FLOATING: floating, AWAY: String(seconds) },
+    answer: z.object({ back: z.literal(true) }),
+    timeoutSeconds: seconds + 60,
+  })

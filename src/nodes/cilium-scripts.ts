@@ -1,6 +1,7 @@
 import { gunzipSync } from 'node:zlib'
 import * as z from 'zod'
 import { uninstallsFailedCharts } from '../cluster/rke2/upgrade-rules.ts'
+import { defineScript } from './define-script.ts'
 import type { Script } from './node-runner.ts'
 import { pythonFunction } from './python-function.ts'
 import policyBody from './scripts/chart-policy.sh'
@@ -15,44 +16,40 @@ const TIMEOUT_SECONDS = 120
 const configAnswer = z.object({ changed: z.boolean() })
 
 /** Applies Cilium's HelmChartConfig to a running cluster of this version of RKE2. Runs on the first server. */
-export const ciliumConfig = ({
-  manifest,
-  version,
-}: {
-  manifest: string
-  version: string
-}): Script<z.output<typeof configAnswer>> => ({
-  name: 'cilium-config',
-  body: configBody,
-  settings: { CILIUM_MANIFEST: manifest, POLICY: uninstallsFailedCharts(version) ? 'abort' : '' },
-  answer: configAnswer,
-  timeoutSeconds: TIMEOUT_SECONDS,
-})
+export const ciliumConfig = ({ manifest, version }: { manifest: string; version: string }) =>
+  defineScript({
+    name: 'cilium-config',
+    body: configBody,
+    settings: { CILIUM_MANIFEST: manifest, POLICY: uninstallsFailedCharts(version) ? 'abort' : '' },
+    answer: configAnswer,
+    timeoutSeconds: TIMEOUT_SECONDS,
+  })
 
 /**
  * Sets what happens when an upgrade of Cilium's chart fails: `abort` leaves the network as it is, and an empty policy is that of the release. Runs on
  * every server.
  */
-export const chartPolicy = (policy: 'abort' | ''): Script<z.output<typeof configAnswer>> => ({
-  name: 'chart-policy',
-  body: policyBody,
-  settings: { POLICY: policy },
-  answer: configAnswer,
-  timeoutSeconds: TIMEOUT_SECONDS,
-})
+export const chartPolicy = (policy: 'abort' | '') =>
+  defineScript({
+    name: 'chart-policy',
+    body: policyBody,
+    settings: { POLICY: policy },
+    answer: configAnswer,
+    timeoutSeconds: TIMEOUT_SECONDS,
+  })
 
 const valuesAnswer = z.object({
   packed: z.base64().transform((text) => gunzipSync(Buffer.from(text, 'base64')).toString()),
 })
 
 /** The `valuesContent` of Cilium's HelmChartConfig, from any server; empty if there is none. */
-export const readCiliumValues = (): Script<z.output<typeof valuesAnswer>> => ({
-  name: 'cilium-values',
-  body: valuesBody,
-  settings: {},
-  answer: valuesAnswer,
-  timeoutSeconds: TIMEOUT_SECONDS,
-})
+export const readCiliumValues = () =>
+  defineScript({
+    name: 'cilium-values',
+    body: valuesBody,
+    answer: valuesAnswer,
+    timeoutSeconds: TIMEOUT_SECONDS,
+  })
 
 const rolloutAnswer = z.object({
   done: z.boolean(),
@@ -75,14 +72,15 @@ export const ciliumRollout = (options: {
   withinSeconds: number
   nodeCount: number
   valuesHash: string
-}): Script<CiliumRollout> => ({
-  name: 'cilium-rollout',
-  body: `${pythonFunction('rollout', troubles, rollout)}${rolloutBody}`,
-  settings: {
-    WITHIN: String(options.withinSeconds),
-    NODE_COUNT: String(options.nodeCount),
-    VALUES_HASH: options.valuesHash,
-  },
-  answer: rolloutAnswer,
-  timeoutSeconds: TIMEOUT_SECONDS,
-})
+}): Script<CiliumRollout> =>
+  defineScript({
+    name: 'cilium-rollout',
+    body: `${pythonFunction('rollout', troubles, rollout)}${rolloutBody}`,
+    settings: {
+      WITHIN: String(options.withinSeconds),
+      NODE_COUNT: String(options.nodeCount),
+      VALUES_HASH: options.valuesHash,
+    },
+    answer: rolloutAnswer,
+    timeoutSeconds: TIMEOUT_SECONDS,
+  })

@@ -4,8 +4,9 @@ import * as z from 'zod'
 import type { Clock } from '../kit/clock.ts'
 import { firstLineOf } from '../kit/errors.ts'
 import { runOnEach } from './collect-logs.ts'
+import { defineScript } from './define-script.ts'
 import { filePart, type NodeFile, readFileParts } from './file-parts.ts'
-import type { NodeAddress, NodeRunner, Script } from './node-runner.ts'
+import type { NodeAddress, NodeRunner } from './node-runner.ts'
 import { pythonFunction } from './python-function.ts'
 import { SECRET_PATTERNS } from './redact-secrets.ts'
 import partOfFile from './scripts/file-part.sh'
@@ -69,20 +70,15 @@ async function collectFiles(
   return (await readFileParts(run, nodes, () => signal.aborted || clock.now() > deadline)).map(unpack)
 }
 
-const packScript = (
-  name: string,
-  program: string,
-  id: string,
-  part: number,
-): Script<z.output<typeof filePart>> => {
+const packScript = (name: string, program: string, id: string, part: number) => {
   const pack = part === 0 ? pythonFunction('pack_files', redactPython, packFilesPython, program) : ''
-  return {
+  return defineScript({
     name,
     body: `${pack}${packFiles}\n${partOfFile}`,
     settings: { ID: id, PART: String(part), ...(part === 0 && { SECRETS: SECRET_PATTERNS }) },
     answer: filePart,
     timeoutSeconds: part === 0 ? 150 : 30,
-  }
+  })
 }
 
 // The path comes from a node, and must not lead out of the directory for its files.

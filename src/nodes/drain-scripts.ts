@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import type { Script } from './node-runner.ts'
+import { defineScript } from './define-script.ts'
 import { pythonFunction } from './python-function.ts'
 import drainNodeBody from './scripts/drain-node.py'
 import etcdCall from './scripts/etcd-call.sh'
@@ -25,16 +25,14 @@ const drained = z.object({
 })
 
 /** Cordons a node and evicts its pods, for at most `withinSeconds`. Runs on a server. */
-export const drainNode = (options: {
-  name: string
-  withinSeconds: number
-}): Script<z.output<typeof drained>> => ({
-  name: 'drain-node',
-  body: `${pythonFunction('drain_node', drainNodeBody)}drain_node >&3`,
-  settings: { NODE: options.name, WITHIN: String(options.withinSeconds), MARK },
-  answer: drained,
-  timeoutSeconds: options.withinSeconds + 60,
-})
+export const drainNode = (options: { name: string; withinSeconds: number }) =>
+  defineScript({
+    name: 'drain-node',
+    body: `${pythonFunction('drain_node', drainNodeBody)}drain_node >&3`,
+    settings: { NODE: options.name, WITHIN: String(options.withinSeconds), MARK },
+    answer: drained,
+    timeoutSeconds: options.withinSeconds + 60,
+  })
 
 const uncordoned = z.object({ missing: z.string(), uncordoned: z.array(z.string()) })
 
@@ -42,14 +40,14 @@ const uncordoned = z.object({ missing: z.string(), uncordoned: z.array(z.string(
  * Ends the cordon of those nodes that `drainNode` has cordoned. Runs on a server. `missing` says why the API was not ready for it; empty on
  * success.
  */
-export const uncordonNodes = (): Script<z.output<typeof uncordoned>> => ({
-  name: 'uncordon-nodes',
-  body: `${tryKubectl}\n${uncordonNodesBody}`,
-  settings: { MARK },
-  answer: uncordoned,
-  timeoutSeconds: 120,
-  keepsProbes: true,
-})
+export const uncordonNodes = () =>
+  defineScript({
+    name: 'uncordon-nodes',
+    body: `${tryKubectl}\n${uncordonNodesBody}`,
+    settings: { MARK },
+    answer: uncordoned,
+    keepsProbes: true,
+  })
 
 const handedOver = z.object({ led: z.boolean(), leader: z.string() })
 
@@ -57,37 +55,37 @@ const handedOver = z.object({ led: z.boolean(), leader: z.string() })
  * Passes etcd's leadership from the server that it runs on to a member at one of these addresses. `led` is false if it had none, and `leader` is
  * the name of the member that has it now. Fails if no other member takes it.
  */
-export const handOverLeadership = (to: readonly string[]): Script<z.output<typeof handedOver>> => ({
-  name: 'hand-over-leadership',
-  body: `${etcdCall}\n${handOverLeadershipBody}`,
-  settings: { TO: to.join(' ') },
-  answer: handedOver,
-  timeoutSeconds: 120,
-})
+export const handOverLeadership = (to: readonly string[]) =>
+  defineScript({
+    name: 'hand-over-leadership',
+    body: `${etcdCall}\n${handOverLeadershipBody}`,
+    settings: { TO: to.join(' ') },
+    answer: handedOver,
+  })
 
 /** Takes the etcd member at this address out. Runs on another server. `left` is false if there is none. */
-export const leaveEtcd = (address: string): Script<{ left: boolean }> => ({
-  name: 'leave-etcd',
-  body: `${etcdCall}\n${leaveEtcdBody}`,
-  settings: { ADDRESS: address },
-  answer: z.object({ left: z.boolean() }),
-  timeoutSeconds: 120,
-})
+export const leaveEtcd = (address: string) =>
+  defineScript({
+    name: 'leave-etcd',
+    body: `${etcdCall}\n${leaveEtcdBody}`,
+    settings: { ADDRESS: address },
+    answer: z.object({ left: z.boolean() }),
+  })
 
 /** The address of the etcd member that leads; empty without a leader. Runs on a server. */
-export const findLeader = (): Script<{ address: string }> => ({
-  name: 'find-leader',
-  body: `${etcdCall}\n${findLeaderBody}`,
-  settings: {},
-  answer: z.object({ address: z.string() }),
-  timeoutSeconds: 60,
-})
+export const findLeader = () =>
+  defineScript({
+    name: 'find-leader',
+    body: `${etcdCall}\n${findLeaderBody}`,
+    answer: z.object({ address: z.string() }),
+    timeoutSeconds: 60,
+  })
 
 /** Moves the database of a server aside if etcd has removed its member. `moved` is the new path, or empty. */
-export const setAsideMember = (): Script<{ moved: string }> => ({
-  name: 'set-aside-member',
-  body: setAsideMemberBody,
-  settings: {},
-  answer: z.object({ moved: z.string() }),
-  timeoutSeconds: 180,
-})
+export const setAsideMember = () =>
+  defineScript({
+    name: 'set-aside-member',
+    body: setAsideMemberBody,
+    answer: z.object({ moved: z.string() }),
+    timeoutSeconds: 180,
+  })

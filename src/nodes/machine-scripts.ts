@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import type { MachineRole } from '../cluster/state/nodes.ts'
+import { defineScript } from './define-script.ts'
 import type { Script } from './node-runner.ts'
 import { pythonFunction } from './python-function.ts'
 import facts from './scripts/check-machine.py'
@@ -44,13 +45,13 @@ export type MachineFacts = z.output<typeof machineFacts>
  * Describes a machine and changes nothing.
  * @param network CIDR of the network whose address it reports; by default that of the default route
  */
-export const checkMachine = (role: MachineRole, network = ''): Script<MachineFacts> => ({
-  name: 'check-machine',
-  body: `${pythonFunction('describe_machine', ssmEndpoint, facts)}${checkMachineBody}`,
-  settings: { ROLE: role, NETWORK: network },
-  answer: machineFacts,
-  timeoutSeconds: 120,
-})
+export const checkMachine = (role: MachineRole, network = ''): Script<MachineFacts> =>
+  defineScript({
+    name: 'check-machine',
+    body: `${pythonFunction('describe_machine', ssmEndpoint, facts)}${checkMachineBody}`,
+    settings: { ROLE: role, NETWORK: network },
+    answer: machineFacts,
+  })
 
 const restored = z.object({
   /** What the cluster left on the machine; empty if it is clean. */
@@ -61,10 +62,10 @@ const restored = z.object({
 export type Restored = z.output<typeof restored>
 
 /** Removes RKE2 and everything else that our scripts installed. */
-export const restoreMachine = (): Script<Restored> => ({
-  name: 'restore-machine',
-  body: `${removeCilium}${restoreMachineBody}`,
-  settings: {},
-  answer: restored,
-  timeoutSeconds: 600,
-})
+export const restoreMachine = (): Script<Restored> =>
+  defineScript({
+    name: 'restore-machine',
+    body: `${removeCilium}${restoreMachineBody}`,
+    answer: restored,
+    timeoutSeconds: 600,
+  })

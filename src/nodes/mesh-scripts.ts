@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { defineScript } from './define-script.ts'
 import type { Script } from './node-runner.ts'
 import { pythonFunction } from './python-function.ts'
 import joinMeshBody from './scripts/join-mesh.sh'
@@ -20,10 +21,11 @@ const meshMember = z.object({
 export type MeshMember = z.output<typeof meshMember>
 
 /** Installs Tailscale and logs in. `keyParameter` is the name of the parameter with the auth key, or empty. */
-export const joinMesh = (options: { keyParameter: string; server: string }): Script<MeshMember> => ({
-  name: 'join-mesh',
-  body: `${PARAMETER_STORE}${pythonFunction('mesh_state', state)}${ownPackages}${joinMeshBody}`,
-  settings: { KEY_PARAMETER: options.keyParameter, LOGIN_SERVER: options.server },
-  answer: meshMember,
-  timeoutSeconds: 900,
-})
+export const joinMesh = (options: { keyParameter: string; server: string }): Script<MeshMember> =>
+  defineScript({
+    name: 'join-mesh',
+    body: `${PARAMETER_STORE}${pythonFunction('mesh_state', state)}${ownPackages}${joinMeshBody}`,
+    settings: { KEY_PARAMETER: options.keyParameter, LOGIN_SERVER: options.server },
+    answer: meshMember,
+    timeoutSeconds: 900,
+  })

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { COPIES, copyOf, type ServerData, type Survivor } from '../cluster/recovery/recovery-plan.ts'
+import { defineScript } from './define-script.ts'
 import type { Script } from './node-runner.ts'
 import { pythonFunction } from './python-function.ts'
 import copyDataBody from './scripts/copy-data.sh'
@@ -67,10 +68,11 @@ export const dropData = (server: Copied) => script('drop-data', dropDataBody, { 
 export const forgetLost = () => script('forget-lost', `rm -f "$GIVEN_UP" "$RESETTING"\nanswer '{}'`)
 
 /** Points an agent at a server or a load balancer, and restarts it if it reaches no API. */
-export const redirectAgent = (address: string): Script<{ restarted: boolean }> => ({
-  name: 'redirect-agent',
-  body: redirectAgentBody,
-  settings: { ADDRESS: address },
-  answer: z.object({ restarted: z.boolean() }),
-  timeoutSeconds: 180,
-})
+export const redirectAgent = (address: string) =>
+  defineScript({
+    name: 'redirect-agent',
+    body: redirectAgentBody,
+    settings: { ADDRESS: address },
+    answer: z.object({ restarted: z.boolean() }),
+    timeoutSeconds: 180,
+  })

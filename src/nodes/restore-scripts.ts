@@ -2,6 +2,7 @@ import { gzipSync } from 'node:zlib'
 import * as z from 'zod'
 import type { Snapshot } from '../cluster/backup/restore-faults.ts'
 import { S3_FILES, SNAPSHOT_SECONDS } from './backup-scripts.ts'
+import { defineScript } from './define-script.ts'
 import { preparationFor } from './prepare-machine.ts'
 import { pythonFunction } from './python-function.ts'
 import adoptBody from './scripts/adopt-restored.sh'
@@ -11,20 +12,20 @@ import listObjects from './scripts/list-objects.py'
 import restoreBody from './scripts/restore-snapshot.sh'
 import restoredObjects from './scripts/restored-objects.py'
 import startConfigured from './scripts/start-configured.sh'
-import { CONFIGURED_START, identities, type NodeIdentity, script } from './scripts.ts'
+import { CONFIGURED_START, identities, type NodeIdentity } from './scripts.ts'
 
 const RESTORED_OBJECTS = pythonFunction('restored_objects', backupFiles, listObjects, restoredObjects)
 const LIST_SECONDS = 900
 
 /** Downloads a snapshot, or receives it as gzip on a local port. Without a source it only looks for it. */
 export const fetchSnapshot = (sha256: string, source?: { BUCKET: string; KEY: string } | { PORT: string }) =>
-  script(
-    'fetch-snapshot',
-    `${pythonFunction('fetch', ...S3_FILES, fetchBody)}fetch >&3`,
-    z.object({ present: z.boolean() }),
-    { SHA256: sha256, ...source },
-    SNAPSHOT_SECONDS,
-  )
+  defineScript({
+    name: 'fetch-snapshot',
+    body: `${pythonFunction('fetch', ...S3_FILES, fetchBody)}fetch >&3`,
+    answer: z.object({ present: z.boolean() }),
+    settings: { SHA256: sha256, ...source },
+    timeoutSeconds: SNAPSHOT_SECONDS,
+  })
 
 /** Makes the fetched snapshot the data of a server that has none. */
 export const restoreSnapshot = (options: {
@@ -34,11 +35,11 @@ export const restoreSnapshot = (options: {
   registriesParameter: string
   sha256: string
 }) =>
-  script(
-    'restore-snapshot',
-    `${CONFIGURED_START}\n${restoreBody}`,
-    z.object({}),
-    {
+  defineScript({
+    name: 'restore-snapshot',
+    body: `${CONFIGURED_START}\n${restoreBody}`,
+    answer: z.object({}),
+    settings: {
       NODES: identities([options.node]),
       CONFIG: options.config,
       ...preparationFor(options.config),
@@ -46,8 +47,8 @@ export const restoreSnapshot = (options: {
       REGISTRIES_PARAMETER: options.registriesParameter,
       SHA256: options.sha256,
     },
-    SNAPSHOT_SECONDS,
-  )
+    timeoutSeconds: SNAPSHOT_SECONDS,
+  })
 
 /** Records what the restored etcd has, and removes the Nodes of the original. `startedAt` is in milliseconds since the epoch. */
 export function adoptRestored(
@@ -58,13 +59,13 @@ export function adoptRestored(
   const { revision, kinds } = record ?? content
   const about = { place, takenAt, startedAt, hasList: record !== undefined }
   const SOURCE = gzipSync(JSON.stringify({ revision, kinds, about })).toString('base64')
-  return script(
-    'adopt-restored',
-    `${RESTORED_OBJECTS}${startConfigured}\n${adoptBody}`,
-    z.object({}),
-    { NODE_NAME: nodeName, SOURCE },
-    LIST_SECONDS,
-  )
+  return defineScript({
+    name: 'adopt-restored',
+    body: `${RESTORED_OBJECTS}${startConfigured}\n${adoptBody}`,
+    answer: z.object({}),
+    settings: { NODE_NAME: nodeName, SOURCE },
+    timeoutSeconds: LIST_SECONDS,
+  })
 }
 
 const comparison = z.object({
@@ -95,20 +96,20 @@ export type Comparison = z.output<typeof comparison>
 
 /** Compares the restored objects with the list. Null on a server that did not restore them. */
 export const compareRestored = (now: number) =>
-  script(
-    'compare-restored',
-    `${RESTORED_OBJECTS}restored_objects compare >&3`,
-    comparison.nullable(),
-    { NOW: String(Math.round(now)) },
-    LIST_SECONDS,
-  )
+  defineScript({
+    name: 'compare-restored',
+    body: `${RESTORED_OBJECTS}restored_objects compare >&3`,
+    answer: comparison.nullable(),
+    settings: { NOW: String(Math.round(now)) },
+    timeoutSeconds: LIST_SECONDS,
+  })
 
 /** One hash of all objects that a server's own etcd has at a revision. */
 export const digestObjects = (revision: number) =>
-  script(
-    'digest-objects',
-    `${RESTORED_OBJECTS}restored_objects digest >&3`,
-    z.string(),
-    { REVISION: String(revision) },
-    LIST_SECONDS,
-  )
+  defineScript({
+    name: 'digest-objects',
+    body: `${RESTORED_OBJECTS}restored_objects digest >&3`,
+    answer: z.string(),
+    settings: { REVISION: String(revision) },
+    timeoutSeconds: LIST_SECONDS,
+  })

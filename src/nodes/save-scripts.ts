@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { defineScript } from './define-script.ts'
 import type { Script } from './node-runner.ts'
 import { pythonFunction } from './python-function.ts'
 import awaitResumedBody from './scripts/await-resumed.py'
@@ -25,45 +26,43 @@ const belongings = z.object({
 })
 
 /** What a cluster with these nodes has besides their disks. Runs on the first server. */
-export const findBelongings = (names: readonly string[]): Script<z.output<typeof belongings>> => ({
-  name: 'find-belongings',
-  body: withPods(findBelongingsBody),
-  settings: { NAMES: names.join(' ') },
-  answer: belongings,
-  timeoutSeconds: 120,
-})
+export const findBelongings = (names: readonly string[]) =>
+  defineScript({
+    name: 'find-belongings',
+    body: withPods(findBelongingsBody),
+    settings: { NAMES: names.join(' ') },
+    answer: belongings,
+  })
 
 /** Stops RKE2 and removes its pods, for the save with this id. */
-export const pauseNode = (id: string): Script<unknown> => ({
-  name: 'pause-node',
-  body: `${containerdAlone}\n${pauseNodeBody}`,
-  settings: { SAVE: id, RESUME_SCRIPT: `${instanceId}\n${resume}` },
-  answer: z.object({ paused: z.literal(true) }),
-  timeoutSeconds: 600,
-})
+export const pauseNode = (id: string): Script<unknown> =>
+  defineScript({
+    name: 'pause-node',
+    body: `${containerdAlone}\n${pauseNodeBody}`,
+    settings: { SAVE: id, RESUME_SCRIPT: `${instanceId}\n${resume}` },
+    answer: z.object({ paused: z.literal(true) }),
+    timeoutSeconds: 600,
+  })
 
 /** Starts RKE2 after that save. `pausedAt` is in seconds since the epoch; 0 if the node's pods were not removed. */
-export const resumeNode = (id: string): Script<{ pausedAt: number }> => ({
-  name: 'resume-node',
-  body: resumeNodeBody,
-  settings: { SAVE: id },
-  answer: z.object({ pausedAt: z.int() }),
-  timeoutSeconds: 600,
-})
+export const resumeNode = (id: string) =>
+  defineScript({
+    name: 'resume-node',
+    body: resumeNodeBody,
+    settings: { SAVE: id },
+    answer: z.object({ pausedAt: z.int() }),
+    timeoutSeconds: 600,
+  })
 
 /** Waits for nodes and pods that report after `since`, in seconds since the epoch. Runs where `findBelongings` ran. */
-export const awaitResumed = (options: {
-  names: readonly string[]
-  since: number
-  withinSeconds: number
-}): Script<{ missing: string }> => ({
-  name: 'await-resumed',
-  body: withPods(awaitResumedBody),
-  settings: {
-    NAMES: options.names.join(' '),
-    SINCE: String(options.since),
-    WITHIN: String(options.withinSeconds),
-  },
-  answer: z.object({ missing: z.string() }),
-  timeoutSeconds: 120,
-})
+export const awaitResumed = (options: { names: readonly string[]; since: number; withinSeconds: number }) =>
+  defineScript({
+    name: 'await-resumed',
+    body: withPods(awaitResumedBody),
+    settings: {
+      NAMES: options.names.join(' '),
+      SINCE: String(options.since),
+      WITHIN: String(options.withinSeconds),
+    },
+    answer: z.object({ missing: z.string() }),
+  })

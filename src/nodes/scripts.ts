@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import type { Script } from './node-runner.ts'
+import { defineScript } from './define-script.ts'
 import { preparationFor } from './prepare-machine.ts'
 import { pythonFunction } from './python-function.ts'
 import awaitAgentBody from './scripts/await-agent.sh'
@@ -40,22 +40,11 @@ import writeFilesBody from './scripts/write-files.sh'
 /** A shell function `parameter_store get|put NAME`. The program is an argument of python3, since `put` reads its input. */
 export const PARAMETER_STORE = `PARAMETER_STORE_PY=$(cat <<'END_OF_PYTHON'\n${ssmEndpoint}\n${signRequest}\n${parameterStore}\nEND_OF_PYTHON\n)\nparameter_store() { python3 -IS -c "$PARAMETER_STORE_PY" "$@"; }\n`
 
-// Scripts that only read, or only write files, take seconds. The rest is reserve for a node under load.
-const QUICK_SECONDS = 120
-
 // A server that is starting is restarted with a new configuration only when it is up.
 const START_SECONDS = 300
 
 /** Shell functions that configure and start RKE2. */
 export const CONFIGURED_START = `${PARAMETER_STORE}${writeConfig}\n${checkDropIns}\n${prepareMachine}\n${startConfigured}`
-
-export const script = <Answer>(
-  name: string,
-  body: string,
-  answer: z.ZodType<Answer>,
-  settings: Record<string, string> = {},
-  timeoutSeconds = QUICK_SECONDS,
-): Script<Answer> => ({ name, body, answer, settings, timeoutSeconds })
 
 /** A node, for scripts whose settings differ between nodes. */
 export interface NodeIdentity {
@@ -72,63 +61,74 @@ export const identities = (nodes: readonly NodeIdentity[]) =>
     .join('\n')
 
 /** Does nothing, but proves that Run Command reaches the node. */
-export const ready = () => ({
-  ...script('ready', readyBody, z.object({ arch: z.string(), os: z.string(), kernel: z.string() })),
-  cacheable: true,
-})
+export const ready = () =>
+  defineScript({
+    name: 'ready',
+    body: readyBody,
+    answer: z.object({ arch: z.string(), os: z.string(), kernel: z.string() }),
+    cacheable: true,
+  })
 
 /** Changes when the machine stops itself. `expiresAt` is in milliseconds since the epoch. */
 export const moveExpiry = (expiresAt: number) =>
-  script(
-    'move-expiry',
-    moveExpiryBody,
-    z.object({ moved: z.literal(true) }),
-    { EXPIRES_AT: String(Math.ceil(expiresAt / 1000)) },
-    30,
-  )
+  defineScript({
+    name: 'move-expiry',
+    body: moveExpiryBody,
+    answer: z.object({ moved: z.literal(true) }),
+    settings: { EXPIRES_AT: String(Math.ceil(expiresAt / 1000)) },
+    timeoutSeconds: 30,
+  })
 
 /**
  * Installs one exact version of RKE2, and downloads what the boot script has not downloaded yet. `artifactsUrl` is the URL of that
  * version. Fails early if the image can't work: it has another node's data, or no WireGuard although that is requested.
  */
 export const installRke2 = (options: { version: string; artifactsUrl: string; wireguard?: boolean }) =>
-  script(
-    'install-rke2',
-    `${install}\n${otherData}\n${checkImage}\n${keepRoutes}\n${installRke2Body}`,
-    z.object({ version: z.string(), fresh: z.boolean() }),
-    {
+  defineScript({
+    name: 'install-rke2',
+    body: `${install}\n${otherData}\n${checkImage}\n${keepRoutes}\n${installRke2Body}`,
+    answer: z.object({ version: z.string(), fresh: z.boolean() }),
+    settings: {
       RKE2_VERSION: options.version,
       ARTIFACTS_URL: options.artifactsUrl,
       WIREGUARD: String(options.wireguard ?? false),
     },
-    900,
-  )
+    timeoutSeconds: 900,
+  })
 
 const started = z.object({ started: z.boolean() })
 
 /** Starts to download what `installRke2` needs, and returns at once. */
 export const fetchRke2 = (options: { version: string; artifactsUrl: string }) =>
-  script('fetch-rke2', `${install}\n${fetchRke2Body}`, started, {
-    RKE2_VERSION: options.version,
-    ARTIFACTS_URL: options.artifactsUrl,
+  defineScript({
+    name: 'fetch-rke2',
+    body: `${install}\n${fetchRke2Body}`,
+    answer: started,
+    settings: {
+      RKE2_VERSION: options.version,
+      ARTIFACTS_URL: options.artifactsUrl,
+    },
   })
 
 /** Imports the container images of RKE2 on a machine whose disk becomes an image, and deletes their archives. RKE2 must be installed. */
 export const importImages = () =>
-  script(
-    'import-images',
-    `${containerdAlone}\n${importImagesBody}`,
-    z.object({ images: z.number() }),
-    {},
-    900,
-  )
+  defineScript({
+    name: 'import-images',
+    body: `${containerdAlone}\n${importImagesBody}`,
+    answer: z.object({ images: z.number() }),
+    timeoutSeconds: 900,
+  })
 
 /**
  * Removes what identifies a machine, before its disk becomes an image: it must be the last script on it, and the machine must be stopped
  * next. Fails if RKE2 has left more there than images.
  */
 export const forgetMachine = () =>
-  script('forget-machine', forgetMachineBody, z.object({ forgotten: z.literal(true) }))
+  defineScript({
+    name: 'forget-machine',
+    body: forgetMachineBody,
+    answer: z.object({ forgotten: z.literal(true) }),
+  })
 
 /** Starts the first server, which creates the cluster. `config` is YAML without name, address and token. */
 export const startFirstServer = (options: {
@@ -141,11 +141,11 @@ export const startFirstServer = (options: {
   /** The StorageClass of a new cluster; empty without one. */
   storageManifest?: string
 }) =>
-  script(
-    'start-first-server',
-    `${CONFIGURED_START}\n${startFirstServerBody}`,
-    started,
-    {
+  defineScript({
+    name: 'start-first-server',
+    body: `${CONFIGURED_START}\n${startFirstServerBody}`,
+    answer: started,
+    settings: {
       NODES: identities([options.node]),
       CONFIG: options.config,
       ...preparationFor(options.config),
@@ -154,15 +154,22 @@ export const startFirstServer = (options: {
       CILIUM_MANIFEST: options.ciliumManifest,
       STORAGE_MANIFEST: options.storageManifest ?? '',
     },
-    START_SECONDS,
-  )
+    timeoutSeconds: START_SECONDS,
+  })
 
 type NamedTexts = readonly (readonly [name: string, text: string])[]
 
 const writeFiles = (name: string, files: NamedTexts) =>
-  script(name, writeFilesBody, z.object({ written: z.number() }), {
-    FILES: files.map(([file]) => file).join('\n'),
-    ...Object.fromEntries(files.map(([, text], at) => [`TEXT_${at}`, Buffer.from(text).toString('base64')])),
+  defineScript({
+    name,
+    body: writeFilesBody,
+    answer: z.object({ written: z.number() }),
+    settings: {
+      FILES: files.map(([file]) => file).join('\n'),
+      ...Object.fromEntries(
+        files.map(([, text], at) => [`TEXT_${at}`, Buffer.from(text).toString('base64')]),
+      ),
+    },
   })
 
 /** Writes manifests by file name, for RKE2's first start. */
@@ -172,7 +179,8 @@ export const writeManifests = (files: NamedTexts) => writeFiles('write-manifests
 export const writePolicies = (files: NamedTexts) => writeFiles('write-policies', files)
 
 /** Starts RKE2 on existing members where it is stopped. */
-export const startServer = () => script('start-server', startServerBody, started)
+export const startServer = () =>
+  defineScript({ name: 'start-server', body: startServerBody, answer: started })
 
 interface Join {
   nodes: readonly NodeIdentity[]
@@ -185,11 +193,11 @@ interface Join {
 }
 
 const join = (unit: 'rke2-server' | 'rke2-agent', options: Join) =>
-  script(
-    unit === 'rke2-server' ? 'join-server' : 'join-agent',
-    `${CONFIGURED_START}\n${joinBody}`,
-    started,
-    {
+  defineScript({
+    name: unit === 'rke2-server' ? 'join-server' : 'join-agent',
+    body: `${CONFIGURED_START}\n${joinBody}`,
+    answer: started,
+    settings: {
       UNIT: unit,
       NODES: identities(options.nodes),
       CONFIG: options.config,
@@ -199,8 +207,8 @@ const join = (unit: 'rke2-server' | 'rke2-agent', options: Join) =>
       JOIN_ADDRESS: options.through,
       CA_HASH: options.caHash,
     },
-    START_SECONDS,
-  )
+    timeoutSeconds: START_SECONDS,
+  })
 
 export const joinServer = (options: Join) => join('rke2-server', options)
 export const joinAgent = (options: Join) => join('rke2-agent', options)
@@ -225,15 +233,14 @@ const serverStatus = z.object({
 export type ServerStatus = z.output<typeof serverStatus>
 
 /** Waits until a server is a healthy voter, for at most `withinSeconds`; 0 checks once. */
-export const awaitServer = ({ withinSeconds }: { withinSeconds: number }) => ({
-  ...script(
-    'await-server',
-    `${otherData}\n${pythonFunction('crashed_container', crashedContainer)}${awaitServerBody}`,
-    serverStatus,
-    { WITHIN: String(withinSeconds) },
-  ),
-  cacheable: withinSeconds === 0,
-})
+export const awaitServer = ({ withinSeconds }: { withinSeconds: number }) =>
+  defineScript({
+    name: 'await-server',
+    body: `${otherData}\n${pythonFunction('crashed_container', crashedContainer)}${awaitServerBody}`,
+    answer: serverStatus,
+    settings: { WITHIN: String(withinSeconds) },
+    cacheable: withinSeconds === 0,
+  })
 
 const agentStatus = z.object({
   unit: z.string(),
@@ -247,15 +254,24 @@ const agentStatus = z.object({
 export type AgentStatus = z.output<typeof agentStatus>
 
 /** Waits until an agent is registered, for at most `withinSeconds`; 0 checks once. */
-export const awaitAgent = ({ withinSeconds }: { withinSeconds: number }) => ({
-  ...script('await-agent', `${otherData}\n${awaitAgentBody}`, agentStatus, { WITHIN: String(withinSeconds) }),
-  cacheable: withinSeconds === 0,
-})
+export const awaitAgent = ({ withinSeconds }: { withinSeconds: number }) =>
+  defineScript({
+    name: 'await-agent',
+    body: `${otherData}\n${awaitAgentBody}`,
+    answer: agentStatus,
+    settings: { WITHIN: String(withinSeconds) },
+    cacheable: withinSeconds === 0,
+  })
 
 /** SHA-256 hash of the cluster's CA, in hexadecimal; empty if RKE2 does not create it within `withinSeconds`. */
 export const serverCaHash = ({ withinSeconds }: { withinSeconds: number }) =>
-  script('server-ca-hash', serverCaHashBody, z.object({ hash: z.string().regex(/^([0-9a-f]{64})?$/) }), {
-    WITHIN: String(withinSeconds),
+  defineScript({
+    name: 'server-ca-hash',
+    body: serverCaHashBody,
+    answer: z.object({ hash: z.string().regex(/^([0-9a-f]{64})?$/) }),
+    settings: {
+      WITHIN: String(withinSeconds),
+    },
   })
 
 /**
@@ -263,27 +279,32 @@ export const serverCaHash = ({ withinSeconds }: { withinSeconds: number }) =>
  * `missing` says why the API was not ready for it; empty on success.
  */
 export const deleteNodes = (names: readonly string[]) =>
-  script(
-    'delete-nodes',
-    `${tryKubectl}\n${deleteNodesBody}`,
-    z.object({ missing: z.string(), deleted: z.array(z.string()) }),
-    { NAMES: names.join(' ') },
-  )
+  defineScript({
+    name: 'delete-nodes',
+    body: `${tryKubectl}\n${deleteNodesBody}`,
+    answer: z.object({ missing: z.string(), deleted: z.array(z.string()) }),
+    settings: { NAMES: names.join(' ') },
+  })
 
 /** What RKE2's log says of manifests that it could not apply; empty if it applied all. */
 export const failedManifests = () =>
-  script(
-    'failed-manifests',
-    `${pythonFunction('failed_manifests', failedManifestsBody)}failed_manifests >&3`,
-    z.object({ message: z.string() }),
-  )
+  defineScript({
+    name: 'failed-manifests',
+    body: `${pythonFunction('failed_manifests', failedManifestsBody)}failed_manifests >&3`,
+    answer: z.object({ message: z.string() }),
+  })
 
 /** Removes an etcd member whose machine was deleted. Runs on a server. `memberId` is decimal, as in etcd's gateway. */
 export const removeMember = (options: { memberId: string; address: string; nodeName: string }) =>
-  script('remove-member', removeMemberBody, z.object({ by: z.enum(['node', 'etcd']) }), {
-    MEMBER_ID: options.memberId,
-    MEMBER_ADDRESS: options.address,
-    NODE_NAME: options.nodeName,
+  defineScript({
+    name: 'remove-member',
+    body: removeMemberBody,
+    answer: z.object({ by: z.enum(['node', 'etcd']) }),
+    settings: {
+      MEMBER_ID: options.memberId,
+      MEMBER_ADDRESS: options.address,
+      NODE_NAME: options.nodeName,
+    },
   })
 
 /** Stores the kubeconfig in Parameter Store. Runs on a server. `endpoint` is https://NAME:6443. */
@@ -292,27 +313,27 @@ export const publishKubeconfig = (options: {
   parameter: string
   tags: Readonly<Record<string, string>>
 }) =>
-  script(
-    'publish-kubeconfig',
-    `${PARAMETER_STORE}${publishKubeconfigBody}`,
-    z.object({ fresh: z.boolean() }),
-    {
+  defineScript({
+    name: 'publish-kubeconfig',
+    body: `${PARAMETER_STORE}${publishKubeconfigBody}`,
+    answer: z.object({ fresh: z.boolean() }),
+    settings: {
       ENDPOINT: options.endpoint,
       PARAMETER: options.parameter,
       TAGS: Object.entries(options.tags)
         .map(([key, value]) => `${key}=${value}`)
         .join('\n'),
     },
-  )
+  })
 
 /** In the output of `nodeLogs`: before it are logs of pods, after it everything else. */
 export const NODE_MARK = '==== node'
 
 /** Collects logs and state to read. The text is in the output of the outcome. */
 export const nodeLogs = () =>
-  script(
-    'node-logs',
-    `${pythonFunction('pod_troubles', podTroubles, listTroubles)}${nodeLogsBody}`,
-    z.object({ collected: z.boolean() }),
-    { NODE_MARK },
-  )
+  defineScript({
+    name: 'node-logs',
+    body: `${pythonFunction('pod_troubles', podTroubles, listTroubles)}${nodeLogsBody}`,
+    answer: z.object({ collected: z.boolean() }),
+    settings: { NODE_MARK },
+  })

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { defineScript } from './define-script.ts'
 import type { Script } from './node-runner.ts'
 import { pythonFunction } from './python-function.ts'
 import report from './scripts/start-times.py'
@@ -24,10 +25,11 @@ const startTimes = z.object({
 export type StartTimes = z.output<typeof startTimes>
 
 /** @param since in seconds since the epoch: what RKE2 logged before is left out */
-export const readStartTimes = (since: number): Script<StartTimes> => ({
-  name: 'start-times',
-  body: `${pythonFunction('report', report)}report >&3`,
-  settings: { SINCE: String(Math.floor(since)) },
-  answer: startTimes,
-  timeoutSeconds: 60,
-})
+export const readStartTimes = (since: number): Script<StartTimes> =>
+  defineScript({
+    name: 'start-times',
+    body: `${pythonFunction('report', report)}report >&3`,
+    settings: { SINCE: String(Math.floor(since)) },
+    answer: startTimes,
+    timeoutSeconds: 60,
+  })

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { nameRanges, rangesOfNames } from '../kit/name-ranges.ts'
-import type { Script } from './node-runner.ts'
+import { defineScript } from './define-script.ts'
 import { pythonFunction } from './python-function.ts'
 import awaitSettledBody from './scripts/await-settled.py'
 import downloadRke2Body from './scripts/download-rke2.sh'
@@ -30,24 +30,25 @@ const runningAnswer = z.object({
 })
 
 /** What runs on each node. Runs on a server. */
-export const runningNodes = (): Script<z.output<typeof runningAnswer>> => ({
-  name: 'running-nodes',
-  body: `${pythonFunction('running_nodes', ranges, runningNodesBody)}running_nodes >&3`,
-  settings: {},
-  answer: runningAnswer,
-  timeoutSeconds: 60,
-})
+export const runningNodes = () =>
+  defineScript({
+    name: 'running-nodes',
+    body: `${pythonFunction('running_nodes', ranges, runningNodesBody)}running_nodes >&3`,
+    answer: runningAnswer,
+    timeoutSeconds: 60,
+  })
 
 const downloaded = z.object({ version: z.string() })
 
 /** Downloads a version beside the one that runs. */
-export const downloadRke2 = (release: Release): Script<z.output<typeof downloaded>> => ({
-  name: 'download-rke2',
-  body: `${install}\n${downloadRke2Body}`,
-  settings: releaseSettings(release),
-  answer: downloaded,
-  timeoutSeconds: 900,
-})
+export const downloadRke2 = (release: Release) =>
+  defineScript({
+    name: 'download-rke2',
+    body: `${install}\n${downloadRke2Body}`,
+    settings: releaseSettings(release),
+    answer: downloaded,
+    timeoutSeconds: 900,
+  })
 
 const upgraded = z.object({ state: z.string() })
 
@@ -63,19 +64,20 @@ export const upgradeRke2 = (
     config = '',
     ...release
   }: Release & { readonly order: string; readonly keys?: readonly string[]; readonly config?: string },
-): Script<z.output<typeof upgraded>> => ({
-  name: 'upgrade-rke2',
-  body: `${install}\n${editConfig}\n${upgradeRke2Body}`,
-  settings: {
-    ...releaseSettings(release),
-    UNIT: unit,
-    ORDER: order,
-    KEYS: keys.join(' '),
-    CONFIG: config,
-  },
-  answer: upgraded,
-  timeoutSeconds: 900,
-})
+) =>
+  defineScript({
+    name: 'upgrade-rke2',
+    body: `${install}\n${editConfig}\n${upgradeRke2Body}`,
+    settings: {
+      ...releaseSettings(release),
+      UNIT: unit,
+      ORDER: order,
+      KEYS: keys.join(' '),
+      CONFIG: config,
+    },
+    answer: upgraded,
+    timeoutSeconds: 900,
+  })
 
 const settledAnswer = z.object({
   /** Empty once all is well. */
@@ -83,18 +85,14 @@ const settledAnswer = z.object({
 })
 
 /** Waits until these nodes run a version, and until charts and Cilium are rolled out, for at most `withinSeconds`. Runs on a server. */
-export const awaitSettled = (options: {
-  names: readonly string[]
-  version: string
-  withinSeconds: number
-}): Script<z.output<typeof settledAnswer>> => ({
-  name: 'await-settled',
-  body: `${pythonFunction('await_settled', ranges, troubles, awaitSettledBody)}await_settled >&3`,
-  settings: {
-    NAMES: JSON.stringify(rangesOfNames(options.names)),
-    VERSION: options.version,
-    WITHIN: String(options.withinSeconds),
-  },
-  answer: settledAnswer,
-  timeoutSeconds: 120,
-})
+export const awaitSettled = (options: { names: readonly string[]; version: string; withinSeconds: number }) =>
+  defineScript({
+    name: 'await-settled',
+    body: `${pythonFunction('await_settled', ranges, troubles, awaitSettledBody)}await_settled >&3`,
+    settings: {
+      NAMES: JSON.stringify(rangesOfNames(options.names)),
+      VERSION: options.version,
+      WITHIN: String(options.withinSeconds),
+    },
+    answer: settledAnswer,
+  })

@@ -108,6 +108,6 @@ test('a machine whose Node was deleted is named', () => {
   const found = diagnoses([machine(1), machine(2)], [logOf(1, nodes), logOf(2, 'ActiveState=active')])
   expect(diagnosisLines('c', found)).toEqual([
     'c: 2 of 2 machines answered.',
-    'c-server-2: no Node in the cluster. To do: run cluster again, and it registers',
+    'c-server-2: no Node in the cluster. To do: run the root action again, and it registers',
   ])
 })

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import type { BalancerState } from '../../balancers/balancer.ts'
+import { defineScript } from '../../nodes/define-script.ts'
 import type { Script } from '../../nodes/node-runner.ts'
 import body from '../../nodes/scripts/check-balancer.sh'
 import { end } from './answer-end.ts'
@@ -28,15 +29,16 @@ export type BalancerProbe = z.output<typeof balancerProbe>
 export const balancerScript = (
   { dnsName, addresses }: Pick<BalancerState, 'dnsName' | 'addresses'>,
   { servers, connections }: { servers: number; connections: number },
-): Script<BalancerProbe> => ({
-  name: 'check-balancer',
-  body,
-  settings: {
-    BALANCER: dnsName,
-    ADDRESSES: addresses.join(' '),
-    SERVERS: String(servers),
-    CONNECTIONS: String(connections),
-  },
-  answer: balancerProbe,
-  timeoutSeconds: 180,
-})
+): Script<BalancerProbe> =>
+  defineScript({
+    name: 'check-balancer',
+    body,
+    settings: {
+      BALANCER: dnsName,
+      ADDRESSES: addresses.join(' '),
+      SERVERS: String(servers),
+      CONNECTIONS: String(connections),
+    },
+    answer: balancerProbe,
+    timeoutSeconds: 180,
+  })

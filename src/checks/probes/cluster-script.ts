@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import type { ExpectedNodes, LabelsAndTaints } from '../../cluster/settings/labels-and-taints.ts'
 import { nameRanges, rangesOfNames } from '../../kit/name-ranges.ts'
+import { defineScript } from '../../nodes/define-script.ts'
 import type { Script } from '../../nodes/node-runner.ts'
 import { pythonFunction } from '../../nodes/python-function.ts'
 import report from '../../nodes/scripts/check-cluster.py'
@@ -96,16 +97,17 @@ export const describeLabelsAndTaints = ({ labels, taints }: LabelsAndTaints): st
 export const clusterScript = (
   expected: readonly ExpectedNodes[],
   { atOnce = false }: { atOnce?: boolean } = {},
-): Script<ClusterProbe> => ({
-  name: 'check-cluster',
-  body: `${pythonFunction('report', ranges, troubles, readFetched, report)}${body}`,
-  settings: {
-    LEASES: EXPECTED_LEASES.join(' '),
-    AT_ONCE: atOnce ? 'true' : '',
-    EXPECTED: JSON.stringify(
-      expected.map(({ names, labels, taints }) => ({ labels, taints, names: rangesOfNames(names) })),
-    ),
-  },
-  answer: clusterProbe,
-  timeoutSeconds: 60,
-})
+): Script<ClusterProbe> =>
+  defineScript({
+    name: 'check-cluster',
+    body: `${pythonFunction('report', ranges, troubles, readFetched, report)}${body}`,
+    settings: {
+      LEASES: EXPECTED_LEASES.join(' '),
+      AT_ONCE: atOnce ? 'true' : '',
+      EXPECTED: JSON.stringify(
+        expected.map(({ names, labels, taints }) => ({ labels, taints, names: rangesOfNames(names) })),
+      ),
+    },
+    answer: clusterProbe,
+    timeoutSeconds: 60,
+  })

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import type { Script } from '../../nodes/node-runner.ts'
+import { defineScript } from '../../nodes/define-script.ts'
 import findNodesBody from '../../nodes/scripts/find-nodes.sh'
 import identifyNodeBody from '../../nodes/scripts/identify-node.sh'
 
@@ -12,23 +12,19 @@ const identity = z.object({
 })
 
 /** Reads the role and the node name of a machine. */
-export const identifyNode = (): Script<z.output<typeof identity>> => ({
-  name: 'identify-node',
-  body: identifyNodeBody,
-  settings: {},
-  answer: identity,
-  timeoutSeconds: 30,
-})
+export const identifyNode = () =>
+  defineScript({ name: 'identify-node', body: identifyNodeBody, answer: identity, timeoutSeconds: 30 })
 
 const nodesFound = z.array(
   z.object({ address: z.string(), name: z.string(), role: z.enum(['server', 'agent']) }),
 )
 
 /** Runs on a server. */
-export const findNodes = (addresses: readonly string[]): Script<z.output<typeof nodesFound>> => ({
-  name: 'find-nodes',
-  body: findNodesBody,
-  settings: { ADDRESSES: addresses.join(' ') },
-  answer: nodesFound,
-  timeoutSeconds: 40,
-})
+export const findNodes = (addresses: readonly string[]) =>
+  defineScript({
+    name: 'find-nodes',
+    body: findNodesBody,
+    settings: { ADDRESSES: addresses.join(' ') },
+    answer: nodesFound,
+    timeoutSeconds: 40,
+  })

@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { NEEDED_PORTS } from '../../cluster/network/port-matrix.ts'
 import type { ClusterNode } from '../../cluster/state/nodes.ts'
 import { nameRanges, rangesOfNames } from '../../kit/name-ranges.ts'
+import { defineScript } from '../../nodes/define-script.ts'
 import type { Script } from '../../nodes/node-runner.ts'
 import { pythonFunction } from '../../nodes/python-function.ts'
 import certificates from '../../nodes/scripts/certificates.py'
@@ -66,18 +67,19 @@ const nodeProbe = z.object({
 export type NodeProbe = z.output<typeof nodeProbe>
 
 /** Each address has 3 s to answer, 500 at a time: if a thousand nodes are all unreachable, it takes 12 s. */
-export const nodeScript = (expected: readonly ClusterNode[]): Script<NodeProbe> => ({
-  name: 'check-node',
-  body: `${pythonFunction('report', ranges, certificates, ports, readFetched, report)}${body}`,
-  settings: {
-    EXPECTED: JSON.stringify(rangesOfNames(expected.map(({ name }) => name))),
-    SERVERS: JSON.stringify(
-      Object.fromEntries(
-        expected.filter(({ role }) => role === 'server').map(({ name, privateIp }) => [name, privateIp]),
+export const nodeScript = (expected: readonly ClusterNode[]): Script<NodeProbe> =>
+  defineScript({
+    name: 'check-node',
+    body: `${pythonFunction('report', ranges, certificates, ports, readFetched, report)}${body}`,
+    settings: {
+      EXPECTED: JSON.stringify(rangesOfNames(expected.map(({ name }) => name))),
+      SERVERS: JSON.stringify(
+        Object.fromEntries(
+          expected.filter(({ role }) => role === 'server').map(({ name, privateIp }) => [name, privateIp]),
+        ),
       ),
-    ),
-    PORTS: JSON.stringify(NEEDED_PORTS),
-  },
-  answer: nodeProbe,
-  timeoutSeconds: 90,
-})
+      PORTS: JSON.stringify(NEEDED_PORTS),
+    },
+    answer: nodeProbe,
+    timeoutSeconds: 90,
+  })

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { defineScript } from '../../nodes/define-script.ts'
 import type { Script } from '../../nodes/node-runner.ts'
 import { pythonFunction } from '../../nodes/python-function.ts'
 import measure from '../../nodes/scripts/check-policies.py'
@@ -29,24 +30,25 @@ export type PoliciesProbe = z.output<typeof policiesProbe>
 const WITHIN_SECONDS = 60
 
 /** Runs on a server, and cleans up even if the run is killed. @param node name of that server */
-export const policiesScript = (node: string): Script<PoliciesProbe> => ({
-  name: 'check-policies',
-  body: `${pythonFunction('measure', freeNamespace, measure)}measure >&3`,
-  settings: {
-    NAMESPACE,
-    PODS: JSON.stringify([
-      sleepingPod('production-1', node, 'production'),
-      sleepingPod('production-2', node, 'production'),
-      sleepingPod('other', node, 'other'),
-    ]),
-    POLICY: JSON.stringify(ISOLATION_POLICY),
-    ROUTES: JSON.stringify(ROUTES.map(({ from, to }) => [from, to])),
-    ALLOWED: JSON.stringify(ROUTES.map(({ allowed }) => allowed)),
-    WITHIN: String(WITHIN_SECONDS),
-  },
-  answer: policiesProbe,
-  timeoutSeconds: WITHIN_SECONDS + 30,
-})
+export const policiesScript = (node: string): Script<PoliciesProbe> =>
+  defineScript({
+    name: 'check-policies',
+    body: `${pythonFunction('measure', freeNamespace, measure)}measure >&3`,
+    settings: {
+      NAMESPACE,
+      PODS: JSON.stringify([
+        sleepingPod('production-1', node, 'production'),
+        sleepingPod('production-2', node, 'production'),
+        sleepingPod('other', node, 'other'),
+      ]),
+      POLICY: JSON.stringify(ISOLATION_POLICY),
+      ROUTES: JSON.stringify(ROUTES.map(({ from, to }) => [from, to])),
+      ALLOWED: JSON.stringify(ROUTES.map(({ allowed }) => allowed)),
+      WITHIN: String(WITHIN_SECONDS),
+    },
+    answer: policiesProbe,
+    timeoutSeconds: WITHIN_SECONDS + 30,
+  })
 
 /** The script adds the image. */
 const sleepingPod = (name: string, nodeName: string, env: string) => ({

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { defineScript } from '../../nodes/define-script.ts'
 import type { Script } from '../../nodes/node-runner.ts'
 import { pythonFunction } from '../../nodes/python-function.ts'
 import report from '../../nodes/scripts/check-server.py'
@@ -98,10 +99,10 @@ export type ServerProbe = z.output<typeof serverProbe>
 export type EtcdProbe = ServerProbe['etcd']
 
 /** A request takes 8 s at most. Without a quorum several take that long, in parallel. */
-export const serverScript = (): Script<ServerProbe> => ({
-  name: 'check-server',
-  body: `${pythonFunction('report', snapshots, encryption, readFetched, report)}${body}`,
-  settings: {},
-  answer: serverProbe,
-  timeoutSeconds: 40,
-})
+export const serverScript = (): Script<ServerProbe> =>
+  defineScript({
+    name: 'check-server',
+    body: `${pythonFunction('report', snapshots, encryption, readFetched, report)}${body}`,
+    answer: serverProbe,
+    timeoutSeconds: 40,
+  })

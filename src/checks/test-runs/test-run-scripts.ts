@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { defineScript } from '../../nodes/define-script.ts'
 import { filePart } from '../../nodes/file-parts.ts'
 import type { Script } from '../../nodes/node-runner.ts'
 import { pythonFunction } from '../../nodes/python-function.ts'
@@ -44,13 +45,14 @@ const script = <Answer>(
   settings: Record<string, string>,
   answer: z.ZodType<Answer>,
   timeoutSeconds = TIMEOUT_SECONDS,
-): Script<Answer> => ({
-  name: `check-${suite.name}-${name}`,
-  body: `${functions}\n${suite.readLog ? pythonFunction('read_log', suite.readLog) : ''}${body}`,
-  settings: { NAMESPACE: namespace, POD: suite.name, ALSO: alsoCreated.join(' '), ...settings },
-  answer,
-  timeoutSeconds,
-})
+): Script<Answer> =>
+  defineScript({
+    name: `check-${suite.name}-${name}`,
+    body: `${functions}\n${suite.readLog ? pythonFunction('read_log', suite.readLog) : ''}${body}`,
+    settings: { NAMESPACE: namespace, POD: suite.name, ALSO: alsoCreated.join(' '), ...settings },
+    answer,
+    timeoutSeconds,
+  })
 
 /** Settings of a script that waits. The objects of a lasting run are needed until its files are read. */
 const waiting = ({ suite, lasting }: TestRun, withinSeconds: number) => ({

@@ -211,7 +211,7 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
     pattern: /yaml: line \d+/,
     cause: 'the configuration file on the node is not valid YAML',
     get change() {
-      return `run ${step('cluster')}, which rewrites config.yaml; also check the files in config.yaml.d of your image`
+      return `check the files in config.yaml.d of your image; to rewrite config.yaml, run ${step('cluster')}`
     },
   },
   {

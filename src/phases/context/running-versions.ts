@@ -1,20 +1,14 @@
 import * as z from 'zod'
 import type { ClusterNode } from '../../cluster/state/nodes.ts'
 import { compareVersions } from '../../cluster/values/compare-versions.ts'
-import type { Script } from '../../nodes/node-runner.ts'
+import { defineScript } from '../../nodes/define-script.ts'
 import body from '../../nodes/scripts/server-versions.sh'
 import type { Context } from './context.ts'
 
 const answer = z.record(z.string(), z.string())
 
 /** The version of RKE2 by the name of each server. */
-const serverVersions: Script<z.output<typeof answer>> = {
-  name: 'server-versions',
-  body,
-  settings: {},
-  answer,
-  timeoutSeconds: 30,
-}
+const serverVersions = defineScript({ name: 'server-versions', body, answer, timeoutSeconds: 30 })
 
 /**
  * Returns a context whose servers have the version that runs on them. Their tags have the one that they were launched with, and RKE2 may have

@@ -1,3 +1,4 @@
+import { toAddress, toNumber } from '../../../world/addresses.ts'
 import type { NodeObject } from '../kubernetes.ts'
 import { builtin } from '../store/resources.ts'
 import type { Controller } from './controller.ts'
@@ -12,20 +13,15 @@ const NODE_MASK = 24
  */
 export function nextPodCidr(clusterCidr: string, taken: ReadonlySet<string>, last?: string): string {
   const [address = '', mask = '16'] = clusterCidr.split('/')
-  const base = numberOf(address)
+  const base = toNumber(address)
   const count = 2 ** (NODE_MASK - Number(mask))
-  const first = last ? (numberOf(last) - base) / 256 + 1 : 0
+  const first = last ? (toNumber(last.replace(/\/.*/, '')) - base) / 256 + 1 : 0
   for (let index = first; index < first + count; index++) {
-    const start = base + (index % count) * 256
-    const bytes = [24, 16, 8, 0].map((shift) => Math.floor(start / 2 ** shift) % 256)
-    const cidr = `${bytes.join('.')}/${NODE_MASK}`
+    const cidr = `${toAddress(base + (index % count) * 256)}/${NODE_MASK}`
     if (!taken.has(cidr)) return cidr
   }
   throw new RangeError(`no /${NODE_MASK} is left in ${clusterCidr}`)
 }
-
-const numberOf = (address: string) =>
-  address.split('.').reduce((sum, byte) => sum * 256 + Number.parseInt(byte, 10), 0)
 
 /** By the configuration of an engine. It is lost with the process, as in Kubernetes. */
 const lastAssigned = new WeakMap<object, string>()
