@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { Agent, request } from 'node:https'
 import { join } from 'node:path'
+import { createSecureContext } from 'node:tls'
 import * as z from 'zod'
 import { parseJson } from '../../../../src/kit/parse-json.ts'
 import { paths } from '../paths.ts'
@@ -57,7 +58,7 @@ const ANY_KEY = Buffer.from('\0').toString('base64')
 
 /** etcd's JSON gateway at the first of `https://host:2379` … that responds, with this server's client certificate. */
 export function connectEtcd(...endpoints: readonly string[]): Etcd {
-  const agent = new Agent({ keepAlive: true, ...etcdCredentials() })
+  const agent = new Agent({ keepAlive: true, secureContext: createSecureContext(etcdCredentials()) })
   const call = async (path: string, body: unknown, timeoutMs = TIMEOUT_MS) => {
     const faults: string[] = []
     for (const endpoint of endpoints) {

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import type { IncomingMessage } from 'node:http'
 import { Agent, request as httpsRequest } from 'node:https'
+import { createSecureContext } from 'node:tls'
 
 /** A client certificate with its key as PEM text, or a service account token. */
 export type Identity = { certificate: string; key: string } | { token: string }
@@ -67,8 +68,10 @@ export function readCredentials(server: string, ca: string, certificate: string,
 export function createApiClient({ server, ca, ...identity }: Credentials): ApiClient {
   const certificate = 'key' in identity ? { cert: identity.certificate, key: identity.key } : {}
   const authorization = 'token' in identity ? { authorization: `Bearer ${identity.token}` } : {}
-  const agent = new Agent({ keepAlive: true, ca, ...certificate, maxSockets: 8 })
-  const watchAgent = new Agent({ ca, ...certificate })
+  // Or each connection would parse the certificates again.
+  const secureContext = createSecureContext({ ca, ...certificate })
+  const agent = new Agent({ keepAlive: true, secureContext, maxSockets: 8 })
+  const watchAgent = new Agent({ secureContext })
 
   const open = (method: string, path: string, body: unknown, options: { signal?: AbortSignal }) =>
     new Promise<IncomingMessage>((resolve, reject) => {

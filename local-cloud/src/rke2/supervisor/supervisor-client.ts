@@ -1,4 +1,5 @@
 import { Agent, request } from 'node:https'
+import { createSecureContext } from 'node:tls'
 import { checkCaHash, parseToken } from '../token.ts'
 
 /** A client of the server at `https://host:9345`, with its CA and credentials. */
@@ -27,14 +28,15 @@ export async function connectSupervisor(
 ): Promise<Supervisor> {
   const token = parseToken(tokenText, user)
   const ca = await fetchText(`${url}/cacerts`, {
-    agent: new Agent({ rejectUnauthorized: false }),
+    // Without `ca`, Node would parse all public authorities.
+    agent: new Agent({ rejectUnauthorized: false, ca: [] }),
     timeoutMs,
   }).catch((error: Error) => {
     throw new Error(`failed to get CA certs: ${error.message}`)
   })
   checkCaHash(token, ca)
   if (!token.caHash) warn(UNCHECKED_CA)
-  const agent = new Agent({ ca })
+  const agent = new Agent({ secureContext: createSecureContext({ ca }) })
   const authorization = `Basic ${Buffer.from(`${user}:${token.password}`).toString('base64')}`
   const text = (path: string, headers: Record<string, string> = {}) =>
     fetchText(`${url}${path}`, { agent, timeoutMs, headers: { authorization, ...headers } })

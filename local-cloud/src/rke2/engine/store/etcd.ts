@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { Agent, request } from 'node:https'
+import { createSecureContext } from 'node:tls'
 import * as z from 'zod'
 
 export interface EtcdOptions {
@@ -58,12 +59,12 @@ const endOfPrefix = (prefix: string) =>
 
 /** A client of one etcd member, over its JSON gateway. Every call throws EtcdUnavailable after `timeoutMs`. */
 export function createEtcd(options: EtcdOptions) {
-  const tls = {
+  const secureContext = createSecureContext({
     ca: readFileSync(options.ca),
     cert: readFileSync(options.cert),
     key: readFileSync(options.key),
-  }
-  const agent = new Agent({ keepAlive: true, maxSockets: 16, ...tls })
+  })
+  const agent = new Agent({ keepAlive: true, maxSockets: 16, secureContext })
 
   const post = (path: string, body: object, timeoutMs: number) =>
     new Promise<unknown>((resolve, reject) => {
@@ -133,18 +134,22 @@ export function createEtcd(options: EtcdOptions) {
       }
       return new Promise<void>((resolve, reject) => {
         const url = new URL('/v3/watch', options.endpoint)
-        const call = request(url, { method: 'POST', agent: false, ...tls, signal }, (answer) => {
-          answer.setEncoding('utf8')
-          answer.on(
-            'data',
-            readLines(
-              (line) => on(readBatch(line)),
-              (error) => call.destroy(error),
-            ),
-          )
-          answer.on('end', resolve)
-          answer.on('error', reject)
-        })
+        const call = request(
+          url,
+          { method: 'POST', agent: new Agent({ secureContext }), signal },
+          (answer) => {
+            answer.setEncoding('utf8')
+            answer.on(
+              'data',
+              readLines(
+                (line) => on(readBatch(line)),
+                (error) => call.destroy(error),
+              ),
+            )
+            answer.on('end', resolve)
+            answer.on('error', reject)
+          },
+        )
         call.on('error', reject)
         call.end(JSON.stringify(body))
       })
