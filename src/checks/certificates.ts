@@ -1,4 +1,4 @@
-import { RENEW_DAYS } from '../cluster/rke2/upgrade-rules.ts'
+import { RENEW_DAYS } from '../cluster/state/kubeconfig.ts'
 import { groupedEvidence, groupRemarks, type Remark } from '../kit/grouped-evidence.ts'
 import { step } from '../kit/next-step.ts'
 import { pluralize } from '../kit/pluralize.ts'

@@ -49,6 +49,3 @@ export function uninstallsFailedCharts(version: string): boolean {
   const first = RETRIES[minor]
   return first === undefined ? minor < 33 : isOlder(version, first)
 }
-
-/** When RKE2 starts, it renews the certificates that have fewer days left, but never authorities (CertificateRenewDays of k3s). */
-export const RENEW_DAYS = 120

@@ -1,7 +1,6 @@
 import { X509Certificate } from 'node:crypto'
 import { parse, stringify } from 'yaml'
 import * as z from 'zod'
-import { RENEW_DAYS } from '../rke2/upgrade-rules.ts'
 
 const named = { name: z.string() }
 
@@ -49,6 +48,9 @@ export function apiAddress(kubeconfig: string): ApiAddress {
     key: decodeBase64(user['client-key-data']),
   }
 }
+
+/** When RKE2 starts, it renews the certificates that have fewer days left, but never authorities (CertificateRenewDays of k3s). */
+export const RENEW_DAYS = 120
 
 /**
  * When the administrator's certificate ends, if that is soon enough for RKE2 to renew it. Both times are in milliseconds since the epoch.
