@@ -14,7 +14,7 @@ export async function findLeader(
 ): Promise<ClusterNode | Verdict> {
   return (
     whyNotReady(servers) ??
-    leaderOf(await queryNodes(context, serverScript(), servers)) ??
+    leaderOf(await queryNodes(context, serverScript({ atOnce: true }), servers)) ??
     fail('not started: no etcd leader found', 'Run the drill again when the etcd check passes.')
   )
 }

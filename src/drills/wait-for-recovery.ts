@@ -54,7 +54,7 @@ export const waitForNewLeader = (context: CheckContext, survivors: readonly Clus
     withinSeconds: RESUME_SECONDS,
     next: 'Read the etcd log on the remaining servers.',
     probe: async (): Promise<Probe<NodeAnswer<ServerProbe>[]>> => {
-      const results = await queryNodes(context, serverScript(), survivors)
+      const results = await queryNodes(context, serverScript({ atOnce: true }), survivors)
       const leader = leaderOf(results)?.name
       const { needed } = quorumOf(voters)
       const healthy = healthyOf(results)
@@ -175,7 +175,7 @@ export async function waitForRecovery(context: CheckContext): Promise<number> {
     withinSeconds: RESTORE_SECONDS,
     next: 'Read journalctl -u rke2-server on the server that was stopped.',
     probe: async (): Promise<Probe<true>> => {
-      const facts = gatherFacts(context)
+      const facts = gatherFacts(context, { atOnce: true })
       // etcd recovers first. Until then the slower checks would only put load on a server that is starting.
       const etcdResult = await runCheck(etcd, facts)
       if (etcdResult.verdict.status === 'fail') return { notYet: `etcd: ${etcdResult.verdict.detail}` }

@@ -59,11 +59,17 @@ printf %s ${JSON.stringify(http)}; cat >"$out" <<'BODY'\n${body}\nBODY\n;;`,
 case $url in\n${cases.join('\n')}\nesac`
 }
 
-const ask = async (name: string, readyz = READY, alarms: object | Answer = {}, directory?: string) => {
+const ask = async (
+  name: string,
+  readyz = READY,
+  alarms: object | Answer = {},
+  directory?: string,
+  options = {},
+) => {
   const recorded = recordings[name]
   if (!recorded) throw new Error(`no recording ${name}`)
   const programs = { curl: curlOf(recorded, readyz, alarms), systemctl: 'echo inactive; exit 3' }
-  return await runScript(serverScript(), programs, directory)
+  return await runScript(serverScript(options), programs, directory)
 }
 
 test('a leader of three, as recorded from etcd 3.5', async () => {
@@ -168,6 +174,7 @@ test('the clocks of the other members, by the endpoint of etcd 3.4 to 3.6', asyn
     expect(clocks).toHaveLength(2)
     expect(clocks[0]?.of).toBe('127.0.0.1')
     expect(Math.abs((clocks[0]?.aheadMs ?? 0) - 5_000)).toBeLessThan(500)
+    expect((await ask('3up-m1', READY, {}, home, { atOnce: true })).answer.clocks).toEqual([])
   } finally {
     peer.close()
     peer.closeAllConnections()

@@ -36,16 +36,17 @@ export interface Facts {
 // With 10 connections per server, a balancer that spreads evenly misses one of three servers once in 60,000 runs.
 const CONNECTIONS_PER_SERVER = 10
 
-export function gatherFacts(context: CheckContext): Facts {
+/** @param atOnce for polling during a drill: without clocks, renewals of leases and Hubble, which wait for a machine that is off */
+export function gatherFacts(context: CheckContext, { atOnce = false } = {}): Facts {
   const nodes = once(() => context.nodes())
   const everyNode = async () => {
     const { servers, agents } = await nodes()
     return [...servers, ...agents]
   }
-  const servers = once(async () => queryNodes(context, serverScript(), (await nodes()).servers))
-  const cluster = async (atOnce: boolean) => {
+  const servers = once(async () => queryNodes(context, serverScript({ atOnce }), (await nodes()).servers))
+  const cluster = async (options: { atOnce: boolean }) => {
     const machines = await nodes()
-    const script = clusterScript(expectedNodes(context.labelsAndTaints, machines), { atOnce })
+    const script = clusterScript(expectedNodes(context.labelsAndTaints, machines), options)
     const isReady = async ({ name }: ClusterNode) =>
       answers(await servers()).some(({ node, answer }) => node.name === name && answer.api.ready)
     return readCluster(context, script, machines.servers, isReady)
@@ -59,8 +60,8 @@ export function gatherFacts(context: CheckContext): Facts {
       const all = await everyNode()
       return queryNodes(context, nodeScript(all), all)
     }),
-    cluster: once(() => cluster(false)),
-    clusterAtOnce: once(() => cluster(true)),
+    cluster: once(() => cluster({ atOnce })),
+    clusterAtOnce: once(() => cluster({ atOnce: true })),
     balancer: once(() => context.balancer()),
     throughBalancer: async (state) => {
       const { servers, agents } = await nodes()

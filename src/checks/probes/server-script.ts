@@ -98,11 +98,15 @@ const serverProbe = z.object({
 export type ServerProbe = z.output<typeof serverProbe>
 export type EtcdProbe = ServerProbe['etcd']
 
-/** A request takes 8 s at most. Without a quorum several take that long, in parallel. */
-export const serverScript = (): Script<ServerProbe> =>
+/**
+ * A request takes 8 s at most. Without a quorum several take that long, in parallel.
+ * @param atOnce leaves out the clocks of the other members: one that is off delays the answer by 3 s
+ */
+export const serverScript = ({ atOnce = false }: { atOnce?: boolean } = {}): Script<ServerProbe> =>
   defineScript({
     name: 'check-server',
     body: `${pythonFunction('report', snapshots, encryption, readFetched, report)}${body}`,
+    settings: { AT_ONCE: atOnce ? 'true' : '' },
     answer: serverProbe,
     timeoutSeconds: 40,
   })

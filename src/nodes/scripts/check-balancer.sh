@@ -39,7 +39,8 @@ connections=0 refused=0
 while ((${#addresses[@]} && connections < CONNECTIONS && ${#certificates[@]} < SERVERS)); do
   ip=${addresses[connections % ${#addresses[@]}]}
   connections=$((connections + 1))
-  shown=$(timeout 5 openssl s_client -connect "$ip:6443" -servername "$BALANCER" </dev/null 2>/dev/null) || true
+  # Without a CA it would parse all public ones, for each connection.
+  shown=$(timeout 5 openssl s_client -CAfile "$ca" -connect "$ip:6443" -servername "$BALANCER" </dev/null 2>/dev/null) || true
   certificate=${shown#*-----BEGIN CERTIFICATE-----}
   if [[ $certificate != "$shown" ]]; then certificates[${certificate%%-----END*}]=1; else refused=$((refused + 1)); fi
 done

@@ -80,7 +80,7 @@ parts = read('readyz').splitlines()
 failed = [re.search(r'\[-\](\S+)', line).group(1) for line in parts if '[-]' in line]
 ready = any(line.strip() == 'readyz check passed' for line in parts)
 others = [member['peer'] for member in map(member_of, (members or {}).get('members', []))
-          if status and member['id'] != status['header']['member_id']]
+          if status and not os.environ.get('AT_ONCE') and member['id'] != status['header']['member_id']]
 with ThreadPoolExecutor(8) as pool:
     clocks = [{'of': peer, 'aheadMs': ahead} for peer, ahead in zip(others, pool.map(clock_of, others)) if ahead is not None]
 message = read('readyz.error').splitlines() or ['HTTP %s: %s' % (read('readyz.code'), ' '.join(parts))]
