@@ -18,13 +18,14 @@ const busy = z.object({ busy: z.literal(true) })
 /** It does nothing, and answers `busy`, while another one runs on its server. */
 export type RecoveryScript<Answer = object> = Script<Answer | z.output<typeof busy>>
 
-const script = (name: string, body: string, settings: Record<string, string> = {}): RecoveryScript => ({
-  name,
-  body: `${recovery}\n${body}`,
-  settings,
-  answer: busy.or(z.object({})),
-  timeoutSeconds: 1200,
-})
+const script = (name: string, body: string, settings: Record<string, string> = {}): RecoveryScript =>
+  defineScript({
+    name,
+    body: `${recovery}\n${body}`,
+    settings,
+    answer: busy.or(z.object({})),
+    timeoutSeconds: 1200,
+  })
 
 /** What a server has of etcd, also while that does not run. */
 export const inspectData = (): RecoveryScript<ServerData> => ({

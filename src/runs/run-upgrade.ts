@@ -55,7 +55,7 @@ export async function runUpgrade(inputs: UpgradeInputs, kit: UpgradeKit): Promis
       const writer = await findSeed(context, (await context.nodes()).servers)
       // An upgrade that was killed may have left a cordon, or its last node unchecked.
       await uncordonNodes(context, writer)
-      // Or an old kubeconfig, as does RKE2 that somebody has restarted.
+      // RKE2 may have renewed its certificates since the kubeconfig was stored.
       await ensureKubeconfig(context, writer)
       const run = await withAccess(context, inputs.run, kit)
       if (!plan.steps.length) return run(() => verify(context, inputs, own))
