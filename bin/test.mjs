@@ -2,6 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { fetchTestTools } from './fetch-test-tools.mjs'
 import { changed, fingerprint } from './generated.mjs'
 import { runFailedAlone } from './run-failed-alone.mjs'
 import { runJest } from './run-jest.mjs'
@@ -56,7 +57,7 @@ const stages = {
     run(process.execPath, ['bin/lint.mjs'])
   },
   build: builtFilesAreFresh,
-  tools: () => run(process.execPath, ['dist/local-cloud/index.js', 'set-up', '--topology', 'datacenter']),
+  tools: fetchTestTools,
   kubernetes: () => run(process.execPath, ['bin/genuine-parts.mjs']),
   // One more than there are cores, as some wait for an answer.
   unit: () => jest('unit', '--maxWorkers=3'),

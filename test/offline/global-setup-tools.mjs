@@ -1,5 +1,4 @@
-import { run } from '../../bin/set-up.mjs'
-import { ensureAct, ensureNode24 } from '../../bin/tools.mjs'
+import { fetchTestTools } from '../../bin/fetch-test-tools.mjs'
 import startWorkersOffline from './global-setup.mjs'
 
 /**
@@ -8,9 +7,7 @@ import startWorkersOffline from './global-setup.mjs'
  */
 export default function fetchTools() {
   if (process.env.OFFLINE_NODE) return
-  run(process.execPath, ['dist/local-cloud/index.js', 'set-up', '--topology', 'datacenter'])
-  ensureAct()
-  ensureNode24()
+  fetchTestTools()
   process.env.OFFLINE_WITH_TOOLS = 'yes'
   startWorkersOffline()
 }

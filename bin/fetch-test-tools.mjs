@@ -1,0 +1,11 @@
+import { ensureGithubDescription } from './github-description.mjs'
+import { run } from './set-up.mjs'
+import { ensureAct, ensureNode24 } from './tools.mjs'
+
+/** Downloads what is missing of the programs that tests start. `npm test` does so before its stages run side by side. */
+export function fetchTestTools() {
+  run(process.execPath, ['dist/local-cloud/index.js', 'set-up', '--topology', 'datacenter'])
+  ensureGithubDescription()
+  ensureAct()
+  ensureNode24()
+}
