@@ -53,7 +53,7 @@ const programs = () => readdirSync(join(root, 'dist')).filter((file) => file.end
 
 const emptyNode = () => {
   const started = performance.now()
-  execFileSync(process.execPath, ['-e', '0'])
+  execFileSync(process.execPath, ['-e', '0'], { env: { PATH: process.env.PATH } })
   return performance.now() - started
 }
 

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire, isBuiltin } from 'node:module'
 import { dirname, join, relative, resolve as resolvePath } from 'node:path'
 import commonjs from '@rollup/plugin-commonjs'
@@ -132,5 +132,18 @@ export function packForRunner(module, directory) {
   mkdirSync(directory, { recursive: true })
   const programs = (one) => readdirSync(one).filter((file) => file.endsWith('index.js'))
   for (const file of programs(directory)) rmSync(join(directory, file))
-  for (const file of programs(packed)) renameSync(join(packed, file), join(directory, file))
+  for (const file of programs(packed))
+    writeFileSync(join(directory, file), compileEagerly(readFileSync(join(packed, file), 'utf8')))
+}
+
+/** The line with which webpack, inside ncc, opens the function around a chunk's code. */
+const WRAPPER = /^\/\*\*\*\/ \(\((__unused_webpack___webpack_module__, [^)]*)\) => \{$/m
+
+/**
+ * V8 parses an arrow function twice, when it loads the file and when it is called, but a `function` in parentheses only once
+ * (https://v8.dev/blog/preparser#pife). With all of the program in it, that is a seventh of an action's start.
+ */
+function compileEagerly(code) {
+  if (!WRAPPER.test(code)) throw new Error('ncc wraps modules differently now: see WRAPPER in bundle.mjs')
+  return code.replace(WRAPPER, '/***/ (function ($1) {')
 }
