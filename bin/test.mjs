@@ -1,4 +1,6 @@
 #!/usr/bin/env node
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -18,6 +20,13 @@ const counts = { passed: 0, skipped: 0 }
 /** What was skipped, by the name that says why. */
 const notRun = new Set()
 
+/** Runs a program of Node without blocking other stages. @throws Error if it fails */
+async function node(...args) {
+  const child = spawn(process.execPath, args, { cwd: root, stdio: ['ignore', 'inherit', 'inherit'] })
+  const [status, signal] = await once(child, 'exit')
+  if (status !== 0) throw new Error(`node ${args.join(' ')} ended with ${status ?? signal}`)
+}
+
 /** Runs one jest project and adds up what it counted. @throws Error with `tests`, those that failed, if nothing else is wrong. */
 async function jest(project, ...options) {
   const { report, fault, tests } = await runJest(project, scratch, options)
@@ -29,62 +38,72 @@ async function jest(project, ...options) {
   if (fault) throw Object.assign(new Error(`${project}: ${fault}`), { project, tests })
 }
 
+/** One file after another, selected by patterns of their paths. */
+const inTurn = (project, { only, without } = {}) =>
+  jest(
+    project,
+    '--maxWorkers=1',
+    ...(only ? [`--testPathPatterns=${only}`] : []),
+    ...(without ? [`--testPathIgnorePatterns=${without}`] : []),
+  )
+
 /** The wire's models are what the generator makes of AWS's, and other people's clients and stand-ins get what they expect. */
 async function peers() {
   run('python3', ['local-cloud/build/generate-wire-model.py', '--check'])
-  await jest('peers', '--maxWorkers=1')
+  await inTurn('peers')
 }
 
 /** dist/, action.yml, READMEs and the schema must be what the sources make. */
-function builtFilesAreFresh() {
+async function builtFilesAreFresh() {
   const before = fingerprint()
-  run('node', ['src/build/build.mjs'])
+  await node('src/build/build.mjs')
   const stale = changed(before, fingerprint())
   if (stale.length)
     throw new Error(`stale until now, freshly built: commit them\n  ${stale.slice(0, 20).join('\n  ')}`)
 }
 
 const COLUMNS = 'e2e/columns/'
-const GENUINE_LIGHT = 'rke2/genuine.test'
-
-const node = (file, ...args) => run(process.execPath, [join(root, 'node_modules', file), ...args])
+/** How the local cloud runs upstream's control plane. */
+const UPSTREAM_CONTRACTS = 'rke2/(genuine-)?upstream.test|machines/our-cilium.test'
+const MACHINES = 'contract/machines'
 
 const stages = {
-  types: () => node('typescript/bin/tsc'),
-  lint: () => {
-    node('@biomejs/biome/bin/biome', 'check', '--error-on-warnings')
-    node('knip/bin/knip.js')
-    run(process.execPath, ['bin/lint.mjs'])
+  types: () => node('node_modules/typescript/bin/tsc'),
+  lint: async () => {
+    await node('node_modules/@biomejs/biome/bin/biome', 'check', '--error-on-warnings')
+    await node('node_modules/knip/bin/knip.js')
+    await node('bin/lint.mjs')
   },
   build: builtFilesAreFresh,
   tools: fetchTestTools,
-  kubernetes: () => run(process.execPath, ['bin/genuine-parts.mjs']),
+  kubernetes: () => node('bin/genuine-parts.mjs'),
   // One more than there are cores, as some wait for an answer.
   unit: () => jest('unit', '--maxWorkers=3'),
   peers,
   // Those that lend this machine's cgroups to containers go one after another; the others have namespaces of their own.
-  machines: () => jest('contract', '--maxWorkers=1', '--testPathPatterns=contract/machines'),
-  contract: () =>
-    jest('contract', '--maxWorkers=1', `--testPathIgnorePatterns=contract/machines|${GENUINE_LIGHT}`),
-  upstream: () => jest('e2e', '--maxWorkers=1', `--testPathPatterns=${COLUMNS}upstream`),
-  light: async () => {
-    await jest('contract', '--maxWorkers=1', `--testPathPatterns=${GENUINE_LIGHT}`)
-    await jest('e2e', '--maxWorkers=1', `--testPathPatterns=${COLUMNS}light`)
+  machines: () => inTurn('contract', { only: MACHINES, without: UPSTREAM_CONTRACTS }),
+  contract: () => inTurn('contract', { without: `${MACHINES}|${UPSTREAM_CONTRACTS}` }),
+  upstream: async () => {
+    await inTurn('contract', { only: UPSTREAM_CONTRACTS })
+    await inTurn('e2e', { only: `${COLUMNS}upstream` })
   },
-  e2e: () => jest('e2e', '--maxWorkers=1', `--testPathIgnorePatterns=${COLUMNS}(upstream|light)`),
-  workflows: () => jest('workflows', '--maxWorkers=1'),
+  light: () => inTurn('e2e', { only: `${COLUMNS}light` }),
+  e2e: () => inTurn('e2e', { without: `${COLUMNS}(upstream|light)` }),
+  workflows: () => inTurn('workflows'),
 }
 
-/** One after another: the others need what they make, or would be useless after them. */
-const first = ['types', 'lint', 'build', 'tools', 'kubernetes']
+/** Beside the build, which needs one core. They read nothing that it changes, unless it finds stale files. */
+const checks = ['types', 'lint']
+/** After the linters, which may install packages too: apt allows one at a time. */
+const downloads = ['tools', 'kubernetes']
 /** Three at a time. The longest come first, so that all end at about the same time on machines of any speed. */
-const beside = ['e2e', 'unit', 'upstream', 'contract', 'machines', 'workflows', 'peers']
+const beside = ['e2e', 'unit', 'contract', 'machines', 'workflows', 'peers']
 const AT_ONCE = 3
 /**
- * Only when named: the second day of a cluster, and tests that others do with upstream's control plane, here with the light engine, which
- * most end-to-end tests have too. ci.yml runs them on a machine of their own.
+ * Only when named, as each takes about as long as all others together: every phase and fault of a cluster with each control plane, and its
+ * second day. ci.yml gives each a machine of its own.
  */
-const onRequest = ['light']
+const onRequest = ['upstream', 'light']
 
 /** Nothing else could run without it. */
 const ALWAYS = 'tools'
@@ -99,7 +118,8 @@ if (unknown.length) {
 const took = []
 /** What went wrong, by stage. */
 const failed = new Map()
-await runInTurn(first)
+await Promise.all([runInTurn(checks), runInTurn(['build'])])
+await runInTurn(downloads)
 beside.push(...onRequest.filter((name) => asked.includes(name)))
 await Promise.all(Array.from({ length: AT_ONCE }, () => runInTurn(beside)))
 const unstable = await runFailedAlone(failed, scratch)

@@ -19,7 +19,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: ['', light] # the first is all that `npm test` runs by itself
+        stage: ['', upstream, light] # the first is all that `npm test` runs by itself
     runs-on: ubuntu-24.04
     timeout-minutes: 50
     permissions:
@@ -48,7 +48,7 @@ jobs:
       - run: bash .ci/run ${STAGE:+"$STAGE"}
         env:
           STAGE: ${{ matrix.stage }}
-      # After a failure too, or each run would build everything again until one passes. `light` needs only a part, and ends first.
+      # After a failure too, or each run would build everything again until one passes. The other stages need only a part.
       - if: ${{ !cancelled() && !matrix.stage && steps.tools.outputs.cache-hit != 'true' }}
         uses: actions/cache/save@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
         with:

@@ -131,7 +131,7 @@ export function packForRunner(module, directory) {
   })
   mkdirSync(directory, { recursive: true })
   const programs = (one) => readdirSync(one).filter((file) => file.endsWith('index.js'))
-  for (const file of programs(directory)) rmSync(join(directory, file))
+  for (const file of programs(directory)) if (!programs(packed).includes(file)) rmSync(join(directory, file))
   for (const file of programs(packed))
     writeFileSync(join(directory, file), compileEagerly(readFileSync(join(packed, file), 'utf8')))
 }

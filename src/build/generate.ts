@@ -1,4 +1,4 @@
-import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { chmodSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import * as z from 'zod'
 import { allActions } from '../actions/all-actions.ts'
@@ -14,7 +14,9 @@ import { awsRefusals, nodeMessages } from './known-messages.ts'
 import { checkTable, commandTable, exitCodeTable, reportFields, reportSample } from './program-tables.ts'
 import { outputTable, readmeTables, withTables } from './readme-tables.ts'
 
+/** Leaves a file alone that is up to date, as linters may be reading it. */
 const write = (file: string, text: string) => {
+  if (existsSync(file) && readFileSync(file, 'utf8') === text) return
   mkdirSync(dirname(file), { recursive: true })
   writeFileSync(file, text)
 }

@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { environmentOf, startLocalCloud } from '../../local-cloud/client.ts'
+import { type KubernetesBinaries, minorOf } from '../../local-cloud/src/tools/kubernetes/binaries.ts'
 import { type ActionRun, runAction } from '../run-action.ts'
 
 export const dist = join(import.meta.dirname, '../../dist')
@@ -57,6 +58,10 @@ export async function startCloud(
     },
   }
 }
+
+/** With these programs as its control plane, and the release of RKE2 that has their version. */
+export const startUpstreamCloud = ({ directory, version }: KubernetesBinaries): Promise<Cloud> =>
+  startCloud('upstream', ['--kubernetes', directory], { 'rke2-version': minorOf(version) })
 
 const takesUrls = (action: string) => !['teardown', 'sweep', 'verify-ha', 'node-logs'].includes(action)
 

@@ -48,14 +48,14 @@ const validateRequest = (next: Next, { clientName = '', commandName = '' }) => {
 
 const { send } = Client.prototype
 
+const validating = new WeakSet<object>()
+
 function sendValidated(this: Client<never, never, never, never>, ...call: Parameters<typeof send>) {
   // Tests of the wire protocol send invalid requests on purpose.
-  if (!('sendsAnything' in this))
-    this.middlewareStack.add(validateRequest as never, {
-      step: 'initialize',
-      name: 'validateRequest',
-      override: true,
-    })
+  if (!('sendsAnything' in this || validating.has(this))) {
+    this.middlewareStack.add(validateRequest as never, { step: 'initialize', name: 'validateRequest' })
+    validating.add(this)
+  }
   return send.apply(this, call)
 }
 

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { type KubernetesBinaries, minorOf } from '../../../local-cloud/src/tools/kubernetes/binaries.ts'
-import { startCloud } from '../cloud.ts'
+import type { KubernetesBinaries } from '../../../local-cloud/src/tools/kubernetes/binaries.ts'
+import { startCloud, startUpstreamCloud } from '../cloud.ts'
 import type { Column, Row, Seen } from './row.ts'
 import { ROWS } from './rows.ts'
 import { type ControlPlane, judged, readTable, withColumn, writeTable } from './table.ts'
@@ -13,11 +13,7 @@ export function columnTests(controlPlane: ControlPlane, kubernetes?: KubernetesB
   const column = { controlPlane } as Column
   const seen = new Map<Row, Seen>()
   beforeAll(async () => {
-    column.cloud = kubernetes
-      ? await startCloud(controlPlane, ['--kubernetes', kubernetes.directory], {
-          'rke2-version': minorOf(kubernetes.version),
-        })
-      : await startCloud(controlPlane)
+    column.cloud = await (kubernetes ? startUpstreamCloud(kubernetes) : startCloud(controlPlane))
   }, 60_000)
   afterAll(() => column.cloud?.stop())
 
