@@ -3,7 +3,7 @@ export const ids = [4];
 export const modules = {
 
 /***/ 4:
-/***/ ((__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) => {
+/***/ (function (__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) {
 
 var node_tls__WEBPACK_IMPORTED_MODULE_14___namespace_cache;
 __webpack_require__.r(__webpack_exports__);
