@@ -4,6 +4,7 @@ import type { Script } from '../../nodes/node-runner.ts'
 import { pythonFunction } from '../../nodes/python-function.ts'
 import measure from '../../nodes/scripts/check-policies.py'
 import freeNamespace from '../../nodes/scripts/free-namespace.py'
+import podNetworks from '../../nodes/scripts/pod-networks.py'
 import { end } from './answer-end.ts'
 import { ISOLATION_POLICY } from './isolation-policy.ts'
 import { RESTRICTED } from './restricted.ts'
@@ -33,7 +34,7 @@ const WITHIN_SECONDS = 60
 export const policiesScript = (node: string): Script<PoliciesProbe> =>
   defineScript({
     name: 'check-policies',
-    body: `${pythonFunction('measure', freeNamespace, measure)}measure >&3`,
+    body: `${pythonFunction('measure', freeNamespace, podNetworks, measure)}measure >&3`,
     settings: {
       NAMESPACE,
       PODS: JSON.stringify([

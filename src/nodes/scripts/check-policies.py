@@ -1,17 +1,12 @@
 # Starts pods on this server with a network policy, connects them with one another, and deletes them. Runs as `measure`.
 # The pods only sleep, so that no image has to be pulled: this program connects from within their networks.
-import concurrent.futures, ctypes, errno, http.client, json, os, re, signal, socket, ssl, sys, time
+import http.client, json, os, re, signal, socket, ssl, sys, time
 
-PORT = 8080
 # On one machine, a connection takes less than a millisecond.
 CONNECT_SECONDS = 0.5
-CLONE_NEWNET = 0x40000000
-NETWORKS = '/run/netns'
 tls = os.environ['RKE2_DATA'] + '/server/tls/'
 namespace = None
 deadline = time.monotonic() + int(os.environ['WITHIN'])
-libc = ctypes.CDLL(None, use_errno=True)
-threads = concurrent.futures.ThreadPoolExecutor(8)
 context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
 context.load_verify_locations(tls + 'server-ca.crt')
 context.load_cert_chain(tls + 'client-admin.crt', tls + 'client-admin.key')
@@ -57,37 +52,6 @@ def address_of(pod):
         waiting = [c['state']['waiting'].get('reason', '') for c in status.get('containerStatuses', []) if 'waiting' in c.get('state', {})]
         return status.get('podIP') if status.get('phase') == 'Running' else None, ' '.join([status.get('phase', '')] + waiting)
     return until('pod ' + pod, attempt)
-
-def inside(network, work, *arguments):
-    """Moves the current thread into the network of a pod."""
-    with open(os.path.join(NETWORKS, network)) as file:
-        if libc.setns(file.fileno(), CLONE_NEWNET):
-            raise OSError(ctypes.get_errno(), 'setns')
-    return work(*arguments)
-
-def listen(address):
-    """Only the network that has this address allows it."""
-    listener = socket.socket()
-    listener.setblocking(False)
-    try:
-        listener.bind((address, PORT))
-        listener.listen(16)
-        return listener
-    except OSError as error:
-        listener.close()
-        if error.errno != errno.EADDRNOTAVAIL:
-            raise
-        return None
-
-def network_of(address):
-    for network in os.listdir(NETWORKS):
-        try:
-            listener = threads.submit(inside, network, listen, address).result()
-        except OSError:
-            continue
-        if listener:
-            return network, listener
-    raise SystemExit('no network on this machine has the address %s' % address)
 
 def hang_up(listener):
     """The kernel answers by itself, until too many connections wait to be accepted."""
