@@ -97,13 +97,13 @@ const checks = ['types', 'lint']
 /** After the linters, which may install packages too: apt allows one at a time. */
 const downloads = ['tools', 'kubernetes']
 /** Three at a time. The longest come first, so that all end at about the same time on machines of any speed. */
-const beside = ['e2e', 'unit', 'contract', 'machines', 'workflows', 'peers']
+const beside = ['e2e', 'unit', 'machines', 'workflows', 'peers']
 const AT_ONCE = 3
 /**
- * Only when named, as each takes about as long as all others together: every phase and fault of a cluster with each control plane, and its
- * second day. ci.yml gives each a machine of its own.
+ * Only when named, so that the others end within 15 minutes on two cores: the stand-ins for RKE2 and Kubernetes by themselves, every phase and
+ * fault of a cluster with each control plane, and its second day. ci.yml gives each a machine of its own.
  */
-const onRequest = ['upstream', 'light']
+const onRequest = ['contract', 'upstream', 'light']
 
 /** Nothing else could run without it. */
 const ALWAYS = 'tools'

@@ -7,11 +7,12 @@ import { DescribeSessionsCommand } from '@aws-sdk/client-ssm'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
 import { environmentOf, type LocalCloud, startLocalCloud } from '../../local-cloud/client.ts'
 import { ensureTools } from '../../local-cloud/src/tools/ensure-tools.ts'
-import { cutPower } from '../../src/aws/instance-power.ts'
+import { cutPower, untagInstances } from '../../src/aws/instance-power.ts'
+import { tagKeys } from '../../src/cluster/state/tags.ts'
 import { dist } from './cloud.ts'
 import { type Job, startJob } from './job.ts'
 import { livingIn } from './process-tree.ts'
-import { ec2, ssm } from './run-command.ts'
+import { ec2, machines, ssm } from './run-command.ts'
 
 const { kubectl } = ensureTools(() => undefined)
 const cluster = { 'cluster-name': 'demo' }
@@ -29,6 +30,7 @@ function deployPolicy(): string {
 
 let cloud: LocalCloud
 let job: Job
+let lostServer = ''
 beforeAll(async () => {
   const flags = ['--control-plane', 'light', '--iam-policy', deployPolicy()]
   cloud = await startLocalCloud(join(dist, 'local-cloud/index.js'), flags)
@@ -70,6 +72,7 @@ test('the next step reaches the cluster with KUBECONFIG, also after the server b
   const watch = spawn(kubectl, ['get', 'nodes', '-w'], { env: { ...job.env, PATH, HOME: job.directory } })
   await once(watch.stdout, 'data')
   await cutPower(ec2(client()), behind)
+  lostServer = behind
   // Requests to the dead server fail until that is noticed, as behind any load balancer. The next one works.
   const getNodes = () => job.run(kubectl, 'get', 'nodes')
   expect(await getNodes().catch(getNodes)).toMatch(/demo-server-1/)
@@ -92,6 +95,17 @@ test('another job reaches it by the cluster’s name, and nothing is left when t
   }
   expect(await openSessions()).toEqual([])
 }, 180_000)
+
+test('with a second server lost, verify-ha fails the job on the quorum', async () => {
+  const [second = ''] = Object.values(await machines(client())).filter((id) => id !== lostServer)
+  await cutPower(ec2(client()), second)
+  // With this tag, verify-ha would start them again.
+  await untagInstances(ec2(client()), [lostServer, second], tagKeys.drill)
+  const other = startJob(environmentOf(cloud.ready))
+  const { exitCode, log } = await other.uses('verify-ha', { ...cluster, checks: 'etcd', 'settle-time': '0s' })
+  expect([exitCode, log]).toEqual([1, expect.stringContaining('✗ etcd: quorum lost')])
+  await other.end()
+}, 120_000)
 
 test('a missing cluster is an error with a hint', async () => {
   const other = startJob(environmentOf(cloud.ready))

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { type Cloud, startCloud } from './cloud.ts'
-import { onNode } from './run-command.ts'
+import { type Cloud, startCloud } from '../cloud.ts'
+import { onNode } from '../run-command.ts'
 
 // Writes files that an image may contain to a machine, before RKE2 starts.
 const NODE = 'image-server-1'

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { createClosedSubnet } from './closed-subnet.ts'
-import { type Cloud, startCloud } from './cloud.ts'
-import { onNode } from './run-command.ts'
+import { createClosedSubnet } from '../closed-subnet.ts'
+import { type Cloud, startCloud } from '../cloud.ts'
+import { onNode } from '../run-command.ts'
 
 let cloud: Cloud
 beforeAll(async () => {
