@@ -29,6 +29,8 @@ export function distinctExamples(): ClusterExample[] {
     if (Object.values(rest).some((value) => value.includes('${{') || /\.ya?ml$/.test(value))) continue
     // It needs a saved cluster: the measurement `saved` runs copies twice.
     if (rest['from']) continue
+    // It needs a backup, which recorded machines can't take: light-backup.test.ts runs restores twice.
+    if (rest['restore-from']) continue
     const key = JSON.stringify(rest)
     if (!seen.has(key)) seen.set(key, { place, values: rest })
   }
@@ -38,7 +40,7 @@ export function distinctExamples(): ClusterExample[] {
 const READS = /^(Describe|Get|List|Simulate)/
 /** Scripts that only read, or find out on the machine that nothing has changed. */
 const QUIET =
-  /^(ready|await-.*|check-.*|server-.*|label-nodes|uncordon-nodes|other-nodes|cilium-rollout|cilium-values|fetch-rke2|failed-manifests|publish-.*|install-balancer|join-mesh)$/
+  /^(ready|await-.*|check-.*|server-.*|start-times|label-nodes|uncordon-nodes|other-nodes|cilium-rollout|cilium-values|fetch-rke2|failed-manifests|publish-.*|install-balancer|join-mesh)$/
 /** These change nothing if they get the same settings as before. */
 const CONFIGURES = /^(cilium-config|configure-balancer)$/
 

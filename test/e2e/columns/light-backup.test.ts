@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
 import { createBucket } from '../../backup/test-bucket.ts'
 import { type Cloud, startCloud } from '../cloud.ts'
-import { onNode } from '../run-command.ts'
+import { machines, onNode } from '../run-command.ts'
 
 const directory = mkdtempSync(join(tmpdir(), 'rke2-action-backup-'))
 let cloud: Cloud
@@ -33,6 +33,20 @@ async function act(action: string, name: string, inputs: Record<string, string> 
   return log
 }
 
+/** Also runs it again: that must neither restore again, nor replace a machine, nor warn. @returns the log of the first run */
+async function restoreTwice(name: string, inputs: Record<string, string>): Promise<string> {
+  const state = async () => [
+    await machines(cloud),
+    await onNode(cloud, `${name}-server-1`, 'pgrep -x etcd', 'systemctl show -p MainPID rke2-server'),
+  ]
+  const first = await act('cluster', name, inputs)
+  const before = await state()
+  const second = await act('cluster', name, inputs)
+  expect(second.split('\n').filter((line) => /^::warning(?!.*only one server)/.test(line))).toEqual([])
+  expect(await state()).toEqual(before)
+  return first
+}
+
 test('a backup is proven in an isolated cluster, and its bare snapshot replaces the lost original', async () => {
   const { AWS_ACCESS_KEY_ID: accessKeyId = '', AWS_SECRET_ACCESS_KEY: secretAccessKey = '' } = cloud.env
   const bucket = await createBucket(
@@ -48,7 +62,7 @@ test('a backup is proven in an isolated cluster, and its bare snapshot replaces 
   const token = await onNode(cloud, 'prod-server-1', 'cat /var/lib/rancher/rke2/server/token')
   expect(String(await bucket.get(record))).not.toContain(token.trim().split(':').at(-1))
 
-  const proof = await act('cluster', 'test', { ...SMALL, 'restore-from': 's3://acme/prod' })
+  const proof = await restoreTwice('test', { ...SMALL, 'restore-from': 's3://acme/prod' })
   expect(proof).toMatch(/objects of \d+ kinds restored.*nothing is missing/)
   const download = `curl -s -m 2 -o /dev/null ${cloud.urls['artifact-url']}; printf $?`
   expect([
@@ -73,9 +87,8 @@ test('a backup is proven in an isolated cluster, and its bare snapshot replaces 
   }
   writeFileSync(files['restore-from'], await bucket.get(first))
   writeFileSync(files['restore-token-file'], token)
-  expect(await act('cluster', 'prod', { ...SMALL, ...files, isolate: 'false', agents: '1' })).toMatch(
-    /nothing is missing/,
-  )
+  const replacement = { isolate: 'false', agents: '1', 'backup-to': 's3://acme', 'backup-every': '6h' }
+  expect(await restoreTwice('prod', { ...SMALL, ...files, ...replacement })).toMatch(/nothing is missing/)
   expect(await onNode(cloud, 'prod-server-1', `${KUBECTL} get secret shop -o jsonpath={.data.a}`)).toBe(
     btoa('b'),
   )
