@@ -141,7 +141,7 @@ const WRAPPER = /^\/\*\*\*\/ \(\((__unused_webpack___webpack_module__, [^)]*)\) 
 
 /**
  * V8 parses an arrow function twice, when it loads the file and when it is called, but a `function` in parentheses only once
- * (https://v8.dev/blog/preparser#pife). With all of the program in it, that is a seventh of an action's start.
+ * (https://v8.dev/blog/preparser#pife). With all of the program in it, that is about a tenth of an action's start.
  */
 function compileEagerly(code) {
   if (!WRAPPER.test(code)) throw new Error('ncc wraps modules differently now: see WRAPPER in bundle.mjs')

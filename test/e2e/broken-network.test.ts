@@ -1,5 +1,6 @@
-import { afterAll, beforeAll, describe, expect, test } from '@jest/globals'
-import { findKubernetes, NOT_RUN } from '../../local-cloud/test/contract/upstream-kubernetes.ts'
+import { afterAll, beforeAll, expect, test } from '@jest/globals'
+import { describeUpstream } from '../../local-cloud/test/contract/describe-upstream.ts'
+import { findKubernetes } from '../../local-cloud/test/contract/upstream-kubernetes.ts'
 import { closePort } from './close-port.ts'
 import { type Cloud, startUpstreamCloud } from './cloud.ts'
 import { machines, onNode } from './run-command.ts'
@@ -7,10 +8,9 @@ import { machines, onNode } from './run-command.ts'
 // With Kubernetes' own control plane. api-access.test.ts has a lost quorum, and columns/ all other faults.
 
 const kubernetes = findKubernetes()
-const upstream = kubernetes ? describe : (_: string, tests: () => void) => describe.skip(NOT_RUN, tests)
 const cluster = { 'cluster-name': 'shop' }
 
-upstream('a server and two agents', () => {
+describeUpstream('a server and two agents', () => {
   let cloud: Cloud
   beforeAll(async () => {
     cloud = await startUpstreamCloud(kubernetes)

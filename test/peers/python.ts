@@ -1,7 +1,8 @@
 import { execFile, execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { existsSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { createOnce } from '../../bin/create-once.mjs'
 import { cacheDirectory } from '../../local-cloud/src/tools/cache-directory.ts'
 
 const requirements = join(import.meta.dirname, 'requirements.txt')
@@ -17,22 +18,16 @@ function peerPackages(): string {
   }).trim()
   const hash = createHash('sha256').update(readFileSync(requirements)).digest('hex').slice(0, 12)
   const directory = join(cacheDirectory(), `peers-${hash}-${version}`)
-  if (existsSync(directory)) return directory
-  // A partial installation must not look complete.
-  const unfinished = `${directory}.${process.pid}`
-  try {
+  createOnce(directory, 'boto3', (draft: string) => {
     execFileSync(
       python,
       [
         ...['-m', 'pip', 'install', '--quiet', '--disable-pip-version-check', '--root-user-action=ignore'],
-        ...['--no-deps', '--require-hashes', '--target', unfinished, '--requirement', requirements],
+        ...['--no-deps', '--require-hashes', '--target', draft, '--requirement', requirements],
       ],
       { stdio: ['ignore', 'ignore', 'inherit'] },
     )
-    renameSync(unfinished, directory)
-  } finally {
-    rmSync(unfinished, { recursive: true, force: true })
-  }
+  })
   return directory
 }
 

@@ -1,5 +1,6 @@
-import { afterAll, beforeAll, describe } from '@jest/globals'
-import { findKubernetes, NOT_RUN } from '../upstream-kubernetes.ts'
+import { afterAll, beforeAll } from '@jest/globals'
+import { describeUpstream } from '../describe-upstream.ts'
+import { findKubernetes } from '../upstream-kubernetes.ts'
 import { answerRows } from './genuine/answer-rows.ts'
 import { type Cluster, startCluster } from './genuine/cluster.ts'
 import { objectRows } from './genuine/object-rows.ts'
@@ -7,20 +8,22 @@ import { quorumRows } from './genuine/quorum-rows.ts'
 import { startRows } from './genuine/start-rows.ts'
 
 const found = findKubernetes()
-const upstream = found ? describe : (_: string, work: () => void) => describe.skip(NOT_RUN, work)
 
 // The rows of genuine.test.ts that involve the control plane, with upstream's. The others test RKE2's files, commands and
 // processes, which are the same for both. All 68 have passed.
-upstream("what was seen on a genuine RKE2, seen on the stand-in with upstream's control plane", () => {
-  const cluster = {} as Cluster
+describeUpstream(
+  "what was seen on a genuine RKE2, seen on the stand-in with upstream's control plane",
+  () => {
+    const cluster = {} as Cluster
 
-  beforeAll(async () => {
-    Object.assign(cluster, await startCluster(found))
-  }, 300_000)
-  afterAll(() => cluster.sandbox?.destroy())
+    beforeAll(async () => {
+      Object.assign(cluster, await startCluster(found))
+    }, 300_000)
+    afterAll(() => cluster.sandbox?.destroy())
 
-  startRows(cluster)
-  answerRows(cluster)
-  objectRows(cluster)
-  quorumRows(cluster)
-})
+    startRows(cluster)
+    answerRows(cluster)
+    objectRows(cluster)
+    quorumRows(cluster)
+  },
+)

@@ -1,10 +1,10 @@
-import { afterAll, beforeAll, describe, expect, test } from '@jest/globals'
+import { afterAll, beforeAll, expect, test } from '@jest/globals'
 import killall from '../../../src/rke2/artifacts/rke2-killall.sh'
-import { findKubernetes, NOT_RUN } from '../upstream-kubernetes.ts'
+import { describeUpstream } from '../describe-upstream.ts'
+import { findKubernetes } from '../upstream-kubernetes.ts'
 import { createSandbox, type Sandbox, type SandboxNode, until } from './sandbox.ts'
 
 const found = findKubernetes()
-const upstream = found ? describe : (_: string, work: () => void) => describe.skip(NOT_RUN, work)
 
 const TLS = '/var/lib/rancher/rke2/server/tls'
 const AGENT = '/var/lib/rancher/rke2/agent'
@@ -19,7 +19,7 @@ const asJson = (method: string, body: unknown, type = 'application/json') =>
   `-X ${method} -H 'content-type: ${type}' -d '${JSON.stringify(body)}'`
 const asNode = `${AGENT}/client-kubelet`
 
-upstream("upstream's control plane", () => {
+describeUpstream("upstream's control plane", () => {
   let sandbox: Sandbox
   let first: SandboxNode
   const get = <Answer>(path: string) => JSON.parse(first.bash(call(path))) as Answer
