@@ -14,21 +14,28 @@ export const cilium: Check = {
   async run(facts) {
     const [probe, agents] = await Promise.all([facts.cluster(), facts.network()])
     const machines = new Set(agents.map(({ node }) => node.name))
-    const others = probe.nodes.flatMap(({ names }) => names).filter((name) => !machines.has(name))
+    const registered = new Set(probe.nodes.flatMap(({ names }) => names))
+    const others = [...registered].filter((name) => !machines.has(name))
+    const unregistered = [...machines].filter((name) => !registered.has(name))
     const away = probe.nodes.flatMap(({ names, ready, stale }) => (stale && ready !== 'True' ? names : []))
-    return evaluateCilium(probe.cilium, agents, { others, away })
+    return evaluateCilium(probe.cilium, agents, { others, unregistered, away })
   },
 }
 
 /**
  * @param agents one per machine of the cluster, to notice a node that the DaemonSet does not count
  * @param others nodes without a known machine, which it counts too
+ * @param unregistered machines without a Node, which it does not count
  * @param away nodes that do not report, whose pods count as unavailable
  */
 export function evaluateCilium(
   { daemonset, operator, unready }: ClusterProbe['cilium'],
   agents: readonly NodeAnswer<NodeProbe>[],
-  { others = [], away = [] }: { others?: readonly string[]; away?: readonly string[] } = {},
+  {
+    others = [],
+    unregistered = [],
+    away = [],
+  }: Partial<Record<'others' | 'unregistered' | 'away', readonly string[]>> = {},
 ): Verdict {
   const silent = missingAnswers(agents)
   const asked = answers(agents).map(({ node: { name }, answer }) => ({ name, ...answer }))
@@ -59,16 +66,18 @@ export function evaluateCilium(
       `${pluralize(agents.length, 'agent')} and ${pluralize(operator?.available ?? 0, 'operator')} available, all OK`,
       { evidence },
     )
-  const bad = [...others, ...[...unhealthy, ...unknown, ...silent].map(({ name }) => name)]
+  const failing = [...unhealthy, ...unknown, ...silent].map(({ name }) => name)
+  const bad = [...new Set([...others, ...unregistered, ...failing])]
   const missing = Math.max(
     ...[daemonset, operator].map((one) => (one ? one.desired - one.available : Number.POSITIVE_INFINITY)),
   )
   // A pod that is away may be the one of such a node.
   const on = missing > bad.length ? [...new Set([...bad, ...away])] : bad
-  const isCovered = missing <= on.length
+  const isCovered =
+    missing <= on.length && daemonset?.desired === agents.length + others.length - unregistered.length
   return fail(faults.join('; '), remedyFor(unready), {
     evidence,
-    ...(isCovered && daemonset?.desired === agents.length + others.length ? { on, cause: 'cilium' } : {}),
+    ...(isCovered ? { on, cause: 'cilium' } : {}),
   })
 }
 

@@ -6,12 +6,19 @@ export const hubble: Check = {
   name: 'hubble',
   claim: 'If Hubble is turned on, its relay answers and shows the flows of every node.',
   settles: true,
-  run: async (facts) => evaluateHubble((await facts.cluster()).cilium.hubble),
+  async run(facts) {
+    const { cilium, nodes } = await facts.cluster()
+    const agents = nodes.flatMap(({ names, roles }) => (roles.includes('control-plane') ? [] : names))
+    return evaluateHubble(cilium.hubble, agents)
+  },
 }
 
-/** Only warnings, since workloads don't need it. */
-export function evaluateHubble(found: ClusterProbe['cilium']['hubble']): Verdict {
-  const { enabled, relay, unready, answers, flows, connected, unavailable, error } = found
+/** Only warnings, since workloads don't need it. @param agents names of the nodes that a relay without one is waiting for */
+export function evaluateHubble(
+  found: ClusterProbe['cilium']['hubble'],
+  agents: readonly string[] = [],
+): Verdict {
+  const { enabled, relay, nodes, unready, answers, flows, connected, unavailable, error } = found
   if (!enabled) return skip('Hubble is turned off')
   if (!relay) return skip('Hubble has no relay')
   // A new relay first needs its image, and then the flows of the nodes.
@@ -20,13 +27,14 @@ export function evaluateHubble(found: ClusterProbe['cilium']['hubble']): Verdict
     return warn(
       `the relay does not answer: ${unready[0] ?? (error || 'no reason given')}`,
       'Run kubectl -n kube-system describe pod -l k8s-app=hubble-relay. It needs a node without taints.',
-      options,
+      { ...options, on: nodes.length ? [nodes] : agents },
     )
   if (unavailable.length)
     return warn(
       `the relay gets no flows from ${unavailable.join(', ')}`,
       'Open TCP 4244 between all nodes, and see the check cilium.',
-      options,
+      // In a named cluster, Hubble writes CLUSTER/NODE.
+      { ...options, on: unavailable.map((name) => name.replace(/^.*\//, '')) },
     )
   if (!flows || !connected)
     return warn(

@@ -1,4 +1,5 @@
 import { pluralize } from '../kit/pluralize.ts'
+import { MISSING_SERVERS } from './etcd/missing-machines.ts'
 import { type ClusterProbe, EXPECTED_LEASES, type LeaseProbe } from './probes/cluster-script.ts'
 import { type Check, fail, pass, type Verdict, warn } from './verdict/check.ts'
 
@@ -70,10 +71,8 @@ export function evaluateLeases(
   if (read.apiServers.length > servers.length && hosts.isComplete)
     return warn(
       registered,
-      'A deleted server is listed for another hour. If it persists, check that no old server is still running.',
-      {
-        evidence,
-      },
+      'A deleted server is listed for another minute. If it persists, check that no old server is still running.',
+      { evidence, on: [MISSING_SERVERS] },
     )
   return pass(leases.map(({ name, holder }) => `${name} on ${holder}`).join(', '), { evidence })
 }

@@ -69,7 +69,7 @@ export function evaluateNodes(
 /**
  * What a fault of a node is:
  * - unselected: its machine was not selected
- * - gone: its machine does not exist
+ * - gone: its machine does not exist, or not in this cluster
  * - away: it does not report, for which the machine or RKE2 may be the reason
  * - wrong: anything else
  */
@@ -79,14 +79,18 @@ interface NodeFault extends Remark {
   readonly isServer?: boolean
 }
 
+const NEVER_JOINED =
+  'If it has never joined, read journalctl -u rke2-agent (or rke2-server) on that machine: the usual causes are the token, port 9345 and the node name.'
+
 /** The first one that a fault has is shown: it may mend the others too. */
 const REMEDIES = {
   select: () => 'Select the machines of all nodes: nothing is known about the others.',
   removeLeftovers: leftoverNodesAdvice,
   findMachine: () =>
     'Find out where it runs: AWS does not show its machine as part of this cluster. If you have removed its tags, restore them.',
-  readJournal: () =>
-    'Read journalctl -u rke2-agent (or rke2-server) on that machine. The usual causes are the token, port 9345 and the node name.',
+  registerServer: () => `If its Node was deleted, run ${step('join-servers')}. ${NEVER_JOINED}`,
+  registerAgent: () => `If its Node was deleted, run ${step('join-agents')}. ${NEVER_JOINED}`,
+  readJournal: () => `If the Node of an agent was deleted, restart rke2-agent there. ${NEVER_JOINED}`,
   checkService: () =>
     'The kubelet stops when RKE2 stops: run systemctl status rke2-agent (or rke2-server) on that machine.',
   describeUnready: () =>
@@ -140,9 +144,10 @@ function faultsOfAll(
     expected.flatMap((some) => some.names.map((name) => [name, describeLabelsAndTaints(some)] as const)),
   )
   const faults = machines.flatMap((machine): NodeFault[] => {
-    const { name } = machine
+    const { name, role } = machine
     const group = registered.get(name)
-    if (!group) return [{ name, what: 'is not registered', kind: 'away', remedy: 'readJournal' }]
+    const remedy = isForeign ? 'readJournal' : role === 'server' ? 'registerServer' : 'registerAgent'
+    if (!group) return [{ name, what: 'is not registered', kind: 'away', remedy }]
     return [
       ...absenceOf(group, machine).map((fault) => ({ name, kind: 'away' as const, ...fault })),
       ...faultsOf(group, machine, agentRoles, expectedOf.get(name)).map((fault) => ({
@@ -166,7 +171,7 @@ function faultsOfAll(
           }
         : {
             ...{ name, what: `${registered} no machine of this cluster` },
-            ...{ kind: 'wrong', remedy: 'findMachine' },
+            ...{ kind: 'gone', remedy: 'findMachine' },
           }
     }),
   ]
@@ -178,7 +183,9 @@ type Fault = Pick<NodeFault, 'what' | 'remedy'>
 function absenceOf({ ready, stale }: NodeGroup, { state }: ClusterNode): Fault[] {
   const faults: Fault[] = []
   if (state !== 'running') faults.push({ what: `is ${state}`, remedy: 'describe' })
-  if (ready !== 'True') faults.push({ what: `is not Ready (${ready})`, remedy: 'describeUnready' })
+  // A kubelet that runs says False itself; Unknown is what others say of a silent one.
+  if (ready !== 'True')
+    faults.push({ what: `is not Ready (${ready})`, remedy: stale ? 'checkService' : 'describeUnready' })
   // Ready stays True for 50 s after the kubelet has died; its lease expires sooner.
   else if (stale) faults.push({ what: 'is Ready, but its kubelet stopped reporting', remedy: 'checkService' })
   return faults

@@ -34,6 +34,8 @@ export function evaluatePorts(nodes: readonly NodeAnswer<NodeProbe>[]): Verdict 
     return (isEssential ? fail : warn)(shorten(routes), remedyFor(blocked), {
       evidence,
       on: blocked.map(({ from, to }) => [from, to]),
+      cause: 'port',
+      breaks: ESSENTIAL.flatMap((port) => isolatedOn(port, blocked, listening)),
       ...(incomplete ? {} : { failures: blocked.flatMap(eachPort) }),
     })
   }
@@ -76,6 +78,21 @@ const blockedFrom = (
       }))
       .filter((one) => one.ports.length),
   )
+
+/** The nodes that reach none of the servers on this port, and the servers that none of the others reaches. */
+function isolatedOn(port: number, blocked: readonly Blocked[], listening: Listening): string[] {
+  const servers = nodesWith(port, listening)
+  const closed = new Set(
+    blocked.flatMap(({ from, to, ports }) => (ports.includes(port) ? `${from} ${to}` : [])),
+  )
+  return [...listening.keys()].filter((name) => {
+    const others = servers.filter((server) => server !== name)
+    const isClosed = (route: (other: string) => string) => others.every((other) => closed.has(route(other)))
+    return (
+      others.length && (isClosed((other) => `${name} ${other}`) || isClosed((other) => `${other} ${name}`))
+    )
+  })
+}
 
 /** `pr-42-agent-1 → pr-42-server-1: TCP 6443 (Kubernetes API), no answer` */
 const eachPort = ({ from, to, ports: closed, why }: Blocked) =>

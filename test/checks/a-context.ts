@@ -123,6 +123,7 @@ export const encrypted = {
 export const noHubble = {
   enabled: false,
   relay: false,
+  nodes: [],
   unready: [],
   answers: false,
   flows: 0,

@@ -168,7 +168,11 @@ test('after the loss of the leader’s node, that node is not ready', async () =
 test('a kubelet that stopped reporting is stale while Ready is still True', async () => {
   const { answer } = await ask({ '/v1/leases': leases(100_000) })
   expect(answer.nodes.map(({ ready, stale }) => [ready, stale])).toEqual([['True', true]])
-  expect(answer.leases.apiServers).toHaveLength(3)
+})
+
+test('an API server that has not renewed its identity for a minute does not count, although its lease lasts an hour', async () => {
+  expect((await ask({ '/v1/leases': leases(50_000) })).answer.leases.apiServers).toHaveLength(3)
+  expect((await ask({ '/v1/leases': leases(100_000) })).answer.leases.apiServers).toEqual([])
 })
 
 /** The result for a holder that renews its lease after so many seconds. */
@@ -238,6 +242,7 @@ test('Hubble’s relay is queried with Cilium’s own client', async () => {
   expect(answer.cilium.hubble).toEqual({
     enabled: true,
     relay: true,
+    nodes: ['n4'],
     unready: [],
     answers: true,
     flows: 8190,

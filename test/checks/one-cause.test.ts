@@ -3,7 +3,7 @@ import { loadChecks } from '../../src/checks/all-checks.ts'
 import { conclusionOf } from '../../src/report/conclusion.ts'
 import { verifyWith } from '../../src/runs/verify-cluster.ts'
 import { aCluster } from './a-cluster.ts'
-import { aContext, answersOf } from './a-context.ts'
+import { aContext, answersOf, noHubble } from './a-context.ts'
 
 // What a whole cluster answered after one thing was broken by hand, as observed with RKE2 v1.35.0 and Cilium v1.18.4.
 
@@ -31,18 +31,26 @@ const scene = (changes) => (script, node) => {
   return change instanceof Error ? change : { ...answer, ...change }
 }
 
-/** The Node of `name` no longer reports, and its pods count as away. */
-const awayInCluster = (name) => (answer) => ({
-  nodes: answer.nodes.flatMap((group) => {
+/** The Nodes, with another state of the one that has this name. Without a state it is deleted. */
+const nodesWith = ({ nodes }, name, state) =>
+  nodes.flatMap((group) => {
     const [[prefix, from, to]] = group.names
     const names = Array.from({ length: to - from + 1 }, (_, at) => `${prefix}${from + at}`)
     if (!names.includes(name)) return [group]
     return [
       { ...group, names: names.filter((one) => one !== name).map((one) => [one]) },
-      { ...group, names: [[name]], ready: 'Unknown', stale: true },
+      ...(state ? [{ ...group, names: [[name]], ...state }] : []),
     ]
-  }),
-  cilium: { ...answer.cilium, daemonset: { desired: 6, updated: 6, available: 5 } },
+  })
+
+/** The Node of `name` no longer reports, and its pods count as away. Hubble's relay is one of them. */
+const awayInCluster = (name) => (answer) => ({
+  nodes: nodesWith(answer, name, { ready: 'Unknown', stale: true }),
+  cilium: {
+    ...answer.cilium,
+    daemonset: { desired: 6, updated: 6, available: 5 },
+    hubble: { ...noHubble, enabled: true, relay: true, nodes: [name] },
+  },
 })
 
 const others = (name) =>
@@ -53,6 +61,8 @@ const noAnswer = (path, names) => ({
   count: names.length,
   to: names.map((one) => [one]),
 })
+
+const faultsIn = ({ findings }) => findings.filter(({ status }) => status === 'fail' || status === 'warn')
 
 test.each([
   [
@@ -97,6 +107,47 @@ test.each([
     /Systems Manager still reaches pr-42-agent-1/,
   ],
   [
+    'RKE2 is stopped on an agent',
+    {
+      'check-node': (_, name) => (name === 'pr-42-agent-1' ? { ...NO_AGENT, clockMs: null } : {}),
+      'check-cluster': awayInCluster('pr-42-agent-1'),
+    },
+    'nodes',
+    /^pr-42-agent-1 is not Ready \(Unknown\)$/,
+    /systemctl status rke2-agent/,
+  ],
+  [
+    'the Node of an agent was deleted',
+    {
+      'check-node': (_, name) => (name === 'pr-42-agent-1' ? { ...NO_AGENT, clockMs: null } : {}),
+      'check-cluster': (answer) => ({
+        nodes: nodesWith(answer, 'pr-42-agent-1'),
+        cilium: { ...answer.cilium, daemonset: { desired: 5, updated: 5, available: 5 } },
+      }),
+    },
+    'nodes',
+    /^pr-42-agent-1 is not registered$/,
+    /^If its Node was deleted, run join-agents/,
+  ],
+  [
+    'an agent can’t reach the ports of the servers',
+    {
+      'check-node': (_, name) =>
+        name === 'pr-42-agent-1'
+          ? {
+              clockMs: null,
+              blocked: [
+                { ports: [6443, 9345], why: 'no answer', to: machines.servers.map((one) => [one.name]) },
+              ],
+            }
+          : {},
+      'check-cluster': awayInCluster('pr-42-agent-1'),
+    },
+    'ports',
+    /^pr-42-agent-1 → pr-42-server-1 to pr-42-server-3: TCP 6443/,
+    /6443/,
+  ],
+  [
     'all servers are starved',
     {
       'check-server': ({ etcd }) => ({
@@ -124,7 +175,7 @@ test.each([
 ])('one cause, one failure: %s', async (_, changes, name, detail, remedy) => {
   const context = aContext(scene(changes), { wireguard: true, nodes: async () => machines })
   const report = await verifyWith(context, OPTIONS, CHECKS)
-  const failed = report.findings.filter(({ status }) => status === 'fail')
+  const failed = faultsIn(report)
   expect(failed.map((one) => `${one.name}: ${one.detail}`)).toEqual([
     expect.stringMatching(new RegExp(`^${name}: `)),
   ])
@@ -136,4 +187,28 @@ test.each([
   expect(conclusionOf(report)).toMatch(
     name === 'machines' ? /^could not be verified/ : /^is not highly available/,
   )
+})
+
+test('one cause, one failure: a server was terminated just now, and its Node is still Ready', async () => {
+  const left = { ...machines, servers: machines.servers.slice(0, 2) }
+  const changes = {
+    'check-node': () => ({ reached: 4 }),
+    'check-cluster': ({ cilium }) => ({
+      cilium: { ...cilium, daemonset: { desired: 6, updated: 6, available: 5 } },
+    }),
+  }
+  const context = aContext(scene(changes), {
+    wireguard: true,
+    nodes: async () => left,
+    wanted: { servers: 3, agents: 3 },
+  })
+  const report = await verifyWith(
+    context,
+    { ...OPTIONS, checks: ['etcd', 'leases', 'nodes', 'cilium'] },
+    CHECKS,
+  )
+  expect(faultsIn(report)).toMatchObject([
+    { name: 'nodes', detail: expect.stringMatching(/^1 server of 3 is missing/) },
+  ])
+  expect(report.findings.filter(({ follows }) => follows?.join() === 'nodes')).toHaveLength(3)
 })

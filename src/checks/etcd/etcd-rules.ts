@@ -54,24 +54,24 @@ export function membership(
       ? fail(
           `${unknown.length} of ${all.length} voters ${unknown.length === 1 ? 'was' : 'were'} not selected: ${unknown.join(', ')}`,
           'Select their machines too: nothing is known about them. The others have a quorum.',
-          { on: unknown },
+          { on: unknown, cause: 'etcd' },
         )
       : fail(
           `etcd has members that are no machine of this cluster: ${unknown.join(', ')}`,
           `Run ${step(['provision-nodes', 'join-servers'])}: they replace servers whose machines are proven to be gone, and say which may still run. If you have removed tags of a machine, restore them.`,
-          { on: unknown },
+          { on: unknown, cause: 'etcd' },
         )
   if (gone.length)
     return fail(
       `etcd still counts lost servers, whose machines no longer exist: ${gone.join(', ')}`,
       `Run ${step(['provision-nodes', 'join-servers'])}: they replace these servers, in etcd too.`,
-      { on: gone },
+      { on: gone, cause: 'etcd' },
     )
   if (missing.length)
     return fail(
       `servers that did not join etcd: ${missing.map(({ node }) => node.name).join(', ')}`,
       'Read journalctl -u rke2-server there. The usual causes are a closed port 2380 between servers, and a wrong token.',
-      { on: missing.map(({ node }) => node.name) },
+      { on: missing.map(({ node }) => node.name), cause: 'etcd' },
     )
   if (learners.length)
     return fail(

@@ -53,7 +53,7 @@ const clusterProbe = z.object({
     firstAt: z.number(),
     secondAt: z.number(),
     list: z.array(leaseProbe),
-    /** Host names of API servers whose identity lease is fresh. */
+    /** Host names of API servers that have renewed their identity lease in the last minute. */
     apiServers: z.array(z.string()),
   }),
   cilium: z.object({
@@ -68,8 +68,9 @@ const clusterProbe = z.object({
     enforces: z.boolean(),
     hubble: z.object({
       enabled: z.boolean(),
-      /** Whether there is a relay, and why its pods are not ready. */
+      /** Whether there is a relay, on which nodes its pods are, and why they are not ready. */
       relay: z.boolean(),
+      nodes: z.array(z.string()),
       unready: z.array(z.string()),
       answers: z.boolean(),
       /** Number of flows that it can show. */

@@ -50,9 +50,19 @@ interface Details extends Partial<Pick<Finding, 'unreached' | 'requests' | 'even
 
 /**
  * Kinds of faults that break other things, the deepest first: a machine that was not selected, one that does not run or is overloaded, one that is
- * cut off, RKE2, etcd, the API server, the kubelet, Cilium.
+ * cut off, a closed port, RKE2, etcd, the API server, the kubelet, Cilium.
  */
-export const CAUSES = ['selection', 'machine', 'network', 'rke2', 'etcd', 'api', 'kubelet', 'cilium'] as const
+export const CAUSES = [
+  'selection',
+  'machine',
+  'network',
+  'port',
+  'rke2',
+  'etcd',
+  'api',
+  'kubelet',
+  'cilium',
+] as const
 
 /** By this a finding can follow from another one, so that one cause gives one finding. */
 interface Origin {

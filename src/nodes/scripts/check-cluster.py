@@ -31,6 +31,10 @@ def reading(lease):
     return {'holder': spec.get('holderIdentity') or '', 'renewed': millis(spec.get('renewTime')),
             'transitions': spec.get('leaseTransitions', 0)}
 
+def is_running(identity):
+    """An API server renews its lease every 10 s, and it lasts an hour (kubernetes, IdentityLeaseRenewIntervalPeriod)."""
+    return first_at - reading(identity)['renewed'] <= 60000
+
 def lease_of(lease):
     name = lease['metadata']['name']
     return {'name': name, 'duration': lease.get('spec', {}).get('leaseDurationSeconds', 0),
@@ -95,6 +99,7 @@ def hubble(config):
     """The status of the relay. 64-bit numbers are strings, and zeros are omitted (api/v1/observer/observer.proto)."""
     relays, status = load('relays').get('items', []), load('relay') or {}
     return {'enabled': config.get('enable-hubble') == 'true', 'relay': bool(relays), 'unready': troubles(relays),
+            'nodes': sorted({pod['spec']['nodeName'] for pod in relays if 'nodeName' in pod['spec']}),
             'answers': bool(status), 'flows': int(status.get('num_flows', 0)) if '"flow"' in read('flow') else 0,
             'connected': status.get('num_connected_nodes', 0), 'unavailable': status.get('unavailable_nodes', []),
             'error': (read('relay-error').splitlines() or [''])[-1][:200]}
@@ -112,7 +117,7 @@ print(json.dumps({
     'taints': sorted(taints),
     'taintCounts': [taints[keys] for keys in sorted(taints)],
     'leases': {'firstAt': first_at, 'secondAt': second_at, 'list': [lease_of(l) for l in system if l not in identities],
-               'apiServers': sorted(l['metadata']['labels'].get('kubernetes.io/hostname', '') for l in identities if is_fresh(l))},
+               'apiServers': sorted(l['metadata']['labels'].get('kubernetes.io/hostname', '') for l in identities if is_running(l))},
     'cilium': {
         'daemonset': rollout(load('daemonset'), lambda workload: workload.get('status', {}).get('desiredNumberScheduled', 0),
                              'updatedNumberScheduled', 'numberAvailable'),
