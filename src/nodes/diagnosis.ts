@@ -1,3 +1,4 @@
+import { stripVTControlCharacters } from 'node:util'
 import { type Cause, findCause } from '../cluster/failures/causes.ts'
 import type { ClusterNode } from '../cluster/state/nodes.ts'
 import { plain, table } from '../kit/markdown-table.ts'
@@ -80,7 +81,8 @@ export function diagnosisLines(cluster: string, found: readonly Diagnosis[]): st
   const lines = [
     ...groupNames(found, (one) => {
       const known = causeOf(one)
-      return known && `${known.cause}. To do: ${known.change}`
+      const message = known?.message ? ` (${stripVTControlCharacters(known.message)})` : ''
+      return known && `${known.cause}${message}. To do: ${known.change}`
     }),
     ...groupNames(silent, ({ fault }) => fault),
     ...groupNames(

@@ -111,3 +111,34 @@ test('a machine whose Node was deleted is named', () => {
     'c-server-2: no Node in the cluster. To do: run the root action again, and it registers',
   ])
 })
+
+// What each server but the first may log while it waits for its turn to join.
+const WAITING = 'Waiting for other members to finish joining etcd cluster: etcdserver: unhealthy cluster'
+const journalOf = (unit: string, ...lines: string[]) =>
+  `== rke2-server\nActiveState=${unit}\n\n== journal\n${lines.map((line) => `msg="${line}"\n`).join('')}`
+const linesFor = (log: string) => diagnosisLines('c', diagnoses([machine(1)], [logOf(1, log)])).slice(1)
+
+test.each([
+  ['runs', journalOf('active', WAITING, 'rke2 is up and running'), /^Their logs have no known error/],
+  [
+    'was stopped',
+    journalOf('inactive', WAITING, 'rke2 is up and running'),
+    /RKE2 does not run on c-server-1/,
+  ],
+  ['fails again', journalOf('activating', 'rke2 is up and running', WAITING), /etcd accepts no new member/],
+  ['runs, after another error', `${FULL}\nmsg="rke2 is up and running"`, /the disk is full/],
+  [
+    'has another fault',
+    `== warnings\n${FULL}\n\n${journalOf('active', WAITING, 'rke2 agent is up and running')}`,
+    /the disk is full/,
+  ],
+])('errors before a start that succeeded are no cause: RKE2 %s', (_, log, line) => {
+  expect(linesFor(log)).toEqual([expect.stringMatching(line)])
+})
+
+test('a cause that refers to the message in the log shows it', () => {
+  const failed = 'Failed to process config: failed to process /var/lib/manifests/greeting.yaml: no such kind'
+  expect(linesFor(journalOf('active', 'rke2 is up and running', failed))).toEqual([
+    expect.stringMatching(/^c-server-1: RKE2 can’t apply a manifest.*greeting\.yaml: no such kind/),
+  ])
+})

@@ -2,6 +2,8 @@ import { step, thisStep } from '../../kit/next-step.ts'
 export interface Cause {
   readonly cause: string
   readonly change: string
+  /** The line of the log, from the known words on, if the cause refers to it. */
+  readonly message?: string
 }
 
 interface KnownMessage extends Cause {
@@ -289,8 +291,24 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
   },
 ]
 
+/** The log without what the journal has before RKE2's last successful start: a server that waits for its turn to join logs errors too. */
+function sinceStart(log: string): string {
+  const started = [...log.matchAll(/rke2 (agent )?is up and running/g)].at(-1)?.index ?? 0
+  const section = log.lastIndexOf('\n== ', started) + 1
+  const others = log
+    .slice(section, started)
+    .split('\n')
+    .filter((line) => !/msg="|rke2\[\d+\]: /.test(line))
+  return [log.slice(0, section), ...others, log.slice(started)].join('\n')
+}
+
 /** The root cause of a failure, if the node's log has a known message. */
 export function findCause(log: string): Cause | undefined {
-  const known = KNOWN_MESSAGES.find(({ pattern }) => pattern.test(log))
-  return known && { cause: known.cause, change: known.change }
+  const current = sinceStart(log)
+  const known = KNOWN_MESSAGES.find(({ pattern }) => pattern.test(current))
+  if (!known) return undefined
+  const { cause, change, pattern } = known
+  if (!cause.includes('the message names it')) return { cause, change }
+  const at = current.search(pattern)
+  return { cause, change, message: current.slice(at, at + 300).split('\n', 1)[0] ?? '' }
 }
