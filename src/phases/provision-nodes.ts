@@ -20,6 +20,7 @@ import { ensureExpiry } from './lifetime/ensure-expiry.ts'
 import { awaitReady } from './nodes/await-ready.ts'
 import { provisionOwnMachines } from './own-machines/provision-own.ts'
 import { checkLaunches } from './provision/check-launches.ts'
+import { checkQuorum } from './provision/check-quorum.ts'
 import { checkQuotas } from './provision/check-quotas.ts'
 import { ensureBalancer } from './provision/ensure-balancer.ts'
 import { ensureEndpoints } from './provision/ensure-endpoints.ts'
@@ -42,6 +43,7 @@ export const provisionNodes: Phase = {
       assertNoConflicts(context, chosen),
       checkQuotas(context, chosen),
       checkLaunches(context, chosen),
+      checkQuorum(context, chosen.existing),
     ])
     const owner = await ensureExpiry(context)
     await takeOver(context, owner)

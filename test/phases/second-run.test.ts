@@ -1,8 +1,10 @@
 import { gzipSync } from 'node:zlib'
+import { TerminateInstancesCommand } from '@aws-sdk/client-ec2'
 import { expect, test } from '@jest/globals'
 import { parse } from 'yaml'
-import { deleteParameters, tagParameter } from '../../src/aws/parameters.ts'
+import { deleteParameters, ensureSecret, tagParameter } from '../../src/aws/parameters.ts'
 import { ciliumValues, helmChartConfig } from '../../src/cluster/cilium/cilium-values.ts'
+import { names } from '../../src/cluster/state/names.ts'
 import { clusterPhases } from '../../src/phases/cluster.ts'
 import type { Context } from '../../src/phases/context/context.ts'
 import { withStoredSettings } from '../../src/phases/context/keep-settings.ts'
@@ -176,4 +178,38 @@ test('an agent whose Node was deleted registers again', async () => {
   await runPhases(clusterPhases, context)
   expect(machines.ran.filter((line) => line.startsWith('register-again'))).toHaveLength(1)
   expect(lines.join('\n')).toMatch(/warning .*pr-42-agent-2: the Node was deleted/)
+}, 60_000)
+
+test('with most servers terminated, no machine is launched that could not join', async () => {
+  const { context, nextRun, machines, world } = await recordedCluster({ servers: 3, agents: 0 })
+  await runPhases(clusterPhases, context)
+  const kubeconfig = { name: names.kubeconfig('pr-42'), value: 'kubeconfig', description: '', tags: {} }
+  await ensureSecret(context.aws.ssm, kubeconfig)
+  const { servers } = await context.nodes()
+  const members = servers.map(({ name, privateIp }) => ({
+    id: '1',
+    name,
+    address: privateIp,
+    learner: false,
+  }))
+  const alone = {
+    name: '',
+    unit: 'active',
+    restarts: 0,
+    etcd: false,
+    readyz: false,
+    voter: false,
+    data: true,
+  }
+  machines.answers['await-server'] = () => ({
+    exitCode: 0,
+    stdout: `${JSON.stringify({ ...alone, tail: '', members })}\n`,
+  })
+  const InstanceIds = servers.slice(1).map(({ instanceId }) => instanceId)
+  await context.aws.ec2.send(new TerminateInstancesCommand({ InstanceIds }))
+  await expect(provisionNodes.run(await nextRun())).rejects.toMatchObject({
+    message: expect.stringMatching(/^most of the 3 members of etcd have no machine/),
+    hint: expect.stringMatching(/^Nothing was launched\. Run recover/),
+  })
+  expect(world.instances.size).toBe(3)
 }, 60_000)

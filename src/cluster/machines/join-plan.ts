@@ -166,16 +166,23 @@ function errorWithUnseenDisks(stopped: readonly ClusterNode[]): FirstServerPlan 
   }
 }
 
+const votersOf = (members: readonly EtcdMember[]) => members.filter(({ learner }) => !learner)
+
+/** Whether these machines are enough of the voters for a quorum. */
+export function hasMajority(members: readonly EtcdMember[], machines: readonly ClusterNode[]): boolean {
+  const voters = votersOf(members)
+  const present = voters.filter(({ address }) => machines.some(({ privateIp }) => privateIp === address))
+  return present.length >= quorumOf(voters.length).needed
+}
+
 /** Fewer voters than the quorum have a running machine, so waiting would not help. */
 function errorWithoutQuorum(
   states: readonly FirstServerState[],
   stopped: readonly ClusterNode[],
 ): FirstServerPlan | undefined {
   const member = states.find(({ members }) => members.length > 1)
-  if (!member) return undefined
-  const voters = member.members.filter(({ learner }) => !learner)
-  const running = voters.filter(({ address }) => states.some(({ node }) => node.privateIp === address))
-  if (running.length >= quorumOf(voters.length).needed) return undefined
+  const running = states.map(({ node }) => node)
+  if (!member || hasMajority(member.members, running)) return undefined
   return {
     error: `${member.node.name} belongs to an etcd cluster of ${member.members.length} members without a quorum: starting a first server now would create a second cluster`,
     hint: withoutQuorum(stopped),
