@@ -3,6 +3,7 @@ import { nextRun } from '../values/cron.ts'
 import { didYouMean } from '../values/did-you-mean.ts'
 import { labelFault, taintFault } from '../values/labels.ts'
 import { serverNameFault } from '../values/values.ts'
+import { kubeletArgumentFault } from './kubelet-flags.ts'
 import { DISABLED_AT_WILL } from './rke2-charts.ts'
 
 type FaultOf = (value: string) => string | undefined
@@ -85,6 +86,7 @@ const FAULTS: Readonly<Record<string, FaultOf>> = {
   'control-plane-resource-requests': each(resourcesFault),
   'control-plane-resource-limits': each(resourcesFault),
   disable: each(disabledFault),
+  'kubelet-arg': (argument) => argumentFault(argument) ?? kubeletArgumentFault(argument),
 }
 
 /** What is wrong with a value, as a whole sentence that names it. */

@@ -28,6 +28,8 @@ const REFUSED = [
   ['disable-network-policy: true', '"disable-network-policy" is a setting of k3s'],
   ['vpn-auth: x', '"vpn-auth" is a setting of k3s'],
   ['server-config: {}', '"server-config" is not a setting of RKE2'],
+  ['kubelet-arg: [max-pod=5]', 'has max-pod, which the kubelet does not know: did you mean "max-pods"?'],
+  ['kubelet-arg+: [--node-label=a=b]', 'did you mean "node-labels"?'],
   // Made by the action.
   ['token: abc', '"token" can’t be set: each cluster gets its own token'],
   ['agent-token: abc', '"agent-token" can’t be set: each cluster gets its own token'],
@@ -260,4 +262,16 @@ test('a value that contradicts its input is refused', () => {
   expect(faultsOf({ 'cluster-cidr': '10.44.0.0/16', 'rke2-config': 'cluster-cidr: 10.45.0.0/16' })).toContain(
     'rke2-config: "cluster-cidr" is 10.45.0.0/16, and the input cluster-cidr is 10.44.0.0/16: remove one of them',
   )
+})
+
+test('arguments of the kubelet are accepted in each spelling that it takes, and so are those of later releases', () => {
+  const given = [
+    'max-pods=5',
+    '--max_pods=5',
+    'feature-gates+=A=true',
+    'v=2',
+    'something-new=1',
+    'log-file=/x',
+  ]
+  expect(faultsOf({ 'rke2-config': `kubelet-arg: ${JSON.stringify(given)}` })).toBe('')
 })
