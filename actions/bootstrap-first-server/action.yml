@@ -89,7 +89,7 @@ inputs:
     description: "Encrypt pod traffic between nodes with WireGuard. Default: true, with mesh: tailscale false, as Tailscale encrypts it already."
     required: false
   cilium-values:
-    description: More values for the rke2-cilium chart, as YAML or as a whole HelmChartConfig. Unknown keys, and values that can’t work on AWS, are rejected.
+    description: "More values for the rke2-cilium chart, or a whole HelmChartConfig: as YAML or as the path of a file. Unknown keys, and values that can’t work on AWS, are rejected."
     required: false
 outputs:
   cluster:

@@ -228,7 +228,7 @@ inputs:
     description: "Encrypt pod traffic between nodes with WireGuard. Default: true, with mesh: tailscale false, as Tailscale encrypts it already."
     required: false
   cilium-values:
-    description: More values for the rke2-cilium chart, as YAML or as a whole HelmChartConfig. Unknown keys, and values that can’t work on AWS, are rejected.
+    description: "More values for the rke2-cilium chart, or a whole HelmChartConfig: as YAML or as the path of a file. Unknown keys, and values that can’t work on AWS, are rejected."
     required: false
   backup-to:
     description: "Where backups go: s3://BUCKET/FOLDER. Each cluster gets a folder with its name there. Default: they stay on a server’s disk."

@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto'
 import { parse, stringify } from 'yaml'
 import * as z from 'zod'
+import { readTextFile } from '../../kit/read-text-file.ts'
 import type { Rke2Settings } from '../rke2/rke2-settings.ts'
-import { isObject, type YamlObject, yamlObject } from '../values/yaml-object.ts'
+import { isObject, type YamlObject, yamlObject, yamlValue } from '../values/yaml-object.ts'
 import { chartKeyFaults, chartMinors } from './cilium-chart.ts'
 import { at, valuesFaults, withoutObsolete } from './cilium-rules.ts'
 
@@ -160,13 +161,21 @@ function helmObject(text: string): ReturnType<typeof yamlObject> {
   return 'fault' in read ? read : { value: (parse(text, HELM) as YamlObject | null) ?? {} }
 }
 
-/** The input `cilium-values`: YAML text or, in a config file, a mapping. Its values are validated together with the other settings. */
+/** YAML that is a single text is the path of a file. With a colon it rather lacks the space after a key. */
+function readValues(given: string): ReturnType<typeof yamlObject> {
+  const read = yamlValue(given)
+  const isPath = 'value' in read && typeof read.value === 'string' && !/[:\uff1a\n]/.test(given)
+  const file = isPath ? readTextFile(given) : { text: given }
+  return 'fault' in file ? file : helmObject(file.text)
+}
+
+/** The input `cilium-values`: YAML text, the path of a file or, in a config file, a mapping. Its values are validated together with the other settings. */
 export const valuesText = z
   .union([z.string(), z.record(z.string(), z.unknown())], {
     error: 'must be YAML with the chart’s values at the top level',
   })
   .transform((value, context): YamlObject => {
-    const parsed = typeof value === 'string' ? helmObject(value) : { value }
+    const parsed = typeof value === 'string' ? readValues(value) : { value }
     const values = 'fault' in parsed ? parsed : unwrapChartConfig(parsed.value)
     if ('value' in values) return values.value
     context.addIssue(values.fault)

@@ -145,7 +145,7 @@ export const rke2Settings = {
   'cilium-values': {
     schema: valuesText.prefault(''),
     description:
-      'More values for the rke2-cilium chart, as YAML or as a whole HelmChartConfig. Unknown keys, and values that can’t work on AWS, are rejected.',
+      'More values for the rke2-cilium chart, or a whole HelmChartConfig: as YAML or as the path of a file. Unknown keys, and values that can’t work on AWS, are rejected.',
     onChange: 'applied',
     actions: ['bootstrap-first-server', 'install-cilium', 'local'],
   },

@@ -1,3 +1,6 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { expect, jest, test } from '@jest/globals'
 import { parse } from 'yaml'
 import {
@@ -204,4 +207,17 @@ test('parts of kubeProxyReplacement can be enabled again, but not disabled', () 
     faultsOf('{hostPort: {enabled: true}, nodePort: {enabled: true}, externalIPs: {enabled: true}}'),
   ).toEqual([])
   expect(faultsOf('nodePort: {enabled: false}')).toEqual([expect.stringContaining('remove it')])
+})
+
+test('the values may be in a file', () => {
+  const directory = mkdtempSync(join(tmpdir(), 'cilium-values-'))
+  const path = join(directory, 'chart.yaml')
+  try {
+    expect(valuesText.safeParse(path).error?.issues[0]?.message).toMatch(/^there is no file /)
+    writeFileSync(path, 'operator:\n  replicas: 3\n')
+    expect(valuesText.parse(path)).toEqual({ operator: { replicas: 3 } })
+    expect(valuesText.parse('# none yet')).toEqual({})
+  } finally {
+    rmSync(directory, { recursive: true })
+  }
 })
