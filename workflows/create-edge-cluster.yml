@@ -28,7 +28,7 @@ on:
         description: Agents (worker nodes). Empty for 2, or as many as the cluster has
         type: string
       ttl:
-        description: Lifetime of the cluster, after which the scheduled teardown deletes it
+        description: Lifetime, after which the scheduled teardown deletes the cluster. Type keep to leave the end of an existing one as it is
         type: string
         default: 30d
       drills:
@@ -54,7 +54,7 @@ jobs:
       tailscale-key: ${{ inputs.tailscale-key }}
       servers: ${{ inputs.servers != 'default' && inputs.servers || '' }}
       agents: ${{ inputs.agents }}
-      ttl: ${{ inputs.ttl }}
+      ttl: ${{ inputs.ttl != 'keep' && inputs.ttl || '' }}
       drills: ${{ inputs.drills }}
 
   delete:

@@ -38,9 +38,10 @@ test('machines are invited for the same cluster that is then created on them', a
   expect(exitCode).toBe(0)
 })
 
-test('numbers that are not chosen are left to the cluster', async () => {
-  const { calls } = await run({ servers: 'default', agents: '' })
-  for (const { inputs } of calls) expect([inputs['servers'] ?? '', inputs['agents'] ?? '']).toEqual(['', ''])
+test('numbers that are not chosen, and an end that is to be kept, are left to the cluster', async () => {
+  const { calls } = await run({ servers: 'default', agents: '', ttl: 'keep' })
+  const given = calls.map(({ inputs }) => ['servers', 'agents', 'ttl'].flatMap((name) => inputs[name] || []))
+  expect(given).toEqual([[], []])
 })
 
 test('a failure leaves the machines in the cluster, so that the next run continues', async () => {
