@@ -103,6 +103,11 @@ test('hosts in NO_PROXY are called directly', async () => {
   expect(proxyAgent('https://github.com')).toBeDefined()
 })
 
+test('NO_PROXY is compared with the domain of the region', async () => {
+  behindProxy({ NO_PROXY: '.amazonaws.com' })
+  expect(await tunnelsOf('eusc-de-east-1')).toContain('ec2.eusc-de-east-1.amazonaws.eu:443')
+}, 20_000)
+
 test('downloads use the proxy too, and redirects are returned, not followed', async () => {
   behindProxy()
   const url = 'http://update.example.com/channel'

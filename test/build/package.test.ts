@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from '@jest/globals'
@@ -26,7 +26,13 @@ test('the npm package installs into an empty folder, alone, and runs', () => {
   const modules = join(directory, 'node_modules')
   expect(readdirSync(modules).filter((name) => !name.startsWith('.'))).toEqual(['rke2-action'])
   const run = (...args: string[]) =>
-    execFileSync(join(modules, '.bin/rke2-action'), args, { cwd: directory, encoding: 'utf8' })
+    execFileSync(join(modules, '.bin/rke2-action'), args, { cwd: directory, encoding: 'utf8', stdio: 'pipe' })
   expect(run('--version')).toBe(`${version}\n`)
   expect(run('--help')).toMatch(/Usage: (npx )?rke2-action COMMAND/)
+  expect(() => run('delete')).toThrow(/did you mean down\?/)
+  // These characters end the path of a URL.
+  const moved = join(directory, 'a#b?')
+  renameSync(join(modules, 'rke2-action'), moved)
+  const printed = execFileSync(process.execPath, [join(moved, 'dist/cli/index.js'), '--version'])
+  expect(String(printed)).toBe(`${version}\n`)
 }, 60_000)

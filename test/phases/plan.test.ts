@@ -271,3 +271,10 @@ test('a plan says that new machines start from an image of bake-image', async ()
   expect(plan.images[0]).toMatchObject({ id, baked: { from: 'ubuntu-24.04' } })
   expect(planMarkdown(plan)).toContain(`New machines start from ${id}, with RKE2 installed by bake-image.`)
 })
+
+test('an existing load balancer is listed with the scheme that it has', async () => {
+  const { context, contextOf } = await recordedCluster({ servers: 1, agents: 0 })
+  await provisionNodes.run(context)
+  const open = contextOf({ 'load-balancer': 'internet-facing', 'allowed-cidrs': ['203.0.113.7/32'] })
+  expect(planMarkdown(await planCluster(open))).toContain('internal, cross-zone')
+}, 60_000)

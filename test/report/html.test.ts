@@ -131,3 +131,11 @@ test('seven servers and a thousand agents without any connection: below 2 MB, an
   expect(page).toMatch(/<th>agents eu-west-1b<td class="fail" .*<td>\?/)
   expect(textOf(page)).toContain('333 agents')
 })
+
+test('a gap that is shorter than a step of the chart is drawn, and colours are explained', () => {
+  const gaps = [{ after: 1.5, seconds: 1.2 }]
+  const requests = [{ what: 'writes', stepSeconds: 2, answered: [9, 4], failed: [0, 0], gaps }]
+  const page = reportHtml(withFinding('lose-one-server', { ...DRILL, requests }))
+  expect(page).toContain('<path class="outage" d="M0.75 0V9h0.60V0z"/>')
+  expect(textOf(page)).toContain('Servers have a blue edge.')
+})

@@ -138,6 +138,8 @@ test('all errors of the file are reported at once', () => {
     ...['pattern', 'reason', 'until'].map((key) => `failure 2: ${key}: is required`),
     'failure 2: unknown key "why"; valid keys are check, pattern, reason, until',
   ])
+  const empty = parse('- {check: cis, pattern: , reason: x, until: 2027-03-01}').error
+  expect(empty?.issues.map(({ message }) => message)).toEqual(['failure 1: pattern: is required'])
   expect(parse('pattern: x').error?.issues[0]?.message).toMatch(/^must be a list/)
   expect(parse('missing.yaml').error?.issues[0]?.message).toMatch(/^there is no file missing.yaml/)
 })

@@ -57,4 +57,6 @@ test.each([
     '"encryption.strictMode.enabled" was removed in Cilium 1.20: use encryption.strictMode.egress.enabled',
     '"encryption.strictMode.cidr" was removed in Cilium 1.20: use encryption.strictMode.egress.cidr',
   ])
+  const others = { clustermesh: { enableMCSAPISupport: true }, preflight: { tofqdnsPreCache: 'x' } }
+  expect(chartKeyFaults(others, chartMinors(next))).toHaveLength(2)
 })
