@@ -17,7 +17,7 @@ export const cilium: Check = {
     const registered = new Set(probe.nodes.flatMap(({ names }) => names))
     const others = [...registered].filter((name) => !machines.has(name))
     const unregistered = [...machines].filter((name) => !registered.has(name))
-    const away = probe.nodes.flatMap(({ names, ready, stale }) => (stale && ready !== 'True' ? names : []))
+    const away = probe.nodes.flatMap(({ names, ready }) => (ready === 'Unknown' ? names : []))
     return evaluateCilium(probe.cilium, agents, { others, unregistered, away })
   },
 }

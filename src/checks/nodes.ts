@@ -185,7 +185,10 @@ function absenceOf({ ready, stale }: NodeGroup, { state }: ClusterNode): Fault[]
   if (state !== 'running') faults.push({ what: `is ${state}`, remedy: 'describe' })
   // A kubelet that runs says False itself; Unknown is what others say of a silent one.
   if (ready !== 'True')
-    faults.push({ what: `is not Ready (${ready})`, remedy: stale ? 'checkService' : 'describeUnready' })
+    faults.push({
+      what: `is not Ready (${ready})`,
+      remedy: ready === 'False' ? 'describeUnready' : 'checkService',
+    })
   // Ready stays True for 50 s after the kubelet has died; its lease expires sooner.
   else if (stale) faults.push({ what: 'is Ready, but its kubelet stopped reporting', remedy: 'checkService' })
   return faults

@@ -45,7 +45,7 @@ const nodesWith = ({ nodes }, name, state) =>
 
 /** The Node of `name` no longer reports, and its pods count as away. Hubble's relay is one of them. */
 const awayInCluster = (name) => (answer) => ({
-  nodes: nodesWith(answer, name, { ready: 'Unknown', stale: true }),
+  nodes: nodesWith(answer, name, { ready: 'Unknown' }),
   cilium: {
     ...answer.cilium,
     daemonset: { desired: 6, updated: 6, available: 5 },
