@@ -11,7 +11,7 @@ export const HELP = `The local cloud: AWS's APIs on loopback, with real sandboxe
                       [--control-plane auto|light|upstream] [--kubernetes DIR] [--iam-policy FILE]
                       [--rke2 [VERSION|CHANNEL|DIR|URL] [--channel-url URL] [--artifact-url URL]] [--stop-with-stdin]
                       [--fault NAME] [--faults FILE] [--fault-seed N] [--throttling off|aws] [--topology cloud|datacenter|edge]
-                      [--account established|new]
+                      [--account established|new] [--rke2-version VERSION]
       Starts the cloud and prints one line of JSON when it is ready. SIGINT or SIGTERM stops it and deletes everything.
       --port             loopback port of the APIs, default: any free port
       --speed            waits are this many times shorter than on AWS, default 20
@@ -32,6 +32,7 @@ export const HELP = `The local cloud: AWS's APIs on loopback, with real sandboxe
       --control-plane    upstream: unmodified kube-apiserver, kube-controller-manager and kube-scheduler, downloaded if missing;
                          light: the local cloud's own engine; auto (default): upstream if it is in the cache or on PATH
       --kubernetes       directory with these three programs
+      --rke2-version     the version or channel whose programs are downloaded, default stable
       --iam-policy       IAM policy for the announced access key, such as policies/deploy.json; default: everything is allowed
       --account          new: AWS refuses what it refuses to new accounts on the free plan: load balancers, most instance types,
                          and the first launches; default established
@@ -68,6 +69,7 @@ const Flags = z.object({
   'stop-with-stdin': z.boolean().default(false),
   'control-plane': controlPlaneChoice.default('auto'),
   kubernetes: z.string().optional(),
+  'rke2-version': z.string().default('stable'),
   fault: z.array(z.string()).default([]),
   faults: z.string().optional(),
   'iam-policy': z.string().optional(),
@@ -101,6 +103,7 @@ export function readFlags(args: string[]): Flags {
         servers: text,
         agents: text,
         kubernetes: text,
+        'rke2-version': text,
         version: text,
         'ssm-agent': text,
         'control-plane': text,

@@ -11,7 +11,7 @@ import { releaseHostResources } from './launcher/host-resources.ts'
 import { type Artifacts, isGenuine, openArtifacts } from './launcher/releases/open-artifacts.ts'
 import { start } from './launcher/start.ts'
 import { defaultBase, removeLeftovers } from './launcher/state-directory.ts'
-import { RELEASES, STABLE } from './releases.ts'
+import { releasesFrom } from './releases.ts'
 import { ensureTools } from './tools/ensure-tools.ts'
 import { buildBinaries } from './tools/kubernetes/build-binaries.ts'
 import { ensureControlPlane } from './tools/kubernetes/ensure-control-plane.ts'
@@ -55,14 +55,13 @@ async function startWith(flags: Flags): Promise<void> {
   const artifacts = await readArtifacts(flags)
   const ssmAgent = await genuineAgent(flags['ssm-agent'])
   const userPolicy = await iamPolicy(flags['iam-policy'])
-  const others = RELEASES.filter((release) => release !== STABLE)
   const choice = { choice: flags['control-plane'], named: flags.kubernetes }
   const genuine = artifacts !== undefined && isGenuine(artifacts)
   if (genuine && (choice.choice !== 'auto' || choice.named !== undefined))
     log('--control-plane and --kubernetes have no effect: a genuine RKE2 includes its own control plane')
   const setup = genuine
     ? GENUINE_CONTROL_PLANE
-    : await ensureControlPlane({ ...choice, releases: [STABLE, ...others] }, log)
+    : await ensureControlPlane({ ...choice, releases: releasesFrom(flags['rke2-version']) }, log)
   const tools = ensureTools(log, flags.topology)
   await start({
     program,

@@ -34,3 +34,9 @@ export function releaseOf(channel: string, releases: Releases): string | undefin
     ? releases.find((release) => release.startsWith(`${channel}.`))
     : undefined
 }
+
+/** All releases, beginning with that of a version or channel; with the stable one if the mirror lacks it. */
+export function releasesFrom(version: string): Releases {
+  const first = RELEASES.find((release) => release === version) ?? releaseOf(version, RELEASES) ?? STABLE
+  return [first, ...RELEASES.filter((release) => release !== first)]
+}

@@ -79,7 +79,7 @@ const programOfCloud = () => join(dirname(process.argv[1] ?? ''), '../local-clou
 const heading = (text: string) => `\n${styleText('bold', text)}\n`
 
 const cloudFlags = ({ values }: Call): string[] => {
-  const names = [...Object.keys(localCloud.inputs.shape), 'kubernetes', 'fault-seed']
+  const names = [...Object.keys(localCloud.inputs.shape), 'kubernetes', 'rke2-version', 'fault-seed']
   return startFlags({
     ...Object.fromEntries(names.map((name) => [name, values[name]])),
     'real-cluster': typedCommand(REAL_CLUSTER),
