@@ -50,7 +50,9 @@ async function runUnder(role: PolicyRole, rights: readonly Permission[], demands
     filledIn(one === role ? rights : permissionsOf(one), one),
   )
   await assumePolicies(cluster.world, documents)
-  await flows[role].run(cluster, cluster.contextOf())
+  // A deletion that is refused may wait until its deadline: 4 s by this clock. Everything else has 40 s, for a busy machine.
+  const isRefused = role === 'kubernetes' && rights.length < permissionsOf(role).length
+  await flows[role].run(cluster, cluster.contextOf(isRefused ? { timeout: 60 } : {}))
 }
 
 const only = (right: Permission, role: PolicyRole): Policy => policySchema.parse(filledIn([right], role))

@@ -219,8 +219,7 @@ const teardownOf = ({ aws, clock, log, signal, spec }: Context) => ({
   clock,
   log,
   signal,
-  // By a clock that is 15 times faster: 4 s, also on a busy machine.
-  timeout: 60,
+  timeout: spec.timeout,
   dryRun: false,
   run: RUN,
 })
