@@ -97,3 +97,18 @@ test('a database is only moved aside if etcd says that its member was removed, a
   expect([has(data), has(`${moved}/member`)]).toEqual([false, true])
   expect(after('joined again')).toEqual({ moved: '' })
 })
+
+test('so it is if RKE2 has stopped etcd for a deleted Node, before etcd could learn of its removal', () => {
+  const journalctl = 'echo "Local Node deleted or removed from etcd cluster, cleaning up server static pods"'
+  const { run, enter } = createMachine({ systemctl: '', 'rke2-killall.sh': '', journalctl })
+  const manifests = '/var/lib/rancher/rke2/agent/pod-manifests'
+  // With a manifest, the message is about an earlier member.
+  enter([
+    'sh',
+    '-c',
+    `mkdir -p /var/lib/rancher/rke2/server/db/etcd/member ${manifests}; touch ${manifests}/etcd.yaml`,
+  ])
+  expect(run(setAsideMember()).answer).toEqual({ moved: '' })
+  enter(['rm', `${manifests}/etcd.yaml`])
+  expect(run(setAsideMember()).answer).toEqual({ moved: expect.stringContaining('etcd-removed-') })
+})
