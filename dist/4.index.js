@@ -4487,8 +4487,15 @@ answer '{"left":true}'
 `,setAsideMemberBody=`shopt -s nullglob
 logs=(/var/log/pods/kube-system_etcd-*/etcd/*.log)
 db=$RKE2_DATA/server/db
+
+was_removed() {
+  if grep -q 'member has been permanently removed' /dev/null "\${logs[@]}"; then return; fi
+  [[ ! -e $RKE2_DATA/agent/pod-manifests/etcd.yaml ]] &&
+    grep -q 'Local Node deleted or removed from etcd' < <(journalctl -u rke2-server --no-pager -o cat)
+}
+
 moved=
-if [[ -d $db/etcd/member ]] && grep -q 'member has been permanently removed' /dev/null "\${logs[@]}"; then
+if [[ -d $db/etcd/member ]] && was_removed; then
   systemctl disable rke2-server
   rke2-killall.sh
   moved=$db/etcd-removed-$(date +%s)
