@@ -1,9 +1,9 @@
-import { quorumOf } from '../../cluster/state/quorum.ts'
+import { quorumOf, votersOf } from '../../cluster/state/quorum.ts'
 import { formatNames } from '../../kit/name-ranges.ts'
 import { step } from '../../kit/next-step.ts'
 import type { NodeAnswer } from '../probes/query-nodes.ts'
 import { fail, type Verdict, warn } from '../verdict/check.ts'
-import { distinct, isMember, type Member, namesIn, type View, type Voter, voters } from './etcd-view.ts'
+import { distinct, isMember, type Member, namesIn, type View, type Voter } from './etcd-view.ts'
 import { DEFRAGMENT, etcdctlLine } from './etcdctl.ts'
 import { MISSING_SERVERS } from './missing-machines.ts'
 
@@ -87,7 +87,7 @@ export function oneLeader(views: readonly View[], members: readonly Member[]): V
   const leaders = distinct(statuses.map(({ leader }) => leader))
   const leading = views.filter(({ etcd }) => etcd.isLeader)
   const terms = distinct(statuses.map(({ term }) => term))
-  const known = voters(members).some(({ id }) => id === leaders[0])
+  const known = votersOf(members).some(({ id }) => id === leaders[0])
   // It may be the one that did not answer.
   const isSeen = statuses.some(({ memberId }) => memberId === leaders[0])
   if (leaders.length === 1 && known && terms.length === 1 && leading.length === Number(isSeen))
@@ -100,7 +100,7 @@ export function oneLeader(views: readonly View[], members: readonly Member[]): V
 
 /** There are as many voters as requested: after a lost one was removed, the rest is healthy but tolerates less. */
 export function enoughVoters(members: readonly Member[], wanted: number): Verdict | undefined {
-  const { voters: count, tolerated } = quorumOf(voters(members).length)
+  const { voters: count, tolerated } = quorumOf(votersOf(members).length)
   const loss = tolerated ? `the loss of ${tolerated}` : 'no loss'
   if (count < wanted)
     return fail(

@@ -1,6 +1,7 @@
 import { showsEveryMachine } from '../../cluster/failures/last-resort.ts'
 import { nodeOfMember } from '../../cluster/state/etcd-member.ts'
 import type { ClusterNode } from '../../cluster/state/nodes.ts'
+import { votersOf } from '../../cluster/state/quorum.ts'
 import { answers, type NodeAnswer } from '../probes/query-nodes.ts'
 import type { EtcdProbe, ServerProbe } from '../probes/server-script.ts'
 
@@ -22,9 +23,6 @@ export function describeView({ node, etcd }: View): string {
   const role = etcd.isLeader ? 'leader' : status.learner ? 'learner' : 'follower'
   return `${node.name}: ${health}, ${role}, member ${BigInt(status.memberId).toString(16)}, term ${status.term}, etcd ${status.version}`
 }
-
-/** Learners don't vote, and don't count for the quorum. */
-export const voters = (members: readonly Member[]) => members.filter(({ learner }) => !learner)
 
 /** A member that never started has no name, only its peer address. */
 export const isMember = (node: ClusterNode, member: Member) =>
@@ -62,7 +60,7 @@ export function statesOfVoters(
   // Servers read the clocks of all other members, so this shows who is alive.
   const alive = new Set(answers(servers).flatMap(({ answer }) => answer.clocks.map((clock) => clock.of)))
   const showsAll = !isForeign && showsEveryMachine(servers.map(({ node }) => node))
-  return voters(members).map((member) => {
+  return votersOf(members).map((member) => {
     const server = servers.find(({ node }) => isMember(node, member))
     const name = server?.node.name ?? (nodeOfMember(member.name) || member.peer)
     if (server) return { name, state: stateOf(server) }

@@ -163,8 +163,9 @@ function helmObject(text: string): ReturnType<typeof yamlObject> {
 
 /** YAML that is a single text is the path of a file. With a colon it rather lacks the space after a key. */
 function readValues(given: string): ReturnType<typeof yamlObject> {
+  if (/[:\uff1a\n]/.test(given)) return helmObject(given)
   const read = yamlValue(given)
-  const isPath = 'value' in read && typeof read.value === 'string' && !/[:\uff1a\n]/.test(given)
+  const isPath = 'value' in read && typeof read.value === 'string'
   const file = isPath ? readTextFile(given) : { text: given }
   return 'fault' in file ? file : helmObject(file.text)
 }

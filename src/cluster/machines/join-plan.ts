@@ -1,6 +1,6 @@
 import { step } from '../../kit/next-step.ts'
 import type { ClusterNode } from '../state/nodes.ts'
-import { quorumOf } from '../state/quorum.ts'
+import { quorumOf, votersOf } from '../state/quorum.ts'
 
 /** A server whose machine is running: its own state, and how its etcd sees the cluster. */
 export interface ServerState {
@@ -106,10 +106,13 @@ function wavesOf(joining: readonly ClusterNode[], join: 'parallel' | 'serial'): 
 }
 
 /** Only a recovery asks every member, so only that can say that machines are gone for good. */
+export const askRecover = (): string =>
+  `Run ${step('recover')}: it says whether the quorum can come back, or what would be lost, and changes nothing until you confirm.`
+
 const withoutQuorum = (stopped: readonly ClusterNode[]) =>
   stopped.length
     ? `Run ${step('provision-nodes')}, which starts stopped machines: with a majority etcd recovers by itself. If machines no longer exist, run ${step('recover')}, which continues without them.`
-    : `No server is stopped. Run ${step('recover')}: it says whether the quorum can come back, or what would be lost, and changes nothing until you confirm.`
+    : `No server is stopped. ${askRecover()}`
 
 function errorWithoutSeed(states: readonly ServerState[], stopped: readonly ClusterNode[]): JoinPlan {
   const members = Math.max(0, ...states.map((state) => state.members.length))
@@ -165,8 +168,6 @@ function errorWithUnseenDisks(stopped: readonly ClusterNode[]): FirstServerPlan 
     hint: `Run ${step('provision-nodes')}, which starts stopped machines.`,
   }
 }
-
-const votersOf = (members: readonly EtcdMember[]) => members.filter(({ learner }) => !learner)
 
 /** Whether these machines are enough of the voters for a quorum. */
 export function hasMajority(members: readonly EtcdMember[], machines: readonly ClusterNode[]): boolean {

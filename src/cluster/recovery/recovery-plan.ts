@@ -3,7 +3,7 @@ import { giveUpAdvice } from '../failures/last-resort.ts'
 import type { EtcdMember } from '../machines/join-plan.ts'
 import { nodeOfMember } from '../state/etcd-member.ts'
 import type { ClusterNode } from '../state/nodes.ts'
-import { quorumOf } from '../state/quorum.ts'
+import { quorumOf, votersOf } from '../state/quorum.ts'
 
 interface Member extends Omit<EtcdMember, 'id'> {
   /** Something accepts connections on its peer port. */
@@ -73,11 +73,10 @@ export const copyOf = ({ data }: Pick<Survivor, 'data'>): string => `${COPIES}${
 const nameOf = ({ name, address }: Member) => nodeOfMember(name) || address
 const isOn = (node: ClusterNode, member: Member) =>
   member.address === node.privateIp || nameOf(member) === node.name
-const votersOf = ({ members }: ServerData) => members.filter(({ learner }) => !learner)
 const hasData = (server: Inspected): server is Survivor => server.data !== null
 // etcd panics if a reset leaves no voter (etcd-io/etcd#13848).
 const canReset = (server: Survivor) =>
-  !server.removed && votersOf(server).some((member) => isOn(server.node, member))
+  !server.removed && votersOf(server.members).some((member) => isOn(server.node, member))
 
 /**
  * Decides from which server a cluster continues. Members are given up only if no majority of them can come back, and only when the data of
@@ -91,7 +90,7 @@ export function recoveryPlan(survey: Survey): RecoveryPlan | Refusal {
     .toSorted((a, b) => b.data.revision - a.data.revision || a.node.index - b.node.index)
   const source = survivors.find(canReset)
   if (!source) return unknownData([], survey) ?? noData()
-  const voters = votersOf(source)
+  const voters = votersOf(source.members)
   if (voters.length === 1 && !source.resetting) return withoutReset(source, survey)
   const left = voters.flatMap((member) => signOfLife(member, survey) ?? [])
   if (voters.length > 1 && left.length >= quorumOf(voters.length).needed)

@@ -25,3 +25,8 @@ export function serversFault(servers: number): string | undefined {
 }
 
 const describeLoss = (tolerated: number) => (tolerated === 0 ? 'no loss' : `the loss of ${tolerated}`)
+
+/** The members of etcd that count for the quorum: all but learners. */
+export const votersOf = <Member extends { readonly learner: boolean }>(
+  members: readonly Member[],
+): Member[] => members.filter(({ learner }) => !learner)

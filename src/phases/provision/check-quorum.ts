@@ -1,8 +1,7 @@
-import { hasMajority } from '../../cluster/machines/join-plan.ts'
+import { askRecover, hasMajority } from '../../cluster/machines/join-plan.ts'
 import type { ClusterNodes } from '../../cluster/state/nodes.ts'
 import { quorumOf } from '../../cluster/state/quorum.ts'
 import { UserError } from '../../kit/errors.ts'
-import { step } from '../../kit/next-step.ts'
 import { awaitServer } from '../../nodes/scripts.ts'
 import { hasStarted } from '../choose/choose-version.ts'
 import type { Context } from '../context/context.ts'
@@ -21,8 +20,6 @@ export async function checkQuorum(context: Context, { servers }: ClusterNodes): 
   if (!members || hasMajority(members, servers)) return
   throw new UserError(
     `most of the ${members.length} members of etcd have no machine in this cluster: without a quorum, no new server can join`,
-    {
-      hint: `Nothing was launched. Run ${step('recover')}: it says whether the quorum can come back, or what would be lost, and changes nothing until you confirm.`,
-    },
+    { hint: `Nothing was launched. ${askRecover()}` },
   )
 }
