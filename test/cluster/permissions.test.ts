@@ -60,13 +60,16 @@ test('the permissions match the AWS calls of the code', () => {
   expect({ missing, unused }).toEqual({ missing: [], unused: [] })
 })
 
+// For what policies/README.md tells users to add, such as another IAM path.
+const ROOM = 200
+
 test.each(POLICY_ROLES)(
   'the policy of %s fits into a managed policy, which is smaller than an inline one',
   (role) => {
     const { Statement } = rolePolicy(permissions, role)
     expect(Statement.length).toBeGreaterThan(1)
     // IAM counts no white space: 6,144 characters for a managed policy, 10,240 for the inline ones of a role (IAM quotas).
-    expect(JSON.stringify(rolePolicy(permissions, role)).length).toBeLessThan(6144)
+    expect(JSON.stringify(rolePolicy(permissions, role)).length).toBeLessThan(6144 - ROOM)
   },
 )
 

@@ -39,7 +39,7 @@ const KNOWN_KEYS = [
   ],
   ...['ec2:region', 'ec2:createaction', 'ec2:instancetype', 'ec2:metadatahttptokens', 'ec2:encrypted'],
   ...['iam:passedtoservice', 'iam:awsservicename', 'iam:permissionsboundary', 'iam:policyarn'],
-  'ssm:sessiondocumentaccesscheck',
+  ...['ssm:sessiondocumentaccesscheck', 'ssm:overwrite'],
   'token.actions.githubusercontent.com:*',
 ]
 

@@ -2,12 +2,13 @@ import { BACKUP_KEY } from '../backup/backup-secrets.ts'
 import { ec2, OURS, OWN_ROLE, on, type Permission } from './permission.ts'
 
 const backup = ['backup'] as const
+const KEY = `ssm:*:*:parameter${BACKUP_KEY}`
 
 export const backups: readonly Permission[] = [
-  ...on(`ssm:*:*:parameter${BACKUP_KEY}`, backup, 'create and read the key of backups', [
-    'ssm:GetParameter',
-    'ssm:PutParameter',
-  ]),
+  ...on(KEY, backup, 'read the key of backups', ['ssm:GetParameter']),
+  ...on(KEY, backup, 'create that key, but never replace it', ['ssm:PutParameter'], {
+    StringNotEquals: { 'ssm:Overwrite': 'true' },
+  }),
   ...on(OWN_ROLE, backup, 'add the bucket to the policy of the nodes', ['iam:GetRolePolicy'], OURS),
   ...on('s3:::BUCKET', backup, 'check the bucket, and find the newest backup', ['s3:ListBucket']),
   ...on('s3:::BUCKET/*', backup, 'check a snapshot before it is restored', ['s3:GetObject']),

@@ -1,11 +1,11 @@
 import {
+  ANY_OF_ELB,
   all,
   anywhere,
   BALANCER,
   deploy,
   elbv2,
   keepAndRemove,
-  LISTENER,
   OURS,
   OURS_TAGGED,
   on,
@@ -35,14 +35,12 @@ export const balancers: readonly Permission[] = [
   ),
   ...on(TARGET_GROUP, deploy, 'create one per port', [`${elbv2}:CreateTargetGroup`], TAGGED),
   ...on(BALANCER, deploy, 'create one listener per port', [`${elbv2}:CreateListener`], OURS_TAGGED),
-  ...[BALANCER, TARGET_GROUP, LISTENER].flatMap((resource) =>
-    on(
-      resource,
-      deploy,
-      'only allows tags in the call that creates the resource',
-      [`${elbv2}:AddTags`],
-      tagsOnly(elbv2, 'CreateLoadBalancer', 'CreateTargetGroup', 'CreateListener'),
-    ),
+  ...on(
+    ANY_OF_ELB,
+    deploy,
+    'only allows tags in the call that creates the resource',
+    [`${elbv2}:AddTags`],
+    tagsOnly(elbv2, 'CreateLoadBalancer', 'CreateTargetGroup', 'CreateListener'),
   ),
   ...on(
     BALANCER,

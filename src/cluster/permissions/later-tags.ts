@@ -1,4 +1,5 @@
 import {
+  ANY_OF_ELB,
   anywhere,
   BALANCER,
   deploy,
@@ -28,7 +29,7 @@ export const sweepTags: readonly Permission[] = [
 const EXPIRY_REASON = 'set the expiry of clusters that a failed or cancelled run leaves'
 export const holdTags: readonly Permission[] = [
   ...on('ec2:*:*:*/*', deploy, EXPIRY_REASON, ['ec2:CreateTags'], KEEP),
-  ...[BALANCER, TARGET_GROUP].flatMap((one) => on(one, deploy, EXPIRY_REASON, [`${elbv2}:AddTags`], KEEP)),
+  ...on(ANY_OF_ELB, deploy, EXPIRY_REASON, [`${elbv2}:AddTags`], KEEP),
   ...on(OWN_ROLE, deploy, EXPIRY_REASON, ['iam:TagRole'], KEEP),
   ...on(OWN_PROFILE, deploy, EXPIRY_REASON, ['iam:TagInstanceProfile'], KEEP),
 ]

@@ -68,10 +68,12 @@ export const OURS_TAGGED: Condition = { Null: { ...OURS['Null'], ...TAGGED['Null
 export const tagsOnly = (service: string, ...actions: string[]): Condition => ({
   StringEquals: { [`${service}:CreateAction`]: actions },
 })
-export const OWN_TAG_KEYS: Condition = {
-  ...OURS,
-  'ForAllValues:StringEquals': { 'aws:TagKeys': [tagKeys.drill] },
-}
+/** Sets or deletes one tag. ForAllValues is also met by a request without keys, for which EC2 deletes all tags. */
+export const onlyTag = (key: string): Condition => ({
+  Null: { ...OURS['Null'], 'aws:TagKeys': 'false' },
+  'ForAllValues:StringEquals': { 'aws:TagKeys': [key] },
+})
+export const OWN_TAG_KEYS = onlyTag(tagKeys.drill)
 const { expiresAt, heldBy, cancelledAt, leaving, servers, agents } = tagKeys
 /** What a later run changes: until when the cluster stays, and its size. */
 export const KEEP: Condition = {
@@ -89,8 +91,8 @@ export const elbv2 = 'elasticloadbalancing'
 const elb = (type: string) => `elasticloadbalancing:*:*:${type}/*`
 export const BALANCER = elb('loadbalancer/net')
 export const ANY_BALANCER = elb('loadbalancer')
+export const ANY_OF_ELB = `${elbv2}:*:*:*`
 export const TARGET_GROUP = elb('targetgroup')
-export const LISTENER = elb('listener/net')
 export const PARAMETER = `ssm:*:*:parameter${OWN_PATH}*`
 export const LEASE = `ssm:*:*:parameter${OWN_PATH}lease.*`
 export const OWN_ROLE = `iam::*:role${OWN_PATH}rke2-*`

@@ -7,10 +7,10 @@ interface Statement {
   Condition?: Permission['condition']
 }
 
-/** The IAM policy of a role, as short as possible: a managed policy can have 6,144 characters. */
+/** The IAM policy of a role, for every partition, and as short as possible: a managed policy can have 6,144 characters. */
 export const rolePolicy = (permissions: readonly Permission[], role: PolicyRole) => ({
   Version: '2012-10-17',
-  Statement: mergeStatements(statementsOf(permissions, role)),
+  Statement: mergeStatements(statementsOf(permissions, role, '*')),
 })
 
 /** Merges permissions into statements, without granting an action on additional resources. */
@@ -66,24 +66,32 @@ const combineStatements = ({ Action, Resource, ...rest }: Statement, more: State
 function isHarmless(one: Statement, other: Statement, all: readonly Statement[]): boolean {
   if (JSON.stringify(one.Condition) !== JSON.stringify(other.Condition)) return false
   if (one.Resource.includes('*') !== other.Resource.includes('*')) return false
-  const gainsNothing = ({ Action }: Statement, { Resource }: Statement) =>
-    Action.every((action) => Resource.every((resource) => !appliesTo(action, resource, all)))
+  const gainsNothing = ({ Action, Resource: own }: Statement, { Resource }: Statement) =>
+    Action.every((action) =>
+      Resource.every((resource) => own.includes(resource) || !appliesTo(action, resource, all)),
+    )
   return gainsNothing(one, other) && gainsNothing(other, one)
 }
 
-// The only action here that is used on resources of another service: EC2 instances.
-const CROSS_SERVICE = 'ssm:SendCommand'
+/** `arn:aws:ssm:*:*:parameter/a/*` → `ssm:parameter` */
+const typeOf = (arn: string) => arn.replace(/^arn:[^:]*:([^:]*):[^:]*:[^:]*:([^/]*).*/, '$1:$2')
 
-/**
- * Whether an action could be used on a resource. An action that is granted on a single kind of resource supports no other kind, and
- * only ssm:SendCommand supports resources of another service.
- */
+// Actions that support more kinds of resources than the table grants. A test compares the result with AWS's reference.
+const MANY_TYPES = /Tags|^ec2:(RunInstances|AssociateRouteTable)$|^s3:/
+const ON_INSTANCES = ['ssm:SendCommand', 'ssm:StartSession']
+
+/** Whether an action could be used on a resource: if it is granted on any resource of that type, or supports many types. */
 function appliesTo(action: string, resource: string, all: readonly Statement[]): boolean {
-  const own = new Set(all.filter(({ Action }) => Action.includes(action)).flatMap(({ Resource }) => Resource))
-  if (own.has(resource)) return all.filter(({ Action }) => Action.includes(action)).length > 1
-  if (own.size === 1) return false
-  return action === CROSS_SERVICE || action.split(':')[0] === resource.split(':')[2]
+  const type = typeOf(resource)
+  if (ON_INSTANCES.includes(action)) return /^ssm:(document|managed-instance)$|^ec2:(instance|\*)$/.test(type)
+  if (action.split(':')[0] !== type.split(':')[0]) return false
+  const granted = all.filter(({ Action }) => Action.includes(action)).flatMap(({ Resource }) => Resource)
+  return (
+    MANY_TYPES.test(action) || [resource, ...granted].some(isAnyType) || granted.map(typeOf).includes(type)
+  )
 }
+
+const isAnyType = (resource: string) => typeOf(resource).endsWith('*')
 
 /** The policy files that include an action, for error messages. */
 export const policyFilesWith = (permissions: readonly Permission[], action: string): string[] => [

@@ -1,7 +1,7 @@
 import { OWN_PATH } from '../state/names.ts'
 import { tagKeys } from '../state/tags.ts'
 import { imagePermissions } from './baked-images.ts'
-import { ec2, OURS, on, type Permission } from './permission.ts'
+import { ec2, on, onlyTag, type Permission } from './permission.ts'
 
 const save = ['save'] as const
 
@@ -12,10 +12,7 @@ export const savedClusters: readonly Permission[] = [
     save,
     'tag the machines while they are saved',
     ['ec2:CreateTags', 'ec2:DeleteTags'],
-    {
-      ...OURS,
-      'ForAllValues:StringEquals': { 'aws:TagKeys': [tagKeys.saving] },
-    },
+    onlyTag(tagKeys.saving),
   ),
   ...on(`ssm:*:*:parameter${OWN_PATH}saved.*`, save, 'delete what a failed save has stored', [
     'ssm:DeleteParameters',

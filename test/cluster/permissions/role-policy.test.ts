@@ -13,7 +13,7 @@ const right = (action: string, resource: string, condition?: Permission['conditi
 const statements = (...rights: Permission[]) =>
   rolePolicy(rights, 'deploy').Statement.map(({ Action, Resource }) => [
     Action.join(' '),
-    Resource.join(' ').replaceAll('arn:aws:', ''),
+    Resource.join(' ').replaceAll('arn:*:', ''),
   ])
 
 test('permissions with the same condition are merged if no action gains a resource', () => {
@@ -51,9 +51,16 @@ test.each([
     ],
   ],
   [
+    'an action on leases gains no other parameters',
+    [
+      right('ssm:GetParametersByPath', 'ssm:*:*:parameter/a/lease.*'),
+      right('ssm:DeleteParameters', 'ssm:*:*:parameter/a/*'),
+    ],
+  ],
+  [
     '* is not merged with single resources',
     [right('ec2:DescribeVpcs', '*'), right('iam:GetRole', 'iam::*:role/*')],
   ],
 ])('%s', (_, rights) => {
-  expect(rolePolicy(rights, 'deploy').Statement).toEqual(statementsOf(rights, 'deploy'))
+  expect(rolePolicy(rights, 'deploy').Statement).toEqual(statementsOf(rights, 'deploy', '*'))
 })

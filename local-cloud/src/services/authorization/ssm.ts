@@ -73,8 +73,9 @@ function createActivation(
   ]
 }
 
-function putParameter(world: World, { Name: name = '', Tags: tags }: PutParameterRequest): Demand[] {
-  const demand = parameter(world, name, requestTags(tags))
+function putParameter(world: World, input: PutParameterRequest): Demand[] {
+  const { Name: name = '', Tags: tags, Overwrite: overwrite = false } = input
+  const demand = parameter(world, name, { ...requestTags(tags), 'ssm:overwrite': [String(overwrite)] })
   return tags?.length ? [demand, { ...demand, action: 'ssm:AddTagsToResource' }] : [demand]
 }
 
