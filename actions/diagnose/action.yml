@@ -6,8 +6,8 @@ branding:
   color: blue
 inputs:
   cluster-name:
-    description: Name of the cluster.
-    required: true
+    description: Name of the cluster. Default is the only cluster that this job has brought up.
+    default: ''
   aws-region:
     description: AWS region. AWS_REGION of the job, unless you say otherwise.
     default: ''
@@ -29,7 +29,7 @@ runs:
     - if: always() && steps.logs.outputs.directory != ''
       uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
       with:
-        name: diagnosis-${{ inputs.cluster-name }}-${{ job.check_run_id }}
+        name: diagnosis-${{ inputs.cluster-name || 'cluster' }}-${{ job.check_run_id }}
         path: ${{ steps.logs.outputs.directory }}
         overwrite: true # of an earlier diagnosis in this job
         retention-days: 14 # it may be large, and in a public repository every GitHub user can download it

@@ -7,8 +7,8 @@ branding:
   color: blue
 inputs:
   cluster-name:
-    description: Name of the cluster. Every resource is tagged with it, and found by it in later steps.
-    required: true
+    description: "Name of the cluster. Every resource is tagged with it, and found by it in later runs. Optional in a GitHub job: the root action and provision-nodes then create a cluster that is deleted at the end of the job, and the later steps use that cluster."
+    required: false
   aws-region:
     description: "AWS region. Default: the environment variable AWS_REGION, which configure-aws-credentials sets."
     required: false
@@ -67,9 +67,8 @@ inputs:
     description: "Whether new machines start from an image that bake-image has made for this RKE2 version, operating system and architecture, if there is one. Not used if image is the id of an image. Default: true."
     required: false
   teardown:
-    description: "Whether to delete the cluster at the end of this job: never, always, or on-failure, if a step of the job failed or timed out, or the job was cancelled. on-failure keeps a cluster that worked before. Steps with continue-on-error and other jobs don’t count. With hold-on-failure a failed cluster is kept instead."
+    description: "Whether to delete the cluster at the end of this job: never, always, or on-failure, if a step of the job failed or timed out, or the job was cancelled. on-failure keeps a cluster that worked before. Steps with continue-on-error and other jobs don’t count. With hold-on-failure a failed cluster is kept instead. Default: never, but always for a cluster without cluster-name."
     required: false
-    default: never
   ttl:
     description: "Lifetime of the cluster, counted from each run that sets it. After it the machines stop by themselves, and sweep deletes the cluster. Default: 4h."
     required: false

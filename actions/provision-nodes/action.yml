@@ -7,8 +7,8 @@ branding:
   color: blue
 inputs:
   cluster-name:
-    description: Name of the cluster. Every resource is tagged with it, and found by it in later steps.
-    required: true
+    description: "Name of the cluster. Every resource is tagged with it, and found by it in later runs. Optional in a GitHub job: the root action and provision-nodes then create a cluster that is deleted at the end of the job, and the later steps use that cluster."
+    required: false
   aws-region:
     description: "AWS region. Default: the environment variable AWS_REGION, which configure-aws-credentials sets."
     required: false
@@ -175,6 +175,8 @@ inputs:
     description: "Encrypt pod traffic between nodes with WireGuard. Default: true, with mesh: tailscale false, as Tailscale encrypts it already."
     required: false
 outputs:
+  cluster-name:
+    description: "Name of the cluster: the input, or the name that this step has made up."
   cluster:
     description: "The cluster as JSON: name, region, endpoint (of the API), host (its load balancer), servers and agents, each with name and private address. It contains no secret."
   rke2-version:

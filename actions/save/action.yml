@@ -7,8 +7,8 @@ branding:
   color: blue
 inputs:
   cluster-name:
-    description: Name of the cluster. Every resource is tagged with it, and found by it in later steps.
-    required: true
+    description: "Name of the cluster. Every resource is tagged with it, and found by it in later runs. Optional in a GitHub job: the root action and provision-nodes then create a cluster that is deleted at the end of the job, and the later steps use that cluster."
+    required: false
   aws-region:
     description: "AWS region. Default: the environment variable AWS_REGION, which configure-aws-credentials sets."
     required: false

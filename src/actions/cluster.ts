@@ -3,7 +3,7 @@ import { jobStatusInput } from '../cluster/settings/lifetime.ts'
 import { defineAction } from '../kit/define-action.ts'
 import { verifyInputs, waitForInput } from '../verify/verify-inputs.ts'
 import { inputsOf } from './inputs-of.ts'
-import { clusterOutputs, costOutput, reportOutputs } from './outputs.ts'
+import { clusterOutputs, costOutput, nameOutput, reportOutputs } from './outputs.ts'
 import { endJob, runs } from './runs.ts'
 
 /** The root action: brings the whole cluster up in one process, and proves that it is highly available. */
@@ -14,7 +14,9 @@ export const cluster = defineAction({
     'Creates a highly available RKE2 cluster with Cilium in your own AWS account, without SSH, and tests it.',
   icon: 'layers',
   inputs: inputsOf({ ...inputs, ...waitForInput, ...verifyInputs, ...jobStatusInput }),
+  withoutName: 'create',
   outputs: {
+    ...nameOutput,
     ...clusterOutputs,
     ...costOutput,
     'kubeconfig-path': 'Path of the administrator’s kubeconfig, readable in this job only.',

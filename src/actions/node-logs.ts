@@ -10,6 +10,7 @@ export const nodeLogs = defineAction({
   description: 'Collects logs and state of every machine of a cluster in files, without secrets.',
   icon: 'file-text',
   inputs: inputsOf(inputsFor('node-logs')),
+  withoutName: 'any',
   outputs: {
     directory: 'Directory with summary.txt, and for each node <node>/node.log, pods.log and machine.json.',
     archive: 'Path of a .tar.gz in this directory with all files, for a bug report.',

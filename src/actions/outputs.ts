@@ -7,6 +7,10 @@ export const clusterOutputs = {
     'When the cluster expires and a sweep may delete it, in UTC: 2026-11-21T19:00:00Z. In the year 9999 if it is protected.',
 } as const
 
+export const nameOutput = {
+  'cluster-name': 'Name of the cluster: the input, or the name that this step has made up.',
+} as const
+
 export const costOutput = {
   'cost-estimate-usd':
     'Cost of the machines, volumes, load balancer, public addresses and VPC endpoints from now until expires-at (for a month if the cluster is protected), in USD, by AWS’s price list. Empty when prices cannot be read; the log says why.',

@@ -3,7 +3,7 @@ import { inputsFor } from '../cluster/settings/inputs.ts'
 import { type ActionDefinition, defineAction, type Kit } from '../kit/define-action.ts'
 import type { PhaseName } from '../operations/up/single-phase.ts'
 import { inputsOf } from './inputs-of.ts'
-import { clusterOutputs, costOutput } from './outputs.ts'
+import { clusterOutputs, costOutput, nameOutput } from './outputs.ts'
 import { endJob, runs } from './runs.ts'
 
 type Inputs<Name extends PhaseName> = z.ZodObject<ReturnType<typeof inputsFor<Name>>>
@@ -40,7 +40,8 @@ export const provisionNodes = defineAction({
     'Creates the machines, the load balancer and the security groups of a cluster in your AWS account.',
   icon: 'server',
   inputs: inputsOf(inputsFor('provision-nodes')),
-  outputs: { ...clusterOutputs, ...costOutput },
+  withoutName: 'create',
+  outputs: { ...nameOutput, ...clusterOutputs, ...costOutput },
   run: (given, kit): Promise<unknown> =>
     runs().then((all) => all.operate(all.singlePhase('provision-nodes'), given, kit)),
   post: endJob,

@@ -10,6 +10,7 @@ export const plan = defineAction({
   description: 'Shows what a run would create in your AWS account, and what exists already. Creates nothing.',
   icon: 'map',
   inputs: inputsOf(inputs),
+  withoutName: 'plan',
   outputs: {
     'plan-path':
       'Path of the plan as JSON: every resource, the launches by zone, the expected time, the cost, quotas, and missing permissions.',

@@ -21,7 +21,8 @@ export function inputRows(inputs: z.ZodObject): InputRow[] {
     return {
       name,
       description,
-      required: required.has(name),
+      // In a job, a missing name is filled in before the inputs are parsed.
+      required: required.has(name) && name !== 'cluster-name',
       default: fallback === undefined ? undefined : String(fallback),
       choices: (choices ?? []).map(String),
     }
@@ -32,10 +33,10 @@ const isKept = (name: string) => keptNames.includes(name)
 
 /**
  * GitHub passes a default like a value that the user has written. But an existing cluster keeps the settings that the user has not set, so
- * theirs are in the description only.
+ * theirs are in the description only. So is that of `teardown`, which depends on whether the cluster has a name.
  */
 const defaultOf = ({ name, default: fallback }: InputRow) =>
-  fallback === undefined || isKept(name) ? {} : { default: fallback }
+  fallback === undefined || isKept(name) || name === 'teardown' ? {} : { default: fallback }
 
 const descriptionOf = ({ name, description, default: fallback }: InputRow) =>
   fallback && isKept(name) ? `${description} Default: ${fallback}.` : description

@@ -14,7 +14,7 @@ import { sweep } from '../actions/sweep.ts'
 import { teardown } from '../actions/teardown.ts'
 import { upgrade } from '../actions/upgrade.ts'
 import { verifyHa } from '../actions/verify-ha.ts'
-import type { ActionDefinition } from '../kit/define-action.ts'
+import type { ActionDefinition, WithoutName } from '../kit/define-action.ts'
 import type { CommandLine } from './command-line.ts'
 import { localInputs } from './local-inputs.ts'
 import { reportInputs } from './report-inputs.ts'
@@ -32,6 +32,7 @@ export interface Command {
   readonly inputs: z.ZodRawShape
   /** The option that an argument without dashes sets. */
   readonly word?: string
+  readonly withoutName?: WithoutName | undefined
   /** Whether it runs a user's command, after `--`, with access to the cluster. */
   readonly takesCommand: boolean
   /** Resolves to the exit code. */
@@ -48,6 +49,7 @@ const actionCommand = (
 ): Command => ({
   name,
   inputs: action.inputs.shape,
+  withoutName: action.withoutName,
   takesCommand: false,
   run: async (call) => (await runs()).runCommand(action, call),
   ...own,
@@ -63,6 +65,8 @@ export const commands: readonly Command[] = [
     summary: 'Create a cluster and verify it. With a command, run that while the cluster is up.',
     examples: ['up pr-42 --agents 2', 'up pr-42 --teardown always -- npm test'],
     inputs: upInputs,
+    // It could mean the job's cluster as well as a new one.
+    withoutName: 'refuse',
     word: 'cluster-name',
     takesCommand: true,
     run: async (call) => (await runs()).runUp(call),

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import { stripVTControlCharacters } from 'node:util'
 import * as z from 'zod'
+import { selectCluster } from '../actions/job-cluster.ts'
 import { didYouMean } from '../cluster/values/did-you-mean.ts'
 import { describeError, UserError } from '../kit/errors.ts'
 import { surviveLostOutput } from '../kit/lost-output.ts'
@@ -88,9 +89,10 @@ async function runCommand(command: Command, args: readonly string[]): Promise<nu
   const end = args.includes('--') ? args.indexOf('--') : args.length
   if (args.slice(0, end).some((one) => one === '--help' || one === '-h')) return print(helpOf(command.name))
   const { values, command: words } = withHelpHint(command, () => parseCommandLine(args, syntax))
-  const { json, plain, help: _, ...given } = values
+  const { json, plain, help: _, ...typed } = values
+  const given = selectCluster(command, typed, process.env).values
   useWording(
-    commandWording(command.name, command.word === 'cluster-name' ? values['cluster-name'] : undefined),
+    commandWording(command.name, command.word === 'cluster-name' ? given['cluster-name'] : undefined),
   )
   return await command.run({
     values: given,

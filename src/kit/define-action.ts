@@ -35,6 +35,14 @@ export interface EndedStep {
 }
 
 /**
+ * What a missing `cluster-name` means in a GitHub job. Elsewhere it is an error.
+ * - `create`: a new cluster, which goes with the job. `plan`: a name as for such a cluster.
+ * - `unnamed`: the job's only cluster, if that was created without a name. `any`: also if it has one, for what only reads.
+ * - `refuse`: an error.
+ */
+export type WithoutName = 'create' | 'plan' | 'unnamed' | 'any' | 'refuse'
+
+/**
  * An action as a value: action.yml, the README tables and the JSON schema are generated from it.
  * `inputs` maps the strings that GitHub hands over to values; its defaults are written with `.prefault()`, as a user would type them.
  */
@@ -45,6 +53,8 @@ export interface ActionDefinition<Inputs extends z.ZodObject = z.ZodObject, Outp
   description: string
   icon: string
   inputs: Inputs
+  /** Default `unnamed`. */
+  withoutName?: WithoutName
   outputs: Readonly<Record<Output, string>>
   /** The step itself. Whatever it throws, an Error or not, fails the step. */
   run(inputs: Parsed<z.output<Inputs>>, kit: Kit<NoInfer<Output>>): Promise<unknown>

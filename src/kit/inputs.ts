@@ -15,14 +15,15 @@ export type Parsed<Inputs = object> = Inputs & { readonly given: Given }
 /** The environment variable by which the runner passes an input: upper case, dashes kept. */
 const variableOf = (input: string) => `INPUT_${input.replaceAll(' ', '_').toUpperCase()}`
 
-/** Reads the inputs that the runner passes. An empty string means "not set", as GitHub passes both in the same way. */
-export function readInputs<Inputs extends z.ZodObject>(
-  inputs: Inputs,
-  env: Readonly<Record<string, string | undefined>>,
-): Parsed<z.output<Inputs>> {
-  const names = Object.keys(inputs.shape)
-  return parseInputs(inputs, Object.fromEntries(names.map((name) => [name, env[variableOf(name)] ?? ''])))
-}
+type Env = Readonly<Record<string, string | undefined>>
+
+/** The inputs as the runner passes them. An empty string means "not set", as GitHub passes both in the same way. */
+export const inputValues = (inputs: z.ZodObject, env: Env): Record<string, string> =>
+  Object.fromEntries(Object.keys(inputs.shape).map((name) => [name, env[variableOf(name)] ?? '']))
+
+/** Reads and validates the inputs that the runner passes. */
+export const readInputs = <Inputs extends z.ZodObject>(inputs: Inputs, env: Env): Parsed<z.output<Inputs>> =>
+  parseInputs(inputs, inputValues(inputs, env))
 
 /**
  * Validates every input at once.

@@ -7,7 +7,7 @@ export const lifetimeSettings = {
   teardown: {
     schema: choice('never', 'on-failure', 'always').prefault('never'),
     description:
-      'Whether to delete the cluster at the end of this job: never, always, or on-failure, if a step of the job failed or timed out, or the job was cancelled. on-failure keeps a cluster that worked before. Steps with continue-on-error and other jobs don’t count. With hold-on-failure a failed cluster is kept instead.',
+      'Whether to delete the cluster at the end of this job: never, always, or on-failure, if a step of the job failed or timed out, or the job was cancelled. on-failure keeps a cluster that worked before. Steps with continue-on-error and other jobs don’t count. With hold-on-failure a failed cluster is kept instead. Default: never, but always for a cluster without cluster-name.',
     onChange: 'not-kept',
     actions: [],
   },

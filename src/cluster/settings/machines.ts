@@ -18,7 +18,8 @@ const servers = z
 export const machineSettings = {
   'cluster-name': {
     schema: clusterName,
-    description: 'Name of the cluster. Every resource is tagged with it, and found by it in later steps.',
+    description:
+      'Name of the cluster. Every resource is tagged with it, and found by it in later runs. Optional in a GitHub job: the root action and provision-nodes then create a cluster that is deleted at the end of the job, and the later steps use that cluster.',
     onChange: 'not-kept',
     actions: [...ON_CLUSTER, 'kubeconfig', 'node-logs'],
   },

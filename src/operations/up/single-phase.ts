@@ -29,21 +29,22 @@ export const singlePhase = (name: PhaseName): Operation<Parsed, Plan, CostOutput
   name,
   mayBeMissing: true,
   isShort: () => true,
-  async plan(context) {
+  async plan(context, inputs) {
     const { log, spec } = context
     if (name === 'provision-nodes') assertNotLost(context, await context.nodes())
-    if (spec.teardown !== 'never')
+    if (spec.teardown !== 'never' && !hasTeardown(inputs))
       log.notice(
         `teardown: ${spec.teardown} applies to the root action only: use actions/teardown to delete this cluster`,
       )
     return { steps: [] }
   },
-  work(_plan, _inputs, kit) {
+  work(_plan, inputs, kit) {
     // It stores the settings itself, after its checks.
     if (name === 'provision-nodes')
       return {
         phases: [undoInterruptedSave, provisionNodes],
         alongside: (context) => estimateAndReportCost(context, kit),
+        mayDelete: hasTeardown(inputs),
       }
     if (name === 'invite-machines') return { phases: [inviteMachines, warnWithoutKey, storeSettings] }
     // Some settings of the first server can't be changed later, so those that it fails with are not stored.
@@ -53,6 +54,9 @@ export const singlePhase = (name: PhaseName): Operation<Parsed, Plan, CostOutput
     }
   },
 })
+
+/** Only `provision-nodes` without a name has, as its cluster goes with the job. */
+const hasTeardown = ({ given }: Parsed) => 'teardown' in given
 
 /** For the next step, which may not have the same inputs. A mistyped name must leave nothing. */
 const storeIfStarted = async (context: Context) =>

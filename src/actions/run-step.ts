@@ -1,0 +1,44 @@
+import * as z from 'zod'
+import { addProgramToPath } from '../github/add-program-to-path.ts'
+import { updateJobCluster } from '../github/job-clusters.ts'
+import type { ActionDefinition, Kit } from '../kit/define-action.ts'
+import { firstLineOf } from '../kit/errors.ts'
+import { type Given, inputValues, NOT_GIVEN, type Parsed, parseInputs } from '../kit/inputs.ts'
+import { type SelectedCluster, selectCluster } from './job-cluster.ts'
+
+/** An action as a step of a GitHub job: it reads its own inputs, with the job's cluster for a missing name. */
+export const asStep = (action: ActionDefinition, env: NodeJS.ProcessEnv = process.env): ActionDefinition => ({
+  ...action,
+  inputs: z.object({}),
+  run: (_, kit) => runStep(action, kit, env),
+})
+
+async function runStep(action: ActionDefinition, kit: Kit<string>, env: NodeJS.ProcessEnv): Promise<unknown> {
+  try {
+    addProgramToPath(env)
+  } catch (error) {
+    kit.log.warning(`later steps won’t find rke2-action on the PATH: ${firstLineOf(error)}`)
+  }
+  const { inputs: schema, withoutName } = action
+  const selected = selectCluster({ inputs: schema.shape, withoutName }, inputValues(schema, env), env)
+  const parsed = parseInputs(schema, selected.values)
+  const name = parsed['cluster-name']
+  if (withoutName !== 'create' || typeof name !== 'string') return action.run(parsed, kit)
+  const region =
+    parsed['aws-region'] ?? selected.config['aws-region'] ?? env['AWS_REGION'] ?? env['AWS_DEFAULT_REGION']
+  updateJobCluster(env, name, {
+    ...(selected.isNew && { named: false }),
+    ...(typeof region === 'string' && { region }),
+  })
+  kit.output('cluster-name', name)
+  if (selected.isNew) kit.log.info(`cluster-name is not set, so this step creates a new cluster, ${name}`)
+  return action.run(selected.isNew ? deletedWithJob(parsed, selected) : parsed, kit)
+}
+
+/** No later job knows a name that was made up, so `teardown` defaults to always. */
+function deletedWithJob(inputs: Parsed<Given>, { config }: SelectedCluster): Parsed<Given> {
+  const { teardown = NOT_GIVEN } = inputs.given
+  if (teardown !== NOT_GIVEN || 'teardown' in config)
+    return { ...inputs, given: { ...inputs.given, teardown } }
+  return { ...inputs, teardown: 'always', given: { ...inputs.given, teardown: 'always' } }
+}
