@@ -21,6 +21,7 @@ const COMMANDS: Readonly<Record<StepName, string>> = {
   backup: 'backup',
   save: 'save',
   'node-logs': 'logs',
+  exec: 'exec',
   'invite-machines': 'invite',
   'bake-image': 'bake-image',
 }
@@ -29,7 +30,7 @@ const LOCAL = 'local'
 const LOCAL_KEPT = 'local --keep'
 const WITHOUT_CLUSTER = ['sweep', 'bake-image', LOCAL, LOCAL_KEPT]
 
-const localCommand = (name: StepName) => (name === 'node-logs' ? LOCAL_KEPT : LOCAL)
+const localCommand = (name: StepName) => (name === 'node-logs' || name === 'exec' ? LOCAL_KEPT : LOCAL)
 
 /** In quotes only if a shell needs them. */
 export const shellWord = (text: string): string => (/^[\w./:@=,+-]+$/.test(text) ? text : quote(text))

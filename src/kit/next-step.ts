@@ -17,6 +17,7 @@ export type StepName =
   | 'backup'
   | 'save'
   | 'node-logs'
+  | 'exec'
   | 'invite-machines'
   | 'bake-image'
 

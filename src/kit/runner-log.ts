@@ -1,5 +1,6 @@
 import * as core from '@actions/core'
 import { formatEntry, type Sink } from './log.ts'
+import { withoutWorkflowCommands } from './printable-text.ts'
 import type { Secrets } from './secrets.ts'
 
 /** The runner truncates longer annotations, in the log too (actions/runner, ExecutionContext.AddIssue). */
@@ -23,7 +24,7 @@ export interface RunnerLog extends Sink {
 /** The log of a step. When an annotation is truncated, the full text is logged before it. */
 export function createRunnerLog(secrets: Secrets): RunnerLog {
   let errors = 0
-  const print = (text: string) => core.info(asText(secrets.redact(text)))
+  const print = (text: string) => core.info(withoutWorkflowCommands(secrets.redact(text)))
   const show = (level: Annotation, full: string, short = full) => {
     if (short !== full || short.length > MAX_ANNOTATION) print(full)
     annotate[level](cut(secrets.redact(short)))
@@ -56,7 +57,3 @@ function cut(text: string): string {
   const start = text.slice(0, MAX_ANNOTATION - MORE.length)
   return `${start.slice(0, start.lastIndexOf('\n') > 0 ? start.lastIndexOf('\n') : undefined)}${MORE}`
 }
-
-/** Output of a node may look like a workflow command: the runner reads `::` at the start of a line, and `##[` anywhere. */
-const asText = (text: string) =>
-  text.replaceAll(/(^|[\r\n])([^\S\r\n]*):(?=:)/g, '$1$2: ').replaceAll('##[', '## [')

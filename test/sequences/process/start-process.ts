@@ -30,8 +30,9 @@ export function startProcess(main: () => Promise<void>, { args, env, ...around }
     running.hasEnded = true
     time.cancelAllOf(running)
   }
-  const write = (part: string) => {
+  const write = (part: string, written?: () => void) => {
     if (!running.hasEnded) text += part
+    written?.()
     return true
   }
   const stream = () => Object.assign(new EventEmitter(), { write, isTTY: false, columns: 100_000 })

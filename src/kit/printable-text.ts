@@ -1,0 +1,11 @@
+import { stripVTControlCharacters } from 'node:util'
+
+/** Text from a node, without anything that steers a terminal. A carriage return, as in a progress bar, begins a new line. */
+export const printableText = (text: string): string =>
+  stripVTControlCharacters(text)
+    .replaceAll(/\r\n?/g, '\n')
+    .replaceAll(/[^\P{Cc}\t\n]/gu, '\ufffd')
+
+/** Output of a node may look like a workflow command: the runner reads `::` at the start of a line, and `##[` anywhere. */
+export const withoutWorkflowCommands = (text: string): string =>
+  text.replaceAll(/(^|[\r\n])([^\S\r\n]*):(?=:)/g, '$1$2: ').replaceAll('##[', '## [')
