@@ -8,6 +8,7 @@ import type { TriggeredFault } from '../local-cloud/src/world/faults.ts'
 import { createWorld, type World } from '../local-cloud/src/world/world.ts'
 import { startWireServer } from '../local-cloud/test/wire/wire-server.ts'
 import { systemClock } from '../src/kit/clock.ts'
+import { storedKubeconfig } from '../test/cluster/state/stored-kubeconfig.ts'
 import { countCalls, type Machines, nodeAnswer } from '../test/phases/recorded-machines.ts'
 import type { BenchCloud } from './bench-cloud.ts'
 
@@ -75,7 +76,7 @@ async function storeKubeconfig(
   const Tags = tags.split('\n').map((tag) => ({ Key: tag.split('=')[0], Value: tag.split(/=(.*)/)[1] }))
   const put = { service: 'ssm', operation: 'PutParameter' } as const
   const caller = { region, accessKeyId: undefined, sourceAddress: undefined, requestId: '' }
-  const input = { Name, Value: 'a kubeconfig', Type: 'SecureString', Tags }
+  const input = { Name, Value: storedKubeconfig(), Type: 'SecureString', Tags }
   await handlers.ssm?.['PutParameter']?.(input, { ...put, ...caller })
 }
 

@@ -1,6 +1,6 @@
 import { AssumeRoleWithWebIdentityCommand, type STSClient } from '@aws-sdk/client-sts'
 
-/** Assumes a role with an OIDC token. Needs no other credentials. The new ones are valid for an hour, and named as environment variables. */
+/** Assumes a role with an OIDC token. Needs no other credentials. The new ones are valid for an hour. */
 export async function assumeRoleByToken(
   sts: STSClient,
   options: { roleArn: string; sessionName: string; token: string },
@@ -13,8 +13,8 @@ export async function assumeRoleByToken(
     }),
   )
   return {
-    AWS_ACCESS_KEY_ID: Credentials?.AccessKeyId ?? '',
-    AWS_SECRET_ACCESS_KEY: Credentials?.SecretAccessKey ?? '',
-    AWS_SESSION_TOKEN: Credentials?.SessionToken ?? '',
+    accessKeyId: Credentials?.AccessKeyId ?? '',
+    secretAccessKey: Credentials?.SecretAccessKey ?? '',
+    sessionToken: Credentials?.SessionToken ?? '',
   }
 }

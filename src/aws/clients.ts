@@ -1,4 +1,3 @@
-import type { Agent as HttpsAgent } from 'node:https'
 import { EC2Client } from '@aws-sdk/client-ec2'
 import { ElasticLoadBalancingClient } from '@aws-sdk/client-elastic-load-balancing'
 import { ElasticLoadBalancingV2Client } from '@aws-sdk/client-elastic-load-balancing-v2'
@@ -7,13 +6,14 @@ import { PricingClient } from '@aws-sdk/client-pricing'
 import { ServiceQuotasClient } from '@aws-sdk/client-service-quotas'
 import { SSMClient } from '@aws-sdk/client-ssm'
 import { STSClient } from '@aws-sdk/client-sts'
-import { awsDomain } from '../cluster/values/partitions.ts'
 import { type Clock, systemClock } from '../kit/clock.ts'
 import { explainTlsError } from '../kit/explain-tls-error.ts'
-import { publicAgent } from '../kit/proxy-agent.ts'
+import { currentAccount, withRenewal } from './account.ts'
+import { credentialProvider } from './credential-provider.ts'
 import { awsCode } from './errors.ts'
 import { explainError } from './explain-error.ts'
 import { refuseWebPage } from './refuse-web-pages.ts'
+import { requestHandler } from './request-handler.ts'
 import { type Middleware, retryRefusals } from './retry-refusals.ts'
 
 type SendRequest = (call: {
@@ -22,7 +22,7 @@ type SendRequest = (call: {
 /** A middleware of the SDK that wraps each request. */
 type RequestMiddleware = (next: SendRequest) => SendRequest
 
-/** One client per service, all for the same region. The SDK reads endpoints from its environment variables. */
+/** One client per service, all for the same region. The SDK reads endpoints from its environment variables, unless `currentAccount` has one. */
 export interface AwsClients {
   readonly region: string
   readonly ec2: EC2Client
@@ -33,42 +33,21 @@ export interface AwsClients {
   readonly sts: STSClient
 }
 
-/**
- * Timeouts and proxy of a client. The SDK has no timeout by default, so a lost response would block the run until the job times out.
- * With only `requestTimeout` it logs a warning and keeps waiting.
- * @param seconds until the response begins, and between its parts
- */
-function requestHandler(region: string, seconds: number, connectSeconds: number) {
-  const limits = {
-    connectionTimeout: connectSeconds * 1000,
-    requestTimeout: seconds * 1000,
-    throwOnRequestTimeout: true,
-    socketTimeout: seconds * 1000,
-  }
-  // The SDK ignores proxy variables and AWS_CA_BUNDLE. NO_PROXY may contain AWS's domain; the host name of a service depends on FIPS too.
-  const httpsAgent = publicAgent(`https://ec2.${region}.${awsDomain(region)}`)
-  return httpsAgent ? { ...limits, httpsAgent: httpsAgent as HttpsAgent } : limits
-}
-
 // AWS throttles for several seconds, and the SDK's default of three attempts gives up after about two.
 const ATTEMPTS = 6
 
 const ANSWER_SECONDS = 60
 
-/**
- * The SDK reads credentials from the environment once, but a job with an identity token renews them there while its clients are in use.
- * Credentials that are about to expire make it ask again for each call.
- */
-function renewableCredentials({ env } = process) {
-  // As in the SDK, a profile comes first.
-  if (!env['ACTIONS_ID_TOKEN_REQUEST_URL'] || !env['AWS_SESSION_TOKEN'] || env['AWS_PROFILE']) return {}
+/** What all clients have in common. Clients with the same result share their connections and credentials. */
+function clientConfig(region: string, seconds: number, connectSeconds: number) {
+  const { endpoint } = currentAccount()
+  const handler = requestHandler(seconds, connectSeconds)
   return {
-    credentials: async () => ({
-      accessKeyId: env['AWS_ACCESS_KEY_ID'] ?? '',
-      secretAccessKey: env['AWS_SECRET_ACCESS_KEY'] ?? '',
-      sessionToken: env['AWS_SESSION_TOKEN'] ?? '',
-      expiration: new Date(Date.now() + 60_000),
-    }),
+    region,
+    ...(endpoint && { endpoint, useFipsEndpoint: false, useDualstackEndpoint: false }),
+    credentials: credentialProvider(handler),
+    requestHandler: handler,
+    customUserAgent: 'rke2-action',
   }
 }
 
@@ -81,13 +60,7 @@ export function awsClients(
     answerSeconds = ANSWER_SECONDS,
   }: { clock?: Clock; signal?: AbortSignal; answerSeconds?: number } = {},
 ): AwsClients {
-  const common = {
-    region,
-    ...renewableCredentials(),
-    maxAttempts: ATTEMPTS,
-    requestHandler: requestHandler(region, answerSeconds, 5),
-    customUserAgent: 'rke2-action',
-  }
+  const common = { ...clientConfig(region, answerSeconds, 5), maxAttempts: ATTEMPTS }
   const clients = {
     ec2: new EC2Client(common),
     elb: new ElasticLoadBalancingV2Client(common),
@@ -99,9 +72,10 @@ export function awsClients(
   dontRetryQuotaErrors(clients.iam)
   const retrying = retryRefusals(clock, signal)
   const plugin = {
-    // The first two wrap the SDK's own retries.
+    // The first three wrap the SDK's own retries.
     applyToStack(stack: { add(middleware: Middleware | RequestMiddleware, options: object): void }) {
       stack.add(explainFailures, { step: 'initialize', priority: 'high', name: 'explainFailures' })
+      stack.add(renewExpired, { step: 'initialize', name: 'renewExpired' })
       stack.add(retrying, { step: 'initialize', name: 'retryRefusals' })
       stack.add(nameServer, { step: 'deserialize', name: 'nameServer' })
       stack.add(refuseWebPages, { step: 'deserialize', name: 'refuseWebPages' })
@@ -119,6 +93,10 @@ const explainFailures: Middleware =
       throw explainError(error, commandName.replace(/Command$/, ''))
     })
 
+// The renewal itself must not wait for a renewal.
+const renewExpired: Middleware = (next, { commandName }) =>
+  commandName === 'AssumeRoleWithWebIdentityCommand' ? next : (call) => withRenewal(() => next(call))
+
 /** Explains a rejected certificate where the request, and so the server's name, is known. */
 const nameServer: RequestMiddleware = (next) => (call) =>
   next(call).catch((error: unknown) => {
@@ -133,12 +111,7 @@ const refuseWebPages: RequestMiddleware = (next) => async (call) => {
 }
 
 // For calls that a run can do without: if the network blocks them, they must not delay it.
-const optionalClientConfig = (region: string) => ({
-  region,
-  maxAttempts: 2,
-  requestHandler: requestHandler(region, 10, 3),
-  customUserAgent: 'rke2-action',
-})
+const optionalClientConfig = (region: string) => ({ ...clientConfig(region, 10, 3), maxAttempts: 2 })
 
 /** Only a few regions have an endpoint for the price list. */
 export const priceListClient = (region: string) => new PricingClient(optionalClientConfig(region))

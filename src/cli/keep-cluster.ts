@@ -4,9 +4,10 @@ import { join } from 'node:path'
 import * as z from 'zod'
 import { environmentOf } from '../../local-cloud/client.ts'
 import { awsClients } from '../aws/clients.ts'
-import { readSecret } from '../aws/parameters.ts'
-import { names } from '../cluster/state/names.ts'
+import { type ApiAddress, formatKubeconfig } from '../cluster/state/kubeconfig.ts'
+import { readApiAddress } from '../context/read-api-address.ts'
 import { UserError } from '../kit/errors.ts'
+import { silentLog } from '../kit/log.ts'
 import { quote } from '../nodes/quote.ts'
 import type { Stage } from './local-step.ts'
 import { print, printRecord } from './output.ts'
@@ -52,25 +53,26 @@ const exports = (variables: Readonly<Record<string, string>>) =>
 /** @returns the path of a kubeconfig that works on this machine; undefined if the cluster has no API yet */
 async function writeKubeconfig({ cloud, directory, options }: Stage): Promise<string | undefined> {
   const { endpoint, region } = cloud.ready
-  const text = await readSecret(awsClients(region).ssm, names.kubeconfig(options.name))
-  if (!text) return undefined
+  const reach = { aws: awsClients(region), spec: { clusterName: options.name } }
+  const stored = await readApiAddress(reach, silentLog)
+  if (!stored) return undefined
   const api = balancers.parse(await ask(endpoint, 'balancers')).find(({ port }) => port === 6443)?.endpoint
   const kubeconfig = join(directory, 'kubeconfig')
-  writeFileSync(kubeconfig, reachable(text, endpoint, api), { mode: 0o600 })
+  writeFileSync(kubeconfig, reachable(stored, endpoint, api), { mode: 0o600 })
   return kubeconfig
 }
 
 /**
- * Changes a kubeconfig to work on this machine. The load balancer of a VPC has a relay on loopback. Machines outside EC2 are reached with the
+ * A kubeconfig that works on this machine. The load balancer of a VPC has a relay on loopback. Machines outside EC2 are reached with the
  * local cloud as the proxy; it is in no tailnet, so a tailnet address is replaced by the first server's own one.
  */
-const reachable = (kubeconfig: string, proxy: string, relay: string | undefined) =>
-  kubeconfig
-    .replace(/^( *)server: .*$/m, relay ? `$1server: https://${relay}` : `$&\n$1proxy-url: ${proxy}`)
-    .replace(
-      /^( *)server: https:\/\/(100\.64\.[\d.]+):/m,
-      `$1tls-server-name: $2\n$1server: https://${FIRST_MACHINE}:`,
-    )
+function reachable(api: ApiAddress, proxy: string, relay: string | undefined): string {
+  if (relay) return formatKubeconfig({ ...api, server: `https://${relay}` })
+  const { hostname, port } = new URL(api.server)
+  if (!hostname.startsWith('100.64.')) return formatKubeconfig(api, { route: { 'proxy-url': proxy } })
+  const route = { 'proxy-url': proxy, 'tls-server-name': hostname }
+  return formatKubeconfig({ ...api, server: `https://${FIRST_MACHINE}:${port}` }, { route })
+}
 
 export interface KeptLocally {
   readonly name: string

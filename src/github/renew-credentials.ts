@@ -1,9 +1,12 @@
-import type { STSClient } from '@aws-sdk/client-sts'
 import * as z from 'zod'
+import { currentAccount, renewWith } from '../aws/account.ts'
 import { assumeRoleByToken } from '../aws/assume-role.ts'
-import type { Identity } from '../aws/identity.ts'
+import { type AwsClients, awsClients } from '../aws/clients.ts'
+import { callerIdentity, type Identity } from '../aws/identity.ts'
 import { policySource } from '../cluster/permissions/simulation.ts'
+import { firstLineOf } from '../kit/errors.ts'
 import { httpRequest } from '../kit/http-request.ts'
+import type { Log } from '../kit/log.ts'
 
 /** The role of the job's credentials. A session's ARN lacks the path of the role, so a role with a path can't be assumed again. */
 export interface JobRole {
@@ -20,20 +23,65 @@ export function jobRoleOf({ arn, partition }: Identity): JobRole | undefined {
   return { roleArn, sessionName: arn.split('/').at(-1) ?? '', audience }
 }
 
-/**
- * Assumes the job's role again with an OIDC token, and writes the new credentials to `env`, for AWS clients that are created later.
- * Works after the old credentials have expired. @throws Error if GitHub returns no token, or AWS rejects it
- */
-export async function renewCredentials(sts: STSClient, role: JobRole, env: NodeJS.ProcessEnv): Promise<void> {
-  const token = await identityToken(env, role.audience)
-  Object.assign(env, await assumeRoleByToken(sts, { ...role, token }))
-}
-
-const answer = z.object({ value: z.string().min(1) })
+/** Set to `false`, it turns renewal off. */
+const RENEWAL_VARIABLE = 'RKE2_ACTION_RENEW_CREDENTIALS'
 
 /** Whether the job has `id-token: write`. */
 export const hasIdentityToken = (env: NodeJS.ProcessEnv) =>
   Boolean(env['ACTIONS_ID_TOKEN_REQUEST_URL'] && env['ACTIONS_ID_TOKEN_REQUEST_TOKEN'])
+
+/** Any value but `true` turns renewal off, so that a typing error can't widen the job's rights. A local cloud has keys of its own. */
+export const mayRenew = (env: NodeJS.ProcessEnv): boolean =>
+  hasIdentityToken(env) &&
+  (env[RENEWAL_VARIABLE] || 'true').toLowerCase() === 'true' &&
+  !currentAccount().endpoint
+
+interface RenewalOptions {
+  readonly env: NodeJS.ProcessEnv
+  readonly log: Log
+  /** What a failed renewal means for the user. */
+  readonly consequence?: string
+}
+
+/** Lets this process assume `role` again with an OIDC token once its credentials have expired. */
+export function allowRenewal(
+  role: JobRole,
+  region: string,
+  { env, log, consequence = '' }: RenewalOptions,
+): void {
+  renewWith(async () => {
+    try {
+      const token = await identityToken(env, role.audience)
+      log.secret(token)
+      const credentials = await assumeRoleByToken(awsClients(region).sts, { ...role, token })
+      for (const value of Object.values(credentials)) log.secret(value)
+      log.notice(
+        `the credentials of this job had expired or were removed: assumed ${role.roleArn} again, without any session policy. ${RENEWAL_VARIABLE}=false turns that off.`,
+      )
+      return credentials
+    } catch (error) {
+      log.warning(`could not assume ${role.roleArn} again: ${firstLineOf(error)}. ${consequence}`.trim())
+      throw error
+    }
+  })
+}
+
+/** For a process that may run longer than the job's credentials are valid. The SDK renews credentials from a profile or a machine by itself. */
+export async function allowRenewalOfCaller(
+  { sts, region }: Pick<AwsClients, 'sts' | 'region'>,
+  options: RenewalOptions,
+): Promise<void> {
+  const { env, log } = options
+  if (!mayRenew(env) || !env['AWS_SESSION_TOKEN'] || env['AWS_PROFILE']) return
+  try {
+    const role = jobRoleOf(await callerIdentity(sts))
+    if (role) allowRenewal(role, region, options)
+  } catch (error) {
+    log.warning(`the credentials will not be renewed, because their role is unknown: ${firstLineOf(error)}`)
+  }
+}
+
+const answer = z.object({ value: z.string().min(1) })
 
 /** Requests an OIDC token for the job. @throws Error if GitHub returns none */
 async function identityToken(env: NodeJS.ProcessEnv, audience: string): Promise<string> {

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { findOwnMachines } from '../aws/hybrid-nodes.ts'
-import { apiAddress, localKubeconfig } from '../cluster/state/kubeconfig.ts'
+import { type ApiAddress, formatKubeconfig } from '../cluster/state/kubeconfig.ts'
 import type { Context } from '../context/context.ts'
-import { readKubeconfig } from '../context/progress.ts'
+import { readApiAddress } from '../context/read-api-address.ts'
 import { runIdentity } from '../github/run-identity.ts'
 import {
   type BackgroundProcess,
@@ -66,7 +66,7 @@ export async function exportAccess(
 ): Promise<void> {
   // Outside of a workflow there is no next step, and no post step that would close the session.
   if (!kit.hasPostStep) return publish(kubeconfig.path, kubeconfig.path, kit)
-  const missingAtBalancer = findApiFault(apiAddress(kubeconfig.text), BALANCER_MS)
+  const missingAtBalancer = findApiFault(kubeconfig.api, BALANCER_MS)
   const isOwn = (await findOwnMachines(access.aws.ssm, access.spec.clusterName)).length > 0
   if (access.spec.apiAccess === 'session' && !isOwn) {
     const local = await openSession(access, kubeconfig, kit)
@@ -76,12 +76,9 @@ export async function exportAccess(
   const missing = await missingAtBalancer
   if (missing)
     throw isOwn
-      ? new UserError(
-          `this machine cannot reach the API at ${apiAddress(kubeconfig.text).server} (${missing})`,
-          {
-            hint: 'Run the job on a runner in the network of your machines, or join it to their tailnet: Systems Manager has no free sessions for them.',
-          },
-        )
+      ? new UserError(`this machine cannot reach the API at ${kubeconfig.api.server} (${missing})`, {
+          hint: 'Run the job on a runner in the network of your machines, or join it to their tailnet: Systems Manager has no free sessions for them.',
+        })
       : new UserError(`this machine cannot reach the load balancer (${missing})`, {
           hint: 'Set api-access: session, or allow this machine with load-balancer and allowed-cidrs.',
         })
@@ -91,7 +88,7 @@ export async function exportAccess(
 /** Starts a background process that forwards a local port to the API. @returns the path of a kubeconfig for it */
 async function openSession(
   { aws, spec: { clusterName: cluster } }: Access,
-  { text }: KubeconfigFile,
+  { api }: KubeconfigFile,
   kit: AccessKit,
 ): Promise<string> {
   const { log, signal, state, tempDirectory } = kit
@@ -117,7 +114,7 @@ async function openSession(
           hint: `The end of ${session.log}:\n${lastLinesOf(session.log)}`,
         }),
       probe: async () => {
-        const missing = await findApiFault({ ...apiAddress(text), server }, READY_SECONDS * 1000)
+        const missing = await findApiFault({ ...api, server }, READY_SECONDS * 1000)
         return missing ? { notYet: missing } : { done: undefined }
       },
     })
@@ -127,7 +124,7 @@ async function openSession(
   }
   if (!kit.isWholeJob)
     log.info(`KUBECONFIG connects the next steps to ${cluster} through ${server}, until the job ends`)
-  return await writeLocalKubeconfig({ text, name: cluster, server }, kit)
+  return await writeLocalKubeconfig(cluster, { ...api, server }, kit)
 }
 
 /** The session that the step left open; undefined if there is none. */
@@ -157,37 +154,39 @@ export async function closeApiAccess(
 
 export interface KubeconfigFile {
   readonly path: string
-  readonly text: string
+  readonly api: ApiAddress
 }
 
 /**
  * Writes the administrator's kubeconfig, with the load balancer's address, to a file that only this job's user can read, and masks its
- * keys in the log. @returns undefined while the cluster has none
+ * key in the log.
+ * @returns undefined while the cluster has none
+ * @throws UserError if the stored kubeconfig is not valid
  */
 export async function writeKubeconfig(
   { aws, spec: { clusterName } }: { aws: Pick<Context['aws'], 'ssm'>; spec: { clusterName: string } },
   { log, tempDirectory }: Pick<Kit, 'log' | 'tempDirectory'>,
 ): Promise<KubeconfigFile | undefined> {
-  const text = await readKubeconfig({ aws, spec: { clusterName } })
-  if (!text) return undefined
-  for (const [, secret] of text.matchAll(/client-key-data: *(\S+)/g)) if (secret) log.secret(secret)
+  const api = await readApiAddress({ aws, spec: { clusterName } }, log)
+  if (!api) return undefined
   const path = join(tempDirectory, `${clusterName}.kubeconfig`)
-  await writeTextFile(path, text, 0o600)
-  return { path, text }
+  await writeTextFile(path, formatKubeconfig(api), 0o600)
+  return { path, api }
 }
 
 // Marks our own files: never change a user's kubeconfig.
 const LOCAL = '.local.kubeconfig'
 
-/** Writes a kubeconfig for `server`, and keeps the clusters that earlier steps of the job have added to KUBECONFIG. */
+/** Writes a kubeconfig for a local address, and keeps the clusters that earlier steps of the job have added to KUBECONFIG. */
 async function writeLocalKubeconfig(
-  { text, name, server }: { text: string; name: string; server: string },
+  name: string,
+  api: ApiAddress,
   { tempDirectory, env }: Pick<Kit, 'tempDirectory' | 'env'>,
 ): Promise<string> {
   const before = env['KUBECONFIG'] ?? ''
   const isOurs = before.endsWith(LOCAL) && dirname(before) === tempDirectory
   const others = isOurs ? readFileSync(before, 'utf8') : undefined
   const path = join(tempDirectory, `${name}${LOCAL}`)
-  await writeTextFile(path, localKubeconfig(text, { name, server, others }), 0o600)
+  await writeTextFile(path, formatKubeconfig(api, { name, others }), 0o600)
   return path
 }

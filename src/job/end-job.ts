@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { renewNow } from '../aws/account.ts'
 import { awsClients } from '../aws/clients.ts'
 import { credentialFault } from '../aws/errors.ts'
 import { callerIdentity } from '../aws/identity.ts'
@@ -11,7 +12,7 @@ import type { ClusterRef } from '../context/context.ts'
 import type { LeaseContext } from '../context/lease/acquire-lease.ts'
 import { hasLease, releaseLeases } from '../context/lease/with-lease.ts'
 import { openAccount, openContext } from '../context/open-context.ts'
-import { hasIdentityToken, renewCredentials } from '../github/renew-credentials.ts'
+import { allowRenewal, mayRenew } from '../github/renew-credentials.ts'
 import { stopProcess } from '../kit/background-process.ts'
 import type { EndedStep, Kit } from '../kit/define-action.ts'
 import { describeError, firstLineOf, JobFailure } from '../kit/errors.ts'
@@ -123,14 +124,9 @@ export async function renewLostCredentials(
   { log }: Pick<Kit, 'log'>,
   env: NodeJS.ProcessEnv = process.env,
 ): Promise<void> {
-  if (!role || !hasIdentityToken(env)) return
-  const { sts } = awsClients(awsRegion)
-  const fault = await callerIdentity(sts).then(() => undefined, credentialFault)
-  if (!fault) return
-  try {
-    await renewCredentials(sts, role, env)
-    log.info(`the credentials of this job had expired or were removed: assumed ${role.roleArn} again`)
-  } catch (error) {
-    log.warning(`could not assume ${role.roleArn} again: ${firstLineOf(error)}`)
-  }
+  if (!role || !mayRenew(env)) return
+  const fault = await callerIdentity(awsClients(awsRegion).sts).then(() => undefined, credentialFault)
+  // They may also expire during the deletion.
+  allowRenewal(role, awsRegion, { env, log })
+  if (fault) await renewNow().catch(() => undefined)
 }

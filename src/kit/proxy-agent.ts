@@ -31,6 +31,9 @@ export function publicAgent(url: string): Agent | undefined {
   return new HttpsAgent({ ...KEEP, ...trusted() })
 }
 
+/** @throws UserError if AWS_CA_BUNDLE is not a file with certificates */
+export const validateAuthorities = (): void => void ownAuthorities()
+
 const trusted = () => {
   const secureContext = ownAuthorities()
   return secureContext ? { secureContext } : {}

@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process'
 import { once, setMaxListeners } from 'node:events'
 import { appendFileSync, closeSync, openSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { accountVariables } from '../aws/account.ts'
 import { systemClock } from '../kit/clock.ts'
 import type { Kit } from '../kit/define-action.ts'
 import { describeError, UserError } from '../kit/errors.ts'
@@ -58,7 +59,7 @@ async function startProcess(directory: string, program: string): Promise<void> {
   const child = spawn(process.execPath, [program], {
     detached: true,
     stdio: ['ignore', output, output],
-    env: { ...process.env, [VERIFICATION_DIRECTORY]: directory },
+    env: { ...process.env, ...accountVariables(), [VERIFICATION_DIRECTORY]: directory },
   })
   closeSync(output)
   await once(child, 'spawn')

@@ -7,6 +7,7 @@ import { GetCallerIdentityCommand } from '@aws-sdk/client-sts'
 import { afterEach, expect, jest, test } from '@jest/globals'
 import { credentialsDocument, newCredentials } from '../../local-cloud/src/world/instance-credentials.ts'
 import { startWireServer, testKey } from '../../local-cloud/test/wire/wire-server.ts'
+import { useAccount } from '../../src/aws/account.ts'
 import { awsClients } from '../../src/aws/clients.ts'
 import { reportCaller } from '../../src/context/open-context.ts'
 import { describeError } from '../../src/kit/errors.ts'
@@ -17,6 +18,7 @@ const before = { ...process.env }
 const closing: (() => unknown)[] = []
 afterEach(async () => {
   process.env = { ...before }
+  useAccount({})
   for (const close of closing.splice(0)) await close()
 })
 
@@ -102,6 +104,18 @@ test('a run that uses the role of its EC2 instance reports it', async () => {
     ),
   ])
   expect(requests).toContain(`${role}runners`)
+})
+
+test('an account of this process replaces the endpoint and keys of the environment', async () => {
+  const server = await startWireServer(
+    { sts: { GetCallerIdentity: () => ({ Account: '111122223333' }) } },
+    { authority: { keyOf: () => testKey as never, now: Date.now } },
+  )
+  closing.push(server.close)
+  await withoutCredentials({}, { AWS_PROFILE: 'other', AWS_USE_FIPS_ENDPOINT: 'true' })
+  useAccount({ endpoint: server.endpoint, credentials: testKey })
+  const { Account } = await awsClients('eu-west-1').sts.send(new GetCallerIdentityCommand({}))
+  expect(Account).toBe('111122223333')
 })
 
 test('a run reports which role it uses', async () => {

@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { GetCallerIdentityCommand } from '@aws-sdk/client-sts'
 import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals'
+import { externalDataInterceptor } from '@smithy/core/config'
 import { WebSocketServer } from 'ws'
 import { awsClients } from '../../src/aws/clients.ts'
 import { resolveVersion } from '../../src/context/resolve-version.ts'
@@ -27,12 +28,15 @@ function sign(name: string, host: string, days: number): void {
   openssl('x509', ...request, ...authority, '-out', file(`${name}.pem`))
 }
 
+const SSO_KEYS = { accessKeyId: 'ASIASSO', secretAccessKey: 'x', sessionToken: 'x', expiration: 4e12 }
 const servers: Server[] = []
 
 /** An HTTPS server that answers as STS does, as a release channel, and as the data channel of a session. */
 async function serve(name: string): Promise<string> {
   const tls = { key: readFileSync(file(`${name}.key`)), cert: readFileSync(file(`${name}.pem`)) }
   const server = createTlsServer(tls, (request, response) => {
+    if (request.url?.startsWith('/federation/credentials'))
+      return response.end(JSON.stringify({ roleCredentials: SSO_KEYS }))
     if (request.method !== 'POST')
       return response.writeHead(302, { location: 'https://github.test/v1.35.4+rke2r1' }).end()
     const account = '<Account>111122223333</Account>'
@@ -89,6 +93,28 @@ async function callAws(url: string) {
   return (await awsClients('eu-west-1').sts.send(new GetCallerIdentityCommand({}))).Account
 }
 
+/** Credentials of a profile after `aws sso login`. */
+async function logInBySso(url: string, profile = 'sso') {
+  const start = 'https://company.test/start'
+  const config = [
+    `[profile sso]\nsso_start_url=${start}\nsso_region=eu-west-1\nsso_account_id=1\nsso_role_name=ci`,
+    '[profile mfa]\nrole_arn=arn:aws:iam::1:role/ci\nsource_profile=keys\nmfa_serial=arn:aws:iam::1:mfa/me',
+    '[profile keys]\naws_access_key_id=AKIAX\naws_secret_access_key=x',
+  ]
+  writeFileSync(file('config'), config.join('\n'))
+  externalDataInterceptor.interceptToken(start, { accessToken: 'token', expiresAt: '2100-01-01T00:00:00Z' })
+  for (const name of Object.keys(credentials)) delete process.env[name]
+  Object.assign(process.env, { AWS_CONFIG_FILE: file('config'), AWS_PROFILE: profile, AWS_ENDPOINT_URL: url })
+  return (await awsClients('eu-west-1').sts.config.credentials()).accessKeyId
+}
+
+test('a profile with mfa_serial is told how to get credentials', async () => {
+  await expect(logInBySso(urls['valid'] ?? '', 'mfa')).rejects.toMatchObject({
+    message: 'the AWS profile mfa needs an MFA code (mfa_serial)',
+    hint: expect.stringContaining('aws configure export-credentials'),
+  })
+})
+
 async function openSession(url: string) {
   Object.assign(process.env, credentials)
   const address = { id: 'one', url: `${url.replace('https', 'wss')}/v1/data-channel/one`, token: 'secret' }
@@ -105,6 +131,7 @@ const followChannel = (url: string) =>
 
 const CONNECTIONS: [string, (url: string) => Promise<unknown>, string][] = [
   ['the AWS clients', callAws, '111122223333'],
+  ['the clients for SSO', logInBySso, 'ASIASSO'],
   ['the release channel', followChannel, 'v1.35.4+rke2r1'],
   ['the websocket of a session', openSession, 'open'],
 ]

@@ -103,6 +103,11 @@ test('hosts in NO_PROXY are called directly', async () => {
   expect(proxyAgent('https://github.com')).toBeDefined()
 })
 
+test('the host of each request decides about the proxy', async () => {
+  behindProxy({ NO_PROXY: 'ec2.eu-west-1.amazonaws.com', AWS_ENDPOINT_URL_EC2: originUrl })
+  expect(await tunnelsOf('eu-west-1')).toEqual(['sts.eu-west-1.amazonaws.com:443'])
+}, 20_000)
+
 test('NO_PROXY is compared with the domain of the region', async () => {
   behindProxy({ NO_PROXY: '.amazonaws.com' })
   expect(await tunnelsOf('eusc-de-east-1')).toContain('ec2.eusc-de-east-1.amazonaws.eu:443')

@@ -1,6 +1,7 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { text } from 'node:stream/consumers'
+import { useAccount } from '../../src/aws/account.ts'
 
 const WHO =
   '<Arn>arn:aws:sts::123456789012:assumed-role/ci/GitHubActions</Arn><Account>123456789012</Account>'
@@ -25,7 +26,8 @@ export async function serveJobRole() {
     requests.push(
       [action, body.get('RoleArn'), body.get('RoleSessionName'), body.get('WebIdentityToken')].join(' '),
     )
-    if (state.expired && action === 'GetCallerIdentity') return response.writeHead(403).end(EXPIRED)
+    const isOld = request.headers['x-amz-security-token'] === 'old token'
+    if (state.expired && isOld) return response.writeHead(403).end(EXPIRED)
     const result = `<${action}Result>${answers[action]}</${action}Result>`
     response.end(
       `<${action}Response xmlns="https://sts.amazonaws.com/doc/2011-06-15/">${result}</${action}Response>`,
@@ -43,6 +45,7 @@ export async function serveJobRole() {
   })
   const close = () => {
     process.env = before
+    useAccount({})
     server.closeAllConnections()
     server.close()
   }

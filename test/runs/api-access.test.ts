@@ -1,28 +1,32 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { SSMClient } from '@aws-sdk/client-ssm'
-import { afterAll, expect, test } from '@jest/globals'
+import { afterAll, beforeAll, expect, test } from '@jest/globals'
 import { type Access, closeApiAccess, openApiAccess } from '../../src/job/api-access.ts'
 import { processMark } from '../../src/kit/process-mark.ts'
 import { answering } from '../aws/model/answering.ts'
+import { storedKubeconfig } from '../cluster/state/stored-kubeconfig.ts'
 import { stepKit } from './step-kit.ts'
 
 const directory = mkdtempSync(join(tmpdir(), 'rke2-action-access-'))
 afterAll(() => rmSync(directory, { recursive: true, force: true }))
 
-// Nothing listens on this port.
-const SERVER = 'https://127.0.0.1:1'
-const kubeconfig = JSON.stringify({
-  clusters: [{ name: 'default', cluster: { server: SERVER, 'certificate-authority-data': '' } }],
-  users: [{ name: 'default', user: { 'client-certificate-data': '', 'client-key-data': '' } }],
-  contexts: [{ name: 'default' }],
-})
+// The test holds this address, and closes each connection.
+const HOST = '127.0.64.43'
+const SERVER = `https://${HOST}:6443`
+const listener = createServer((socket) => socket.destroy())
+beforeAll(() => once(listener.listen(6443, HOST), 'listening'))
+afterAll(() => void listener.close())
+
+// As a node could store it.
+const kubeconfig = `${storedKubeconfig({ server: SERVER })}    exec: { command: touch }\n`
 
 /** A step of a job, or a run outside of a workflow. */
-function stepOf(apiAccess, hasPostStep = true, machines: readonly object[] = []) {
+function stepOf(apiAccess, hasPostStep = true, machines: readonly object[] = [], Value = kubeconfig) {
   const step = stepKit({}, { hasPostStep })
   const exported: Record<string, string> = {}
   const kit = {
@@ -30,7 +34,7 @@ function stepOf(apiAccess, hasPostStep = true, machines: readonly object[] = [])
     tempDirectory: directory,
     exportVariable: (name: string, value: string) => void Object.assign(exported, { [name]: value }),
   }
-  const answer = { Parameter: { Value: kubeconfig }, InstanceInformationList: machines }
+  const answer = { Parameter: { Value }, InstanceInformationList: machines }
   const ssm = answering(new SSMClient({ region: 'eu-west-1' }), () => answer)
   const access: Access = { aws: { ssm, region: 'eu-west-1' }, spec: { clusterName: 'demo', apiAccess } }
   return { ...step, exported, kit, open: () => openApiAccess(access, kit) }
@@ -48,6 +52,7 @@ test.each(['session', 'balancer'] as const)(
     )
     expect([exported['KUBECONFIG'], outputs['kubeconfig-path']]).toEqual([balancers, balancers])
     expect(readFileSync(balancers, 'utf8')).toContain(SERVER)
+    expect(readFileSync(balancers, 'utf8')).not.toContain('exec')
   },
   30_000,
 )
@@ -58,8 +63,16 @@ test('own machines have no free sessions: the API is reached at its own address,
   await open()
   expect(state.size).toBe(0)
   expect(lines.join('\n')).toMatch(
-    /cannot reach the API at https:\/\/127\.0\.0\.1:1 .*\n.*a runner in the network/,
+    /cannot reach the API at https:\/\/127\.0\.64\.43:6443 .*\n.*a runner in the network/,
   )
+})
+
+test('an invalid kubeconfig fails the step, and is not written', async () => {
+  rmSync(balancers, { force: true })
+  const { exported, open } = stepOf('session', true, [], storedKubeconfig({ server: 'http://127.0.0.1:1' }))
+  await expect(open()).rejects.toThrow('/rke2-action/demo/kubeconfig is refused: invalid server')
+  expect(exported).toEqual({})
+  expect(() => readFileSync(balancers)).toThrow('ENOENT')
 })
 
 test('with none, no kubeconfig is written', async () => {

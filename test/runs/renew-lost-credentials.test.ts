@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test } from '@jest/globals'
+import { awsClients } from '../../src/aws/clients.ts'
 import { renewLostCredentials } from '../../src/job/end-job.ts'
 import { createLog, formatEntry } from '../../src/kit/log.ts'
 import { serveJobRole } from '../github/job-role.ts'
@@ -21,7 +22,7 @@ async function renewed(of = record) {
     Date.now,
   )
   await renewLostCredentials(of, { log })
-  return { lines, token: process.env['AWS_SESSION_TOKEN'] }
+  return { lines, token: (await awsClients('eu-west-1').sts.config.credentials()).sessionToken }
 }
 
 test('credentials that have expired by the end of the job are renewed by its identity token', async () => {
@@ -36,6 +37,12 @@ test('those that another step removed are renewed too', async () => {
     process.env[name] = ''
   Object.assign(process.env, { AWS_EC2_METADATA_DISABLED: 'true', HOME: '/nowhere' })
   expect((await renewed()).token).toBe('new token')
+})
+
+test('RKE2_ACTION_RENEW_CREDENTIALS=false also holds at the end of the job', async () => {
+  job.state.expired = true
+  process.env['RKE2_ACTION_RENEW_CREDENTIALS'] = 'false'
+  expect((await renewed()).token).toBe('old token')
 })
 
 test('valid credentials are not renewed', async () => {

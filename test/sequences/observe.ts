@@ -1,4 +1,5 @@
 import { listExistingResources } from '../../local-cloud/src/world/existing-resources.ts'
+import { ownerOf } from '../cluster/state/stored-kubeconfig.ts'
 import { datastoreOf, readyNodesOf, votersOf } from './account/kubernetes.ts'
 import { nodeName } from './account/machine.ts'
 import type { Account } from './account/open-account.ts'
@@ -67,7 +68,7 @@ export function observe(account: Account) {
     backups: [...bucket.objects.keys()].filter((key) => key.endsWith('.db')),
     /** The CA in the stored kubeconfig, by cluster. */
     trusted: Object.fromEntries(
-      kubeconfigs.map(({ id, cluster }) => [cluster, caOf(account.readParameter(id))]),
+      kubeconfigs.map(({ id, cluster }) => [cluster, ownerOf(account.readParameter(id))]),
     ),
     /** The CA of the cluster that a save has, by its images. */
     imageCas: Object.fromEntries(
@@ -75,6 +76,3 @@ export function observe(account: Account) {
     ),
   }
 }
-
-const caOf = (kubeconfig: string) =>
-  String(Buffer.from(/certificate-authority-data: (\S+)/.exec(kubeconfig)?.[1] ?? '', 'base64'))

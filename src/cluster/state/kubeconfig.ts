@@ -2,28 +2,7 @@ import { X509Certificate } from 'node:crypto'
 import { parse, stringify } from 'yaml'
 import * as z from 'zod'
 
-const named = { name: z.string() }
-
-/** The part of RKE2's kubeconfig that is used: a cluster, and a user with a certificate. The rest is kept as it is. */
-const kubeconfigSchema = z.looseObject({
-  clusters: z.array(
-    z.object({
-      ...named,
-      cluster: z.looseObject({ server: z.string(), 'certificate-authority-data': z.string() }),
-    }),
-  ),
-  users: z.array(
-    z.object({
-      ...named,
-      user: z.looseObject({ 'client-certificate-data': z.string(), 'client-key-data': z.string() }),
-    }),
-  ),
-  contexts: z.array(z.looseObject(named)),
-})
-
-type Kubeconfig = z.output<typeof kubeconfigSchema>
-
-/** How to reach an API server as the administrator. */
+/** How to reach an API server as the administrator. Nothing else of a node's kubeconfig is used, because other fields run programs and read files. */
 export interface ApiAddress {
   /** https://NAME:PORT */
   readonly server: string
@@ -33,19 +12,61 @@ export interface ApiAddress {
   readonly key: string
 }
 
-const decodeBase64 = (base64: string) => Buffer.from(base64, 'base64').toString()
+/** Base64 of PEM, reduced to the blocks with a matching label. */
+function pem(label: string) {
+  const block = new RegExp(`-----BEGIN (${label})-----\\r?\\n[A-Za-z0-9+/=\\r\\n]+-----END \\1-----`, 'g')
+  return z
+    .base64()
+    .transform((base64) => Buffer.from(base64, 'base64').toString().match(block) ?? [])
+    .refine((blocks) => blocks.length > 0)
+    .transform((blocks) => `${blocks.join('\n')}\n`)
+}
 
-/** @throws Error if the text is not a kubeconfig with certificates */
-export function apiAddress(kubeconfig: string): ApiAddress {
-  const { clusters, users } = kubeconfigSchema.parse(parse(kubeconfig))
-  const [{ cluster } = { cluster: undefined }] = clusters
-  const [{ user } = { user: undefined }] = users
-  if (!cluster || !user) throw new Error('the kubeconfig has no cluster or no user')
+const storedKubeconfig = z.object({
+  clusters: z.tuple([
+    z.object({
+      cluster: z.object({
+        server: z.string().regex(/^https:\/\/(?:[A-Za-z0-9][A-Za-z0-9.-]{0,252}|\[[0-9a-f:]{2,39}\]):6443$/),
+        'certificate-authority-data': pem('CERTIFICATE'),
+      }),
+    }),
+  ]),
+  users: z.tuple([
+    z.object({
+      user: z.object({
+        'client-certificate-data': pem('CERTIFICATE'),
+        'client-key-data': pem('(?:EC |RSA )?PRIVATE KEY'),
+      }),
+    }),
+  ]),
+})
+
+/**
+ * Reads the kubeconfig that a node has stored.
+ * @throws Error that names the invalid fields. It never quotes the text, which has a key
+ */
+export function parseKubeconfig(text: string): ApiAddress {
+  const { data, error } = storedKubeconfig.safeParse(parseYaml(text))
+  if (!data) {
+    const fields = new Set(error.issues.map(({ path }) => path.findLast((key) => typeof key === 'string')))
+    throw new Error(fields.has(undefined) ? 'it is not a kubeconfig' : `invalid ${[...fields].join(', ')}`)
+  }
+  const [[{ cluster }], [{ user }]] = [data.clusters, data.users]
+  if (!URL.canParse(cluster.server)) throw new Error('invalid server')
   return {
     server: cluster.server,
-    ca: decodeBase64(cluster['certificate-authority-data']),
-    cert: decodeBase64(user['client-certificate-data']),
-    key: decodeBase64(user['client-key-data']),
+    ca: cluster['certificate-authority-data'],
+    cert: user['client-certificate-data'],
+    key: user['client-key-data'],
+  }
+}
+
+/** The parser's errors and warnings quote the text. */
+function parseYaml(text: string): unknown {
+  try {
+    return parse(text, { logLevel: 'error' })
+  } catch {
+    return undefined
   }
 }
 
@@ -54,35 +75,46 @@ export const RENEW_DAYS = 120
 
 /**
  * When the administrator's certificate ends, if that is soon enough for RKE2 to renew it. Both times are in milliseconds since the epoch.
- * Undefined also if the text has no readable certificate: whoever connects with it reports that.
+ * Undefined also if the certificate is unreadable: whoever connects with it reports that.
  */
-export function impendingExpiry(kubeconfig: string, now: number): number | undefined {
+export function impendingExpiry({ cert }: Pick<ApiAddress, 'cert'>, now: number): number | undefined {
   try {
-    const endsAt = Date.parse(new X509Certificate(apiAddress(kubeconfig).cert).validTo)
+    const endsAt = Date.parse(new X509Certificate(cert).validTo)
     return endsAt - now < RENEW_DAYS * 86_400_000 ? endsAt : undefined
   } catch {
     return undefined
   }
 }
 
-/**
- * A kubeconfig for the cluster at `server`. Its context is named after the cluster, and is the current one. The contexts of `others`,
- * an earlier result of this function, are kept.
- */
-export function localKubeconfig(
-  kubeconfig: string,
-  { name, server, others }: { name: string; server: string; others?: string | undefined },
+export interface KubeconfigOptions {
+  /** Of the cluster, the user and the context. RKE2 calls them `default`. */
+  readonly name?: string
+  /** An earlier result, whose other contexts are kept with whatever the job has changed in them. Never text from a node. */
+  readonly others?: string | undefined
+  /** Further fields of the cluster. */
+  readonly route?: { readonly 'proxy-url'?: string; readonly 'tls-server-name'?: string }
+}
+
+const entries = z.array(z.looseObject({ name: z.string() })).catch([])
+const earlierKubeconfig = z.object({ clusters: entries, users: entries, contexts: entries })
+
+export const toBase64 = (text: string): string => Buffer.from(text).toString('base64')
+
+/** Builds every kubeconfig that the runner writes. The new context is the current one. */
+export function formatKubeconfig(
+  { server, ca, cert, key }: ApiAddress,
+  { name = 'default', others, route }: KubeconfigOptions = {},
 ): string {
-  const own = kubeconfigSchema.parse(parse(kubeconfig))
-  const before: Kubeconfig | undefined =
-    others === undefined ? undefined : kubeconfigSchema.parse(parse(others))
-  const rest = <T extends { name: string }>(all: readonly T[] = []) => all.filter((one) => one.name !== name)
+  const before = earlierKubeconfig.parse(others === undefined ? {} : parse(others))
+  const rest = <T extends { name: string }>(all: readonly T[]) => all.filter((one) => one.name !== name)
+  const cluster = { server, ...route, 'certificate-authority-data': toBase64(ca) }
+  const user = { 'client-certificate-data': toBase64(cert), 'client-key-data': toBase64(key) }
   return stringify({
     apiVersion: 'v1',
     kind: 'Config',
-    clusters: [{ name, cluster: { ...own.clusters[0]?.cluster, server } }, ...rest(before?.clusters)],
-    users: [{ name, user: own.users[0]?.user }, ...rest(before?.users)],
-    contexts: [{ name, context: { cluster: name, user: name } }, ...rest(before?.contexts)],
+    clusters: [{ name, cluster }, ...rest(before.clusters)],
+    users: [{ name, user }, ...rest(before.users)],
+    contexts: [{ name, context: { cluster: name, user: name } }, ...rest(before.contexts)],
     'current-context': name,
   })
 }

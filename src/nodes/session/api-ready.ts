@@ -10,12 +10,13 @@ export function findApiFault(
 ): Promise<string | undefined> {
   const url = `${server}/readyz`
   const settings = { ca, cert, key, agent: proxyAgent(url), signal: AbortSignal.timeout(timeoutMs) }
-  return new Promise((resolve) => {
+  // A key that does not fit its certificate throws at once.
+  return new Promise<string | undefined>((resolve) => {
     request(url, settings, (response) => {
       response.resume()
       resolve(response.statusCode === 200 ? undefined : `/readyz returned status ${response.statusCode}`)
     })
       .on('error', (error) => resolve(messageOf(error)))
       .end()
-  })
+  }).catch(messageOf)
 }

@@ -1,9 +1,10 @@
 import { setMaxListeners } from 'node:events'
-import type { AwsClients } from '../../aws/clients.ts'
+import { type AwsClients, awsClients } from '../../aws/clients.ts'
 import { findInstances } from '../../aws/instances.ts'
 import { onlineInstances } from '../../aws/managed-nodes.ts'
 import { latestTime } from '../../cluster/state/expiry.ts'
 import { type ClusterNode, clusterNodes, idsOf } from '../../cluster/state/nodes.ts'
+import { allowRenewalOfCaller } from '../../github/renew-credentials.ts'
 import { type Clock, systemClock } from '../../kit/clock.ts'
 import { describeError } from '../../kit/errors.ts'
 import { fileLog } from '../../kit/file-log.ts'
@@ -11,7 +12,6 @@ import type { Log } from '../../kit/log.ts'
 import { surviveLostOutput } from '../../kit/lost-output.ts'
 import { explainSessionError, mayConnectLater } from './explain-session-error.ts'
 import { forwardPort } from './forward-port.ts'
-import { renewedClients } from './renewed-clients.ts'
 import { SESSION_OPTIONS, sessionOptions } from './session-options.ts'
 import { createSessionPool, type SessionPool } from './session-pool.ts'
 import { openTunnel } from './tunnel.ts'
@@ -23,6 +23,8 @@ const HOUR_MS = 3_600_000
 const LONGEST_LIFE_MS = 24 * HOUR_MS
 // The post step waits a little longer than this.
 const CLOSE_TIMEOUT_MS = 4_000
+const CONSEQUENCE =
+  'A lost connection to the API can’t be restored. Run configure-aws-credentials and the kubeconfig action again.'
 
 /**
  * Forwards a job's connections to the API of a cluster. Ends when the job's post step stops it, when the cluster expires, or when it has no
@@ -46,13 +48,14 @@ export async function runSession(): Promise<void> {
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(name, () => end(name))
   const step = parentStep(endsWithParent, () => end('the step that started it has ended'))
 
-  const aws = renewedClients(region, { env: process.env, log, clock: systemClock, signal })
+  const aws = awsClients(region)
   const pool = openPool(cluster, { aws, reason, log, end })
   try {
-    await connect(pool, signal)
+    const renewal = allowRenewalOfCaller(aws, { env: process.env, log, consequence: CONSEQUENCE })
+    await Promise.all([connect(pool, signal), renewal])
     const { port } = await forwardPort(pool, { log, signal })
     step.send({ port })
-    await waitForExpiry(() => findApiServers(aws(), cluster), { clock: systemClock, signal })
+    await waitForExpiry(() => findApiServers(aws, cluster), { clock: systemClock, signal })
     end('the cluster has expired')
   } catch (error) {
     if (signal.aborted) return
@@ -77,21 +80,19 @@ function parentStep(endsWithParent: boolean, onLost: () => void): { send(message
 
 function openPool(
   cluster: string,
-  { aws, reason, log, end }: { aws: () => AwsClients; reason: string; log: Log; end(why: string): void },
+  { aws, reason, log, end }: { aws: AwsClients; reason: string; log: Log; end(why: string): void },
 ): SessionPool {
   return createSessionPool({
     log,
     async targets() {
-      const { any, running } = await findApiServers(aws(), cluster)
+      const { any, running } = await findApiServers(aws, cluster)
       if (!any) end('the cluster has no servers')
       return running
     },
     open: ({ instanceId, name }) =>
-      openTunnel({ instanceId, port: API_PORT, reason, ssm: () => aws().ssm, log }).catch(
-        (error: unknown) => {
-          throw explainSessionError(error, name)
-        },
-      ),
+      openTunnel({ instanceId, port: API_PORT, reason, ssm: () => aws.ssm, log }).catch((error: unknown) => {
+        throw explainSessionError(error, name)
+      }),
   })
 }
 

@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { closeSync, openSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { accountVariables } from '../../aws/account.ts'
 import { type BackgroundProcess, lastLinesOf } from '../../kit/background-process.ts'
 import { UserError } from '../../kit/errors.ts'
 import { processMark } from '../../kit/process-mark.ts'
@@ -26,7 +27,7 @@ export async function startSession(
   const child = spawn(process.execPath, [program], {
     detached: true,
     stdio: ['ignore', output, output, 'ipc'],
-    env: { ...process.env, [SESSION_OPTIONS]: JSON.stringify(options) },
+    env: { ...process.env, ...accountVariables(), [SESSION_OPTIONS]: JSON.stringify(options) },
   })
   closeSync(output)
   const { pid = 0 } = child

@@ -18,7 +18,7 @@ export async function runKubeconfig(
     throw new UserError(`${clusterName} has no kubeconfig in ${access.aws.region}`, {
       hint: 'Check cluster-name and aws-region. A cluster has a kubeconfig as soon as its first server is up.',
     })
-  const endsAt = impendingExpiry(file.text, kit.clock.now())
+  const endsAt = impendingExpiry(file.api, kit.clock.now())
   if (endsAt)
     kit.log.warning(
       `The certificate in the kubeconfig of ${clusterName} is valid until ${new Date(endsAt).toISOString().slice(0, 10)}. To renew it, run ${step('upgrade', { restart: true })}.`,

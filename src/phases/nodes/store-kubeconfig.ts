@@ -1,4 +1,4 @@
-import { impendingExpiry } from '../../cluster/state/kubeconfig.ts'
+import { impendingExpiry, parseKubeconfig } from '../../cluster/state/kubeconfig.ts'
 import { names } from '../../cluster/state/names.ts'
 import type { ClusterNode } from '../../cluster/state/nodes.ts'
 import type { Context } from '../../context/context.ts'
@@ -7,10 +7,18 @@ import { readKubeconfig } from '../../context/progress.ts'
 import { answersOf } from '../../nodes/node-failure.ts'
 import { publishKubeconfig } from '../../nodes/scripts.ts'
 
-/** Stores the server's kubeconfig if none is stored, or if that one ends soon: RKE2 renews only its own copy. */
+/** Stores the server's kubeconfig if none is stored, or if the stored one is invalid or ends soon. RKE2 renews only its own copy. */
 export async function ensureKubeconfig(context: Context, server: ClusterNode): Promise<void> {
   const stored = await readKubeconfig(context)
-  if (!stored || impendingExpiry(stored, context.clock.now())) await storeKubeconfig(context, server)
+  if (!stored || needsReplacing(stored, context.clock.now())) await storeKubeconfig(context, server)
+}
+
+function needsReplacing(stored: string, now: number): boolean {
+  try {
+    return impendingExpiry(parseKubeconfig(stored), now) !== undefined
+  } catch {
+    return true
+  }
 }
 
 /** Stores the kubeconfig with the address of the load balancer or, without one, of this server. */

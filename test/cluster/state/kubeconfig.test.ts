@@ -1,45 +1,58 @@
 import { expect, test } from '@jest/globals'
-import { parse } from 'yaml'
-import { apiAddress, localKubeconfig } from '../../../src/cluster/state/kubeconfig.ts'
+import { parse, stringify } from 'yaml'
+import { formatKubeconfig, parseKubeconfig } from '../../../src/cluster/state/kubeconfig.ts'
+import { pemOf, storedKubeconfig } from './stored-kubeconfig.ts'
 
-const base64 = (text: string) => Buffer.from(text).toString('base64')
+const server = 'https://demo.elb.eu-west-1.amazonaws.com:6443'
+const stored = storedKubeconfig({ server })
 
-/** As RKE2 writes it. */
-const written = (name: string) => `apiVersion: v1
-clusters:
-- cluster:
-    certificate-authority-data: ${base64(`ca of ${name}`)}
-    server: https://${name}.elb.eu-west-1.amazonaws.com:6443
-  name: default
-contexts:
-- context:
-    cluster: default
-    user: default
-  name: default
-current-context: default
-kind: Config
-users:
-- name: default
-  user:
-    client-certificate-data: ${base64(`certificate of ${name}`)}
-    client-key-data: ${base64(`key of ${name}`)}
-`
+function changed(cluster: object, user: object = {}) {
+  const config = parse(stored)
+  Object.assign(config.clusters[0].cluster, cluster)
+  Object.assign(config.users[0].user, user)
+  return stringify(config)
+}
 
-test('reads the server and the credentials', () => {
-  expect(apiAddress(written('one'))).toEqual({
-    server: 'https://one.elb.eu-west-1.amazonaws.com:6443',
-    ca: 'ca of one',
-    cert: 'certificate of one',
-    key: 'key of one',
-  })
-  expect(() => apiAddress('clusters: []')).toThrow()
+test('the kubeconfig of RKE2 is built again as it was', () => {
+  expect(parse(formatKubeconfig(parseKubeconfig(stored)))).toEqual(parse(stored))
 })
 
+test('fields that run programs, read files or redirect connections are dropped', () => {
+  const text = changed(
+    { 'proxy-url': 'http://proxy.test', 'insecure-skip-tls-verify': true, 'certificate-authority': '/a' },
+    { exec: { command: 'touch' }, 'auth-provider': { name: 'oidc' }, tokenFile: '/a', 'client-key': '/a' },
+  )
+  expect(parse(formatKubeconfig(parseKubeconfig(text)))).toEqual(parse(stored))
+})
+
+test('a chain of certificates is kept, without text around it', () => {
+  const [leaf, authority] = [pemOf('CERTIFICATE', 'leaf'), pemOf('CERTIFICATE', 'authority')]
+  expect(parseKubeconfig(storedKubeconfig({ cert: `text\n${leaf}text\n${authority}` })).cert).toBe(
+    leaf + authority,
+  )
+})
+
+test.each([
+  ['invalid server', changed({ server: 'http://demo.test:6443' })],
+  ['invalid server', changed({ server: 'https://demo.test:443' })],
+  ['invalid server', changed({ server: 'https://user@demo.test:6443' })],
+  ['invalid server', changed({ server: 'https://demo.test:6443/path' })],
+  ['invalid server', changed({ server: 'https://demo.test:6443\n' })],
+  ['invalid server', changed({ server: 'https://1.2.3.999:6443' })],
+  ['invalid certificate-authority-data', changed({ 'certificate-authority-data': btoa('text') })],
+  ['invalid client-key-data', changed({}, { 'client-key-data': btoa(pemOf('CERTIFICATE', 'a')) })],
+  ['invalid client-certificate-data', changed({}, { 'client-certificate-data': undefined })],
+  ['invalid users', `${stored}- name: second\n`],
+  ['it is not a kubeconfig', `${stored}    client-key-data: [secret`],
+])('a kubeconfig is refused, without quoting it: %s (%#)', (message, text) => {
+  expect(() => parseKubeconfig(text)).toThrow(new Error(message))
+})
+
+const at = (port: number) => ({ ...parseKubeconfig(stored), server: `https://127.0.0.1:${port}` })
+
 test('each cluster of a job has its own context, and the latest is the current one', () => {
-  const one = localKubeconfig(written('one'), { name: 'one', server: 'https://127.0.0.1:1' })
-  const both = localKubeconfig(written('two'), { name: 'two', server: 'https://127.0.0.1:2', others: one })
-  expect(apiAddress(both)).toMatchObject({ server: 'https://127.0.0.1:2', key: 'key of two' })
-  expect(parse(both)).toMatchObject({
+  const others = formatKubeconfig(at(1), { name: 'one' })
+  expect(parse(formatKubeconfig(at(2), { name: 'two', others }))).toMatchObject({
     'current-context': 'two',
     clusters: [{ name: 'two' }, { name: 'one', cluster: { server: 'https://127.0.0.1:1' } }],
     contexts: [
@@ -50,13 +63,8 @@ test('each cluster of a job has its own context, and the latest is the current o
 })
 
 test('the context of an existing cluster is replaced', () => {
-  const before = localKubeconfig(written('one'), { name: 'one', server: 'https://127.0.0.1:1' })
-  const after = localKubeconfig(written('one'), {
-    name: 'one',
-    server: 'https://127.0.0.1:3',
-    others: before,
-  })
-  expect((parse(after) as { clusters: object[] }).clusters).toEqual([
+  const others = formatKubeconfig(at(1), { name: 'one' })
+  expect(parse(formatKubeconfig(at(3), { name: 'one', others })).clusters).toEqual([
     expect.objectContaining({ cluster: expect.objectContaining({ server: 'https://127.0.0.1:3' }) }),
   ])
 })

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto'
 import { GetParameterCommand, PutParameterCommand } from '@aws-sdk/client-ssm'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { apiAddress } from '../../../src/cluster/state/kubeconfig.ts'
+import { parseKubeconfig } from '../../../src/cluster/state/kubeconfig.ts'
 import { type Cloud, startCloud } from '../cloud.ts'
 import { machines, onNode, ssm } from '../run-command.ts'
 
@@ -57,7 +57,7 @@ test('a cluster is listed, grows, shrinks, and renews its certificates node afte
   expect(await act('upgrade', { restart: 'true' })).toMatch(
     /running checks: [^\n]*conformance.*day-two-agent-1: restarting.*valid for at least 364 days/s,
   )
-  const { validTo } = new X509Certificate(apiAddress(await storedKubeconfig()).cert)
+  const { validTo } = new X509Certificate(parseKubeconfig(await storedKubeconfig()).cert)
   expect((Date.parse(validTo) - Date.now()) / 86_400_000).toBeCloseTo(365, 0)
   await act('teardown')
 }, 300_000)

@@ -4,16 +4,13 @@ import { ensureSecret } from '../../../src/aws/parameters.ts'
 import { names } from '../../../src/cluster/state/names.ts'
 import { ensureKubeconfig } from '../../../src/phases/nodes/store-kubeconfig.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
+import { storedKubeconfig } from '../../cluster/state/stored-kubeconfig.ts'
 import { recordedCluster } from '../recorded-cluster.ts'
 
 function kubeconfigFor(days: number) {
   const request = `req -x509 -newkey ed25519 -nodes -keyout /dev/null -subj /CN=system:admin -days ${days}`
-  const certificate = execFileSync('openssl', request.split(' '), { stdio: 'pipe' }).toString('base64')
-  return JSON.stringify({
-    clusters: [{ name: 'default', cluster: { server: '', 'certificate-authority-data': '' } }],
-    users: [{ name: 'default', user: { 'client-certificate-data': certificate, 'client-key-data': '' } }],
-    contexts: [],
-  })
+  const certificate = execFileSync('openssl', request.split(' '), { stdio: 'pipe' }).toString()
+  return storedKubeconfig({ cert: certificate })
 }
 
 test.each([

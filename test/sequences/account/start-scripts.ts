@@ -1,5 +1,6 @@
 import { gzipSync } from 'node:zlib'
-import { parse, stringify } from 'yaml'
+import { parse } from 'yaml'
+import { storedKubeconfig } from '../../cluster/state/stored-kubeconfig.ts'
 import { createDatastore, datastoreOf, isHealthy, readyNodesOf } from './kubernetes.ts'
 import { hasBadFlag, nodeName, startRke2 } from './machine.ts'
 import { writeTimer } from './power.ts'
@@ -27,15 +28,6 @@ const join = (unit: 'server' | 'agent') => (on: OnMachine) => {
   startRke2(on.machine)
   return { started: true }
 }
-
-const base64 = (text: string) => Buffer.from(text).toString('base64')
-
-const kubeconfigOf = (server: string | undefined, ca: string) =>
-  stringify({
-    clusters: [{ name: 'default', cluster: { server, 'certificate-authority-data': base64(ca) } }],
-    users: [{ name: 'default', user: { 'client-certificate-data': base64(ca), 'client-key-data': 'a2V5' } }],
-    contexts: [{ name: 'default' }],
-  })
 
 export const ciliumValuesOf = (manifest: string): string => parse(manifest)?.spec?.valuesContent ?? ''
 
@@ -111,7 +103,7 @@ export const startScripts: Scripts = {
     if (!datastore) throw scriptFailure('/etc/rancher/rke2/rke2.yaml: No such file or directory')
     const published = `${ENDPOINT} ${datastore.ca} ${PARAMETER}`
     const fresh = machine.disk.published !== published
-    if (fresh) writeParameter(PARAMETER, kubeconfigOf(ENDPOINT, datastore.ca), TAGS)
+    if (fresh) writeParameter(PARAMETER, storedKubeconfig({ server: ENDPOINT, owner: datastore.ca }), TAGS)
     machine.disk.published = published
     return { fresh }
   },

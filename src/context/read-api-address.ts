@@ -1,0 +1,30 @@
+import { type ApiAddress, parseKubeconfig, toBase64 } from '../cluster/state/kubeconfig.ts'
+import { names } from '../cluster/state/names.ts'
+import { messageOf, UserError } from '../kit/errors.ts'
+import type { Log } from '../kit/log.ts'
+import { step } from '../kit/next-step.ts'
+import { readKubeconfig } from './progress.ts'
+
+/**
+ * The validated values of the stored kubeconfig, with the key masked; undefined while the cluster has none.
+ * @throws UserError if the parameter holds something else
+ */
+export async function readApiAddress(
+  reach: Parameters<typeof readKubeconfig>[0],
+  log: Pick<Log, 'secret'>,
+): Promise<ApiAddress | undefined> {
+  const text = await readKubeconfig(reach)
+  if (!text) return undefined
+  try {
+    const api = parseKubeconfig(text)
+    log.secret(toBase64(api.key))
+    return api
+  } catch (error) {
+    throw new UserError(
+      `the kubeconfig in ${names.kubeconfig(reach.spec.clusterName)} is refused: ${messageOf(error)}`,
+      {
+        hint: `RKE2 did not write this. Find out who changed the parameter (aws ssm get-parameter-history). To store the kubeconfig of a server again, run ${step('cluster')}.`,
+      },
+    )
+  }
+}
