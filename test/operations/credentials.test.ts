@@ -1,4 +1,5 @@
 import { afterEach, expect, test } from '@jest/globals'
+import { renewNow } from '../../src/aws/account.ts'
 import { readRecord } from '../../src/job/job-record.ts'
 import { operate } from '../../src/job/operate.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
@@ -39,10 +40,13 @@ async function operateInJob(operation) {
 test('the role is recorded for the post step also without a teardown', async () => {
   const record = await operateInJob({ isShort: () => true })
   expect(record).toMatchObject({ teardown: 'never', role: { roleArn: 'arn:aws:iam::123456789012:role/ci' } })
+  await renewNow()
   expect(job.requests.join()).not.toContain('/token')
 }, 60_000)
 
-test('an operation renews its credentials unless it says that it is short', async () => {
+test('an operation can renew its credentials unless it says that it is short', async () => {
   await operateInJob({})
+  expect(job.requests.join()).not.toContain('/token')
+  await expect(renewNow()).rejects.toThrow('status 500')
   expect(job.requests.join()).toContain('/token')
 }, 60_000)

@@ -33,6 +33,8 @@ type Next = (call: { input: unknown }) => Promise<unknown>
 
 const validateRequest = (next: Next, { clientName = '', commandName = '' }) => {
   return async (call: { input: unknown }) => {
+    // The SDK makes these requests by itself, to get credentials.
+    if (clientName === 'SSOClient') return next(call)
     const { inputFaults } = await validation()
     const operation = commandName.replace(/Command$/, '')
     const service = SERVICES[clientName]
