@@ -51,11 +51,13 @@ export const environmentOf = (ready: Ready): Record<string, string> => ({
   AWS_SECRET_ACCESS_KEY: ready.secretAccessKey,
 })
 
-/** Options as flags of `index.js start`: `{ 'ssm-agent': '/opt' }` is `--ssm-agent /opt`. Undefined options are left out. */
-export const startFlags = (options: Readonly<Record<string, string | number | undefined>>): string[] =>
-  Object.entries(options).flatMap(([name, value]) =>
-    value === undefined ? [] : [`--${name}`, String(value)],
-  )
+/** Options as flags of `index.js start`: `{ 'ssm-agent': '/opt' }` is `--ssm-agent /opt`. Undefined and false options are left out. */
+export const startFlags = (
+  options: Readonly<Record<string, string | number | boolean | undefined>>,
+): string[] =>
+  Object.entries(options)
+    .filter(([, value]) => value !== undefined && value !== false)
+    .flatMap(([name, value]) => (value === true ? [`--${name}`] : [`--${name}`, String(value)]))
 
 async function askSite(endpoint: string, request: object): Promise<unknown> {
   const answer = await fetch(`${endpoint}/_local-cloud/site`, {

@@ -11,7 +11,7 @@ export const HELP = `The local cloud: AWS's APIs on loopback, with real sandboxe
                       [--control-plane auto|light|upstream] [--kubernetes DIR] [--iam-policy FILE]
                       [--rke2 [VERSION|CHANNEL|DIR|URL] [--channel-url URL] [--artifact-url URL]] [--stop-with-stdin]
                       [--fault NAME] [--faults FILE] [--fault-seed N] [--throttling off|aws] [--topology cloud|datacenter|edge]
-                      [--account established|new] [--rke2-version VERSION]
+                      [--account established|new] [--rke2-version VERSION] [--internet]
       Starts the cloud and prints one line of JSON when it is ready. SIGINT or SIGTERM stops it and deletes everything.
       --port             loopback port of the APIs, default: any free port
       --speed            waits are this many times shorter than on AWS, default 20
@@ -25,7 +25,10 @@ export const HELP = `The local cloud: AWS's APIs on loopback, with real sandboxe
       --channel-url      release channels for --rke2, default: RKE2's own
       --artifact-url     mirror from which --rke2 downloads <version>/<file>, default: RKE2's own releases
       --artifacts        like --rke2, but only for a directory or a URL
-      --servers, --agents  size of the genuine cluster, to check the memory and disk it needs; default 3 and 0
+      --servers, --agents  size of the genuine cluster, to check the memory and disk it needs, and to share the free disk
+                         space among its machines; default: a check for 3 and 0, and disks of 20 GiB
+      --internet         machines and pods reach the internet, and resolve its names, through this host. Needs root
+      --kubectl          with a genuine RKE2, download kubectl if none is on PATH
       --real-cluster     what the stand-in's errors name as the way to a genuine RKE2; default: to start the local cloud with --rke2
       --ssm-agent        directory with the genuine SSM agent's programs, to run it in every machine instead of the stand-in
       --stop-with-stdin  stop at the end of standard input
@@ -63,8 +66,10 @@ const Flags = z.object({
   'real-cluster': z.string().optional(),
   'channel-url': z.url('must be a URL').optional(),
   'artifact-url': z.url('must be a URL').optional(),
-  servers: z.coerce.number().int().min(0).default(3),
+  servers: z.coerce.number().int().min(0).optional(),
   agents: z.coerce.number().int().min(0).default(0),
+  internet: z.boolean().default(false),
+  kubectl: z.boolean().default(false),
   'ssm-agent': z.string().optional(),
   'stop-with-stdin': z.boolean().default(false),
   'control-plane': controlPlaneChoice.default('auto'),
@@ -120,6 +125,8 @@ export function readFlags(args: string[]): Flags {
         fault: { type: 'string', multiple: true },
         'stop-with-stdin': { type: 'boolean' },
         kubelet: { type: 'boolean' },
+        internet: { type: 'boolean' },
+        kubectl: { type: 'boolean' },
       },
     })
     return Flags.parse(values)

@@ -18,6 +18,8 @@ export interface HostApi {
   state: string
   /** Releases in the mirror, newest first. */
   releases: Releases
+  /** Adds a version or channel to the mirror, and returns the exact version. Undefined with the stand-in's releases. */
+  addRelease?: ((requested: string) => Promise<string>) | undefined
   /** AWS's APIs. */
   aws: (request: IncomingMessage, response: ServerResponse) => Promise<void>
 }
@@ -33,9 +35,9 @@ const siteRequest = z.strictObject({
 const endpoints = z.array(z.object({ addresses: z.array(z.string()), port: z.int(), endpoint: z.string() }))
 /**
  * Everything that the host can reach besides AWS's APIs: RKE2's release channels, and under `/_local-cloud/` the local cloud's own routes: `balancers`,
- * `machines`, `site`, `resources`, `calls`, and `faults` (POST `{ "name": "throttle:RunInstances", "count": 2 }` injects, DELETE removes all).
+ * `machines`, `releases`, `site`, `resources`, `calls`, and `faults` (POST `{ "name": "throttle:RunInstances", "count": 2 }` injects, DELETE removes all).
  */
-export function createHostApi({ world, cloud, state, aws, releases }: HostApi) {
+export function createHostApi({ world, cloud, state, aws, releases, addRelease }: HostApi) {
   const balancers = async () => {
     const known = endpoints.parse(
       JSON.parse(await readFile(join(state, ENDPOINTS_FILE), 'utf8').catch(() => '[]')),
@@ -61,6 +63,11 @@ export function createHostApi({ world, cloud, state, aws, releases }: HostApi) {
       await cloud.hypervisor.destroy(spec.instanceId)
       await cloud.hypervisor.create(spec)
       return { hostname: spec.hostname, address: spec.privateIp }
+    },
+    'POST /_local-cloud/releases': async (request) => {
+      const { version } = z.strictObject({ version: z.string() }).parse(await json(request))
+      if (!addRelease) throw new Error('this local cloud was started without --rke2')
+      return { version: await addRelease(version) }
     },
     'GET /_local-cloud/faults': () => world.faults.pending(),
     'POST /_local-cloud/faults': async (request) => {

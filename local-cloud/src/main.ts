@@ -5,16 +5,19 @@ import { surviveLostOutput } from '../../src/kit/lost-output.ts'
 import type { FaultSettings } from './fault-options.ts'
 import { type Flags, HELP, readFlags } from './flags.ts'
 import { assertLinux } from './launcher/assert-linux.ts'
-import { checkDisk } from './launcher/check-disk.ts'
+import { checkDisk, planDisks } from './launcher/check-disk.ts'
 import { checkMemory } from './launcher/check-memory.ts'
 import { releaseHostResources } from './launcher/host-resources.ts'
 import { type Artifacts, isGenuine, openArtifacts } from './launcher/releases/open-artifacts.ts'
 import { start } from './launcher/start.ts'
 import { defaultBase, removeLeftovers } from './launcher/state-directory.ts'
+import { releaseUplink } from './launcher/uplink.ts'
 import { releasesFrom } from './releases.ts'
 import { ensureTools } from './tools/ensure-tools.ts'
 import { buildBinaries } from './tools/kubernetes/build-binaries.ts'
 import { ensureControlPlane } from './tools/kubernetes/ensure-control-plane.ts'
+import { ensureKubernetesClients } from './tools/kubernetes-clients.ts'
+import { onPath } from './tools/on-path.ts'
 import { buildTailscale } from './tools/tailnet/build-tailscale.ts'
 
 // A genuine RKE2 includes its own control plane.
@@ -52,7 +55,7 @@ async function startWith(flags: Flags): Promise<void> {
   assertLinux()
   const { port, speed, region, state: base, 'stop-with-stdin': stopWithStdin } = flags
   const faults = await readFaults(flags)
-  const artifacts = await readArtifacts(flags)
+  const artifacts = await openRelease(flags)
   const ssmAgent = await genuineAgent(flags['ssm-agent'])
   const userPolicy = await iamPolicy(flags['iam-policy'])
   const choice = { choice: flags['control-plane'], named: flags.kubernetes }
@@ -62,7 +65,8 @@ async function startWith(flags: Flags): Promise<void> {
   const setup = genuine
     ? GENUINE_CONTROL_PLANE
     : await ensureControlPlane({ ...choice, releases: releasesFrom(flags['rke2-version']) }, log)
-  const tools = ensureTools(log, flags.topology)
+  const hasStandIn = !artifacts?.releases.every(({ rke2 }) => rke2 === 'genuine')
+  const tools = ensureTools(log, flags.topology, { hasStandIn })
   await start({
     program,
     base,
@@ -71,6 +75,12 @@ async function startWith(flags: Flags): Promise<void> {
     region,
     stopWithStdin,
     artifacts,
+    fetchRelease: await releaseFetcher(flags, artifacts),
+    hasUplink: flags.internet,
+    diskBytes: genuine ? await planMachines(flags, artifacts) : undefined,
+    kubectl:
+      tools.kubectl ||
+      (onPath('kubectl') ?? (flags.kubectl ? ensureKubernetesClients(log).kubectl : 'kubectl')),
     ssmAgent,
     tools,
     setup,
@@ -87,22 +97,41 @@ async function buildKubernetes({ version, kubelet }: Flags): Promise<void> {
 }
 
 function clean({ state }: Flags): void {
+  releaseUplink()
   releaseHostResources()
   for (const directory of removeLeftovers(state ?? defaultBase(process.env))) print(`removed ${directory}`)
 }
 
-/** Opens the user's own release and checks that this machine has the memory and disk for its cluster. */
-async function readArtifacts(flags: Flags): Promise<Artifacts | undefined> {
-  const artifacts = await openRelease(flags)
-  if (!artifacts || !isGenuine(artifacts)) return artifacts
-  checkMemory(flags)
-  await checkDisk(flags, artifacts)
-  return artifacts
+/**
+ * Checks that this machine has the memory and disk for a genuine cluster.
+ * @returns the size of each disk in bytes, if the size of the cluster is known
+ */
+async function planMachines({ servers, agents }: Flags, artifacts: Artifacts): Promise<number | undefined> {
+  const nodes = { servers: servers ?? 3, agents }
+  checkMemory(nodes)
+  if (servers !== undefined) return planDisks(nodes, artifacts)
+  await checkDisk(nodes, artifacts)
+  return undefined
+}
+
+const sourcesOf = (flags: Pick<Flags, 'channel-url' | 'artifact-url'>) => ({
+  channelUrl: flags['channel-url'],
+  artifactUrl: flags['artifact-url'],
+})
+
+/** Downloads further releases from where the first one came; undefined if that is a directory or the URL of one release. */
+async function releaseFetcher(flags: Flags, artifacts: Artifacts | undefined) {
+  const [first] = artifacts?.releases ?? []
+  if (flags.rke2 === undefined || !first) return undefined
+  const { chooseVersion, isLocation } = await import('./launcher/releases/choose-release.ts')
+  if (isLocation(flags.rke2)) return undefined
+  return (requested: string) =>
+    requested === flags.rke2 ? Promise.resolve(first) : chooseVersion(requested, sourcesOf(flags), log)
 }
 
 /** The module that resolves versions is loaded on demand. */
 async function openRelease({ rke2, artifacts, ...flags }: Flags): Promise<Artifacts | undefined> {
-  const sources = { channelUrl: flags['channel-url'], artifactUrl: flags['artifact-url'] }
+  const sources = sourcesOf(flags)
   if (rke2 !== undefined && artifacts !== undefined)
     throw new UserError('--rke2 and --artifacts can’t be combined', { hint: 'Remove one of them.' })
   if (rke2 === undefined && (sources.channelUrl ?? sources.artifactUrl))

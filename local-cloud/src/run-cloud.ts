@@ -8,13 +8,14 @@ import { describeError } from '../../src/kit/errors.ts'
 import { faultSettings } from './fault-options.ts'
 import { createHostApi } from './host-api.ts'
 import { type CloudEvent, PULLS } from './launcher/cloud-event.ts'
+import { askLauncher } from './launcher/host-services.ts'
 import { hostArchitecture } from './launcher/releases/architecture.ts'
 import { hostResourcesSchema } from './machines/cgroups.ts'
 import { createHypervisor } from './machines/create-hypervisor.ts'
 import { bucketName, createMirror, MIRROR_NAME } from './machines/mirror.ts'
 import { requestListener } from './machines/request-listener.ts'
-import { RELEASES } from './releases.ts'
-import { standInReleases, userMirror, userReleases } from './serve-releases.ts'
+import { RELEASES, type Releases } from './releases.ts'
+import { addRelease, standInReleases, userMirror, userReleases } from './serve-releases.ts'
 import { authorityOf } from './services/authority.ts'
 import { createServices } from './services/create-services.ts'
 import { serveS3 } from './services/s3/serve-s3.ts'
@@ -45,6 +46,8 @@ const Settings = z.object({
   faults: faultSettings,
   userPolicy: policySchema.optional(),
   isNewAccount: z.boolean(),
+  hasUplink: z.boolean(),
+  diskBytes: z.int().optional(),
   realCluster: z.string().optional(),
   mirror: userMirror.optional(),
   hostResources: hostResourcesSchema.optional(),
@@ -71,7 +74,10 @@ export async function runCloud(program: string, settings: string): Promise<void>
     overlayOptions: userNamespace ? ',userxattr' : '',
     hostResources,
     genuineCilium,
+    hasUplink: given.hasUplink,
+    diskBytes: given.diskBytes,
   }
+  const launcher = join(state, PULLS)
   const report = (error: unknown) => console.error(describeError(error))
   const cloud = await createHypervisor({
     store,
@@ -79,6 +85,9 @@ export async function runCloud(program: string, settings: string): Promise<void>
     controlPlane,
     realCluster: given.realCluster,
     report,
+    forwardDns: given.hasUplink
+      ? (transport, query) => askLauncher(launcher, `/dns/${transport}`, query)
+      : undefined,
     balancerDirectory: join(state, 'balancers'),
     programs: {
       node: process.execPath,
@@ -105,7 +114,10 @@ export async function runCloud(program: string, settings: string): Promise<void>
   const authority = authorityOf(world)
   const gateway = createSessionGateway({ handlers, authority, region, channels })
   const aws = serveS3(world, gateway.before(createWire(handlers, { region, authority })))
-  const releases = own?.versions ?? RELEASES
+  // Channels keep pointing to the releases of the start.
+  const releases: Releases = own ? [...own.versions] : RELEASES
+  const add =
+    own && ((version: string) => addRelease(own, version, askLauncher.bind(undefined, launcher, '/releases')))
   const releaseOptions = { directory: join(store.path, 'artifacts'), arch: hostArchitecture(), bundled }
   const mirror = createMirror(own ? userReleases(own, releaseOptions) : standInReleases(releaseOptions))
   const mirrorNames = [MIRROR_NAME, bucketName(region)]
@@ -114,11 +126,11 @@ export async function runCloud(program: string, settings: string): Promise<void>
       mirrorNames.includes(request.headers.host ?? '') ? mirror(request, response) : aws(request, response),
     gateway.upgrade,
     // Only machines that run containers pull images.
-    hostResources && join(state, PULLS),
+    hostResources && launcher,
   )
   const socket = join(state, 'api.sock')
   const hostServer = createServer(
-    requestListener(createHostApi({ world, cloud, state, aws, releases }), report),
+    requestListener(createHostApi({ world, cloud, state, aws, releases, addRelease: add }), report),
   )
   hostServer.on('upgrade', gateway.upgrade).on('connect', tunnelToMachine(cloud.names)).listen(socket)
   await once(hostServer, 'listening')

@@ -1,10 +1,11 @@
 import { mkdir, symlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as z from 'zod'
+import { UserError } from '../../src/kit/errors.ts'
 import type { Architecture } from './launcher/releases/architecture.ts'
 import type { MirrorOptions } from './machines/mirror.ts'
 import { createQueue } from './machines/queue.ts'
-import { RELEASES } from './releases.ts'
+import { RELEASES, releaseOf } from './releases.ts'
 import { assembleRelease } from './rke2/artifacts/assemble-release.ts'
 import { buildArtifacts } from './rke2/artifacts.ts'
 
@@ -14,6 +15,8 @@ export const userMirror = z.object({
   versions: z.tuple([z.string()], z.string()),
   /** Versions that are served with images of our own Cilium. */
   withOurCilium: z.array(z.string()),
+  /** Whether the launcher can download more releases into the directory. */
+  canFetch: z.boolean(),
 })
 type UserMirror = z.output<typeof userMirror>
 
@@ -58,6 +61,32 @@ export function userReleases(own: UserMirror, { directory, arch, bundled }: Rele
     return true
   }
   return { directory, provide }
+}
+
+const fetchedRelease = z.object({ version: z.string(), withOurCilium: z.boolean() })
+
+/**
+ * Adds a release to the user's mirror, unless it is there.
+ * @param requested a version or a channel
+ * @param fetch asks the launcher to download it
+ * @returns its exact version
+ * @throws UserError when the release can't be had
+ */
+export async function addRelease(
+  own: UserMirror,
+  requested: string,
+  fetch: (requested: string) => Promise<Buffer>,
+): Promise<string> {
+  if (own.versions.includes(requested)) return requested
+  if (!own.canFetch) {
+    const found = releaseOf(requested, own.versions)
+    if (found) return found
+    throw new UserError(`RKE2 ${requested} is not in ${own.directory}, which has ${own.versions.join(', ')}`)
+  }
+  const { version, withOurCilium } = fetchedRelease.parse(JSON.parse(String(await fetch(requested))))
+  if (!own.versions.includes(version)) own.versions.push(version)
+  if (withOurCilium) own.withOurCilium.push(version)
+  return version
 }
 
 /** Runs `work` once per key. Concurrent calls wait for the first. */

@@ -9,7 +9,8 @@ import type { Artifacts } from './releases/open-artifacts.ts'
 const DISKS = '/var/tmp'
 
 /**
- * Checks that the disks of a genuine cluster fit. Each machine stores the release's archives and imports at least as much again from them.
+ * Where the size of a genuine cluster is only assumed, refuses what can't fit at all: each machine stores the release's archives and imports at
+ * least as much again from them.
  * @param directory where the disk images are created
  * @throws UserError with the space needed and the space free
  */
@@ -26,6 +27,37 @@ export async function checkDisk(
     bytes: nodes * 2 * Math.min(...sizes),
     hint: 'Use fewer nodes, or free some disk space.',
   })
+}
+
+/** A machine holds a release's archives, the layers that containerd imports from them, and those layers unpacked. */
+const RELEASES_PER_DISK = 5
+/** For the user's images and logs, and the 5 % at which RKE2's kubelet evicts pods. */
+const WORKLOAD_BYTES = 1e9
+/** What stays free for the host: its own steps, the local cloud's S3, a second release. */
+const HOST_BYTES = 2e9
+/** The default of `volume-size`. */
+const LARGEST_BYTES = 30 * 1024 ** 3
+const MIB = 1024 ** 2
+
+/**
+ * Shares the free space among the machines of a genuine cluster, so that a kubelet sees only space that exists.
+ * @returns the size of each disk, in bytes
+ * @throws UserError with the space needed and the space free
+ */
+export async function planDisks(
+  { servers, agents }: Nodes,
+  { releases }: Artifacts,
+  directory: string = DISKS,
+): Promise<number> {
+  const sizes = await Promise.all(releases.map((release) => bytesOf(release.directory)))
+  const nodes = Math.max(servers + agents, 1)
+  const free = checkDiskSpace({
+    what: `a genuine RKE2 on ${pluralize(nodes, 'machine')}`,
+    directory,
+    bytes: nodes * (RELEASES_PER_DISK * Math.min(...sizes) + WORKLOAD_BYTES) + HOST_BYTES,
+    hint: 'Use fewer nodes, or free some disk space. On GitHub’s runners: sudo rm -rf /usr/local/lib/android /usr/share/dotnet',
+  })
+  return Math.min(LARGEST_BYTES, Math.floor((free - HOST_BYTES) / nodes / MIB) * MIB)
 }
 
 async function bytesOf(directory: string): Promise<number> {

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 
-/** Socket in the state directory on which the launcher serves image pulls. */
+/** Socket in the state directory on which the launcher serves image pulls and host-services.ts. */
 export const PULLS = 'pulls.sock'
 
 /** Events that the cloud process sends to the launcher: one JSON object per line on standard output. */

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { UserError } from '../../../src/kit/errors.ts'
 import { planCgroups } from '../machines/cgroup-plan.ts'
 import type { HostResources } from '../machines/cgroups.ts'
+import { searchPath } from '../tools/on-path.ts'
 import type { NamespaceAccess } from './namespace-access.ts'
 import hostResourcesScript from './scripts/host-resources.sh'
 
@@ -49,17 +50,17 @@ export function withHostResources(
 
 /** Restores the host after a cloud was killed together with its cleanup process. Does nothing when there is nothing to restore. */
 export function releaseHostResources(): void {
-  if (!existsSync(RECORD)) return
+  if (existsSync(RECORD)) sweepAsRoot(hostResourcesScript)
+}
+
+/** Runs the verb `sweep` of a script. @param script its text */
+export function sweepAsRoot(script: string): void {
   const asRoot = process.getuid?.() === 0 ? [] : ['sudo', '-n']
-  const [program = 'bash', ...args] = [
-    ...asRoot,
-    'bash',
-    '-c',
-    hostResourcesScript,
-    'host-resources.sh',
-    'sweep',
-  ]
-  spawnSync(program, args, { stdio: ['ignore', 'ignore', 'inherit'] })
+  const [program = 'bash', ...args] = [...asRoot, 'bash', '-c', script, 'bash', 'sweep']
+  spawnSync(program, args, {
+    stdio: ['ignore', 'ignore', 'inherit'],
+    env: { ...process.env, PATH: searchPath() },
+  })
 }
 
 /**

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { createServer, request as requestHttp } from 'node:http'
+import { createServer, type RequestListener, request as requestHttp } from 'node:http'
 import { request as requestHttps } from 'node:https'
 import { connect, type Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
@@ -13,11 +13,16 @@ const CONNECT_MS = 15_000
 export type Dial = (host: string, port: number) => Promise<Duplex>
 
 /**
- * The proxy for image pulls, the only egress that machines have. It listens on a Unix socket, which works across network namespaces, and supports
+ * The proxy for image pulls, which also works without an uplink. It listens on a Unix socket, which works across network namespaces, and supports
  * only CONNECT, so the registry's TLS passes through unread.
+ * @param listener serves other requests, which only the cloud itself can send
  */
-export async function serveImagePulls(socketPath: string, dial: Dial = dialRegistry): Promise<void> {
-  const server = createServer((_, response) => response.writeHead(405).end())
+export async function serveImagePulls(
+  socketPath: string,
+  dial: Dial = dialRegistry,
+  listener?: RequestListener,
+): Promise<void> {
+  const server = createServer(listener)
   server.on('connect', async ({ url = '' }, client: Duplex, head) => {
     client.on('error', () => client.destroy())
     try {

@@ -10,14 +10,17 @@ import type { ControlPlaneSetup } from '../tools/kubernetes/ensure-control-plane
 import { searchPath } from '../tools/on-path.ts'
 import { createBalancerRelays } from './balancer-relays.ts'
 import { type CloudEvent, cloudEvent, PULLS } from './cloud-event.ts'
+import { forwardDns } from './forward-dns.ts'
 import { planHostResources, releaseHostResources, withHostResources } from './host-resources.ts'
-import { serveImagePulls } from './image-pulls.ts'
+import { type HostServices, serveHostServices } from './host-services.ts'
+import { dialRegistry, serveImagePulls } from './image-pulls.ts'
 import { chooseNamespaceAccess } from './namespace-access.ts'
 import { openRelay } from './relay.ts'
-import { needsOwnCilium } from './releases/inspect-release.ts'
+import { needsOwnCilium, type Release } from './releases/inspect-release.ts'
 import { type Artifacts, describeParts, isGenuine } from './releases/open-artifacts.ts'
 import initScript from './scripts/cloud-init.sh'
 import { defaultBase, makeStateDirectory, removeLeftovers } from './state-directory.ts'
+import { releaseUplink, withUplink } from './uplink.ts'
 
 export interface StartOptions {
   /** Path of the bundle that contains this program. */
@@ -32,6 +35,13 @@ export interface StartOptions {
   setup: ControlPlaneSetup
   /** The user's own mirror of RKE2. Without one, the stand-in is built on first request. */
   artifacts: Artifacts | undefined
+  /** Downloads another release into that mirror; undefined if it is a fixed one. */
+  fetchRelease: ((requested: string) => Promise<Release>) | undefined
+  /** Whether machines and their pods reach the internet. */
+  hasUplink: boolean
+  diskBytes: number | undefined
+  /** What the ready line names as kubectl. */
+  kubectl: string
   /** Directory of the genuine SSM agent's programs; empty for the stand-in. */
   ssmAgent: string
   faults: FaultSettings
@@ -54,13 +64,14 @@ export async function start(options: StartOptions): Promise<void> {
   const base = options.base ?? defaultBase(process.env)
   for (const directory of removeLeftovers(base))
     console.error(`removed ${directory}, left by a cloud that was killed`)
+  releaseUplink()
   releaseHostResources()
   const access = chooseNamespaceAccess(process.getuid?.() === 0)
   const state = makeStateDirectory(base, ['store', 'balancers'])
   // Clean up, whatever goes wrong from here on.
   process.on('exit', () => rmSync(state, { recursive: true, force: true }))
-  if (options.artifacts && isGenuine(options.artifacts)) await serveImagePulls(join(state, PULLS))
-  const cloud = launch(options, access, state)
+  await serveImagePulls(join(state, PULLS), dialRegistry, serveHostServices(hostServices(options)))
+  const cloud = launch(options, options.hasUplink ? withUplink(access, state) : access, state)
   const ended = new Promise<void>((resolve) => cloud.once('exit', () => resolve()))
   let stopping = false
   const stop = () => {
@@ -77,6 +88,19 @@ export async function start(options: StartOptions): Promise<void> {
   if (!stopping) throw new UserError('the local cloud exited unexpectedly', { hint: 'See its output above.' })
 }
 
+const hostServices = ({ hasUplink, fetchRelease }: StartOptions): HostServices => ({
+  ...(hasUplink && {
+    '/dns/udp': (query) => forwardDns('udp', query),
+    '/dns/tcp': (query) => forwardDns('tcp', query),
+  }),
+  ...(fetchRelease && {
+    '/releases': async (requested) => {
+      const release = await fetchRelease(requested.toString())
+      return JSON.stringify({ version: release.version, withOurCilium: needsOwnCilium(release) })
+    },
+  }),
+})
+
 function launch(
   options: StartOptions,
   access: ReturnType<typeof chooseNamespaceAccess>,
@@ -91,6 +115,7 @@ function launch(
     directory: artifacts.directory,
     versions: artifacts.releases.map(({ version }) => version),
     withOurCilium: artifacts.releases.filter(needsOwnCilium).map(({ version }) => version),
+    canFetch: options.fetchRelease !== undefined,
   }
   const { controlPlane, kubernetes } = setup
   const { userNamespace } = access
@@ -108,6 +133,8 @@ function launch(
     faults,
     userPolicy: options.userPolicy,
     isNewAccount: options.isNewAccount,
+    hasUplink: options.hasUplink,
+    diskBytes: options.diskBytes,
     realCluster: options.realCluster,
   }
   return spawn(
@@ -136,7 +163,7 @@ function follow(
   })
 }
 
-const readyOf = (port: number, { region, artifacts, setup, tools }: StartOptions) => ({
+const readyOf = (port: number, { region, artifacts, setup, kubectl }: StartOptions) => ({
   endpoint: `http://127.0.0.1:${port}`,
   region,
   channelUrl: `http://127.0.0.1:${port}/v1-release/channels`,
@@ -145,6 +172,6 @@ const readyOf = (port: number, { region, artifacts, setup, tools }: StartOptions
   runsWorkloads: artifacts !== undefined && isGenuine(artifacts),
   hasHubble: !artifacts?.releases.some(needsOwnCilium),
   controlPlane: setup.description,
-  kubectl: tools.kubectl,
+  kubectl,
   pid: process.pid,
 })

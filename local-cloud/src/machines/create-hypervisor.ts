@@ -12,7 +12,7 @@ import { bucketName, MIRROR_NAME } from './mirror.ts'
 import { probeHttps } from './probe-https.ts'
 import { createQueue } from './queue.ts'
 import { type RequestHandler, requestListener, type UpgradeHandler } from './request-listener.ts'
-import { type Names, startResolver } from './resolver.ts'
+import { type Forward, type Names, startResolver } from './resolver.ts'
 import { createRouter, probeTcp } from './router.ts'
 import { routedIpOf } from './sandbox.ts'
 import { isOnSite } from './site.ts'
@@ -31,6 +31,8 @@ export interface HypervisorOptions {
   /** Directory for the load balancers' Unix sockets, which the launcher connects to. */
   balancerDirectory: string
   onBalancerSockets: (sockets: BalancerSocket[]) => void
+  /** Resolves the names that the VPC doesn't have. */
+  forwardDns?: Forward | undefined
   /** Called for errors that happen after the response was sent. */
   report: (error: unknown) => void
 }
@@ -171,7 +173,7 @@ export async function createHypervisor(options: HypervisorOptions): Promise<Clou
           }
         },
       })
-      await startResolver(RESOLVER_ADDRESS, namesFor)
+      await startResolver(RESOLVER_ADDRESS, namesFor, options.forwardDns)
       await new Promise<void>((resolve) => metadata.listen(80, METADATA_ADDRESS, resolve))
       for (const address of [API_ADDRESS, S3_ADDRESS, INTERNET_ADDRESS]) {
         const server = createServer(requestListener(handle, report)).on('upgrade', upgrade)

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { lstat, mkdir, readlink, rm, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { prefixOf } from './address-prefix.ts'
 import { writeContainerSettings } from './container-settings.ts'
 import type { MachineSpec } from './hypervisor.ts'
 import { runCommand } from './run-command.ts'
@@ -51,11 +52,12 @@ const CONTAINER_DISK_GIB = 20
 export async function createDisk(
   disk: string,
   spec: MachineSpec,
-  store: Pick<Store, 'path' | 'hostResources'>,
+  store: Pick<Store, 'path' | 'hostResources' | 'hasUplink' | 'diskBytes'>,
 ): Promise<void> {
-  const { hostResources } = store
+  const { hostResources, diskBytes = CONTAINER_DISK_GIB * 1024 ** 3 } = store
   await mkdir(disk, { recursive: true })
-  if (hostResources) await mountImage(disk, join('/var/tmp', `${hostResources.name}.${spec.instanceId}`))
+  if (hostResources)
+    await mountImage(disk, join('/var/tmp', `${hostResources.name}.${spec.instanceId}`), diskBytes)
   else await runCommand({ argv: ['mount', '-t', 'tmpfs', '-o', `size=${DISK_GIB}g,mode=0755`, 'disk', disk] })
   if (spec.imageId !== undefined)
     await runCommand({ argv: ['cp', '--archive', `${savedDisk(store, spec.imageId)}/.`, disk] })
@@ -64,7 +66,7 @@ export async function createDisk(
   for (const directory of [...MACHINE_DIRECTORIES, ...LAYERS, ...USR_LOCAL])
     await mkdir(join(disk, directory), { recursive: true })
   if (spec.imageId === undefined) await linkDirectories(join(disk, 'root'))
-  await writeIdentity(join(disk, 'etc'), spec)
+  await writeIdentity(join(disk, 'etc'), spec, store)
   if (hostResources) await writeContainerSettings(disk, hostResources.cgroups)
   const userData = join(disk, 'root/var/lib/cloud/instance/user-data.txt')
   if (spec.userData !== undefined) await writeFile(userData, spec.userData, { mode: 0o600 })
@@ -101,11 +103,12 @@ export const deleteSavedDisk = (store: Pick<Store, 'path'>, imageId: string): Pr
   rm(savedDisk(store, imageId), { recursive: true, force: true })
 
 /** The image file is deleted once it is mounted, so that its space is freed with the mount, however that ends. */
-async function mountImage(disk: string, image: string): Promise<void> {
-  await runCommand({ argv: ['truncate', `--size=${CONTAINER_DISK_GIB}G`, image] })
+async function mountImage(disk: string, image: string, bytes: number): Promise<void> {
+  await runCommand({ argv: ['truncate', `--size=${bytes}`, image] })
   try {
     await runCommand({ argv: ['mkfs.ext4', '-q', '-O', '^has_journal', '-m', '0', image] })
-    await runCommand({ argv: ['mount', '-o', 'loop', image, disk] })
+    // With discard, the host gets back the space of deleted files.
+    await runCommand({ argv: ['mount', '-o', 'loop,discard', image, disk] })
   } finally {
     await rm(image)
   }
@@ -117,11 +120,18 @@ export async function removeDisk(disk: string): Promise<void> {
 }
 
 /** Writes the files in /etc that identify the machine. */
-async function writeIdentity(etc: string, { hostname, privateIp }: MachineSpec): Promise<void> {
+async function writeIdentity(
+  etc: string,
+  { hostname, privateIp }: MachineSpec,
+  { hasUplink }: Pick<Store, 'hasUplink'>,
+): Promise<void> {
   const files = {
     hostname: `${hostname}\n`,
     hosts: `127.0.0.1 localhost\n${privateIp} ${hostname}\n`,
-    'resolv.conf': 'nameserver 169.254.169.253\noptions timeout:1 attempts:2\n',
+    // RKE2 gives pods 8.8.8.8 in place of a link-local resolver (k3s, isValidNameserver).
+    'resolv.conf': hasUplink
+      ? `nameserver ${prefixOf(privateIp)}.0.2\n`
+      : 'nameserver 169.254.169.253\noptions timeout:1 attempts:2\n',
     'machine-id': `${randomBytes(16).toString('hex')}\n`,
   }
   for (const [name, text] of Object.entries(files)) await writeFile(join(etc, name), text)

@@ -11,6 +11,9 @@ export const METADATA_ADDRESS = '169.254.169.254'
 /** Address ranges of VPCs. */
 const VPC_RANGES = '{ 10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16 }'
 
+/** The router's link to the host, if it has one. The host decides what can be reached there (launcher/scripts/uplink.sh). */
+const TO_UPLINK = 'oifname "uplink"'
+
 const isAddress = (from: string) => !from.includes('/') || from.endsWith('/32')
 const chainOf = (address: string) => `to-${address.replaceAll('.', '-')}`
 const egressChainOf = (address: string) => `from-${address.replaceAll('.', '-')}`
@@ -45,17 +48,21 @@ function linesOf(side: 'saddr' | 'daddr', peers: readonly string[], verdict: str
 }
 
 /** What an address may connect to returns to the calling chain, which then applies the rules of the destination. */
-const egressChain = ({ from, rules }: EgressLimit) =>
+const egressChain = ({ from, rules, internet = [] }: EgressLimit) =>
   chain(egressChainOf(from), [
-    ...[...groupBy(rules, matchOf)].flatMap(([match, alike]) =>
-      linesOf(
-        'daddr',
-        alike.map(({ to }) => to),
-        `${match}return`,
-      ),
-    ),
+    ...egressLines(rules),
+    ...egressLines(internet).map((line) => `${TO_UPLINK} ${line}`),
     'drop',
   ])
+
+const egressLines = (rules: EgressLimit['rules']) =>
+  [...groupBy(rules, matchOf)].flatMap(([match, alike]) =>
+    linesOf(
+      'daddr',
+      alike.map(({ to }) => to),
+      `${match}return`,
+    ),
+  )
 
 const chain = (name: string, lines: readonly string[]) =>
   `  chain ${name} {\n${lines.map((line) => `    ${line}\n`).join('')}  }\n`
@@ -100,7 +107,13 @@ export function firewallRuleset(rules: readonly FirewallRule[], limits: readonly
     ...limits.map(egressChain),
     chain('admit', dispatch),
     chain('admit-or-drop', ['jump admit', 'drop']),
-    chain('forward', ['type filter hook forward priority 0; policy drop;', known, ...leave, 'jump admit']),
+    chain('forward', [
+      'type filter hook forward priority 0; policy drop;',
+      known,
+      ...leave,
+      `${TO_UPLINK} accept`,
+      'jump admit',
+    ]),
     chain('input', [
       'type filter hook input priority 0; policy drop;',
       known,

@@ -33,6 +33,8 @@ export interface EgressLimit {
   from: string
   /** The only destinations. `to` may be a CIDR. */
   rules: readonly Omit<FirewallRule, 'from'>[]
+  /** The same for the internet, where the cloud has an uplink. */
+  internet?: readonly Omit<FirewallRule, 'from'>[]
 }
 
 export interface BalancerListener {

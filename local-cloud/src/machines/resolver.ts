@@ -1,8 +1,12 @@
-import { createSocket, type RemoteInfo } from 'node:dgram'
+import { createSocket } from 'node:dgram'
+import { once } from 'node:events'
+import { createServer, type Socket } from 'node:net'
 import { type Answer, AUTHORITATIVE_ANSWER, decode, encode, type Packet, RECURSION_DESIRED } from 'dns-packet'
+import { readFrames, toFrame } from './dns-frames.ts'
 
 export type Names = Readonly<Record<string, readonly string[]>>
 
+const SERVFAIL = 2
 const NXDOMAIN = 3
 // Shorter than for the NLB's real records, so that a changed address is seen within a second.
 const TTL_SECONDS = 1
@@ -24,23 +28,44 @@ export function answerQuery(query: Packet, names: Names): Packet {
   }
 }
 
-/** The VPC's DNS resolver on UDP 53. `names` is called for each query. */
-export function startResolver(address: string, names: (asker: string) => Names): Promise<void> {
-  const socket = createSocket('udp4')
-  socket.on('message', (message: Buffer, from: RemoteInfo) => {
-    const reply = replyTo(message, names(from.address))
-    if (reply) socket.send(reply, from.port, from.address)
+/** Asks the host's resolver. */
+export type Forward = (transport: 'udp' | 'tcp', query: Buffer) => Promise<Buffer>
+
+/**
+ * The VPC's DNS resolver, on UDP and TCP 53. `names` is called for each query.
+ * @param forward answers for the names that the VPC doesn't have
+ */
+export async function startResolver(
+  address: string,
+  names: (asker: string) => Names,
+  forward?: Forward,
+): Promise<void> {
+  const udp = createSocket('udp4').on('message', async (message, from) => {
+    const reply = await replyTo(message, names(from.address), forward?.bind(undefined, 'udp'))
+    // The machine may be gone by now.
+    if (reply) udp.send(reply, from.port, from.address, () => undefined)
   })
-  return new Promise((resolve, reject) => {
-    socket.once('error', reject)
-    socket.bind(53, address, () => resolve())
-  })
+  const serve = async (client: Socket) => {
+    for await (const message of readFrames(client)) {
+      const reply = await replyTo(message, names(client.remoteAddress ?? ''), forward?.bind(undefined, 'tcp'))
+      if (reply) client.write(toFrame(reply))
+    }
+  }
+  const tcp = createServer((client) => void serve(client).catch(() => client.destroy()))
+  await Promise.all([once(udp.bind(53, address), 'listening'), once(tcp.listen(53, address), 'listening')])
 }
 
 /** Undefined for an invalid query, which gets no answer. */
-function replyTo(message: Buffer, names: Names): Buffer | undefined {
+export async function replyTo(
+  message: Buffer,
+  names: Names,
+  forward?: (query: Buffer) => Promise<Buffer>,
+): Promise<Buffer | undefined> {
   try {
-    return encode(answerQuery(decode(message), names))
+    const query = decode(message)
+    const own = answerQuery(query, names)
+    if (!forward || !((own.flags ?? 0) & NXDOMAIN)) return encode(own)
+    return await forward(message).catch(() => encode({ ...own, flags: RECURSION_DESIRED | SERVFAIL }))
   } catch {
     return undefined
   }

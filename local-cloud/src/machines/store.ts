@@ -39,6 +39,10 @@ export interface Store {
   hostResources: HostResources | undefined
   /** Whether the genuine Cilium runs here, which has more requirements for the kernel than our stand-in. */
   genuineCilium?: boolean
+  /** Whether the router has a link to the internet. */
+  hasUplink?: boolean
+  /** Size of each disk of machines that run containers, if it is limited by the host's free space. */
+  diskBytes?: number | undefined
 }
 
 const SHIMS_IN_BIN = [
@@ -86,6 +90,9 @@ export async function prepareStore(store: Store, programs: Programs, settings: o
       KUBERNETES: linesOf(kubernetes),
       DEVICES: devices,
       SITE_PROGRAMS: site,
+      // The host's own would come before RKE2's on the PATH.
+      HIDDEN: store.hostResources ? 'kubectl ctr crictl' : '',
+      UPLINK: store.hasUplink ? 'yes' : '',
     },
   })
 }

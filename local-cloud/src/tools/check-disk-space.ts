@@ -9,12 +9,15 @@ export interface SpaceNeeded {
   hint: string
 }
 
-/** @throws UserError when the file system of `directory` has less than `bytes` free. */
-export function checkDiskSpace({ what, directory, bytes, hint }: SpaceNeeded): void {
+/**
+ * @returns the free bytes
+ * @throws UserError when the file system of `directory` has less than `bytes` free.
+ */
+export function checkDiskSpace({ what, directory, bytes, hint }: SpaceNeeded): number {
   mkdirSync(directory, { recursive: true })
   const { bavail, bsize } = statfsSync(directory)
   const free = bavail * bsize
-  if (free >= bytes) return
+  if (free >= bytes) return free
   throw new UserError(
     `${what} needs ${gigabytes(bytes)} GB of disk space, but ${directory} has only ${gigabytes(free)} GB`,
     { hint },

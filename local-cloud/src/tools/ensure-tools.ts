@@ -20,12 +20,18 @@ const SITE_PROGRAMS: Readonly<Record<Topology, (log: (line: string) => void) => 
   edge: ensureTailnetPrograms,
 }
 
+/** A genuine RKE2 brings its own. */
+const IN_GENUINE_RKE2 = { etcd: '', etcdctl: '', kubectl: '', helm: '' }
+
 /** Installs and downloads all tools that machines need, logging each step. Quick and silent when nothing is missing. */
-export function ensureTools(log: (line: string) => void, topology: Topology = 'cloud'): Tools {
+export function ensureTools(
+  log: (line: string) => void,
+  topology: Topology = 'cloud',
+  { hasStandIn = true } = {},
+): Tools {
   ensureSystemPackages(log)
   return {
-    ...ensureEtcd(log),
-    ...ensureKubernetesClients(log),
+    ...(hasStandIn ? { ...ensureEtcd(log), ...ensureKubernetesClients(log) } : IN_GENUINE_RKE2),
     site: SITE_PROGRAMS[topology](log),
   }
 }

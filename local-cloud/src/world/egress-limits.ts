@@ -1,12 +1,18 @@
 import { API_ADDRESS, INTERNET_ADDRESS, S3_ADDRESS } from '../machines/firewall.ts'
 import type { EgressLimit } from '../machines/hypervisor.ts'
 import { isWithin } from './addresses.ts'
-import { canReach, egressRulesOf, reachesInternet, reachesSystemsManager } from './egress.ts'
+import {
+  canReach,
+  egressRulesOf,
+  hasInternetRoute,
+  reachesInternet,
+  reachesSystemsManager,
+} from './egress.ts'
 import { membersByGroup, peersOf, trafficOf } from './firewall.ts'
 import type { Instance } from './instance.ts'
 import type { NetworkInterface } from './network-interface.ts'
 import { routed, vpcOfSubnet } from './routed-addresses.ts'
-import { allEgress, sameRule } from './security-group.ts'
+import { allEgress, type SecurityGroupRule, sameRule } from './security-group.ts'
 import type { World } from './world.ts'
 
 /**
@@ -40,8 +46,12 @@ function limitOf(
         ),
       ),
     ],
+    internet: machine && hasInternetRoute(world, machine) ? rules.flatMap(toRange) : [],
   }
 }
+
+const toRange = (rule: SecurityGroupRule) =>
+  'cidr' in rule.peer && !rule.peer.cidr.includes(':') ? [{ to: rule.peer.cidr, ...trafficOf(rule) }] : []
 
 const ALL_SERVICES = [API_ADDRESS, S3_ADDRESS, INTERNET_ADDRESS]
 

@@ -33,14 +33,18 @@ export function canReach(world: World, machine: Instance, service: string): bool
   return hasRoute ? allowsPublic(world, machine) : reachesInternet(world, machine)
 }
 
-/** Whether a machine reaches the internet: by an internet gateway if it has a public address, or by a NAT gateway. */
-export function reachesInternet(world: World, machine: Instance): boolean {
+/** Whether a machine reaches the internet by HTTPS. */
+export const reachesInternet = (world: World, machine: Instance): boolean =>
+  hasInternetRoute(world, machine) && allowsPublic(world, machine)
+
+/** Whether a machine has a way to the internet: an internet gateway if it has a public address, or a NAT gateway. */
+export function hasInternetRoute(world: World, machine: Instance): boolean {
   const { network } = world
   const subnet = network.subnets.get(machine.subnetId)
   const gateway =
     subnet &&
     tableOf(network, subnet)?.routes.find(({ destination }) => destination === '0.0.0.0/0')?.gatewayId
-  if (gateway === undefined || !allowsPublic(world, machine)) return false
+  if (gateway === undefined) return false
   return (
     !gateway.startsWith('igw-') ||
     (machine.publicIp !== undefined && network.gateways.get(gateway)?.vpcId === subnet?.vpcId)

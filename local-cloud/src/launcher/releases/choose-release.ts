@@ -6,7 +6,7 @@ import { UserError } from '../../../../src/kit/errors.ts'
 import { createLog } from '../../../../src/kit/log.ts'
 import { hostArchitecture } from './architecture.ts'
 import { fetchRelease, releaseCache } from './fetch-release.ts'
-import { inspectRelease } from './inspect-release.ts'
+import { inspectRelease, type Release } from './inspect-release.ts'
 import { type Artifacts, openArtifacts } from './open-artifacts.ts'
 import { RELEASE_VERSION } from './release-files.ts'
 
@@ -36,6 +36,18 @@ export async function chooseRelease(
       })
     return openLocation(requested, log)
   }
+  return {
+    directory: releaseCache(),
+    releases: [await chooseVersion(requested, { channelUrl, artifactUrl }, log)],
+  }
+}
+
+/** Resolves a version or a channel, and downloads it into the cache. @throws UserError */
+export async function chooseVersion(
+  requested: string,
+  { channelUrl, artifactUrl }: Sources,
+  log: (line: string) => void,
+): Promise<Release> {
   const fault = versionFault(requested)
   if (fault)
     throw new UserError(`--rke2: ${fault}`, {
@@ -51,11 +63,12 @@ export async function chooseRelease(
     eventLog,
   ).catch(renameFlag)
   if (version !== requested) log(`${requested} resolves to RKE2 ${version}`)
-  return openFetched(await fetchRelease(artifactsUrl(mirror, version), hostArchitecture(), log))
+  const { directory } = await fetchRelease(artifactsUrl(mirror, version), hostArchitecture(), log)
+  return inspectRelease(version, join(directory, version), hostArchitecture(), { isVerified: true })
 }
 
 /** Whether the value is a directory or a URL rather than a version or a channel. */
-const isLocation = (requested: string) =>
+export const isLocation = (requested: string) =>
   /^https?:\/\//.test(requested) || requested.includes('/') || existsSync(requested)
 
 function openLocation(place: string, log: (line: string) => void): Promise<Artifacts> {
@@ -80,9 +93,9 @@ async function openFetched({
 }
 
 /** An exact version that is complete in the cache. It never changes, so this works without internet access. */
-async function findCachedRelease(requested: string): Promise<Artifacts | undefined> {
+async function findCachedRelease(requested: string): Promise<Release | undefined> {
   if (!('exact' in parseVersion(requested)) || !existsSync(join(releaseCache(), requested))) return undefined
-  return openFetched({ version: requested, directory: releaseCache() }).catch(() => undefined)
+  return inspectRelease(requested, join(releaseCache(), requested), hostArchitecture()).catch(() => undefined)
 }
 
 function renameFlag(error: unknown): never {

@@ -31,12 +31,14 @@ export const needsOwnCilium = ({ rke2, cilium }: Release): boolean =>
 
 /**
  * Checks that a release is complete, undamaged and built for this architecture.
+ * @param isVerified the download has just compared the checksums, which takes a second for each GB
  * @throws UserError naming the file and how to fix it
  */
 export async function inspectRelease(
   version: string,
   directory: string,
   arch: Architecture,
+  { isVerified = false } = {},
 ): Promise<Release> {
   const unusable = (reason: string) =>
     new UserError(`${directory}: ${reason}`, {
@@ -46,7 +48,8 @@ export async function inspectRelease(
   const named = (file: string) => existsSync(join(directory, file))
   // With neither the images nor their list, report the images as missing.
   const cilium = named(ciliumImages(arch)) || !named(ciliumList(arch)) ? ciliumImages(arch) : ciliumList(arch)
-  for (const file of [...neededArchives(arch), cilium]) await checkFile(directory, file, sums, arch, unusable)
+  for (const file of [...neededArchives(arch), cilium])
+    if (!(isVerified && sums.has(file) && named(file))) await checkFile(directory, file, sums, arch, unusable)
   const rke2 = await kindOfRke2(join(directory, programArchive(arch)), arch, unusable)
   const release: Release = { version, directory, rke2, cilium: await kindOfCilium(join(directory, cilium)) }
   if (needsOwnCilium(release)) await checkNames(directory, cilium, arch, unusable)

@@ -68,7 +68,7 @@ export async function buildBinaries(
 
 /** @throws UserError when there is less than `bytes` of free disk space for the build */
 export const checkBuildSpace = (directory: string, bytes = BUILD_BYTES): void =>
-  checkDiskSpace({
+  void checkDiskSpace({
     what: 'building Kubernetes',
     directory,
     bytes,

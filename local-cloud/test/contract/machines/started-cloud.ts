@@ -43,8 +43,7 @@ export const clientOf = ({ endpoint, region, accessKeyId, secretAccessKey }: Rea
 })
 
 /** Launches a machine and waits until it runs. Returns its id. */
-export async function launchMachine(ready: Ready, userData = ''): Promise<string> {
-  const client = clientOf(ready)
+export async function launchMachine(ready: Ready, userData = '', client = clientOf(ready)): Promise<string> {
   await new IAMClient(client).send(new CreateInstanceProfileCommand({ InstanceProfileName: 'p' }))
   const name = '/aws/service/canonical/ubuntu/server/24.04/stable/current/amd64/hvm/ebs-gp3/ami-id'
   const image = await new SSMClient(client).send(new GetParameterCommand({ Name: name }))

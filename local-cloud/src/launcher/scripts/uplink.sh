@@ -1,0 +1,131 @@
+#!/usr/bin/env bash
+# Connects a cloud's router to the internet, through this host. Runs as root and outlives the cloud, so that the host's network is
+# restored however the cloud ends. If this script is killed too, the next `run` or `sweep` restores it.
+#   uplink.sh run COMMAND...    runs the command in a new network namespace, whose default route is the link `uplink`
+#   uplink.sh sweep
+set -euo pipefail
+# All clouds of a host share the rules, which match their links by name.
+prefix=rke2up
+table=rke2-local-cloud
+# Link-local, so that it collides with no network of the host. Each link has a /30.
+range=169.254.100
+# The interfaces on which forwarding was off. /run is shared by all network namespaces, and the rules are not.
+record=/run/rke2-local-cloud-uplink.$(stat -Lc %i /proc/self/ns/net)
+# Special-purpose ranges of RFC 6890, with the metadata services of all clouds, and Azure's platform address.
+closed='0.0.0.0/8, 10.0.0.0/8, 100.64.0.0/10, 127.0.0.0/8, 168.63.129.16, 169.254.0.0/16, 172.16.0.0/12, 192.168.0.0/16, 224.0.0.0/3'
+conf=/proc/sys/net/ipv4/conf
+
+# Interface by interface, because a write to ip_forward resets other settings of all interfaces.
+enable_forwarding() {
+  local file name
+  for file in "$conf"/*/forwarding; do
+    name=${file#"$conf/"} name=${name%/*}
+    case $name in all | default | lo | "$prefix"*) continue ;; esac
+    [ "$(cat "$file")" = 0 ] || continue
+    echo "$name" >>"$record"
+  done
+  add_rules
+  while read -r name; do echo 1 2>/dev/null >"$conf/$name/forwarding" || true; done <"$record"
+}
+
+add_rules() {
+  local opened
+  opened=$(sort -u "$record" | sed 's/.*/"&"/' | paste -sd,)
+  nft -f - <<RULES
+add table ip $table
+delete table ip $table
+table ip $table {
+  chain input {
+    type filter hook input priority filter - 10
+    iifname "$prefix*" drop
+  }
+  chain forward {
+    type filter hook forward priority filter - 10
+    iifname "$prefix*" ip daddr { $closed } drop
+    oifname "$prefix*" ct state != { established, related } drop
+    # Machines have EC2's MTU of 9001.
+    iifname "$prefix*" tcp flags syn tcp option maxseg size set rt mtu
+    oifname "$prefix*" tcp flags syn tcp option maxseg size set rt mtu
+    # The host does not become a router for its other networks.
+    ${opened:+iifname { $opened \} oifname { $opened \} drop}
+  }
+  chain postrouting {
+    type nat hook postrouting priority srcnat
+    ip saddr $range.0/24 masquerade
+  }
+}
+RULES
+}
+
+# Docker drops what is forwarded for others, and a packet that one table drops can't be accepted by another
+# (docs.docker.com, "Docker with iptables").
+pass_iptables() {
+  local chain=DOCKER-USER side
+  if ! iptables -w -S "$chain" &>/dev/null; then
+    chain=FORWARD
+    [[ $(iptables -w -S "$chain" 2>/dev/null) == *'-P FORWARD DROP'* ]] || return 0
+  fi
+  for side in -i -o; do
+    iptables -w -C "$chain" "$side" "$prefix+" -j ACCEPT 2>/dev/null || iptables -w -I "$chain" "$side" "$prefix+" -j ACCEPT
+  done
+}
+
+# connect LINK PID: links the host to the network namespace of a process.
+connect() {
+  local link=$1 pid=$2 taken first
+  sweep
+  touch "$record"
+  enable_forwarding
+  pass_iptables
+  taken=$(ip -o -4 address)
+  for ((first = 1; first < 256; first += 4)); do [[ $taken == *" $range.$first/"* ]] || break; done
+  ip link add "$link" type veth peer name uplink netns "$pid"
+  [ ! -e "/proc/sys/net/ipv6/conf/$link" ] || echo 1 >"/proc/sys/net/ipv6/conf/$link/disable_ipv6"
+  echo 1 >"$conf/$link/forwarding"
+  ip address add "$range.$first/30" dev "$link"
+  ip link set "$link" up
+  nsenter --target "$pid" --net ip -batch - <<ROUTER
+address add $range.$((first + 1))/30 dev uplink
+link set uplink up
+route add default via $range.$first
+ROUTER
+}
+
+# Restores the host's network once no cloud has a link.
+sweep() {
+  local chain side name
+  [ -e "$record" ] && [[ $(ip -o link) != *": $prefix"* ]] || return 0
+  # A program that has turned forwarding on meanwhile, as Docker does when it starts, needs it.
+  if [ "$(cat "$conf/all/forwarding")" = 0 ]; then
+    while read -r name; do echo 0 2>/dev/null >"$conf/$name/forwarding" || true; done <"$record"
+  fi
+  for chain in DOCKER-USER FORWARD; do
+    for side in -i -o; do iptables -w -D "$chain" "$side" "$prefix+" -j ACCEPT 2>/dev/null || true; done
+  done
+  nft delete table ip "$table" 2>/dev/null || true
+  rm "$record"
+}
+
+locked() {
+  # Lock the directory itself: a lock file would be left behind.
+  exec 9</run
+  flock 9
+  "$@"
+  exec 9<&-
+}
+
+case $1 in
+  run)
+    # Signals must not end this script before the cloud; child processes get the default handlers.
+    trap : INT TERM HUP
+    # The kernel would remove the link by itself, but only some time after the cloud's last process.
+    trap 'ip link delete "$prefix$$" 2>/dev/null || true; locked sweep' EXIT
+    unshare --net bash "$0" enter $$ "${@:2}"
+    ;;
+  enter)
+    nsenter --target "$2" --net bash "$0" connect "$prefix$2" $$
+    exec "${@:3}"
+    ;;
+  connect) locked connect "${@:2}" ;;
+  sweep) locked sweep ;;
+esac

@@ -1,0 +1,141 @@
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { Agent } from 'node:http'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import {
+  AuthorizeSecurityGroupEgressCommand,
+  DescribeSecurityGroupsCommand,
+  EC2Client,
+  RevokeSecurityGroupEgressCommand,
+} from '@aws-sdk/client-ec2'
+import { afterAll, beforeAll, describe, expect, jest, test } from '@jest/globals'
+import { parseReady, type Ready } from '../../../client.ts'
+import {
+  CLOSED_ADDRESSES,
+  type FakeRunner,
+  PATH_MTU,
+  RUNNER_ADDRESS,
+  startFakeRunner,
+} from './fake-runner.ts'
+import { bundleCloud, clientOf, launchMachine } from './started-cloud.ts'
+
+jest.setTimeout(120_000)
+
+const directory = mkdtempSync(join(tmpdir(), 'uplink-'))
+const program = join(directory, 'index.js')
+const launchers: ChildProcess[] = []
+let runner: FakeRunner
+let before: string
+
+beforeAll(async () => {
+  await bundleCloud(directory)
+  runner = await startFakeRunner()
+  before = await runner.state()
+})
+afterAll(async () => {
+  await Promise.all(launchers.map(stop))
+  runner.stop()
+  rmSync(directory, { recursive: true })
+})
+
+async function start(...flags: string[]) {
+  const [nsenter, ...args] = runner.enter
+  const command = [process.execPath, program, 'start', '--state', directory, '--control-plane', 'light']
+  const launcher = spawn(nsenter, [...args, ...command, ...flags], { stdio: ['pipe', 'pipe', 'inherit'] })
+  launchers.push(launcher)
+  const [line] = await once(launcher.stdout, 'data')
+  const ready = parseReady(String(line)) as Ready
+  const state = readdirSync(directory).find((name) => name.includes(`-${ready.pid}-`)) ?? ''
+  // Its loopback is not ours.
+  const httpAgent = new Agent({ socketPath: join(directory, state, 'api.sock') } as object)
+  return { launcher, ready, client: { ...clientOf(ready), requestHandler: { httpAgent } } }
+}
+
+async function stop(launcher: ChildProcess) {
+  if (launcher.exitCode === null && launcher.kill('SIGTERM')) await once(launcher, 'exit')
+}
+
+async function eventually(read: () => Promise<string>, expected: string) {
+  for (let left = 50; left > 0 && (await read()) !== expected; left--)
+    await new Promise((resolve) => setTimeout(resolve, 200))
+  expect(await read()).toBe(expected)
+}
+
+/** Launches an instance, and returns a function that runs a script in its network and file system. */
+async function launch({ ready, client }: Awaited<ReturnType<typeof start>>) {
+  const name = `machine-of-${ready.pid}`
+  await launchMachine(ready, `#!/bin/bash\nexec -a ${name} bash -c 'sleep 600; :'`, client)
+  const pid = await runner.run(`timeout 60 bash -c 'until pgrep -of "^${name} "; do sleep 0.1; done'`)
+  return (script: string) => runner.run(`nsenter -t ${pid} --net --mount bash <<'END'\n${script}\nEND`)
+}
+
+const fetchFrom = (host: string) => `curl -s --noproxy '*' --connect-timeout 1 http://${host} || echo closed`
+const HELLO = `hello ${RUNNER_ADDRESS}`
+
+describe('with --internet', () => {
+  let cloud: Awaited<ReturnType<typeof start>>
+  let onMachine: (script: string) => Promise<string>
+  beforeAll(async () => {
+    cloud = await start('--internet')
+    onMachine = await launch(cloud)
+  })
+
+  test('a machine reaches the internet through Docker’s firewall, with segments that fit the path', async () => {
+    await eventually(() => onMachine(fetchFrom('web.example')), HELLO)
+    expect(Number(await onMachine(fetchFrom('web.example/mss')))).toBeLessThanOrEqual(PATH_MTU - 40)
+  })
+
+  test('the resolver is in the VPC, knows its names, and forwards others by the same transport', async () => {
+    const addressOf = (name: string, options = '') =>
+      onMachine(`RES_OPTIONS=${options} getent hosts ${name} | cut -d' ' -f1`)
+    expect(await onMachine('cat /etc/resolv.conf')).toBe('nameserver 172.31.0.2')
+    expect(await addressOf('web.example')).toBe('203.0.113.10')
+    expect(await addressOf('web.example', 'use-vc')).toBe('203.0.113.11')
+    expect(await addressOf('mirror.local-cloud.internal', 'use-vc')).toBe('169.254.169.250')
+    expect(await addressOf('unknown.example')).toBe('')
+  })
+
+  test('private ranges, the platform’s addresses and the host itself are closed', async () => {
+    for (const address of CLOSED_ADDRESSES) expect(await runner.run(fetchFrom(address))).toBe(HELLO)
+    const all = CLOSED_ADDRESSES.map((address) => `(${fetchFrom(address)}) &`).join('\n')
+    expect((await onMachine(`${all}\nwait`)).split('\n')).toEqual(CLOSED_ADDRESSES.map(() => 'closed'))
+    // An open host would refuse the connection, which is curl's code 7.
+    expect(await onMachine(`curl -s --noproxy '*' -m 1 http://${RUNNER_ADDRESS}; echo $?`)).toBe('28')
+  })
+
+  test('outbound rules of security groups close it, and open single ports', async () => {
+    const ec2 = new EC2Client(cloud.client)
+    const GroupId = (await ec2.send(new DescribeSecurityGroupsCommand({}))).SecurityGroups?.[0]?.GroupId
+    const all = { IpProtocol: '-1', IpRanges: [{ CidrIp: '0.0.0.0/0' }] }
+    await ec2.send(new RevokeSecurityGroupEgressCommand({ GroupId, IpPermissions: [all] }))
+    await eventually(() => onMachine(fetchFrom('web.example')), 'closed')
+    const one = { ...all, IpProtocol: 'tcp', FromPort: 81, ToPort: 81 }
+    await ec2.send(new AuthorizeSecurityGroupEgressCommand({ GroupId, IpPermissions: [one] }))
+    await eventually(() => onMachine(fetchFrom('web.example:81')), HELLO)
+    expect(await onMachine(fetchFrom('web.example'))).toBe('closed')
+  })
+
+  test('the last of two clouds restores the host', async () => {
+    await stop((await start('--internet')).launcher)
+    expect(await onMachine(fetchFrom('web.example:81'))).toBe(HELLO)
+    await stop(cloud.launcher)
+    expect(await runner.state()).toBe(before)
+  })
+})
+
+test('clean restores the host after the cloud was killed with its cleanup process', async () => {
+  const { launcher } = await start('--internet')
+  await runner.run(`kill -9 $(pgrep -P ${launcher.pid}) ${launcher.pid}`)
+  await eventually(() => runner.run('ip -o link | grep -c rke2up || true'), '0')
+  expect(await runner.state()).not.toBe(before)
+  await runner.run(`${process.execPath} ${program} clean --state ${directory}`)
+  expect(await runner.state()).toBe(before)
+})
+
+test('without --internet the host is not changed, and machines have no way out', async () => {
+  const onMachine = await launch(await start())
+  expect(await onMachine(fetchFrom('203.0.113.10'))).toBe('closed')
+  expect(await runner.state()).toBe(before)
+})
