@@ -36,6 +36,7 @@ function limitOf(
   const allowsAll = one.groupIds.length === 0 || rules.some((rule) => sameRule(rule, allEgress(rule.id)))
   if (allowsAll && services.length === ALL_SERVICES.length) return undefined
   const vpc = vpcOfSubnet(world.network, one.subnetId)
+  const internet = machine && hasInternetRoute(world, machine) ? rules.flatMap(toRange) : []
   return {
     from: routed(vpc, one.privateIp),
     rules: [
@@ -46,7 +47,7 @@ function limitOf(
         ),
       ),
     ],
-    internet: machine && hasInternetRoute(world, machine) ? rules.flatMap(toRange) : [],
+    ...(internet.length > 0 && { internet }),
   }
 }
 
