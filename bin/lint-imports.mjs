@@ -80,6 +80,8 @@ const DESTRUCTIVE = {
   'aws/leftovers.ts': ['deleteVolume', 'DeleteVolumeCommand'],
   'aws/baked-images.ts': ['deleteImage', 'deleteSnapshot', 'DeregisterImageCommand', 'DeleteSnapshotCommand'],
   'aws/saves.ts': ['deleteSave', 'deleteImage'],
+  'aws/s3.ts': ['deleteObject'],
+  'aws/cluster-bucket.ts': ['deleteClusterBucket', 'deleteObject'],
   'nodes/scripts.ts': ['removeMember', 'moveExpiry', 'remove-member.py', 'move-expiry.sh'],
   'nodes/drain-scripts.ts': ['leaveEtcd', 'leave-etcd.py'],
   'nodes/recovery-scripts.ts': ['resetMembers', 'dropData', 'reset-members.sh', 'drop-data.sh'],
@@ -89,6 +91,7 @@ const DESTRUCTIVE = {
 }
 /** They set the expiry of what is being created. */
 const SET_EXPIRY = [
+  'aws/cluster-bucket.ts',
   'cluster/state/tags.ts',
   'cluster/machines/baked-image.ts',
   'context/lease/acquire-lease.ts',

@@ -2,7 +2,7 @@ import { parse } from 'yaml'
 import * as z from 'zod'
 import { UserError } from '../../src/kit/errors.ts'
 import { readTextFile } from '../../src/kit/read-text-file.ts'
-import { s3Operations } from './services/s3/buckets.ts'
+import { s3Operations } from './services/s3/answer-s3.ts'
 import { models } from './wire/models.ts'
 import { checkFaultMessage, checkFaultName, operationOf } from './world/fault.ts'
 

@@ -1,113 +1,74 @@
 import type { IncomingMessage } from 'node:http'
 import { text } from 'node:stream/consumers'
-import { SignatureV4 } from '@smithy/signature-v4'
 import type { StoredFile } from '../cluster/backup/backup-record.ts'
-import { awsDomain } from '../cluster/values/partitions.ts'
-import { type S3Location, s3Url } from '../cluster/values/s3-url.ts'
-import { UserError } from '../kit/errors.ts'
-import { thisStep } from '../kit/next-step.ts'
-import type { Wait } from '../kit/wait-for.ts'
-import { type AwsClients, awsClients } from './clients.ts'
-import { isRetryable } from './errors.ts'
-import { errorHint } from './explain-error.ts'
-import { retry } from './retry.ts'
+import type { S3Location } from '../cluster/values/s3-url.ts'
+import { awsCode, ignoreErrors } from './errors.ts'
+import { callS3, elements, presign, type S3Context, textOf } from './s3-request.ts'
 
-// A run only lists and downloads. These two requests use the SDK's signer and connections, without its large client for S3.
+// Each function throws a UserError if S3 refuses, or keeps failing.
 
-type S3Context = { readonly aws: AwsClients } & Pick<Wait<unknown>, 'clock' | 'log' | 'signal'>
-type Query = Record<string, string>
+/** Whether a policy forbids the request: that of the role, the bucket, its key, a VPC endpoint or the organization. */
+export const isDenied = (error: unknown): boolean => awsCode(error) === 'AccessDenied'
 
-/** The files and folders whose keys begin with `key`, down to the next slash. @throws UserError if S3 refuses */
+/** The files and folders whose keys begin with `key`, down to the next slash, or with `recursive` all files. */
 export async function listObjects(
   context: S3Context,
-  { bucket, key: prefix }: S3Location,
+  location: S3Location,
+  { recursive = false } = {},
 ): Promise<{ files: StoredFile[]; folders: string[] }> {
   let pages = ''
-  let next: string | undefined
+  let next = ''
   do {
-    const query = { 'list-type': '2', delimiter: '/', prefix, ...(next && { 'continuation-token': next }) }
-    const page = await getObject(context, { bucket, key: '' }, text, query)
+    const query = {
+      'list-type': '2',
+      prefix: location.key,
+      ...(!recursive && { delimiter: '/' }),
+      ...(next && { 'continuation-token': next }),
+    }
+    const page = await callS3(context, { ...location, key: '' }, { query }, text)
     pages += page
-    next = elements(page, 'NextContinuationToken')[0]
+    next = textOf(page, 'NextContinuationToken')
   } while (next)
   return {
     files: elements(pages, 'Contents').map((item) => ({
-      key: elements(item, 'Key').join(),
-      modifiedAt: Date.parse(elements(item, 'LastModified').join()),
+      key: textOf(item, 'Key'),
+      modifiedAt: Date.parse(textOf(item, 'LastModified')),
     })),
-    folders: elements(pages, 'CommonPrefixes').flatMap((item) => elements(item, 'Prefix')),
+    folders: elements(pages, 'CommonPrefixes').map((item) => textOf(item, 'Prefix')),
   }
 }
 
-/** Passes an object to `consume`, and again if the connection breaks. @throws UserError if S3 refuses */
-export function getObject<T>(
+/** Passes an object to `consume`, and again if the connection breaks. */
+export const getObject = <T>(
   context: S3Context,
   location: S3Location,
   consume: (body: IncomingMessage) => Promise<T>,
-  query: Query = {},
-): Promise<T> {
-  const wait = {
-    ...context,
-    what: s3Url(location),
-    withinSeconds: 120,
-    next: `Check the connection to S3, and run ${thisStep()} again.`,
-  }
-  return retry(wait, isRetryable, async () => {
-    let response = await send(context, context.aws.region, location, query)
-    const region = response.headers['x-amz-bucket-region']
-    if (typeof region === 'string' && region !== context.aws.region) {
+): Promise<T> => callS3(context, location, {}, consume)
+
+/** Undefined if the object does not exist. S3 says so only to callers that may list the bucket, and denies the others. */
+export const headObject = (
+  context: S3Context,
+  location: S3Location,
+): Promise<{ bytes: number } | undefined> =>
+  ignoreErrors(
+    ['NotFound'],
+    callS3(context, location, { method: 'HEAD' }, async (response) => {
       response.resume()
-      response = await send(context, region, location, query)
-    }
-    if (response.statusCode === 200) return consume(response)
-    throw refusal(location, response.statusCode, await text(response))
-  })
-}
-
-async function send(
-  { aws, signal }: S3Context,
-  region: string,
-  { bucket, key }: S3Location,
-  query: Query,
-): Promise<IncomingMessage> {
-  const { credentials, sha256 } = aws.ssm.config
-  const { requestHandler } = awsClients(region).ssm.config
-  const { AWS_ENDPOINT_URL_S3: own, AWS_ENDPOINT_URL: common } = process.env
-  const { protocol, hostname, host, port } = new URL(
-    own || common || `https://s3.${region}.${awsDomain(region)}`,
+      return { bytes: Number(response.headers['content-length']) }
+    }),
   )
-  const path = `/${bucket}/${key.split('/').map(encodeURIComponent).join('/')}`
-  const signer = new SignatureV4({ service: 's3', region, credentials, sha256, uriEscapePath: false })
-  const request = await signer.sign({
-    method: 'GET',
-    protocol,
-    hostname,
-    ...(port && { port: Number(port) }),
-    path,
-    query,
-    headers: { host },
-  })
-  const { response } = await requestHandler.handle(request as never, signal && { abortSignal: signal })
-  return response.body
+
+/** Also succeeds if the object does not exist. */
+export async function deleteObject(context: S3Context, location: S3Location): Promise<void> {
+  await callS3(context, location, { method: 'DELETE' }, text)
 }
 
-const elements = (xml: string, tag: string): string[] =>
-  [...xml.matchAll(new RegExp(`<${tag}>(.*?)</${tag}>`, 'gs'))].map(([, inner = '']) => inner)
-
-const HINTS: Readonly<Record<string, string>> = {
-  NoSuchBucket: 'Check the name of the bucket. To create one: aws s3 mb s3://NAME',
-  AccessDenied:
-    'Add policies/backup.json, with the name of the bucket, to the role of this job. The policies of the bucket and of its KMS key must allow it too.',
-  InvalidObjectState:
-    'A lifecycle rule has archived it. Bring it back with aws s3api restore-object, or choose a newer one.',
-}
-
-function refusal(location: S3Location, httpStatusCode: number | undefined, body: string): UserError {
-  const [name = `HTTP ${httpStatusCode}`] = elements(body, 'Code')
-  const cause = Object.assign(new Error(elements(body, 'Message').join()), {
-    name,
-    $metadata: { httpStatusCode },
-  })
-  const hint = HINTS[name] ?? errorHint(cause) ?? `Check that this works: aws s3 ls ${s3Url(location)}`
-  return new UserError(`${s3Url(location)}: ${name}: ${cause.message}`, { hint, cause })
+/**
+ * A URL with which anybody reads the object with the caller's rights, for `seconds` or until the credentials expire. It is a secret, and is
+ * masked. The bucket's region is known from an earlier request of this run. Nodes read the URL with lib/presigned.py.
+ */
+export async function presignGet(context: S3Context, location: S3Location, seconds: number): Promise<string> {
+  const url = await presign(context.aws, location, seconds)
+  context.log.secret(url)
+  return url
 }

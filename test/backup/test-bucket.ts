@@ -49,3 +49,19 @@ export async function createBucket(
     ],
   }
 }
+
+export const KMS_KEY = 'arn:aws:kms:eu-west-1:123456789012:key/1234abcd-12ab-34cd-56ef-1234567890ab'
+
+/** A bucket policy that refuses uploads whose headers don't name the key. */
+export const DEMANDS_KMS = JSON.stringify({
+  Statement: [
+    { Null: { 's3:x-amz-server-side-encryption': 'true' } },
+    { StringNotEquals: { 's3:x-amz-server-side-encryption-aws-kms-key-id': KMS_KEY } },
+  ].map((Condition) => ({
+    Effect: 'Deny',
+    Principal: '*',
+    Action: 's3:PutObject',
+    Resource: '*',
+    Condition,
+  })),
+})

@@ -32,12 +32,13 @@ export function authorizeAction(
   call: Pick<Call, 'accessKeyId' | 'region'>,
   action: string,
   resource: string,
+  keys: Question['keys'] = {},
 ): void {
   const session = principalOf(world, call)
   const rights = session ? rightsOf(world, session.roleName) : userRights(world)
   if (!rights) return
   const principal = session ?? accountUser(world)
-  const question = { action, resource, keys: commonKeys(world, call, principal) }
+  const question = { action, resource, keys: { ...keys, ...commonKeys(world, call, principal) } }
   const decision = decideWithin(rights.policies, rights.boundary, question)
   if (decision.answer !== 'allowed')
     throw new AwsFault('AccessDenied', sentence(principal, question, decision), { status: 403 })

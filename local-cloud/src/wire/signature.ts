@@ -45,7 +45,7 @@ function signingKey(secretAccessKey: string, scope: string): Buffer {
 function canonicalRequest({ method, url, headers, body }: SignedRequest, authorization: Authorization) {
   const [path = '/', query = ''] = url.split(/\?(.*)/s)
   const lines = authorization.signedHeaders.map((name) => `${name}:${canonicalValue(headers[name])}\n`)
-  // S3 does not encode the path a second time, and has the hash of the body in a header.
+  // S3 does not encode the path a second time, and has the hash of the body in a header, unless the URL is presigned.
   const isS3 = authorization.signingName === 's3'
   return [
     method,
@@ -53,7 +53,7 @@ function canonicalRequest({ method, url, headers, body }: SignedRequest, authori
     canonicalQuery(new URLSearchParams(query)),
     lines.join(''),
     authorization.signedHeaders.join(';'),
-    isS3 ? headers['x-amz-content-sha256'] : sha256(body),
+    isS3 ? (headers['x-amz-content-sha256'] ?? 'UNSIGNED-PAYLOAD') : sha256(body),
   ].join('\n')
 }
 

@@ -51,6 +51,10 @@ export function listExistingResources(world: World): ExistingResource[] {
     ...[...world.roles.values()].map(({ name, arn }) => row('role', name, arn)),
     ...[...world.profiles.values()].map(({ name, arn }) => row('instance-profile', name, arn)),
     ...[...world.parameters.keys()].map((name) => row('parameter', name, `parameter/${name}`)),
+    // Only those in the account's namespace. The others are the user's own, which outlast clusters.
+    ...[...world.buckets]
+      .filter(([name]) => name.endsWith('-an'))
+      .map(([name, { tags = {} }]) => ({ ...row('bucket', name), tags })),
     ...[...world.activations.values()].map(({ id, tags }) => ({ ...row('activation', id), tags })),
     ...[...world.registrations.values()]
       .filter(({ activation }) => activation !== undefined)

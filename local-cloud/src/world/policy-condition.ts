@@ -40,6 +40,12 @@ const KNOWN_KEYS = [
   ...['ec2:region', 'ec2:createaction', 'ec2:instancetype', 'ec2:metadatahttptokens', 'ec2:encrypted'],
   ...['iam:passedtoservice', 'iam:awsservicename', 'iam:permissionsboundary', 'iam:policyarn'],
   ...['ssm:sessiondocumentaccesscheck', 'ssm:overwrite'],
+  ...[
+    's3:resourceaccount',
+    's3:x-amz-server-side-encryption',
+    's3:x-amz-server-side-encryption-aws-kms-key-id',
+  ],
+  'kms:viaservice',
   'token.actions.githubusercontent.com:*',
 ]
 

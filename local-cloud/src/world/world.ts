@@ -1,5 +1,6 @@
 import type { Clock } from '../../../src/kit/clock.ts'
 import type { Activation } from './activation.ts'
+import type { Bucket } from './bucket.ts'
 import { type Cipher, createCipher } from './cipher.ts'
 import type { Command } from './command.ts'
 import type { CustomerPolicy } from './customer-policy.ts'
@@ -78,6 +79,8 @@ export interface World {
   /** Customer managed policies, by ARN. */
   readonly policies: Map<string, CustomerPolicy>
   readonly parameters: Map<string, Parameter>
+  /** By name. */
+  readonly buckets: Map<string, Bucket>
   /** Quotas that differ from AWS's defaults, by quota code. */
   readonly quotas: Map<string, number>
   /** Latest credentials of a machine's role, by instance id. */
@@ -165,6 +168,7 @@ export function createWorld({
     profiles: new Map(),
     policies: new Map(),
     parameters: new Map(),
+    buckets: new Map(),
     quotas: new Map(isNewAccount ? [[VCPU_QUOTA, NEW_ACCOUNT_VCPUS]] : []),
     credentials: new Map(),
     identityCredentials: new Map(),

@@ -3,6 +3,8 @@ export interface S3Location {
   readonly bucket: string
   /** Without slashes at its ends; empty for the whole bucket. */
   readonly key: string
+  /** The account that must own the bucket. */
+  readonly owner?: string
 }
 
 // The key becomes part of an IAM policy, in which *, ? and $ have a meaning.

@@ -9,6 +9,7 @@ import names from './names.py'
 import node from './node.py'
 import objects from './objects.py'
 import pods from './pods.py'
+import presigned from './presigned.py'
 import pythonShell from './python.sh'
 import removal from './removal.py'
 import unitShell from './unit.sh'
@@ -27,6 +28,7 @@ export const PYTHON_MODULES: Readonly<Record<string, string>> = {
   node,
   objects,
   pods,
+  presigned,
   removal,
   web,
   wait,

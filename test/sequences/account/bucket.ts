@@ -1,22 +1,28 @@
-import { type Bucket, s3Operations, xmlFields } from '../../../local-cloud/src/services/s3/buckets.ts'
-import { AwsFault } from '../../../local-cloud/src/wire/service.ts'
+import { createHash } from 'node:crypto'
+import { answerS3, s3Caller } from '../../../local-cloud/src/services/s3/answer-s3.ts'
+import type { World } from '../../../local-cloud/src/world/world.ts'
 import type { Request, Response } from '../process/current.ts'
 
-/** The account's one bucket. */
-const BUCKET = 'acme'
+/** The user's bucket, which every account has. */
+export const BUCKET = 'acme'
 
-export function answerS3(bucket: Bucket, { method, path: url, body }: Request, now: number): Response {
-  const [path = '', search] = url.split(/\?(.*)/s)
-  const [name = '', key = ''] = decodeURIComponent(path.slice(1)).split(/\/(.*)/s)
-  const route = key ? `${method} object` : `${method} bucket list-type`
-  const operation = Object.values(s3Operations).find((one) => one.route === route)
-  const [buckets, query] = [new Map([[BUCKET, bucket]]), new URLSearchParams(search)]
-  try {
-    const reply = operation?.handle({ buckets, name, key, query, body, range: undefined, now: new Date(now) })
-    return { status: reply ? 200 : 501, ...reply }
-  } catch (error) {
-    if (!(error instanceof AwsFault)) throw error
-    const fields = xmlFields({ Code: error.code, Message: error.message })
-    return { status: error.status ?? 400, body: `<Error>${fields}</Error>` }
+/** Undefined if the request is not for S3. Throws as a connection would. */
+export function answerIfS3(
+  world: World,
+  request: Request,
+  onCall: (call: string) => void,
+): Response | undefined {
+  const { method, path: url, headers, body } = request
+  const caller = s3Caller({ url, headers })
+  if (!caller) return undefined
+  const sha256 = createHash('sha256').update(body).digest('hex')
+  const reply = answerS3(world, { method, url, headers, body, sha256 }, caller, onCall)
+  if (!reply) throw Object.assign(new Error('socket hang up'), { code: 'ECONNRESET' })
+  if (!reply.slice) return { status: 200, ...reply }
+  const content = Buffer.concat([reply.slice.content].flat() as Buffer[])
+  return {
+    status: 200,
+    headers: { ...reply.headers, 'content-length': String(content.length) },
+    body: content,
   }
 }

@@ -2,14 +2,14 @@ import { randomUUID } from 'node:crypto'
 import { authorityOf } from '../../../local-cloud/src/services/authority.ts'
 import { createServices } from '../../../local-cloud/src/services/create-services.ts'
 import type { Answer } from '../../../local-cloud/src/services/recorded-agent.ts'
-import type { Bucket } from '../../../local-cloud/src/services/s3/buckets.ts'
 import { recordPing } from '../../../local-cloud/src/services/ssm/instance-information.ts'
 import { answer as answerAws } from '../../../local-cloud/src/wire/create-wire.ts'
+import type { Bucket } from '../../../local-cloud/src/world/bucket.ts'
 import { createWorld } from '../../../local-cloud/src/world/world.ts'
 import type { Request, Response } from '../process/current.ts'
 import type { VirtualTime } from '../process/virtual-time.ts'
 import { backupScripts } from './backup-scripts.ts'
-import { answerS3 } from './bucket.ts'
+import { answerIfS3, BUCKET } from './bucket.ts'
 import { changeScripts } from './change-scripts.ts'
 import { checkScripts } from './check-scripts.ts'
 import { nameOfCall } from './direct-calls.ts'
@@ -42,6 +42,7 @@ export function openAccount(time: VirtualTime) {
   const world = createWorld({ clock: time, speed: SPEED, signal: closed.signal })
   const fleet: Fleet = { machines: {}, datastores: {}, images: {} }
   const bucket: Bucket = { region: world.region, objects: new Map(), uploads: new Map() }
+  world.buckets.set(BUCKET, bucket)
   const scripts = {
     ...startScripts,
     ...changeScripts,
@@ -119,7 +120,8 @@ export function openAccount(time: VirtualTime) {
   async function serve(request: Request, onCall: (call: string) => void): Promise<Response> {
     const { method, path: url, headers, body } = request
     if (!headers['authorization']) return answerOthers(fleet, request)
-    if (headers['authorization'].includes('/s3/')) return answerS3(bucket, request, time.now())
+    const ofS3 = answerIfS3(world, request, onCall)
+    if (ofS3) return ofS3
     const observe = ({ operation }, { error }) => {
       if (error) errors.push(error)
       // EC2 is asked for permissions with the calls that would change something.

@@ -1,4 +1,4 @@
-import type { Bucket } from '../../../local-cloud/src/services/s3/buckets.ts'
+import type { Bucket } from '../../../local-cloud/src/world/bucket.ts'
 import { datastoreOf, isHealthy } from './kubernetes.ts'
 import type { Datastore, Fleet, Machine } from './machine.ts'
 

@@ -1,0 +1,127 @@
+import { text } from 'node:stream/consumers'
+import { BUCKET_FOLDER, BUCKET_PREFIX, bucketName, clusterOfBucket } from '../cluster/state/bucket-name.ts'
+import { type Tags, tagKeys, timeTag } from '../cluster/state/tags.ts'
+import type { S3Location } from '../cluster/values/s3-url.ts'
+import { firstLineOf } from '../kit/errors.ts'
+import { awsCode, ignoreErrors, isDeleted } from './errors.ts'
+import { callerIdentity } from './identity.ts'
+import { retryOutage } from './retry.ts'
+import { deleteObject, listObjects } from './s3.ts'
+import { callS3, elements, type S3Context, textOf, toXml } from './s3-request.ts'
+import { abortUploads } from './s3-upload.ts'
+
+/** Where a cluster's bucket is, if it has one. */
+export async function locateBucket({ aws }: S3Context, cluster: string): Promise<S3Location> {
+  const { account } = await callerIdentity(aws.sts)
+  return { bucket: bucketName(cluster, { account, region: aws.region }), key: '', owner: account }
+}
+
+// Short, because a runner that reaches no S3 must still delete clusters.
+const LOOKUP_SECONDS = 10
+
+/**
+ * Undefined if the bucket does not exist, which S3 tells callers without any rights too.
+ * @throws UserError, with AccessDenied if the caller may not read the tags
+ */
+export async function fetchBucketTags(context: S3Context, bucket: S3Location): Promise<Tags | undefined> {
+  const call = callS3(context, bucket, { query: { tagging: '' }, retrySeconds: LOOKUP_SECONDS }, text)
+  const xml = await ignoreErrors(
+    ['NoSuchBucket'],
+    ignoreErrors(['NoSuchTagSet'], call).then((found) => found ?? ''),
+  )
+  if (xml === undefined) return undefined
+  return Object.fromEntries(elements(xml, 'Tag').map((tag) => [textOf(tag, 'Key'), textOf(tag, 'Value')]))
+}
+
+/** The folder for objects in a cluster's bucket. Undefined without a bucket, and if the caller may not use it. Creates nothing. */
+export async function findClusterFolder(
+  context: S3Context,
+  cluster: string,
+): Promise<S3Location | undefined> {
+  const bucket = await locateBucket(context, cluster)
+  const tags = await ignoreErrors(['AccessDenied'], fetchBucketTags(context, bucket))
+  return tags?.[tagKeys.cluster] === cluster ? { ...bucket, key: BUCKET_FOLDER } : undefined
+}
+
+// Not every region has account regional namespaces.
+const REFUSALS = ['AccessDenied', 'InvalidBucketNamespace', 'InvalidBucketName', 'TooManyBuckets']
+
+/**
+ * Finds or creates the bucket of a cluster. S3 blocks public access to new buckets, and encrypts them.
+ * @returns the folder for objects, or why this role or account can't have the bucket
+ * @throws UserError for any other failure
+ */
+export async function ensureClusterBucket(
+  context: S3Context & { readonly signal: AbortSignal },
+  cluster: string,
+  tags: Tags,
+): Promise<{ folder: S3Location } | { refused: string }> {
+  const bucket = await locateBucket(context, cluster)
+  const fetchTags = () => fetchBucketTags(context, bucket)
+  try {
+    let found = await fetchTags()
+    if (!found) {
+      await createBucket(context, bucket, tags)
+      // A new bucket and its tags are eventually consistent.
+      found = await retryOutage(
+        context,
+        `the bucket ${bucket.bucket}`,
+        async () => {
+          const visible = await fetchTags()
+          if (!visible?.[tagKeys.cluster]) throw new NotVisibleError('S3 does not show its tags yet')
+          return visible
+        },
+        (error) => error instanceof NotVisibleError,
+      )
+    }
+    if (found[tagKeys.cluster] === cluster) return { folder: { ...bucket, key: BUCKET_FOLDER } }
+    return { refused: `the bucket ${bucket.bucket} exists, but lacks the tag ${tagKeys.cluster}=${cluster}` }
+  } catch (error) {
+    if (!REFUSALS.includes(awsCode(error))) throw error
+    return { refused: firstLineOf(error) }
+  }
+}
+
+class NotVisibleError extends Error {}
+
+async function createBucket(context: S3Context, bucket: S3Location, given: Tags): Promise<void> {
+  const { aws, clock } = context
+  // A cluster expires with the last of its resources. So the bucket keeps no cluster alive, and its tag needs no update.
+  const tags = { ...given, [tagKeys.expiresAt]: timeTag(clock.now()) }
+  const list = Object.entries(tags).map(([Key, Value]) => `<Tag>${toXml({ Key, Value })}</Tag>`)
+  // S3 refuses its default region as a constraint.
+  const region = aws.region === 'us-east-1' ? '' : toXml({ LocationConstraint: aws.region })
+  const body = `<CreateBucketConfiguration xmlns="http://s3.amazonaws.com/doc/2006-03-01/">${region}<Tags>${list.join('')}</Tags></CreateBucketConfiguration>`
+  const headers = { 'x-amz-bucket-namespace': 'account-regional' }
+  await ignoreErrors(
+    ['BucketAlreadyOwnedByYou'],
+    callS3(context, bucket, { method: 'PUT', headers, body }, text),
+  )
+}
+
+/** The clusters that buckets of this account and region are named after. @throws UserError */
+export async function listBucketClusters(context: S3Context): Promise<string[]> {
+  const { region, sts } = context.aws
+  const { account } = await callerIdentity(sts)
+  // One page has 10,000 buckets.
+  const request = { query: { prefix: BUCKET_PREFIX, 'bucket-region': region }, retrySeconds: LOOKUP_SECONDS }
+  const listed = await callS3(context, { bucket: '', key: '' }, request, text)
+  return elements(listed, 'Name').flatMap((name) => clusterOfBucket(name, { account, region }) ?? [])
+}
+
+/**
+ * Deletes the bucket of a cluster, with the objects and unfinished uploads in its folder. Leaves a bucket without the cluster's tag alone.
+ * @returns false if the bucket is not empty afterwards
+ */
+export async function deleteClusterBucket(context: S3Context, cluster: string): Promise<boolean> {
+  const bucket = await locateBucket(context, cluster)
+  if ((await fetchBucketTags(context, bucket))?.[tagKeys.cluster] !== cluster) return true
+  const emptyAndDelete = async () => {
+    const folder = { ...bucket, key: `${BUCKET_FOLDER}/` }
+    await abortUploads(context, folder)
+    const { files } = await listObjects(context, folder, { recursive: true })
+    for (const { key } of files) await deleteObject(context, { ...bucket, key })
+    await callS3(context, bucket, { method: 'DELETE' }, text)
+  }
+  return isDeleted(emptyAndDelete(), { notFound: 'NoSuchBucket', inUse: ['BucketNotEmpty'] })
+}
