@@ -113,7 +113,7 @@ export async function runCloud(program: string, settings: string): Promise<void>
   const handlers = createServices(world, cloud.hypervisor, { report, channels })
   const authority = authorityOf(world)
   const gateway = createSessionGateway({ handlers, authority, region, channels })
-  const aws = serveS3(world, gateway.before(createWire(handlers, { region, authority })))
+  const aws = serveS3(world, gateway.before(createWire(handlers, { region, authority })), join(state, 's3'))
   // Channels keep pointing to the releases of the start.
   const releases: Releases = own ? [...own.versions] : RELEASES
   const add =

@@ -6,6 +6,7 @@ import { type S3Location, s3Url } from '../cluster/values/s3-url.ts'
 import { messageOf, UserError } from '../kit/errors.ts'
 import { thisStep } from '../kit/next-step.ts'
 import type { Wait } from '../kit/wait-for.ts'
+import { currentAccount, withRenewal } from './account.ts'
 import { type AwsClients, awsClients } from './clients.ts'
 import { awsCode, isRetryable } from './errors.ts'
 import { errorHint } from './explain-error.ts'
@@ -68,7 +69,7 @@ export function callS3<T>(
     cause = error
     return isRetryable(error) || awsCode(error) === 'OperationAborted'
   }
-  return retry(wait, shouldRetry, async () => {
+  const attempt = async () => {
     const tried = regionOf(aws, location.bucket)
     let response = await send(context, tried, location, request)
     const region = response.headers['x-amz-bucket-region']
@@ -80,7 +81,8 @@ export function callS3<T>(
     const { statusCode = 0 } = response
     if (statusCode >= 200 && statusCode < 300) return consume(response)
     throw toS3Error(location, statusCode, await text(response))
-  })
+  }
+  return retry(wait, shouldRetry, () => withRenewal(attempt))
 }
 
 // A part of an upload takes this long with 1 Mbit/s. A connection without progress ends sooner.
@@ -93,7 +95,7 @@ async function send(
   { method = 'GET', query = {}, headers, body }: S3Request,
 ): Promise<IncomingMessage> {
   const { AWS_ENDPOINT_URL_S3: own, AWS_ENDPOINT_URL: common } = process.env
-  const url = await urlOf(aws, region, location, own || common)
+  const url = await urlOf(aws, region, location, currentAccount().endpoint || own || common)
   const request = await signerOf(aws, region).sign({
     ...partsOf(url),
     method,

@@ -1,5 +1,5 @@
-/** The folder of a cluster's bucket that holds all of its objects. Rights and deletion are limited to it. */
-export const BUCKET_FOLDER = 'rke2-action'
+/** The folder of a cluster's bucket that holds all of its objects. Rights and deletion are limited to it, so no user should choose this name. */
+export const BUCKET_FOLDER = 'rke2-action.tmp'
 
 export const BUCKET_PREFIX = 'rke2-'
 
