@@ -21,6 +21,8 @@ import { tagList } from './tag-list.ts'
 export interface Activation extends Leftover {
   /** How many more machines it admits; 0 after its expiry. */
   readonly admits: number
+  /** The role that they get. */
+  readonly iamRole: string
   /** Milliseconds since the epoch. */
   readonly expiresAt: number
 }
@@ -30,6 +32,7 @@ export async function findActivations(client: SSMClient, { cluster }: Search): P
   const found = all.map(({ RegistrationLimit: limit = 0, RegistrationsCount: count = 0, ...one }) => ({
     ...leftoverOf(one.ActivationId, one.Tags),
     admits: one.Expired ? 0 : limit - count,
+    iamRole: one.IamRole ?? '',
     expiresAt: one.ExpirationDate?.getTime() ?? 0,
   }))
   return found.filter(({ tags }) => matchesSearch(tags, { cluster }))

@@ -40,14 +40,19 @@ export interface RoleOptions {
 
 /**
  * Creates a role and an instance profile with the same name. Can be repeated after a crash at any point.
+ * @param renew whether an existing role gets the policy too
  * @throws LimitExceeded if the profile contains another role
  */
 export async function ensureInstanceProfile(
   iam: IAMClient,
   options: RoleOptions,
+  renew = false,
 ): Promise<{ fresh: boolean }> {
   const { name } = options
-  if (await roleIn(iam, name)) return { fresh: false }
+  if (await roleIn(iam, name)) {
+    if (renew) await putPolicy(iam, options)
+    return { fresh: false }
+  }
   const trust = trustOfEc2(options.partition)
   await Promise.all([ensureRole(iam, options, trust), ensureProfile(iam, options)])
   await addRole(iam, name)
@@ -89,10 +94,11 @@ export async function ensureRole(
       }),
     ),
   )
-  await iam.send(
-    new PutRolePolicyCommand({ RoleName: name, PolicyName: NODE_POLICY, PolicyDocument: policy }),
-  )
+  await putPolicy(iam, { name, policy })
 }
+
+const putPolicy = (iam: IAMClient, { name, policy }: Pick<RoleOptions, 'name' | 'policy'>) =>
+  iam.send(new PutRolePolicyCommand({ RoleName: name, PolicyName: NODE_POLICY, PolicyDocument: policy }))
 
 const ensureProfile = (iam: IAMClient, { name, path, tags }: RoleOptions) =>
   ignoreErrors(

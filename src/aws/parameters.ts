@@ -19,6 +19,12 @@ interface NewParameter {
   readonly type: 'String' | 'SecureString'
   readonly description: string
   readonly tags: Tags
+  readonly kmsKey?: string | undefined
+}
+
+interface Secret extends Omit<NewParameter, 'type'> {
+  /** The input `kms-key`. Every write must name it: without it, AWS encrypts the new value with aws/ssm. */
+  readonly kmsKey: string | undefined
 }
 
 /**
@@ -27,9 +33,9 @@ interface NewParameter {
  */
 export async function createParameter(
   ssm: SSMClient,
-  { name, value, type, description, tags }: NewParameter,
+  { name, value, type, description, tags, kmsKey }: NewParameter,
 ): Promise<boolean> {
-  const parameter = { Name: name, Value: value, Type: type, Description: description }
+  const parameter = { Name: name, Value: value, Type: type, Description: description, KeyId: kmsKey }
   const create = async (Tags?: Tag[]) => {
     const call = ssm.send(new PutParameterCommand({ ...parameter, ...(Tags?.length ? { Tags } : {}) }))
     return (await ignoreErrors(['ParameterAlreadyExists'], call)) !== undefined
@@ -45,38 +51,56 @@ export async function createParameter(
 }
 
 /** Stores a secret. An existing parameter keeps its value. @returns whether it was created */
-export const ensureSecret = (ssm: SSMClient, secret: Omit<NewParameter, 'type'>): Promise<boolean> =>
+export const ensureSecret = (ssm: SSMClient, secret: Secret): Promise<boolean> =>
   createParameter(ssm, { ...secret, type: 'SecureString' })
 
 /** Gives an existing secret a new value. */
 export async function replaceSecret(
   ssm: SSMClient,
-  { name, value }: { name: string; value: string },
+  { name, value, kmsKey }: Pick<Secret, 'name' | 'value' | 'kmsKey'>,
 ): Promise<void> {
-  await ssm.send(new PutParameterCommand({ Name: name, Value: value, Type: 'SecureString', Overwrite: true }))
+  await ssm.send(
+    new PutParameterCommand({
+      Name: name,
+      Value: value,
+      Type: 'SecureString',
+      KeyId: kmsKey,
+      Overwrite: true,
+    }),
+  )
 }
 
 /** Stores a secret, also over an existing one. */
-export async function writeSecret(ssm: SSMClient, secret: Omit<NewParameter, 'type'>): Promise<void> {
+export async function writeSecret(ssm: SSMClient, secret: Secret): Promise<void> {
   if (!(await ensureSecret(ssm, secret))) await replaceSecret(ssm, secret)
 }
 
 // The most that DescribeParameters allows. AWS filters after paging, so each list goes through all parameters of the region (boto/boto3, issue 1632).
 const PAGE_SIZE = 50
 
-/** All parameters below a path, and when each was last written, in milliseconds since the epoch. Does not read their values. */
-export async function listParameters(
-  ssm: SSMClient,
-  path: string,
-): Promise<{ name: string; writtenAt: number }[]> {
-  const found: { name: string; writtenAt: number }[] = []
+interface ListedParameter {
+  readonly name: string
+  /** Milliseconds since the epoch. */
+  readonly writtenAt: number
+  /** Undefined for the default key. */
+  readonly kmsKey: string | undefined
+}
+
+/** All parameters below a path. Does not read their values. */
+export async function listParameters(ssm: SSMClient, path: string): Promise<ListedParameter[]> {
+  const found: ListedParameter[] = []
   const ParameterFilters = [{ Key: 'Path', Option: 'Recursive', Values: [path] }]
   for await (const page of paginateDescribeParameters(
     { client: ssm, pageSize: PAGE_SIZE },
     { ParameterFilters },
   ))
-    for (const { Name: name, LastModifiedDate: writtenAt } of page.Parameters ?? [])
-      if (name) found.push({ name, writtenAt: writtenAt?.getTime() ?? Number.NaN })
+    for (const { Name: name, LastModifiedDate: writtenAt, KeyId } of page.Parameters ?? [])
+      if (name)
+        found.push({
+          name,
+          writtenAt: writtenAt?.getTime() ?? Number.NaN,
+          kmsKey: KeyId === 'alias/aws/ssm' ? undefined : KeyId,
+        })
   return found
 }
 

@@ -5,7 +5,7 @@ import {
   ListRoleTagsCommand,
   paginateListRoles,
 } from '@aws-sdk/client-iam'
-import { names } from '../cluster/state/names.ts'
+import { roleNames } from '../cluster/state/names.ts'
 import type { Tags } from '../cluster/state/tags.ts'
 import { ignoreErrors } from './errors.ts'
 import { tagsOf } from './tag-list.ts'
@@ -17,15 +17,15 @@ export interface RoleAndProfile {
 }
 
 export async function findRoleAndProfile(iam: IAMClient, name: string): Promise<RoleAndProfile> {
-  const [role, profile] = await Promise.all([
-    ignoreErrors(['NoSuchEntity'], iam.send(new GetRoleCommand({ RoleName: name }))),
-    findProfile(iam, name),
-  ])
+  const [role, profile] = await Promise.all([findRole(iam, name), findProfile(iam, name)])
   return {
     role: role && tagsOf(role.Role?.Tags),
     profile: profile && tagsOf(profile.InstanceProfile?.Tags),
   }
 }
+
+export const findRole = (iam: IAMClient, RoleName: string) =>
+  ignoreErrors(['NoSuchEntity'], iam.send(new GetRoleCommand({ RoleName })))
 
 export const findProfile = (iam: IAMClient, InstanceProfileName: string) =>
   ignoreErrors(['NoSuchEntity'], iam.send(new GetInstanceProfileCommand({ InstanceProfileName })))
@@ -45,10 +45,10 @@ export async function findClusterRoles(
   region: string,
 ): Promise<{ name: string; tags: Tags }[]> {
   const found: { name: string; tags: Tags }[] = []
-  const [begin = '', end = ''] = names.role('*', region).split('*')
+  const patterns = Object.values(roleNames('*', region)).map((pattern) => pattern.split('*'))
   for await (const { Roles = [] } of paginateListRoles({ client: iam }, { MaxItems: PAGE }))
     for (const { RoleName: name = '' } of Roles) {
-      if (!name.startsWith(begin) || !name.endsWith(end)) continue
+      if (!patterns.some(([begin = '', end = '']) => name.startsWith(begin) && name.endsWith(end))) continue
       const answer = await ignoreErrors(
         ['NoSuchEntity'],
         iam.send(new ListRoleTagsCommand({ RoleName: name })),

@@ -35,6 +35,7 @@ export interface BalancerReach {
   readonly cluster: string
   /** Tags for new AWS resources. */
   readonly tags: Tags
+  readonly spec: { readonly kmsKey?: string | undefined }
 }
 
 /** The input of the checks. */

@@ -1,5 +1,5 @@
 import type { AwsClients } from '../aws/clients.ts'
-import { findParameters } from '../aws/parameters.ts'
+import { findParameters, tagParameter } from '../aws/parameters.ts'
 import { keepalivedConfig } from '../cluster/node-config/keepalived-config.ts'
 import { nginxConfig } from '../cluster/node-config/nginx-config.ts'
 import { names } from '../cluster/state/names.ts'
@@ -116,12 +116,14 @@ async function passTo(reach: BalancerReach, pair: Pair, servers: readonly Cluste
 
 /** The client certificate for the pair's health checks. @returns the parameter that contains it */
 async function ensureIdentity(
-  { aws, runner, cluster, tags }: BalancerReach,
+  { aws, runner, cluster, tags, spec }: BalancerReach,
   server: ClusterNode,
 ): Promise<string> {
   const parameter = names.balancerIdentity(cluster)
   if ((await findParameters(aws.ssm, names.parameters(cluster))).includes(parameter)) return parameter
-  answersOf(await runner.run(publishIdentity(parameter, tags), [server]))
+  answersOf(await runner.run(publishIdentity({ parameter, tags, kmsKey: spec.kmsKey }), [server]))
+  // A server may not set the expiry.
+  await tagParameter(aws.ssm, parameter, tags)
   return parameter
 }
 

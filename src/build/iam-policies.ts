@@ -1,6 +1,6 @@
 import { permissions } from '../cluster/permissions/all-permissions.ts'
 import { balancerStatements } from '../cluster/permissions/balancer-policy.ts'
-import { nodePolicy } from '../cluster/permissions/node-policy.ts'
+import { keyStatements, nodePolicy } from '../cluster/permissions/node-policy.ts'
 import { POLICY_ROLES } from '../cluster/permissions/permission.ts'
 import { rolePolicy } from '../cluster/permissions/role-policy.ts'
 import { snapshotStatements } from '../cluster/permissions/snapshot-policy.ts'
@@ -20,6 +20,7 @@ export const iamPolicies = (): Readonly<Record<string, string>> => ({
     POLICY_ROLES.map((role) => [`policies/${role}.json`, json(rolePolicy(permissions, role))]),
   ),
   'policies/node.json': json(JSON.parse(nodePolicy(PLACE))),
+  'policies/node-kms.json': policy(keyStatements(PLACE, { kmsKey: 'KEY_ARN' }, 'server')),
   'policies/node-ebs.json': policy(volumeStatements(PLACE)),
   'policies/node-balancers.json': policy(balancerStatements(PLACE)),
   'policies/node-snapshots.json': policy(snapshotStatements({ bucket: 'BUCKET', folder: '' }, 'aws')),

@@ -19,7 +19,13 @@ type Cloud = { endpoint: string } & Pick<AwsClients, 'ssm'>
 export async function startTailnet({ endpoint, ssm }: Cloud) {
   const server = await startHeadscale(endpoint)
   const value = server?.key ?? 'plain-tunnel'
-  await ensureSecret(ssm, { name: KEY_PARAMETER, value, description: 'Tailscale key', tags: {} })
+  await ensureSecret(ssm, {
+    name: KEY_PARAMETER,
+    value,
+    description: 'Tailscale key',
+    tags: {},
+    kmsKey: undefined,
+  })
   return {
     isGenuine: server !== undefined,
     settings: { 'tailscale-key': KEY_PARAMETER, ...(server ? { 'tailscale-server': server.url } : {}) },

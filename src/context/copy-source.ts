@@ -18,6 +18,7 @@ import { didYouMean } from '../cluster/values/did-you-mean.ts'
 import { UserError } from '../kit/errors.ts'
 import { step } from '../kit/next-step.ts'
 import type { Context } from './context.ts'
+import { readTokens, warnAboutSharedToken, writeTokens } from './token-secret.ts'
 
 /**
  * The save that a cluster has yet to start from; undefined if it is no copy, or has started.
@@ -101,29 +102,24 @@ async function assertSameSubnets({ aws, spec }: Context, { id, subnets }: CopySo
     )
 }
 
-/** Gives a copy the token of its original, as no other one can read its datastore, and notes which save its machines come from. */
+/** Gives a copy the tokens of its original, as its datastore works with no others, and notes which save its machines come from. */
 export async function beginCopy(context: Context, { id }: CopySource, tags: Tags): Promise<void> {
   const { clusterName: cluster } = context.spec
-  await copyToken(context, { from: names.saved(id, 'token'), to: names.token(cluster), tags })
+  const { token, agentToken } = await readTokens(context, [
+    names.saved(id, 'token'),
+    names.saved(id, 'agent-token'),
+  ])
+  await writeTokens(context, { token, agentToken }, [names.token(cluster), names.agentToken(cluster)], tags)
+  if (token === agentToken) warnAboutSharedToken(context, `those of ${id} did`)
   await writeSecret(context.aws.ssm, {
     name: names.copySource(cluster),
     value: id,
     description: 'What an RKE2 cluster is being copied from',
     tags,
+    kmsKey: context.spec.kmsKey,
   })
 }
 
 /** From now on it is a cluster like any other: a missing machine is replaced by an empty one. */
 export const finishCopy = ({ aws, spec }: Context): Promise<void> =>
-  replaceSecret(aws.ssm, { name: names.copySource(spec.clusterName), value: 'started' })
-
-/** @throws UserError if the parameter `from` does not exist */
-export async function copyToken(
-  { aws, log }: Context,
-  { from, to, tags }: { from: string; to: string; tags: Tags },
-): Promise<void> {
-  const value = await readSecret(aws.ssm, from)
-  if (!value) throw new UserError(`the join token ${from} was deleted, and copies need it`)
-  log.secret(value)
-  await writeSecret(aws.ssm, { name: to, value, description: 'Join token of an RKE2 cluster', tags })
-}
+  replaceSecret(aws.ssm, { name: names.copySource(spec.clusterName), value: 'started', kmsKey: spec.kmsKey })

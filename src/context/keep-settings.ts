@@ -60,6 +60,7 @@ export async function keepSettings(
       ? desired.registries
       : await readSecret(aws.ssm, copy ? names.saved(copy.id, 'registries') : names.registries(cluster))
   const spec = { ...desired, registries: registries ?? '' }
+  assertKeyInRegion(spec.kmsKey, aws.region)
   const now = clock.now()
   // A new cluster begins now.
   const atNow = { ...context, spec, clock: { ...clock, now: () => now } }
@@ -80,6 +81,14 @@ export async function keepSettings(
       cilium: exists ? changedCiliumValues({ ...spec, ...ciliumBefore(stored.settings) }, spec) : [],
     },
   })
+}
+
+function assertKeyInRegion(kmsKey: string | undefined, region: string): void {
+  const keyRegion = kmsKey?.split(':')[3] ?? region
+  if (keyRegion !== region)
+    throw settingsError([
+      { input: 'kms-key', message: `the key is in ${keyRegion}, and the cluster needs a key in ${region}` },
+    ])
 }
 
 /** What a cluster has so far: its own settings, those of an earlier release, or those of the save that it is a copy of. */
@@ -126,7 +135,11 @@ const knownOf = (settings: KnownSettings) =>
 export async function storeSettings(context: Context, text = context.changes?.after): Promise<void> {
   const { aws, spec, changes } = context
   if (text === undefined || (text === changes?.stored && text === changes.after)) return
-  await writeSettings(aws.ssm, spec.clusterName, { text, tags: await ownerTags(context) })
+  await writeSettings(aws.ssm, spec.clusterName, {
+    text,
+    tags: await ownerTags(context),
+    kmsKey: spec.kmsKey,
+  })
 }
 
 /** @throws UserError if a new machine would get a default in the place of what the other machines have */

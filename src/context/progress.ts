@@ -29,8 +29,8 @@ export const hasStarted = async (context: Reach): Promise<boolean> =>
   (await readProgress(context)) === 'started'
 
 /** Gives up the kubeconfig of a cluster that has lost all servers. */
-export const markReplaced = ({ aws, spec }: Reach): Promise<void> =>
-  replaceSecret(aws.ssm, { name: names.kubeconfig(spec.clusterName), value: LOST })
+export const markReplaced = ({ aws, spec }: Pick<Context, 'aws' | 'spec'>): Promise<void> =>
+  replaceSecret(aws.ssm, { name: names.kubeconfig(spec.clusterName), value: LOST, kmsKey: spec.kmsKey })
 
 /** An empty cluster must not take the place of one whose data is lost. */
 export const lostCluster = ({ clusterName, backupTo = 's3://BUCKET/FOLDER' }: ClusterSpec): UserError =>

@@ -11,7 +11,7 @@ import installBalancerBody from './scripts/install-balancer.sh'
 import loseSideBody from './scripts/lose-side.sh'
 import ownPackages from './scripts/own-packages.sh'
 import publishIdentityBody from './scripts/publish-identity.sh'
-import { PARAMETER_STORE, parameterSettings } from './scripts.ts'
+import { PARAMETER_STORE, type Published, parameterSettings } from './scripts.ts'
 
 // Scripts for the two machines with nginx and keepalived, and for the servers behind them.
 
@@ -35,11 +35,11 @@ export const installBalancer = () =>
   })
 
 /** Stores a client certificate for the pair in Parameter Store. Runs on a server. */
-export const publishIdentity = (parameter: string, tags: Readonly<Record<string, string>>) =>
+export const publishIdentity = (published: Published) =>
   defineScript({
     name: 'publish-identity',
     body: `${PARAMETER_STORE}${publishIdentityBody}`,
-    settings: parameterSettings(parameter, tags),
+    settings: parameterSettings(published),
     answer: z.object({ published: z.literal(true) }),
   })
 

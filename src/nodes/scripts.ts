@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { LIFETIME_KEYS, type Tags } from '../cluster/state/tags.ts'
 import { defineScript, pythonFunction, pythonProgram } from './define-script.ts'
 import type { NodeAddress } from './node-runner.ts'
 import { preparationFor } from './prepare-machine.ts'
@@ -40,12 +41,21 @@ import writeConfig from './scripts/write-config.sh'
 import writeFilesBody from './scripts/write-files.sh'
 
 /** A shell function `parameter_store get|put NAME`. The program is an argument of python3, since `put` reads its input. */
-export const PARAMETER_STORE = `PARAMETER_STORE_PY=$(cat <<'END_OF_PYTHON'\n${ssmEndpoint}\n${signRequest}\n${parameterStore}\nEND_OF_PYTHON\n)\nparameter_store() { python3 -IS -c "$PARAMETER_STORE_PY" "$@"; }\n`
+export const PARAMETER_STORE = `PARAMETER_STORE_PY=$(cat <<'END_OF_PYTHON'\n${ssmEndpoint}\n${signRequest}\n${parameterStore}\nEND_OF_PYTHON\n)\nparameter_store() { KMS_KEY=\${KMS_KEY:-} python3 -IS -c "$PARAMETER_STORE_PY" "$@"; }\n`
 
-/** For a script that stores a parameter. */
-export const parameterSettings = (parameter: string, tags: Readonly<Record<string, string>>) => ({
+/** A secret that a server stores. */
+export interface Published {
+  readonly parameter: string
+  readonly tags: Tags
+  readonly kmsKey?: string | undefined
+}
+
+/** For a script that stores a parameter. Without the expiry, which the servers' role may not set. */
+export const parameterSettings = ({ parameter, tags, kmsKey = '' }: Published) => ({
   PARAMETER: parameter,
+  KMS_KEY: kmsKey,
   TAGS: Object.entries(tags)
+    .filter(([key]) => !LIFETIME_KEYS.includes(key))
     .map(([key, value]) => `${key}=${value}`)
     .join('\n'),
 })
@@ -73,6 +83,8 @@ export interface Configured {
   /** YAML without name, address and token. */
   config: string
   tokenParameter: string
+  /** For servers: the parameter with the token that admits agents. */
+  agentTokenParameter?: string
   /** The parameter with registries.yaml; empty without one. */
   registriesParameter?: string
 }
@@ -82,6 +94,7 @@ export const configuredSettings = (nodes: readonly NodeIdentity[], options: Conf
   CONFIG: options.config,
   ...preparationFor(options.config),
   TOKEN_PARAMETER: options.tokenParameter,
+  AGENT_TOKEN_PARAMETER: options.agentTokenParameter ?? '',
   REGISTRIES_PARAMETER: options.registriesParameter ?? '',
 })
 
@@ -340,16 +353,12 @@ export const removeMember = (
   })
 
 /** Stores the kubeconfig in Parameter Store. Runs on a server. `endpoint` is https://NAME:6443. */
-export const publishKubeconfig = (options: {
-  endpoint: string
-  parameter: string
-  tags: Readonly<Record<string, string>>
-}) =>
+export const publishKubeconfig = (options: Published & { endpoint: string }) =>
   defineScript({
     name: 'publish-kubeconfig',
     body: `${PARAMETER_STORE}${publishKubeconfigBody}`,
     answer: z.object({ fresh: z.boolean() }),
-    settings: { ENDPOINT: options.endpoint, ...parameterSettings(options.parameter, options.tags) },
+    settings: { ENDPOINT: options.endpoint, ...parameterSettings(options) },
   })
 
 /** In the output of `nodeLogs`: before it are logs of pods, after it everything else. */

@@ -147,7 +147,7 @@ export async function startFirst(
   const script = startFirstServer({
     node: first,
     config,
-    ...secretParameters(context),
+    ...(await secretParameters(context, 'server')),
     ciliumManifest: helmChartConfig(ciliumValues(cilium), policy),
     storageManifest: storageManifest(spec, { region: context.aws.region, tags }, policy),
   })

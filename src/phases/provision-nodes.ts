@@ -25,7 +25,7 @@ import { ensureBalancer, ensureTargets } from './provision/ensure-balancer.ts'
 import { ensureEndpoints } from './provision/ensure-endpoints.ts'
 import { ensureMachines } from './provision/ensure-machines.ts'
 import { ensureNetwork } from './provision/ensure-network.ts'
-import { ensureProfile } from './provision/ensure-profile.ts'
+import { ensureProfiles } from './provision/ensure-profile.ts'
 import { ensureSecurityGroups } from './provision/ensure-security-groups.ts'
 import { checkLaunches, checkQuorum, checkQuotas } from './provision/preflight.ts'
 
@@ -49,18 +49,18 @@ export const provisionNodes: Phase = {
     const choice = { ...chosen, network }
     const groups = await ensureSecurityGroups(context, choice, tags)
     // Machines come last: AWS may refuse anything else to an account, and only they cost more than cents.
-    const [balancer, instanceProfile] = await runTogether(context, [
+    const [balancer, instanceProfiles] = await runTogether(context, [
       (own) =>
         groups.balancer ? ensureBalancer(own, { network, securityGroup: groups.balancer, tags }) : undefined,
-      (own) => ensureProfile(own, tags),
+      (own) => ensureProfiles(own, { tags, hasMachines: allNodes(chosen.existing).length > 0 }),
       // An SSM agent that starts before its role or the endpoints are ready waits for minutes.
       (own) => ensureEndpoints(own, choice, { nodesGroup: groups.nodes, tags }),
-      (own) => ensureToken(own, { ...tags, ...ofRun }),
+      (own) => ensureToken(own, { ...tags, ...ofRun }, chosen.existing),
     ])
     const nodes = await ensureMachines(context, {
       choice,
       securityGroup: groups.nodes,
-      instanceProfile,
+      instanceProfiles,
       balancer: balancer?.dnsName,
       tags,
       expiresAt: owner.expiresAt,

@@ -38,5 +38,5 @@ export function checkCaHash(token: Token, caPem: string): void {
     )
 }
 
-export const fullToken = (caPem: string, password: string): string =>
-  `K10${hashOfCa(caPem)}::server:${password}`
+export const fullToken = (caPem: string, password: string, user = 'server'): string =>
+  `K10${hashOfCa(caPem)}::${user}:${password}`

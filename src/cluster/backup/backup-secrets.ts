@@ -28,17 +28,34 @@ export const bootstrapKeyOf = (token: string): string =>
 
 const bootstrapFiles = z.record(z.string(), z.object({ Content: z.string().nullable() }))
 
-/** The CAs of a snapshot, and their ends in milliseconds since the epoch. Undefined if the token is not its own. */
-export function readAuthorities(
-  bootstrap: Readonly<Record<string, string>>,
-  token: string,
-): { name: string; endsAt: number }[] | undefined {
+type Bootstrap = Readonly<Record<string, string>>
+
+function readFiles(bootstrap: Bootstrap, token: string) {
   const [salt = '', sealed = ''] = bootstrap[bootstrapKeyOf(token)]?.split(':') ?? []
   const text = decrypt(pbkdf2Sync(token, salt, 4096, 32, 'sha1'), sealed)
-  if (!text) return undefined
-  return Object.entries(bootstrapFiles.parse(parseJson(text.toString()))).flatMap(([name, { Content }]) =>
+  return text && bootstrapFiles.parse(parseJson(text.toString()))
+}
+
+/** The CAs of a snapshot, and their ends in milliseconds since the epoch. Undefined if the token is not its own. */
+export function readAuthorities(
+  bootstrap: Bootstrap,
+  token: string,
+): { name: string; endsAt: number }[] | undefined {
+  const files = readFiles(bootstrap, token)
+  if (!files) return undefined
+  return Object.entries(files).flatMap(([name, { Content }]) =>
     name.endsWith('CA') && Content
       ? { name, endsAt: Date.parse(new X509Certificate(Buffer.from(Content, 'base64')).validTo) }
       : [],
   )
+}
+
+/**
+ * The token of a snapshot's agents: the password of the user `node` in cred/passwd, a CSV file of password, user, user and role
+ * (k3s-io/k3s, pkg/passwd/passwd.go). A restored server starts with no other one.
+ */
+export function readAgentToken(bootstrap: Bootstrap, token: string): string {
+  const passwd = Buffer.from(readFiles(bootstrap, token)?.['PasswdFile']?.Content ?? '', 'base64').toString()
+  const [, quoted, plain] = /^(?:"((?:[^"]|"")*)"|([^,\n]*)),node,/m.exec(passwd) ?? []
+  return quoted?.replaceAll('""', '"') || plain || token
 }

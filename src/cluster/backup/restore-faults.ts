@@ -3,7 +3,7 @@ import { cidrFault } from '../values/cidr.ts'
 import { formatAge } from '../values/format-age.ts'
 import { excludes } from '../values/version.ts'
 import type { BackupRecord } from './backup-record.ts'
-import { readAuthorities } from './backup-secrets.ts'
+import { readAgentToken, readAuthorities } from './backup-secrets.ts'
 import type { SnapshotContent } from './snapshot-content.ts'
 
 /** A snapshot whose checksum is right. */
@@ -55,6 +55,11 @@ function tokenFaults({ bootstrap }: SnapshotContent, token: string, now: number)
   if (!authorities)
     return [
       'the token does not match: set restore-token-file to the server token that its cluster had when the snapshot was taken',
+    ]
+  // config.yaml gets it in quotes, and Parameter Store accepts no {{.
+  if (/["\\\n]|\{\{/.test(readAgentToken(bootstrap, token)))
+    return [
+      'its agent token has a quote, a backslash, a line break or {{, which is not supported: restore it with RKE2 itself',
     ]
   return authorities
     .filter(({ endsAt }) => endsAt < now)

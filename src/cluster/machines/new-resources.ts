@@ -33,7 +33,7 @@ interface Options {
 
 /** All resources of the cluster, whether they exist or not. */
 export function allResources({ spec, launches, network, endpoints, ranges }: Options): NewResources {
-  const own = spec.instanceProfile ? 0 : 1
+  const own = spec.instanceProfile ? 0 : 2
   const balancers = spec.balancer === 'nlb' ? 1 : 0
   const vpc = spec.createVpc && !network.vpcId ? 1 : 0
   const rulesFor = (ports: readonly number[], outside: readonly string[]) =>

@@ -49,6 +49,7 @@ const FREE: readonly string[] = [
   'instance-profile',
   'permissions-boundary',
   'iam-path',
+  'kms-key',
   'metadata-hop-limit',
   'channel-url',
   'artifact-url',

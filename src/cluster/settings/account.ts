@@ -20,7 +20,7 @@ export const accountSettings = {
   'instance-profile': {
     schema: text(/^[\w+=,.@-]{1,128}$/, 'must be the name of an instance profile').optional(),
     description:
-      'Your own instance profile for the nodes. Default: one is created for the cluster. It only allows what the SSM agent needs, and access to this cluster’s parameters.',
+      'Your own instance profile, which servers and agents then share. Default: one is created for the servers, and one with fewer rights for the agents.',
     only: { machines: 'ec2' },
     onChange: NEW_MACHINES,
     actions: ['provision-nodes', 'bake-image'],
@@ -30,7 +30,7 @@ export const accountSettings = {
       /^arn:aws[\w-]*:iam::(\d{12}|aws):policy\/[\w+=,.@/-]{1,512}$/,
       'must be the ARN of a policy: arn:aws:iam::123456789012:policy/name',
     ).optional(),
-    description: 'Permissions boundary for the nodes’ IAM role, if your account requires one.',
+    description: 'Permissions boundary for the nodes’ IAM roles, if your account requires one.',
     onChange: NEW_CLUSTER,
     actions: ['invite-machines', 'provision-nodes', 'bake-image'],
   },
@@ -40,14 +40,24 @@ export const accountSettings = {
       'must begin and end with a slash: /team-a/nodes/',
     ).prefault(OWN_PATH),
     description:
-      'IAM path for the nodes’ role and instance profile, if your account requires one. policies/README.md describes how to adapt the policies.',
+      'IAM path for the nodes’ roles and instance profiles, if your account requires one. policies/README.md describes how to adapt the policies.',
+    onChange: NEW_CLUSTER,
+    actions: ['invite-machines', 'provision-nodes', 'bake-image'],
+  },
+  'kms-key': {
+    schema: text(
+      /^arn:aws[\w-]*:kms:[a-z0-9-]+:\d{12}:key\/[\w-]{1,64}$/,
+      'must be the ARN of a key, not of an alias: aws kms describe-key --key-id KEY --query KeyMetadata.Arn prints it',
+    ).optional(),
+    description:
+      'ARN of the KMS key that encrypts the cluster’s tokens, kubeconfig and settings in Parameter Store. Default: the key of `rke2-action setup`, or else aws/ssm, which everyone in the account may use.',
     onChange: NEW_CLUSTER,
     actions: ['invite-machines', 'provision-nodes', 'bake-image'],
   },
   'metadata-hop-limit': {
     schema: count(1, 64, 'hops').prefault('1'),
     description:
-      'IMDS hop limit. With 1, pods can’t get the machine’s AWS credentials, unless they use the host network. Set 2 for workloads that need them.',
+      'IMDS hop limit. With 1, pods can’t get the machine’s AWS credentials, unless they use the host network. Above 1, every pod may get them, and the role of a server is enough to administer the cluster.',
     only: { machines: 'ec2' },
     onChange: {
       advice:

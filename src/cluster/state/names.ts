@@ -12,10 +12,16 @@ export const names = {
   targetGroup: (cluster: string, port: number) => `${cluster}-${port}`,
   nodesSecurityGroup: (cluster: string) => `${cluster}-nodes`,
   balancerSecurityGroup: (cluster: string) => `${cluster}-balancer`,
-  /** IAM is global, so the region distinguishes clusters with the same name. Unique without its path. */
+  /** The servers' role. IAM is global, so the region distinguishes clusters with the same name. Unique without its path. */
   role: (cluster: string, region: string) => `rke2-${cluster}-${region}`,
+  /** The role of all other machines. No longer than the servers' role, because Systems Manager limits path and name together. */
+  agentRole: (cluster: string, region: string) => `rke2-${cluster}-${region.replaceAll('-', '')}-a`,
   parameters: (cluster: string) => `${OWN_PATH}${cluster}`,
   token: (cluster: string) => `${OWN_PATH}${cluster}/token`,
+  /** Admits agents, and no servers. */
+  agentToken: (cluster: string) => `${OWN_PATH}${cluster}/agent-token`,
+  /** The presigned URL from which nodes fetch images. */
+  imageUrl: (cluster: string) => `${OWN_PATH}${cluster}/image-url`,
   /** The script that joins a machine outside EC2. */
   joinScript: (cluster: string, role: MachineRole) => `${OWN_PATH}${cluster}/join-${role}`,
   /** The client certificate of the load balancer's machines. */
@@ -27,7 +33,14 @@ export const names = {
   /** Of a copy: the id of its save, until it has started. */
   copySource: (cluster: string) => `${OWN_PATH}settings.${cluster}/copy`,
   /** What a save keeps besides its images. */
-  saved: (id: string, part: 'layout' | 'registries' | 'token') => `${OWN_PATH}saved.${id}/${part}`,
+  saved: (id: string, part: 'layout' | 'registries' | 'token' | 'agent-token') =>
+    `${OWN_PATH}saved.${id}/${part}`,
   leases: (cluster: string) => `${OWN_PATH}lease.${cluster}`,
   lease: (cluster: string, number: number) => `${OWN_PATH}lease.${cluster}/${number}`,
 } as const
+
+/** The names of a cluster's roles, which are also those of their instance profiles. */
+export const roleNames = (cluster: string, region: string): Record<Role, string> => ({
+  server: names.role(cluster, region),
+  agent: names.agentRole(cluster, region),
+})

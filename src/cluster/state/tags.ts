@@ -56,6 +56,16 @@ export const tagKeys = {
   settings: 'rke2-action:settings',
 } as const
 
+/** The tags that decide when a cluster or a save is deleted. */
+export const LIFETIME_KEYS: readonly string[] = [
+  tagKeys.expiresAt,
+  tagKeys.holdUntil,
+  tagKeys.heldBy,
+  tagKeys.cancelledAt,
+  tagKeys.markedAt,
+  tagKeys.saved,
+]
+
 /** For a tag that names a run. A run may not delete tags, and Systems Manager accepts no empty value. */
 export const NOBODY = 'nobody'
 

@@ -18,7 +18,7 @@ drop_in_faults() {
       !/^["\047]?[a-z][a-z0-9-]*["\047]?[ \t]*:/ { next }
       { key = $0; sub(/[ \t]*:.*/, "", key); gsub(/["\047]/, "", key); value = value_of($0) }
       reads_ours { ours[key] = value; next }
-      key ~ /^(token|server|node-name|node-ip)$/ { print file " sets " key; next }
+      key ~ /^(token|agent-token|agent-token-file|server|node-name|node-ip)$/ { print file " sets " key; next }
       key ~ /^(data-dir|write-kubeconfig|datastore-endpoint|cluster-reset|disable-etcd|disable-apiserver)$/ { print file " sets " key; next }
       key in ours && (value == "" || value != ours[key]) {
         print file " sets " key (ours[key] == "" ? " over ours: write " key "+" : ": " value ", and this cluster needs " ours[key])

@@ -3,6 +3,8 @@
   parameter-store.py get NAME                  prints the value
   parameter-store.py put NAME [KEY=VALUE ...]    stores standard input as a SecureString, with these tags when it is new
 
+The variable KMS_KEY names the key that encrypts it.
+
 curl could sign since 7.75, but before 7.86 (Ubuntu 22.04, RHEL 9) it leaves the session token unsigned.
 """
 
@@ -33,6 +35,8 @@ def put(name, value, tags):
     # Above 4 KB a parameter needs the advanced tier, which costs money.
     tier = "Advanced" if len(value.encode()) > 4096 else "Standard"
     request = {"Name": name, "Value": value, "Type": "SecureString", "Tier": tier}
+    if os.environ.get("KMS_KEY"):
+        request["KeyId"] = os.environ["KMS_KEY"]
     try:
         # Tags can only be set when the parameter is created.
         call("PutParameter", {**request, "Tags": tags})

@@ -33,10 +33,15 @@ write_registries() {
 }
 
 write_config() {
-  local name address zone secret
+  local name address zone secret agent_secret user=server
   read -r name address zone <<<"$(own_line)"
   [ -n "$address" ] || fail "this node, $AWS_SSM_INSTANCE_ID, is not among those that the command names"
   secret=$(parameter_store get "$TOKEN_PARAMETER") || fail "cannot read parameter $TOKEN_PARAMETER: $secret"
+  agent_secret=$secret
+  if [ -n "${AGENT_TOKEN_PARAMETER:-}" ]; then
+    agent_secret=$(parameter_store get "$AGENT_TOKEN_PARAMETER") || fail "cannot read parameter $AGENT_TOKEN_PARAMETER: $agent_secret"
+  fi
+  if [ "${UNIT:-}" = rke2-agent ]; then user=node; fi
   mkdir -p "$(dirname "$CONFIG_FILE")"
   write_registries
   {
@@ -44,11 +49,13 @@ write_config() {
     topology_labels "$zone"
     provider_id "$zone"
     if [ -n "${JOIN_ADDRESS:-}" ]; then
-      printf 'server: https://%s:9345\ntoken: "K10%s::server:%s"\n' "$JOIN_ADDRESS" "${CA_HASH:?}" "$secret"
+      printf 'server: https://%s:9345\ntoken: "K10%s::%s:%s"\n' "$JOIN_ADDRESS" "${CA_HASH:?}" "$user" "$secret"
     else
       # The CA does not exist before the first start, so the first server only gets the secret.
       printf 'token: "%s"\n' "$secret"
     fi
+    # Every server needs it, or it makes the servers' token the agents' password (k3s, pkg/daemons/control/deps/deps.go).
+    if [ "$agent_secret" != "$secret" ]; then printf 'agent-token: "%s%s"\n' "${JOIN_ADDRESS:+K10$CA_HASH::node:}" "$agent_secret"; fi
   } >"$CONFIG_FILE.new"
 }
 

@@ -73,6 +73,6 @@ function commonCause(output: string, cluster: string): string | undefined {
   if (/AccessDenied|KMS/.test(output))
     return 'The policies of the bucket and of its KMS key, and any permissions boundary, must allow the role of the machines. A role of your own needs policies/node-snapshots.json.'
   if (output.includes('token of the cluster has changed'))
-    return `Store the new token, without K10…::server:, in the parameter ${names.token(cluster)}, and run ${thisStep()} again.`
+    return `Store the new token, without K10…::server:, in the parameter ${names.token(cluster)}, also in ${names.agentToken(cluster)} if that has the old token too, and run ${thisStep()} again.`
   return undefined
 }

@@ -1,13 +1,15 @@
 import { egressTargets, limitEgress } from '../../aws/closed-network.ts'
-import { replaceSecret } from '../../aws/parameters.ts'
 import { findSecurityGroups } from '../../aws/security-groups.ts'
+import { readAgentToken } from '../../cluster/backup/backup-secrets.ts'
 import type { Restore } from '../../cluster/backup/restore-faults.ts'
 import { isIsolated } from '../../cluster/settings/backup-settings.ts'
 import { names } from '../../cluster/state/names.ts'
 import type { ClusterNode } from '../../cluster/state/nodes.ts'
 import type { Context } from '../../context/context.ts'
+import { ownerTags } from '../../context/ownership.ts'
 import type { Phase } from '../../context/phase.ts'
 import { NotListedError, retryUntilVisible } from '../../context/retry-until-visible.ts'
+import { warnAboutSharedToken, writeTokens } from '../../context/token-secret.ts'
 import { nodesAre } from '../../kit/events.ts'
 import { thisStep } from '../../kit/next-step.ts'
 import { waitFor } from '../../kit/wait-for.ts'
@@ -30,12 +32,12 @@ import { sendSnapshot } from './send-snapshot.ts'
 export const restoreFirstServer = ({ snapshot, token, startedAt }: Restore): Phase => ({
   name: 'restore-first-server',
   async run(context) {
-    const { aws, spec, runner, log } = context
+    const { spec, runner, log } = context
     const { servers } = await settledNodes(context, ['server'])
     const [first] = servers
     if (!first) throw noMachines(spec.clusterName)
     await runTogether(context, [
-      () => replaceSecret(aws.ssm, { name: names.token(spec.clusterName), value: token }),
+      (own) => adoptTokens(own, { snapshot, token }),
       (own) => installOn(own, servers),
       (own) => storePolicies(own, [first]),
       (own) => sendSnapshot(own, snapshot, first),
@@ -52,13 +54,21 @@ export const restoreFirstServer = ({ snapshot, token, startedAt }: Restore): Pha
   },
 })
 
+async function adoptTokens(context: Context, { snapshot, token }: Omit<Restore, 'startedAt'>): Promise<void> {
+  const { clusterName: cluster } = context.spec
+  const agentToken = readAgentToken(snapshot.content.bootstrap, token)
+  const parameters = [names.token(cluster), names.agentToken(cluster)] as const
+  await writeTokens(context, { token, agentToken }, parameters, await ownerTags(context))
+  if (agentToken === token) warnAboutSharedToken(context, 'those of the snapshot’s cluster did')
+}
+
 async function reset(context: Context, node: ClusterNode, sha256: string): Promise<void> {
   context.log.info(`restoring the snapshot on ${node.name}`)
   const script = restoreSnapshot({
     node,
     sha256,
     config: await serverConfigText(context, node.rke2Version),
-    ...secretParameters(context),
+    ...(await secretParameters(context, 'server')),
   })
   answersOf(await context.runner.run(script, [node]))
 }

@@ -22,8 +22,8 @@ import { allNodes, type ClusterNode, idsOf } from '../../cluster/state/nodes.ts'
 import { type Tags, tagKeys, timeTag } from '../../cluster/state/tags.ts'
 import { userTags } from '../../cluster/state/user-tags.ts'
 import type { Context } from '../../context/context.ts'
-import { copyToken } from '../../context/copy-source.ts'
 import { withRunningVersions } from '../../context/running-versions.ts'
+import { readTokens, writeTokens } from '../../context/token-secret.ts'
 import { throwAll, UserError } from '../../kit/errors.ts'
 import { step, thisStep } from '../../kit/next-step.ts'
 import { pluralize } from '../../kit/pluralize.ts'
@@ -143,11 +143,16 @@ async function pauseCluster(
       value: spec.registries,
       description: 'registries.yaml of an RKE2 cluster',
       tags,
+      kmsKey: spec.kmsKey,
     })
   log.info(`removing the pods and stopping ${pluralize(nodes.length, 'machine')}`)
   answersOf(await runner.run(pauseNode(id, nodes[0]?.expiresAt || NEVER), nodes))
   // Only now, so that it proves to the next run that all nodes were paused.
-  await writeParts(aws.ssm, names.saved(id, 'layout'), { text: JSON.stringify(layout), tags })
+  await writeParts(aws.ssm, names.saved(id, 'layout'), {
+    text: JSON.stringify(layout),
+    tags,
+    kmsKey: spec.kmsKey,
+  })
 }
 
 /**
@@ -170,9 +175,10 @@ async function takeSnapshots(context: Context, save: Saving): Promise<void> {
   )
   const started = machines.find((one) => hasStartedSince(save, one))
   if (started) throw notSaved(`${started.node?.name} was started before EC2 had a snapshot of each disk`)
-  await retryOutage(context, 'Parameter Store to store the token', () =>
-    copyToken(context, { from: names.token(cluster), to: names.saved(id, 'token'), tags }),
-  )
+  await retryOutage(context, 'Parameter Store to store the token', async () => {
+    const tokens = await readTokens(context, [names.token(cluster), names.agentToken(cluster)])
+    await writeTokens(context, tokens, [names.saved(id, 'token'), names.saved(id, 'agent-token')], tags)
+  })
   context.log.info(`EC2 has a snapshot of each disk: it finishes ${id} even if this run ends`)
 }
 

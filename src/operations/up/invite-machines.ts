@@ -1,14 +1,12 @@
 import { awsCode } from '../../aws/errors.ts'
 import { createActivation, deleteActivation, findActivations } from '../../aws/hybrid-nodes.ts'
-import { ensureHybridRole } from '../../aws/hybrid-role.ts'
 import { deleteParameters, ensureSecret, findParameters } from '../../aws/parameters.ts'
 import { retry } from '../../aws/retry.ts'
-import { nodePolicy } from '../../cluster/permissions/node-policy.ts'
 import { names } from '../../cluster/state/names.ts'
 import { MACHINE_ROLES, type MachineRole } from '../../cluster/state/nodes.ts'
 import { clusterTags, type Tags, tagKeys, timeTag } from '../../cluster/state/tags.ts'
 import type { Context } from '../../context/context.ts'
-import { clusterPlace, reportCaller } from '../../context/open-context.ts'
+import { reportCaller } from '../../context/open-context.ts'
 import { ownership } from '../../context/ownership.ts'
 import type { Phase } from '../../context/phase.ts'
 import { UserError } from '../../kit/errors.ts'
@@ -16,6 +14,7 @@ import { thisStep } from '../../kit/next-step.ts'
 import { pluralize } from '../../kit/pluralize.ts'
 import { ec2Machines } from '../../machines/ec2.ts'
 import { joinCommand, joinScript } from '../../machines/join-command.ts'
+import { ensureHybridRoles } from '../../phases/own-machines/ensure-hybrid-roles.ts'
 import { registeredMachines, wantedMachines } from '../../phases/own-machines/registered-machines.ts'
 
 /**
@@ -27,7 +26,7 @@ export const inviteMachines: Phase = {
   name: 'invite-machines',
   async run(context) {
     const { aws, spec } = context
-    assertShortRole(activationRole(context), spec.iamPath)
+    assertShortRole(withPath(context, names.role(spec.clusterName, aws.region)), spec.iamPath)
     const [instances] = await Promise.all([ec2Machines.find(aws, spec.clusterName), reportCaller(context)])
     if (instances.length)
       throw new UserError(`${spec.clusterName} has EC2 instances, so your own machines can’t join it`, {
@@ -35,22 +34,23 @@ export const inviteMachines: Phase = {
       })
     const owner = await ownership(context)
     const tags = clusterTags(owner)
-    await ensureRole(context, tags)
     const registered = await registeredMachines(context)
+    const roles = await ensureHybridRoles(context, { tags, hasMachines: registered.length > 0 })
     for (const role of MACHINE_ROLES) {
       const wanted = wantedMachines(spec)[role]
       // One that is offline may have been reinstalled, and has to join again.
       const joined = registered.filter((machine) => machine.role === role && machine.online)
       const missing = wanted - joined.length
-      if (missing > 0) await invite(context, { role, missing, expiresAt: owner.expiresAt, tags })
+      // The activation sets the IAM role and the tag of a machine, so a machine can't choose either.
+      const iamRole = withPath(context, role === 'server' ? roles.server : roles.agent)
+      if (missing > 0) await invite(context, { role, iamRole, missing, expiresAt: owner.expiresAt, tags })
       else if (wanted) context.log.info(`${pluralize(wanted, role)} joined already`)
     }
   },
 }
 
 /** The name of the role as CreateActivation takes it: with its path, without the first slash. */
-const activationRole = ({ aws, spec }: Context) =>
-  `${spec.iamPath}${names.role(spec.clusterName, aws.region)}`.slice(1)
+const withPath = ({ spec }: Context, role: string) => `${spec.iamPath}${role}`.slice(1)
 
 // CreateActivation, API reference.
 const LONGEST_ROLE = 64
@@ -66,20 +66,9 @@ function assertShortRole(role: string, path: string): void {
   )
 }
 
-async function ensureRole({ aws, spec }: Context, tags: Tags): Promise<void> {
-  const { cluster, ...place } = await clusterPlace({ aws, spec })
-  await ensureHybridRole(aws.iam, {
-    ...place,
-    name: names.role(cluster, aws.region),
-    policy: nodePolicy({ cluster, ...place }, spec, spec.tailscaleKey),
-    boundary: spec.permissionsBoundary,
-    path: spec.iamPath,
-    tags,
-  })
-}
-
 interface Invitation {
   readonly role: MachineRole
+  readonly iamRole: string
   readonly missing: number
   /** When the cluster expires, in milliseconds since the epoch. */
   readonly expiresAt: number
@@ -87,7 +76,8 @@ interface Invitation {
 }
 
 /** Keeps a script that still admits enough machines, so that a second run doesn't make the first one's commands invalid. */
-async function invite(context: Context, { role, missing, expiresAt, tags }: Invitation): Promise<void> {
+async function invite(context: Context, invitation: Invitation): Promise<void> {
+  const { role, iamRole, missing } = invitation
   const { aws, spec, log } = context
   const { clusterName: cluster } = spec
   const parameter = names.joinScript(cluster, role)
@@ -95,22 +85,24 @@ async function invite(context: Context, { role, missing, expiresAt, tags }: Invi
     (activation) => activation.tags[tagKeys.role] === role,
   )
   const stored = (await findParameters(aws.ssm, names.parameters(cluster))).includes(parameter)
-  const valid = activations.find(({ admits }) => admits >= missing)
+  const valid = activations.find((one) => one.admits >= missing && nameOf(one.iamRole) === nameOf(iamRole))
   const until =
     stored && valid
       ? valid.expiresAt
-      : await replaceScript(context, { parameter, role, missing, expiresAt, tags }, activations)
+      : await replaceScript(context, { ...invitation, parameter }, activations)
   log.notice(
     `${pluralize(missing, role)} can join until ${timeTag(until)}. This prints a script; run the script as root on each of them:\n  ${joinCommand(parameter, aws.region)}\nOn a machine with the AWS CLI and your credentials, add: | sudo sh`,
   )
 }
+
+const nameOf = (role: string) => role.split('/').at(-1)
 
 // An activation lasts 30 days at most (API reference, CreateActivation). An hour less, as clocks differ.
 const LONGEST_MS = (30 * 24 - 1) * 3600_000
 
 async function replaceScript(
   context: Context,
-  { parameter, role, missing, expiresAt, tags }: Invitation & { parameter: string },
+  { parameter, role, iamRole, missing, expiresAt, tags }: Invitation & { parameter: string },
   old: readonly { id: string }[],
 ): Promise<number> {
   const { aws, spec, log, clock } = context
@@ -128,7 +120,7 @@ async function replaceScript(
     isUnknownRole,
     () =>
       createActivation(aws.ssm, {
-        role: activationRole(context),
+        role: iamRole,
         description: `${role}s of the RKE2 cluster ${cluster}`,
         limit: missing,
         expiresAt: until,
@@ -141,6 +133,7 @@ async function replaceScript(
     value: joinScript({ cluster, region: aws.region, activation }),
     description: `Script that joins a ${role} of the RKE2 cluster ${cluster}`,
     tags,
+    kmsKey: spec.kmsKey,
   })
   return until
 }

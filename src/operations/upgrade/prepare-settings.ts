@@ -3,6 +3,7 @@ import type { ConfigChange } from '../../cluster/node-config/config-change.ts'
 import { settingStatements } from '../../cluster/permissions/node-policy.ts'
 import { policySettings } from '../../cluster/settings/server-policies.ts'
 import type { Context } from '../../context/context.ts'
+import { distinctRoles, findNodeRoles } from '../../context/node-roles.ts'
 import { firstLineOf } from '../../kit/errors.ts'
 import { step } from '../../kit/next-step.ts'
 import { allowNodes } from '../../phases/backup/allow-nodes.ts'
@@ -25,7 +26,9 @@ async function allowSettings(context: Context): Promise<void> {
   const rightsOf = (settings: Context['spec']) => JSON.stringify(settingStatements(settings, 'aws'))
   if ((changes?.formers ?? []).every((former) => rightsOf(former) === rightsOf(spec))) return
   try {
-    await allowNodes(context, 'Settings', (partition) => settingStatements(spec, partition))
+    const roles = spec.instanceProfile ? [] : distinctRoles(await findNodeRoles(context, true))
+    for (const { role, name } of roles)
+      await allowNodes(context, 'Settings', (partition) => settingStatements(spec, partition, role), name)
   } catch (error) {
     // A role that was made from the deploy.json of an earlier release may not read the policy.
     if (awsCode(error) !== 'AccessDenied') throw error

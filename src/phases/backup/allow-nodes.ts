@@ -4,15 +4,15 @@ import { names } from '../../cluster/state/names.ts'
 import type { Context } from '../../context/context.ts'
 import { retryUntilVisible } from '../../context/retry-until-visible.ts'
 
-/** Sets what the role of the nodes may do for one purpose. A role of the user's own is not changed. */
+/** Sets what the role of the servers, or another role of the cluster, may do for one purpose. A role of the user's own is not changed. */
 export async function allowNodes(
   context: Context,
   purpose: 'Backup' | 'Restore' | 'Settings',
   statements: (partition: string) => readonly object[],
+  role = names.role(context.spec.clusterName, context.aws.region),
 ): Promise<void> {
   const { aws, spec } = context
   if (spec.instanceProfile) return
-  const role = names.role(spec.clusterName, aws.region)
   const { partition } = await callerIdentity(aws.sts)
   await retryUntilVisible(context, role, () => putStatements(aws.iam, role, purpose, statements(partition)))
 }

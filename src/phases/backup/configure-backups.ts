@@ -82,12 +82,14 @@ async function sealCluster(context: Context) {
 /** Of two runs that create it at once, both get the same one. */
 const ensureKey = (context: Context): Promise<string> =>
   retryUntilVisible(context, BACKUP_KEY, async () => {
-    const { aws, log } = context
+    const { aws, log, spec } = context
     const key = await readSecret(aws.ssm, BACKUP_KEY)
     if (key) return key
     const description = 'Decrypts the tokens in backups of rke2-action. Without it they cannot be restored.'
     const value = randomBytes(32).toString('hex')
-    if (!(await ensureSecret(aws.ssm, { name: BACKUP_KEY, value, description, tags: {} })))
+    if (
+      !(await ensureSecret(aws.ssm, { name: BACKUP_KEY, value, description, tags: {}, kmsKey: spec.kmsKey }))
+    )
       throw new NotListedError()
     log.notice(
       `created the parameter ${BACKUP_KEY}, which a restore needs. It stays when clusters are deleted: keep a copy outside of this account`,

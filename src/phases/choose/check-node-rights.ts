@@ -4,6 +4,8 @@ import { simulateBoundary, simulatePrincipal, type Verdict } from '../../aws/sim
 import { balancerRequests } from '../../cluster/permissions/balancer-policy.ts'
 import {
   channelRequests,
+  foreignRequest,
+  keyRequest,
   nodePolicy,
   parameterRequest,
   registrationRequest,
@@ -22,6 +24,10 @@ import { UserError } from '../../kit/errors.ts'
 export async function checkNodeRights(context: Context): Promise<void> {
   const { spec, log } = context
   const check = spec.instanceProfile ? checkProfile : spec.permissionsBoundary ? checkBoundary : undefined
+  if (spec.instanceProfile && spec.agents)
+    log.notice(
+      'instance-profile: the agents share it with the servers, so they can read the servers’ token and the kubeconfig',
+    )
   try {
     await check?.(context)
   } catch (error) {
@@ -50,6 +56,27 @@ async function checkProfile({ aws, spec, log }: Context): Promise<void> {
     throw new UserError(`instance-profile: the role ${role} does not allow ${denied}`, {
       hint: `Attach ${policyFiles(spec)} to the role, and check that its permissions boundary allows it. Nothing was created.`,
     })
+  await warnAboutProfile({ aws, spec, log }, role)
+}
+
+async function warnAboutProfile(
+  { aws, spec, log }: Pick<Context, 'aws' | 'spec' | 'log'>,
+  role: string,
+): Promise<void> {
+  const place = await clusterPlace({ aws, spec })
+  const foreign = await simulatePrincipal(aws.iam, role, foreignRequest(place))
+  if (!foreign.denied.length && !foreign.unclear.length)
+    log.warning(
+      `instance-profile: the role ${role} may read the parameters of other clusters, such as their kubeconfigs. Limit it as in policies/node.json. AmazonSSMManagedInstanceCore allows all parameters`,
+    )
+  // No error, because the simulator does not see the policy of the key.
+  const denied = spec.kmsKey
+    ? deniedActions([await simulatePrincipal(aws.iam, role, keyRequest(place, spec.kmsKey))])
+    : []
+  if (denied.length)
+    log.warning(
+      `instance-profile: the role ${role} does not allow ${denied.join(', ')} for kms-key, so nodes may not get their token. Attach policies/node-kms.json to it, unless the policy of the key allows the role`,
+    )
 }
 
 async function checkBoundary({ aws, spec, log }: Context): Promise<void> {
@@ -70,9 +97,10 @@ async function checkBoundary({ aws, spec, log }: Context): Promise<void> {
     })
 }
 
-const policyFiles = ({ storage, cloudProvider }: Context['spec']) =>
+const policyFiles = ({ storage, cloudProvider, kmsKey }: Context['spec']) =>
   [
     'policies/node.json',
+    ...(kmsKey ? ['policies/node-kms.json'] : []),
     ...(storage === 'ebs' ? ['policies/node-ebs.json'] : []),
     ...(cloudProvider === 'aws' ? ['policies/node-balancers.json'] : []),
   ].join(' and ')
@@ -90,6 +118,7 @@ async function evaluateNodeRights(
     [
       ...(spec.storage === 'ebs' ? volumeRequests(place) : []),
       ...(spec.cloudProvider === 'aws' ? balancerRequests(place) : []),
+      ...(spec.kmsKey && !spec.instanceProfile ? [keyRequest(place, spec.kmsKey)] : []),
     ].map(simulate),
   )
   const channel = channels.find(({ denied }) => !denied.length) ?? channels[0]

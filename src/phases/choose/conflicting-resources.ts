@@ -6,7 +6,7 @@ import {
   targetGroupWithName,
 } from '../../aws/named-resources.ts'
 import { BALANCED_PORTS } from '../../cluster/network/port-matrix.ts'
-import { names } from '../../cluster/state/names.ts'
+import { names, roleNames } from '../../cluster/state/names.ts'
 import type { Context } from '../../context/context.ts'
 import { UserError } from '../../kit/errors.ts'
 import type { Choice } from './choose-machines.ts'
@@ -29,7 +29,9 @@ export async function findConflictingResources(
     ...[...BALANCED_PORTS, ...spec.expose].map((port) =>
       targetGroupWithName(aws.elb, names.targetGroup(cluster, port)),
     ),
-    spec.instanceProfile ? [] : roleAndProfileWithName(aws.iam, names.role(cluster, aws.region)),
+    ...Object.values(roleNames(cluster, aws.region)).map((name) =>
+      spec.instanceProfile ? [] : roleAndProfileWithName(aws.iam, name),
+    ),
   ])
   return found
     .flat()

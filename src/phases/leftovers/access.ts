@@ -6,7 +6,7 @@ import {
 } from '../../aws/own-instance-profile.ts'
 import { deleteParameters, findParameters, parameterTags, tagParameter } from '../../aws/parameters.ts'
 import { describeRoleAndProfile, findClusterRoles } from '../../aws/roles.ts'
-import { names, OWN_PATH } from '../../cluster/state/names.ts'
+import { names, OWN_PATH, roleNames } from '../../cluster/state/names.ts'
 import { tagKeys } from '../../cluster/state/tags.ts'
 import { type Kind, oneByOne, resourceIds } from './kind.ts'
 
@@ -29,18 +29,20 @@ export const parameters: Kind = {
   },
 }
 
-/** A cluster's role and instance profile have one name. */
+/** Each role of a cluster has an instance profile with the same name. */
 export const roles: Kind = {
   name: 'IAM roles and profiles',
   async find({ iam, region }, { cluster }) {
     if (cluster) {
-      const id = names.role(cluster, region)
-      const own = await ownInstanceProfile(iam, id, cluster)
-      const parts = describeRoleAndProfile(id, own)
-      return parts.length ? [{ id, name: parts.join(' and '), tags: { ...own.profile, ...own.role } }] : []
+      const found = Object.values(roleNames(cluster, region)).map(async (id) => {
+        const own = await ownInstanceProfile(iam, id, cluster)
+        const parts = describeRoleAndProfile(id, own)
+        return parts.length ? [{ id, name: parts.join(' and '), tags: { ...own.profile, ...own.role } }] : []
+      })
+      return (await Promise.all(found)).flat()
     }
-    const here = (await findClusterRoles(iam, region)).filter(
-      ({ name, tags }) => name === names.role(tags[tagKeys.cluster] ?? '', region),
+    const here = (await findClusterRoles(iam, region)).filter(({ name, tags }) =>
+      Object.values(roleNames(tags[tagKeys.cluster] ?? '', region)).includes(name),
     )
     return here.map(({ name, tags }) => ({ id: name, name: `role ${name}`, tags }))
   },

@@ -4,9 +4,10 @@ import { secretsIn } from '../../cluster/rke2/registries.ts'
 import { manifestBatches } from '../../cluster/settings/manifests.ts'
 import { policyFiles } from '../../cluster/settings/server-policies.ts'
 import { names } from '../../cluster/state/names.ts'
-import type { ClusterNode } from '../../cluster/state/nodes.ts'
+import type { ClusterNode, Role } from '../../cluster/state/nodes.ts'
 import { artifactsUrl } from '../../cluster/values/version.ts'
 import type { Context } from '../../context/context.ts'
+import { ensureAgentToken } from '../../context/ensure-token.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import { answersOf } from '../../nodes/node-failure.ts'
 import { installRke2, writePolicies } from '../../nodes/scripts.ts'
@@ -34,7 +35,7 @@ export async function installOn(
 /** Stores `registries` in Parameter Store, where nodes read it before they start RKE2, since it may contain passwords. */
 export async function storeRegistries(context: Context): Promise<void> {
   const { spec, aws, log } = context
-  const value = spec.registries
+  const { registries: value, kmsKey } = spec
   if (!value) return
   for (const secret of secretsIn(value)) log.secret(secret)
   const name = names.registries(spec.clusterName)
@@ -42,20 +43,32 @@ export async function storeRegistries(context: Context): Promise<void> {
   if (stored === value) return
   if (stored === undefined) {
     const tags = await ownerTags(context)
-    await ensureSecret(aws.ssm, { name, value, description: 'registries.yaml of an RKE2 cluster', tags })
+    await ensureSecret(aws.ssm, {
+      name,
+      value,
+      description: 'registries.yaml of an RKE2 cluster',
+      tags,
+      kmsKey,
+    })
     return
   }
-  await replaceSecret(aws.ssm, { name, value })
+  await replaceSecret(aws.ssm, { name, value, kmsKey })
   log.warning(
     'registries: nodes that join from now on get the new file. Change /etc/rancher/rke2/registries.yaml on the existing ones, and restart RKE2 on one after another',
   )
 }
 
 /** The parameters that a starting node reads. That of the registries is empty without any. */
-export const secretParameters = ({ spec }: Context) => ({
-  tokenParameter: names.token(spec.clusterName),
-  registriesParameter: spec.registries ? names.registries(spec.clusterName) : '',
-})
+export async function secretParameters(context: Context, role: Role) {
+  const { clusterName: cluster, registries } = context.spec
+  await ensureAgentToken(context)
+  return {
+    ...(role === 'server'
+      ? { tokenParameter: names.token(cluster), agentTokenParameter: names.agentToken(cluster) }
+      : { tokenParameter: names.agentToken(cluster) }),
+    registriesParameter: registries ? names.registries(cluster) : '',
+  }
+}
 
 /** Writes the policies of the API server to servers that are about to start. Their configuration names these files. */
 export async function storePolicies(

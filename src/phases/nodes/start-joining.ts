@@ -46,7 +46,7 @@ export async function startServers(
   const script = joinServer({
     nodes: servers,
     config: await serverConfigText(context, servers[0]?.rke2Version ?? spec.rke2Version),
-    ...secretParameters(context),
+    ...(await secretParameters(context, 'server')),
     through,
     caHash,
   })
@@ -60,6 +60,7 @@ export async function startAgents(
   { through, caHash }: Entrance,
 ): Promise<void> {
   const { spec } = context
+  const secrets = await secretParameters(context, 'agent')
   const outcomes = await runTogether(
     context,
     byGroup(spec, agents).flatMap(({ group, members }) =>
@@ -68,7 +69,7 @@ export async function startAgents(
         const script = joinAgent({
           nodes,
           config: configText(agentConfig(group, spec)),
-          ...secretParameters(context),
+          ...secrets,
           through,
           caHash,
         })

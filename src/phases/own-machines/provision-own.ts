@@ -24,6 +24,7 @@ import { fetchRke2 } from '../../nodes/scripts.ts'
 import { chooseVersion } from '../choose/choose-version.ts'
 import { takeOver } from '../leftovers/cluster-owner.ts'
 import { confirmExpiry } from '../lifetime/ensure-expiry.ts'
+import { ensureHybridRoles } from './ensure-hybrid-roles.ts'
 import { joinTailnet } from './join-tailnet.ts'
 import { findAddressFaults, floatingAddress, pairTags, preparePair } from './prepare-pair.ts'
 import { type RegisteredMachine, registeredMachines, wantedMachines } from './registered-machines.ts'
@@ -53,7 +54,9 @@ export async function provisionOwnMachines(context: Context): Promise<void> {
   const address = floatingAddress(context, machines)
   const checked = await checkMachines(context, machines, { address, rke2Version })
   const tags = clusterTags(owner)
-  await ensureToken(context, { ...tags, ...ofRun })
+  // invite-machines may have run without the key.
+  if (spec.kmsKey && !existing.servers.length) await ensureHybridRoles(context, { tags, hasMachines: true })
+  await ensureToken(context, { ...tags, ...ofRun }, existing)
   const members = await joinTailnet(context, checked)
   const nodeTags = nodeTagsOf(
     members.map(({ machine }) => machine),

@@ -10,7 +10,9 @@ import { nodeRights } from '../../cluster/permissions/node-policy.ts'
 import { isIsolated } from '../../cluster/settings/backup-settings.ts'
 import { describeExposed } from '../../cluster/settings/exposed-ports.ts'
 import { names } from '../../cluster/state/names.ts'
+import { allNodes } from '../../cluster/state/nodes.ts'
 import type { Context } from '../../context/context.ts'
+import { distinctRoles, findNodeRoles } from '../../context/node-roles.ts'
 import type { Choice } from '../choose/choose-machines.ts'
 
 /** All resources of a cluster except its machines: those that exist, and those that a run would create. */
@@ -49,8 +51,9 @@ export async function planResources(context: Context, choice: Choice): Promise<P
     ...(await planOwnEndpoints(context, choice)),
     named('security group', names.nodesSecurityGroup(clusterName), groupNames, 'between the nodes'),
     ...(spec.balancer === 'nlb' ? balancing : []),
-    ...(await planIdentity(context)),
+    ...(await planIdentity(context, choice)),
     named('parameter', names.token(clusterName), parameters, 'join token, encrypted'),
+    named('parameter', names.agentToken(clusterName), parameters, 'join token of agents, encrypted'),
     named(
       'parameter',
       names.kubeconfig(clusterName),
@@ -63,15 +66,19 @@ export async function planResources(context: Context, choice: Choice): Promise<P
 const single = (kind: ResourceKind, name: string, exists: boolean, detail: string) =>
   named(kind, name, exists ? [name] : [], detail)
 
-/** The role and instance profile of the nodes, or the user's own instance profile. */
-async function planIdentity({ aws, spec }: Context): Promise<PlannedResource[]> {
+/** The roles and instance profiles of the nodes, or the user's own instance profile. */
+async function planIdentity({ aws, spec }: Context, { existing }: Choice): Promise<PlannedResource[]> {
   if (spec.instanceProfile) return [single('instance profile', spec.instanceProfile, true, 'your own')]
-  const name = names.role(spec.clusterName, aws.region)
-  const { role, profile } = await findRoleAndProfile(aws.iam, name)
-  return [
-    single('role', name, role !== undefined, `below ${spec.iamPath}: for ${nodeRights(spec)}`),
-    single('instance profile', name, profile !== undefined, 'gives the role to the nodes'),
-  ]
+  const roles = distinctRoles(await findNodeRoles({ aws, spec }, allNodes(existing).length > 0))
+  const planned = roles.map(async ({ role, name }) => {
+    const found = await findRoleAndProfile(aws.iam, name)
+    const machines = roles.length > 1 ? `${role}s` : 'nodes'
+    return [
+      single('role', name, found.role !== undefined, `below ${spec.iamPath}: for ${nodeRights(spec, role)}`),
+      single('instance profile', name, found.profile !== undefined, `gives the role to the ${machines}`),
+    ]
+  })
+  return (await Promise.all(planned)).flat()
 }
 
 /** The cluster's own VPC with its subnets, gateway and route table; nothing unless `create-vpc` is set. */

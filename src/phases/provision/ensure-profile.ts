@@ -1,28 +1,31 @@
 import { ensureInstanceProfile } from '../../aws/instance-profile.ts'
 import { nodePolicy, nodeRights } from '../../cluster/permissions/node-policy.ts'
-import { names } from '../../cluster/state/names.ts'
+import type { Role } from '../../cluster/state/nodes.ts'
 import type { Tags } from '../../cluster/state/tags.ts'
 import type { Context } from '../../context/context.ts'
+import { distinctRoles, findNodeRoles } from '../../context/node-roles.ts'
 import { clusterPlace } from '../../context/open-context.ts'
 import { retryUntilVisible } from '../../context/retry-until-visible.ts'
+import { allOf } from '../../kit/all-of.ts'
 
-/** Name of the instance profile for the nodes: the user's own, or one that is created for this cluster. */
-export async function ensureProfile(context: Context, tags: Tags): Promise<string> {
+/** Names of the instance profiles for servers and agents: the user's own, or those that are created for this cluster. */
+export async function ensureProfiles(
+  context: Context,
+  { tags, hasMachines }: { tags: Tags; hasMachines: boolean },
+): Promise<Record<Role, string>> {
   const { spec, aws, log } = context
-  if (spec.instanceProfile) return spec.instanceProfile
-  const name = names.role(spec.clusterName, aws.region)
-  const place = await clusterPlace(context)
-  const policy = nodePolicy(place, spec)
-  const { fresh } = await retryUntilVisible(context, name, () =>
-    ensureInstanceProfile(aws.iam, {
-      name,
-      policy,
-      partition: place.partition,
-      tags,
-      boundary: spec.permissionsBoundary,
-      path: spec.iamPath,
+  if (spec.instanceProfile) return { server: spec.instanceProfile, agent: spec.instanceProfile }
+  const [roles, place] = await Promise.all([findNodeRoles(context, hasMachines), clusterPlace(context)])
+  const common = { partition: place.partition, tags, boundary: spec.permissionsBoundary, path: spec.iamPath }
+  await allOf(
+    distinctRoles(roles).map(async ({ role, name }) => {
+      const options = { ...common, name, policy: nodePolicy(place, spec, role) }
+      // A run that failed before there were machines may have had other settings.
+      const { fresh } = await retryUntilVisible(context, name, () =>
+        ensureInstanceProfile(aws.iam, options, !hasMachines),
+      )
+      if (fresh) log.info(`instance profile ${name}, for ${role}s: allows ${nodeRights(spec, role)}`)
     }),
   )
-  if (fresh) log.info(`instance profile ${name}: allows ${nodeRights(spec)}`)
-  return name
+  return roles
 }

@@ -5,7 +5,7 @@ import { type CopiedMachine, launchPlan, type PlannedLaunch } from '../../cluste
 import { changeForCopy, changeText } from '../../cluster/node-config/config-change.ts'
 import { hopLimitOf } from '../../cluster/node-config/ebs-storage.ts'
 import type { CapacityOption } from '../../cluster/settings/capacity-options.ts'
-import { type ClusterNode, type ClusterNodes, nodePrefixOf } from '../../cluster/state/nodes.ts'
+import { type ClusterNode, type ClusterNodes, nodePrefixOf, type Role } from '../../cluster/state/nodes.ts'
 import { launchTags, type Tags, tagKeys } from '../../cluster/state/tags.ts'
 import { artifactsUrl } from '../../cluster/values/version.ts'
 import type { Context } from '../../context/context.ts'
@@ -21,7 +21,7 @@ import { tryCapacityOptions } from './try-capacity-options.ts'
 export interface LaunchSettings {
   readonly choice: Choice
   readonly securityGroup: string
-  readonly instanceProfile: string
+  readonly instanceProfiles: Readonly<Record<Role, string>>
   /** DNS name of the load balancer, if there is one. */
   readonly balancer?: string | undefined
   readonly tags: Tags
@@ -97,7 +97,7 @@ function launchAt(
     instanceType: option.instanceType,
     subnetId: subnet?.id ?? '',
     securityGroupIds: [settings.securityGroup, ...spec.securityGroupIds],
-    instanceProfile: settings.instanceProfile,
+    instanceProfile: settings.instanceProfiles[planned.role],
     userData: bootScript({
       version: rke2Version,
       artifactsUrl: artifactsUrl(spec.artifactUrl, rke2Version),

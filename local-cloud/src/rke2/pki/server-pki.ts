@@ -90,9 +90,13 @@ export async function issue(server: string, leaf: Leaf): Promise<{ certificate: 
   }
 }
 
-/** server/token in full, 0600, and its two other names. */
-export async function writeTokenFiles(server: string, token: string): Promise<void> {
+/** server/token in full, 0600, and its other names. A separate token for agents has a file of its own. */
+export async function writeTokenFiles(server: string, token: string, agentToken?: string): Promise<void> {
   const file = join(server, 'token')
+  if (agentToken) {
+    await rm(join(server, 'agent-token'), { force: true })
+    await writeSecret(join(server, 'agent-token'), `${agentToken}\n`)
+  }
   await writeSecret(file, `${token}\n`)
   for (const link of ['node-token', 'agent-token'])
     if (!existsSync(join(server, link))) await symlink(file, join(server, link))

@@ -7,13 +7,13 @@ import { FatalError, log } from '../log.ts'
 import { paths } from '../paths.ts'
 import { bootstrapData, writeBootstrapData } from '../pki/bootstrap-data.ts'
 import { serverCertificates } from '../pki/certificate-plan.ts'
+import { writePasswords } from '../pki/passwords.ts'
 import {
   copyAuthorities,
   createAuthorities,
   createLeaves,
   makeServerDirectories,
   writeEncryptionState,
-  writeSecret,
   writeTokenFiles,
 } from '../pki/server-pki.ts'
 import { connectSupervisor, type Supervisor } from '../supervisor/supervisor-client.ts'
@@ -25,6 +25,8 @@ export interface PreparedServer {
   clientCaPem: string
   /** The cluster's secret, without user and CA hash. */
   secret: string
+  /** The password of agents: the same, unless `agent-token` is set. */
+  agentSecret: string
   /** The server through which to join etcd; undefined on the first server and on a previous member. */
   join: Supervisor | undefined
 }
@@ -48,12 +50,12 @@ export async function prepareServer(config: NodeConfig, timeoutMs: number): Prom
   const secret = resolveSecret(config, known)
   await createLeaves(paths.server, serverCertificates(namesOf(config)))
   await copyAuthorities(paths.server, paths.agent)
-  await writeSecret(
-    join(paths.server, 'cred/passwd'),
-    `${config.agentToken ?? secret},node,node,rke2:agent\n${secret},server,server,rke2:server\n`,
-  )
-  await writeTokenFiles(paths.server, fullToken(caPem, secret))
-  return { caPem, clientCaPem: readFileSync(join(paths.tls, 'client-ca.crt'), 'utf8'), secret, join: joining }
+  const agentSecret = config.agentToken?.replace(/^K10.*?::node:/, '') ?? secret
+  await writePasswords(paths.server, { server: secret, agent: agentSecret })
+  const agentToken = config.agentToken && fullToken(caPem, agentSecret, 'node')
+  await writeTokenFiles(paths.server, fullToken(caPem, secret), agentToken)
+  const clientCaPem = readFileSync(join(paths.tls, 'client-ca.crt'), 'utf8')
+  return { caPem, clientCaPem, secret, agentSecret, join: joining }
 }
 
 function namesOf(config: NodeConfig) {
@@ -102,12 +104,12 @@ async function validateToken({ server = '', token }: NodeConfig, timeoutMs: numb
 
 /** Compares the configuration with the other server's. If that can't be read, the check is skipped; a difference is fatal. */
 async function compareConfig(
-  { server = '', token = '', critical }: NodeConfig,
+  { server = '', token = '', agentToken = token, critical }: NodeConfig,
   timeoutMs: number,
 ): Promise<void> {
   let theirs: unknown
   try {
-    const node = await connectSupervisor(server, token, 'node', timeoutMs, log.warning)
+    const node = await connectSupervisor(server, agentToken, 'node', timeoutMs, log.warning)
     theirs = await node.get('/v1-rke2/config')
   } catch (error) {
     log.warning(`Skipping cluster configuration validation: ${(error as Error).message}`)

@@ -19,6 +19,7 @@ import { FatalError, log } from '../log.ts'
 import { notifyReady } from '../notify-ready.ts'
 import { paths } from '../paths.ts'
 import { kubeletCertificates, podCertificate } from '../pki/certificate-plan.ts'
+import { checkPasswords } from '../pki/passwords.ts'
 import { issue, writeSecret } from '../pki/server-pki.ts'
 import { storeBootstrap } from '../pki/stored-bootstrap.ts'
 import type { Phase } from '../supervisor/admit.ts'
@@ -47,6 +48,7 @@ export async function runServer(config: NodeConfig, version: string, speed: numb
   const scale = scaleBy(speed)
   const { signal } = new AbortController()
   if (hasEtcdData()) await reconcileData(scale)
+  if (hasEtcdData()) checkPasswords(paths.server)
   const prepared = await prepareServer(config, scale(CLIENT_TIMEOUT_SECONDS, CLIENT_TIMEOUT_FLOOR_MS))
   const state: RunningState & { phase: Phase } = {
     phase: 'starting',
@@ -58,7 +60,7 @@ export async function runServer(config: NodeConfig, version: string, speed: numb
     phase: () => state.phase,
     caPem: prepared.caPem,
     clientCaPem: prepared.clientCaPem,
-    secrets: { server: prepared.secret, agent: config.agentToken ?? prepared.secret },
+    secrets: { server: prepared.secret, agent: prepared.agentSecret },
     answers: supervisorAnswers(config, state, scale),
   }
   await serveSupervisor(

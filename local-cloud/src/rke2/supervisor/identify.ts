@@ -28,6 +28,6 @@ export function identify(
   if (basic === undefined) return 'invalid'
   const [user = '', password = ''] = Buffer.from(basic, 'base64').toString('utf8').split(/:(.*)/s)
   if (user === 'server' && same(password, secrets.server)) return 'server'
-  if (user === 'node' && (same(password, secrets.agent) || same(password, secrets.server))) return 'agent'
+  if (user === 'node' && same(password, secrets.agent)) return 'agent'
   return 'invalid'
 }

@@ -4,6 +4,7 @@ import { ec2Rules } from './ec2.ts'
 import { elbRules } from './elb.ts'
 import { elbv2Rules } from './elbv2.ts'
 import { iamRules } from './iam.ts'
+import { withKeys } from './kms.ts'
 import { ssmmessagesRules, ssmRules } from './ssm.ts'
 
 /** Required permissions of all operations. */
@@ -12,7 +13,7 @@ export const rules: Readonly<Record<ServiceName, Rules>> = {
   elb: elbRules,
   elbv2: elbv2Rules,
   iam: iamRules,
-  ssm: ssmRules,
+  ssm: withKeys(ssmRules),
   sts: { AssumeRole: (_, { RoleArn: resource = '' }) => [{ resource, keys: {} }] },
   pricing: anyResource('GetProducts'),
   servicequotas: anyResource('GetAWSDefaultServiceQuota GetServiceQuota ListServiceQuotas'),
