@@ -157,16 +157,19 @@ inputs:
     description: Your own tags for all created resources, key=value.
     required: false
   instance-profile:
-    description: "Your own instance profile for the nodes. Default: one is created for the cluster. It only allows what the SSM agent needs, and access to this cluster’s parameters."
+    description: "Your own instance profile, which servers and agents then share. Default: one is created for the servers, and one with fewer rights for the agents."
     required: false
   permissions-boundary:
-    description: Permissions boundary for the nodes’ IAM role, if your account requires one.
+    description: Permissions boundary for the nodes’ IAM roles, if your account requires one.
     required: false
   iam-path:
-    description: "IAM path for the nodes’ role and instance profile, if your account requires one. policies/README.md describes how to adapt the policies. Default: /rke2-action/."
+    description: "IAM path for the nodes’ roles and instance profiles, if your account requires one. policies/README.md describes how to adapt the policies. Default: /rke2-action/."
+    required: false
+  kms-key:
+    description: "ARN of the KMS key that encrypts the cluster’s tokens, kubeconfig and settings in Parameter Store. Default: the key of `rke2-action setup`, or else aws/ssm, which everyone in the account may use."
     required: false
   metadata-hop-limit:
-    description: "IMDS hop limit. With 1, pods can’t get the machine’s AWS credentials, unless they use the host network. Set 2 for workloads that need them. Default: 1."
+    description: "IMDS hop limit. With 1, pods can’t get the machine’s AWS credentials, unless they use the host network. Above 1, every pod may get them, and the role of a server is enough to administer the cluster. Default: 1."
     required: false
   rke2-version:
     description: "RKE2 version: stable, latest, a minor version such as v1.35, or an exact one such as v1.35.4+rke2r1."

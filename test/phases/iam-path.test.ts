@@ -46,7 +46,9 @@ test('role and profile are created below the path, and a teardown finds them wit
   await runPhases([provisionNodes], context)
   expect([...world.roles.values(), ...world.profiles.values()].map(({ arn }) => arn)).toEqual([
     `${ARN}:role/team-a/nodes/rke2-pr-42-eu-west-1`,
+    `${ARN}:role/team-a/nodes/rke2-pr-42-euwest1-a`,
     `${ARN}:instance-profile/team-a/nodes/rke2-pr-42-eu-west-1`,
+    `${ARN}:instance-profile/team-a/nodes/rke2-pr-42-euwest1-a`,
   ])
   const { residue } = await teardown(removal(context))
   expect(Object.values(residue).flat()).toEqual([])
@@ -85,7 +87,7 @@ test('the command in the README adapts the policies to the path', async () => {
   const deploy = await as('deploy')
   expect((await planCluster(deploy)).rights).toEqual({ policies: ['deploy'], denied: [], unclear: [] })
   await runPhases([provisionNodes], deploy)
-  expect([...world.profiles.keys()]).toEqual(['rke2-pr-42-eu-west-1'])
+  expect([...world.profiles.keys()]).toEqual(['rke2-pr-42-eu-west-1', 'rke2-pr-42-euwest1-a'])
   await teardown(removal(await as('teardown')))
   expect(world.profiles.size).toBe(0)
   await runPhases([provisionNodes], await as('deploy'))

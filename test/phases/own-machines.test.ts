@@ -230,7 +230,7 @@ test('a machine that is offline is named, the others are restored, and a later t
   })
   expect(machines.ran.filter((line) => line.startsWith('restore-machine'))).toHaveLength(1)
   // Without its role the agent of that machine could not come back.
-  expect([world.registrations.size, world.roles.size]).toEqual([1, 1])
+  expect([world.registrations.size, world.roles.size]).toEqual([1, 2])
   await site.turnOn(agent)
   await teardownOf(context)
   expect([world.registrations.size, world.roles.size, world.parameters.size]).toEqual([0, 0, 0])

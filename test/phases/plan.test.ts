@@ -70,7 +70,10 @@ test('a new cluster is planned, and nothing is created', async () => {
     'target group and listener pr-42-9345',
     'role rke2-pr-42-eu-west-1',
     'instance profile rke2-pr-42-eu-west-1',
+    'role rke2-pr-42-euwest1-a',
+    'instance profile rke2-pr-42-euwest1-a',
     'parameter /rke2-action/pr-42/token',
+    'parameter /rke2-action/pr-42/agent-token',
     'parameter /rke2-action/pr-42/kubeconfig',
     'instance pr-42-server-1',
     'instance pr-42-server-2',
@@ -233,8 +236,8 @@ test('without permission to read some quotas the plan says so', async () => {
   // IAM has its own quotas.
   expect(plan.quotas).toEqual({
     quotas: [
-      expect.objectContaining({ name: 'IAM roles', value: 1000, used: 0, needed: 1 }),
-      expect.objectContaining({ name: 'instance profiles', value: 1000, used: 0, needed: 1 }),
+      expect.objectContaining({ name: 'IAM roles', value: 1000, used: 0, needed: 2 }),
+      expect.objectContaining({ name: 'instance profiles', value: 1000, used: 0, needed: 2 }),
     ],
     unknown: expect.stringContaining('allow servicequotas:GetServiceQuota'),
   })

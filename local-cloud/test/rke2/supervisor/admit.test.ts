@@ -10,7 +10,7 @@ test.each([
   [undefined, 'system:nodes', 'kubelet'],
   [undefined, 'system:masters', 'administrator'],
   [basic('server:abc'), undefined, 'server'],
-  [basic('node:abc'), undefined, 'agent'],
+  [basic('node:abc'), undefined, 'invalid'],
   [basic('node:xyz'), undefined, 'agent'],
   [basic('server:xyz'), undefined, 'invalid'],
   [basic('node:K10aa::server:abc'), undefined, 'invalid'],
