@@ -161,7 +161,10 @@ test('the created role has the boundary and is deleted with the cluster; the bou
   const { context, world } = await recordedCluster({ ...SMALL, 'permissions-boundary': BOUNDARY })
   await limit(context, allowing('ssm:*', 'ec2messages:*', 'ssmmessages:*'))
   await runPhases([provisionNodes], context)
-  expect([...world.roles.values()].map(({ permissionsBoundary }) => permissionsBoundary)).toEqual([BOUNDARY, BOUNDARY])
+  expect([...world.roles.values()].map(({ permissionsBoundary }) => permissionsBoundary)).toEqual([
+    BOUNDARY,
+    BOUNDARY,
+  ])
   const { aws, clock, log, signal } = context
   await teardown({ cluster: 'pr-42', aws, clock, log, signal, reason, timeout: 20 })
   expect([world.roles.size, world.policies.size]).toEqual([0, 1])

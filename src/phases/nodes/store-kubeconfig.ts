@@ -1,3 +1,4 @@
+import { tagParameter } from '../../aws/parameters.ts'
 import { impendingExpiry, parseKubeconfig } from '../../cluster/state/kubeconfig.ts'
 import { names } from '../../cluster/state/names.ts'
 import type { ClusterNode } from '../../cluster/state/nodes.ts'
@@ -23,11 +24,14 @@ function needsReplacing(stored: string, now: number): boolean {
 
 /** Stores the kubeconfig with the address of the load balancer or, without one, of this server. */
 export async function storeKubeconfig(context: Context, server: ClusterNode): Promise<void> {
-  const { spec, runner, log } = context
+  const { aws, spec, runner, log } = context
   const parameter = names.kubeconfig(spec.clusterName)
   const [balancer, tags] = await Promise.all([context.balancer(), ownerTags(context)])
   const endpoint = `https://${balancer?.host ?? server.privateIp}:6443`
-  const script = publishKubeconfig({ endpoint, parameter, tags })
+  const script = publishKubeconfig({ endpoint, parameter, tags, kmsKey: spec.kmsKey })
   const [published] = answersOf(await runner.run(script, [server]))
-  if (published?.fresh) log.info(`kubeconfig stored in ${parameter}`)
+  if (!published?.fresh) return
+  // A server may not set the expiry.
+  await tagParameter(aws.ssm, parameter, tags)
+  log.info(`kubeconfig stored in ${parameter}`)
 }
