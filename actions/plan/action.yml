@@ -66,6 +66,13 @@ inputs:
   baked-image:
     description: "Whether new machines start from an image that bake-image has made for this RKE2 version, operating system and architecture, if there is one. Not used if image is the id of an image. Default: true."
     required: false
+  images:
+    description: "Container images to load into every node, separated by commas or new lines: names in Docker or Podman, such as shop:pr, or archives, such as app.tar."
+    required: false
+    default: ""
+  images-bucket:
+    description: "A bucket of yours through which images reach the nodes: s3://BUCKET/FOLDER. Default: a bucket that belongs to the cluster and is deleted with it."
+    required: false
   teardown:
     description: "Whether to delete the cluster at the end of this job: never, always, or on-failure, if a step of the job failed or timed out, or the job was cancelled. on-failure keeps a cluster that worked before. Steps with continue-on-error and other jobs don’t count. With hold-on-failure a failed cluster is kept instead. Default: never, but always for a cluster without cluster-name."
     required: false

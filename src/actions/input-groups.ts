@@ -1,6 +1,7 @@
 import { accessSettings } from '../cluster/settings/access.ts'
 import { accountSettings } from '../cluster/settings/account.ts'
 import { backupSettings } from '../cluster/settings/backup-settings.ts'
+import { containerImageSettings } from '../cluster/settings/container-images.ts'
 import { jobStatusInput, lifetimeSettings } from '../cluster/settings/lifetime.ts'
 import { machineSettings } from '../cluster/settings/machines.ts'
 import { networkSettings } from '../cluster/settings/network.ts'
@@ -10,6 +11,7 @@ import { verifyInputs, waitForInput } from '../verify/verify-inputs.ts'
 /** Names of inputs by subject, the most important first: for docs/inputs.md and the help of the command line. */
 export const inputGroups: Readonly<Record<string, readonly string[]>> = {
   'Cluster and machines': Object.keys(machineSettings),
+  'Your container images': Object.keys(containerImageSettings),
   'Lifetime and cleanup': Object.keys({ ...lifetimeSettings, ...jobStatusInput }),
   'Access to the API': Object.keys(accessSettings),
   Verification: Object.keys({ ...waitForInput, ...verifyInputs }),

@@ -14,6 +14,8 @@ export interface Syntax {
   readonly options: readonly Option[]
   /** The option that an argument without dashes sets. */
   readonly word?: string | undefined
+  /** The option that further arguments fill, as a list. */
+  readonly moreWords?: string | undefined
   readonly takesCommand: boolean
 }
 
@@ -24,7 +26,9 @@ export interface Syntax {
 export function parseCommandLine(args: readonly string[], syntax: Syntax): CommandLine {
   const end = args.includes('--') ? args.indexOf('--') : args.length
   const command = args.slice(end + 1)
-  const { values, faults } = readArguments(args.slice(0, end), syntax)
+  const { values, more, faults } = readArguments(args.slice(0, end), syntax)
+  if (syntax.moreWords && more.length)
+    values.set(syntax.moreWords, [values.get(syntax.moreWords) ?? '', ...more].join('\n'))
   if (command.length && !syntax.takesCommand) faults.push(`-- ${command.join(' ')}: takes no command`)
   if (end < args.length && !command.length) faults.push('--: the command is missing')
   if (faults.length) throw new UserError(faults.join('\n'))
@@ -34,21 +38,30 @@ export function parseCommandLine(args: readonly string[], syntax: Syntax): Comma
 function readArguments(args: readonly string[], syntax: Syntax) {
   const values = new Map<string, string>()
   const faults: string[] = []
-  const rest = [...args]
-  while (rest.length) {
-    const argument = rest.shift() ?? ''
-    const isOption = argument.startsWith('-')
-    if (!isOption && values.has(syntax.word ?? '')) {
-      faults.push(describeExtraWord(argument, rest, syntax))
-      break
-    }
-    const found = isOption ? readOption(argument, rest, syntax.options) : readWord(argument, syntax)
+  const more: string[] = []
+  const add = (found: Found) => {
     if ('fault' in found) faults.push(found.fault)
     else if (values.has(found.name)) faults.push(`--${found.name} is given twice`)
     else values.set(found.name, found.value)
   }
-  return { values, faults }
+  const rest = [...args]
+  while (rest.length) {
+    const argument = rest.shift() ?? ''
+    const isOption = argument.startsWith('-')
+    if (isFurtherWord(argument, syntax, values)) more.push(argument)
+    else if (isOption) add(readOption(argument, rest, syntax.options))
+    else if (values.has(syntax.word ?? '')) faults.push(describeExtraWord(argument, rest.splice(0), syntax))
+    else add(readWord(argument, syntax))
+  }
+  return { values, more, faults }
 }
+
+/** In a job the name may be left out, and no name has a colon, a dot or a slash. */
+const isFurtherWord = (
+  argument: string,
+  { word = '', moreWords }: Syntax,
+  values: ReadonlyMap<string, string>,
+) => moreWords !== undefined && !argument.startsWith('-') && (values.has(word) || /[:./]/.test(argument))
 
 type Found = { name: string; value: string } | { fault: string }
 

@@ -18,6 +18,7 @@ const COMMANDS: Readonly<Record<StepName, string>> = {
   teardown: 'down',
   sweep: 'sweep',
   plan: 'plan',
+  'load-images': 'load',
   backup: 'backup',
   save: 'save',
   'node-logs': 'logs',

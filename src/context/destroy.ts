@@ -1,16 +1,20 @@
 import { deleteImage, deleteSnapshot } from '../aws/baked-images.ts'
+import { userArchives } from '../aws/image-lists.ts'
 import { findInstances, terminateInstances } from '../aws/instances.ts'
 import { deleteVolume } from '../aws/leftovers.ts'
 import { parameterTags } from '../aws/parameters.ts'
 import { retryOutage } from '../aws/retry.ts'
+import { deleteObject } from '../aws/s3.ts'
 import { deleteSave } from '../aws/saves.ts'
 import { findSecurityGroups } from '../aws/security-groups.ts'
+import { isArchiveOf } from '../cluster/images/loaded-images.ts'
 import type { EtcdMember } from '../cluster/machines/join-plan.ts'
 import { latestTime, NEVER } from '../cluster/state/expiry.ts'
 import { names } from '../cluster/state/names.ts'
 import { type ClusterNode, idsOf, nodeOfMember } from '../cluster/state/nodes.ts'
 import { tagKeys, timeOfTag, timeTag } from '../cluster/state/tags.ts'
-import { UserError } from '../kit/errors.ts'
+import { type S3Location, s3Url } from '../cluster/values/s3-url.ts'
+import { firstLineOf, UserError } from '../kit/errors.ts'
 import { step } from '../kit/next-step.ts'
 import { installBackup } from '../nodes/backup-scripts.ts'
 import { leaveEtcd } from '../nodes/drain-scripts.ts'
@@ -39,10 +43,11 @@ type Reach = Pick<Context, 'aws' | 'clock' | 'log' | 'signal'>
 /** The calls that destroy machines and disks. Only the functions below hand them out. */
 export type Permit = ReturnType<typeof permitOf>
 
-const permitOf = ({ aws: { ec2 } }: Reach, reason: Reason) => ({
+const permitOf = (context: Reach, reason: Reason) => ({
   reason,
-  terminate: (ids: readonly string[]) => terminateInstances(ec2, ids),
-  deleteVolume: (id: string) => deleteVolume(ec2, id),
+  terminate: (ids: readonly string[]) => terminateInstances(context.aws.ec2, ids),
+  deleteVolume: (id: string) => deleteVolume(context.aws.ec2, id),
+  deleteUserArchives: (cluster: string) => deleteUserArchives(context, cluster),
   uninstall: restoreMachine,
   leaveEtcd,
 })
@@ -111,6 +116,37 @@ export async function terminateLaunched(
   const own = nodes.filter(({ instanceId }) => launched.includes(instanceId))
   await terminateInstances(aws.ec2, idsOf(own))
   return own
+}
+
+/**
+ * Deletes archives of container images that a cluster has uploaded, and that a newer build has replaced or that go with the cluster.
+ * Only warns about one that stays.
+ * @returns the keys of those that are deleted
+ */
+export async function deleteImageArchives(
+  context: Reach,
+  cluster: string,
+  archives: readonly S3Location[],
+): Promise<string[]> {
+  const deleted: string[] = []
+  for (const archive of archives.filter((one) => isArchiveOf(cluster, one)))
+    await deleteObject(context, archive).then(
+      () => deleted.push(archive.key),
+      (error: unknown) =>
+        context.log.warning(
+          `${s3Url(archive)} is no longer needed, but was not deleted: ${firstLineOf(error)}`,
+        ),
+    )
+  return deleted
+}
+
+async function deleteUserArchives(context: Reach, cluster: string): Promise<void> {
+  const archives = await userArchives.read(context.aws.ssm, cluster).catch(() => undefined)
+  if (archives) await deleteImageArchives(context, cluster, archives)
+  else
+    context.log.warning(
+      `the archives in rke2-images/${cluster}/ of images-bucket were not deleted, because their list can’t be read. The role needs policies/images-bucket.json`,
+    )
 }
 
 /** The calls that delete images, snapshots and backups. The scripts keep the newest copies, and delete those that these replace. */

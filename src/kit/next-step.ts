@@ -14,6 +14,7 @@ export type StepName =
   | 'teardown'
   | 'sweep'
   | 'plan'
+  | 'load-images'
   | 'backup'
   | 'save'
   | 'node-logs'

@@ -55,19 +55,19 @@ const MARKS: readonly Mark[] = [
   {
     find: machinesThat(({ leaving }) => leaving, 'scale was interrupted, and has yet to terminate'),
     finishedBy: ['cluster', 'scale', 'recover'],
-    toleratedBy: [...PHASES, 'backup'],
+    toleratedBy: [...PHASES, 'backup', 'load-images'],
   },
   {
     find: machinesThat(({ underDrill }) => underDrill, 'a drill was interrupted, and has powered off'),
     finishedBy: ['cluster', 'provision-nodes'],
-    toleratedBy: [...PHASES, 'backup', 'scale', 'recover'],
+    toleratedBy: [...PHASES, 'backup', 'load-images', 'scale', 'recover'],
   },
   {
     find: ({ context: { changes } }) =>
       changes?.pending.some((name) => !changes.unapplied.includes(name)) &&
       `not all nodes have the new ${changes.pending.join(', ')}`,
     finishedBy: ['upgrade'],
-    toleratedBy: ['cluster', ...PHASES, 'backup', 'scale', 'recover', 'save'],
+    toleratedBy: ['cluster', ...PHASES, 'backup', 'load-images', 'scale', 'recover', 'save'],
   },
 ]
 

@@ -1,6 +1,7 @@
 import { accessSettings } from './access.ts'
 import { accountSettings } from './account.ts'
 import { backupSettings } from './backup-settings.ts'
+import { containerImageSettings } from './container-images.ts'
 import { lifetimeSettings } from './lifetime.ts'
 import { machineSettings } from './machines.ts'
 import { networkSettings } from './network.ts'
@@ -9,6 +10,7 @@ import type { Action, Setting } from './setting.ts'
 
 const all = {
   ...machineSettings,
+  ...containerImageSettings,
   ...lifetimeSettings,
   ...accessSettings,
   ...networkSettings,

@@ -65,6 +65,7 @@ export const PHASES = [
 /** The actions that hold the lease of a cluster, and verify-ha. */
 export const ON_CLUSTER = [
   ...PHASES,
+  'load-images',
   'backup',
   'verify-ha',
   'upgrade',

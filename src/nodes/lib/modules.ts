@@ -3,6 +3,7 @@ import background from './background.py'
 import containers from './containers.py'
 import etcd from './etcd.py'
 import files from './files.py'
+import images from './images.py'
 import kube from './kube.py'
 import kubeShell from './kube.sh'
 import names from './names.py'
@@ -23,6 +24,7 @@ export const PYTHON_MODULES: Readonly<Record<string, string>> = {
   containers,
   etcd,
   files,
+  images,
   kube,
   names,
   node,

@@ -13,6 +13,7 @@ import { plain } from '../../kit/markdown-table.ts'
 import { settingOf, thisStep } from '../../kit/next-step.ts'
 import { pluralize } from '../../kit/pluralize.ts'
 import { clusterPhases } from '../../phases/cluster.ts'
+import { passOnImages } from '../../phases/images/load-images.ts'
 import type { VerifyInputs } from '../../verify/verify-inputs.ts'
 import { recoveryPhases } from './recovery-phases.ts'
 import { surveyServers } from './survey-servers.ts'
@@ -54,6 +55,7 @@ export async function runRecover(inputs: Inputs, kit: Kit): Promise<void> {
         (context) => runPhases(recoveryPhases(recovery, permitRecovery(context, confirm)), context),
         // Only now an API tells which version the replacements need.
         async (context) => runPhases(clusterPhases, await withRunningVersions(context)),
+        passOnImages(),
       ],
       verify: inputs,
     }),

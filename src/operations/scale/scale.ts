@@ -14,6 +14,7 @@ import { firstLines, formatNames } from '../../kit/name-ranges.ts'
 import { settingOf, step, thisStep } from '../../kit/next-step.ts'
 import { pluralize } from '../../kit/pluralize.ts'
 import { clusterPhases } from '../../phases/cluster.ts'
+import { passOnImages } from '../../phases/images/load-images.ts'
 import { installCilium } from '../../phases/install-cilium.ts'
 import { findSeed } from '../../phases/join-agents.ts'
 import { assertNotLost } from '../../phases/known-clusters.ts'
@@ -74,7 +75,10 @@ export async function scaleCluster(context: Context, plan: CheckedPlan, drainSec
   const grows = isGrowing(plan) || !plan.remove.length
   // New machines come with a repair of the others.
   if (grows)
-    await runPhases(clusterPhases, { ...context, spec: withPresent(context.spec, await context.nodes()) })
+    await runPhases([...clusterPhases, passOnImages()], {
+      ...context,
+      spec: withPresent(context.spec, await context.nodes()),
+    })
   else assertRemovable(context, plan.faults)
   if (grows && plan.remove.length) await awaitNewNodes(context, plan)
   await runPhases([removeNodes({ drainSeconds, confirmed: plan.risks })], context)

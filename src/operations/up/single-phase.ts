@@ -5,6 +5,7 @@ import { type CostOutput, estimateAndReportCost } from '../../job/outputs.ts'
 import type { Parsed } from '../../kit/inputs.ts'
 import { step } from '../../kit/next-step.ts'
 import { bootstrapFirstServer } from '../../phases/bootstrap-first-server.ts'
+import { passOnImages } from '../../phases/images/load-images.ts'
 import { installCilium } from '../../phases/install-cilium.ts'
 import { joinAgents } from '../../phases/join-agents.ts'
 import { joinServers } from '../../phases/join-servers.ts'
@@ -47,6 +48,10 @@ export const singlePhase = (name: PhaseName): Operation<Parsed, Plan, CostOutput
         mayDelete: hasTeardown(inputs),
       }
     if (name === 'invite-machines') return { phases: [inviteMachines, warnWithoutKey, storeSettings] }
+    if (name === 'join-servers' || name === 'join-agents')
+      return {
+        phases: [storeIfStarted, PHASES[name], passOnImages(name === 'join-agents' ? 'agent' : 'server')],
+      }
     // Some settings of the first server can't be changed later, so those that it fails with are not stored.
     return {
       phases:

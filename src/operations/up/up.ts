@@ -19,6 +19,7 @@ import { settingOf } from '../../kit/next-step.ts'
 import { pluralize } from '../../kit/pluralize.ts'
 import { assertBucketExists } from '../../phases/backup/configure-backups.ts'
 import { clusterPhases, joinAll } from '../../phases/cluster.ts'
+import { withImagesLoaded } from '../../phases/images/with-images.ts'
 import { assertNotLost } from '../../phases/known-clusters.ts'
 import { provisionNodes } from '../../phases/provision-nodes.ts'
 import { assertRoomForPods } from '../../phases/remove-nodes.ts'
@@ -62,7 +63,7 @@ export const upPlanner: Planner<unknown, UpPlan> = {
         : [undoInterruptedSave, ...clusterPhases]
     return {
       steps: [],
-      phases: [announceNodes, ...phases],
+      phases: [announceNodes, ...(await withImagesLoaded(context, phases))],
       restored: restore !== undefined,
       mayDelete: !wasRestored,
     }

@@ -58,6 +58,8 @@ export interface Disk {
   fetched?: string
   restored?: { place: string; takenAt: number; startedAt: number; endedAt: number; hasList: boolean }
   copies: string[]
+  /** The IDs of loaded images, by name. */
+  containerImages?: Record<string, string>
   /** The directories of local volumes. */
   volumes?: string[]
   givenUp: string[]

@@ -13,6 +13,7 @@ import { answerIfS3, BUCKET } from './bucket.ts'
 import { changeScripts } from './change-scripts.ts'
 import { checkScripts } from './check-scripts.ts'
 import { nameOfCall } from './direct-calls.ts'
+import { imageScripts } from './image-scripts.ts'
 import { answerOthers } from './internet.ts'
 import { converge } from './kubernetes.ts'
 import type { Fleet } from './machine.ts'
@@ -50,6 +51,7 @@ export function openAccount(time: VirtualTime) {
     ...recoveryScripts,
     ...redirectScripts,
     ...backupScripts,
+    ...imageScripts,
     ...checkScripts,
     ...settingsScripts,
   }

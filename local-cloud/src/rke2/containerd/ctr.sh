@@ -7,5 +7,8 @@ if [ "$1 $3 $4" != '--address --namespace k8s.io' ]; then
 fi
 socket=$2
 shift 4
+if [ "$1 $2" = 'images import' ]; then
+  exec curl -sS --fail-with-body --unix-socket "$socket" --upload-file - http://localhost/import
+fi
 printf '%s\0' "$@" | curl -sS --fail-with-body --unix-socket "$socket" --data-binary @- http://localhost/ctr
 echo

@@ -6,6 +6,7 @@ import { text } from 'node:stream/consumers'
 import { FatalError } from '../log.ts'
 import { paths } from '../paths.ts'
 import { storedImages, storeImages } from './image-store.ts'
+import { changeImage, listNamed, namedImages, removeNames } from './named-images.ts'
 
 /** Runs `containerd -c FILE` without RKE2, as a script does that prepares its images: they are names, and no pod exists. */
 export async function runContainerd([flag, file = '']: readonly string[]): Promise<void> {
@@ -40,13 +41,27 @@ export function answer(given: readonly string[]): string {
       return ''
     case 'images':
       return JSON.stringify({
-        images: storedImages().map((image) => ({ id: idOf(image), repoTags: [fullName(image)] })),
+        images: [
+          ...storedImages().map((image) => ({ id: idOf(image), repoTags: [fullName(image)] })),
+          ...listNamed(),
+        ],
       })
     case 'rmi':
       storeImages(new Set(storedImages().filter((image) => idOf(image) !== last)))
+      removeNames((_, id) => id === last)
       return `Deleted: ${last}`
+    case 'ctr images tag':
+    case 'ctr images label':
+      changeImage(
+        words[2] as 'tag' | 'label',
+        words.slice(3).filter((word) => !word.startsWith('--')),
+      )
+      return ''
+    case 'ctr images rm':
+      removeNames((name) => name === last)
+      return ''
     case 'ctr images ls':
-      return storedImages().map(fullName).join('\n')
+      return [...storedImages().map(fullName), ...Object.keys(namedImages())].join('\n')
     case 'ctr images mount':
       if (
         storedImages()

@@ -7,6 +7,7 @@ import { readStored } from '../artifacts/stored-zstd.ts'
 import { readTarMember } from '../artifacts/tar.ts'
 import { IMAGE_STORE, storedImages, storeImages } from '../containerd/image-store.ts'
 import { writeImportCache } from '../containerd/import-cache.ts'
+import { namedImages } from '../containerd/named-images.ts'
 import { log } from '../log.ts'
 import { paths } from '../paths.ts'
 
@@ -107,7 +108,9 @@ export const holdsImage = (images: ReadonlySet<string>, image: string): boolean 
 /** containerd's error message when `image` can't be pulled, or undefined. */
 export function pullFault(image: string, imported: ReadonlySet<string>): string | undefined {
   if (holdsImage(imported, image) || KNOWN.some((known) => known.test(image))) return undefined
-  return pullFailure(image)
+  const names = [image, `docker.io/${image}`, `docker.io/library/${canonical(image)}`]
+  const named = namedImages()
+  return names.some((name) => name in named) ? undefined : pullFailure(image)
 }
 
 export function pullFailure(image: string): string {

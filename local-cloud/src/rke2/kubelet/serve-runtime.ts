@@ -1,7 +1,9 @@
 import { createHash } from 'node:crypto'
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
-import { createServer } from 'node:http'
+import { createServer, type IncomingMessage } from 'node:http'
 import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
+import { importImages } from '../containerd/named-images.ts'
 import { answer } from '../containerd/run-containerd.ts'
 import { paths } from '../paths.ts'
 import type { Container } from './container.ts'
@@ -32,18 +34,20 @@ export function serveRuntime(
   mkdirSync(paths.containerd, { recursive: true })
   const socket = join(paths.containerd, 'containerd.sock')
   rmSync(socket, { force: true })
-  createServer((request, response) => {
-    const chunks: Buffer[] = []
-    request.on('data', (chunk: Buffer) => chunks.push(chunk))
-    request.on('end', () => {
-      const words = Buffer.concat(chunks).toString('utf8').split('\0').slice(0, -1)
-      if (request.url === '/ctr' && words.join(' ') === 'images ls -q')
-        return void response.end(answer(['ctr', ...words]))
-      void crictl(words, list(nodeName, workers(), staticPods)).then(({ exitCode, output }) =>
-        response.writeHead(exitCode === 0 ? 200 : 500).end(output),
-      )
-    })
-  }).listen(socket)
+  const run = async (request: IncomingMessage): Promise<ExecResult> => {
+    if (request.url === '/import') return { exitCode: 0, output: await importImages(request) }
+    const words = (await text(request)).split('\0').slice(0, -1)
+    if (request.url === '/ctr') return { exitCode: 0, output: answer(['ctr', ...words]) }
+    if (/^(images|rmi)$/.test(words.find((word) => !word.startsWith('--timeout=')) ?? ''))
+      return { exitCode: 0, output: answer(words) }
+    return crictl(words, list(nodeName, workers(), staticPods))
+  }
+  createServer((request, response) =>
+    run(request).then(
+      ({ exitCode, output }) => response.writeHead(exitCode === 0 ? 200 : 500).end(output),
+      (error: Error) => response.writeHead(500).end(error.message),
+    ),
+  ).listen(socket)
 }
 
 function list(

@@ -1,0 +1,33 @@
+import { gunzipSync, gzipSync } from 'node:zlib'
+import type { SSMClient } from '@aws-sdk/client-ssm'
+import * as z from 'zod'
+import { loadedImage, s3Object } from '../cluster/images/loaded-images.ts'
+import { names } from '../cluster/state/names.ts'
+import type { Tags } from '../cluster/state/tags.ts'
+import { readParts, writeParts } from './settings.ts'
+
+/** Compressed, some 50 images fit into one parameter, which is written at once. */
+const storedList = <Item>(pathOf: (cluster: string) => string, item: z.ZodType<Item>) => ({
+  /** Undefined if it is damaged, as by a run that was killed between two parameters. */
+  async read(ssm: SSMClient, cluster: string): Promise<Item[] | undefined> {
+    const text = await readParts(ssm, pathOf(cluster))
+    if (text === undefined) return []
+    try {
+      return z
+        .array(item)
+        .parse(JSON.parse(gunzipSync(Buffer.from(text, 'base64'), { maxOutputLength: 1e7 }).toString()))
+    } catch {
+      return undefined
+    }
+  },
+  write: (ssm: SSMClient, cluster: string, { items, tags }: { items: readonly Item[]; tags: Tags }) =>
+    writeParts(ssm, pathOf(cluster), { text: gzipSync(JSON.stringify(items)).toString('base64'), tags }),
+})
+
+/** The images that every node of a cluster should have. */
+export const loadedImages = storedList((cluster) => `${names.settings(cluster)}/images`, loadedImage)
+
+export const userArchivesPath = (cluster: string): string => `${names.settings(cluster)}/image-archives`
+
+/** A cluster's archives in buckets of the user's. Each is listed before its upload, so that a run that is killed leaves none behind. */
+export const userArchives = storedList(userArchivesPath, s3Object)

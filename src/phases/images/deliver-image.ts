@@ -1,0 +1,99 @@
+import { writeSecret } from '../../aws/parameters.ts'
+import { presignGet } from '../../aws/s3.ts'
+import { describeImage, formatMegabytes, type NamedImage } from '../../cluster/images/loaded-images.ts'
+import { names } from '../../cluster/state/names.ts'
+import type { S3Location } from '../../cluster/values/s3-url.ts'
+import type { Context } from '../../context/context.ts'
+import { ownerTags } from '../../context/ownership.ts'
+import type { Packed } from '../../images/pack-image.ts'
+import { batches } from '../../kit/batches.ts'
+import { settingOf, thisStep } from '../../kit/next-step.ts'
+import { pluralize } from '../../kit/pluralize.ts'
+import { type LoadAnswer, loadImage } from '../../nodes/image-scripts.ts'
+import type { NodeAddress, Outcome } from '../../nodes/node-runner.ts'
+import { describeFailure } from '../../nodes/outcome.ts'
+import { runTogether } from '../../nodes/run-together.ts'
+import { sendStream } from '../nodes/send-stream.ts'
+import { reportProgress } from './report-progress.ts'
+
+// The three ways by which nodes get an image. Each returns the nodes that have failed.
+
+/** Why a node lacks an image. */
+export interface Failure {
+  readonly node: NodeAddress
+  readonly fault: NonNullable<LoadAnswer['fault']>
+  readonly detail: string
+}
+
+const failuresOf = (outcomes: readonly Outcome<LoadAnswer>[]): Failure[] =>
+  outcomes.flatMap((outcome): Failure[] => {
+    const { node } = outcome
+    const { fault, detail } = outcome.ok
+      ? outcome.answer
+      : { fault: 'import' as const, detail: describeFailure(outcome) }
+    return fault ? [{ node, fault, detail }] : []
+  })
+
+/** For nodes that have the image under another name. */
+export const nameImage = async ({ runner }: Context, image: NamedImage, nodes: readonly NodeAddress[]) =>
+  nodes.length ? failuresOf(await runner.run(loadImage(image), nodes)) : []
+
+// S3 checks the expiry when a download begins.
+const URL_SECONDS = 900
+
+/** Nodes need no right to the bucket. The URL travels in a parameter, because commands stay readable for 30 days. */
+export async function downloadImage(
+  context: Context,
+  image: NamedImage,
+  { archive, nodes }: { archive: S3Location; nodes: readonly NodeAddress[] },
+): Promise<Failure[]> {
+  const { aws, runner, spec } = context
+  const name = `${names.parameters(spec.clusterName)}/image-url`
+  const [value, tags] = await Promise.all([presignGet(context, archive, URL_SECONDS), ownerTags(context)])
+  await writeSecret(aws.ssm, {
+    name,
+    value,
+    description: 'Where the nodes of an RKE2 cluster find an image',
+    tags,
+  })
+  const FILE = archive.key.slice(archive.key.lastIndexOf('/') + 1)
+  return failuresOf(await runner.run(loadImage(image, { URL_PARAMETER: name, FILE }), nodes))
+}
+
+// In bytes a second. Each session has this pace, as the SSM agent pauses after each kilobyte (aws/amazon-ssm-agent#664).
+const SESSION_RATE = 0.7e6
+const SESSIONS = 10
+
+/** Sends the archive to each node through a port session. @param why S3 is not used */
+export async function sendImage(
+  context: Context,
+  image: NamedImage,
+  { packed, nodes, why }: { packed: Packed; nodes: readonly NodeAddress[]; why: string },
+): Promise<Failure[]> {
+  const groups = batches(nodes, SESSIONS)
+  const minutes = Math.ceil((groups.length * packed.bytes) / SESSION_RATE / 60)
+  context.log.warning(
+    `${describeImage(image)} (${formatMegabytes(packed.bytes)}) goes through the tunnel to ${pluralize(nodes.length, 'node')}, which takes up to ${pluralize(minutes, 'minute')}. Through S3 it takes seconds, but ${why}`,
+  )
+  const failures: Failure[] = []
+  const progress = reportProgress(context, `sending ${describeImage(image)}`, packed.bytes * nodes.length)
+  let sent = 0
+  async function* read() {
+    for await (const chunk of packed.read()) {
+      yield chunk
+      sent += chunk.length
+      progress(sent)
+    }
+  }
+  const send = (node: NodeAddress) => (own: Context) =>
+    sendStream(own, node, {
+      reason: 'load',
+      what: describeImage(image),
+      next: `Run ${thisStep()} again, or set ${settingOf('images-bucket', 's3://BUCKET/FOLDER')}.`,
+      read,
+      receive: ({ runner }, PORT) => runner.run(loadImage(image, { PORT }), [node]),
+    })
+  for (const group of groups)
+    failures.push(...failuresOf((await runTogether(context, group.map(send))).flat()))
+  return failures
+}

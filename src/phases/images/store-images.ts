@@ -1,0 +1,50 @@
+import { isDeepStrictEqual } from 'node:util'
+import { ignoreErrors } from '../../aws/errors.ts'
+import { loadedImages, userArchives } from '../../aws/image-lists.ts'
+import { type LoadedImage, unusedArchives } from '../../cluster/images/loaded-images.ts'
+import type { S3Location } from '../../cluster/values/s3-url.ts'
+import type { Context } from '../../context/context.ts'
+import { deleteImageArchives } from '../../context/destroy.ts'
+import { ownerTags } from '../../context/ownership.ts'
+import { step } from '../../kit/next-step.ts'
+
+/** The images that were loaded into a cluster. */
+export async function readImages({ aws, changes, log, spec }: Context): Promise<LoadedImage[]> {
+  if (changes?.progress === 'new' && changes.stored === undefined) return []
+  // A role that may not read the list can't have written it.
+  const list = await ignoreErrors(
+    ['AccessDenied'],
+    loadedImages.read(aws.ssm, spec.clusterName).then((images) => ({ images })),
+  )
+  if (list && !list.images)
+    log.warning(
+      `the list of loaded images is damaged, so new nodes don’t get them. Run ${step('load-images')} with all images again`,
+    )
+  return list?.images ?? []
+}
+
+/** Stores the list, and deletes the archives of former builds. @param uploaded by this run */
+export async function storeImages(
+  context: Context,
+  {
+    before,
+    after,
+    uploaded,
+  }: { before: readonly LoadedImage[]; after: readonly LoadedImage[]; uploaded: readonly S3Location[] },
+): Promise<void> {
+  const { aws, spec } = context
+  const cluster = spec.clusterName
+  if (!uploaded.length && isDeepStrictEqual(before, after)) return
+  const [tags, listed = []] = await Promise.all([
+    ownerTags(context),
+    spec.imagesBucket ? userArchives.read(aws.ssm, cluster) : [],
+  ])
+  await loadedImages.write(aws.ssm, cluster, { items: after, tags })
+  const unused = unusedArchives(
+    [...before.flatMap(({ archive }) => archive ?? []), ...uploaded, ...listed],
+    after,
+  )
+  const deleted = await deleteImageArchives(context, cluster, unused)
+  const items = listed.filter(({ key }) => !deleted.includes(key))
+  if (items.length < listed.length) await userArchives.write(aws.ssm, cluster, { items, tags })
+}
