@@ -55,6 +55,7 @@ const FOLDERS = [
   'operations/backup',
   'operations/bake-image',
   'operations/down',
+  'operations/exec',
   'operations/kubeconfig',
   'operations/list',
   'operations/load',

@@ -1,5 +1,6 @@
 import api from './api.py'
 import background from './background.py'
+import command from './command.py'
 import containers from './containers.py'
 import etcd from './etcd.py'
 import files from './files.py'
@@ -21,6 +22,7 @@ import web from './web.py'
 export const PYTHON_MODULES: Readonly<Record<string, string>> = {
   api,
   background,
+  command,
   containers,
   etcd,
   files,
