@@ -20,14 +20,19 @@ const storedList = <Item>(pathOf: (cluster: string) => string, item: z.ZodType<I
       return undefined
     }
   },
-  write: (ssm: SSMClient, cluster: string, { items, tags }: { items: readonly Item[]; tags: Tags }) =>
-    writeParts(ssm, pathOf(cluster), { text: gzipSync(JSON.stringify(items)).toString('base64'), tags }),
+  write: (
+    ssm: SSMClient,
+    cluster: string,
+    { items, ...options }: { items: readonly Item[]; tags: Tags; kmsKey: string | undefined },
+  ) =>
+    writeParts(ssm, pathOf(cluster), {
+      text: gzipSync(JSON.stringify(items)).toString('base64'),
+      ...options,
+    }),
 })
 
 /** The images that every node of a cluster should have. */
-export const loadedImages = storedList((cluster) => `${names.settings(cluster)}/images`, loadedImage)
-
-export const userArchivesPath = (cluster: string): string => `${names.settings(cluster)}/image-archives`
+export const loadedImages = storedList(names.images, loadedImage)
 
 /** A cluster's archives in buckets of the user's. Each is listed before its upload, so that a run that is killed leaves none behind. */
-export const userArchives = storedList(userArchivesPath, s3Object)
+export const userArchives = storedList(names.imageArchives, s3Object)

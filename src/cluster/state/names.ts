@@ -32,6 +32,9 @@ export const names = {
   settings: (cluster: string) => `${OWN_PATH}settings.${cluster}`,
   /** Of a copy: the id of its save, until it has started. */
   copySource: (cluster: string) => `${OWN_PATH}settings.${cluster}/copy`,
+  /** The container images that were loaded, and their archives in buckets of the user's. */
+  images: (cluster: string) => `${OWN_PATH}settings.${cluster}/images`,
+  imageArchives: (cluster: string) => `${OWN_PATH}settings.${cluster}/image-archives`,
   /** What a save keeps besides its images. */
   saved: (id: string, part: 'layout' | 'registries' | 'token' | 'agent-token') =>
     `${OWN_PATH}saved.${id}/${part}`,

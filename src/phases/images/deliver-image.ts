@@ -48,13 +48,14 @@ export async function downloadImage(
   { archive, nodes }: { archive: S3Location; nodes: readonly NodeAddress[] },
 ): Promise<Failure[]> {
   const { aws, runner, spec } = context
-  const name = `${names.parameters(spec.clusterName)}/image-url`
+  const name = names.imageUrl(spec.clusterName)
   const [value, tags] = await Promise.all([presignGet(context, archive, URL_SECONDS), ownerTags(context)])
   await writeSecret(aws.ssm, {
     name,
     value,
     description: 'Where the nodes of an RKE2 cluster find an image',
     tags,
+    kmsKey: spec.kmsKey,
   })
   const FILE = archive.key.slice(archive.key.lastIndexOf('/') + 1)
   return failuresOf(await runner.run(loadImage(image, { URL_PARAMETER: name, FILE }), nodes))

@@ -33,18 +33,18 @@ export async function storeImages(
   }: { before: readonly LoadedImage[]; after: readonly LoadedImage[]; uploaded: readonly S3Location[] },
 ): Promise<void> {
   const { aws, spec } = context
-  const cluster = spec.clusterName
+  const { clusterName: cluster, kmsKey } = spec
   if (!uploaded.length && isDeepStrictEqual(before, after)) return
   const [tags, listed = []] = await Promise.all([
     ownerTags(context),
     spec.imagesBucket ? userArchives.read(aws.ssm, cluster) : [],
   ])
-  await loadedImages.write(aws.ssm, cluster, { items: after, tags })
+  await loadedImages.write(aws.ssm, cluster, { items: after, tags, kmsKey })
   const unused = unusedArchives(
     [...before.flatMap(({ archive }) => archive ?? []), ...uploaded, ...listed],
     after,
   )
   const deleted = await deleteImageArchives(context, cluster, unused)
   const items = listed.filter(({ key }) => !deleted.includes(key))
-  if (items.length < listed.length) await userArchives.write(aws.ssm, cluster, { items, tags })
+  if (items.length < listed.length) await userArchives.write(aws.ssm, cluster, { items, tags, kmsKey })
 }

@@ -41,7 +41,11 @@ async function uploadImage(context: Context, folder: S3Location, image: LocalIma
   const archive = archiveLocation(folder, spec.clusterName, image.id, randomBytes(4).toString('hex'))
   if (spec.imagesBucket) {
     const items = [...((await userArchives.read(aws.ssm, spec.clusterName)) ?? []), archive]
-    await userArchives.write(aws.ssm, spec.clusterName, { items, tags: await ownerTags(context) })
+    await userArchives.write(aws.ssm, spec.clusterName, {
+      items,
+      tags: await ownerTags(context),
+      kmsKey: spec.kmsKey,
+    })
   }
   const what = `uploading ${shortImageName(image.name)}`
   log.info(`${what} (${formatMegabytes(image.bytes)}) to ${s3Url(folder)}`)

@@ -20,7 +20,12 @@ export const parameters: Kind = {
     // The path names the cluster; a parameter that a node has just stored may have no tags yet.
     return (await Promise.all(tagged)).filter(({ tags }) => cluster || tags[tagKeys.cluster])
   },
-  async remove({ ssm }, resources) {
+  async remove({ ssm }, resources, permit) {
+    // Only this list knows what the cluster has put into a bucket of the user's.
+    for (const { id, tags } of resources) {
+      const cluster = tags[tagKeys.cluster] ?? ''
+      if (id === `${names.imageArchives(cluster)}/1`) await permit.deleteUserArchives(cluster)
+    }
     await deleteParameters(ssm, resourceIds(resources))
     return { held: [], failures: [] }
   },
