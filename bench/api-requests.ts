@@ -16,7 +16,7 @@ const kubeconfig = z.object({
 })
 
 /** Sends requests to the API of a kubeconfig. Thousands of kubectl processes would be limited by this machine. */
-export function openApi(file: string) {
+export function openApi(file: string, server?: string) {
   const { clusters, users } = kubeconfig.parse(parse(readFileSync(file, 'utf8')))
   const [{ cluster }] = clusters
   const [{ user }] = users
@@ -28,7 +28,7 @@ export function openApi(file: string) {
   /** @param agent reuses connections; without one each request opens its own */
   const send = (method: string, path: string, { body = '', agent = new Agent(), timeoutMs = 60_000 } = {}) =>
     new Promise<Buffer>((resolve, reject) => {
-      const url = new URL(path, cluster.server)
+      const url = new URL(path, server ?? cluster.server)
       const headers = { 'content-type': 'application/json', 'content-length': Buffer.byteLength(body) }
       const call = request(url, { method, agent, headers, ...secrets }, (response) => {
         const failed = (response.statusCode ?? 0) >= 300

@@ -7,7 +7,7 @@ type Write = (bytes: Buffer) => void
 export interface ChannelEvents {
   /** Called once for each payload from the other side, in the right order. */
   onPayload(payloadType: number, payload: Buffer): void
-  /** Messages were acknowledged, so more can be sent. */
+  /** Messages were sent or acknowledged, so more can be sent. */
   onRoom(): void
   /** The service has ended the session; `reason` may be empty. */
   onClosed(reason: string): void
@@ -19,7 +19,7 @@ export interface ChannelEvents {
  */
 export interface Channel {
   send(payloadType: number, payload: Buffer): void
-  /** Whether more can be sent before the next acknowledgement. */
+  /** Whether another message would be sent without waiting for others. */
   hasRoom(): boolean
   /** Handles a binary message from the websocket. @throws Error if it is not valid */
   receive(bytes: Buffer): void
@@ -31,14 +31,17 @@ export interface Channel {
   overdue(): { answer: number; message: number }
 }
 
-// 256 kB in flight: 5 MB/s with a latency of 50 ms. The agent accepts a hundred thousand messages.
+// AWS's plugin sleeps this long after each message (transferDataToServer in muxportforwarding.go). The service is reported to end
+// sessions that send faster (aws/session-manager-plugin, issue 145).
+const PAUSE_MS = 1
+// Enough for that pace up to a round trip of 250 ms. The agent accepts a hundred thousand messages.
 const WINDOW = 256
 // The agent and AWS's plugin start with 200 ms, and increase it up to a second.
 const RESEND_MS = 1_000
 // If an acknowledgement was lost, the agent may silently drop the resent message, and never acknowledge it.
 const MAX_ATTEMPTS = 30
-// How many messages are kept while an earlier one is missing. The agent has the same limit.
-const MAX_OUT_OF_ORDER = 100_000
+// How much is kept while an earlier message is missing. The agent keeps a hundred thousand messages of 1 kB.
+const MAX_OUT_OF_ORDER_BYTES = 112 * 1024 * 1024
 
 const acknowledgement = z.object({ AcknowledgedMessageSequenceNumber: z.number() })
 const closed = z.object({ Output: z.string().catch('') })
@@ -51,7 +54,11 @@ interface Sent {
 
 export function createChannel(events: ChannelEvents, now: () => number = Date.now): Channel {
   const unacknowledged = new Map<number, Sent>()
-  const outOfOrder = new Map<number, { payloadType: number; payload: Buffer }>()
+  const outOfOrder = new Map<number, { payloadType: number; payload: Buffer; size: number }>()
+  /** The numbers of the messages that wait for their turn. */
+  const queued = new Set<number>()
+  let outOfOrderBytes = 0
+  let isPausing = false
   let write: Write | undefined
   let nextToSend = 0
   let nextExpected = 0
@@ -59,14 +66,37 @@ export function createChannel(events: ChannelEvents, now: () => number = Date.no
   let unansweredSince: number | undefined
   let missingSince: number | undefined
 
-  const emit = (bytes: Buffer) => {
+  const enqueue = (sequence: number) => {
     unansweredSince ??= now()
-    write?.(bytes)
+    queued.add(sequence)
+    sendNext()
+  }
+
+  const sendNext = () => {
+    const [sequence = -1] = queued
+    const sent = unacknowledged.get(sequence)
+    if (isPausing || !write || !sent) return
+    queued.delete(sequence)
+    sent.at = now()
+    unansweredSince ??= now()
+    write(sent.bytes)
+    isPausing = true
+    setTimeout(() => {
+      isPausing = false
+      sendNext()
+      events.onRoom()
+    }, PAUSE_MS)
+  }
+
+  const forget = (sequence: number) => {
+    queued.delete(sequence)
+    if (unacknowledged.delete(sequence)) events.onRoom()
   }
 
   const deliver = () => {
     for (let next = outOfOrder.get(nextExpected); next; next = outOfOrder.get(nextExpected)) {
       outOfOrder.delete(nextExpected++)
+      outOfOrderBytes -= next.size
       missingSince = undefined
       events.onPayload(next.payloadType, next.payload)
     }
@@ -94,9 +124,9 @@ export function createChannel(events: ChannelEvents, now: () => number = Date.no
       const sequence = nextToSend++
       const bytes = encodeMessage({ type: messageTypes.input, sequence, payloadType, payload })
       unacknowledged.set(sequence, { bytes, at: now(), attempts: 1 })
-      emit(bytes)
+      enqueue(sequence)
     },
-    hasRoom: () => unacknowledged.size < WINDOW,
+    hasRoom: () => !queued.size && unacknowledged.size < WINDOW,
     receive(bytes) {
       const { type, id, sequence, payloadType, payload } = decodeMessage(bytes)
       if (type === messageTypes.closed)
@@ -104,38 +134,33 @@ export function createChannel(events: ChannelEvents, now: () => number = Date.no
       if (type === messageTypes.acknowledge) {
         unansweredSince = undefined
         const { AcknowledgedMessageSequenceNumber } = acknowledgement.parse(JSON.parse(String(payload)))
-        if (unacknowledged.delete(AcknowledgedMessageSequenceNumber)) events.onRoom()
-        return
+        return forget(AcknowledgedMessageSequenceNumber)
       }
       if (type !== messageTypes.output) return
       unansweredSince = undefined
-      if (sequence > nextExpected && outOfOrder.size >= MAX_OUT_OF_ORDER) return
+      if (sequence > nextExpected && outOfOrderBytes >= MAX_OUT_OF_ORDER_BYTES) return
       acknowledge(id, sequence)
       // A duplicate.
-      if (sequence < nextExpected) return
-      outOfOrder.set(sequence, { payloadType, payload })
+      if (sequence < nextExpected || outOfOrder.has(sequence)) return
+      outOfOrder.set(sequence, { payloadType, payload, size: bytes.length })
+      outOfOrderBytes += bytes.length
       deliver()
     },
     attach(next) {
       write = next
       if (!next) return
-      for (const sent of unacknowledged.values()) {
-        sent.at = now()
-        emit(sent.bytes)
-      }
+      queued.clear()
+      for (const sequence of [...unacknowledged.keys()]) enqueue(sequence)
     },
     resend() {
       const [oldest] = unacknowledged
       if (!write || !oldest) return
       const [sequence, sent] = oldest
       if (now() - sent.at < RESEND_MS) return
-      if (sent.attempts >= MAX_ATTEMPTS && unansweredSince === undefined) {
-        unacknowledged.delete(sequence)
-        return events.onRoom()
-      }
+      if (sent.attempts >= MAX_ATTEMPTS && unansweredSince === undefined) return forget(sequence)
       sent.at = now()
       sent.attempts++
-      emit(sent.bytes)
+      enqueue(sequence)
     },
     overdue: () => ({
       answer: unansweredSince === undefined ? 0 : now() - unansweredSince,

@@ -19,28 +19,33 @@ const LONGEST_PAUSE_MS = 15_000
 const CALM_MS = 30_000
 // How long a new connection waits while no server is available. kubectl gives up after 10 s.
 const MAX_WAIT_MS = 15_000
+// How long it waits for a session of its own, before it shares a busy one.
+const SESSION_WAIT_MS = 3_000
 
 /** Opens a local port that forwards connections to the current server, and fails over to another server if that one has a problem. */
 export async function forwardPort(
   pool: SessionPool,
   { log, signal }: { log: Log; signal: AbortSignal },
 ): Promise<Forwarding> {
-  /** Connections that wait for a server, and since when. */
+  /** Connections that wait for a server or a session, and since when. */
   const held = new Map<Socket, number>()
-  const accept = (socket: Socket) => {
-    const tunnel = pool.problem() ? undefined : pool.current()
-    if (tunnel) return tunnel.accept(socket)
-    held.set(socket, systemClock.now())
-    socket.on('error', () => {}).on('close', () => held.delete(socket))
-  }
   const releaseHeld = () => {
-    const tunnel = pool.problem() ? undefined : pool.current()
     for (const [socket, since] of held) {
-      if (tunnel) {
-        held.delete(socket)
-        tunnel.accept(socket)
-      } else if (systemClock.now() - since > MAX_WAIT_MS) socket.destroy()
+      const waited = systemClock.now() - since
+      if (pool.accept(socket, waited < SESSION_WAIT_MS)) held.delete(socket)
+      else if (waited > MAX_WAIT_MS) socket.destroy()
     }
+    if (!signal.aborted) pool.grow(held.size, releaseHeld)
+  }
+  const accept = (socket: Socket) => {
+    held.set(socket, systemClock.now())
+    socket.on('error', () => {})
+    socket.on('close', () => {
+      held.delete(socket)
+      // Its session may be free now.
+      setImmediate(releaseHeld)
+    })
+    releaseHeld()
   }
 
   const server = createServer({ pauseOnConnect: true }, accept)
@@ -63,8 +68,8 @@ async function supervise(
   let pause = FIRST_PAUSE_MS
   let failedOverAt = Number.NEGATIVE_INFINITY
   while (!signal.aborted) {
+    pool.maintain()
     releaseHeld()
-    pool.closeIdle()
     const problem = pool.problem()
     const sinceFailover = systemClock.now() - failedOverAt
     if (problem && sinceFailover >= pause) {

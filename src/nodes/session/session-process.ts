@@ -89,17 +89,19 @@ function openPool(
       if (!any) end('the cluster has no servers')
       return running
     },
-    open: ({ instanceId, name }) =>
-      openTunnel({ instanceId, port: API_PORT, reason, ssm: () => aws.ssm, log }).catch((error: unknown) => {
-        throw explainSessionError(error, name)
-      }),
+    open: ({ instanceId, name }, signal) =>
+      openTunnel({ instanceId, port: API_PORT, reason, ssm: () => aws.ssm, log, signal }).catch(
+        (error: unknown) => {
+          throw explainSessionError(error, name)
+        },
+      ),
   })
 }
 
 /** Retries until one server can be reached. @throws the first error, if no retry would help */
 async function connect(pool: SessionPool, signal: AbortSignal): Promise<void> {
   for (;;) {
-    const failures = await pool.connect()
+    const failures = await pool.connect().catch((error: unknown) => [error])
     if (!failures.length) return
     if (!failures.some(mayConnectLater)) throw failures[0]
     await systemClock.sleep(RETRY_MS, signal)

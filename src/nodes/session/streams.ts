@@ -32,6 +32,8 @@ interface Stream {
   readonly socket: Socket
   /** Data from the socket. The socket is paused until it was sent. */
   unsent: Buffer
+  /** Whether to close the stream after `unsent`. A paused socket reports its end too. */
+  hasEnded?: boolean
 }
 
 export interface Streams {
@@ -70,17 +72,18 @@ export function createStreams(to: {
       stream.unsent = stream.unsent.subarray(MAX_DATA)
       // A Set keeps insertion order, so this connection now comes after all others.
       if (stream.unsent.length) sendQueue.add(stream)
+      else if (stream.hasEnded) close(stream)
       else stream.socket.resume()
     }
   }
 
   const close = (stream: Stream) => {
-    sendQueue.delete(stream)
-    if (streams.delete(stream.id)) to.send(encodeFrame(commands.close, stream.id))
+    stream.hasEnded = true
+    if (!stream.unsent.length && streams.delete(stream.id)) to.send(encodeFrame(commands.close, stream.id))
   }
 
   const write = (stream: Stream | undefined, data: Buffer) => {
-    if (!stream || !data.length) return
+    if (!stream?.socket.writable || !data.length) return
     stream.socket.write(data)
     if (stream.socket.writableLength <= MAX_BUFFERED) return
     // Pausing instead would also stop all other connections.
@@ -139,6 +142,7 @@ export function createStreams(to: {
       return streams.size
     },
     destroy() {
+      sendQueue.clear()
       for (const { socket } of streams.values()) socket.destroy()
     },
   }

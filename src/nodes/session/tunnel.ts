@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
-import { once } from 'node:events'
 import type { Socket } from 'node:net'
 import type { SSMClient } from '@aws-sdk/client-ssm'
+import { isRetryable } from '../../aws/errors.ts'
 import {
   resumeSession,
   type SessionAddress,
@@ -37,9 +37,10 @@ export interface TunnelOptions {
   readonly port: number
   /** AWS shows this with the session. */
   readonly reason: string
-  /** Returns the current client, which is replaced when credentials are renewed. */
   readonly ssm: () => SSMClient
   readonly log: Log
+  /** Cancels the opening. */
+  readonly signal?: AbortSignal
 }
 
 // The agent has the same limit for the handshake.
@@ -52,18 +53,37 @@ const DEAD_MS = 30_000
 
 const PORT_REFUSED = 3
 
+// The SDK retries StartSession too, but nothing else retries the websocket.
+const OPEN_ATTEMPTS = 4
+const OPEN_PAUSE_MS = 200
+
 /**
- * Starts a session and waits until the agent is ready. It does not connect to the port yet.
+ * Starts a session and waits until the agent is ready. It does not connect to the port yet. After a server error of AWS it starts another
+ * session. A session transfers at most 1 MB/s in each direction, whatever other sessions do.
  * @throws Error if the session can't be started or the agent doesn't answer. The session is closed then
  */
 export async function openTunnel(options: TunnelOptions): Promise<Tunnel> {
-  const { ssm, instanceId, port, reason } = options
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await openOnce(options)
+    } catch (error) {
+      if (attempt === OPEN_ATTEMPTS || !isRetryable(error)) throw error
+      await systemClock.sleep(OPEN_PAUSE_MS * 2 ** (attempt - 1), options.signal)
+    }
+  }
+}
+
+async function openOnce(options: TunnelOptions): Promise<Tunnel> {
+  const { ssm, instanceId, port, reason, signal } = options
   const address = await startPortSession(ssm(), { instanceId, port, reason })
   const { ready, tunnel } = createTunnel(address, options)
   const late = setTimeout(
     () => ready.reject(new UserError(`its SSM agent did not answer within ${READY_MS / 1000} s`)),
     READY_MS,
   )
+  const cancel = () => ready.reject(signal?.reason)
+  signal?.addEventListener('abort', cancel)
+  if (signal?.aborted) cancel()
   try {
     await ready.promise
     return tunnel
@@ -72,6 +92,7 @@ export async function openTunnel(options: TunnelOptions): Promise<Tunnel> {
     throw error
   } finally {
     clearTimeout(late)
+    signal?.removeEventListener('abort', cancel)
   }
 }
 
@@ -102,7 +123,7 @@ function createTunnel(
   const channel = createChannel({
     onPayload(type, payload) {
       if (type === payloadTypes.data) streams.receive(payload)
-      else if (type === payloadTypes.handshakeRequest)
+      else if (type === payloadTypes.handshakeRequest && !isReady)
         channel.send(payloadTypes.handshakeResponse, answerHandshake(payload))
       else if (type === payloadTypes.handshakeComplete) {
         isReady = true
@@ -174,7 +195,8 @@ async function keepConnected(
     signal.addEventListener('abort', stop)
     if (signal.aborted) stop()
     channel.attach((bytes) => socket.send(bytes))
-    await once(socket, 'close')
+    // Also after an error, which `once` would throw.
+    await new Promise((resolve) => socket.once('close', resolve))
     channel.attach(undefined)
     signal.removeEventListener('abort', stop)
   }

@@ -17,6 +17,8 @@ interface Faults {
   silent?: boolean
   /** The HTTP status for websocket requests. */
   refuse?: number
+  /** How many of the next calls of an operation, or of `websocket`, fail with status 500. */
+  errors?: Record<string, number>
   /** ResumeSession returns no token. */
   timedOut?: boolean
 }
@@ -72,10 +74,17 @@ export async function startStandIn({
     },
   }
 
+  const fails = (name: string) => {
+    const left = faults.errors?.[name] ?? 0
+    if (left) faults.errors = { ...faults.errors, [name]: left - 1 }
+    return left > 0
+  }
+
   const server = createServer(async (request, response) => {
     const name = String(request.headers['x-amz-target']).split('.')[1] ?? ''
     const input = (await json(request)) as Record<string, string>
     calls.push({ name, input })
+    if (fails(name)) return void response.writeHead(500).end('{"__type":"InternalServerError"}')
     const refusal = refusals.get(input['Target'] ?? '')
     const answer = refusal ? undefined : answers[name]?.(input)
     const failure = refusal ?? { type: 'DoesNotExistException', message: 'no such session' }
@@ -86,6 +95,7 @@ export async function startStandIn({
   server.on('upgrade', (request, socket: Socket, head) => {
     upgrades.push(request)
     const agent = agents.get(/data-channel\/([^?]+)/.exec(request.url ?? '')?.[1] ?? '')
+    if (fails('websocket')) return socket.end('HTTP/1.1 500 No\r\ncontent-length: 0\r\n\r\n')
     if (faults.refuse || !agent)
       return socket.end(`HTTP/1.1 ${faults.refuse ?? 404} No\r\ncontent-length: 0\r\n\r\n`)
     websockets.handleUpgrade(request, socket, head, (websocket) => {

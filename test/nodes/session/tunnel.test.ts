@@ -183,3 +183,38 @@ test('after a refused websocket the session is closed, and the error names the p
   })
   expect(service.sessions()).toHaveLength(1)
 })
+
+test('errors 500 of StartSession and of the websocket are survived, and leave no session', async () => {
+  // More than the SDK's three attempts.
+  service.faults.errors = { StartSession: 4, websocket: 2 }
+  const other = await openTo('i-2')
+  expect(service.sessions()).toEqual([tunnel.sessionId, other.sessionId])
+}, 20_000)
+
+test('a connection survives errors 500 while its session is resumed', async () => {
+  const socket = dial()
+  await once(socket, 'connect')
+  service.faults.errors = { ResumeSession: 4, websocket: 2 }
+  service.cut('rst')
+  const data = randomBytes(50_000)
+  expect(hash(await echoed(data, socket))).toBe(hash(data))
+  expect(service.faults.errors).toEqual({ ResumeSession: 0, websocket: 0 })
+}, 20_000)
+
+test('a session whose opening is cancelled is closed', async () => {
+  service.faults.silent = true
+  const options = { instanceId: 'i-2', port: 6443, reason: 'a test', ssm: () => service.ssm, log: silentLog }
+  await expect(openTunnel({ ...options, signal: AbortSignal.timeout(100) })).rejects.toBeDefined()
+  expect(service.sessions()).toEqual([tunnel.sessionId])
+})
+
+test('what a program writes just before it closes its connection is delivered', async () => {
+  const data = randomBytes(20_000)
+  const sink = createServer()
+  await once(sink.listen(0, '127.0.0.1'), 'listening')
+  remotePort = portOf(sink)
+  dial().end(data)
+  const [socket] = await once(sink, 'connection')
+  sink.close()
+  expect((await buffer(socket)).length).toBe(data.length)
+})
