@@ -7,7 +7,7 @@ import headscaleScript from './src/tools/tailnet/start-headscale.sh'
 
 export { assertLinux } from './src/launcher/assert-linux.ts'
 export { hostResidue } from './src/launcher/host-residue.ts'
-export { defaultBase, makeStateDirectory } from './src/launcher/state-directory.ts'
+export { DISK_BASE, defaultBase, makeStateDirectory } from './src/launcher/state-directory.ts'
 export { controlPlaneChoice } from './src/tools/kubernetes/control-plane-choice.ts'
 
 const readyLine = z.object({

@@ -2,6 +2,7 @@ import { inputs } from '../cluster/settings/inputs.ts'
 import { jobStatusInput } from '../cluster/settings/lifetime.ts'
 import { defineAction } from '../kit/define-action.ts'
 import { verifyInputs, waitForInput } from '../verify/verify-inputs.ts'
+import { cloudInput } from './cloud-of-step.ts'
 import { inputsOf } from './inputs-of.ts'
 import { clusterOutputs, costOutput, nameOutput, reportOutputs } from './outputs.ts'
 import { endJob, runs } from './runs.ts'
@@ -13,7 +14,7 @@ export const cluster = defineAction({
   description:
     'Creates a highly available RKE2 cluster with Cilium in your own AWS account, without SSH, and tests it.',
   icon: 'layers',
-  inputs: inputsOf({ ...inputs, ...waitForInput, ...verifyInputs, ...jobStatusInput }),
+  inputs: inputsOf({ ...cloudInput, ...inputs, ...waitForInput, ...verifyInputs, ...jobStatusInput }),
   withoutName: 'create',
   outputs: {
     ...nameOutput,

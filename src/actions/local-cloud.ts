@@ -1,18 +1,16 @@
-import { openSync } from 'node:fs'
-import { readFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import * as z from 'zod'
 import {
   controlPlaneChoice,
   environmentOf,
-  parseReady,
   type Ready,
   startFlags,
 } from '../../local-cloud/client.ts'
 import { choice } from '../cluster/values/values.ts'
 import { defineAction, type Kit } from '../kit/define-action.ts'
 import { UserError } from '../kit/errors.ts'
-import { waitFor } from '../kit/wait-for.ts'
+import { readJobCloud } from '../github/job-cloud.ts'
+import { startDetachedCloud } from './detached-cloud.ts'
 
 const REAL_CLUSTER = 'rke2: stable'
 
@@ -82,8 +80,7 @@ export const localCloud = defineAction({
   },
   async run({ given: _, ...options }, kit) {
     const { speed } = options
-    const ready = await start(options, join(kit.tempDirectory, 'local-cloud.log'), kit)
-    kit.state.save('pid', String(ready.pid))
+    const ready = await start(options, kit)
     for (const [name, value] of Object.entries(environmentOf(ready))) kit.exportVariable(name, value)
     kit.output('endpoint', ready.endpoint)
     kit.output('channel-url', ready.channelUrl)
@@ -107,37 +104,21 @@ export const localCloud = defineAction({
 
 type Options = z.output<typeof localCloud.inputs>
 
-async function start(options: Options, logFile: string, kit: Kit): Promise<Ready> {
-  const out = openSync(logFile, 'w')
-  // Relative to this program, dist/local-cloud/action/index.js.
-  const program = join(dirname(process.argv[1] ?? ''), '../index.js')
-  const { spawn } = await import('node:child_process')
-  const flags = startFlags({
-    ...options,
-    'real-cluster': `set ${REAL_CLUSTER} in the step that uses local-cloud`,
-  })
-  const child = spawn(process.execPath, [program, 'start', ...flags], {
-    detached: true,
-    stdio: ['ignore', out, out],
-  })
-  child.unref()
-  return waitFor({
-    ...kit,
-    what: 'the local cloud',
-    // It may have to download a release of RKE2, about 1 GB, or the upstream control plane first.
-    withinSeconds: (options.rke2 ?? options.artifacts) ? 2_400 : 300,
-    next: `See ${logFile}.`,
-    probe: async () => {
-      const lines = (await readFile(logFile, 'utf8')).split('\n')
-      const ready = lines.map(parseReady).find((line) => line !== undefined)
-      if (ready) return { done: ready }
-      if (child.exitCode !== null)
-        throw new UserError(`the local cloud did not start:\n${lines.slice(-12).join('\n')}`, {
-          hint: `The full log is in ${logFile}.`,
-        })
-      return { notYet: lines.findLast((line) => line.trim() !== '') ?? 'starting' }
+async function start(options: Options, kit: Kit): Promise<Ready> {
+  if (readJobCloud(kit.env))
+    throw new UserError('this job has a local cloud already, from a step with cloud: local', { hint: 'Remove one of the two steps.' })
+  const { ready } = await startDetachedCloud(
+    {
+      // Relative to this program, dist/local-cloud/action/index.js.
+      program: join(dirname(process.argv[1] ?? ''), '../index.js'),
+      flags: startFlags({ ...options, 'real-cluster': `set ${REAL_CLUSTER} in the step that uses local-cloud` }),
+      // It may have to download a release of RKE2, about 1 GB, or the upstream control plane first.
+      withinSeconds: (options.rke2 ?? options.artifacts) ? 2_400 : 300,
+      onSpawn: ({ pid }) => kit.state.save('pid', String(pid)),
     },
-  })
+    kit,
+  )
+  return ready
 }
 
 /** At SIGTERM the local cloud deletes everything itself. It is no error when it has ended already. */

@@ -1,7 +1,7 @@
 /** Outputs of every action that brings a cluster up. */
 export const clusterOutputs = {
   cluster:
-    'The cluster as JSON: name, region, endpoint (of the API), host (its load balancer), servers and agents, each with name and private address. It contains no secret.',
+    'The cluster as JSON: name, region, endpoint (of the API), host (its load balancer), servers and agents, each with name and private address. With expose also exposed, the host:port for each port, which with cloud: local is on this runner. It contains no secret.',
   'rke2-version': 'The exact RKE2 version, such as v1.35.4+rke2r1.',
   'expires-at':
     'When the cluster expires and a sweep may delete it, in UTC: 2026-11-21T19:00:00Z. In the year 9999 if it is protected.',

@@ -4,6 +4,9 @@ import { updateJobCluster } from '../github/job-clusters.ts'
 import type { ActionDefinition, Kit } from '../kit/define-action.ts'
 import { firstLineOf } from '../kit/errors.ts'
 import { type Given, inputValues, NOT_GIVEN, type Parsed, parseInputs } from '../kit/inputs.ts'
+import { chooseCloud, parseLocalInputs, startJobCloud } from './cloud-of-step.ts'
+import { endOnCloud } from './end-on-cloud.ts'
+import { currentAccount } from '../aws/account.ts'
 import { type SelectedCluster, selectCluster } from './job-cluster.ts'
 
 /** An action as a step of a GitHub job: it reads its own inputs, with the job's cluster for a missing name. */
@@ -11,6 +14,7 @@ export const asStep = (action: ActionDefinition, env: NodeJS.ProcessEnv = proces
   ...action,
   inputs: z.object({}),
   run: (_, kit) => runStep(action, kit, env),
+  ...(action.post && { post: endOnCloud.bind(undefined, action.post) }),
 })
 
 async function runStep(action: ActionDefinition, kit: Kit<string>, env: NodeJS.ProcessEnv): Promise<unknown> {
@@ -20,18 +24,24 @@ async function runStep(action: ActionDefinition, kit: Kit<string>, env: NodeJS.P
     kit.log.warning(`later steps won’t find rke2-action on the PATH: ${firstLineOf(error)}`)
   }
   const { inputs: schema, withoutName } = action
-  const selected = selectCluster({ inputs: schema.shape, withoutName }, inputValues(schema, env), env)
-  const parsed = parseInputs(schema, selected.values)
+  const values = inputValues(schema, env)
+  const cloud = chooseCloud(values, { ...kit, env })
+  const selected = selectCluster({ inputs: schema.shape, withoutName }, values, env)
+  const parsed =
+    cloud !== 'aws' && 'cloud' in values
+      ? parseLocalInputs(schema, selected, { env, isFirst: cloud === 'start' })
+      : parseInputs(schema, selected.values)
   const name = parsed['cluster-name']
   if (withoutName !== 'create' || typeof name !== 'string') return action.run(parsed, kit)
   const region =
-    parsed['aws-region'] ?? selected.config['aws-region'] ?? env['AWS_REGION'] ?? env['AWS_DEFAULT_REGION']
+    parsed['aws-region'] ?? selected.config['aws-region'] ?? currentAccount().local?.region ?? env['AWS_REGION'] ?? env['AWS_DEFAULT_REGION']
   updateJobCluster(env, name, {
     ...(selected.isNew && { named: false }),
     ...(typeof region === 'string' && { region }),
   })
   kit.output('cluster-name', name)
   if (selected.isNew) kit.log.info(`cluster-name is not set, so this step creates a new cluster, ${name}`)
+  if (cloud === 'start') return action.run(await startJobCloud(parsed, kit), kit)
   return action.run(selected.isNew ? deletedWithJob(parsed, selected) : parsed, kit)
 }
 

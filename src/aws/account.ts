@@ -8,10 +8,21 @@ const credentials = z.object({
 })
 export type Credentials = z.output<typeof credentials>
 
-const account = z.object({
+export const account = z.object({
   /** For all services. */
   endpoint: z.string().optional(),
   credentials: credentials.optional(),
+  /** Set for a local cloud that is there to run workloads, not to stand in for AWS in a test. */
+  local: z
+    .object({
+      region: z.string(),
+      /** Values of `channel-url` and `artifact-url` for its clusters, and those from which it downloads releases. */
+      mirror: z.record(z.string(), z.string()),
+      sources: z.record(z.string(), z.string().optional()),
+      /** Whether a post step stops it, so that clusters need no teardown. */
+      endsWithJob: z.boolean(),
+    })
+    .optional(),
 })
 
 /**

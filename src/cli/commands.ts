@@ -56,7 +56,8 @@ const actionCommand = (
 })
 
 // Only GitHub sets this input. Here the exit code of the user's command replaces it.
-const { 'job-status': _, ...upInputs } = cluster.inputs.shape
+// The command `local` is the command line's `cloud: local`.
+const { 'job-status': _, cloud: _cloud, ...upInputs } = cluster.inputs.shape
 // Here it is written after `--`.
 const { run: __, ...upgradeInputs } = upgrade.inputs.shape
 

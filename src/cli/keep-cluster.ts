@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as z from 'zod'
 import { environmentOf } from '../../local-cloud/client.ts'
+import { accountVariables, currentAccount } from '../aws/account.ts'
 import { awsClients } from '../aws/clients.ts'
 import { type ApiAddress, formatKubeconfig } from '../cluster/state/kubeconfig.ts'
 import { readApiAddress } from '../context/read-api-address.ts'
@@ -16,6 +17,7 @@ import { realClusterHint } from './real-cluster-hint.ts'
 import { typedCommand } from './typed-command.ts'
 
 const balancers = z.array(z.object({ port: z.int(), endpoint: z.string() }))
+const exposedPorts = z.object({ exposed: z.record(z.string(), z.string()).optional() })
 const machines = z.array(z.unknown())
 
 const ask = async (endpoint: string, what: 'balancers' | 'machines'): Promise<unknown> =>
@@ -26,7 +28,7 @@ export const hasMachines = async ({ cloud }: Stage): Promise<boolean> =>
   machines.parse(await ask(cloud.ready.endpoint, 'machines')).length > 0
 
 /** Keeps the cluster until Ctrl-C, also one that failed, and prints how to use it. */
-export async function keepCluster(stage: Stage, { failed }: { failed: boolean }): Promise<void> {
+export async function keepCluster(stage: Stage, { failed, cluster = '{}' }: { failed: boolean; cluster?: string | undefined }): Promise<void> {
   const { call, cloud, directory, signal, options } = stage
   const { kubectl, runsWorkloads } = cloud.ready
   const kubeconfig = await writeKubeconfig(stage)
@@ -36,11 +38,14 @@ export async function keepCluster(stage: Stage, { failed }: { failed: boolean })
     ...environmentOf(cloud.ready),
     // Version 1 of the AWS CLI reads only this one.
     AWS_DEFAULT_REGION: cloud.ready.region,
+    ...(currentAccount().local && accountVariables()),
   }
   writeFileSync(environment, exports(variables), { mode: 0o600 })
   const { name } = options
+  const { exposed = {} } = currentAccount().local ? exposedPorts.parse(JSON.parse(cluster)) : {}
+  for (const [port, address] of Object.entries(exposed)) print(call, `Port ${port} answers at ${address}.`)
   print(call, describeKept({ name, failed, kubeconfig, environment, kubectl, runsWorkloads }))
-  printRecord(call, 'ready', { ...(kubeconfig && { kubeconfig }), kubectl, environment })
+  printRecord(call, 'ready', { ...(kubeconfig && { kubeconfig }), kubectl, environment, ...(Object.keys(exposed).length > 0 && { exposed }) })
   const ended = await Promise.race([signal.aborted || once(signal, 'abort'), cloud.died])
   if (ended instanceof UserError) throw ended
 }

@@ -26,7 +26,12 @@ export const localInputs = {
   keep: flag
     .prefault('false')
     .describe(
-      'Keep the cluster until Ctrl-C after the checks, also one that failed, and print how to use it. Without --rke2 it runs no containers.',
+      'Keep the cluster until Ctrl-C after the checks, also one that failed, and print how to use it. Without --rke2 it runs no containers. With --rke2 the defaults are one server, no agents and --profile quick, unless there are --drills.',
+    ),
+  internet: flag
+    .optional()
+    .describe(
+      'Give machines and pods DNS and the internet, by firewall rules on this machine that are removed at the end. Needs sudo. Default: true with --keep and --rke2.',
     ),
   ...localClusterInputs,
   ...localCloud.inputs.shape,

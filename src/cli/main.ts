@@ -4,6 +4,7 @@ import { stripVTControlCharacters } from 'node:util'
 import * as z from 'zod'
 import { selectCluster } from '../actions/job-cluster.ts'
 import { didYouMean } from '../cluster/values/did-you-mean.ts'
+import { enterJobCloud } from '../github/job-cloud.ts'
 import { describeError, UserError } from '../kit/errors.ts'
 import { surviveLostOutput } from '../kit/lost-output.ts'
 import { useWording } from '../kit/next-step.ts'
@@ -90,6 +91,7 @@ async function runCommand(command: Command, args: readonly string[]): Promise<nu
   if (args.slice(0, end).some((one) => one === '--help' || one === '-h')) return print(helpOf(command.name))
   const { values, command: words } = withHelpHint(command, () => parseCommandLine(args, syntax))
   const { json, plain, help: _, ...typed } = values
+  if ('aws-region' in command.inputs) enterJobCloud(process.env)
   const given = selectCluster(command, typed, process.env).values
   useWording(
     commandWording(command.name, command.word === 'cluster-name' ? given['cluster-name'] : undefined),

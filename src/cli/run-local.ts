@@ -1,9 +1,9 @@
 import { rmSync } from 'node:fs'
-import { dirname, join } from 'node:path'
 import { styleText } from 'node:util'
 import * as z from 'zod'
 import {
   assertLinux,
+  DISK_BASE,
   defaultBase,
   environmentOf,
   hostResidue,
@@ -13,6 +13,11 @@ import {
   startLocalCloud,
 } from '../../local-cloud/client.ts'
 import { cluster } from '../actions/cluster.ts'
+import { accountOf, programOfCloud } from '../actions/detached-cloud.ts'
+import { selectCluster } from '../actions/job-cluster.ts'
+import { useAccount } from '../aws/account.ts'
+import { localDefaults } from '../cluster/settings/on-local-cloud.ts'
+import { flag } from '../cluster/values/values.ts'
 import { localCloud } from '../actions/local-cloud.ts'
 import { teardown } from '../actions/teardown.ts'
 import { defaultCounts } from '../cluster/settings/topology.ts'
@@ -39,14 +44,15 @@ interface Result {
 }
 
 /** Creates, verifies and deletes a cluster on this machine, and checks that nothing is left. */
-export async function runLocal(call: Call): Promise<number> {
+export async function runLocal(typed: Call): Promise<number> {
   assertLinux(` With an AWS account, this works from here: ${typedCommand('up demo --teardown always')}`)
+  const call = withLocalDefaults(typed)
   const given = parseInputs(z.object(localInputs), call.values)
   const usual = defaultCounts(given)
   const { servers = usual.servers, agents = usual.agents } = given
   const options = { ...given, servers, agents }
   const signal = cancelledBySignals('The cluster and its files are deleted.')
-  const base = defaultBase(process.env)
+  const base = isForWorkloads(call) ? DISK_BASE : defaultBase(process.env)
   // Named after this process, so that the next start removes it if this one is killed.
   const directory = makeStateDirectory(base)
   const say = (text: string) => print(call, text)
@@ -58,7 +64,7 @@ export async function runLocal(call: Call): Promise<number> {
   let pid = 0
   let result: Result
   try {
-    const cloud = await startLocalCloud(programOfCloud(), cloudFlags(call), say)
+    const cloud = await startLocalCloud(programOfCloud(), cloudFlags(call, options), say)
     pid = cloud.ready.pid
     try {
       result = await onCloud({ call, options, cloud, signal, directory })
@@ -73,16 +79,31 @@ export async function runLocal(call: Call): Promise<number> {
   return result.exitCode
 }
 
-// Relative to this program, dist/cli/index.js.
-const programOfCloud = () => join(dirname(process.argv[1] ?? ''), '../local-cloud/index.js')
+/** `--keep --rke2` is the command line's `cloud: local`. Other runs test rke2-action itself, or a cluster's settings. */
+const isForWorkloads = ({ values }: Call) => flag.safeParse(values['keep']).data === true && 'rke2' in values
+
+function withLocalDefaults(call: Call): Call {
+  const { values } = call
+  const testsCluster = (values['drills'] ?? 'none') !== 'none' || values['profile'] === 'full'
+  if (!isForWorkloads(call) || testsCluster || (values['topology'] ?? 'cloud') !== 'cloud') return call
+  const { config } = selectCluster({ inputs: {} }, values, {})
+  const { wireguard: _, ...defaults } = localDefaults((input) => input in values || input in config)
+  return { ...call, values: { ...defaults, drills: 'none', ...values } }
+}
 
 const heading = (text: string) => `\n${styleText('bold', text)}\n`
 
-const cloudFlags = ({ values }: Call): string[] => {
+const cloudFlags = (call: Call, options: Stage['options']): string[] => {
+  const { values } = call
+  const { servers, agents, internet = isForWorkloads(call) } = options
   const names = [...Object.keys(localCloud.inputs.shape), 'kubernetes', 'rke2-version', 'fault-seed']
   return startFlags({
     ...Object.fromEntries(names.map((name) => [name, values[name]])),
     'real-cluster': typedCommand(REAL_CLUSTER),
+    internet,
+    kubectl: options.keep,
+    ...('rke2' in values && { servers, agents }),
+    ...(isForWorkloads(call) && { state: DISK_BASE }),
   })
 }
 
@@ -102,12 +123,14 @@ async function onCloud(stage: Stage): Promise<Result> {
   print(call, `Control plane: ${controlPlane}.`)
   if (!runsWorkloads) print(call, `${realClusterHint()}\n`)
   useCloud(cloud)
+  const sources = { 'channel-url': options['channel-url'], 'artifact-url': options['artifact-url'] }
+  useAccount(isForWorkloads(call) ? accountOf(cloud.ready, { sources, endsWithJob: false }) : {})
   const up = await bringUp(stage)
   if (signal.aborted) return { exitCode: exitCodes.cancelled, outputs: {} }
   const exitCode = exitCodeOf(up.ending, up.session, signal)
   const { failed } = up.ending
   if (options.keep && (!failed || (await hasMachines(stage)))) {
-    await keepCluster(stage, { failed })
+    await keepCluster(stage, { failed, cluster: up.session.outputs.get('cluster') })
     return resultOf([up], exitCode)
   }
   const down = await remove(stage)

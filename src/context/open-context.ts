@@ -1,3 +1,4 @@
+import { currentAccount } from '../aws/account.ts'
 import { awsClients } from '../aws/clients.ts'
 import { regionHint } from '../aws/credential-hints.ts'
 import { callerIdentity, instanceOf } from '../aws/identity.ts'
@@ -15,7 +16,10 @@ export type ContextKit = Pick<Kit, 'log' | 'clock' | 'signal' | 'env'>
 
 /** The region of the input `aws-region`, or of the job. @throws UserError when neither is set */
 export function regionOf(input: string | undefined, env: Kit['env']): string {
-  const region = input ?? env['AWS_REGION'] ?? env['AWS_DEFAULT_REGION']
+  const own = currentAccount().local?.region
+  if (own && input && input !== own)
+    throw new UserError(`aws-region: the local cloud has only the region ${own}`, { hint: 'Remove aws-region.' })
+  const region = input ?? own ?? env['AWS_REGION'] ?? env['AWS_DEFAULT_REGION']
   if (region) return region
   throw new UserError('aws-region: no region is set', {
     hint: regionHint(env),

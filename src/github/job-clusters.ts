@@ -24,7 +24,7 @@ export const jobDirectory = (env: Env): string | undefined =>
 const fileOf = (directory: string) => join(directory, 'clusters.json')
 
 // A self-hosted runner that could not empty the directory must not pass a cluster on to its next job.
-const jobOf = (env: Env) =>
+export const jobOf = (env: Env) =>
   ['REPOSITORY', 'RUN_ID', 'RUN_ATTEMPT', 'JOB'].map((name) => env[`GITHUB_${name}`]).join(' ')
 
 /** The clusters of this job, the oldest first. None outside of a job, or if the file can't be read. */

@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { currentAccount } from '../aws/account.ts'
+import { findRelays } from '../aws/local-cloud-api.ts'
 import { findOwnMachines } from '../aws/hybrid-nodes.ts'
 import { type ApiAddress, formatKubeconfig } from '../cluster/state/kubeconfig.ts'
 import type { Context } from '../context/context.ts'
@@ -66,6 +68,8 @@ export async function exportAccess(
 ): Promise<void> {
   // Outside of a workflow there is no next step, and no post step that would close the session.
   if (!kit.hasPostStep) return publish(kubeconfig.path, kubeconfig.path, kit)
+  const relayed = await openRelay(access, kubeconfig, kit)
+  if (relayed) return publish(relayed, relayed, kit)
   const missingAtBalancer = findApiFault(kubeconfig.api, BALANCER_MS)
   const isOwn = (await findOwnMachines(access.aws.ssm, access.spec.clusterName)).length > 0
   if (access.spec.apiAccess === 'session' && !isOwn) {
@@ -83,6 +87,26 @@ export async function exportAccess(
           hint: 'Set api-access: session, or allow this machine with load-balancer and allowed-cidrs.',
         })
   publish(kubeconfig.path, kubeconfig.path, kit)
+}
+
+/** The local cloud forwards a port on loopback to each listener of a load balancer. @returns the path of a kubeconfig for it, if there is one */
+async function openRelay({ spec }: Access, { api }: KubeconfigFile, kit: AccessKit): Promise<string | undefined> {
+  const { endpoint, local } = currentAccount()
+  const { hostname, port } = new URL(api.server)
+  const relay = endpoint && local && (await findRelays(endpoint, hostname))[Number(port)]
+  if (!relay) return undefined
+  const relayed = { ...api, server: `https://${relay}` }
+  await waitFor({
+    ...kit,
+    what: `the API of ${spec.clusterName} at ${relayed.server}`,
+    withinSeconds: READY_SECONDS,
+    next: 'The local cloud’s load balancer has no healthy server.',
+    probe: async () => {
+      const missing = await findApiFault(relayed, READY_SECONDS * 1000)
+      return missing ? { notYet: missing } : { done: undefined }
+    },
+  })
+  return writeLocalKubeconfig(spec.clusterName, relayed, kit)
 }
 
 /** Starts a background process that forwards a local port to the API. @returns the path of a kubeconfig for it */

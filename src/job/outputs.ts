@@ -1,3 +1,5 @@
+import { currentAccount } from '../aws/account.ts'
+import { findRelays } from '../aws/local-cloud-api.ts'
 import { describeBursting, HOURS_A_MONTH, usdText } from '../cluster/price/price.ts'
 import type { ClusterNode } from '../cluster/state/nodes.ts'
 import { timeTag } from '../cluster/state/tags.ts'
@@ -21,6 +23,7 @@ export async function setClusterOutputs(context: Context, kit: Kit<ClusterOutput
       region: context.aws.region,
       endpoint,
       host,
+      exposed: host && (await exposedAddresses(context.spec.expose, host)),
       servers: addressesOf(servers),
       agents: addressesOf(agents),
     }),
@@ -29,6 +32,14 @@ export async function setClusterOutputs(context: Context, kit: Kit<ClusterOutput
   if (!node) return
   kit.output('rke2-version', node.rke2Version)
   if (!Number.isNaN(node.expiresAt)) kit.output('expires-at', timeTag(node.expiresAt))
+}
+
+/** `host:port` for each exposed port; undefined without one. */
+async function exposedAddresses(ports: readonly number[], host: string) {
+  if (!ports.length) return undefined
+  const { endpoint, local } = currentAccount()
+  const relays = endpoint && local ? await findRelays(endpoint, host) : undefined
+  return Object.fromEntries(ports.map((port) => [port, relays ? relays[port] : `${host}:${port}`]))
 }
 
 export type CostOutput = 'cost-estimate-usd'
@@ -56,4 +67,5 @@ export function reportCost(estimate: Estimate, { log, output }: CostKit): void {
 
 /** Estimates the cost and reports it. Never throws. */
 export const estimateAndReportCost = async (context: Context, kit: CostKit): Promise<void> =>
-  reportCost(await estimateCost(context), kit)
+  // The local cloud's prices are invented.
+  currentAccount().local ? kit.output('cost-estimate-usd', usdText(0)) : reportCost(await estimateCost(context), kit)

@@ -1,6 +1,7 @@
 import { type IncomingMessage, request as requestHttp } from 'node:http'
 import { request as requestHttps } from 'node:https'
 import { text } from 'node:stream/consumers'
+import { anySignal } from './any-signal.ts'
 import { explainTlsError } from './explain-tls-error.ts'
 import { publicAgent } from './proxy-agent.ts'
 
@@ -17,20 +18,20 @@ export interface HttpAnswer {
  */
 export function httpRequest(
   url: string,
-  options: { method: string; timeoutMs: number; headers?: Readonly<Record<string, string>> },
+  options: { method: string; timeoutMs: number; headers?: Readonly<Record<string, string>>; body?: string; signal?: AbortSignal },
 ): Promise<HttpAnswer> {
-  const { method, timeoutMs, headers } = options
+  const { method, timeoutMs, headers, body, signal } = options
   const request = url.startsWith('https:') ? requestHttps : requestHttp
   return new Promise((resolve, reject) => {
     const settings = {
       method,
       agent: publicAgent(url),
       headers: { 'user-agent': 'rke2-action', ...headers },
-      signal: AbortSignal.timeout(timeoutMs),
+      signal: signal ? anySignal([signal, AbortSignal.timeout(timeoutMs)]) : AbortSignal.timeout(timeoutMs),
     }
     request(url, settings, (response) => answerOf(response).then(resolve, reject))
       .on('error', (error) => reject(explainTlsError(error, new URL(url).host)))
-      .end()
+      .end(body)
   })
 }
 

@@ -1,6 +1,6 @@
 export { apiAccessFault, closeApiAccess } from '../job/api-access.ts'
 export { endJob } from '../job/end-job.ts'
-export { operate } from '../job/operate.ts'
+export { operate } from './on-local-mirror.ts'
 export { finishVerification } from '../verify/finish-verification.ts'
 export { runVerificationProcess } from '../verify/start-verification.ts'
 export { backup } from './backup/backup.ts'

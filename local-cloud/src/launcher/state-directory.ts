@@ -4,6 +4,9 @@ import { startTimeOf } from '../../../src/kit/start-time.ts'
 
 export const PREFIX = 'rke2-local-cloud-'
 
+/** Parent of state directories that is on a disk, for clouds whose S3 gets container images. */
+export const DISK_BASE = '/var/tmp'
+
 /** Default parent of state directories. After `su` XDG_RUNTIME_DIR may still belong to another user. */
 export function defaultBase(env: Readonly<Record<string, string | undefined>>): string {
   const runtime = env['XDG_RUNTIME_DIR']

@@ -79,7 +79,7 @@ export const accessSettings = {
       advice:
         'new ports are added; to close old ones, delete their listeners and target groups of the load balancer',
     },
-    actions: ['provision-nodes'],
+    actions: ['provision-nodes', 'local'],
   },
   'expose-cidrs': {
     schema: clientRanges.prefault(''),

@@ -1,0 +1,86 @@
+import { execFile } from 'node:child_process'
+import { promisify } from 'node:util'
+import { DISK_BASE, hostResidue } from '../../local-cloud/client.ts'
+import { useAccount } from '../aws/account.ts'
+import { jobCloud } from '../github/job-cloud.ts'
+import { type BackgroundProcess, backgroundProcess, isRunning, lastLinesOf } from '../kit/background-process.ts'
+import type { ActionDefinition, EndedStep, Kit } from '../kit/define-action.ts'
+import { JobFailure } from '../kit/errors.ts'
+import { waitFor } from '../kit/wait-for.ts'
+import { STARTED, USED } from './cloud-of-step.ts'
+import { programOfCloud } from './detached-cloud.ts'
+
+const run = promisify(execFile)
+
+/** A cancelled job has five minutes for all of its post steps. */
+const STOP_SECONDS = 90
+
+/**
+ * Runs a post step on the cloud that its main step has used, whatever later steps did. Then stops the local cloud, if that step started it.
+ * @throws JobFailure if the local cloud has ended by itself
+ */
+export async function endOnCloud(
+  post: NonNullable<ActionDefinition['post']>,
+  kit: Kit<string>,
+  step: EndedStep,
+): Promise<void> {
+  const [used, started] = [kit.state.get(USED), kit.state.get(STARTED)]
+  if (!used && !started) return post(kit, step)
+  const cloud = used ? jobCloud.parse(JSON.parse(used)) : undefined
+  let hasFailed = true
+  try {
+    if (!cloud) return
+    if (!isRunning(cloud.process))
+      throw new JobFailure('the local cloud ended before the job did, and the cluster with it')
+    useAccount(cloud.account)
+    await post(kit, step)
+    hasFailed = kit.env['INPUT_JOB-STATUS'] === 'failure'
+  } finally {
+    if (started) {
+      const launcher = backgroundProcess.parse(JSON.parse(started))
+      if (hasFailed) await describeHost(launcher, kit)
+      await stopCloud(launcher, kit)
+    }
+  }
+}
+
+/** What a cluster needs of the runner, and where the kernel says why it killed a process. */
+const HOST_FACTS = {
+  'free disk': `df -h ${DISK_BASE}`,
+  'free memory': 'free -m',
+  'cgroup controllers': 'cat /sys/fs/cgroup/cgroup.controllers 2>/dev/null || cat /proc/cgroups',
+  'the end of the kernel log': '{ dmesg 2>/dev/null || sudo -n dmesg; } | tail -n 40',
+}
+
+async function describeHost(launcher: BackgroundProcess, kit: Kit): Promise<void> {
+  const log = kit.log.scoped('local-cloud')
+  log.info(`the end of the local cloud’s log:\n${lastLinesOf(launcher.log)}`)
+  for (const [what, command] of Object.entries(HOST_FACTS)) {
+    const { stdout } = await run('sh', ['-c', `exec 2>&1; ${command}`], { timeout: 10_000 }).catch(() => ({ stdout: '' }))
+    log.info(`${what}:\n${stdout.trimEnd() || '(can’t be read)'}`)
+  }
+}
+
+/** The local cloud restores the host by itself, also after a kill. `clean` does so if its helper processes were killed too. */
+async function stopCloud(launcher: BackgroundProcess, { clock, log }: Kit): Promise<void> {
+  if (isRunning(launcher)) process.kill(launcher.pid, 'SIGTERM')
+  try {
+    await waitFor({
+      clock,
+      log,
+      signal: new AbortController().signal,
+      what: 'the local cloud to stop',
+      withinSeconds: STOP_SECONDS,
+      next: 'The next start of a local cloud deletes what it can, and a reboot deletes the rest.',
+      probe: () => {
+        const left = hostResidue(launcher.pid, DISK_BASE).filter((item) => item.startsWith('process'))
+        return Promise.resolve(isRunning(launcher) || left.length ? { notYet: 'its processes are ending' } : { done: undefined })
+      },
+    })
+  } finally {
+    await run(process.execPath, [programOfCloud(), 'clean', '--state', DISK_BASE])
+  }
+  const left = hostResidue(launcher.pid, DISK_BASE)
+  if (left.length) log.warning(`the local cloud left these on this runner: ${left.join(', ')}`)
+  else log.info('the local cloud has stopped, and this runner is as it was')
+}

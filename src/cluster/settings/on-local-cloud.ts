@@ -1,0 +1,57 @@
+import type { Fault, Settings } from './settings.ts'
+
+type Values = Readonly<Record<string, unknown>>
+
+/** As a user would type them: what fits a runner with 2 cores and 8 GB. Its kernel may lack WireGuard. */
+const LOCAL_DEFAULTS = { servers: '1', agents: '0', profile: 'quick', wireguard: 'false' } as const
+
+/** The defaults for a new cluster with a genuine RKE2 on the local cloud, without those that the user has set. */
+export function localDefaults(isSet: (input: string) => boolean): Record<string, string> {
+  const replaced = [...(isSet('from') ? ['servers', 'agents'] : []), ...(isSet('node-groups') ? ['agents'] : [])]
+  return Object.fromEntries(
+    Object.entries(LOCAL_DEFAULTS).filter(([input]) => !isSet(input) && !replaced.includes(input)),
+  )
+}
+
+/** Why inputs can't apply, and those inputs. `name=value` refuses only that value. */
+type Refusals = Readonly<Record<string, readonly (keyof Settings | `${keyof Settings}=${string}`)[]>>
+
+/** Later steps can create such things in the local cloud first. */
+const REFUSED_AT_START: Refusals = {
+  'the local cloud starts empty, and has nothing of your AWS account': ['vpc-id', 'subnet-ids', 'security-group-ids', 'instance-profile', 'permissions-boundary', 'from', 'backup-to', 'backup-every', 'backup-keep'],
+}
+
+const REFUSED: Refusals = {
+  'machines share the processors, memory, disk and operating system of this runner': [
+    'server-instance-type',
+    'agent-instance-type',
+    'agent-capacity-type',
+    'volume-size',
+    'image',
+  ],
+  'only this runner reaches the cluster, through the local cloud’s load balancer': [
+    'api-access=session',
+    'balancer=none',
+    'load-balancer',
+    'allowed-cidrs',
+    'expose-cidrs',
+    'address-url',
+  ],
+  'the cluster always ends with the job': ['teardown=never', 'teardown=on-failure', 'protect=true', 'hold-on-failure'],
+  'it needs a service of AWS that the local cloud lacks': ['storage=ebs', 'cloud-provider=aws'],
+  'your own machines can’t reach the local cloud': ['machines=own', 'topology=datacenter', 'topology=edge'],
+}
+
+/** The inputs that make no sense with `cloud: local`. @param given what the user has set, also in `config`, not validated */
+export const localFaults = (given: Values, { isEmpty }: { isEmpty: boolean }): Fault[] => [
+  ...Object.entries({ ...REFUSED, ...(isEmpty && REFUSED_AT_START) }).flatMap(([why, rules]) =>
+    rules.flatMap((rule) => {
+      const [input = '', value] = rule.split('=')
+      const isRefused = input in given && (value === undefined || String(given[input]).toLowerCase() === value)
+      return isRefused ? [{ input, message: `${value ?? 'it'} can’t be used with cloud: local, because ${why}` }] : []
+    }),
+  ),
+  ...(isEmpty && String(given['restore-from']).startsWith('s3://')
+    ? [{ input: 'restore-from', message: 'with cloud: local it must be a file: download the snapshot first' }]
+    : []),
+]

@@ -1,0 +1,38 @@
+import { currentAccount } from '../aws/account.ts'
+import { addRelease } from '../aws/local-cloud-api.ts'
+import { settingsError } from '../cluster/settings/settings.ts'
+import { readRequest } from '../context/read-spec.ts'
+import { operate as operateOnAws } from '../job/operate.ts'
+import type { Kit } from '../kit/define-action.ts'
+import type { Parsed } from '../kit/inputs.ts'
+
+const SOURCES = ['channel-url', 'artifact-url'] as const
+
+/** The frame of every operation. On a local cloud with a genuine RKE2, releases come through the local cloud's mirror. */
+export const operate: typeof operateOnAws = async (operation, inputs, kit) =>
+  operateOnAws(operation, await withLocalMirror(inputs, kit), kit)
+
+/** @throws UserError if the release can't be had, or the inputs name another source than that of the local cloud */
+async function withLocalMirror<Inputs extends Parsed>(
+  inputs: Inputs,
+  { log, signal }: Pick<Kit, 'log' | 'signal'>,
+): Promise<Inputs> {
+  const { endpoint, local } = currentAccount()
+  if (!endpoint || !local) return inputs
+  const { chosen } = readRequest(inputs.given).requested
+  const others = SOURCES.filter(
+    (input) => ![undefined, local.sources[input], local.mirror[input]].includes(chosen[input] as string),
+  )
+  if (others.length)
+    throw settingsError(
+      others.map((input) => ({ input, message: 'all releases come from where the local cloud got its first: set it there' })),
+    )
+  const changed = Object.entries(local.mirror).filter(([input]) => input in inputs.given)
+  const requested = chosen['rke2-version']
+  if (typeof requested === 'string') {
+    log.waiting(`RKE2 ${requested}`, 'the local cloud downloads what it lacks')
+    changed.push(['rke2-version', await addRelease(endpoint, requested, signal)])
+  }
+  const values = Object.fromEntries(changed)
+  return { ...inputs, ...values, given: { ...inputs.given, ...values } }
+}
