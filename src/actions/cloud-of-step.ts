@@ -3,7 +3,6 @@ import type * as z from 'zod'
 import { DISK_BASE, startFlags } from '../../local-cloud/client.ts'
 import { useAccount } from '../aws/account.ts'
 import { localDefaults, localFaults } from '../cluster/settings/on-local-cloud.ts'
-import { choice } from '../cluster/values/values.ts'
 import { readRequest } from '../context/read-spec.ts'
 import { enterJobCloud, type JobCloud, readJobCloud, writeJobCloud } from '../github/job-cloud.ts'
 import { readJobClusters, updateJobCluster } from '../github/job-clusters.ts'
@@ -12,14 +11,6 @@ import { UserError } from '../kit/errors.ts'
 import { NOT_GIVEN, type Parsed, parseInputs } from '../kit/inputs.ts'
 import { accountOf, programOfCloud, startDetachedCloud } from './detached-cloud.ts'
 import type { SelectedCluster } from './job-cluster.ts'
-
-export const cloudInput = {
-  cloud: choice('aws', 'local')
-    .optional()
-    .describe(
-      'Where the cluster runs. local: a real RKE2 on this runner, without an AWS account, until the job ends. It needs Linux and sudo, and changes the defaults to servers: 1, agents: 0, profile: quick and wireguard: false. Default: aws, or local after a step with cloud: local.',
-    ),
-}
 
 /** Keys of a step's state: the cloud that it has used, and the process that it has started. */
 export const [USED, STARTED] = ['local-cloud', 'local-cloud-process']
@@ -84,7 +75,10 @@ export function parseLocalInputs(
 }
 
 /** Starts the local cloud for the rest of the job, with the release and the room that the inputs ask for. */
-export async function startJobCloud<Inputs extends Parsed>(inputs: Inputs, kit: Kit<string>): Promise<Inputs> {
+export async function startJobCloud<Inputs extends Parsed>(
+  inputs: Inputs,
+  kit: Kit<string>,
+): Promise<Inputs> {
   const { spec, requested } = readRequest(inputs.given)
   const chosen = (input: 'channel-url' | 'artifact-url') => requested.chosen[input] as string | undefined
   const sources = { 'channel-url': chosen('channel-url'), 'artifact-url': chosen('artifact-url') }
@@ -92,7 +86,16 @@ export async function startJobCloud<Inputs extends Parsed>(inputs: Inputs, kit: 
   const { ready, process: started } = await startDetachedCloud(
     {
       program: programOfCloud(),
-      flags: startFlags({ rke2, ...sources, servers, agents, region, speed: SPEED, state: DISK_BASE, internet: true }),
+      flags: startFlags({
+        rke2,
+        ...sources,
+        servers,
+        agents,
+        region,
+        speed: SPEED,
+        state: DISK_BASE,
+        internet: true,
+      }),
       // The runner deletes this directory after the job.
       env: { XDG_CACHE_HOME: join(kit.tempDirectory, 'cache'), ...kit.env },
       withinSeconds: START_SECONDS,
@@ -107,6 +110,7 @@ export async function startJobCloud<Inputs extends Parsed>(inputs: Inputs, kit: 
   useAccount(cloud.account)
   kit.log.scoped('local-cloud').info(ready.parts)
   // The local cloud's own Cilium has no Hubble, whose pods would crash for ever.
-  const hubble = ready.hasHubble || 'hubble' in requested.chosen ? (inputs.given['hubble'] ?? NOT_GIVEN) : false
+  const hubble =
+    ready.hasHubble || 'hubble' in requested.chosen ? (inputs.given['hubble'] ?? NOT_GIVEN) : false
   return { ...inputs, given: { ...inputs.given, hubble } }
 }

@@ -3,7 +3,12 @@ import { promisify } from 'node:util'
 import { DISK_BASE, hostResidue } from '../../local-cloud/client.ts'
 import { useAccount } from '../aws/account.ts'
 import { jobCloud } from '../github/job-cloud.ts'
-import { type BackgroundProcess, backgroundProcess, isRunning, lastLinesOf } from '../kit/background-process.ts'
+import {
+  type BackgroundProcess,
+  backgroundProcess,
+  isRunning,
+  lastLinesOf,
+} from '../kit/background-process.ts'
 import type { ActionDefinition, EndedStep, Kit } from '../kit/define-action.ts'
 import { JobFailure } from '../kit/errors.ts'
 import { waitFor } from '../kit/wait-for.ts'
@@ -56,7 +61,9 @@ async function describeHost(launcher: BackgroundProcess, kit: Kit): Promise<void
   const log = kit.log.scoped('local-cloud')
   log.info(`the end of the local cloud’s log:\n${lastLinesOf(launcher.log)}`)
   for (const [what, command] of Object.entries(HOST_FACTS)) {
-    const { stdout } = await run('sh', ['-c', `exec 2>&1; ${command}`], { timeout: 10_000 }).catch(() => ({ stdout: '' }))
+    const { stdout } = await run('sh', ['-c', `exec 2>&1; ${command}`], { timeout: 10_000 }).catch(() => ({
+      stdout: '',
+    }))
     log.info(`${what}:\n${stdout.trimEnd() || '(can’t be read)'}`)
   }
 }
@@ -74,7 +81,9 @@ async function stopCloud(launcher: BackgroundProcess, { clock, log }: Kit): Prom
       next: 'The next start of a local cloud deletes what it can, and a reboot deletes the rest.',
       probe: () => {
         const left = hostResidue(launcher.pid, DISK_BASE).filter((item) => item.startsWith('process'))
-        return Promise.resolve(isRunning(launcher) || left.length ? { notYet: 'its processes are ending' } : { done: undefined })
+        return Promise.resolve(
+          isRunning(launcher) || left.length ? { notYet: 'its processes are ending' } : { done: undefined },
+        )
       },
     })
   } finally {

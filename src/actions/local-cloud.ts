@@ -1,15 +1,10 @@
 import { dirname, join } from 'node:path'
 import * as z from 'zod'
-import {
-  controlPlaneChoice,
-  environmentOf,
-  type Ready,
-  startFlags,
-} from '../../local-cloud/client.ts'
+import { controlPlaneChoice, environmentOf, type Ready, startFlags } from '../../local-cloud/client.ts'
 import { choice } from '../cluster/values/values.ts'
+import { readJobCloud } from '../github/job-cloud.ts'
 import { defineAction, type Kit } from '../kit/define-action.ts'
 import { UserError } from '../kit/errors.ts'
-import { readJobCloud } from '../github/job-cloud.ts'
 import { startDetachedCloud } from './detached-cloud.ts'
 
 const REAL_CLUSTER = 'rke2: stable'
@@ -106,12 +101,17 @@ type Options = z.output<typeof localCloud.inputs>
 
 async function start(options: Options, kit: Kit): Promise<Ready> {
   if (readJobCloud(kit.env))
-    throw new UserError('this job has a local cloud already, from a step with cloud: local', { hint: 'Remove one of the two steps.' })
+    throw new UserError('this job has a local cloud already, from a step with cloud: local', {
+      hint: 'Remove one of the two steps.',
+    })
   const { ready } = await startDetachedCloud(
     {
       // Relative to this program, dist/local-cloud/action/index.js.
       program: join(dirname(process.argv[1] ?? ''), '../index.js'),
-      flags: startFlags({ ...options, 'real-cluster': `set ${REAL_CLUSTER} in the step that uses local-cloud` }),
+      flags: startFlags({
+        ...options,
+        'real-cluster': `set ${REAL_CLUSTER} in the step that uses local-cloud`,
+      }),
       // It may have to download a release of RKE2, about 1 GB, or the upstream control plane first.
       withinSeconds: (options.rke2 ?? options.artifacts) ? 2_400 : 300,
       onSpawn: ({ pid }) => kit.state.save('pid', String(pid)),

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { currentAccount } from '../aws/account.ts'
 import { addProgramToPath } from '../github/add-program-to-path.ts'
 import { updateJobCluster } from '../github/job-clusters.ts'
 import type { ActionDefinition, Kit } from '../kit/define-action.ts'
@@ -6,7 +7,6 @@ import { firstLineOf } from '../kit/errors.ts'
 import { type Given, inputValues, NOT_GIVEN, type Parsed, parseInputs } from '../kit/inputs.ts'
 import { chooseCloud, parseLocalInputs, startJobCloud } from './cloud-of-step.ts'
 import { endOnCloud } from './end-on-cloud.ts'
-import { currentAccount } from '../aws/account.ts'
 import { type SelectedCluster, selectCluster } from './job-cluster.ts'
 
 /** An action as a step of a GitHub job: it reads its own inputs, with the job's cluster for a missing name. */
@@ -34,7 +34,11 @@ async function runStep(action: ActionDefinition, kit: Kit<string>, env: NodeJS.P
   const name = parsed['cluster-name']
   if (withoutName !== 'create' || typeof name !== 'string') return action.run(parsed, kit)
   const region =
-    parsed['aws-region'] ?? selected.config['aws-region'] ?? currentAccount().local?.region ?? env['AWS_REGION'] ?? env['AWS_DEFAULT_REGION']
+    parsed['aws-region'] ??
+    selected.config['aws-region'] ??
+    currentAccount().local?.region ??
+    env['AWS_REGION'] ??
+    env['AWS_DEFAULT_REGION']
   updateJobCluster(env, name, {
     ...(selected.isNew && { named: false }),
     ...(typeof region === 'string' && { region }),

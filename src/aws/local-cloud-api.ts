@@ -11,7 +11,10 @@ const listeners = z.array(z.object({ names: z.array(z.string()), port: z.int(), 
  * @param host the load balancer's DNS name
  */
 export async function findRelays(endpoint: string, host: string): Promise<Record<number, string>> {
-  const { text } = await httpRequest(`${endpoint}/_local-cloud/balancers`, { method: 'GET', timeoutMs: 30_000 })
+  const { text } = await httpRequest(`${endpoint}/_local-cloud/balancers`, {
+    method: 'GET',
+    timeoutMs: 30_000,
+  })
   const own = listeners.parse(JSON.parse(text)).filter(({ names }) => names.includes(host))
   return Object.fromEntries(own.map((listener) => [listener.port, listener.endpoint]))
 }
@@ -30,7 +33,9 @@ const DOWNLOAD_MS = 90 * 60_000
 export async function addRelease(endpoint: string, requested: string, signal: AbortSignal): Promise<string> {
   const body = JSON.stringify({ version: requested })
   const options = { method: 'POST', timeoutMs: DOWNLOAD_MS, body, signal }
-  const answer = added.parse(JSON.parse((await httpRequest(`${endpoint}/_local-cloud/releases`, options)).text))
+  const answer = added.parse(
+    JSON.parse((await httpRequest(`${endpoint}/_local-cloud/releases`, options)).text),
+  )
   if ('version' in answer) return answer.version
   throw new UserError(`rke2-version: ${answer.error.replace(/^--rke2: /, '')}`)
 }

@@ -28,7 +28,10 @@ export const hasMachines = async ({ cloud }: Stage): Promise<boolean> =>
   machines.parse(await ask(cloud.ready.endpoint, 'machines')).length > 0
 
 /** Keeps the cluster until Ctrl-C, also one that failed, and prints how to use it. */
-export async function keepCluster(stage: Stage, { failed, cluster = '{}' }: { failed: boolean; cluster?: string | undefined }): Promise<void> {
+export async function keepCluster(
+  stage: Stage,
+  { failed, cluster = '{}' }: { failed: boolean; cluster?: string | undefined },
+): Promise<void> {
   const { call, cloud, directory, signal, options } = stage
   const { kubectl, runsWorkloads } = cloud.ready
   const kubeconfig = await writeKubeconfig(stage)
@@ -45,7 +48,12 @@ export async function keepCluster(stage: Stage, { failed, cluster = '{}' }: { fa
   const { exposed = {} } = currentAccount().local ? exposedPorts.parse(JSON.parse(cluster)) : {}
   for (const [port, address] of Object.entries(exposed)) print(call, `Port ${port} answers at ${address}.`)
   print(call, describeKept({ name, failed, kubeconfig, environment, kubectl, runsWorkloads }))
-  printRecord(call, 'ready', { ...(kubeconfig && { kubeconfig }), kubectl, environment, ...(Object.keys(exposed).length > 0 && { exposed }) })
+  printRecord(call, 'ready', {
+    ...(kubeconfig && { kubeconfig }),
+    kubectl,
+    environment,
+    ...(Object.keys(exposed).length > 0 && { exposed }),
+  })
   const ended = await Promise.race([signal.aborted || once(signal, 'abort'), cloud.died])
   if (ended instanceof UserError) throw ended
 }

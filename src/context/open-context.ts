@@ -18,7 +18,9 @@ export type ContextKit = Pick<Kit, 'log' | 'clock' | 'signal' | 'env'>
 export function regionOf(input: string | undefined, env: Kit['env']): string {
   const own = currentAccount().local?.region
   if (own && input && input !== own)
-    throw new UserError(`aws-region: the local cloud has only the region ${own}`, { hint: 'Remove aws-region.' })
+    throw new UserError(`aws-region: the local cloud has only the region ${own}`, {
+      hint: 'Remove aws-region.',
+    })
   const region = input ?? own ?? env['AWS_REGION'] ?? env['AWS_DEFAULT_REGION']
   if (region) return region
   throw new UserError('aws-region: no region is set', {

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { currentAccount } from '../aws/account.ts'
-import { findRelays } from '../aws/local-cloud-api.ts'
 import { findOwnMachines } from '../aws/hybrid-nodes.ts'
+import { findRelays } from '../aws/local-cloud-api.ts'
 import { type ApiAddress, formatKubeconfig } from '../cluster/state/kubeconfig.ts'
 import type { Context } from '../context/context.ts'
 import { readApiAddress } from '../context/read-api-address.ts'
@@ -90,7 +90,11 @@ export async function exportAccess(
 }
 
 /** The local cloud forwards a port on loopback to each listener of a load balancer. @returns the path of a kubeconfig for it, if there is one */
-async function openRelay({ spec }: Access, { api }: KubeconfigFile, kit: AccessKit): Promise<string | undefined> {
+async function openRelay(
+  { spec }: Access,
+  { api }: KubeconfigFile,
+  kit: AccessKit,
+): Promise<string | undefined> {
   const { endpoint, local } = currentAccount()
   const { hostname, port } = new URL(api.server)
   const relay = endpoint && local && (await findRelays(endpoint, hostname))[Number(port)]

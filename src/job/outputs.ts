@@ -68,4 +68,6 @@ export function reportCost(estimate: Estimate, { log, output }: CostKit): void {
 /** Estimates the cost and reports it. Never throws. */
 export const estimateAndReportCost = async (context: Context, kit: CostKit): Promise<void> =>
   // The local cloud's prices are invented.
-  currentAccount().local ? kit.output('cost-estimate-usd', usdText(0)) : reportCost(await estimateCost(context), kit)
+  currentAccount().local
+    ? kit.output('cost-estimate-usd', usdText(0))
+    : reportCost(await estimateCost(context), kit)

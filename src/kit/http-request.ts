@@ -18,7 +18,13 @@ export interface HttpAnswer {
  */
 export function httpRequest(
   url: string,
-  options: { method: string; timeoutMs: number; headers?: Readonly<Record<string, string>>; body?: string; signal?: AbortSignal },
+  options: {
+    method: string
+    timeoutMs: number
+    headers?: Readonly<Record<string, string>>
+    body?: string
+    signal?: AbortSignal
+  },
 ): Promise<HttpAnswer> {
   const { method, timeoutMs, headers, body, signal } = options
   const request = url.startsWith('https:') ? requestHttps : requestHttp
@@ -27,7 +33,7 @@ export function httpRequest(
       method,
       agent: publicAgent(url),
       headers: { 'user-agent': 'rke2-action', ...headers },
-      signal: signal ? anySignal([signal, AbortSignal.timeout(timeoutMs)]) : AbortSignal.timeout(timeoutMs),
+      signal: signal ? anySignal(signal, AbortSignal.timeout(timeoutMs)) : AbortSignal.timeout(timeoutMs),
     }
     request(url, settings, (response) => answerOf(response).then(resolve, reject))
       .on('error', (error) => reject(explainTlsError(error, new URL(url).host)))

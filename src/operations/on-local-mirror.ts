@@ -25,7 +25,10 @@ async function withLocalMirror<Inputs extends Parsed>(
   )
   if (others.length)
     throw settingsError(
-      others.map((input) => ({ input, message: 'all releases come from where the local cloud got its first: set it there' })),
+      others.map((input) => ({
+        input,
+        message: 'all releases come from where the local cloud got its first: set it there',
+      })),
     )
   const changed = Object.entries(local.mirror).filter(([input]) => input in inputs.given)
   const requested = chosen['rke2-version']

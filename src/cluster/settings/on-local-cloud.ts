@@ -1,4 +1,14 @@
+import { choice } from '../values/values.ts'
 import type { Fault, Settings } from './settings.ts'
+
+/** An input of the root action only. It is no setting, because a cluster does not keep it. */
+export const cloudInput = {
+  cloud: choice('aws', 'local')
+    .optional()
+    .describe(
+      'Where the cluster runs. local: a real RKE2 on this runner, without an AWS account, until the job ends. It needs Linux and sudo, and changes the defaults to servers: 1, agents: 0, profile: quick and wireguard: false. Default: aws, or local after a step with cloud: local.',
+    ),
+}
 
 type Values = Readonly<Record<string, unknown>>
 
@@ -7,7 +17,10 @@ const LOCAL_DEFAULTS = { servers: '1', agents: '0', profile: 'quick', wireguard:
 
 /** The defaults for a new cluster with a genuine RKE2 on the local cloud, without those that the user has set. */
 export function localDefaults(isSet: (input: string) => boolean): Record<string, string> {
-  const replaced = [...(isSet('from') ? ['servers', 'agents'] : []), ...(isSet('node-groups') ? ['agents'] : [])]
+  const replaced = [
+    ...(isSet('from') ? ['servers', 'agents'] : []),
+    ...(isSet('node-groups') ? ['agents'] : []),
+  ]
   return Object.fromEntries(
     Object.entries(LOCAL_DEFAULTS).filter(([input]) => !isSet(input) && !replaced.includes(input)),
   )
@@ -18,7 +31,17 @@ type Refusals = Readonly<Record<string, readonly (keyof Settings | `${keyof Sett
 
 /** Later steps can create such things in the local cloud first. */
 const REFUSED_AT_START: Refusals = {
-  'the local cloud starts empty, and has nothing of your AWS account': ['vpc-id', 'subnet-ids', 'security-group-ids', 'instance-profile', 'permissions-boundary', 'from', 'backup-to', 'backup-every', 'backup-keep'],
+  'the local cloud starts empty, and has nothing of your AWS account': [
+    'vpc-id',
+    'subnet-ids',
+    'security-group-ids',
+    'instance-profile',
+    'permissions-boundary',
+    'from',
+    'backup-to',
+    'backup-every',
+    'backup-keep',
+  ],
 }
 
 const REFUSED: Refusals = {
@@ -37,7 +60,12 @@ const REFUSED: Refusals = {
     'expose-cidrs',
     'address-url',
   ],
-  'the cluster always ends with the job': ['teardown=never', 'teardown=on-failure', 'protect=true', 'hold-on-failure'],
+  'the cluster always ends with the job': [
+    'teardown=never',
+    'teardown=on-failure',
+    'protect=true',
+    'hold-on-failure',
+  ],
   'it needs a service of AWS that the local cloud lacks': ['storage=ebs', 'cloud-provider=aws'],
   'your own machines can’t reach the local cloud': ['machines=own', 'topology=datacenter', 'topology=edge'],
 }
@@ -47,8 +75,11 @@ export const localFaults = (given: Values, { isEmpty }: { isEmpty: boolean }): F
   ...Object.entries({ ...REFUSED, ...(isEmpty && REFUSED_AT_START) }).flatMap(([why, rules]) =>
     rules.flatMap((rule) => {
       const [input = '', value] = rule.split('=')
-      const isRefused = input in given && (value === undefined || String(given[input]).toLowerCase() === value)
-      return isRefused ? [{ input, message: `${value ?? 'it'} can’t be used with cloud: local, because ${why}` }] : []
+      const isRefused =
+        input in given && (value === undefined || String(given[input]).toLowerCase() === value)
+      return isRefused
+        ? [{ input, message: `${value ?? 'it'} can’t be used with cloud: local, because ${why}` }]
+        : []
     }),
   ),
   ...(isEmpty && String(given['restore-from']).startsWith('s3://')
