@@ -6,6 +6,9 @@ branding:
   icon: layers
   color: blue
 inputs:
+  cloud:
+    description: "Where the cluster runs. local: a real RKE2 on this runner, without an AWS account, until the job ends. It needs Linux and sudo, and changes the defaults to servers: 1, agents: 0, profile: quick and wireguard: false. Default: aws, or local after a step with cloud: local."
+    required: false
   cluster-name:
     description: "Name of the cluster. Every resource is tagged with it, and found by it in later runs. Optional in a GitHub job: the root action and provision-nodes then create a cluster that is deleted at the end of the job, and the later steps use that cluster."
     required: false
@@ -338,7 +341,7 @@ outputs:
   cluster-name:
     description: "Name of the cluster: the input, or the name that this step has made up."
   cluster:
-    description: "The cluster as JSON: name, region, endpoint (of the API), host (its load balancer), servers and agents, each with name and private address. It contains no secret."
+    description: "The cluster as JSON: name, region, endpoint (of the API), host (its load balancer), servers and agents, each with name and private address. With expose also exposed, the host:port for each port, which with cloud: local is on this runner. It contains no secret."
   rke2-version:
     description: The exact RKE2 version, such as v1.35.4+rke2r1.
   expires-at:

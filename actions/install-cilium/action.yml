@@ -43,7 +43,7 @@ inputs:
     required: false
 outputs:
   cluster:
-    description: "The cluster as JSON: name, region, endpoint (of the API), host (its load balancer), servers and agents, each with name and private address. It contains no secret."
+    description: "The cluster as JSON: name, region, endpoint (of the API), host (its load balancer), servers and agents, each with name and private address. With expose also exposed, the host:port for each port, which with cloud: local is on this runner. It contains no secret."
   rke2-version:
     description: The exact RKE2 version, such as v1.35.4+rke2r1.
   expires-at:
