@@ -16,12 +16,14 @@ export interface ActionCall {
   env: Readonly<Record<string, string>>
   /** For outputs, summary and files of the run. */
   directory: string
+  /** Command prefix that runs it on another host, or as another user. */
+  enter?: readonly string[]
   signal: AbortSignal
   onLine: (line: string) => void
 }
 
 /** Runs an action as GitHub's runner does: inputs in the environment, outputs and summary through files. */
-export function runAction({ file, inputs, env, directory, signal, onLine }: ActionCall): Promise<ActionRun> {
+export function runAction({ file, inputs, env, directory, enter = [], signal, onLine }: ActionCall): Promise<ActionRun> {
   const outputFile = join(directory, 'output')
   const summaryFile = join(directory, 'summary.md')
   const stateFile = join(directory, 'state')
@@ -30,7 +32,8 @@ export function runAction({ file, inputs, env, directory, signal, onLine }: Acti
   writeFileSync(summaryFile, '')
   const asVariables = Object.entries(inputs).map(([name, value]) => [`INPUT_${name.toUpperCase()}`, value])
   // Kills the action with this process. It would otherwise keep retrying an API that no longer exists.
-  const child = spawn('setpriv', ['--pdeathsig', 'KILL', process.execPath, file], {
+  const [program = '', ...args] = [...enter, 'setpriv', '--pdeathsig', 'KILL', process.execPath, file]
+  const child = spawn(program, args, {
     // In its own process group, so that Ctrl-C only reaches this process, which then cleans up.
     detached: true,
     stdio: ['ignore', 'pipe', 'pipe'],

@@ -14,7 +14,8 @@ export interface Job {
   /** The variables that its steps have exported. */
   env: Record<string, string>
   directory: string
-  uses(action: string, inputs: Record<string, string>): Promise<Step>
+  /** @param cancelAt the runner cancels the step at a line that matches */
+  uses(action: string, inputs: Record<string, string>, cancelAt?: RegExp): Promise<Step>
   /** Runs a program like a `run:` step, with the exported variables only. */
   run(program: string, ...args: string[]): Promise<string>
   /** Runs the post steps in the runner's order. @param status of the job so far: success, failure or cancelled */
@@ -25,21 +26,26 @@ export interface Job {
 
 const run = promisify(execFile)
 
-/** A job like on GitHub's runner: steps share variables and state through files. */
-export function startJob(env: Record<string, string>): Job {
+/** A job like on GitHub's runner: steps share variables and state through files. @param enter command prefix that runs a step on another host */
+export function startJob(env: Record<string, string>, enter: readonly string[] = []): Job {
   const directory = mkdtempSync(join(tmpdir(), 'rke2-action-job-'))
   const exported = join(directory, 'env')
   const ended: { action: string; inputs: Record<string, string>; state: Record<string, string> }[] = []
-  const start = async (file: string, inputs: Record<string, string>, more: Record<string, string>) => {
+  const start = async (file: string, inputs: Record<string, string>, more: Record<string, string>, cancelAt?: RegExp) => {
+    const cancel = new AbortController()
     const lines: string[] = []
     writeFileSync(exported, '')
     const result = await runAction({
       file: join(dist, file),
       inputs,
       directory,
-      onLine: (line) => lines.push(line),
+      enter,
+      onLine(line) {
+        lines.push(line)
+        if (cancelAt?.test(line)) cancel.abort()
+      },
       env: { ...job.env, ...more, GITHUB_ENV: exported },
-      signal: new AbortController().signal,
+      signal: cancel.signal,
     })
     Object.assign(job.env, readOutputs(readFileSync(exported, 'utf8')))
     return { ...result, log: lines.join('\n') }
@@ -47,16 +53,17 @@ export function startJob(env: Record<string, string>): Job {
   const job: Job = {
     env: { ...env },
     directory,
-    async uses(action, inputs) {
-      const step = await start(`${action}/index.js`, inputs, {})
+    async uses(action, inputs, cancelAt) {
+      const step = await start(`${action}/index.js`, inputs, {}, cancelAt)
       if (existsSync(join(dist, action, 'post.js')))
         ended.unshift({ action, inputs, state: readOutputs(readFileSync(join(directory, 'state'), 'utf8')) })
       return step
     },
     async run(program, ...args) {
       const { PATH = '' } = process.env
-      const { stdout } = await run(program, args, {
-        env: { ...job.env, PATH, HOME: directory },
+      const [first = '', ...rest] = [...enter, program, ...args]
+      const { stdout } = await run(first, rest, {
+        env: { ...job.env, PATH, HOME: directory, RUNNER_TEMP: directory },
         timeout: 60_000,
       })
       return stdout
