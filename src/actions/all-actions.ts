@@ -4,6 +4,7 @@ import { bakeImage } from './bake-image.ts'
 import { cluster } from './cluster.ts'
 import { kubeconfig } from './kubeconfig.ts'
 import { list } from './list.ts'
+import { loadImages } from './load-images.ts'
 import { nodeLogs } from './node-logs.ts'
 import {
   bootstrapFirstServer,
@@ -32,6 +33,7 @@ export const allActions: readonly ActionDefinition[] = [
   joinServers,
   joinAgents,
   installCilium,
+  loadImages,
   verifyHa,
   upgrade,
   backup,
