@@ -16,7 +16,7 @@ inputs:
     description: "Settings as YAML: inline, or the path of a file. Keys are the names of the inputs. An input that differs from its default overrides the file."
     required: false
   node-groups:
-    description: "Groups of agents with different settings, as a YAML list: name, count, instance-type, architecture, capacity-type, image, labels, taints. Replaces agents. What a group leaves out comes from the other inputs."
+    description: "Groups of agents with different settings, as a YAML list: name, count, instance-type, architecture, capacity-type, image, labels, taints, node-setup. Replaces agents. What a group leaves out comes from the other inputs."
     required: false
   hold-on-failure:
     description: "If the step fails, keep the cluster for at least this long for debugging, and print how to open a shell on each machine. With teardown this also applies if a later step of the job fails; sweep deletes the cluster afterwards. A cancelled job keeps nothing. Default: the expiry of the cluster does not change."

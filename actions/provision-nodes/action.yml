@@ -52,7 +52,10 @@ inputs:
     description: "on-demand or spot. Falls back to on-demand if there is no spot capacity. Servers are always on-demand. Default: on-demand."
     required: false
   node-groups:
-    description: "Groups of agents with different settings, as a YAML list: name, count, instance-type, architecture, capacity-type, image, labels, taints. Replaces agents. What a group leaves out comes from the other inputs."
+    description: "Groups of agents with different settings, as a YAML list: name, count, instance-type, architecture, capacity-type, image, labels, taints, node-setup. Replaces agents. What a group leaves out comes from the other inputs."
+    required: false
+  node-setup:
+    description: A script, or the path of a file with one, that runs as root on each node before RKE2 first starts there. At most 16 KiB. Exit code 194 reboots the node and runs it again. It is no place for secrets, because Systems Manager keeps commands for 30 days. none removes it.
     required: false
   volume-size:
     description: "Size of each node’s root volume in GiB, at least that of the image. Data disks of an image keep their size. All volumes are gp3, encrypted, and deleted with the node. Default: 30."

@@ -12,6 +12,9 @@ inputs:
   aws-region:
     description: "AWS region. Default: the environment variable AWS_REGION, which configure-aws-credentials sets."
     required: false
+  node-setup:
+    description: A script, or the path of a file with one, that runs as root on each node before RKE2 first starts there. At most 16 KiB. Exit code 194 reboots the node and runs it again. It is no place for secrets, because Systems Manager keeps commands for 30 days. none removes it.
+    required: false
   on-busy:
     description: "What to do if another run is using the cluster: fail immediately and name that run, or wait for it, at most for timeout."
     required: false

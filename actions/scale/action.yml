@@ -19,7 +19,10 @@ inputs:
     description: "Number of agents. Default: as many as the cluster should have."
     required: false
   node-groups:
-    description: "Groups of agents with different settings, as a YAML list: name, count, instance-type, architecture, capacity-type, image, labels, taints. Replaces agents. What a group leaves out comes from the other inputs."
+    description: "Groups of agents with different settings, as a YAML list: name, count, instance-type, architecture, capacity-type, image, labels, taints, node-setup. Replaces agents. What a group leaves out comes from the other inputs."
+    required: false
+  node-setup:
+    description: A script, or the path of a file with one, that runs as root on each node before RKE2 first starts there. At most 16 KiB. Exit code 194 reboots the node and runs it again. It is no place for secrets, because Systems Manager keeps commands for 30 days. none removes it.
     required: false
   on-busy:
     description: "What to do if another run is using the cluster: fail immediately and name that run, or wait for it, at most for timeout."

@@ -16,7 +16,7 @@ inputs:
     description: "Settings as YAML: inline, or the path of a file. Keys are the names of the inputs. An input that differs from its default overrides the file."
     required: false
   node-groups:
-    description: "Groups of agents with different settings, as a YAML list: name, count, instance-type, architecture, capacity-type, image, labels, taints. Replaces agents. What a group leaves out comes from the other inputs."
+    description: "Groups of agents with different settings, as a YAML list: name, count, instance-type, architecture, capacity-type, image, labels, taints, node-setup. Replaces agents. What a group leaves out comes from the other inputs."
     required: false
   on-busy:
     description: "What to do if another run has a drill on the cluster: fail and name that run, or wait for it, at most for timeout."

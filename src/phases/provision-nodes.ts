@@ -20,6 +20,7 @@ import { assertNoConflicts } from './choose/conflicting-resources.ts'
 import { takeOver } from './leftovers/cluster-owner.ts'
 import { confirmExpiry } from './lifetime/ensure-expiry.ts'
 import { awaitReady } from './nodes/await-ready.ts'
+import { setUpNodes } from './nodes/set-up-nodes.ts'
 import { provisionOwnMachines } from './own-machines/provision-own.ts'
 import { ensureBalancer, ensureTargets } from './provision/ensure-balancer.ts'
 import { ensureEndpoints } from './provision/ensure-endpoints.ts'
@@ -69,6 +70,7 @@ export const provisionNodes: Phase = {
     await registerAndAwait(context, balancer ? balancer.targetGroups : [], { nodes, images })
     await confirmExpiry(context)
     warnAboutExtraMachines(context, nodes)
+    await setUpNodes(context, allNodes(nodes))
   },
 }
 

@@ -11,6 +11,7 @@ const OF_CONTROL_PLANE: readonly InputName[] = [
   'artifact-url',
   'server-instance-type',
   'volume-size',
+  'node-setup',
   'rke2-config',
   'rke2-server-config',
   'audit-policy',

@@ -3,6 +3,7 @@ import { checked, choice, count, instanceTypes, labels, taints, text } from '../
 import { yamlValue } from '../values/yaml-object.ts'
 import type { CapacityType } from './capacity-options.ts'
 import { type Architecture, imageFault } from './image.ts'
+import { setupScript } from './node-setup.ts'
 import type { ClusterSpec } from './spec.ts'
 
 /** Agents with the same settings. */
@@ -37,6 +38,7 @@ const nodeGroup = z.strictObject({
   image: checked(imageFault).optional(),
   labels: labels.optional(),
   taints: taints.optional(),
+  'node-setup': setupScript.optional(),
 })
 
 type NodeGroup = z.output<typeof nodeGroup>

@@ -148,9 +148,11 @@ export function unappliedChange(name: string): Unapplied | undefined {
 function isUnapplied(name: string, asked: unknown, kept: unknown): boolean {
   const change = unappliedChange(name)
   if (!change?.when || !Array.isArray(asked) || !Array.isArray(kept)) return change !== undefined
+  // The nodes themselves say whether they have run a group's script.
+  const machineOf = (group: object) => ({ ...group, count: undefined, 'node-setup': undefined })
   if (change.when === 'edited')
     return asked.some((one) =>
-      kept.some((old) => old.name === one.name && !isSame(old, { ...one, count: old.count })),
+      kept.some((old) => old.name === one.name && !isSame(machineOf(old), machineOf(one))),
     )
   const [some, others] = change.when === 'added' ? [asked, kept] : [kept, asked]
   return some.some((one) => !others.includes(one))

@@ -4,6 +4,7 @@ import { checked, choice, cidr, count, flag, httpUrl, instanceTypes, text } from
 import { capacityType, nodeGroups } from './agent-groups.ts'
 import { clusterName } from './cluster-name.ts'
 import { imageFault } from './image.ts'
+import { setupScript } from './node-setup.ts'
 import { NEW_CLUSTER, NEW_MACHINES, ON_CLUSTER, PHASES, SERVER_PHASES, type Setting } from './setting.ts'
 
 const servers = z
@@ -151,10 +152,24 @@ export const machineSettings = {
   'node-groups': {
     schema: nodeGroups.prefault(''),
     description:
-      'Groups of agents with different settings, as a YAML list: name, count, instance-type, architecture, capacity-type, image, labels, taints. Replaces agents. What a group leaves out comes from the other inputs.',
+      'Groups of agents with different settings, as a YAML list: name, count, instance-type, architecture, capacity-type, image, labels, taints, node-setup. Replaces agents. What a group leaves out comes from the other inputs.',
     only: { machines: 'ec2' },
     onChange: { ...NEW_MACHINES, when: 'edited' },
     actions: ['provision-nodes', 'join-agents', 'verify-ha', 'scale', 'local'],
+  },
+  'node-setup': {
+    schema: setupScript.prefault(''),
+    description:
+      'A script, or the path of a file with one, that runs as root on each node before RKE2 first starts there. At most 16 KiB. Exit code 194 reboots the node and runs it again. It is no place for secrets, because Systems Manager keeps commands for 30 days. none removes it.',
+<<<<<<< Updated upstream
+    onChange: {
+      advice: 'it only runs on machines on which RKE2 has not started yet. For the others, use exec',
+    },
+=======
+    // It reaches existing machines on which RKE2 has not started. setUpNodes warns about the others.
+    onChange: 'applied',
+>>>>>>> Stashed changes
+    actions: ['provision-nodes', 'scale', 'recover', 'local'],
   },
   'volume-size': {
     schema: count(20, 16_384, 'GiB').prefault('30'),

@@ -12,6 +12,7 @@ import { ownerTags } from '../../context/ownership.ts'
 import { answersOf } from '../../nodes/node-failure.ts'
 import { installRke2, writePolicies } from '../../nodes/scripts.ts'
 import { assertSettingsKnown } from '../choose/validate-for-version.ts'
+import { setUpNodes } from './set-up-nodes.ts'
 
 /**
  * Installs RKE2 on nodes from the artifacts that they fetched at boot; nodes that have it are skipped. `wireguard` checks for
@@ -28,6 +29,8 @@ export async function installOn(
   const version = first.rke2Version
   assertSettingsKnown(spec, version)
   await storeRegistries(context)
+  // provision-nodes has done this, unless a workflow went on after its failure.
+  await setUpNodes(context, nodes)
   const script = installRke2({ version, artifactsUrl: artifactsUrl(spec.artifactUrl, version), wireguard })
   answersOf(await runner.run(script, nodes))
 }

@@ -24,6 +24,7 @@ import { fetchRke2 } from '../../nodes/scripts.ts'
 import { chooseVersion } from '../choose/choose-version.ts'
 import { takeOver } from '../leftovers/cluster-owner.ts'
 import { confirmExpiry } from '../lifetime/ensure-expiry.ts'
+import { setUpNodes } from '../nodes/set-up-nodes.ts'
 import { ensureHybridRoles } from './ensure-hybrid-roles.ts'
 import { joinTailnet } from './join-tailnet.ts'
 import { findAddressFaults, floatingAddress, pairTags, preparePair } from './prepare-pair.ts'
@@ -75,6 +76,7 @@ export async function provisionOwnMachines(context: Context): Promise<void> {
   }
   await preparePair(context, address, checked)
   const nodes = allNodes(await context.nodes())
+  await setUpNodes(context, nodes)
   const artifacts = { version: rke2Version, artifactsUrl: artifactsUrl(spec.artifactUrl, rke2Version) }
   answersOf(await context.runner.run(fetchRke2(artifacts), nodes))
   log.info(

@@ -1,0 +1,172 @@
+import { randomUUID } from 'node:crypto'
+import { gunzipSync } from 'node:zlib'
+import { DEFAULT_GROUP } from '../../cluster/settings/agent-groups.ts'
+import { allNodes, type ClusterNode, nodeNamesOf } from '../../cluster/state/nodes.ts'
+import { selectNodes } from '../../cluster/state/select-nodes.ts'
+import type { ClusterRef, Context } from '../../context/context.ts'
+import { type ContextKit, openContext } from '../../context/open-context.ts'
+import { allowRenewalOfCaller } from '../../github/renew-credentials.ts'
+import { firstLineOf, UserError } from '../../kit/errors.ts'
+import { formatNames } from '../../kit/name-ranges.ts'
+import { printableText } from '../../kit/printable-text.ts'
+import { waitFor } from '../../kit/wait-for.ts'
+import { runOnEach } from '../../nodes/collect-logs.ts'
+import { type NodeFile, readFileParts } from '../../nodes/file-parts.ts'
+import type { NodeAddress, Outcome } from '../../nodes/node-runner.ts'
+import { type CommandRequest, commandResult, execCommand, stopCommand } from '../../nodes/user-scripts.ts'
+import { describeMissingCluster } from '../../phases/known-clusters.ts'
+import type { NodeResult } from './node-results.ts'
+
+export interface ExecOptions {
+  readonly 'cluster-name': string
+  readonly 'aws-region'?: string | undefined
+  readonly on: readonly string[]
+  /** Seconds. */
+  readonly timeout: number
+}
+
+/** A program with its arguments, or an interpreter and its script. */
+export type UserCommand = Pick<CommandRequest, 'arguments' | 'script'>
+
+const MIB = 1024 * 1024
+// For each stream. The output of all nodes is in memory.
+const MAX_BYTES = { ofNode: MIB, ofAll: 32 * MIB }
+// After the timeout, for a node to end the command and say so.
+const GRACE_SECONDS = 60
+const COPY_SECONDS = 600
+const STOP_SECONDS = 30
+
+/**
+ * Runs a command on nodes, all at once, and returns a result for each. Takes no lease. If the run is cancelled, it stops the command.
+ * @throws UserError if there is no such cluster or node, before the command starts anywhere
+ */
+export async function execOnNodes(
+  options: ExecOptions,
+  command: UserCommand,
+  kit: ContextKit,
+): Promise<NodeResult[]> {
+  const spec = { clusterName: options['cluster-name'], awsRegion: options['aws-region'] }
+  const context = openContext(spec, kit)
+  await allowRenewalOfCaller(context.aws, {
+    ...kit,
+    consequence: 'Once they expire, the result of the command is unknown.',
+  })
+  const nodes = await findNodes(context, options.on)
+  const running = nodes.filter(({ state }) => state === 'running')
+  const outputBytes = Math.min(MAX_BYTES.ofNode, Math.floor(MAX_BYTES.ofAll / nodes.length))
+  const request = { ...command, id: randomUUID(), timeoutSeconds: options.timeout, outputBytes }
+  kit.log.info(`running the command on ${formatNames(nodeNamesOf(nodes))}`)
+  const files = await runAndCopy(context, request, running).catch(async (error: unknown) => {
+    await stop(spec, kit, request.id, running)
+    throw error
+  })
+  const results = nodes.map(({ name, state }) => {
+    const file = files.find(({ node }) => node.name === name)
+    return file ? toResult(file) : unknown(name, `the machine is ${state}, so the command was not sent`)
+  })
+  for (const { node, omittedBytes } of results.filter((result) => result.omittedBytes))
+    kit.log.warning(
+      `${node}: the first ${omittedBytes} bytes of the output are left out, because only the last ${outputBytes} of a stream are kept`,
+    )
+  return results
+}
+
+async function findNodes(context: Context<ClusterRef>, words: readonly string[]): Promise<ClusterNode[]> {
+  const { aws, spec } = context
+  const nodes = await context.nodes()
+  const all = allNodes(nodes)
+  if (!all.length) throw new UserError(await describeMissingCluster(aws, spec.clusterName))
+  const found = selectNodes(nodes, words)
+  if ('selected' in found) return found.selected
+  const groups = [...new Set(all.flatMap(({ group }) => group ?? []))].filter(
+    (group) => group !== DEFAULT_GROUP,
+  )
+  throw new UserError(found.faults.map((fault) => `on: ${fault}`).join('\n'), {
+    hint: `Nothing was run. ${spec.clusterName} has ${formatNames(nodeNamesOf(all))}${groups.length ? `. Groups: ${groups.join(', ')}` : ''}.`,
+  })
+}
+
+async function runAndCopy(
+  context: Context<ClusterRef>,
+  request: CommandRequest,
+  nodes: readonly NodeAddress[],
+): Promise<NodeFile[]> {
+  const { clock, runner, signal } = context
+  const ended = await awaitEnd(context, request, nodes)
+  const deadline = clock.now() + COPY_SECONDS * 1000
+  const files = await readFileParts(
+    async (part, some) => (part ? await runOnEach(runner, execCommand(request, part), some) : ended),
+    nodes,
+    () => signal.aborted || clock.now() > deadline,
+  )
+  signal.throwIfAborted()
+  return files
+}
+
+type FirstPart = Outcome<{ parts: number; part: string; end: true }>
+
+/** The first part of each node's result, or why there is none. */
+function awaitEnd(context: Context<ClusterRef>, request: CommandRequest, nodes: readonly NodeAddress[]) {
+  const ended: FirstPart[] = []
+  let open = nodes
+  return waitFor({
+    ...context,
+    what: 'the command',
+    withinSeconds: request.timeoutSeconds + GRACE_SECONDS,
+    next: '',
+    probe: async (secondsLeft) => {
+      const outcomes = await runOnEach(context.runner, execCommand(request, 0), open)
+      context.signal.throwIfAborted()
+      const isRunning = (outcome: FirstPart) => outcome.ok && !outcome.answer.parts
+      ended.push(...outcomes.filter((outcome) => !isRunning(outcome)))
+      open = outcomes.filter(isRunning).map(({ node }) => node)
+      if (open.length && secondsLeft) return { notYet: formatNames(nodeNamesOf(open)) }
+      const stuck = {
+        ok: false,
+        exitCode: -1,
+        reason: 'it still runs after the timeout',
+        output: '',
+      } as const
+      return { done: [...ended, ...open.map((node) => ({ node, ...stuck }))] }
+    },
+  })
+}
+
+/** With a signal of its own, because that of the run is aborted. */
+async function stop(
+  spec: ClusterRef,
+  kit: ContextKit,
+  id: string,
+  nodes: readonly NodeAddress[],
+): Promise<void> {
+  const { runner } = openContext(spec, { ...kit, signal: AbortSignal.timeout(STOP_SECONDS * 1000) })
+  const outcomes = await runOnEach(runner, stopCommand(id), nodes)
+  const left = outcomes
+    .filter((outcome) => !outcome.ok || !outcome.answer.stopped)
+    .map(({ node }) => node.name)
+  if (left.length) kit.log.warning(`the command may continue on ${formatNames(left)} until its timeout`)
+}
+
+const unknown = (node: string, reason: string): NodeResult => ({
+  node,
+  status: 'unknown',
+  exitCode: null,
+  stdout: '',
+  stderr: '',
+  omittedBytes: 0,
+  reason: printableText(reason).replaceAll('\n', ' '),
+})
+
+function toResult({ node: { name }, packed, fault }: NodeFile): NodeResult {
+  if (fault) return unknown(name, fault)
+  try {
+    // In JSON, a byte may take six characters.
+    const text = gunzipSync(packed, { maxOutputLength: 13 * MAX_BYTES.ofNode }).toString()
+    const { ending, code, ...output } = commandResult.parse(JSON.parse(text))
+    if (ending === 'timed-out') return { node: name, status: ending, exitCode: null, ...output }
+    if (ending === 'exited' && code !== null) return { node: name, status: ending, exitCode: code, ...output }
+    return unknown(name, 'the machine went down while the command ran, or its supervisor was killed')
+  } catch (error) {
+    return unknown(name, `its answer is damaged: ${firstLineOf(error)}`)
+  }
+}

@@ -1,0 +1,110 @@
+import { randomUUID } from 'node:crypto'
+import { DEFAULT_GROUP } from '../../cluster/settings/agent-groups.ts'
+import type { ClusterNode } from '../../cluster/state/nodes.ts'
+import type { Context } from '../../context/context.ts'
+import { batches } from '../../kit/batches.ts'
+import { throwAll, UserError } from '../../kit/errors.ts'
+import { formatNames, groupRemarks } from '../../kit/name-ranges.ts'
+import { step, thisStep } from '../../kit/next-step.ts'
+import { printableText } from '../../kit/printable-text.ts'
+import { waitFor } from '../../kit/wait-for.ts'
+import { answersOf } from '../../nodes/node-failure.ts'
+import { redactSecrets } from '../../nodes/redact-secrets.ts'
+import { runTogether } from '../../nodes/run-together.ts'
+import { MAX_REBOOTS, nodeSetup, REBOOT_SECONDS, type SetupStatus } from '../../nodes/user-scripts.ts'
+
+// The command has the names of its nodes beside the script.
+const NODES_PER_COMMAND = 25
+const SHOWN_FAILURES = 3
+
+interface Setup {
+  /** For messages. */
+  readonly title: string
+  readonly input: 'node-setup' | 'node-groups'
+  readonly script: string
+}
+
+/**
+ * Runs `node-setup`, and then that of each group, on the machines on which RKE2 has not started yet. Sends nothing without a script.
+ * No other script may be sent to these machines meanwhile, because they may reboot.
+ * @throws UserError with the last lines of a script that has failed
+ */
+export async function setUpNodes(context: Context, nodes: readonly ClusterNode[]): Promise<void> {
+  const { copy, spec } = context
+  // Its disks have what the script did.
+  if (copy) return
+  await runSetup(context, { title: 'node-setup', input: 'node-setup', script: spec.nodeSetup }, nodes)
+  await runTogether(
+    context,
+    spec.nodeGroups.map(({ name, 'node-setup': script = '' }) => (own: Context) => {
+      const members = nodes.filter((node) => groupOf(node) === name)
+      return runSetup(
+        own,
+        { title: `node-setup of the group ${name}`, input: 'node-groups', script },
+        members,
+      )
+    }),
+  )
+}
+
+const groupOf = ({ role, group }: ClusterNode) => (role === 'agent' ? (group ?? DEFAULT_GROUP) : '')
+
+async function runSetup(context: Context, setup: Setup, nodes: readonly ClusterNode[]): Promise<void> {
+  if (!setup.script || !nodes.length) return
+  const { changes, log, spec } = context
+  const statuses = await awaitSetup(context, setup, nodes)
+  const namesIn = (state: SetupStatus['state']) =>
+    formatNames(nodes.filter(({ name }) => statuses.get(name)?.state === state).map(({ name }) => name))
+  if (namesIn('done')) log.info(`${setup.title} succeeded on ${namesIn('done')}`)
+  if (namesIn('too-late') && setup.input in (changes?.chosen ?? {}))
+    log.warning(
+      `${setup.title} has not run on ${namesIn('too-late')}, because RKE2 has started there already. To run a script there, use ${step('exec')}`,
+    )
+  const failures = [...statuses].flatMap(([name, status]) =>
+    status.state === 'failed' ? { name, what: describeFailure(status, spec.timeout) } : [],
+  )
+  const hint = `RKE2 was not started on ${namesIn('failed')}. Fix the script and run ${thisStep()} again. For its whole output, run ${step('node-logs')}.`
+  const errors = groupRemarks(failures)
+    .slice(0, SHOWN_FAILURES)
+    .map(({ names, what }) => new UserError(`${setup.title} failed on ${names}: ${what}`, { hint }))
+  throwAll(errors)
+}
+
+/** The last status of each node by its name, once the script has ended on all. */
+function awaitSetup(context: Context, { title, script }: Setup, nodes: readonly ClusterNode[]) {
+  const { log, spec } = context
+  const request = { id: randomUUID(), script, timeoutSeconds: spec.timeout }
+  const statuses = new Map<string, SetupStatus>()
+  let open = nodes.map((node) => ({ ...node, group: groupOf(node) }))
+  const poll = (some: typeof open) => async (own: Context) => {
+    const answers = answersOf(await own.runner.run(nodeSetup(request, some), some))
+    for (const [at, answer] of answers.entries()) statuses.set(some[at]?.name ?? '', answer)
+  }
+  const isIn = (state: SetupStatus['state']) => (node: ClusterNode) =>
+    statuses.get(node.name)?.state === state
+  return waitFor({
+    ...context,
+    what: title,
+    // Each node ends its script after `timeout`.
+    withinSeconds: (MAX_REBOOTS + 1) * (spec.timeout + REBOOT_SECONDS),
+    next: `Run ${thisStep()} again: it continues to wait.`,
+    probe: async () => {
+      await runTogether(context, batches(open, NODES_PER_COMMAND).map(poll))
+      const rebooting = open.filter(isIn('rebooting')).map(({ name }) => name)
+      if (rebooting.length) log.info(`${title} asks for a reboot of ${formatNames(rebooting)}`)
+      open = open.filter((node) => isIn('running')(node) || isIn('rebooting')(node))
+      return open.length ? { notYet: formatNames(open.map(({ name }) => name)) } : { done: statuses }
+    },
+  })
+}
+
+function describeFailure({ ending, code, tail }: SetupStatus & { state: 'failed' }, timeout: number): string {
+  const reason = {
+    exited: code === 194 ? `it asks for more than ${MAX_REBOOTS} reboots` : `exit code ${code}`,
+    'timed-out': `it did not end within the timeout of ${timeout} s`,
+    cancelled: 'a run with another script has stopped it',
+    lost: 'the machine went down while it ran. To reboot, end the script with exit 194',
+  }[ending]
+  const lines = redactSecrets(printableText(tail))
+  return lines ? `${reason}\n${lines.replace(/^/gm, '    ')}` : reason
+}
