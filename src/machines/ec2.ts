@@ -12,5 +12,5 @@ export const ec2Machines: MachineSource = {
   console: ({ ec2 }, id) => consoleOutput(ec2, id),
   hasSessions: true,
   // It needs the Session Manager plugin of the AWS CLI, and no open port.
-  debugCommand: ({ instanceId }, region) => `aws ssm start-session --target ${instanceId} --region ${region}`,
+  shellCommand: ({ instanceId }, region) => `aws ssm start-session --target ${instanceId} --region ${region}`,
 }

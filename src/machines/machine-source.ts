@@ -14,6 +14,6 @@ export interface MachineSource {
   readonly console?: (aws: AwsClients, id: string) => Promise<string>
   /** Whether Session Manager can connect to the machines. */
   readonly hasSessions: boolean
-  /** An AWS CLI command to debug a machine with. */
-  debugCommand(node: ClusterNode, region: string): string
+  /** The AWS CLI command that opens a shell on a machine. Undefined without sessions. */
+  shellCommand?(node: ClusterNode, region: string): string
 }

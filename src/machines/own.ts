@@ -11,8 +11,6 @@ export const ownMachines: MachineSource = {
     (await findOwn(aws, cluster, ['server', 'agent'])).flatMap((machine) => toNode(machine) ?? []),
   // Session Manager needs the advanced tier of hybrid nodes, which is not free.
   hasSessions: false,
-  debugCommand: ({ instanceId }, region) =>
-    `aws ssm send-command --instance-ids ${instanceId} --region ${region} --document-name AWS-RunShellScript --parameters 'commands=["journalctl -n 50 --no-pager"]'`,
 }
 
 /** The user's own machines with these roles, with their tags. */

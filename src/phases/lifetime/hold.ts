@@ -12,8 +12,8 @@ import { securityGroups, vpcs } from '../leftovers/network.ts'
 import { keepUntil, latestIn } from './ensure-expiry.ts'
 
 /**
- * Keeps a cluster for at least `seconds` from now, also from this run's own teardown, and prints how to open a shell on each
- * machine. Does nothing when there is no cluster.
+ * Keeps a cluster for at least `seconds` from now, also from this run's own teardown, and prints how to reach its
+ * machines. Does nothing when there is no cluster.
  */
 export async function hold(context: Context<ClusterRef>, seconds: number): Promise<void> {
   const { aws, clock, log, run, spec } = context
@@ -26,8 +26,13 @@ export async function hold(context: Context<ClusterRef>, seconds: number): Promi
   log.notice(`${spec.clusterName} is kept until ${timeTag(until)}${costs}`)
   const tags = { [tagKeys.heldBy]: holdTag(run, wanted) }
   for (const fault of await keepUntil(context, { found, from, to: until, tags })) log.warning(fault)
-  for (const node of allNodes(await context.nodes()))
-    log.info(`${sourceOf(node).debugCommand(node, aws.region)}  # ${node.name}`)
+  const nodes = allNodes(await context.nodes())
+  for (const node of nodes) {
+    const command = sourceOf(node).shellCommand?.(node, aws.region)
+    if (command) log.info(`${command}  # ${node.name}`)
+  }
+  if (nodes.length)
+    log.info(`rke2-action exec ${spec.clusterName} --aws-region ${aws.region} --on all -- journalctl -n 50`)
 }
 
 /** Until when hold-on-failure of this run keeps the resources, in milliseconds since the epoch; undefined when it doesn't. */
