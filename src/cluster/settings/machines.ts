@@ -161,14 +161,8 @@ export const machineSettings = {
     schema: setupScript.prefault(''),
     description:
       'A script, or the path of a file with one, that runs as root on each node before RKE2 first starts there. At most 16 KiB. Exit code 194 reboots the node and runs it again. It is no place for secrets, because Systems Manager keeps commands for 30 days. none removes it.',
-<<<<<<< Updated upstream
-    onChange: {
-      advice: 'it only runs on machines on which RKE2 has not started yet. For the others, use exec',
-    },
-=======
     // It reaches existing machines on which RKE2 has not started. setUpNodes warns about the others.
     onChange: 'applied',
->>>>>>> Stashed changes
     actions: ['provision-nodes', 'scale', 'recover', 'local'],
   },
   'volume-size': {
