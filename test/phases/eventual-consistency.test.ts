@@ -28,7 +28,7 @@ test.each([
     await runPhases([provisionNodes], context)
     expect(world.faults.pending()).toEqual([])
     expect((await context.nodes()).agents).toHaveLength(1)
-    expect([world.loadBalancers.size, world.listeners.size, world.profiles.size]).toEqual([1, 2, 1])
+    expect([world.loadBalancers.size, world.listeners.size, world.profiles.size]).toEqual([1, 2, 2])
   },
   30_000,
 )

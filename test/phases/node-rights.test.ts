@@ -11,6 +11,7 @@ import { nodePolicy } from '../../src/cluster/permissions/node-policy.ts'
 import type { Context } from '../../src/context/context.ts'
 import { runPhases } from '../../src/context/phase.ts'
 import { describeError } from '../../src/kit/errors.ts'
+import { checkNodeRights } from '../../src/phases/choose/check-node-rights.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { teardown } from '../../src/phases/teardown.ts'
 import { reason } from './named.ts'
@@ -107,6 +108,17 @@ test.each<[string, Record<string, unknown>, (context: Context) => Promise<unknow
   },
   30_000,
 )
+
+test.each([
+  [nodePolicy(PLACE), false],
+  [allowing('ssm:*', 'ssmmessages:*'), true],
+])('a profile of the user’s own that reads other clusters gets a warning: %#', async (policy, isWide) => {
+  const { context, lines } = await recordedCluster({ servers: 1, agents: 1, 'instance-profile': 'own' })
+  await ownProfile(context, policy)
+  await checkNodeRights(context)
+  expect(lines.join()).toContain('the agents share it with the servers')
+  expect(lines.join().includes('may read the parameters of other clusters')).toBe(isWide)
+})
 
 test('the user’s own profile with the permissions of policies/node.json is accepted', async () => {
   const { context, world } = await recordedCluster({ ...SMALL, 'instance-profile': 'own' })

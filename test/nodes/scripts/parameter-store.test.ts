@@ -19,7 +19,10 @@ kill "$server"
 exit $code`
 
 /** Runs the program against a fake of IMDS and SSM, which first returns the errors in `refusals`. */
-function parameterStore(args: readonly string[], { refusals = '', input = '', credentials = '' } = {}) {
+function parameterStore(
+  args: readonly string[],
+  { refusals = '', input = '', credentials = '', key = '' } = {},
+) {
   const { enter, home } = createMachine()
   const fake = join(import.meta.dirname, 'fake-aws.py')
   const program = `printf %s '${input}' | { ${START}\n}`
@@ -32,7 +35,7 @@ function parameterStore(args: readonly string[], { refusals = '', input = '', cr
   ]
   const { status, stdout, stderr } = enter([
     ...(credentials ? outsideEc2 : []),
-    ...['bash', '-c', program, 'bash', fake, home, refusals, ...args],
+    ...['env', `KMS_KEY=${key}`, 'bash', '-c', program, 'bash', fake, home, refusals, ...args],
   ])
   const requests = readFileSync(join(home, 'requests.jsonl'), 'utf8').trim().split('\n')
   return { status, stdout, stderr, requests: requests.map((line) => requestSchema.parse(JSON.parse(line))) }
@@ -109,6 +112,15 @@ test('a new parameter gets its tags, an existing one a new value', () => {
     },
     { Name: '/x', Value: 'hello', Type: 'SecureString', Tier: 'Standard', Overwrite: true },
   ])
+})
+
+test('a new value is encrypted with the key too', () => {
+  const { requests } = parameterStore(['put', '/x'], {
+    refusals: 'ParameterAlreadyExists',
+    input: 'a',
+    key: 'k',
+  })
+  expect(requests.map(({ body }) => JSON.parse(body).KeyId)).toEqual(['k', 'k'])
 })
 
 test('a value above 4 KB uses the advanced tier', () => {

@@ -157,6 +157,35 @@ test('a second run does not change an active server', () => {
   expect(calls().match(/systemctl start/g)).toHaveLength(1)
 })
 
+test.each([
+  [
+    'the first server',
+    startFirstServer({ ...firstOptions, agentTokenParameter: '/b' }),
+    'token: "of-token"\nagent-token: "of-b"\n',
+  ],
+  [
+    'a joining server',
+    joinServer({ ...joining, agentTokenParameter: '/b' }),
+    'token: "K10c0ffee::server:of-token"\nagent-token: "K10c0ffee::node:of-b"\n',
+  ],
+  [
+    'a server of a cluster with one token',
+    joinServer({ ...joining, agentTokenParameter: '/token' }),
+    'token: "K10c0ffee::server:of-token"\n',
+  ],
+  ['an agent', joinAgent({ ...joining, tokenParameter: '/b' }), 'token: "K10c0ffee::node:of-b"\n'],
+])('%s gets its tokens', (_, script, tokens) => {
+  const python3 = 'for name; do :; done; printf of-%s "$(basename "$name")"'
+  const { run, read } = createMachine({
+    systemctl: FAKE_SYSTEMCTL,
+    python3,
+    journalctl: 'true',
+    ps: 'echo 1',
+  })
+  run(script)
+  expect(read('/etc/rancher/rke2/config.yaml').replace(/^.*?\n(?=token:)/s, '')).toBe(tokens)
+})
+
 test('a joining node puts the full token together, and finds its settings by its instance id', () => {
   const { run, read } = machine()
   expect(run(join).answer).toEqual({ started: true })

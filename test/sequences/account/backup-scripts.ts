@@ -5,7 +5,7 @@ import { snapshotOf } from '../../backup/made-snapshot.ts'
 import { createDatastore } from './kubernetes.ts'
 import { type Datastore, nodeName, stopRke2 } from './machine.ts'
 import { type OnMachine, type Scripts, scriptFailure, withApi } from './script.ts'
-import { writeConfig } from './start-scripts.ts'
+import { assertTokens, writeConfig } from './start-scripts.ts'
 
 const sha256 = (data: string | Buffer) => createHash('sha256').update(data).digest('hex')
 
@@ -20,8 +20,10 @@ function takeBackup(datastore: Datastore, { machine, bucket, now }: OnMachine) {
     `${NODES}${name}`,
     `"--cni","cilium" ${version}`,
   ])
+  const passwd = `${datastore.agentToken ?? datastore.token},node,node,rke2:agent\n`
+  const PasswdFile = { Timestamp: '', Content: Buffer.from(passwd).toString('base64') }
   const snapshot = snapshotOf({
-    [bootstrapKey(datastore.token)]: encryptBootstrap(datastore.token, {}),
+    [bootstrapKey(datastore.token)]: encryptBootstrap(datastore.token, { PasswdFile }),
     '/datastore': `<datastore>${JSON.stringify(datastore)}</datastore>`,
     ...Object.fromEntries(nodes),
   })
@@ -67,6 +69,7 @@ export const backupScripts: Scripts = {
     stopRke2(machine)
     writeConfig(on, 'server')
     const datastore = JSON.parse(content)
+    assertTokens(on, 'server', datastore)
     delete datastore.nodes[nodeName(machine)]
     createDatastore(fleet, machine, datastore)
     return {}

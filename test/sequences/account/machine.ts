@@ -6,6 +6,8 @@ export interface Datastore {
   /** The hash of its CA. A restored cluster and a copy have that of their original, with its objects. */
   readonly ca: string
   readonly token: string
+  /** Missing in the clusters of earlier releases, whose agents have `token`. */
+  readonly agentToken?: string
   members: { id: string; name: string; address: string }[]
   nodes: Record<string, KubernetesNode>
   ciliumManifest: string

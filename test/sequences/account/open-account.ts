@@ -17,6 +17,7 @@ import { imageScripts } from './image-scripts.ts'
 import { answerOthers } from './internet.ts'
 import { converge } from './kubernetes.ts'
 import type { Fleet } from './machine.ts'
+import { refusalOf } from './node-role.ts'
 import { placementScripts } from './placement-scripts.ts'
 import { poweredMachines } from './power.ts'
 import { recoveryScripts } from './recovery-scripts.ts'
@@ -65,14 +66,27 @@ export function openAccount(time: VirtualTime) {
     return parameter.type === 'SecureString' ? world.cipher.decrypt(parameter.value) : parameter.value
   }
 
-  function writeParameter(Name: string, Value: string, tags: string): void {
+  function assertAllowed(instanceId: string, action: string, input: object): void {
+    const refusal = refusalOf(world, instanceId, action, input)
+    if (refusal) throw scriptFailure(refusal)
+  }
+
+  function writeParameter(
+    instanceId: string,
+    Name: string,
+    Value: string,
+    tags: string,
+    kmsKey?: string,
+  ): void {
     const Tags = tags.split('\n').map((tag) => ({ Key: tag.split('=')[0], Value: tag.split(/=(.*)/)[1] }))
     const input = {
       Name,
       Value,
       Type: 'SecureString',
+      KeyId: kmsKey || undefined,
       ...(world.parameters.has(Name) ? { Overwrite: true } : { Tags }),
     }
+    assertAllowed(instanceId, 'ssm:PutParameter', input)
     const call = { service: 'ssm', operation: 'PutParameter', region: world.region, requestId: '' } as const
     const caller = { accessKeyId: undefined, sourceAddress: undefined }
     Promise.resolve(handlers.ssm?.['PutParameter']?.(input, { ...call, ...caller })).catch((error) =>
@@ -97,8 +111,11 @@ export function openAccount(time: VirtualTime) {
         settings,
         bucket,
         now: time.now(),
-        readParameter,
-        writeParameter,
+        readParameter(Name) {
+          assertAllowed(instanceId, 'ssm:GetParameter', { Name, WithDecryption: true })
+          return readParameter(Name)
+        },
+        writeParameter: (...given) => writeParameter(instanceId, ...given),
       })
       converge(fleet)
       return { exitCode: 0, stdout: `${JSON.stringify(answer)}\n` }

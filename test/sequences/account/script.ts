@@ -12,7 +12,7 @@ export interface OnMachine {
   readonly now: number
   readonly bucket: Bucket
   readParameter(name: string): string
-  writeParameter(name: string, value: string, tags: string): void
+  writeParameter(name: string, value: string, tags: string, kmsKey?: string): void
 }
 
 /** By name, what a script does to its machine. It returns its answer. */

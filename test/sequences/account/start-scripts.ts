@@ -2,7 +2,7 @@ import { gzipSync } from 'node:zlib'
 import { parse } from 'yaml'
 import { storedKubeconfig } from '../../cluster/state/stored-kubeconfig.ts'
 import { createDatastore, datastoreOf, isHealthy, readyNodesOf } from './kubernetes.ts'
-import { hasBadFlag, nodeName, startRke2 } from './machine.ts'
+import { type Datastore, hasBadFlag, nodeName, startRke2 } from './machine.ts'
 import { writeTimer } from './power.ts'
 import { type OnMachine, type Scripts, scriptFailure, withApi, wordsOf } from './script.ts'
 
@@ -15,6 +15,24 @@ export function writeConfig({ machine, settings }: OnMachine, unit: 'server' | '
   Object.assign(machine.disk, { unit, config, through: settings['JOIN_ADDRESS'] })
 }
 
+/** The passwords that write-config.sh gives a node. */
+export function tokensOf({ settings, readParameter }: OnMachine) {
+  const token = readParameter(settings['TOKEN_PARAMETER'] ?? '')
+  const ofAgents = settings['AGENT_TOKEN_PARAMETER']
+  return { token, agentToken: ofAgents ? readParameter(ofAgents) : token }
+}
+
+/** With other passwords than its datastore has, a node never joins, or a server fails at its next start. */
+export function assertTokens(
+  on: OnMachine,
+  unit: 'server' | 'agent',
+  { token, agentToken = token }: Datastore,
+): void {
+  const given = tokensOf(on)
+  if (given.agentToken !== agentToken || (unit === 'server' && given.token !== token))
+    throw new Error(`the ${unit} ${on.machine.instanceId} was given a wrong token`)
+}
+
 const isUp = ({ fleet, machine }: OnMachine) => Boolean(machine.rke2 && datastoreOf(fleet, machine))
 
 const unitState = (on: OnMachine) => {
@@ -24,6 +42,8 @@ const unitState = (on: OnMachine) => {
 
 const join = (unit: 'server' | 'agent') => (on: OnMachine) => {
   if (isUp(on)) return { started: false }
+  const datastore = Object.values(on.fleet.datastores).find(({ ca }) => ca === on.settings['CA_HASH'])
+  if (datastore) assertTokens(on, unit, datastore)
   writeConfig(on, unit)
   startRke2(on.machine)
   return { started: true }
@@ -54,9 +74,9 @@ export const startScripts: Scripts = {
   'start-first-server'(on) {
     const { fleet, machine, settings } = on
     if (isUp(on)) return { started: false }
-    const token = on.readParameter(settings['TOKEN_PARAMETER'] ?? '')
+    const tokens = tokensOf(on)
     writeConfig(on, 'server')
-    if (!machine.disk.member) createDatastore(fleet, machine, { token })
+    if (!machine.disk.member) createDatastore(fleet, machine, tokens)
     Object.assign(datastoreOf(fleet, machine) ?? {}, {
       ciliumManifest: settings['CILIUM_MANIFEST'],
       firstVersion: machine.disk.installed,
@@ -96,14 +116,15 @@ export const startScripts: Scripts = {
   'publish-kubeconfig'({
     fleet,
     machine,
-    settings: { ENDPOINT, PARAMETER = '', TAGS = '' },
+    settings: { ENDPOINT, PARAMETER = '', TAGS = '', KMS_KEY },
     writeParameter,
   }) {
     const datastore = datastoreOf(fleet, machine)
     if (!datastore) throw scriptFailure('/etc/rancher/rke2/rke2.yaml: No such file or directory')
     const published = `${ENDPOINT} ${datastore.ca} ${PARAMETER}`
     const fresh = machine.disk.published !== published
-    if (fresh) writeParameter(PARAMETER, storedKubeconfig({ server: ENDPOINT, owner: datastore.ca }), TAGS)
+    if (fresh)
+      writeParameter(PARAMETER, storedKubeconfig({ server: ENDPOINT, owner: datastore.ca }), TAGS, KMS_KEY)
     machine.disk.published = published
     return { fresh }
   },

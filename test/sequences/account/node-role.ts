@@ -1,0 +1,25 @@
+import { authorize } from '../../../local-cloud/src/services/authorize.ts'
+import { AwsFault, type ServiceName } from '../../../local-cloud/src/wire/service.ts'
+import { issueKey } from '../../../local-cloud/src/world/issued-key.ts'
+import type { World } from '../../../local-cloud/src/world/world.ts'
+
+/** Why the local cloud's IAM refuses a call to a machine; undefined if it allows it. @param action `ssm:GetParameter` */
+export function refusalOf(world: World, machine: string, action: string, input: object): string | undefined {
+  const [service, operation = ''] = action.split(':') as [ServiceName, string?]
+  const { accessKeyId } = issueKey(world, machine, 'role')
+  const call = {
+    service,
+    operation,
+    region: world.region,
+    accessKeyId,
+    requestId: '',
+    sourceAddress: undefined,
+  }
+  try {
+    authorize(world, call, { ...input })
+    return undefined
+  } catch (error) {
+    if (error instanceof AwsFault) return error.message
+    throw error
+  }
+}
