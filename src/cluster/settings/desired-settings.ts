@@ -54,8 +54,10 @@ export function desiredSettings(
   { exists, restarts, names }: Situation,
 ): Desired {
   const isSameTopology = [undefined, stored.settings['topology']].includes(chosen['topology'])
+  // The clusters of earlier releases have no key, and their nodes may use none.
+  const withoutKey = exists && 'kms-key' in chosen && { 'kms-key': undefined }
   // Another topology selects other machines, numbers and links.
-  const kept = exists || isSameTopology ? stored.settings : {}
+  const kept: KnownSettings = exists || isSameTopology ? { ...withoutKey, ...stored.settings } : {}
   const unfinished = exists ? stored.pending : []
   const asked: KnownSettings = {
     ...(restarts && unfinished.at(-1)),
