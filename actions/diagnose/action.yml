@@ -11,6 +11,9 @@ inputs:
   aws-region:
     description: AWS region. AWS_REGION of the job, unless you say otherwise.
     default: ''
+  logs-of:
+    description: Namespaces whose pods' current and previous logs are collected too. Secrets of your application are not recognized.
+    default: ''
 outputs:
   directory:
     description: Where the logs are, summary.txt and one folder a node.
@@ -26,6 +29,7 @@ runs:
       with:
         cluster-name: ${{ inputs.cluster-name }}
         aws-region: ${{ inputs.aws-region }}
+        logs-of: ${{ inputs.logs-of }}
     - if: always() && steps.logs.outputs.directory != ''
       uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
       with:

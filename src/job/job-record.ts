@@ -15,6 +15,8 @@ const jobRecord = z.object({
   timeout: z.number(),
   teardown: z.enum(['never', 'on-failure', 'always']),
   hold: z.number().optional(),
+  /** Set if the post step explains a failed job: the namespaces whose logs it prints. */
+  logsOf: z.array(z.string()).optional(),
   /** The AWS account of the cluster, when the post step may delete it. */
   account: z.string().optional(),
   /** Those of the user's own cost nothing in AWS. */

@@ -61,6 +61,8 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
       const work = operation.work(planned, inputs, { ...kit, note })
       // Only now: a run that is refused, as for the name of another cluster by mistake, must not end with its teardown.
       note({ heldLease: true, ...(await prepareTeardown(context, work)) })
+      // Only the step that begins a cluster has this input, so a failed job is explained once.
+      if ('logs-of' in inputs.given) note({ logsOf: spec.logsOf })
       const outputs =
         operation.reportsCluster === false ? async () => {} : () => setClusterOutputs(context, kit)
       await withoutExpiry(context, () =>

@@ -116,7 +116,7 @@ function nextStep(found: readonly Diagnosis[]): string {
     .find((line) => line !== undefined)
   return unready
     ? `Begin with this pod: ${unready}`
-    : 'All nodes run RKE2, and the pods of the system are ready: begin with the logs of your own pods.'
+    : 'All nodes run RKE2, and the pods of the system are ready.'
 }
 
 /** The diagnosis as Markdown for the job summary, with a table of all machines. */

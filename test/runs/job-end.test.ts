@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { gzipSync } from 'node:zlib'
 import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../local-cloud/src/wire/service.ts'
 import type { World } from '../../local-cloud/src/world/world.ts'
@@ -186,3 +187,40 @@ test('a lease that can’t be released is a warning, and does not fail the job',
   expect(end).toBeUndefined()
   expect(lines.join('\n')).toContain('the lease on pr-42 could not be released')
 }, 90_000)
+
+const POD = { namespace: 'shop', name: 'web-1', node: '', count: 1, reason: 'ImagePullBackOff', detail: '' }
+const report = { unready: 1, pods: [{ ...POD, events: [] }], missingNamespaces: [], logs: [], omittedLogs: 0 }
+const PODS = JSON.stringify({ parts: 1, part: gzipSync(JSON.stringify(report)).toString('base64'), end: true })
+
+test.each([
+  ['failure', 'always', true, 0],
+  ['failure', 'never', true, 2],
+  ['success', 'always', false, 0],
+  ['cancelled', 'always', false, 0],
+])(
+  'a job with the status %s and teardown: %s names the pods that are not ready: %s',
+  async (status, teardown, names, left) => {
+    const { lines, summaries, standing } = await job({
+      settings: { teardown, 'logs-of': ['shop'] },
+      status,
+      meanwhile: ({ machines }) => {
+        machines.answers['find-pods'] = () => ({ exitCode: 0, stdout: PODS })
+      },
+    })
+    const named = [lines, summaries].map((texts) => texts.join().includes('shop/web-1 (ImagePullBackOff)'))
+    expect([named, standing.machines]).toEqual([[names, names], left])
+  },
+  60_000,
+)
+
+test('a server that can’t list the pods does not prevent the deletion', async () => {
+  const { lines, standing, end } = await job({
+    settings: { teardown: 'always', 'logs-of': [] },
+    status: 'failure',
+    meanwhile: ({ machines }) => {
+      machines.answers['find-pods'] = () => ({ exitCode: 1, stdout: 'connection refused' })
+    },
+  })
+  expect(lines.join('\n')).toMatch(/the pods of pr-42 could not be listed: .*connection refused/)
+  expect([end, standing]).toEqual([undefined, NOTHING])
+}, 60_000)

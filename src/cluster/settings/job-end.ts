@@ -22,6 +22,10 @@ export type JobEnd = 'delete' | 'hold' | 'leave'
 export const isCancelled = ({ ended, status }: Pick<EndedJob, 'ended' | 'status'>): boolean =>
   status === 'cancelled' || (!ended && status !== 'failure')
 
+/** Whether the step or a later one has failed. A cancelled job has not. */
+export const hasFailed = (job: Pick<EndedJob, 'ended' | 'status' | 'failed'>): boolean =>
+  (job.failed || job.status === 'failure') && !isCancelled(job)
+
 /** What to do with the cluster at the end of the job. */
 export function jobEnd(job: EndedJob): JobEnd {
   const { teardown, keepOnFailure, heldLease, failed, ended, status, existedBefore } = job

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { choice, duration, flag } from '../values/values.ts'
+import { choice, duration, flag, list } from '../values/values.ts'
 import { ON_CLUSTER, PHASES, type Setting } from './setting.ts'
 
 /** How long the cluster and its runs last. */
@@ -31,6 +31,17 @@ export const lifetimeSettings = {
       'If the step fails, keep the cluster for at least this long for debugging, and print how to open a shell on each machine. With teardown this also applies if a later step of the job fails; sweep deletes the cluster afterwards. A cancelled job keeps nothing. Default: the expiry of the cluster does not change.',
     onChange: 'not-kept',
     actions: [...PHASES],
+  },
+  'logs-of': {
+    schema: list((name) =>
+      /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/.test(name) ? undefined : `${name} is not the name of a namespace`,
+    )
+      .refine((names) => names.length <= 20, 'must have at most 20 namespaces')
+      .prefault(''),
+    description:
+      'Namespaces whose pods’ current and previous logs are collected, separated by commas: printed at the end of a failed job, or saved by logs and diagnose. Everyone who can read the run can read these logs, and secrets of your application are not recognized.',
+    onChange: 'not-kept',
+    actions: ['provision-nodes', 'node-logs'],
   },
   'on-busy': {
     schema: choice('fail', 'wait').prefault('fail'),

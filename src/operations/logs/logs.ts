@@ -21,27 +21,33 @@ import type { NodeRunner } from '../../nodes/node-runner.ts'
 import { redactSecrets } from '../../nodes/redact-secrets.ts'
 import { ssmRunner } from '../../nodes/ssm-runner.ts'
 import { describeMissingCluster } from '../../phases/known-clusters.ts'
+import { diagnosePods, type PodDiagnosis } from './diagnose-pods.ts'
 import { CLUSTER_FOLDER, packDiagnoses, writeDiagnoses, writeTexts } from './diagnosis-files.ts'
 
+type Inputs = Pick<Settings, 'cluster-name' | 'aws-region'> & Partial<Pick<Settings, 'logs-of'>>
+
 export async function runNodeLogs(
-  { 'cluster-name': cluster, 'aws-region': region }: Pick<Settings, 'cluster-name' | 'aws-region'>,
+  { 'cluster-name': cluster, 'aws-region': region, 'logs-of': logsOf = [] }: Inputs,
   kit: Kit<'directory' | 'archive'>,
 ): Promise<void> {
   const aws = awsClients(regionOf(region, kit.env))
   const runner = ssmRunner({ ssm: aws.ssm, clock: kit.clock, signal: kit.signal })
   const directory = join(kit.tempDirectory, 'rke2-diagnose')
   let found = await diagnose(aws, runner, cluster, kit)
+  let pods: PodDiagnosis = { lines: [], markdown: '', files: [] }
   if (found.length) {
     // Whole logs take longer, and a job that ends meanwhile needs these.
     await writeDiagnoses(directory, cluster, found)
     kit.output('directory', directory)
+    pods = await diagnosePods(runner, found, { cluster, logsOf, signal: kit.signal })
     found = await addWholeLogs(runner, directory, found, kit)
-    await writeDiagnoses(directory, cluster, found)
+    await writeTexts(join(directory, CLUSTER_FOLDER), pods.files)
+    await writeDiagnoses(directory, cluster, found, pods.lines)
   }
   for (const { machine, log, pods, fault } of found)
     kit.log.info(`${machine.name}: ${fault ?? `${log.length + pods.length} characters of logs`}`)
-  for (const line of diagnosisLines(cluster, found)) kit.log.info(line)
-  await kit.summary(diagnosisTable(cluster, found))
+  for (const line of [...diagnosisLines(cluster, found), ...pods.lines]) kit.log.info(line)
+  await kit.summary(`${diagnosisTable(cluster, found)}\n${pods.markdown}`)
   if (found.length)
     await packDiagnoses(directory, cluster, found).then(
       (archive) => kit.output('archive', archive),

@@ -174,6 +174,9 @@ export const checkScripts: Scripts = {
     return file(`${lines.join('')}${now}\n`)
   },
   'node-logs': () => ({ packed: packed('') }),
+  'find-pods': withApi(() =>
+    file(JSON.stringify({ unready: 0, pods: [], missingNamespaces: [], logs: [], omittedLogs: 0 })),
+  ),
   'pack-node': () => file('["journal.txt",""]\n'),
   'pack-cluster': withApi(() => file('["nodes.txt",""]\n')),
 }

@@ -1,0 +1,44 @@
+import { openContext } from '../context/open-context.ts'
+import { anySignal } from '../kit/any-signal.ts'
+import type { Kit } from '../kit/define-action.ts'
+import { firstLineOf } from '../kit/errors.ts'
+import { collectPods, type PodReport } from '../nodes/collect-pods.ts'
+import { logText, podHeadline, podLines, podSummary } from '../report/pod-report.ts'
+import type { JobRecord } from './job-record.ts'
+
+// The deletion waits for it.
+const MAX_SECONDS = 45
+// Five parts of Run Command's output, which are read in two rounds.
+const QUERY = { maxLines: 200, maxPacked: 85_000, withinSeconds: 20 }
+
+/** After a failed job: names the pods that are not ready, and prints the logs of `logs-of`. Takes at most 45 seconds, and never throws. */
+export async function explainFailure(record: JobRecord, kit: Kit): Promise<void> {
+  const { clusterName: cluster, logsOf } = record
+  if (!logsOf) return
+  const log = kit.log.scoped('pods')
+  const ended = new AbortController()
+  const signal = anySignal(kit.signal, ended.signal)
+  // A request to AWS that hangs does not end with the signal.
+  const deadline = async (): Promise<never> => {
+    await kit.clock.sleep(MAX_SECONDS * 1000, signal)
+    throw new Error(`no answer within ${MAX_SECONDS} seconds`)
+  }
+  try {
+    const report = await Promise.race([readPods(record, logsOf, { ...kit, signal }), deadline()])
+    if (!report) return
+    log[report.unready ? 'warning' : 'info'](podHeadline(report))
+    for (const line of [...podLines(report, logsOf), ...report.logs.map(logText)]) log.info(line)
+    await kit.summary(podSummary(cluster, report, logsOf))
+  } catch (error) {
+    log.info(`the pods of ${cluster} could not be listed: ${firstLineOf(error)}`)
+  } finally {
+    ended.abort()
+  }
+}
+
+/** Undefined if no server runs: the step has failed early, or a later one has deleted the cluster. */
+async function readPods(record: JobRecord, logsOf: string[], kit: Kit): Promise<PodReport | undefined> {
+  const { nodes, runner } = openContext(record, kit)
+  const servers = (await nodes()).servers.filter(({ state }) => state === 'running')
+  return servers.length ? collectPods(runner, servers, { ...QUERY, logsOf }, kit.signal) : undefined
+}
