@@ -88,20 +88,18 @@ function callsOf(text: string): Values[] {
 const isConfig = (text: string) =>
   !/^ *(- )?(uses|run|jobs):|^(include|faults|apiVersion|on):/m.test(text) && /^[a-z][a-z0-9-]+:/m.test(text)
 
-function valuesIn({ language, text }: Snippet, file: string): Values[] {
+function valuesIn({ language, text }: Snippet): Values[] {
   if (language === 'sh') return commandsIn(text)
   if (language !== 'yaml') return []
   if (!isConfig(text)) return callsOf(text)
-  // The page is about these clusters, and its files don't repeat it.
-  const topology = file === 'docs/edge.md' ? { topology: 'edge' } : {}
-  return [{ 'cluster-name': 'x1', ...topology, config: text }]
+  return [{ 'cluster-name': 'x1', config: text }]
 }
 
 /** All examples in pages for users, in READMEs of actions, and in the workflows to copy. */
 export const clusterExamples = (): ClusterExample[] => [
   ...pages().flatMap((page) => [
     ...codeBlocks(page).flatMap((block) =>
-      valuesIn(block, page.file).map((values) => ({ place: block.place, values })),
+      valuesIn(block).map((values) => ({ place: block.place, values })),
     ),
     ...codeSpans(page).flatMap(({ place, text }) => commandsIn(text).map((values) => ({ place, values }))),
   ]),
