@@ -91,6 +91,10 @@ inputs:
   hold-on-failure:
     description: "If the step fails, keep the cluster for at least this long for debugging, and print how to open a shell on each machine. With teardown this also applies if a later step of the job fails; sweep deletes the cluster afterwards. A cancelled job keeps nothing. Default: the expiry of the cluster does not change."
     required: false
+  logs-of:
+    description: "Namespaces whose pods’ current and previous logs are collected, separated by commas: printed at the end of a failed job, or saved by logs and diagnose. Everyone who can read the run can read these logs, and secrets of your application are not recognized."
+    required: false
+    default: ""
   on-busy:
     description: "What to do if another run is using the cluster: fail immediately and name that run, or wait for it, at most for timeout."
     required: false

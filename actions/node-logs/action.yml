@@ -12,6 +12,10 @@ inputs:
   aws-region:
     description: "AWS region. Default: the environment variable AWS_REGION, which configure-aws-credentials sets."
     required: false
+  logs-of:
+    description: "Namespaces whose pods’ current and previous logs are collected, separated by commas: printed at the end of a failed job, or saved by logs and diagnose. Everyone who can read the run can read these logs, and secrets of your application are not recognized."
+    required: false
+    default: ""
 outputs:
   directory:
     description: Directory with summary.txt, and for each node <node>/node.log, pods.log and machine.json.

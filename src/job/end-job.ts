@@ -4,7 +4,7 @@ import { awsClients } from '../aws/clients.ts'
 import { credentialFault } from '../aws/errors.ts'
 import { callerIdentity } from '../aws/identity.ts'
 import type { EndedJob } from '../cluster/settings/job-end.ts'
-import { isCancelled, jobEnd } from '../cluster/settings/job-end.ts'
+import { hasFailed, isCancelled, jobEnd } from '../cluster/settings/job-end.ts'
 import { jobStatusInput } from '../cluster/settings/lifetime.ts'
 import type { ClusterSpec } from '../cluster/settings/spec.ts'
 import { userTags } from '../cluster/state/user-tags.ts'
@@ -22,6 +22,7 @@ import { hold } from '../phases/lifetime/hold.ts'
 import { awaitsVerdict, finishVerification, stopVerification } from '../verify/finish-verification.ts'
 import { closeApiAccess } from './api-access.ts'
 import { deleteWithJob, reportRunningCluster } from './delete-with-job.ts'
+import { explainFailure } from './explain-failure.ts'
 import { type JobRecord, readRecord } from './job-record.ts'
 
 /** At the end of the job: deletes the cluster if `teardown` says so, or reports what a cancel left, and releases the lease. @param undo what a cancelled step has to put back */
@@ -44,6 +45,7 @@ export async function endJob(
   try {
     if (!ended && record.heldLease) await undo?.(record)
     const failed = record.failed || failure !== undefined
+    if (hasFailed({ ...job, failed })) await explainFailure(record, kit)
     await finishCluster({ ...record, failed }, lease, job, kit)
   } finally {
     await releaseLeases(lease).catch((error: unknown) =>

@@ -1,7 +1,7 @@
 import { openContext } from '../context/open-context.ts'
 import { anySignal } from '../kit/any-signal.ts'
 import type { Kit } from '../kit/define-action.ts'
-import { firstLineOf } from '../kit/errors.ts'
+import { firstLineOf, UserError } from '../kit/errors.ts'
 import { collectPods, type PodReport } from '../nodes/collect-pods.ts'
 import { logText, podHeadline, podLines, podSummary } from '../report/pod-report.ts'
 import type { JobRecord } from './job-record.ts'
@@ -21,7 +21,7 @@ export async function explainFailure(record: JobRecord, kit: Kit): Promise<void>
   // A request to AWS that hangs does not end with the signal.
   const deadline = async (): Promise<never> => {
     await kit.clock.sleep(MAX_SECONDS * 1000, signal)
-    throw new Error(`no answer within ${MAX_SECONDS} seconds`)
+    throw new UserError(`no answer within ${MAX_SECONDS} seconds`)
   }
   try {
     const report = await Promise.race([readPods(record, logsOf, { ...kit, signal }), deadline()])

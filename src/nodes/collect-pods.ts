@@ -3,6 +3,7 @@ import { stripVTControlCharacters } from 'node:util'
 import { gunzipSync } from 'node:zlib'
 import * as z from 'zod'
 import { anySignal } from '../kit/any-signal.ts'
+import { UserError } from '../kit/errors.ts'
 import { defineScript, pythonFunction } from './define-script.ts'
 import { filePart, readFileParts } from './file-parts.ts'
 import type { NodeAddress, NodeRunner } from './node-runner.ts'
@@ -62,7 +63,11 @@ export interface PodQuery {
 }
 
 /** The script for one part of the report. Part 0 creates the file `id`. */
-export const findPodsScript = ({ logsOf, maxLines, maxPacked, withinSeconds }: PodQuery, id: string, part: number) =>
+export const findPodsScript = (
+  { logsOf, maxLines, maxPacked, withinSeconds }: PodQuery,
+  id: string,
+  part: number,
+) =>
   defineScript({
     name: 'find-pods',
     body: `${part ? '' : pythonFunction('pack_files', findPods)}${packFiles}\n${partOfFile}`,
@@ -83,7 +88,7 @@ const SERVERS_ASKED = 3
 
 /**
  * Asks several servers at once and takes the first answer, because a failed job may have left one of them broken.
- * @throws Error with the first server's fault if none answers
+ * @throws UserError with the first server's fault if none answers
  */
 export async function collectPods(
   runner: NodeRunner,
@@ -97,13 +102,13 @@ export async function collectPods(
     const run = (part: number) =>
       runner.run(findPodsScript(query, id, part), [server], anySignal(signal, answered.signal))
     const [file] = await readFileParts(run, [server])
-    if (!file || file.fault) throw new Error(`${server.name}: ${file?.fault}`)
+    if (!file || file.fault) throw new UserError(`${server.name}: ${file?.fault}`)
     return podReport.parse(JSON.parse(gunzipSync(file.packed).toString()))
   })
   try {
     return await Promise.any(attempts)
   } catch (error) {
-    throw (error as AggregateError).errors[0] ?? new Error('no server answers')
+    throw (error as AggregateError).errors[0] ?? new UserError('no server answers')
   } finally {
     answered.abort()
     await Promise.allSettled(attempts)

@@ -25,13 +25,21 @@ export function podLines(report: PodReport, logsOf: readonly string[]): string[]
       ...(detail ? [`  ${detail}`] : []),
       ...events.map((event) => `  event ${event}`),
     ]),
-    ...(unlisted ? [`${pluralize(unlisted, 'more pod')} ${isOrAre(unlisted)} not ready, and not listed.`] : []),
+    ...(unlisted
+      ? [`${pluralize(unlisted, 'more pod')} ${isOrAre(unlisted)} not ready, and not listed.`]
+      : []),
     ...withoutLogs.flatMap((name) => {
       if (missingNamespaces.includes(name)) return `logs-of: there is no namespace ${name}.`
       return omittedLogs ? [] : `logs-of: no container has started in the namespace ${name}.`
     }),
-    ...(omittedLogs ? [`logs-of: only the first ${logs.length} of ${logs.length + omittedLogs} logs were read, those of pods that are not ready first.`] : []),
-    ...(logsOf.length ? [] : [`For the logs of your pods, name their namespaces: ${settingOf('logs-of', example)}`]),
+    ...(omittedLogs
+      ? [
+          `logs-of: only the first ${logs.length} of ${logs.length + omittedLogs} logs were read, those of pods that are not ready first.`,
+        ]
+      : []),
+    ...(logsOf.length
+      ? []
+      : [`For the logs of your pods, name their namespaces: ${settingOf('logs-of', example)}`]),
   ]
 }
 

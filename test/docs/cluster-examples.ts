@@ -98,9 +98,7 @@ function valuesIn({ language, text }: Snippet): Values[] {
 /** All examples in pages for users, in READMEs of actions, and in the workflows to copy. */
 export const clusterExamples = (): ClusterExample[] => [
   ...pages().flatMap((page) => [
-    ...codeBlocks(page).flatMap((block) =>
-      valuesIn(block).map((values) => ({ place: block.place, values })),
-    ),
+    ...codeBlocks(page).flatMap((block) => valuesIn(block).map((values) => ({ place: block.place, values }))),
     ...codeSpans(page).flatMap(({ place, text }) => commandsIn(text).map((values) => ({ place, values }))),
   ]),
   ...filesOf('workflows/*.yml').flatMap((file) =>

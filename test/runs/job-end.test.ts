@@ -190,7 +190,11 @@ test('a lease that can’t be released is a warning, and does not fail the job',
 
 const POD = { namespace: 'shop', name: 'web-1', node: '', count: 1, reason: 'ImagePullBackOff', detail: '' }
 const report = { unready: 1, pods: [{ ...POD, events: [] }], missingNamespaces: [], logs: [], omittedLogs: 0 }
-const PODS = JSON.stringify({ parts: 1, part: gzipSync(JSON.stringify(report)).toString('base64'), end: true })
+const PODS = JSON.stringify({
+  parts: 1,
+  part: gzipSync(JSON.stringify(report)).toString('base64'),
+  end: true,
+})
 
 test.each([
   ['failure', 'always', true, 0],

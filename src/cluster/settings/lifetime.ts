@@ -34,7 +34,9 @@ export const lifetimeSettings = {
   },
   'logs-of': {
     schema: list((name) =>
-      /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/.test(name) ? undefined : `${name} is not the name of a namespace`,
+      /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/.test(name)
+        ? undefined
+        : `${name} is not the name of a namespace`,
     )
       .refine((names) => names.length <= 20, 'must have at most 20 namespaces')
       .prefault(''),

@@ -52,7 +52,9 @@ def list_pods() -> list[kube.Object]:
     while True:
         page = kube.get(f'/api/v1/pods?limit=500&continue={quote(after)}', seconds_left())
         pods += [
-            pod for pod in page.get('items') or [] if is_unready(pod) or pod['metadata']['namespace'] in NAMESPACES
+            pod
+            for pod in page.get('items') or []
+            if is_unready(pod) or pod['metadata']['namespace'] in NAMESPACES
         ]
         after = page.get('metadata', {}).get('continue')
         if not after:
@@ -100,7 +102,11 @@ def trouble_of(pod: kube.Object) -> tuple[str, str]:
     ]
     # The others may only wait for the container that is broken.
     troubles.sort(key=lambda trouble: trouble[0] in ('Running', 'PodInitializing', 'ContainerCreating'))
-    return troubles[0] if troubles else (status.get('phase', 'Pending'), kube.condition(pod, 'Ready').get('message', ''))
+    return (
+        troubles[0]
+        if troubles
+        else (status.get('phase', 'Pending'), kube.condition(pod, 'Ready').get('message', ''))
+    )
 
 
 def events_of(pod: kube.Object) -> list[str]:

@@ -32,7 +32,9 @@ export async function diagnosePods(
       lines: [
         podHeadline(report),
         ...podLines(report, logsOf),
-        ...(files.length ? [`${CLUSTER_FOLDER}/logs has ${pluralize(files.length, 'log')} of ${logsOf.join(', ')}.`] : []),
+        ...(files.length
+          ? [`${CLUSTER_FOLDER}/logs has ${pluralize(files.length, 'log')} of ${logsOf.join(', ')}.`]
+          : []),
         ...report.logs.filter(({ cut, fault }) => cut || fault).map((log) => `  ${logTitle(log)}`),
       ],
       markdown: podSummary(cluster, report, logsOf),

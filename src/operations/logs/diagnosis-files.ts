@@ -18,7 +18,10 @@ export async function writeDiagnoses(
   aboutPods: readonly string[] = [],
 ): Promise<void> {
   await Promise.all(found.map((one) => writeTexts(join(directory, one.machine.name), textsOf(one))))
-  await writeTextFile(join(directory, SUMMARY), `${[...diagnosisLines(cluster, found), ...aboutPods].join('\n')}\n`)
+  await writeTextFile(
+    join(directory, SUMMARY),
+    `${[...diagnosisLines(cluster, found), ...aboutPods].join('\n')}\n`,
+  )
 }
 
 const textsOf = ({ machine, log, pods, console, fault }: Diagnosis): CollectedFiles['files'] => [

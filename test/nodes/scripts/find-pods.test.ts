@@ -24,7 +24,9 @@ const pod = (namespace: string, name: string, container: object, { owner = name,
   spec: { nodeName: 'c-agent-1' },
   status: { phase: 'Running', containerStatuses: [{ name: 'app', ...container }], ...status },
 })
-const pulling = { state: { waiting: { reason: 'ImagePullBackOff', message: 'Back-off pulling image "shop:pr"' } } }
+const pulling = {
+  state: { waiting: { reason: 'ImagePullBackOff', message: 'Back-off pulling image "shop:pr"' } },
+}
 const crashing = {
   restartCount: 3,
   state: { waiting: { reason: 'CrashLoopBackOff', message: 'back-off 40s' } },
@@ -40,7 +42,10 @@ const PODS = [
 ]
 
 /** The report of a server with these pods, on two pages. The first server never answers. */
-async function collect(logsOf: string[], { pods = PODS, current = 'listening\n', previous = 'no database\n' } = {}) {
+async function collect(
+  logsOf: string[],
+  { pods = PODS, current = 'listening\n', previous = 'no database\n' } = {},
+) {
   const machine = createMachine({ kubectl: KUBECTL })
   const events = [
     { type: 'Normal', reason: 'Pulling', message: 'Pulling image' },
@@ -55,7 +60,9 @@ async function collect(logsOf: string[], { pods = PODS, current = 'listening\n',
     async run(script, [node], signal) {
       if (node.name === 'dead') return new Promise((_, reject) => signal.addEventListener('abort', reject))
       const { code, stdout } = machine.run(script)
-      return [outcomeOf(script, node, { status: code ? 'Failed' : 'Success', exitCode: code, output: stdout })]
+      return [
+        outcomeOf(script, node, { status: code ? 'Failed' : 'Success', exitCode: code, output: stdout }),
+      ]
     },
   }
   const servers = ['dead', 'c-server-2'].map((name) => ({ name, instanceId: name }))
@@ -97,7 +104,9 @@ test('adds current and previous logs, as text and without known secrets, and nam
 
 test('many pods and long logs are cut, keep their ends, and say so', async () => {
   const pods = Array.from({ length: 62 }, (_, at) => pod('shop', `db-${at}`, crashing))
-  const previous = Array.from({ length: 201 }, (_, at) => `${randomBytes(400).toString('hex')} ${at}\n`).join('')
+  const previous = Array.from({ length: 201 }, (_, at) => `${randomBytes(400).toString('hex')} ${at}\n`).join(
+    '',
+  )
   const { report } = await collect(['shop'], { pods, previous })
   expect(podLines(report, ['shop']).slice(-2)).toEqual([
     '42 more pods are not ready, and not listed.',
