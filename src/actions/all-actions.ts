@@ -2,6 +2,7 @@ import type { ActionDefinition } from '../kit/define-action.ts'
 import { backup } from './backup.ts'
 import { bakeImage } from './bake-image.ts'
 import { cluster } from './cluster.ts'
+import { exec } from './exec.ts'
 import { kubeconfig } from './kubeconfig.ts'
 import { list } from './list.ts'
 import { loadImages } from './load-images.ts'
@@ -38,6 +39,7 @@ export const allActions: readonly ActionDefinition[] = [
   upgrade,
   backup,
   kubeconfig,
+  exec,
   scale,
   recover,
   list,
