@@ -18,6 +18,7 @@ const FOLDERS = [
   'cluster/machines',
   'cluster/node-config',
   'cluster/permissions',
+  'cluster/setup',
   'cluster/price',
   'cluster/failures',
   'cluster/recovery',

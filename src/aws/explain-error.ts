@@ -1,6 +1,7 @@
 import { accountHint, quotaHint } from '../cluster/failures/account-refusals.ts'
 import { permissions } from '../cluster/permissions/all-permissions.ts'
 import { policyFilesWith } from '../cluster/permissions/role-policy.ts'
+import { PULL_REQUEST_PREFIX, setupRoleIn } from '../cluster/setup/repository.ts'
 import { messageOf, UserError } from '../kit/errors.ts'
 import { explainTlsError } from '../kit/explain-tls-error.ts'
 import { thisStep } from '../kit/next-step.ts'
@@ -22,12 +23,25 @@ export function errorHint(error: unknown, env: NodeJS.ProcessEnv = process.env):
     return `subnet-ids: use larger subnets, or free addresses in this one (with create-vpc, use a larger vpc-cidr), and run ${thisStep()} again.`
   if (!['UnauthorizedOperation', 'AccessDenied'].includes(code)) return undefined
   const [, action] = /is not authorized to perform: ([\w-]+:\w+)/.exec((error as Error).message) ?? []
+  const ofSetup = setupHint(action, messageOf(error))
+  if (ofSetup) return ofSetup
   if (!action)
     return 'The role of this job lacks a permission. policies/README.md lists what each action needs.'
   const files = policyFilesWith(permissions, action)
   if (!files.length)
     return `The role of this job lacks ${action}, which is not part of rke2-action’s policies.`
   return `The role of this job lacks ${action} for this resource. Add rke2-action’s policy to it (${files.join(', ')}), and check that no permissions boundary or organization policy denies it.`
+}
+
+/** The roles of `setup` have all our policies, so the advice to add one would be wrong. */
+function setupHint(action: string | undefined, message: string): string | undefined {
+  const role = setupRoleIn(message)
+  if (!role || message.includes('service control policy')) return undefined
+  if (role === 'pull-request')
+    return `The role for pull requests only works on clusters and saves whose name starts with ${PULL_REQUEST_PREFIX}. Use such a name. docs/aws-account.md lists what else needs the role for the default branch.`
+  if (action === 'iam:PutRolePolicy' || action === 'iam:CreateRole')
+    return 'The role of this job only creates and changes roles that have the permissions boundary of its stack. Remove the input permissions-boundary. For a cluster that is older than the stack, see "Move from an earlier role" in docs/aws-account.md.'
+  return 'The stack of rke2-action setup does not allow this. If it is from an earlier release, run setup and deploy the stack again. docs/aws-account.md lists what needs more.'
 }
 
 /** EC2 has the same code for a region that is not enabled, and for a Marketplace image without a subscription. */

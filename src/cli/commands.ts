@@ -18,6 +18,7 @@ import type { ActionDefinition, WithoutName } from '../kit/define-action.ts'
 import type { CommandLine } from './command-line.ts'
 import { localInputs } from './local-inputs.ts'
 import { reportInputs } from './report-inputs.ts'
+import { setupInputs } from './setup-inputs.ts'
 
 /** The arguments of a command, and its output format. */
 export interface Call extends CommandLine {
@@ -159,6 +160,15 @@ export const commands: readonly Command[] = [
     examples: ['save demo --as shop', 'save demo --as shop --then delete'],
     word: 'cluster-name',
   }),
+  {
+    name: 'setup',
+    summary: 'Write the CloudFormation template with the AWS roles for a repository.',
+    examples: ['setup acme/shop', 'setup acme/shop --branch master'],
+    inputs: setupInputs,
+    word: 'repository',
+    takesCommand: false,
+    run: async (call) => (await import('./run-setup.ts')).runSetup(call),
+  },
   {
     name: 'local',
     summary: 'Create, verify and delete a cluster on this machine, without AWS.',

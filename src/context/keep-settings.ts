@@ -18,6 +18,7 @@ import { ownerTags, readExpiry } from './ownership.ts'
 import { type Progress, readProgress } from './progress.ts'
 import type { Requested } from './read-spec.ts'
 import { withRunningVersions } from './running-versions.ts'
+import { withSetupDefaults } from './setup-defaults.ts'
 
 /** How a run changes the settings of a cluster. */
 export interface SettingChanges extends Omit<Desired, 'spec' | 'faults'> {
@@ -46,7 +47,10 @@ export async function keepSettings(
 ): Promise<Context> {
   const { aws, clock } = context
   const cluster = context.spec.clusterName
-  const { stored, text, nodes, exists, progress, copy } = await readStored(context, chosen)
+  const { stored: own, text, nodes, exists, progress, copy } = await readStored(context, chosen)
+  // Own machines may have been invited.
+  const isNew = !exists && progress === 'new' && own.settings['machines'] !== 'own'
+  const { stored, boundary } = await withSetupDefaults(context, { stored: own, chosen, isNew })
 
   const {
     spec: desired,
@@ -59,7 +63,11 @@ export async function keepSettings(
     'registries' in chosen || !(exists || copy)
       ? desired.registries
       : await readSecret(aws.ssm, copy ? names.saved(copy.id, 'registries') : names.registries(cluster))
-  const spec = { ...desired, registries: registries ?? '' }
+  const spec = {
+    ...desired,
+    registries: registries ?? '',
+    permissionsBoundary: desired.permissionsBoundary ?? boundary,
+  }
   assertKeyInRegion(spec.kmsKey, aws.region)
   const now = clock.now()
   // A new cluster begins now.

@@ -37,7 +37,14 @@ const KNOWN_KEYS = [
     'elasticloadbalancing:createaction',
     'elasticloadbalancing:scheme',
   ],
-  ...['ec2:region', 'ec2:createaction', 'ec2:instancetype', 'ec2:metadatahttptokens', 'ec2:encrypted'],
+  ...[
+    'ec2:region',
+    'ec2:createaction',
+    'ec2:instancetype',
+    'ec2:metadatahttptokens',
+    'ec2:encrypted',
+    'ec2:public',
+  ],
   ...['iam:passedtoservice', 'iam:awsservicename', 'iam:permissionsboundary', 'iam:policyarn'],
   ...['ssm:sessiondocumentaccesscheck', 'ssm:overwrite'],
   ...[
@@ -46,6 +53,7 @@ const KNOWN_KEYS = [
     's3:x-amz-server-side-encryption-aws-kms-key-id',
   ],
   'kms:viaservice',
+  ...['kms:calleraccount', 'kms:encryptioncontext:*'],
   'token.actions.githubusercontent.com:*',
 ]
 

@@ -2,7 +2,7 @@ import { names, OWN_PATH } from '../state/names.ts'
 import type { Tags } from '../state/tags.ts'
 import { iamRegion } from '../values/partitions.ts'
 import { permissions } from './all-permissions.ts'
-import type { Permission, Place, PolicyRole } from './permission.ts'
+import { OWN_ROLE, type Permission, type Place, type PolicyRole } from './permission.ts'
 import { statementsOf } from './role-policy.ts'
 
 /** A request for IAM's policy simulator: are these actions allowed on these resources, with this context? */
@@ -19,30 +19,41 @@ interface RunPlace extends Place {
   readonly iamPath: string
   /** The tags in each request that creates a resource. */
   readonly tags: Tags
+  /** ARN of the permissions boundary of the nodes' roles. */
+  readonly boundary?: string | undefined
 }
 
 // A run works without these, and reports it. The nodes' role has been read before the simulation.
 const OPTIONAL =
-  /^(pricing|servicequotas|ssmmessages):|^ssm:\w+Session$|^iam:(Simulate|GetPolicy|GetAccountSummary|GetRole$)/
+  /^(pricing|servicequotas|ssmmessages):|^ssm:(\w+Session|CancelCommand)$|^iam:(Simulate|GetPolicy|GetAccountSummary|GetRole$)/
 
 /** What the caller must be allowed to do for a run: one request per statement of the generated policies. */
 export function simulatedRequests(
   roles: readonly PolicyRole[],
-  { ownRole, place }: { ownRole: boolean; place: RunPlace },
+  { ownRole, endpoints = true, place }: { ownRole: boolean; endpoints?: boolean; place: RunPlace },
 ): SimulatedRequest[] {
   const needed = (right: Permission) =>
-    !OPTIONAL.test(right.action) && (ownRole || !right.resource.startsWith('iam::'))
+    !OPTIONAL.test(right.action) &&
+    (ownRole || !right.resource.startsWith('iam::')) &&
+    (endpoints || !/^(ec2:CreateVpcEndpoint|route53:)/.test(right.action))
   return roles.flatMap((role) =>
     statementsOf(permissions.filter(needed), role, place.partition).flatMap(
       ({ Action, Resource, Condition }) =>
         byRegion(Action).map((actions) => ({
           actions,
           resources: Resource.map((pattern) => resourceLike(pattern, place)),
-          context: contextOf(Condition, place.tags),
+          context: contextOf(Condition, place),
         })),
     ),
   )
 }
+
+/** The request that no caller should be allowed: a role for nodes without a permissions boundary. */
+export const unboundedRoleRequest = (place: RunPlace): SimulatedRequest => ({
+  actions: ['iam:CreateRole'],
+  resources: [resourceLike(`arn:${place.partition}:${OWN_ROLE}`, place)],
+  context: requestTags(place.tags),
+})
 
 const isIam = (action: string) => action.startsWith('iam:')
 
@@ -85,6 +96,8 @@ function resourceLike(pattern: string, { cluster, region, account, iamPath }: Ru
     .replace(`${OWN_PATH}rke2-*`, `${iamPath}rke2-*`)
     .replace(/rke2-\*$/, names.role(cluster, region))
     .replace(/parameter\/rke2-action\/\*$/, `parameter${names.token(cluster)}`)
+    .replace(/(?<=lease\.|settings\.)\*$/, cluster)
+    .replace(/^(loadbalancer\/net|targetgroup)\/\*$/, `$1/${cluster}-*`)
     .replace(/^\*\/\*$/, 'instance/*')
   return [
     arn,
@@ -97,15 +110,20 @@ function resourceLike(pattern: string, { cluster, region, account, iamPath }: Ru
 }
 
 /** A context that meets the condition, with all tags of the request: other policies may have conditions on those. */
-function contextOf(condition: Permission['condition'], tags: Tags): Record<string, readonly string[]> {
+function contextOf(condition: Permission['condition'], place: RunPlace): Record<string, readonly string[]> {
+  const { tags, boundary } = place
   const keys = Object.entries(condition ?? {}).flatMap(([operator, wanted]) =>
     Object.entries(wanted).map(([key, values]): [string, string[]] => [
       key,
-      operator === 'Null' ? ['simulated'] : [[values].flat()[0] ?? ''],
+      operator === 'Null' ? [tags[key.replace(/^.*?\//, '')] ?? 'simulated'] : [[values].flat()[0] ?? ''],
     ]),
   )
   const creates = keys.some(([key]) => /^aws:RequestTag\/|:CreateAction$/.test(key))
-  return { ...Object.fromEntries(keys), ...(creates ? requestTags(tags) : {}) }
+  return {
+    ...Object.fromEntries(keys),
+    ...(creates ? requestTags(tags) : {}),
+    ...(boundary && { 'iam:PermissionsBoundary': [boundary] }),
+  }
 }
 
 const requestTags = (tags: Tags): Record<string, readonly string[]> => ({

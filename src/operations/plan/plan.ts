@@ -25,6 +25,7 @@ import { upPlanner } from '../up/up.ts'
 import { upgradePlanner } from '../upgrade/upgrade.ts'
 import { planCluster } from './plan-cluster.ts'
 import { headlineOf, obstaclesOf, planMarkdown } from './plan-markdown.ts'
+import { createsUnboundedRoles } from './simulate-rights.ts'
 
 export async function runPlan(
   inputs: Parsed,
@@ -53,6 +54,10 @@ export async function runPlan(
   }
   reportCost(planned.cost, { ...kit, log })
   for (const obstacle of obstaclesOf(planned)) log.warning(obstacle)
+  if (await createsUnboundedRoles(context))
+    log.warning(
+      'these credentials can create roles without a permissions boundary, so whoever has them can become administrator of the account. For CI, use the roles of rke2-action setup',
+    )
   log.info(headlineOf(planned))
 }
 

@@ -2,7 +2,11 @@ import { awsCode } from '../../aws/errors.ts'
 import { callerIdentity } from '../../aws/identity.ts'
 import { findRoleArn, simulatePrincipal, type Verdict } from '../../aws/simulate.ts'
 import type { PolicyRole } from '../../cluster/permissions/permission.ts'
-import { policySource, simulatedRequests } from '../../cluster/permissions/simulation.ts'
+import {
+  policySource,
+  simulatedRequests,
+  unboundedRoleRequest,
+} from '../../cluster/permissions/simulation.ts'
 import type { Context } from '../../context/context.ts'
 import { clusterPlace } from '../../context/open-context.ts'
 import { ownerTags } from '../../context/ownership.ts'
@@ -24,17 +28,18 @@ const CONCURRENCY = 4
 export async function simulateRights(context: Context): Promise<SimulatedRights> {
   const { aws, spec } = context
   try {
-    const { arn } = await callerIdentity(aws.sts)
-    const caller = policySource(arn)
-    if (!caller) return { unknown: `${arn} has no policies to simulate` }
-    const source = (caller.role && (await findRoleArn(aws.iam, caller.role))) ?? caller.arn
-    const place = { ...(await clusterPlace(context)), iamPath: spec.iamPath, tags: await ownerTags(context) }
+    const { arn, source, place } = await findCaller(context)
+    if (!source) return { unknown: `${arn} has no policies to simulate` }
     const policies: readonly PolicyRole[] = [
       'deploy',
       ...(spec.createVpc || spec.createEndpoints ? (['network'] as const) : []),
       ...(spec.teardown === 'never' ? [] : (['teardown'] as const)),
     ]
-    const requests = simulatedRequests(policies, { ownRole: !spec.instanceProfile, place })
+    const requests = simulatedRequests(policies, {
+      ownRole: !spec.instanceProfile,
+      endpoints: spec.createEndpoints,
+      place,
+    })
     const verdicts: Verdict[] = []
     for (const batch of batches(requests, CONCURRENCY))
       verdicts.push(
@@ -47,6 +52,29 @@ export async function simulateRights(context: Context): Promise<SimulatedRights>
     }
   } catch (error) {
     return { unknown: reasonOf(error) }
+  }
+}
+
+/** `source` is the user or role whose policies apply; undefined for the root user. */
+async function findCaller(context: Context) {
+  const { aws, spec } = context
+  const { arn } = await callerIdentity(aws.sts)
+  const caller = policySource(arn)
+  const source = (caller?.role && (await findRoleArn(aws.iam, caller.role))) ?? caller?.arn
+  const own = { iamPath: spec.iamPath, boundary: spec.permissionsBoundary, tags: await ownerTags(context) }
+  return { arn, source, place: { ...(await clusterPlace(context)), ...own } }
+}
+
+/** Whether the caller is known to be allowed to create a role without a permissions boundary. Never throws. */
+export async function createsUnboundedRoles(context: Context): Promise<boolean> {
+  try {
+    const { arn, source, place } = await findCaller(context)
+    if (!source) return arn.endsWith(':root')
+    const { denied, unclear } = await simulatePrincipal(context.aws.iam, source, unboundedRoleRequest(place))
+    return !denied.length && !unclear.length
+  } catch {
+    // The plan already says why the simulator can't be used.
+    return false
   }
 }
 

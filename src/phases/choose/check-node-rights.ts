@@ -23,7 +23,9 @@ import { UserError } from '../../kit/errors.ts'
  */
 export async function checkNodeRights(context: Context): Promise<void> {
   const { spec, log } = context
-  const check = spec.instanceProfile ? checkProfile : spec.permissionsBoundary ? checkBoundary : undefined
+  // A cluster that has started keeps its roles, which may be older than the boundary of the caller.
+  const getsBoundary = spec.permissionsBoundary && context.changes?.progress !== 'started'
+  const check = spec.instanceProfile ? checkProfile : getsBoundary ? checkBoundary : undefined
   if (spec.instanceProfile && spec.agents)
     log.notice(
       'instance-profile: the agents share it with the servers, so they can read the servers’ token and the kubeconfig',
@@ -93,7 +95,7 @@ async function checkBoundary({ aws, spec, log }: Context): Promise<void> {
   const denied = deniedOf(log, 'permissions-boundary', verdicts)
   if (denied)
     throw new UserError(`permissions-boundary: ${arn} does not allow ${denied}, which nodes need`, {
-      hint: `Allow in the boundary what ${policyFiles(spec)} allows, or choose another one. Nothing was created.`,
+      hint: `Allow in the boundary what ${policyFiles(spec)} allows, or choose another one.${spec.cloudProvider === 'aws' ? ' The boundaries of rke2-action setup can’t allow cloud-provider: aws, see docs/aws-account.md.' : ''} Nothing was created.`,
     })
 }
 

@@ -27,7 +27,7 @@ function runInstances(world: World, input: RunInstancesRequest): Demand[] {
     'ec2:metadatahttptokens': [input.MetadataOptions?.HttpTokens ?? 'optional'],
   }
   return [
-    { resource: `arn:aws:ec2:${world.region}::image/${image}`, keys: {} },
+    launchImage(world, image),
     existingResource(world, subnet),
     ...launchGroups(world, input, subnet).map((id) => existingResource(world, id)),
     newResource(world, 'instance', instance),
@@ -45,6 +45,13 @@ function runInstances(world: World, input: RunInstancesRequest): Demand[] {
     ...tagging(world, 'RunInstances', input.TagSpecifications),
     ...passProfile(world, input.IamInstanceProfile),
   ]
+}
+
+/** An image that is given by a public parameter is public. */
+function launchImage(world: World, id: string): Demand {
+  const isPublic = imageById(world, id)?.isPublic ?? true
+  const { keys } = existingResource(world, id, { 'ec2:public': [String(isPublic)] })
+  return { resource: `arn:aws:ec2:${world.region}::image/${id}`, keys }
 }
 
 /** Whether all volumes are encrypted, including those from the image. */

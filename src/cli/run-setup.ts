@@ -1,0 +1,89 @@
+import { existsSync, readFileSync, statSync } from 'node:fs'
+import * as z from 'zod'
+import { awsClients } from '../aws/clients.ts'
+import { callerIdentity, type Identity } from '../aws/identity.ts'
+import {
+  type Deployment,
+  deployCommand,
+  pullRequestWorkflow,
+  terraformResource,
+} from '../cluster/setup/instructions.ts'
+import { setupNames } from '../cluster/setup/repository.ts'
+import { DEFAULT_BRANCH, setupTemplate, templateDescription } from '../cluster/setup/template.ts'
+import { UserError } from '../kit/errors.ts'
+import { parseInputs } from '../kit/inputs.ts'
+import { writeTextFile } from '../kit/write-fault.ts'
+import type { Call } from './commands.ts'
+import { exitCodes } from './exit-codes.ts'
+import { printRecord } from './output.ts'
+import { setupInputs } from './setup-inputs.ts'
+
+/** Writes the template for a repository, and prints how to use it. Changes nothing in AWS. */
+export async function runSetup(call: Call): Promise<number> {
+  const { env } = process
+  const inputs = parseInputs(z.object(setupInputs), {
+    'aws-region': env['AWS_REGION'] || env['AWS_DEFAULT_REGION'] || '',
+    ...call.values,
+  })
+  const { repository: path, gitlab, branch, 'backup-bucket': backupBucket, 'aws-region': region } = inputs
+  if (!gitlab && !/^[\w-]+\/[^/]+$/.test(path))
+    throw new UserError(`repository: ${path} is not OWNER/NAME of a repository on GitHub`, {
+      hint: 'Leave out the host name. For a project on GitLab, add --gitlab gitlab.com.',
+    })
+  const repository = { path, gitlab }
+  const { stack } = setupNames(repository)
+  const file = `${stack}.json`
+  if (
+    existsSync(file) &&
+    !(statSync(file).isFile() && readFileSync(file, 'utf8').includes(templateDescription(repository)))
+  )
+    throw new UserError(`${file} exists, and setup did not write it`, {
+      hint: 'Move the file away, or run setup in another directory.',
+    })
+  await writeTextFile(file, setupTemplate(repository))
+
+  const account = region ? await findAccount(region) : undefined
+  const deployment = { ...repository, file, branch, backupBucket, region, account }
+  // Not wrapped, because people paste it.
+  if (call.output !== 'json') process.stdout.write(instructions(deployment))
+  const outputs = {
+    'template-path': file,
+    stack,
+    command: deployCommand(deployment),
+    workflow: pullRequestWorkflow(deployment).text,
+    terraform: terraformResource(deployment),
+  }
+  printRecord(call, 'result', { exitCode: exitCodes.done, outputs })
+  return exitCodes.done
+}
+
+const ACCOUNT_MS = 5000
+
+/** The account of the credentials at hand. It only saves the user a variable, so any failure is ignored. */
+const findAccount = (region: string): Promise<Identity | undefined> =>
+  new Promise((resolve) => {
+    setTimeout(resolve, ACCOUNT_MS, undefined).unref()
+    callerIdentity(awsClients(region).sts).then(resolve, () => resolve(undefined))
+  })
+
+function instructions(deployment: Deployment): string {
+  const { file, path, branch, account, region, gitlab } = deployment
+  const { stack, mainRole } = setupNames(deployment)
+  const workflow = pullRequestWorkflow(deployment)
+  const variables = [
+    `This file needs the variable RKE2_PR_ROLE${region ? '' : `, and ${gitlab ? 'RKE2_REGION' : 'AWS_REGION'}`}. With AWS credentials and --aws-region, setup fills in the values.`,
+    `This prints the roles: aws cloudformation describe-stacks --stack-name ${stack}${region ? ` --region ${region}` : ''} --query 'Stacks[0].Outputs'`,
+  ]
+  const role = account ? `arn:${account.partition}:iam::${account.account}:role/${mainRole}` : mainRole
+  return `${[
+    `Wrote ${file}, with the roles for ${path}. Nothing has changed in AWS yet.`,
+    `1. Deploy it as an administrator${account ? ` of the account ${account.account}` : ''}. The same command updates the stack.`,
+    deployCommand(deployment),
+    `2. Save this as ${workflow.path}, and open a ${gitlab ? 'merge' : 'pull'} request.`,
+    workflow.text,
+    ...(account ? [] : [variables.join('\n')]),
+    `Jobs on ${branch ? `the branch ${branch}` : `the default branch (${DEFAULT_BRANCH}, unless you set --branch)`} use the role ${role}. Our workflows read its ARN from the variable RKE2_ROLE.`,
+    'With Terraform, use this instead of step 1. If the account has the OIDC provider already, add the parameter ProviderOwner = "other".',
+    terraformResource(deployment),
+  ].join('\n\n')}\n`
+}

@@ -1,0 +1,32 @@
+import { machineSettings } from '../cluster/settings/machines.ts'
+import { BRANCH_PATTERN, BUCKET_PATTERN, DEFAULT_BRANCH, DEFAULT_BUCKET } from '../cluster/setup/template.ts'
+import { text } from '../cluster/values/values.ts'
+
+const whole = (pattern: string) => new RegExp(`^${pattern}$`)
+
+/** Options of the command `setup`. */
+export const setupInputs = {
+  repository: text(
+    /^(?=.{3,200}$)(?!.*\.git$)\w[\w.-]*(\/[\w.-]+)+$/,
+    'must be the owner and name of a repository, without .git: acme/shop',
+  ).describe('The repository whose jobs get the roles, as OWNER/NAME. AWS compares capital letters too.'),
+  branch: text(whole(BRANCH_PATTERN), 'must be the name of a branch, such as master')
+    .optional()
+    .describe(`The default branch. Default: ${DEFAULT_BRANCH}, or what the stack has already.`),
+  gitlab: text(/^(?=.{1,100}$)[a-z0-9-]+(\.[a-z0-9-]+)+$/, 'must be a host name, such as gitlab.com')
+    .optional()
+    .describe(
+      'Host name of the GitLab that has the repository, such as gitlab.com. Default: it is on GitHub.',
+    ),
+  'backup-bucket': text(
+    whole(BUCKET_PATTERN),
+    'must be the name of a bucket, without s3://. It may end with *',
+  )
+    .optional()
+    .describe(
+      `The S3 bucket that backups may use. It may end with *. Default: ${DEFAULT_BUCKET}, or what the stack has already.`,
+    ),
+  'aws-region': machineSettings['aws-region'].schema.describe(
+    'AWS region of the stack and its KMS key. Default: the environment variable AWS_REGION.',
+  ),
+}

@@ -1,0 +1,38 @@
+import { permissions } from '../permissions/all-permissions.ts'
+import type { Permission, PolicyRole } from '../permissions/permission.ts'
+import { rolePolicy } from '../permissions/role-policy.ts'
+
+// kubernetes.json is for a single cluster, so no role of a stack has it.
+const MAIN_ONLY: readonly PolicyRole[] = ['sweep', 'backup', 'own-machines', 'bake', 'save']
+const isCommon = (role: PolicyRole) => role !== 'kubernetes' && !MAIN_ONLY.includes(role)
+
+const keyOf = ({ action, resource, condition }: Permission) => JSON.stringify([action, resource, condition])
+const distinct = (rows: readonly Permission[]) => [...new Map(rows.map((row) => [keyOf(row), row])).values()]
+
+/** The rows of the table that both roles get. */
+export const commonPermissions = distinct(permissions.filter(({ roles }) => roles.some(isCommon)))
+
+/** The rows that only the role for the default branch gets. */
+export const mainPermissions = distinct(
+  permissions.filter(({ roles }) => roles.some((role) => MAIN_ONLY.includes(role))),
+).filter((row) => !commonPermissions.some((common) => keyOf(common) === keyOf(row)))
+
+// IAM allows 6,144 characters. CloudFormation still fills in the name of a bucket.
+const POLICY_SIZE = 5700
+
+/** The rows as managed policies, which each fit IAM's limit. */
+export function managedPolicies(rows: readonly Permission[], bucket: string) {
+  const all = rows.map((row) => ({
+    ...row,
+    resource: row.resource.replace('BUCKET', () => bucket),
+    roles: ['deploy'] as const,
+  }))
+  const { Version, Statement: statements } = rolePolicy(all, 'deploy')
+  const parts: (typeof statements)[] = []
+  for (const statement of statements) {
+    const part = parts.find((others) => JSON.stringify([...others, statement]).length < POLICY_SIZE)
+    if (part) part.push(statement)
+    else parts.push([statement])
+  }
+  return parts.map((Statement) => ({ Version, Statement }))
+}

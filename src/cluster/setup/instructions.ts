@@ -1,0 +1,85 @@
+import { issuerOf, PULL_REQUEST_PREFIX, type Repository, setupNames, setupTags } from './repository.ts'
+
+/** A stack to deploy. What is undefined was not chosen, or is not known. */
+export interface Deployment extends Repository {
+  readonly file: string
+  readonly branch?: string | undefined
+  readonly backupBucket?: string | undefined
+  readonly region?: string | undefined
+  readonly account?: { readonly account: string; readonly partition: string } | undefined
+}
+
+const chosenParameters = ({ branch, backupBucket }: Deployment) =>
+  Object.entries({ Branch: branch, BackupBucket: backupBucket }).filter(([, value]) => value)
+
+/**
+ * The command that creates or updates the stack. CloudFormation can't look for a provider, so the command asks IAM which stack it belongs
+ * to, and gets "None" for one without our tag. If a call fails, the answer is empty, and the stack keeps its provider.
+ */
+export function deployCommand(deployment: Deployment): string {
+  const { file, region } = deployment
+  const chosen = chosenParameters(deployment).map(([name, value]) => ` '${name}=${value}'`)
+  return [
+    `aws cloudformation deploy --stack-name ${setupNames(deployment).stack}${region ? ` --region ${region}` : ''} \\`,
+    `  --template-file ${file} --capabilities CAPABILITY_NAMED_IAM \\`,
+    `  --parameter-overrides${chosen.join('')} "ProviderOwner=$(aws iam list-open-id-connect-providers --output text |`,
+    `    grep -o 'arn:.*/${issuerOf(deployment)}$' |`,
+    '    xargs -I{} aws iam get-open-id-connect-provider --open-id-connect-provider-arn {} \\',
+    `      --query "Tags[?Key=='${setupTags.stack}'].Value | [0]" --output text)"`,
+  ].join('\n')
+}
+
+/** The same as a resource of Terraform. */
+export function terraformResource(deployment: Deployment): string {
+  const { stack } = setupNames(deployment)
+  const chosen = chosenParameters(deployment).map(([name, value]) => `${name} = "${value}"`)
+  return [
+    `resource "aws_cloudformation_stack" "${stack}" {`,
+    `  name          = "${stack}"`,
+    `  template_body = file("${deployment.file}")`,
+    '  capabilities  = ["CAPABILITY_NAMED_IAM"]',
+    ...(chosen.length ? [`  parameters    = { ${chosen.join(', ')} }`] : []),
+    '}',
+  ].join('\n')
+}
+
+/** The file that tests each pull request or merge request. It uses variables for what is not known. */
+export function pullRequestWorkflow(deployment: Deployment): { path: string; text: string } {
+  const { gitlab, account, region } = deployment
+  const variable = (name: string) => (gitlab ? `$${name}` : `\${{ vars.${name} }}`)
+  const role = account
+    ? `arn:${account.partition}:iam::${account.account}:role/${setupNames(deployment).pullRequestRole}`
+    : variable('RKE2_PR_ROLE')
+  return gitlab
+    ? { path: '.gitlab-ci.yml', text: gitlabPipeline(role, region ?? variable('RKE2_REGION')) }
+    : {
+        path: '.github/workflows/test-pull-request.yml',
+        text: githubWorkflow(role, region ?? variable('AWS_REGION')),
+      }
+}
+
+const githubWorkflow = (role: string, region: string) => `name: test-pull-request
+on: pull_request
+permissions: {}
+jobs:
+  test:
+    if: github.event.pull_request.head.repo.full_name == github.repository && github.event.pull_request.user.login != 'dependabot[bot]'
+    runs-on: ubuntu-latest
+    timeout-minutes: 55
+    permissions: { contents: read, id-token: write }
+    steps:
+      - uses: aws-actions/configure-aws-credentials@e1253824e5c10ff9df46874f81ed3ec929e19cfd # v6.3.0
+        with:
+          role-to-assume: ${role}
+          aws-region: ${region}${region.startsWith('cn-') ? '\n          audience: sts.amazonaws.com.cn' : ''}
+      - uses: org/rke2-action@v1
+      - run: kubectl get nodes`
+
+const gitlabPipeline = (role: string, region: string) => `include:
+  - remote: https://raw.githubusercontent.com/org/rke2-action/v1/templates/rke2-action.yml
+    inputs:
+      command: up ${PULL_REQUEST_PREFIX}$CI_PIPELINE_ID --teardown always
+      cleanup: down ${PULL_REQUEST_PREFIX}$CI_PIPELINE_ID
+      script-timeout: 40m
+      role-to-assume: ${role}
+      aws-region: ${region}`

@@ -1,0 +1,85 @@
+import { elbv2 } from '../permissions/permission.ts'
+import { names, OWN_PATH } from '../state/names.ts'
+import { tagKeys } from '../state/tags.ts'
+import { commonPermissions } from './grants.ts'
+import { PULL_REQUEST_PREFIX } from './repository.ts'
+
+const deny = (Sid: string, Action: string | readonly string[], rest: object) => ({
+  Sid,
+  Effect: 'Deny',
+  Action,
+  ...rest,
+})
+
+/** A role is only created or changed if it has one of these boundaries. No policy allows more of IAM, but one that a user adds might. */
+export const withinBoundaries = (boundaries: readonly string[]): object[] => [
+  deny(
+    'RolesNeedTheBoundary',
+    ['iam:CreateRole', 'iam:PutRolePolicy', 'iam:AttachRolePolicy', 'iam:PutRolePermissionsBoundary'],
+    { Resource: '*', Condition: { StringNotEquals: { 'iam:PermissionsBoundary': boundaries } } },
+  ),
+  deny('BoundariesStay', 'iam:DeleteRolePermissionsBoundary', { Resource: '*' }),
+]
+
+const OWN = `${PULL_REQUEST_PREFIX}*`
+
+/** With this tag, pull requests may launch machines from a private image. */
+const SHARED_IMAGE = 'rke2-action:pull-requests'
+
+const parameter = (name: string) => `arn:*:ssm:*:*:parameter${name}`
+
+const OWN_NAMES = [
+  ...[names.parameters(OWN), names.settings(OWN), names.leases(OWN)].map(parameter),
+  ...['role', 'instance-profile'].flatMap((type) =>
+    ['/', OWN_PATH].map((path) => `arn:*:iam::*:${type}${path}rke2-${OWN}`),
+  ),
+  ...['loadbalancer/net', 'targetgroup'].map((type) => `arn:*:${elbv2}:*:*:${type}/${OWN}`),
+  `arn:*:s3:::rke2-${OWN}`,
+]
+
+const READABLE = [parameter(`${OWN_PATH}saved.${OWN}`), 'arn:*:ssm:*::parameter/aws/service/*']
+
+/** The actions that the table limits by a name, and those that take a name which another cluster may need. */
+function actionsOnNames(): string[] {
+  const actionsOn = (isResource: (resource: string) => boolean) =>
+    commonPermissions.filter(({ resource }) => isResource(resource)).map(({ action }) => action)
+  const elsewhere = [...actionsOn((resource) => resource === '*'), 'ssm:GetParameter']
+  const named = actionsOn((resource) => resource.includes('rke2'))
+  return [
+    ...new Set(named.filter((action) => !elsewhere.includes(action))),
+    ...[`${elbv2}:CreateLoadBalancer`, `${elbv2}:CreateTargetGroup`],
+  ]
+}
+
+const ofOtherCluster = (key: string) => ({
+  Resource: '*',
+  Condition: { Null: { [key]: 'false' }, StringNotLike: { [key]: OWN } },
+})
+
+/** Takes from the role for pull requests whatever reaches beyond clusters with its prefix. */
+export const withinPrefix = (): object[] => [
+  deny('OtherClusters', '*', ofOtherCluster(`aws:ResourceTag/${tagKeys.cluster}`)),
+  deny('TagsOfOtherClusters', '*', ofOtherCluster(`aws:RequestTag/${tagKeys.cluster}`)),
+  deny('OtherNames', actionsOnNames(), { NotResource: OWN_NAMES }),
+  deny('OtherParameters', 'ssm:GetParameter', { NotResource: [...OWN_NAMES.slice(0, 3), ...READABLE] }),
+  // A machine can read the disk of its image.
+  deny('PrivateImages', 'ec2:RunInstances', {
+    Resource: 'arn:*:ec2:*::image/*',
+    Condition: {
+      Bool: { 'ec2:Public': 'false' },
+      Null: { [`aws:ResourceTag/${tagKeys.baseImage}`]: 'true', [`aws:ResourceTag/${SHARED_IMAGE}`]: 'true' },
+      StringNotLike: { [`aws:ResourceTag/${tagKeys.saved}`]: OWN },
+    },
+  }),
+  // IAM can't limit these to a cluster, and a pull request works without them. An endpoint could redirect the traffic of a shared VPC.
+  deny(
+    'WholeAccount',
+    [
+      'ssm:CancelCommand',
+      'ssm:DeleteActivation',
+      'ec2:CreateVpcEndpoint',
+      'route53:AssociateVPCWithHostedZone',
+    ],
+    { Resource: '*' },
+  ),
+]

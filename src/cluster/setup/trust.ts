@@ -1,0 +1,28 @@
+import { issuerOf, type Repository } from './repository.ts'
+
+/** The second one is for China. */
+export const AUDIENCES = ['sts.amazonaws.com', 'sts.amazonaws.com.cn']
+
+/**
+ * The condition on the OIDC token of a job on `branch`, or without it of a pull request. GitLab's subject doesn't tell merge requests from
+ * other pipelines, so there it is any branch of the project.
+ */
+export function trustCondition(repository: Repository, branch?: string): object {
+  const { path, gitlab } = repository
+  const subject = `${issuerOf(repository)}:sub`
+  const StringEquals = { [`${issuerOf(repository)}:aud`]: AUDIENCES }
+  if (gitlab)
+    return {
+      StringEquals,
+      StringLike: { [subject]: `project_path:${path}:ref_type:branch:ref:${branch ?? '*'}` },
+    }
+  const [owner, name] = path.split('/')
+  const end = branch ? `ref:refs/heads/${branch}` : 'pull_request'
+  return {
+    StringEquals,
+    // The second form has ids, which only GitHub's API knows. No name can contain an @.
+    StringLike: { [subject]: [`repo:${path}:${end}`, `repo:${owner}@*/${name}@*:${end}`] },
+    // Otherwise the first * could cover another repository of the owner, which has our name in a later part of a customized subject.
+    StringNotLike: { [subject]: `repo:*:*/${name}@*` },
+  }
+}

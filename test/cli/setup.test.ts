@@ -1,0 +1,95 @@
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, jest, test } from '@jest/globals'
+import { parse } from 'yaml'
+import { runSetup } from '../../src/cli/run-setup.ts'
+import { deployCommand, pullRequestWorkflow } from '../../src/cluster/setup/instructions.ts'
+import { setupNames } from '../../src/cluster/setup/repository.ts'
+import { describeError } from '../../src/kit/errors.ts'
+import { recordedCluster } from '../phases/recorded-cluster.ts'
+
+const { stack, pullRequestRole } = setupNames({ path: 'acme/shop' })
+const FILE = `${stack}.json`
+const root = process.cwd()
+let directory: string
+
+beforeEach(() => {
+  directory = mkdtempSync(join(tmpdir(), 'rke2-action-setup-'))
+  process.chdir(directory)
+  for (const name of ['AWS_REGION', 'AWS_DEFAULT_REGION']) delete process.env[name]
+})
+afterEach(() => {
+  process.chdir(root)
+  rmSync(directory, { recursive: true })
+})
+
+/** What the command prints, or its error. */
+async function setup(values: Record<string, string> = {}): Promise<string> {
+  const write = jest.spyOn(process.stdout, 'write').mockImplementation(() => true)
+  const call = { values: { repository: 'acme/shop', ...values }, command: [], output: 'plain' } as const
+  return await runSetup(call)
+    .then(() => write.mock.calls.join(''), describeError)
+    .finally(() => write.mockRestore())
+}
+
+test('without credentials or a region it writes one file, also twice, and the workflow uses variables', async () => {
+  const text = await setup()
+  expect(await setup()).toBe(text)
+  expect(readdirSync('.')).toEqual([FILE])
+  expect(text).toMatch(/role-to-assume: .*vars\.RKE2_PR_ROLE[\s\S]*aws_cloudformation_stack/)
+  // So an update keeps the branch of the stack.
+  expect(text).not.toContain('Branch')
+  expect(await setup({ branch: 'master' })).toMatch(/'Branch=master'[\s\S]*Branch = "master"/)
+})
+
+test('with credentials, the workflow needs no variable', async () => {
+  await recordedCluster()
+  const text = await setup({ 'aws-region': 'eu-west-1' })
+  expect(text).toContain(`role-to-assume: arn:aws:iam::123456789012:role/${pullRequestRole}\n`)
+  expect(text).not.toContain('vars.')
+})
+
+test('a foreign file stays', async () => {
+  writeFileSync(FILE, 'mine')
+  expect(await setup()).toContain('exists, and setup did not write it')
+  expect(readFileSync(FILE, 'utf8')).toBe('mine')
+})
+
+test('wildcards and addresses are refused, all at once', async () => {
+  expect(await setup({ repository: 'acme/*', branch: '*', 'backup-bucket': '*' })).toMatch(
+    /repository: .*\n.*branch: .*\n.*backup-bucket: /,
+  )
+  expect(await setup({ repository: 'github.com/acme/shop' })).toContain('Leave out the host name')
+  expect(readdirSync('.')).toEqual([])
+})
+
+test.each([
+  ['no provider', 'echo', 'exit 9', ''],
+  [
+    'a provider of another issuer',
+    'echo "OPENIDCONNECTPROVIDERLIST arn:aws:iam::1:oidc-provider/gitlab.com"',
+    'echo None',
+    '',
+  ],
+  ['a foreign provider', 'echo "$PROVIDER"', 'echo None', 'None'],
+  ['its own provider', 'echo "$PROVIDER"', `echo ${stack}`, stack],
+  ['a call that fails', 'echo "$PROVIDER"', 'exit 254', ''],
+])('the deploy command with %s', (_, list, get, owner) => {
+  const aws = `#!/bin/sh\ncase $2 in list-*) ${list};; get-*) ${get};; deploy) printf '%s\\n' "$@";; esac\n`
+  writeFileSync('aws', aws, { mode: 0o755 })
+  const PROVIDER =
+    'OPENIDCONNECTPROVIDERLIST\tarn:aws:iam::1:oidc-provider/token.actions.githubusercontent.com'
+  const env = { PATH: `${directory}:${process.env['PATH']}`, PROVIDER }
+  const command = deployCommand({ path: 'acme/shop', file: FILE })
+  expect(execFileSync('sh', ['-c', command], { env, encoding: 'utf8' })).toMatch(
+    new RegExp(`\nProviderOwner=${owner}\n$`),
+  )
+})
+
+test('the pipeline for GitLab has only inputs of the component', () => {
+  const { spec } = parse(readFileSync(join(root, 'templates/rke2-action.yml'), 'utf8').split('\n---\n')[0])
+  const { include } = parse(pullRequestWorkflow({ path: 'acme/shop', gitlab: 'gitlab.com', file: FILE }).text)
+  expect(Object.keys(spec.inputs)).toEqual(expect.arrayContaining(Object.keys(include[0].inputs)))
+})
