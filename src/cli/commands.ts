@@ -2,6 +2,7 @@ import type * as z from 'zod'
 import { backup } from '../actions/backup.ts'
 import { bakeImage } from '../actions/bake-image.ts'
 import { cluster } from '../actions/cluster.ts'
+import { execInputs } from '../actions/exec.ts'
 import { kubeconfig } from '../actions/kubeconfig.ts'
 import { list } from '../actions/list.ts'
 import { nodeLogs } from '../actions/node-logs.ts'
@@ -110,6 +111,15 @@ export const commands: readonly Command[] = [
     takesCommand: true,
     run: async (call) => (await runs()).runKubeconfig(call),
   }),
+  {
+    name: 'exec',
+    summary: 'Run a command as root on nodes, and show the output of each.',
+    examples: ['exec pr-42 --on agents -- df -h', 'exec pr-42 --on server-1 -- crictl ps'],
+    inputs: execInputs,
+    word: 'cluster-name',
+    takesCommand: true,
+    run: async (call) => (await import('./exec-command.ts')).execCommand(call),
+  },
   actionCommand('scale', scale, {
     summary: 'Add or remove servers and agents. Those that leave are drained first.',
     examples: ['scale pr-42 --agents 2 --dry-run', 'scale pr-42 --servers 5 --agents 2'],

@@ -134,7 +134,9 @@ def _supervise(directory: Path, request: Any, variables: Mapping[str, str]) -> _
         code = 127 if isinstance(error, FileNotFoundError) else 126
         _write_result(directory, 'exited', code, stderr=f'{request["arguments"][0]}: {error.strerror}\n')
         return output
-    output.pipes = {pipe: name for pipe, name in ((process.stdout, 'stdout'), (process.stderr, 'stderr')) if pipe}
+    output.pipes = {
+        pipe: name for pipe, name in ((process.stdout, 'stdout'), (process.stderr, 'stderr')) if pipe
+    }
     ending = _await_end(process, output, directory, time.monotonic() + request['timeoutSeconds'])
     code = process.returncode if process.returncode >= 0 else 128 - process.returncode
     texts = {name: data.decode(errors='replace') for name, data in output.kept.items()}
