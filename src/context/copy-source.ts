@@ -1,3 +1,4 @@
+import { loadedImages } from '../aws/image-lists.ts'
 import { findOwnVpc } from '../aws/own-vpc.ts'
 import { readSecret, replaceSecret, writeSecret } from '../aws/parameters.ts'
 import { findSaves, readLayout } from '../aws/saves.ts'
@@ -103,7 +104,11 @@ async function assertSameSubnets({ aws, spec }: Context, { id, subnets }: CopySo
 }
 
 /** Gives a copy the tokens of its original, as its datastore works with no others, and notes which save its machines come from. */
-export async function beginCopy(context: Context, { id }: CopySource, tags: Tags): Promise<void> {
+export async function beginCopy(
+  context: Context,
+  { id, containerImages: items }: CopySource,
+  tags: Tags,
+): Promise<void> {
   const { clusterName: cluster } = context.spec
   const { token, agentToken } = await readTokens(context, [
     names.saved(id, 'token'),
@@ -111,6 +116,7 @@ export async function beginCopy(context: Context, { id }: CopySource, tags: Tags
   ])
   await writeTokens(context, { token, agentToken }, [names.token(cluster), names.agentToken(cluster)], tags)
   if (token === agentToken) warnAboutSharedToken(context, `those of ${id} did`)
+  if (items) await loadedImages.write(context.aws.ssm, cluster, { items, tags, kmsKey: context.spec.kmsKey })
   await writeSecret(context.aws.ssm, {
     name: names.copySource(cluster),
     value: id,

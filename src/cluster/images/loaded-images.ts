@@ -39,6 +39,12 @@ export const unusedArchives = (archives: readonly S3Location[], list: readonly L
     ({ key }) => !list.some(({ archive }) => archive?.key === key),
   )
 
+/** The folder with a cluster's archives. Its key ends with a slash. */
+export const archiveFolder = (folder: S3Location, cluster: string): S3Location => ({
+  ...folder,
+  key: `${folder.key && `${folder.key}/`}rke2-images/${cluster}/`,
+})
+
 /** Where an archive goes. `nonce` has eight hexadecimal digits, so that nothing is overwritten in a bucket that others use too. */
 export const archiveLocation = (
   folder: S3Location,
@@ -47,7 +53,7 @@ export const archiveLocation = (
   nonce: string,
 ): S3Location => ({
   ...folder,
-  key: `${folder.key && `${folder.key}/`}rke2-images/${cluster}/${id.slice(7, 19)}-${nonce}.tar`,
+  key: `${archiveFolder(folder, cluster).key}${id.slice(7, 19)}-${nonce}.tar`,
 })
 
 /** Whether `archiveLocation` has made this key. Whoever may write a cluster's list must not get other objects deleted through it. */

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { loadedImage } from '../images/loaded-images.ts'
 import type { ImageDecision } from '../state/expiry.ts'
 import { timeTag } from '../state/tags.ts'
 import { cidr } from '../values/values.ts'
@@ -49,6 +50,8 @@ export const savedLayout = z.object({
   timerWaits: z.boolean().optional(),
   /** Those of a copy, in the form in which a cluster stores them. */
   settings: z.string(),
+  /** Those that were loaded into its nodes. Their archives belong to the original. */
+  containerImages: z.array(loadedImage.omit({ archive: true })).optional(),
   subnets: z.array(z.object({ zone: z.string(), cidr })),
   machines: z.array(
     z.object({

@@ -30,6 +30,7 @@ import { pluralize } from '../../kit/pluralize.ts'
 import { type Probe, waitFor } from '../../kit/wait-for.ts'
 import { answersOf } from '../../nodes/node-failure.ts'
 import { pauseNode } from '../../nodes/save-scripts.ts'
+import { readImages } from '../../phases/images/store-images.ts'
 import { describeMissingCluster } from '../../phases/known-clusters.ts'
 import { ownTags } from '../../phases/leftovers/cluster-owner.ts'
 import { retireManifests } from '../../phases/nodes/retire-manifests.ts'
@@ -133,10 +134,9 @@ const saveTags = ({ run, spec }: Context, { id, savedAt, layout }: Begun, lifeti
   [tagKeys.agents]: String(spec.agents),
 })
 
-async function pauseCluster(
-  { aws, log, runner, spec }: Context,
-  { id, nodes, layout, tags }: Saving,
-): Promise<void> {
+async function pauseCluster(context: Context, { id, nodes, layout, tags }: Saving): Promise<void> {
+  const { aws, log, runner, spec } = context
+  const containerImages = (await readImages(context)).map(({ archive: _, ...image }) => image)
   if (spec.registries)
     await writeSecret(aws.ssm, {
       name: names.saved(id, 'registries'),
@@ -149,7 +149,7 @@ async function pauseCluster(
   answersOf(await runner.run(pauseNode(id, nodes[0]?.expiresAt || NEVER), nodes))
   // Only now, so that it proves to the next run that all nodes were paused.
   await writeParts(aws.ssm, names.saved(id, 'layout'), {
-    text: JSON.stringify(layout),
+    text: JSON.stringify({ ...layout, ...(containerImages.length && { containerImages }) }),
     tags,
     kmsKey: spec.kmsKey,
   })

@@ -1,14 +1,20 @@
+import { currentAccount } from '../../aws/account.ts'
+import { ignoreErrors } from '../../aws/errors.ts'
 import { describeTypes } from '../../aws/instance-types.ts'
+import { listObjects } from '../../aws/s3.ts'
 import { findMismatches, type Mismatch } from '../../cluster/images/choose-platforms.ts'
+import { archiveFolder } from '../../cluster/images/loaded-images.ts'
 import { machinePools } from '../../cluster/machines/machine-pools.ts'
 import { shortImageName } from '../../cluster/values/image-name.ts'
+import { parseS3Url } from '../../cluster/values/s3-url.ts'
 import type { Context } from '../../context/context.ts'
 import { findImageSources, type ImageSource } from '../../images/image-sources.ts'
+import { allOf } from '../../kit/all-of.ts'
 import { throwAll, UserError } from '../../kit/errors.ts'
 
-/** The items of the input `images`, which exist. @throws UserError for each that is missing or broken */
+/** The items of the input `images`, which exist. @throws UserError for each that is missing or broken, and if `images-bucket` does not exist */
 export async function openImages(context: Context): Promise<ImageSource[]> {
-  const sources = await findImageSources(context.spec.images, context)
+  const [sources] = await allOf([findImageSources(context.spec.images, context), assertBucketExists(context)])
   const latest = sources
     .flatMap(({ known }) => known.map(({ name }) => name))
     .filter((name) => name.endsWith(':latest'))
@@ -24,19 +30,11 @@ export async function openImages(context: Context): Promise<ImageSource[]> {
  * @throws UserError if none of them can run one of the images
  */
 export async function checkPlatforms(
-  { aws, spec }: Context,
+  context: Context,
   sources: readonly ImageSource[],
 ): Promise<string[] | undefined> {
-  if (!sources.length || spec.machines !== 'ec2') return undefined
-  const types = await describeTypes(
-    aws.ec2,
-    machinePools(spec).flatMap(({ instanceTypes }) => instanceTypes),
-  )
-  const platforms = [
-    ...new Set(
-      [...types.values()].flatMap(({ architecture }) => (architecture ? `linux/${architecture}` : [])),
-    ),
-  ]
+  if (context.spec.machines !== 'ec2') return undefined
+  const platforms = (await findArchitectures(context)).map((architecture) => `linux/${architecture}`)
   const isWrong = ({ known }: ImageSource) => findMismatches(known, platforms).some(({ isTotal }) => isTotal)
   // Docker may have more platforms than it shows.
   if (sources.some(isWrong))
@@ -44,6 +42,26 @@ export async function checkPlatforms(
       findMismatches((await Promise.all(sources.map((source) => source.read()))).flat(), platforms),
     )
   return platforms
+}
+
+async function findArchitectures({ aws, spec }: Context): Promise<string[]> {
+  // Whatever their instance type, its machines run on this host.
+  if (currentAccount().local) return [process.arch === 'x64' ? 'amd64' : process.arch]
+  const types = await describeTypes(
+    aws.ec2,
+    machinePools(spec).flatMap(({ instanceTypes }) => instanceTypes),
+  )
+  return [...new Set([...types.values()].flatMap(({ architecture }) => architecture ?? []))]
+}
+
+/** A bucket that the role may not list may still take uploads. */
+async function assertBucketExists(context: Context): Promise<void> {
+  const folder = parseS3Url(context.spec.imagesBucket ?? '')
+  if (folder)
+    await ignoreErrors(
+      ['AccessDenied'],
+      listObjects(context, archiveFolder(folder, context.spec.clusterName)),
+    )
 }
 
 /** @throws UserError for each image that no node can run */

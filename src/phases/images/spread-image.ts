@@ -36,7 +36,10 @@ export async function spreadImage(
   const missing = survey.nodesWith(image, 'missing')
   let failures = [
     ...(await nameImage(context, image, unnamed)),
-    ...notArrived(missing, 'the image was not loaded through S3, so the cluster has no archive of it'),
+    ...notArrived(
+      missing,
+      'the cluster has no archive of the image, as that came through the tunnel or with a saved cluster',
+    ),
   ]
   const attempt = async (way: (nodes: NodeAddress[], why: string) => Promise<Failure[]>) => {
     const waiting = failures.filter(({ fault }) => fault === 'transfer')

@@ -9,8 +9,8 @@ import { ownerTags } from '../../context/ownership.ts'
 import { step } from '../../kit/next-step.ts'
 
 /** The images that were loaded into a cluster. */
-export async function readImages({ aws, changes, log, spec }: Context): Promise<LoadedImage[]> {
-  if (changes?.progress === 'new' && changes.stored === undefined) return []
+export async function readImages({ aws, changes, copy, log, spec }: Context): Promise<LoadedImage[]> {
+  if (changes?.progress === 'new' && changes.stored === undefined && !copy) return []
   // A role that may not read the list can't have written it.
   const list = await ignoreErrors(
     ['AccessDenied'],

@@ -39,14 +39,11 @@ async function chooseFolder(context: Context): Promise<{ folder: S3Location } | 
 async function uploadImage(context: Context, folder: S3Location, image: LocalImage): Promise<Upload> {
   const { aws, log, spec } = context
   const archive = archiveLocation(folder, spec.clusterName, image.id, randomBytes(4).toString('hex'))
-  if (spec.imagesBucket) {
-    const items = [...((await userArchives.read(aws.ssm, spec.clusterName)) ?? []), archive]
-    await userArchives.write(aws.ssm, spec.clusterName, {
-      items,
-      tags: await ownerTags(context),
-      kmsKey: spec.kmsKey,
-    })
-  }
+  const { clusterName: cluster, imagesBucket, kmsKey } = spec
+  const listed = imagesBucket ? ((await userArchives.read(aws.ssm, cluster)) ?? []) : []
+  const list = async (items: readonly S3Location[]) =>
+    imagesBucket && userArchives.write(aws.ssm, cluster, { items, tags: await ownerTags(context), kmsKey })
+  await list([...listed, archive])
   const what = `uploading ${shortImageName(image.name)}`
   log.info(`${what} (${formatMegabytes(image.bytes)}) to ${s3Url(folder)}`)
   try {
@@ -56,6 +53,7 @@ async function uploadImage(context: Context, folder: S3Location, image: LocalIma
     return { archive }
   } catch (error) {
     if (!isDenied(error)) throw error
+    await list(listed)
     return { refused: firstLineOf(error) }
   }
 }
