@@ -5,6 +5,7 @@ import { cluster } from '../actions/cluster.ts'
 import { execInputs } from '../actions/exec.ts'
 import { kubeconfig } from '../actions/kubeconfig.ts'
 import { list } from '../actions/list.ts'
+import { loadImages } from '../actions/load-images.ts'
 import { nodeLogs } from '../actions/node-logs.ts'
 import { inviteMachines } from '../actions/phase-actions.ts'
 import { plan } from '../actions/plan.ts'
@@ -34,6 +35,8 @@ export interface Command {
   readonly inputs: z.ZodRawShape
   /** The option that an argument without dashes sets. */
   readonly word?: string
+  /** The option that further arguments fill, as a list. */
+  readonly moreWords?: string
   readonly withoutName?: WithoutName | undefined
   /** Whether it runs a user's command, after `--`, with access to the cluster. */
   readonly takesCommand: boolean
@@ -73,6 +76,12 @@ export const commands: readonly Command[] = [
     word: 'cluster-name',
     takesCommand: true,
     run: async (call) => (await runs()).runUp(call),
+  }),
+  actionCommand('load', loadImages, {
+    summary: 'Load container images from Docker, Podman or archives into every node.',
+    examples: ['load pr-42 shop:pr app.tar'],
+    word: 'cluster-name',
+    moreWords: 'images',
   }),
   actionCommand('verify', verifyHa, {
     summary: 'Verify that a cluster is highly available, and report why.',

@@ -66,8 +66,8 @@ function groupOptions(options: readonly Option[]): (readonly [string, readonly O
 
 /** The output of `rke2-action COMMAND --help`. */
 export function commandHelp(command: Command, columns: number, typed = typedCommand): string {
-  const { name, summary, word, takesCommand, examples } = command
-  const named = word === 'report' ? ' REPORT' : word ? ' CLUSTER' : ''
+  const { name, summary, word, moreWords, takesCommand, examples } = command
+  const named = word === 'report' ? ' REPORT' : word ? ` CLUSTER${moreWords ? ` ${moreWords.toUpperCase()}…` : ''}` : ''
   const usage = `${named} [OPTIONS]${takesCommand ? ' [-- COMMAND]' : ''}`
   const describe = (option: Option) =>
     `${heading(option)}\n${wrap(option.description, columns - INDENT)
