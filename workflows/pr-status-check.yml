@@ -1,6 +1,6 @@
 # Copy to .github/workflows/ of your repository. Each pull request gets a cluster of its own, verified and
 # deleted, and the commit status rke2-action/ha. Forks run it on the local cloud: no AWS, no secrets.
-# Pull requests from this repository take AWS when the repository variables RKE2_ROLE and AWS_REGION are set.
+# Pull requests from this repository take AWS when the repository variables RKE2_PR_ROLE (or RKE2_ROLE) and AWS_REGION are set.
 # Require the check "ha" in the branch's rules: unlike a commit status, a fork's run can set it too. A merge queue runs it on the local cloud.
 name: pr-status-check
 
@@ -24,7 +24,7 @@ jobs:
       cloud: >-
         ${{ github.event.pull_request.head.repo.full_name == github.repository
         && github.event.pull_request.user.login != 'dependabot[bot]'
-        && vars.RKE2_ROLE != '' && 'aws' || 'local' }}
+        && (vars.RKE2_PR_ROLE || vars.RKE2_ROLE) != '' && 'aws' || 'local' }}
     steps:
       - uses: org/rke2-action/actions/report-status@v1
         with:
@@ -49,7 +49,7 @@ jobs:
       id-token: write
     uses: org/rke2-action/.github/workflows/cluster-up.yml@v1
     with:
-      role-to-assume: ${{ vars.RKE2_ROLE }}
+      role-to-assume: ${{ vars.RKE2_PR_ROLE || vars.RKE2_ROLE }}
       aws-region: ${{ vars.AWS_REGION }}
       cluster-name: pr-${{ github.event.pull_request.number }}
       ttl: 2h

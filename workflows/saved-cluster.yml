@@ -1,6 +1,6 @@
 # Copy to .github/workflows/ of your repository, and fill in the two steps that are yours. Each night the main branch is installed and saved,
-# and each pull request is tested on a copy of that. Run it once by hand for the first save. Set the repository variables RKE2_ROLE and
-# AWS_REGION first. The role needs save.json and network.json too, and must trust pull requests. All copies share their keys.
+# and each pull request is tested on a copy of that. Run it once by hand for the first save. Set the repository variables RKE2_ROLE,
+# RKE2_PR_ROLE and AWS_REGION first. Pull requests reach only names that start with pr-. All copies share their keys.
 name: saved-cluster
 
 on:
@@ -45,7 +45,7 @@ jobs:
       - uses: org/rke2-action/actions/save@v1
         with:
           cluster-name: app-main
-          as: app
+          as: pr-app
           then: delete
           ttl: 7d
 
@@ -83,12 +83,12 @@ jobs:
           persist-credentials: false
       - uses: aws-actions/configure-aws-credentials@e1253824e5c10ff9df46874f81ed3ec929e19cfd # v6.3.0
         with:
-          role-to-assume: ${{ vars.RKE2_ROLE }}
+          role-to-assume: ${{ vars.RKE2_PR_ROLE || vars.RKE2_ROLE }}
           aws-region: ${{ vars.AWS_REGION }}
       - uses: org/rke2-action/actions/cluster@v1
         with:
-          cluster-name: app-${{ github.event.pull_request.number }}
-          from: app
+          cluster-name: pr-app-${{ github.event.pull_request.number }}
+          from: pr-app
           wait-for: nodes
           teardown: always
           ttl: 2h
@@ -102,6 +102,6 @@ jobs:
       id-token: write
     uses: org/rke2-action/.github/workflows/cluster-down.yml@v1
     with:
-      role-to-assume: ${{ vars.RKE2_ROLE }}
+      role-to-assume: ${{ github.event.pull_request && vars.RKE2_PR_ROLE || vars.RKE2_ROLE }}
       aws-region: ${{ vars.AWS_REGION }}
-      cluster-name: app-${{ github.event.pull_request.number || 'main' }}
+      cluster-name: ${{ github.event.pull_request && format('pr-app-{0}', github.event.pull_request.number) || 'app-main' }}

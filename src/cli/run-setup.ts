@@ -79,7 +79,7 @@ function instructions(deployment: Deployment): string {
     `Wrote ${file}, with the roles for ${path}. Nothing has changed in AWS yet.`,
     `1. Deploy it as an administrator${account ? ` of the account ${account.account}` : ''}. The same command updates the stack.`,
     deployCommand(deployment),
-    `2. Save this as ${workflow.path}, and open a ${gitlab ? 'merge' : 'pull'} request.`,
+    `2. Save this as ${workflow.path}, and open a ${gitlab ? 'merge' : 'pull'} request.${gitlab ? '' : ' Then replace the comments with the steps of your application.'}`,
     workflow.text,
     ...(account ? [] : [variables.join('\n')]),
     `Jobs on ${branch ? `the branch ${branch}` : `the default branch (${DEFAULT_BRANCH}, unless you set --branch)`} use the role ${role}. Our workflows read its ARN from the variable RKE2_ROLE.`,

@@ -21,7 +21,7 @@ test('the night saves the main branch, and deletes its cluster if that fails', a
 test.each([
   [
     'octo/caller',
-    [{ action: 'cluster', inputs: { 'cluster-name': 'app-42', from: 'app', teardown: 'always' } }],
+    [{ action: 'cluster', inputs: { 'cluster-name': 'pr-app-42', from: 'pr-app', teardown: 'always' } }],
   ],
   ['stranger/caller', []],
 ])('a pull request gets a copy, unless it is from a fork: %s', async (repository, calls) => {

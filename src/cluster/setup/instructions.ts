@@ -58,6 +58,7 @@ export function pullRequestWorkflow(deployment: Deployment): { path: string; tex
       }
 }
 
+// The steps of workflows/test-pull-request.yml. Those for the user's application are comments, so that the first run passes.
 const githubWorkflow = (role: string, region: string) => `name: test-pull-request
 on: pull_request
 permissions: {}
@@ -68,12 +69,18 @@ jobs:
     timeout-minutes: 55
     permissions: { contents: read, id-token: write }
     steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with: { persist-credentials: false }
+      # - run: docker build -t shop:pr .
       - uses: aws-actions/configure-aws-credentials@e1253824e5c10ff9df46874f81ed3ec929e19cfd # v6.3.0
         with:
           role-to-assume: ${role}
           aws-region: ${region}${region.startsWith('cn-') ? '\n          audience: sts.amazonaws.com.cn' : ''}
       - uses: org/rke2-action@v1
-      - run: kubectl get nodes`
+        # with: { images: 'shop:pr', logs-of: shop }
+      # - run: helm install shop ./chart --namespace shop --create-namespace --set image.repository=shop,image.tag=pr --wait
+      # - run: npm ci && npm test
+      #   timeout-minutes: 20`
 
 const gitlabPipeline = (role: string, region: string) => `include:
   - remote: https://raw.githubusercontent.com/org/rke2-action/v1/templates/rke2-action.yml

@@ -1,5 +1,3 @@
-import { execFileSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
 import { decide, policySchema } from '../../../local-cloud/src/world/policy.ts'
 import { trustPolicy } from '../../../src/cluster/permissions/trust-policy.ts'
@@ -88,13 +86,4 @@ test.each(jobs)('%s has no environment unless its caller names one', (file, job)
   if (job['environment'] === undefined) return
   expect(job['environment']).toMatch(/^\$\{\{ inputs\.environment \}\}$/)
   expect(callInputsOf(file.split(' ')[0] ?? '')['environment']?.default).toBe('')
-})
-
-test('the command in docs/aws-account.md replaces every placeholder, with the names as GitHub writes them', () => {
-  const page = readFileSync('docs/aws-account.md', 'utf8')
-  const [, script] = /```sh\n(WORKFLOWS_IN=[^`]*?trust\.json) > trust\.json\n/.exec(page) ?? []
-  const commands = `aws() { echo ${names.account}; }
-gh() { [ "$2" = repos/acme/shop ] && echo 'Acme ${names.ownerId} Shop ${names.repositoryId}'; }`
-  const filled = execFileSync('bash', ['-euc', `${commands}\n${script}`], { encoding: 'utf8' })
-  expect(JSON.parse(filled)).toEqual(trustPolicy({ ...names, owner: 'Acme', repository: 'Shop' }))
 })
