@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from '@jest/globals'
+import { commands } from '../../src/cli/commands.ts'
 import { expectedTime } from '../../src/cluster/failures/expected-time.ts'
 import { filesOf } from '../github/examples.ts'
 import { root } from '../workflows/repositories.ts'
@@ -25,8 +26,13 @@ const RULES: Readonly<Record<string, (text: string) => string[]>> = {
 const blockFaults = ({ place, language, text }: Snippet): string[] =>
   (RULES[language]?.(text) ?? [`nothing checks ${language}`]).map((fault) => `${place}: ${fault}`)
 
+// A sentence may name a command without its arguments.
+const isName = (text: string) => commands.some(({ name }) => text === `rke2-action ${name}`)
+
 const spanFaults = ({ place, text }: Snippet): string[] =>
-  (isCommand(text) ? shellFaults(text) : settingFaults(text)).map((fault) => `${place}: ${fault}`)
+  (isName(text) ? [] : isCommand(text) ? shellFaults(text) : settingFaults(text)).map(
+    (fault) => `${place}: ${fault}`,
+  )
 
 const faultsOf = (page: Page): string[] => [
   ...codeBlocks(page).flatMap(blockFaults),

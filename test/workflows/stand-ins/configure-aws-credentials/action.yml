@@ -16,6 +16,8 @@ runs:
       run: |
         [[ $ROLE == arn:aws:iam::*:role/* ]] || { echo "::error::no role to assume: '$ROLE'"; exit 1; }
         {
+          echo "STAND_IN_ROLE=$ROLE"
+          echo "AWS_SESSION_TOKEN=${STAND_IN_SESSION_TOKEN:-}"
           echo "AWS_REGION=${REGION:?no aws-region}"
           echo "AWS_ACCESS_KEY_ID=${STAND_IN_ACCESS_KEY_ID:-AKIAOFTHESTANDIN0000}"
           echo "AWS_SECRET_ACCESS_KEY=${STAND_IN_SECRET_ACCESS_KEY:-secret-of-the-stand-in}"
