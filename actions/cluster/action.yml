@@ -37,7 +37,7 @@ inputs:
     description: "none: your machines reach one another by their own addresses. tailscale: they join your tailnet first, and the cluster uses only its addresses. Default: tailscale with topology: edge, otherwise none."
     required: false
   tailscale-key:
-    description: "With mesh: tailscale, the name of a parameter in Parameter Store with an auth key, which must be reusable and tagged. docs/edge.md says when it should be ephemeral. Only the machines read it. Machines that are in your tailnet already need none."
+    description: "With mesh: tailscale, the name of a parameter in Parameter Store with an auth key, which must be reusable and tagged. docs/own-machines.md says when it should be ephemeral. Only the machines read it. Machines that are in your tailnet already need none."
     required: false
   tailscale-server:
     description: "With mesh: tailscale, the URL of your own control server, such as Headscale. Default: Tailscale’s."

@@ -65,7 +65,10 @@ const callsIn = (calls: readonly z.output<typeof call>[], form: Record<string, {
       const [, field] = /^\$\{\{ inputs\.([\w-]+) \}\}$/.exec(String(value)) ?? []
       return field ? String(form[field]?.default ?? '') : String(value)
     }
-    const all = Object.entries(given).map(([name, value]) => [name, textOf(name, value)] as const)
+    // A step makes up a name that is missing.
+    const all = Object.entries({ 'cluster-name': 'x1', ...given }).map(
+      ([name, value]) => [name, textOf(name, value)] as const,
+    )
     return [
       Object.fromEntries(
         all.filter(([name, value]) => value && !value.includes('${{') && !NOT_OURS.includes(name)),

@@ -90,6 +90,13 @@ export function stubActions(ours: string, keep: readonly string[]): void {
     writeFileSync(file, stringify({ ...metadata, runs: { using: 'node24', main: 'record.mjs' } }))
     cpSync(join(import.meta.dirname, 'record.mjs'), join(ours, 'actions', name, 'record.mjs'))
   }
+  if (keep.includes('cluster')) return
+  // The root action is the same as actions/cluster.
+  const stub = readFileSync(join(ours, 'actions/cluster/action.yml'), 'utf8')
+  writeFileSync(
+    join(ours, 'action.yml'),
+    stub.replace('main: record.mjs', 'main: actions/cluster/record.mjs'),
+  )
 }
 
 export function writeWorkflow(repository: string, name: string, text: string): void {

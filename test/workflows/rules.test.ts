@@ -25,7 +25,7 @@ const written = (permissions: Job['permissions'] = {}) =>
     .join()
 
 test('every reusable workflow and every caller is tested', () => {
-  expect({ reusable: reusable.length, callers: callers.length }).toEqual({ reusable: 8, callers: 11 })
+  expect({ reusable: reusable.length, callers: callers.length }).toEqual({ reusable: 8, callers: 12 })
 })
 
 describe('every workflow', () => {
@@ -165,7 +165,7 @@ describe('every step', () => {
 
   test.each(references)('%s: %s is ours or pinned', (name, uses) => {
     const ours = name.startsWith(CALLERS)
-      ? new RegExp(`^${OURS}/.+@${OURS_REF}$`)
+      ? new RegExp(`^${OURS}(/.+)?@${OURS_REF}$`)
       : /^\$\/(actions\/[a-z0-9-]+|\.github\/workflows\/[a-z0-9-]+\.yml)$/
     expect(uses).toMatch(ownPath(uses) ? ours : /@[0-9a-f]{40}$/)
   })

@@ -62,6 +62,7 @@ export async function startStubbed(keep: readonly string[] = ['report-status']):
         vars: VARS,
         ...options,
         env: {
+          ...options.env,
           RECORD_FILE: record,
           RECORD_OUTPUTS: JSON.stringify({
             cluster: report,

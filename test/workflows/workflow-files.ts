@@ -82,6 +82,7 @@ export const steps: [string, Step][] = [
 /** The path in this repository that a `uses` refers to; undefined for third-party actions. */
 export function ownPath(uses: string): string | undefined {
   if (uses.startsWith('$/')) return uses.slice(2)
+  if (uses.startsWith(`${OURS}@`)) return '.'
   if (uses.startsWith(`${OURS}/`)) return uses.slice(OURS.length + 1).replace(/@.*$/, '')
   return undefined
 }

@@ -89,7 +89,7 @@ export const machineSettings = {
       'must be the name of a parameter in Parameter Store, such as /edge/tailscale-key. The key itself does not belong here',
     ).optional(),
     description:
-      'With mesh: tailscale, the name of a parameter in Parameter Store with an auth key, which must be reusable and tagged. docs/edge.md says when it should be ephemeral. Only the machines read it. Machines that are in your tailnet already need none.',
+      'With mesh: tailscale, the name of a parameter in Parameter Store with an auth key, which must be reusable and tagged. docs/own-machines.md says when it should be ephemeral. Only the machines read it. Machines that are in your tailnet already need none.',
     only: { mesh: 'tailscale' },
     onChange: 'applied',
     actions: ['invite-machines', 'provision-nodes'],
