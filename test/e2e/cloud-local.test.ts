@@ -1,0 +1,94 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, afterEach, beforeAll, expect, jest, test } from '@jest/globals'
+import { ensureTools } from '../../local-cloud/src/tools/ensure-tools.ts'
+import { dist } from './cloud.ts'
+import { type Job, startJob } from './job.ts'
+import { type LocalRunner, startLocalRunner } from './local-runner.ts'
+
+// `cloud: local` with the stand-in for RKE2. cloud-local-genuine.test.ts has what takes containers.
+
+jest.setTimeout(300_000)
+
+const { kubectl } = ensureTools(() => undefined)
+let runner: LocalRunner
+let before: string
+let job: Job
+let inputs: Record<string, string>
+
+beforeAll(async () => {
+  runner = await startLocalRunner()
+  before = await runner.state()
+  inputs = { cloud: 'local', 'artifact-url': runner.mirror, 'rke2-version': runner.versions[0] ?? '' }
+})
+afterEach(async () => {
+  await job.end()
+  expect(await runner.callsToAws()).toBe(0)
+  expect(await runner.state()).toBe(before)
+})
+afterAll(() => runner.stop())
+
+const command = (...args: string[]) => job.run(process.execPath, join(dist, 'cli/index.js'), ...args)
+
+test('a job gets one server, uses and upgrades it, and its own AWS account is left alone', async () => {
+  job = startJob(runner.env, runner.enter)
+  const up = await job.uses('cluster', { ...inputs, expose: '30080', checks: 'nodes' })
+  expect(up).toMatchObject({ exitCode: 0, outputs: { verdict: 'pass' } })
+  const cluster = JSON.parse(up.outputs['cluster'] ?? '')
+  expect(cluster).toMatchObject({
+    servers: [{}],
+    agents: [],
+    exposed: { 30080: expect.stringMatching(/^127\.0\.0\.1:\d+$/) },
+  })
+  expect(job.env).toEqual({ ...runner.env, KUBECONFIG: up.outputs['kubeconfig-path'] })
+  expect(await job.run(kubectl, 'get', 'nodes')).toMatch(/-server-1 +Ready/)
+  expect(up.log).not.toMatch(/USD|session/)
+
+  expect(await command('list')).toContain(cluster.name)
+  expect(await command('kubeconfig', '--', 'printenv', 'AWS_ACCESS_KEY_ID')).toContain('AKIAOFTHEJOB')
+  expect((await job.uses('cluster', { cloud: 'aws' })).log).toContain('Use a job for each cloud')
+  expect((await job.uses('upgrade', { 'rke2-version': 'v1.35.99+rke2r1' })).log).toContain(
+    `is not in ${runner.mirror}`,
+  )
+  const next = runner.versions[1] ?? ''
+  const upgrade = await job.uses('upgrade', { 'rke2-version': next, 'dry-run': 'true' })
+  expect(upgrade).toMatchObject({ exitCode: 0, outputs: { steps: expect.stringContaining(next) } })
+
+  const posts = await job.post('success')
+  expect(posts.map(({ exitCode }) => exitCode)).toEqual([0, 0, 0, 0])
+  expect(posts.at(-1)?.log).toContain('this runner is as it was')
+  expect(posts.at(-1)?.log).not.toMatch(/deleting|kernel log/)
+})
+
+test('after the local cloud was killed, later steps fail instead of using AWS, and the post step explains', async () => {
+  job = startJob(runner.env, runner.enter)
+  const up = await job.uses('cluster', { ...inputs, 'cluster-name': 'shop' }, /provision-nodes/)
+  expect(up.log).toContain('cancelled')
+  const { cloud } = JSON.parse(readFileSync(join(job.directory, 'rke2-action/local-cloud.json'), 'utf8'))
+  await runner.run(`kill -9 $(pgrep -P ${cloud.process.pid}) ${cloud.process.pid}`)
+
+  const down = await job.uses('teardown', { 'cluster-name': 'shop' })
+  expect(down).toMatchObject({
+    exitCode: 1,
+    log: expect.stringContaining('the local cloud of this job has ended'),
+  })
+  await expect(command('down', 'shop')).rejects.toThrow('the local cloud of this job has ended')
+  const post = (await job.post('failure')).at(-1)
+  expect(post).toMatchObject({
+    exitCode: 1,
+    log: expect.stringMatching(/free disk.*cgroup controllers.*kernel log/s),
+  })
+})
+
+test('inputs without a meaning there are refused together, and later steps still don’t use AWS', async () => {
+  job = startJob(runner.env, runner.enter)
+  const refused = {
+    'vpc-id': 'vpc-0123456789',
+    config: 'storage: ebs',
+    teardown: 'never',
+    drills: 'lose-one-server',
+  }
+  const up = await job.uses('cluster', { ...inputs, ...refused })
+  for (const input of ['vpc-id', 'storage', 'teardown', 'drills']) expect(up.log).toContain(`  ${input}: `)
+  expect((await job.uses('sweep', {})).log).toContain('the local cloud of this job did not start')
+})
