@@ -3,7 +3,8 @@ import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { loadTypeScript } from '../bin/load-typescript.mjs'
 
-export const title = 'cloud: local with a genuine RKE2 until its node is ready, beside the same RKE2 started by hand'
+export const title =
+  'cloud: local with a genuine RKE2 until its node is ready, beside the same RKE2 started by hand'
 
 /** `--rke2 DIR` with a directory for each release, of which the oldest is used. `--runs N`, default 3. `--log` prints the step's log. */
 export async function measure(args) {
@@ -26,7 +27,12 @@ export async function measure(args) {
     seconds('the step, until Ready', 'ready'),
     seconds('  until RKE2 starts', 'installed'),
     seconds('  until it ends, wait-for: nodes', 'ended'),
-    { name: 'the step by that, until Ready', unit: 'times', values: runs.map((run) => run.ready / run.byHand), target: 1.1 },
+    {
+      name: 'the step by that, until Ready',
+      unit: 'times',
+      values: runs.map((run) => run.ready / run.byHand),
+      target: 1.1,
+    },
     { name: 'load average', unit: '5 min', values: [loadavg()[1]] },
   ]
 }

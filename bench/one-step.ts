@@ -1,5 +1,13 @@
 import { execFileSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import {
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { hostArchitecture } from '../local-cloud/src/launcher/releases/architecture.ts'
@@ -36,7 +44,9 @@ export async function measureOneStep(releases: string, runs: number, showsLog = 
 
 /** A published release has Cilium's images. For another one they are built here, so that neither side is charged for that. */
 async function completeRelease(releases: string, directory: string): Promise<void> {
-  const [version] = readdirSync(releases).filter((name) => RELEASE_VERSION.test(name)).sort()
+  const [version] = readdirSync(releases)
+    .filter((name) => RELEASE_VERSION.test(name))
+    .sort()
   if (!version) throw new Error(`${releases} has no release`)
   const [genuine, target] = [join(releases, version), join(directory, version)]
   if (existsSync(join(genuine, ciliumImages(arch)))) return symlinkSync(genuine, target)
@@ -44,7 +54,11 @@ async function completeRelease(releases: string, directory: string): Promise<voi
 }
 
 const secondsAfter = (started: number, moments: string) =>
-  moments.trim().split('\n').slice(-2).map((moment) => Number(moment) - started) as [number, number]
+  moments
+    .trim()
+    .split('\n')
+    .slice(-2)
+    .map((moment) => Number(moment) - started) as [number, number]
 
 /** With an empty cache, as on GitHub's runners. */
 async function runStep(runner: LocalRunner, showsLog: boolean) {
@@ -63,7 +77,9 @@ async function runStep(runner: LocalRunner, showsLog: boolean) {
     if (showsLog) console.error(step.log)
     const { cloud } = JSON.parse(readFileSync(join(job.directory, 'rke2-action/local-cloud.json'), 'utf8'))
     const onNode = (script: string) =>
-      execFileSync('nsenter', ['--target', rke2Below(cloud.process.pid), '--all', 'bash', '-ec', script], { encoding: 'utf8' })
+      execFileSync('nsenter', ['--target', rke2Below(cloud.process.pid), '--all', 'bash', '-ec', script], {
+        encoding: 'utf8',
+      })
     const [ready, installed] = secondsAfter(started, onNode(MOMENTS))
     const configuration = onNode(`tar -c --exclude rke2.yaml /etc/rancher/rke2 \\
       $(grep -rL chartContent /var/lib/rancher/rke2/server/manifests) 2>/dev/null | base64`)
@@ -76,7 +92,11 @@ async function runStep(runner: LocalRunner, showsLog: boolean) {
 
 function rke2Below(launcher: number): string {
   const pids = treeOf(launcher).map((process) => process.split(':')[0] ?? '')
-  return pids.find((pid) => existsSync(`/proc/${pid}`) && readFileSync(`/proc/${pid}/comm`, 'utf8') === 'rke2\n') ?? ''
+  return (
+    pids.find(
+      (pid) => existsSync(`/proc/${pid}`) && readFileSync(`/proc/${pid}/comm`, 'utf8') === 'rke2\n',
+    ) ?? ''
+  )
 }
 
 /** RKE2's air-gap installation (docs.rke2.io/install/airgap) with the step's configuration, on a machine that is running already. */
@@ -103,7 +123,9 @@ ${MOMENTS}`
     const ask = async (request: object) => {
       const file = join(job.directory, 'request')
       writeFileSync(file, JSON.stringify(request))
-      return JSON.parse(await runner.run(`curl -sS --noproxy '*' -d @${file} ${outputs['endpoint']}/_local-cloud/site`))
+      return JSON.parse(
+        await runner.run(`curl -sS --noproxy '*' -d @${file} ${outputs['endpoint']}/_local-cloud/site`),
+      )
     }
     await ask({ machine: 1 })
     const { code, output } = await ask({ machine: 1, script })

@@ -1,4 +1,4 @@
-# A genuine RKE2 on this runner: the chain as on AWS, on the local cloud, and then what a user does with a cluster.
+# A genuine RKE2 on this runner: by cloud: local alone, as users start it. Then the chain as on AWS, on the local cloud, and then what a user does with a cluster.
 # With day-2, which upstream sets each week, a second cluster is upgraded, recovered and restored, and must keep its data.
 name: real-cluster
 
@@ -27,6 +27,37 @@ on:
 permissions: {}
 
 jobs:
+  one-step:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-26.04]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 30
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - id: cluster
+        uses: $/actions/cluster
+        with:
+          cloud: local
+          rke2-version: ${{ inputs.rke2 || 'v1.35' }}
+          expose: 30080
+      - name: A pod has DNS and the internet, and an exposed port answers
+        run: |
+          kubectl create deployment web --image=nginx:1.28-alpine
+          kubectl create service nodeport web --tcp=80 --node-port=30080
+          kubectl rollout status deployment/web --timeout=5m
+          kubectl exec deployment/web -- curl -fsS --retry 5 --retry-all-errors -o /dev/null https://github.com
+          curl -fsS --retry 10 --retry-all-errors "http://$WEB" | grep 'Welcome to nginx'
+          rke2-action list
+          test -z "${AWS_ENDPOINT_URL:-}${AWS_ACCESS_KEY_ID:-}"
+        env:
+          WEB: ${{ fromJSON(steps.cluster.outputs.cluster).exposed['30080'] }}
+
   rke2:
     runs-on: ubuntu-24.04
     timeout-minutes: 55

@@ -21,8 +21,9 @@ import { useAccount } from '../aws/account.ts'
 import { localDefaults } from '../cluster/settings/on-local-cloud.ts'
 import { defaultCounts } from '../cluster/settings/topology.ts'
 import { flag } from '../cluster/values/values.ts'
+import { readRequest } from '../context/read-spec.ts'
 import { describeError, UserError } from '../kit/errors.ts'
-import { parseInputs } from '../kit/inputs.ts'
+import { type Parsed, parseInputs } from '../kit/inputs.ts'
 import { pluralize } from '../kit/pluralize.ts'
 import { cancelledBySignals } from './cancel.ts'
 import type { Call } from './commands.ts'
@@ -93,17 +94,22 @@ function withLocalDefaults(call: Call): Call {
 
 const heading = (text: string) => `\n${styleText('bold', text)}\n`
 
-const cloudFlags = (call: Call, options: Stage['options']): string[] => {
+/** The numbers of machines, which `config` and `node-groups` may set too. */
+function sizeOf({ given, name }: Parsed<{ name: string }>) {
+  const { servers, agents } = readRequest({ ...given, 'cluster-name': name }).spec
+  return { servers, agents }
+}
+
+const cloudFlags = (call: Call, options: Parsed<Stage['options']>): string[] => {
   const { values } = call
-  const { servers, agents, internet = isForWorkloads(call) } = options
+  const { internet = isForWorkloads(call) } = options
   const names = [...Object.keys(localCloud.inputs.shape), 'kubernetes', 'rke2-version', 'fault-seed']
   return startFlags({
     ...Object.fromEntries(names.map((name) => [name, values[name]])),
     'real-cluster': typedCommand(REAL_CLUSTER),
     internet,
     kubectl: options.keep,
-    ...('rke2' in values && { servers, agents }),
-    ...(isForWorkloads(call) && { state: DISK_BASE }),
+    ...(isForWorkloads(call) && { state: DISK_BASE, ...(options.topology === 'cloud' && sizeOf(options)) }),
   })
 }
 

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { renewNow } from '../aws/account.ts'
+import { currentAccount, renewNow } from '../aws/account.ts'
 import { awsClients } from '../aws/clients.ts'
 import { credentialFault } from '../aws/errors.ts'
 import { callerIdentity } from '../aws/identity.ts'
@@ -84,6 +84,8 @@ async function finishCluster(
   { ended, status }: Ending,
   kit: Kit,
 ): Promise<void> {
+  // The local cloud ends with all that is in it.
+  if (currentAccount().local?.endsWithJob) return
   const job = { ...record, ended, keepOnFailure: record.hold !== undefined, status }
   const end = jobEnd(job)
   const log = kit.log.scoped('teardown')

@@ -12,7 +12,12 @@ import { type LocalRunner, startLocalRunner } from './local-runner.ts'
 
 const releases = process.env['GENUINE_RKE2']
 const BUSYBOX = 'rancher/mirrored-library-busybox:1.37.0'
-const NOBODY = ['setpriv', '--reuid=65534', '--regid=65534', '--clear-groups']
+const AS_NOBODY = [
+  'sh',
+  '-c',
+  'chown -R nobody "$RUNNER_TEMP"; HOME=$RUNNER_TEMP exec setpriv --reuid=65534 --regid=65534 --clear-groups "$@"',
+  'sh',
+]
 
 jest.setTimeout(900_000)
 
@@ -32,7 +37,14 @@ spec: { type: NodePort, selector: { app: web }, ports: [{ port: 8080, nodePort: 
 
 /** What all network namespaces share. */
 const hostState = () =>
-  execFileSync('sh', ['-c', 'sysctl -e vm.overcommit_memory kernel.panic fs.inotify.max_user_instances; losetup -a; ls /sys/fs/cgroup /sys/fs/cgroup/* /var/tmp | grep rke2-local-cloud || true'], { encoding: 'utf8' })
+  execFileSync(
+    'sh',
+    [
+      '-c',
+      'sysctl -e vm.overcommit_memory kernel.panic fs.inotify.max_user_instances; losetup -a; ls /sys/fs/cgroup /sys/fs/cgroup/* /var/tmp | grep rke2-local-cloud || true',
+    ],
+    { encoding: 'utf8' },
+  )
 
 ;(releases ? describe : describe.skip)('with a genuine RKE2', () => {
   let runner: LocalRunner
@@ -40,14 +52,20 @@ const hostState = () =>
   let before: string
   let exposed: string
   const kubectl = (...args: string[]) => job.run(join(job.directory, 'kubectl'), ...args)
-  const fetchExposed = () => job.run('curl', '-sS', '--retry', '20', '--retry-delay', '1', '--retry-all-errors', exposed)
+  const fetchExposed = () =>
+    job.run('curl', '-sS', '--retry', '20', '--retry-delay', '1', '--retry-all-errors', exposed)
 
   beforeAll(async () => {
     runner = await startLocalRunner(releases)
-    await runner.run(`mount -t tmpfs -o mode=0755 sudoers /etc/sudoers.d; echo 'nobody ALL=NOPASSWD: ALL' >/etc/sudoers.d/nobody`)
+    await runner.run(
+      `mount -t tmpfs -o mode=0755 sudoers /etc/sudoers.d; echo 'nobody ALL=NOPASSWD: ALL' >/etc/sudoers.d/nobody`,
+    )
     before = (await runner.state()) + hostState()
-    job = startJob(runner.env, [...runner.enter, ...NOBODY], { isShared: true })
-    writeFileSync(join(job.directory, 'kubectl'), readFileSync(ensureKubernetesClients(() => undefined).kubectl))
+    job = startJob(runner.env, [...runner.enter, ...AS_NOBODY])
+    writeFileSync(
+      join(job.directory, 'kubectl'),
+      readFileSync(ensureKubernetesClients(() => undefined).kubectl),
+    )
     chmodSync(join(job.directory, 'kubectl'), 0o755)
   })
   afterAll(async () => {
@@ -58,7 +76,11 @@ const hostState = () =>
   test('the step gives a verified cluster', async () => {
     const inputs = { 'artifact-url': runner.mirror, 'rke2-version': runner.versions[0] ?? '' }
     const up = await job.uses('cluster', { cloud: 'local', expose: '30080', ...inputs })
-    expect(up).toMatchObject({ exitCode: 0, outputs: { verdict: 'pass' }, log: expect.not.stringMatching(/downloading (etcd|kubectl)/) })
+    expect(up).toMatchObject({
+      exitCode: 0,
+      outputs: { verdict: 'pass' },
+      log: expect.not.stringMatching(/downloading (etcd|kubectl)/),
+    })
     exposed = `http://${JSON.parse(up.outputs['cluster'] ?? '').exposed[30080]}`
     writeFileSync(join(job.directory, 'web.yaml'), WEB)
     await kubectl('apply', '-f', join(job.directory, 'web.yaml'))
@@ -66,7 +88,9 @@ const hostState = () =>
   })
 
   test('a pod resolves a name on the internet, and fetches from it', async () => {
-    expect(await kubectl('exec', 'web', '--', 'wget', '-qO-', 'http://web.example')).toBe(`hello ${RUNNER_ADDRESS}`)
+    expect(await kubectl('exec', 'web', '--', 'wget', '-qO-', 'http://web.example')).toBe(
+      `hello ${RUNNER_ADDRESS}`,
+    )
   })
 
   test('an exposed port answers on the runner', async () => {
@@ -75,7 +99,9 @@ const hostState = () =>
 
   test('upgrade fetches the second release', async () => {
     const next = runner.versions[1] ?? ''
-    expect(await job.uses('upgrade', { 'rke2-version': next, profile: 'quick' })).toMatchObject({ exitCode: 0 })
+    expect(await job.uses('upgrade', { 'rke2-version': next, profile: 'quick' })).toMatchObject({
+      exitCode: 0,
+    })
     expect(await kubectl('get', 'nodes')).toContain(next)
     expect(await fetchExposed()).toBe('from the pod\n')
   })

@@ -1,7 +1,8 @@
 import { expect, test } from '@jest/globals'
+import { decode, encode } from 'dns-packet'
 import { readMetadata } from '../../src/machines/metadata-tree.ts'
 import { createQueue } from '../../src/machines/queue.ts'
-import { answerQuery } from '../../src/machines/resolver.ts'
+import { answerQuery, replyTo } from '../../src/machines/resolver.ts'
 import { gatewayOf } from '../../src/machines/sandbox.ts'
 
 const tree = { 'meta-data/instance-id': 'i-1', 'meta-data/placement/region': 'eu-west-1', 'user-data': '#!' }
@@ -27,6 +28,12 @@ test.each(queries)('%s %s', (name, type, code, expected) => {
   const answer = answerQuery({ id: 7, questions: [{ name, type }] }, names)
   expect([answer.id, (answer.flags ?? 0) & 15]).toEqual([7, code])
   expect(answer.answers?.map((one) => ('data' in one ? one.data : ''))).toEqual(expected)
+})
+
+test('a name is not reported as missing when the host’s resolver fails', async () => {
+  const query = encode({ id: 7, questions: [{ name: 'other.example.com', type: 'A' }] })
+  const reply = await replyTo(query, names, () => Promise.reject(new Error('no answer')))
+  expect(reply && decode(reply)).toMatchObject({ id: 7, rcode: 'SERVFAIL' })
 })
 
 test('the gateway is the first address of the /20', () => {

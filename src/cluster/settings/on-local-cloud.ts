@@ -1,4 +1,5 @@
 import { choice } from '../values/values.ts'
+import { nodeGroups } from './agent-groups.ts'
 import type { Fault, Settings } from './settings.ts'
 
 /** An input of the root action only. It is no setting, because a cluster does not keep it. */
@@ -37,6 +38,8 @@ const REFUSED_AT_START: Refusals = {
     'security-group-ids',
     'instance-profile',
     'permissions-boundary',
+    'kms-key',
+    'images-bucket',
     'from',
     'backup-to',
     'backup-every',
@@ -44,14 +47,10 @@ const REFUSED_AT_START: Refusals = {
   ],
 }
 
+const SHARED = 'machines share the processors, memory, disk and operating system of this runner'
+
 const REFUSED: Refusals = {
-  'machines share the processors, memory, disk and operating system of this runner': [
-    'server-instance-type',
-    'agent-instance-type',
-    'agent-capacity-type',
-    'volume-size',
-    'image',
-  ],
+  [SHARED]: ['server-instance-type', 'agent-instance-type', 'agent-capacity-type', 'volume-size', 'image'],
   'only this runner reaches the cluster, through the local cloud’s load balancer': [
     'api-access=session',
     'balancer=none',
@@ -82,7 +81,18 @@ export const localFaults = (given: Values, { isEmpty }: { isEmpty: boolean }): F
         : []
     }),
   ),
+  ...groupFaults(given['node-groups']),
   ...(isEmpty && String(given['restore-from']).startsWith('s3://')
     ? [{ input: 'restore-from', message: 'with cloud: local it must be a file: download the snapshot first' }]
     : []),
 ]
+
+const groupFaults = (groups: unknown): Fault[] =>
+  (nodeGroups.safeParse(groups).data ?? []).flatMap((group) =>
+    ['instance-type', 'architecture', 'capacity-type', 'image']
+      .filter((key) => key in group)
+      .map((key) => ({
+        input: 'node-groups',
+        message: `${group.name}: ${key} can’t be used with cloud: local, because ${SHARED}`,
+      })),
+  )

@@ -1,11 +1,11 @@
 import { once } from 'node:events'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, statfsSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from '@jest/globals'
-import { checkDisk } from '../../../src/launcher/check-disk.ts'
+import { checkDisk, planDisks } from '../../../src/launcher/check-disk.ts'
 import { hostArchitecture } from '../../../src/launcher/releases/architecture.ts'
 import { chooseRelease } from '../../../src/launcher/releases/choose-release.ts'
 import { elfHead, packRelease } from './pack-release.ts'
@@ -96,5 +96,17 @@ test('too little disk space is reported with both figures', async () => {
   await expect(checkDisk({ servers: 3, agents: 3 }, artifacts, cache)).resolves.toBeUndefined()
   await expect(checkDisk({ servers: 1e12, agents: 3 }, artifacts, cache)).rejects.toThrow(
     /^a genuine RKE2 on 1000000000003 machines needs [\d.]+ GB of disk space, but .* has only [\d.]+ GB$/,
+  )
+})
+
+test('the disks of a cluster together are no larger than the free space, and too many are refused', async () => {
+  const artifacts = await choose(directory)
+  const { bavail, bsize } = statfsSync(cache)
+  const agents = Math.floor((bavail * bsize) / 4e9)
+  const bytes = await planDisks({ servers: 1, agents }, artifacts, cache)
+  expect(bytes).toBeGreaterThan(1e9)
+  expect(bytes * (agents + 1)).toBeLessThan(bavail * bsize - 1e9)
+  await expect(planDisks({ servers: 1, agents: 8 * agents + 8 }, artifacts, cache)).rejects.toThrow(
+    'of disk space',
   )
 })
