@@ -1,3 +1,4 @@
+import { isIP } from 'node:net'
 import {
   CreateActivationCommand,
   DeleteActivationCommand,
@@ -78,11 +79,14 @@ const ofCluster = (cluster: string, roles: readonly string[] = []) => [
   ...(roles.length ? [{ Key: `tag:${tagKeys.role}`, Values: [...roles] }] : []),
 ]
 
+/** The agent on the machine chooses its name and address. The name becomes part of paths and outputs. */
+const validName = (name = '') => (/^\w[\w.-]{0,252}$/.test(name) ? name : '')
+
 export async function findHybridNodes(ssm: SSMClient, { cluster }: Search): Promise<Leftover[]> {
   if (!cluster) return []
   return (await listHybridNodes(ssm, ofCluster(cluster))).map(
     ({ InstanceId: id = '', Name, ComputerName }) => {
-      const name = Name || ComputerName
+      const name = validName(Name) || validName(ComputerName)
       return { id, name: name ? `${name} (${id})` : id, tags: { [tagKeys.cluster]: cluster } }
     },
   )
@@ -99,12 +103,12 @@ export interface OwnMachine {
 const toMachine = ({
   InstanceId: id = '',
   ComputerName,
-  IPAddress: address = '',
+  IPAddress = '',
   PingStatus,
 }: InstanceInformation): OwnMachine => ({
   id,
-  address,
-  hostname: ComputerName || id,
+  address: isIP(IPAddress) ? IPAddress : '',
+  hostname: validName(ComputerName) || id,
   online: PingStatus === 'Online',
 })
 

@@ -1,11 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
-import { stripVTControlCharacters } from 'node:util'
 import * as z from 'zod'
 import { selectCluster } from '../actions/job-cluster.ts'
 import { didYouMean } from '../cluster/values/did-you-mean.ts'
 import { enterJobCloud } from '../github/job-cloud.ts'
-import { describeError, UserError } from '../kit/errors.ts'
+import { UserError } from '../kit/errors.ts'
 import { surviveLostOutput } from '../kit/lost-output.ts'
 import { useWording } from '../kit/next-step.ts'
 import { parseCommandLine } from './command-line.ts'
@@ -15,8 +14,7 @@ import { completion } from './completion.ts'
 import { exitCodes } from './exit-codes.ts'
 import { commandHelp, programHelp } from './help.ts'
 import { globalOptions, optionsOf } from './options.ts'
-import { wrapLines } from './screen/wrap.ts'
-import { secrets } from './secrets.ts'
+import { printError } from './printer.ts'
 
 const columns = () => Math.min(process.stdout.columns || 100, 120)
 
@@ -29,8 +27,7 @@ export async function cli(args: readonly string[] = process.argv.slice(2)): Prom
   try {
     process.exitCode = await run(args)
   } catch (error) {
-    const text = wrapLines(secrets.redact(describeError(error)), process.stderr.columns || Infinity)
-    process.stderr.write(`${process.stderr.isTTY ? text : stripVTControlCharacters(text)}\n`)
+    printError(error)
     process.exitCode = error instanceof UserError ? exitCodes.usage : exitCodes.failed
   }
   // Keep-alive sockets of the AWS clients would hold the process for seconds after its work is done.

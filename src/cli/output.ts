@@ -1,14 +1,12 @@
 import { readFileSync, statSync } from 'node:fs'
 import { relative } from 'node:path'
-import { stripVTControlCharacters } from 'node:util'
-import { describeError } from '../kit/errors.ts'
 import type { LogEntry } from '../kit/log.ts'
 import { type Report, reportSchema } from '../report/report.ts'
 import type { Call } from './commands.ts'
+import { printerOf } from './printer.ts'
 import { reportText } from './screen/report-text.ts'
 import { bareScreen, jsonScreen, liveScreen, plainScreen, quietScreen, type Screen } from './screen/screen.ts'
 import { wrapLines } from './screen/wrap.ts'
-import { secrets } from './secrets.ts'
 
 type Target = Pick<Call, 'output' | 'command'>
 
@@ -16,18 +14,6 @@ type Target = Pick<Call, 'output' | 'command'>
 const streamOf = ({ command }: Target) => (command.length ? process.stderr : process.stdout)
 
 export const columnsOf = (target: Target): number => streamOf(target).columns || 120
-
-/** Returns a function that prints a line, without colors if the output is no terminal. */
-const printerOf =
-  (stream: NodeJS.WriteStream) =>
-  (text: string): void => {
-    const shown = secrets.redact(text)
-    stream.write(`${stream.isTTY ? shown : stripVTControlCharacters(shown)}\n`)
-  }
-
-/** Prints the error of a run, or of the command line itself, to stderr. */
-export const printError = (error: unknown): void =>
-  printerOf(process.stderr)(wrapLines(describeError(error), process.stderr.columns || Infinity))
 
 /** Prints text for people, with line breaks in long sentences. What is indented is a table or a command. With `--json` it is omitted. */
 export function print(target: Target, text: string): void {

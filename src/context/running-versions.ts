@@ -1,12 +1,13 @@
 import * as z from 'zod'
 import type { ClusterNode, ClusterNodes } from '../cluster/state/nodes.ts'
 import { compareVersions } from '../cluster/values/compare-versions.ts'
+import { reportedVersion } from '../cluster/values/version.ts'
 import { defineScript } from '../nodes/define-script.ts'
 import type { Script } from '../nodes/node-runner.ts'
 import body from '../nodes/scripts/server-versions.sh'
 import type { Context } from './context.ts'
 
-const answer = z.record(z.string(), z.string())
+const answer = z.record(z.string(), reportedVersion)
 
 /** The version of RKE2 by the name of each server. */
 const serverVersions = defineScript({ name: 'server-versions', body, answer, timeoutSeconds: 30 })

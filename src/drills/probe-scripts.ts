@@ -19,7 +19,7 @@ export const serviceAddress = (service: { name: string; namespace: string }) =>
     name: 'service-address',
     body: findAddress,
     settings: { NAME: service.name, NAMESPACE: service.namespace },
-    answer: z.object({ address: z.string(), end }),
+    answer: z.object({ address: z.union([z.ipv4(), z.ipv6(), z.enum(['None', ''])]), end }),
     timeoutSeconds: 40,
   })
 

@@ -1,13 +1,14 @@
-import { gunzipSync } from 'node:zlib'
 import type { CheckContext } from '../checks/probes/check-context.ts'
 import { queryAnyNode, queryNodes } from '../checks/probes/query-nodes.ts'
 import type { ClusterNode } from '../cluster/state/nodes.ts'
 import { describeError, firstLineOf } from '../kit/errors.ts'
 import type { RunEvent } from '../kit/events.ts'
+import { printableText } from '../kit/printable-text.ts'
 import { processMark } from '../kit/process-mark.ts'
 import { type Probe, waitFor } from '../kit/wait-for.ts'
 import { readFileParts } from '../nodes/file-parts.ts'
 import type { Script } from '../nodes/node-runner.ts'
+import { unpack } from '../nodes/node-text.ts'
 import type { Finding } from '../report/report.ts'
 import { curvesOf, parseRequestLog, type RequestLog, type Traffic } from '../report/traffic.ts'
 import { awaitOtherDrill } from './other-drill.ts'
@@ -167,7 +168,7 @@ async function readTraffic(
     try {
       const [file] = await readFileParts((part, nodes) => runner.run(requestLog(source, part), nodes), [node])
       if (!file || file.fault) return unread(file?.fault ?? 'no answer')
-      return parseRequestLog(node.name, gunzipSync(file.packed).toString(), from)
+      return parseRequestLog(node.name, printableText(unpack(file.packed, 64).toString()), from)
     } catch (error) {
       return unread(firstLineOf(error))
     }

@@ -1,4 +1,5 @@
 import type { RunEvent } from './events.ts'
+import { printableText } from './printable-text.ts'
 
 /** The log of a run. Each line carries the name of its phase, because phases overlap, which GitHub's log groups don't support. */
 export interface Log {
@@ -40,7 +41,13 @@ export function createLog(sink: Sink, now: () => number): Log {
     const write =
       (level: Level) =>
       (message: string, event?: RunEvent): void =>
-        sink.write({ level, seconds: (now() - started) / 1000, phase, message, ...(event && { event }) })
+        sink.write({
+          level,
+          seconds: (now() - started) / 1000,
+          phase,
+          message: printableText(message),
+          ...(event && { event }),
+        })
     return {
       info: write('info'),
       notice: write('notice'),

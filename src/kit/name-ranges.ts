@@ -8,7 +8,8 @@ const NUMBER = /[1-9]\d*$/
  * `{ "x-agent-": [1, 3, 7, 7] }` is x-agent-1 to x-agent-3 and x-agent-7. 0 is a name without a number.
  */
 export function rangesOfNames(names: readonly string[]): Record<string, number[]> {
-  const ranges: Record<string, number[]> = {}
+  // A node may be named `constructor`.
+  const ranges: Record<string, number[]> = Object.create(null)
   for (const name of names) {
     const [digits = ''] = NUMBER.exec(name) ?? []
     const prefix = name.slice(0, name.length - digits.length)
@@ -21,9 +22,13 @@ export function rangesOfNames(names: readonly string[]): Record<string, number[]
   return ranges
 }
 
+// Kubernetes supports 5,000 nodes. The numbers come from a node, and must not fill the memory.
+const MAX_NAMES = 10_000
+
 /** Names in an answer: `["x-agent-", 1, 3]` is x-agent-1 to x-agent-3, `["x"]` is x. */
 export const nameRanges = z
   .array(z.union([z.tuple([z.string()]), z.tuple([z.string(), z.number(), z.number()])]))
+  .refine((runs) => runs.reduce((sum, [, from = 0, to = 0]) => sum + Math.abs(to - from) + 1, 0) <= MAX_NAMES)
   .transform((runs) =>
     runs.flatMap(([prefix, from, to]) =>
       from === undefined || to === undefined

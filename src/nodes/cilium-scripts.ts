@@ -1,7 +1,7 @@
-import { gunzipSync } from 'node:zlib'
 import * as z from 'zod'
 import type { FailurePolicy } from '../cluster/rke2/failure-policy.ts'
 import { defineScript, pythonProgram } from './define-script.ts'
+import { unpack } from './node-text.ts'
 import policyBody from './scripts/chart-policy.sh'
 import configBody from './scripts/cilium-config.sh'
 import rollout from './scripts/cilium-rollout.py'
@@ -38,7 +38,7 @@ export const chartPolicy = (options: Policies) =>
   })
 
 const valuesAnswer = z.object({
-  packed: z.base64().transform((text) => gunzipSync(Buffer.from(text, 'base64')).toString()),
+  packed: z.base64().transform((text) => unpack(Buffer.from(text, 'base64'), 2).toString()),
 })
 
 /** The `valuesContent` of Cilium's HelmChartConfig, from any server; empty if there is none. */

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { constants, gunzipSync } from 'node:zlib'
+import { constants } from 'node:zlib'
 import * as z from 'zod'
 import type { Clock } from '../kit/clock.ts'
 import { firstLineOf } from '../kit/errors.ts'
@@ -7,6 +7,7 @@ import { runOnEach } from './collect-logs.ts'
 import { defineScript, pythonFunction } from './define-script.ts'
 import { filePart, type NodeFile, readFileParts } from './file-parts.ts'
 import type { NodeAddress, NodeRunner } from './node-runner.ts'
+import { parseNodeJson, unpack } from './node-text.ts'
 import { SECRET_PATTERNS } from './redact-secrets.ts'
 import partOfFile from './scripts/file-part.sh'
 import packCluster from './scripts/pack-cluster.py'
@@ -66,7 +67,7 @@ async function collectFiles(
   const id = randomUUID()
   const run = (part: number, some: readonly NodeAddress[]) =>
     runOnEach(runner, packScript(name, program, id, part), some)
-  return (await readFileParts(run, nodes, () => signal.aborted || clock.now() > deadline)).map(unpack)
+  return (await readFileParts(run, nodes, () => signal.aborted || clock.now() > deadline)).map(unpackFiles)
 }
 
 const packScript = (name: string, program: string, id: string, part: number) => {
@@ -81,16 +82,40 @@ const packScript = (name: string, program: string, id: string, part: number) => 
 }
 
 // The path comes from a node, and must not lead out of the directory for its files.
-const line = z.tuple([z.string().regex(/^\w[\w.-]*(\/\w[\w.-]*)*$/), z.string()])
+const line = z.tuple([
+  z
+    .string()
+    .max(1_000)
+    .regex(/^\w[\w.-]{0,254}(\/\w[\w.-]{0,254})*$/),
+  z.string(),
+])
+
+const MAX_MEGABYTES = 64
+const MAX_FILES = 2_000
+// The runner writes these into the same directory.
+const OWN_FILES = ['node.log', 'pods.log', 'console.log', 'machine.json']
+
+/** A path below a file can't be written, and the error would end the diagnosis of all nodes. */
+function withoutConflicts(files: CollectedFiles['files']): CollectedFiles['files'] {
+  const taken = new Set([...OWN_FILES, ...files.map(([path]) => path)])
+  const isBelowFile = (path: string) =>
+    [...path.matchAll(/\//g)].some(({ index }) => taken.has(path.slice(0, index)))
+  return files.filter(([path]) => !OWN_FILES.includes(path) && !isBelowFile(path))
+}
 
 /** Unpacks the files of a node. An incomplete archive has those that were packed first. */
-function unpack({ node, packed, fault }: NodeFile): CollectedFiles {
+function unpackFiles({ node, packed, fault }: NodeFile): CollectedFiles {
   if (!packed.length) return { node, files: [], fault }
   try {
-    const text = gunzipSync(packed, fault ? { finishFlush: constants.Z_SYNC_FLUSH } : {}).toString('utf8')
+    const text = unpack(
+      packed,
+      MAX_MEGABYTES,
+      fault ? { finishFlush: constants.Z_SYNC_FLUSH } : {},
+    ).toString()
     // The last line has ended, or is incomplete.
-    const lines = text.split('\n').slice(0, -1)
-    return { node, files: lines.map((one) => line.parse(JSON.parse(one))), fault }
+    const lines = text.split('\n', MAX_FILES + 2).slice(0, -1)
+    if (lines.length > MAX_FILES) throw new Error(`there are more than ${MAX_FILES}`)
+    return { node, files: withoutConflicts(lines.map((one) => line.parse(parseNodeJson(one)))), fault }
   } catch (error) {
     return { node, files: [], fault: fault ?? `its files can’t be read: ${firstLineOf(error)}` }
   }

@@ -1,8 +1,9 @@
-import { gunzipSync } from 'node:zlib'
 import * as z from 'zod'
 import { describeError } from '../kit/errors.ts'
+import { printableText } from '../kit/printable-text.ts'
 import { pythonFunction } from './define-script.ts'
 import type { NodeAddress, NodeRunner, Outcome, Script } from './node-runner.ts'
+import { unpack } from './node-text.ts'
 import { redactSecrets, SECRET_PATTERNS } from './redact-secrets.ts'
 import packLogs from './scripts/pack-logs.sh'
 import redactPython from './scripts/redact-secrets.py'
@@ -19,7 +20,10 @@ export interface NodeLog {
   fault: string | undefined
 }
 
-const packed = z.object({ packed: z.base64() })
+// pack-logs.sh sends at most 400 kB.
+const packed = z.object({
+  packed: z.base64().transform((text) => printableText(unpack(Buffer.from(text, 'base64'), 1).toString())),
+})
 
 const script = (): Script<z.output<typeof packed>> => {
   const { body, settings, ...rest } = nodeLogs()
@@ -59,7 +63,7 @@ const runSeparately = <Answer>(runner: NodeRunner, script: Script<Answer>, nodes
 function readOutcome(outcome: Outcome<z.output<typeof packed>>): NodeLog {
   const { node } = outcome
   if (!outcome.ok) return { node, log: redactSecrets(outcome.output), pods: '', fault: outcome.reason }
-  const text = gunzipSync(Buffer.from(outcome.answer.packed, 'base64')).toString('utf8')
+  const text = outcome.answer.packed
   const at = text.indexOf(`${NODE_MARK}\n`)
   return {
     node,

@@ -28,6 +28,8 @@ type RunPart = (
 
 // The SSM agent runs up to five commands at once, and other steps may need one.
 const AT_ONCE = 4
+// 34 MB. The number of parts comes from the node.
+const MAX_PARTS = 2_000
 
 /**
  * Copies one file from each node through Run Command, whose answers are too short for a whole one. The first part comes alone, since its
@@ -45,6 +47,8 @@ export async function readFileParts(
     count: outcome.ok ? outcome.answer.parts : 0,
     fault: outcome.ok ? undefined : describeFailure(outcome),
   }))
+  for (const file of files)
+    if (file.count > MAX_PARTS) file.fault = `the file has ${file.count} parts, and the limit is ${MAX_PARTS}`
   for (let next = 1; ; next += AT_ONCE) {
     const open = files.filter(({ count, fault }) => next < count && !fault)
     if (!open.length) break

@@ -9,8 +9,8 @@ import { PARAMETER_STORE } from './scripts.ts'
 
 const meshMember = z.object({
   address: z.ipv4(),
-  /** Empty in a tailnet without names. */
-  dnsName: z.string(),
+  /** Empty in a tailnet without names. It gets into the certificates of all servers. */
+  dnsName: z.hostname().or(z.literal('')),
   /** The machine was in the tailnet before. */
   kept: z.boolean(),
   /** The login of an untagged machine expires. */

@@ -1,5 +1,6 @@
-import { parseJson } from '../kit/parse-json.ts'
+import { printableText } from '../kit/printable-text.ts'
 import type { NodeAddress, Outcome, Script } from './node-runner.ts'
+import { parseNodeJson } from './node-text.ts'
 
 /** Run Command's result of a script on one node. */
 export interface CommandResult {
@@ -25,7 +26,8 @@ export function outcomeOf<Answer>(
 ): Outcome<Answer> {
   if (!result)
     return { node, ok: false, exitCode: -1, reason: `${script.name} did not finish in time`, output: '' }
-  const { status, exitCode, output } = result
+  const { status, exitCode } = result
+  const output = printableText(result.output)
   const printed = (output.split(ERROR_HEADING)[0] ?? '').trimEnd()
   if (status !== 'Success')
     return {
@@ -35,12 +37,21 @@ export function outcomeOf<Answer>(
       reason: `${script.name}: ${reasonOf(result)}`,
       output: printed || output,
     }
-  const answer = script.answer.safeParse(parseJson(printed.split('\n').at(-1) ?? ''))
-  if (answer.success) return { node, ok: true, answer: answer.data }
+  const answer = parseAnswer(script, printed.split('\n').at(-1) ?? '')
+  if (answer) return { node, ok: true, ...answer }
   const reason = output.endsWith(TRUNCATED)
     ? 'printed more than Run Command keeps, so its answer was cut off'
     : 'returned an unexpected answer'
   return { node, ok: false, exitCode, reason: `${script.name} ${reason}`, output }
+}
+
+/** Undefined if it is not valid. A schema that unpacks the answer may throw, which must not end the run for the other nodes. */
+function parseAnswer<Answer>(script: Script<Answer>, line: string): { answer: Answer } | undefined {
+  try {
+    return { answer: script.answer.parse(parseNodeJson(line)) }
+  } catch {
+    return undefined
+  }
 }
 
 const MEANINGS: Readonly<Record<string, string>> = {

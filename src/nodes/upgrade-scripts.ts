@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { reportedVersion } from '../cluster/values/version.ts'
 import { nameRanges, rangesOfNames } from '../kit/name-ranges.ts'
 import { defineScript, pythonProgram } from './define-script.ts'
 import { preparationFor } from './prepare-machine.ts'
@@ -18,7 +19,7 @@ import { type Release, releaseSettings } from './scripts.ts'
 const runningAnswer = z.object({
   /** Whether the server that answers leads etcd. */
   leads: z.boolean(),
-  groups: z.array(z.object({ version: z.string(), names: nameRanges })),
+  groups: z.array(z.object({ version: reportedVersion, names: nameRanges })),
 })
 
 /** What runs on each node. Runs on a server. */

@@ -32,8 +32,8 @@ export function reportMarkdown(report: Report): string {
 
 const headline = (report: Report) =>
   [
-    `## ${report.verdict === 'pass' ? '✅' : '❌'} \`${report.cluster}\` ${conclusionOf(report)}`,
-    describeScope(report),
+    `## ${report.verdict === 'pass' ? '✅' : '❌'} \`${report.cluster}\` ${plain(conclusionOf(report))}`,
+    plain(describeScope(report)),
   ].join('\n\n')
 
 const findingsTable = (findings: readonly Finding[]) =>
@@ -72,7 +72,7 @@ const drillFigures = (title: string, { figures }: Finding) =>
       ? table(
           ['measured', { right: '' }, 'expected', 'guides say', 'because'],
           figures.map((figure) => [
-            figure.name,
+            plain(figure.name),
             formatFigure(figure),
             figure.expected ?? '',
             figure.guides ?? '',
@@ -81,7 +81,7 @@ const drillFigures = (title: string, { figures }: Finding) =>
         )
       : table(
           ['measured', { right: '' }],
-          figures.map((figure) => [figure.name, formatFigure(figure)]),
+          figures.map((figure) => [plain(figure.name), formatFigure(figure)]),
         ),
   ].join('\n\n')
 
@@ -92,12 +92,12 @@ function topologyTable({ topology }: Report): string {
   const rows = topology
     .slice(0, MAX_ROWS)
     .map(({ name, role, zone, instanceType, instanceId, address }) => [
-      name,
+      plain(name),
       role,
       zone,
       instanceType,
       `\`${instanceId}\``,
-      address,
+      plain(address),
     ])
   const more = topology.length > MAX_ROWS ? `\n\n… and ${topology.length - MAX_ROWS} more.` : ''
   return `### Topology\n\n${table(['node', 'role', 'zone', 'type', 'instance', 'address'], rows)}${more}`
@@ -107,11 +107,11 @@ function topologyTable({ topology }: Report): string {
 function startupTable(startup: Startup): string {
   const shown = knownSteps(startup.nodes)
   const rows = startup.nodes.map((node) => [
-    node.name,
+    plain(node.name),
     ...shown.map(([step]) => node[step]?.toFixed(0) ?? ''),
   ])
   const head = shown.map(([, label]) => ({ right: label }))
-  return `### Start\n\n${describeStartup(startup)} Seconds until each node had finished each step:\n\n${table(['node', ...head], rows)}`
+  return `### Start\n\n${plain(describeStartup(startup))} Seconds until each node had finished each step:\n\n${table(['node', ...head], rows)}`
 }
 
 // GitHub discards summaries above 1 MiB, and some checks have a line for each pair of nodes.

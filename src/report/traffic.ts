@@ -1,7 +1,11 @@
 import * as z from 'zod'
 import type { Finding } from './report.ts'
 
-const whole = z.string().regex(/^\d+$/).transform(Number)
+// A longer time is not a valid Date.
+const whole = z
+  .string()
+  .regex(/^\d{1,15}$/)
+  .transform(Number)
 
 const request = z.object({
   /** When it ended, by its node's clock, in ms since the epoch. */

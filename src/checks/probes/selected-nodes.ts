@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { findBalancerOf } from '../../balancers/find-balancer-of.ts'
 import type { RequestedLabelsAndTaints } from '../../cluster/settings/labels-and-taints.ts'
 import { type ClusterNode, type ClusterNodes, clusterNodes } from '../../cluster/state/nodes.ts'
+import { reportedVersion } from '../../cluster/values/version.ts'
 import type { Context } from '../../context/context.ts'
 import { UserError } from '../../kit/errors.ts'
 import { formatNames } from '../../kit/name-ranges.ts'
@@ -109,12 +110,15 @@ async function findInCluster(
   }
 }
 
+// It is passed on to scripts on servers.
+const nodeName = z.string().regex(/^([a-z0-9][a-z0-9.-]{0,252})?$/)
+
 const identity = z.object({
   /** Empty on a machine without RKE2. */
   role: z.enum(['server', 'agent', '']),
   /** Its node name in Kubernetes; empty if it has never joined. */
-  name: z.string(),
-  version: z.string(),
+  name: nodeName,
+  version: reportedVersion,
 })
 
 /** Reads the role and the node name of a machine. */
@@ -122,7 +126,7 @@ export const identifyNode = () =>
   defineScript({ name: 'identify-node', body: identifyNodeBody, answer: identity, timeoutSeconds: 30 })
 
 const nodesFound = z.array(
-  z.object({ address: z.string(), name: z.string(), role: z.enum(['server', 'agent']) }),
+  z.object({ address: z.string(), name: nodeName, role: z.enum(['server', 'agent']) }),
 )
 
 /** Runs on a server. */

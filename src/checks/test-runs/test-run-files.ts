@@ -1,10 +1,10 @@
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { gunzipSync } from 'node:zlib'
 import type { ClusterNode } from '../../cluster/state/nodes.ts'
 import { UserError } from '../../kit/errors.ts'
 import { withPath, writeTextFile } from '../../kit/write-fault.ts'
 import { readFileParts } from '../../nodes/file-parts.ts'
+import { unpack } from '../../nodes/node-text.ts'
 import type { CheckContext } from '../probes/check-context.ts'
 import type { TestRun } from './test-run.ts'
 import { fileScript } from './test-run-scripts.ts'
@@ -42,5 +42,5 @@ async function readPacked(
   )
   if (!file || file.fault) throw new UserError(`${server.name}: ${name}: ${file?.fault ?? 'no answer'}`)
   // gzip's checksum shows whether anything is missing.
-  return gunzipSync(file.packed)
+  return unpack(file.packed, 256)
 }

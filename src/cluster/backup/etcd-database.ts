@@ -22,8 +22,13 @@ export function* readWrites(read: ReadAt): Generator<Write> {
   // Of the two meta pages, a snapshot has the newer one first (bbolt, Tx.WriteTo).
   const meta = read(HEADER, 64)
   const size = meta.readUInt32LE(8)
-  const page = (id: bigint) =>
-    read(Number(id) * size, (read(Number(id) * size, HEADER).readUInt32LE(12) + 1) * size)
+  const seen = new Set<bigint>()
+  const page = (id: bigint) => {
+    // A server wrote the file. Pages that refer to the same ones again and again would be read without end.
+    if (seen.has(id)) throw new RangeError(`page ${id} is used twice`)
+    seen.add(id)
+    return read(Number(id) * size, (read(Number(id) * size, HEADER).readUInt32LE(12) + 1) * size)
+  }
   const [, bucket] =
     [...entries(page(meta.readBigUInt64LE(16)), page)].find(([name]) => `${name}` === 'key') ?? []
   if (!bucket) return
@@ -31,7 +36,7 @@ export function* readWrites(read: ReadAt): Generator<Write> {
   // A small bucket has its only page inline.
   for (const [revision, message] of entries(root ? page(root) : bucket.subarray(16), page)) {
     // A revision has 17 bytes, and one more for a deletion. The message is mvccpb.KeyValue (etcd, server/storage/mvcc).
-    const fields = bytesFields(message)
+    const fields = new Map(bytesFields(message))
     const value = revision.length > 17 ? undefined : (fields.get(5) ?? Buffer.alloc(0))
     yield { revision: Number(revision.readBigUInt64BE(0)), key: String(fields.get(1)), value }
   }
@@ -50,9 +55,9 @@ function* entries(node: Buffer, page: (id: bigint) => Buffer): Generator<[Buffer
   }
 }
 
-/** The byte strings, by field number, of a protobuf message that has only those and integers. */
-function bytesFields(message: Buffer): Map<number, Buffer> {
-  const fields = new Map<number, Buffer>()
+/** The byte strings, with their field numbers, of a protobuf message that has only those and integers. @throws RangeError if it is damaged */
+export function bytesFields(message: Buffer): [number, Buffer][] {
+  const fields: [number, Buffer][] = []
   let at = 0
   const varint = (): number => {
     const byte = message.readUInt8(at++)
@@ -61,7 +66,7 @@ function bytesFields(message: Buffer): Map<number, Buffer> {
   while (at < message.length) {
     const [tag, length] = [varint(), varint()]
     if (tag % 8 !== 2) continue
-    fields.set(tag >> 3, message.subarray(at, at + length))
+    fields.push([tag >> 3, message.subarray(at, at + length)])
     at += length
   }
   return fields

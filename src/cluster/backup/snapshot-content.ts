@@ -1,7 +1,9 @@
 import { createHash } from 'node:crypto'
+import * as z from 'zod'
+import { parseJson } from '../../kit/parse-json.ts'
 import { compareVersions } from '../values/compare-versions.ts'
 import type { Kinds } from './backup-record.ts'
-import type { Write } from './etcd-database.ts'
+import { bytesFields, type Write } from './etcd-database.ts'
 
 /** What a snapshot says about its cluster. */
 export interface SnapshotContent {
@@ -9,7 +11,7 @@ export interface SnapshotContent {
   readonly kinds: Kinds
   /** RKE2's encrypted CAs and keys, by their key in etcd. */
   readonly bootstrap: Readonly<Record<string, string>>
-  /** The version of the newest node; undefined if none runs RKE2. */
+  /** The version of the newest server; undefined if none runs RKE2. */
   readonly rke2Version: string | undefined
   readonly ranges: Readonly<Record<'cluster-cidr' | 'service-cidr', string>>
   readonly cni: string
@@ -20,22 +22,43 @@ const BOOTSTRAP = '/bootstrap/'
 
 /** @param until the revision to look at; default is the last one */
 export function snapshotContent(writes: Iterable<Write>, until = Number.POSITIVE_INFINITY): SnapshotContent {
-  const objects = new Map<string, { hash: string; text: string }>()
+  const objects = new Map<string, { hash: string; text: string; isServer: boolean }>()
   let revision = 0
   for (const { key, value, revision: at } of writes) {
     if (at > until) break
     revision = at
     const text = key.startsWith(NODES) || key.startsWith(BOOTSTRAP) ? String(value) : ''
-    if (value) objects.set(key, { hash: sha256(value), text })
+    if (value)
+      objects.set(key, { hash: sha256(value), text, isServer: key.startsWith(NODES) && isServer(value) })
     else objects.delete(key)
   }
   const below = (prefix: string) => [...objects].filter(([key]) => key.startsWith(prefix))
+  const nodes = below(NODES).map(([, node]) => node)
+  // An agent writes its own Node, and must not choose the settings of the restored servers.
+  const trusted = nodes.some((node) => node.isServer) ? nodes.filter((node) => node.isServer) : nodes
   return {
     revision,
     kinds: summarize(below('/registry/').map(([key, { hash }]) => [key, hash])),
     bootstrap: Object.fromEntries(below(BOOTSTRAP).map(([key, { text }]) => [key, text])),
-    ...settingsOfNodes(below(NODES).map(([, { text }]) => text)),
+    ...settingsOfNodes(trusted.map(({ text }) => text)),
   }
+}
+
+// A kubelet may not set this label (NodeRestriction).
+const SERVER_LABEL = 'node-role.kubernetes.io/control-plane'
+const jsonServer = z.object({ metadata: z.object({ labels: z.object({ [SERVER_LABEL]: z.string() }) }) })
+const PROTOBUF = 'k8s\0'
+// Unknown.raw, Node.metadata, ObjectMeta.labels, and the key of an entry (generated.proto of k8s.io/apimachinery and k8s.io/api).
+const LABEL_KEYS = [2, 1, 11, 1]
+
+function isServer(node: Buffer): boolean {
+  if (String(node.subarray(0, PROTOBUF.length)) !== PROTOBUF)
+    return jsonServer.safeParse(parseJson(String(node))).success
+  const inner = (messages: Buffer[], field: number) =>
+    messages.flatMap(bytesFields).flatMap(([number, bytes]) => (number === field ? [bytes] : []))
+  return LABEL_KEYS.reduce(inner, [node.subarray(PROTOBUF.length)]).some(
+    (key) => String(key) === SERVER_LABEL,
+  )
 }
 
 const sha256 = (data: string | Buffer) => createHash('sha256').update(data).digest('hex')

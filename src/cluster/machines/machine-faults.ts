@@ -22,9 +22,9 @@ const GOOD_SYNC_MS = 10
 
 export const machineFacts = z.object({
   /** Without a domain, in lower case, as RKE2 names nodes. */
-  hostname: z.string(),
-  /** Empty when the machine has no route, or no address in the network that was asked for. */
-  address: z.string(),
+  hostname: z.string().regex(/^[^./]{0,64}$/),
+  /** Empty when the machine has no route, or no address in the network that was asked for. It gets into the configuration of other machines. */
+  address: z.ipv4().or(z.literal('')),
   arch: z.string(),
   /** As `uname -r` prints it; empty on a machine of the cluster, where it works. */
   kernel: z.string(),

@@ -1,7 +1,16 @@
+import * as z from 'zod'
+
 /** The parsed input `rke2-version`. */
 export type RequestedVersion = { channel: string } | { exact: string }
 
 const EXACT = /^v\d+\.\d+\.\d+(-rc\d+)?\+rke2r\d+$/
+
+/** A version as a node reports it; empty if it is anything else. It becomes part of URLs, outputs and reports. */
+export const reportedVersion = z
+  .string()
+  .regex(/^v\d+\.\d+\.\d+[\w.+-]{0,40}$/)
+  .catch('')
+
 const CHANNEL = /^(stable|latest|testing|v\d+\.\d+)$/
 
 /** What is wrong with a version, or undefined. */

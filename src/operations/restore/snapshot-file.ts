@@ -15,27 +15,36 @@ const CHECKSUM = 32
 const BLOCK = 1 << 20
 
 /** Checks a snapshot of etcd, plain or as RKE2 compresses it, and reads what it has at a revision. */
-export async function inspectSnapshot(stream: AsyncIterable<Buffer>, revision?: number): Promise<Inspected> {
+export async function inspectSnapshot(
+  stream: AsyncIterable<Buffer>,
+  revision?: number,
+  mayBeZip = true,
+): Promise<Inspected> {
   const path = join(tmpdir(), `rke2-action-${randomUUID()}`)
   const file = await open(path, 'wx+', 0o600)
   try {
     // Without a name, the cluster's data is gone with this process, however that ends.
     await rm(path)
     await writeFile(file, stream)
-    return await inspectFile(file, revision)
+    return await inspectFile(file, revision, mayBeZip)
   } finally {
     await file.close()
   }
 }
 
-async function inspectFile(file: FileHandle, revision: number | undefined): Promise<Inspected> {
+async function inspectFile(
+  file: FileHandle,
+  revision: number | undefined,
+  mayBeZip: boolean,
+): Promise<Inspected> {
   const { size } = await file.stat()
   const read: ReadAt = (position, length) => {
     const buffer = Buffer.allocUnsafe(Math.min(length, size))
     return buffer.subarray(0, readSync(file.fd, buffer, 0, buffer.length, position))
   }
   if (!size) return { fault: 'it is empty' }
-  if (size > 30 && `${read(0, 2)}` === 'PK') return inspectZip(read, size, revision)
+  // ZIP files within each other could fill the disk.
+  if (mayBeZip && size > 30 && `${read(0, 2)}` === 'PK') return inspectZip(read, size, revision)
   if (!isDatabase(read(0, 20))) return { fault: 'it is not a snapshot of etcd' }
   // Whole pages, then their SHA-256 (etcd, etcdutl/snapshot).
   if (size % 512 !== CHECKSUM) return { fault: `it is truncated: no checksum follows its ${size} bytes` }
@@ -65,7 +74,7 @@ async function inspectZip(read: ReadAt, size: number, revision: number | undefin
   if (read(size - 22, 4).toString('hex') !== '504b0506') return damaged
   const deflated = blocks(read, 30 + header.readUInt16LE(26) + header.readUInt16LE(28), size)
   try {
-    return await pipeline(deflated, createInflateRaw(), (plain) => inspectSnapshot(plain, revision))
+    return await pipeline(deflated, createInflateRaw(), (plain) => inspectSnapshot(plain, revision, false))
   } catch (error) {
     if (!String((error as NodeJS.ErrnoException).code).startsWith('Z_')) throw error
     return damaged

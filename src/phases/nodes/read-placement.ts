@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto'
-import { gunzipSync } from 'node:zlib'
 import { type Placement, placementSchema } from '../../cluster/placement/placement.ts'
 import type { Context } from '../../context/context.ts'
 import { messageOf } from '../../kit/errors.ts'
 import { type Probe, waitFor } from '../../kit/wait-for.ts'
 import { readFileParts } from '../../nodes/file-parts.ts'
 import type { NodeAddress } from '../../nodes/node-runner.ts'
+import { parseNodeJson, unpack } from '../../nodes/node-text.ts'
 import { placementPart } from '../../nodes/placement-scripts.ts'
 
 export type Reader = Pick<Context, 'runner' | 'clock' | 'log' | 'signal'>
@@ -23,7 +23,7 @@ export async function probePlacement(
   )
   if (!file || file.fault) return { notYet: file?.fault ?? 'no answer' }
   try {
-    return { done: placementSchema.parse(JSON.parse(gunzipSync(file.packed).toString())) }
+    return { done: placementSchema.parse(parseNodeJson(unpack(file.packed, 128).toString())) }
   } catch (error) {
     // A first part that was delivered twice has replaced the file between two parts.
     return { notYet: `an answer that can be read: ${messageOf(error).slice(0, 200)}` }
