@@ -1,3 +1,4 @@
+import { pemOf } from '../../cluster/state/stored-kubeconfig.ts'
 import type { Request, Response } from '../process/current.ts'
 import { votersOf } from './kubernetes.ts'
 import type { Fleet } from './machine.ts'
@@ -19,7 +20,11 @@ export function answerOthers(fleet: Fleet, { host, path, ca }: Request): Respons
   if (path.includes('/sha256sum-')) return { status: 200 }
   if (path !== '/readyz')
     throw Object.assign(new Error(`getaddrinfo ENOTFOUND ${host}`), { code: 'ENOTFOUND' })
-  if (Object.values(fleet.datastores).some((one) => one.ca === ca && votersOf(fleet, one).length))
+  if (
+    Object.values(fleet.datastores).some(
+      (one) => pemOf('CERTIFICATE', one.ca) === ca && votersOf(fleet, one).length,
+    )
+  )
     return { status: 200 }
   throw new Error('no API with that certificate answers')
 }
