@@ -69,10 +69,13 @@ const readWord = (word: string, { word: name }: Syntax): Found =>
   name ? { name, value: word } : { fault: `${word}: takes only options, which begin with --` }
 
 /** The rest belongs to the same mistake. */
-const describeExtraWord = (word: string, rest: readonly string[], { takesCommand }: Syntax): string =>
-  takesCommand
+function describeExtraWord(word: string, rest: readonly string[], { takesCommand, options }: Syntax): string {
+  if (/^v?1\.\d+/.test(word) && options.some(({ name }) => name === 'rke2-version'))
+    return `${word}: did you mean --rke2-version ${word}?`
+  return takesCommand
     ? `${[word, ...rest].join(' ')}: to run this with the cluster, put -- before it`
     : `${word}: unexpected, because only one name can be given`
+}
 
 function readOption(argument: string, rest: string[], options: readonly Option[]): Found {
   const [, written = '', inline] = /^--([^=]*)(?:=([\s\S]*))?$/.exec(argument) ?? []
@@ -96,7 +99,17 @@ function readValue({ name, isSwitch, bare }: Option, rest: string[]): Found {
   return { name, value: next }
 }
 
+/** What people type, because other programs call it so. */
+const SAME = new Map([
+  ['workers', '--agents'],
+  ['to', '--backup-to'],
+])
+
 function suggestion(written: string, options: readonly Option[]): string {
   const known = options.map(({ name }) => `--${name}`)
+  const same = SAME.get(written)
+  if (same && known.includes(same)) return `: did you mean ${same}?`
+  if (written === 'dry-run' && known.includes('--teardown'))
+    return ': rke2-action plan shows what up would do'
   return didYouMean(`--${written}`, known).replaceAll('"', '')
 }

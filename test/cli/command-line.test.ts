@@ -49,6 +49,10 @@ test('a value may hold an equals sign, spaces and new lines', () => {
 test.each([
   ['up', ['pr-42', '--server', '3'], '--server: no such option: did you mean --servers?'],
   ['up', ['--no-servers'], '--no-servers: no such option'],
+  ['scale', ['--workers', '3'], '--workers: no such option: did you mean --agents?'],
+  ['backup', ['--to', 's3://acme'], '--to: no such option: did you mean --backup-to?'],
+  ['up', ['a', '--dry-run'], '--dry-run: no such option: rke2-action plan shows what up would do'],
+  ['upgrade', ['a', 'v1.36'], 'v1.36: did you mean --rke2-version v1.36?'],
   ['up', ['-x'], '-x: no such option'],
   ['up', ['--servers'], '--servers: its value is missing'],
   ['up', ['--servers', '--agents', '2'], '--servers: its value is missing'],

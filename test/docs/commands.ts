@@ -50,13 +50,15 @@ function programFault(args: string[]): string | undefined {
 
 function callFault(command: Command, args: string[]): string | undefined {
   const end = args.includes('--') ? args.indexOf('--') : args.length
+  // In a job, the name may be left out.
+  const nameInJob = command.withoutName === 'refuse' ? {} : { 'cluster-name': ANYTHING }
   const own = args.slice(0, end).filter((word) => !SWITCHES.includes(word))
   try {
     const { values } = parseCommandLine([...own, ...args.slice(end)], {
       ...command,
       options: optionsOf(command.inputs),
     })
-    if (own.length === end) parseInputs(z.object(command.inputs), values)
+    if (own.length === end) parseInputs(z.object(command.inputs), { ...nameInJob, ...values })
     return undefined
   } catch (error) {
     return (error as Error).message

@@ -127,6 +127,7 @@ jobs:
     steps:
       - uses: ${OURS}@v1
         with: { cluster-nam: x }
+      - uses: ${OURS}/actions/save@v1
       - run: echo \${{ github.evnt }}
   two:
     uses: ${OURS}/.github/workflows/cluster-down.yml@v1
@@ -136,7 +137,7 @@ jobs:
   for (const words of [
     /^Unexpected value 'id-tokn'/,
     /^Invalid action input 'cluster-nam'/,
-    /^Missing required input `cluster-name`/,
+    /^Missing required input `as`/,
     /^Context access might be invalid: evnt/,
     /^Invalid input, cluster-nam is not defined/,
   ])

@@ -41,3 +41,11 @@ test('a typo in the name creates no second cluster', async () => {
   expect((await ok('up staging2')).text).not.toMatch(/did you mean "staging"/)
   expect(names('staging2')).toHaveLength(6)
 }, 60_000)
+
+test('verify and kubeconfig answer a typo in the name with a suggestion alone', async () => {
+  const { refused } = await running(ONE, 'staging')
+  expect(await refused('kubeconfig stagin -- true')).toMatch(/did you mean "staging"/)
+  const text = await refused('verify stagin')
+  expect(text).toMatch(/did you mean "staging"/)
+  expect(text).not.toMatch(/ha-report|failed the selected checks/)
+}, 60_000)

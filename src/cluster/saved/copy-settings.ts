@@ -38,6 +38,7 @@ const FREE: readonly string[] = [
   'ttl',
   'protect',
   'hold-on-failure',
+  'logs-of',
   'on-busy',
   'timeout',
   'api-access',

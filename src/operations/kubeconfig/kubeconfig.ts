@@ -1,6 +1,9 @@
-import { awsClients } from '../../aws/clients.ts'
+import { type AwsClients, awsClients } from '../../aws/clients.ts'
+import { findInstances } from '../../aws/instances.ts'
 import type { Settings } from '../../cluster/settings/settings.ts'
+import { clustersIn } from '../../cluster/state/expiry.ts'
 import { impendingExpiry } from '../../cluster/state/kubeconfig.ts'
+import { didYouMean } from '../../cluster/values/did-you-mean.ts'
 import { regionOf } from '../../context/open-context.ts'
 import { exportAccess, writeKubeconfig } from '../../job/api-access.ts'
 import type { Kit } from '../../kit/define-action.ts'
@@ -15,13 +18,22 @@ export async function runKubeconfig(
   const access = { aws: awsClients(regionOf(region, kit.env)), spec: { clusterName, apiAccess } }
   const file = await writeKubeconfig(access, kit)
   if (!file)
-    throw new UserError(`${clusterName} has no kubeconfig in ${access.aws.region}`, {
-      hint: 'Check cluster-name and aws-region. A cluster has a kubeconfig as soon as its first server is up.',
-    })
+    throw new UserError(
+      `${clusterName} has no kubeconfig in ${access.aws.region}${await suggestCluster(access.aws, clusterName)}`,
+      {
+        hint: 'Check cluster-name and aws-region. A cluster has a kubeconfig as soon as its first server is up.',
+      },
+    )
   const endsAt = impendingExpiry(file.api, kit.clock.now())
   if (endsAt)
     kit.log.warning(
       `The certificate in the kubeconfig of ${clusterName} is valid until ${new Date(endsAt).toISOString().slice(0, 10)}. To renew it, run ${step('upgrade', { restart: true })}.`,
     )
   await exportAccess(access, file, { ...kit, log: kit.log.scoped('api-access') })
+}
+
+/** `: did you mean "staging"?`, or empty. The role need not be allowed to list machines. */
+async function suggestCluster({ ec2 }: AwsClients, cluster: string): Promise<string> {
+  const names = clustersIn(await findInstances(ec2, {}).catch(() => [])).map(({ name }) => name)
+  return names.includes(cluster) ? '' : didYouMean(cluster, names)
 }

@@ -39,6 +39,7 @@ export async function runVerifyHa(inputs: Inputs, kit: Kit<ReportOutput>): Promi
   await awaitEarlierVerifications(context.spec.clusterName, { ...kit, log })
   if (!inputs['instance-ids'].length && !inputs['instance-tags'].length)
     await assertClusterExists(context).catch(async (error: unknown) => {
+      if (kit.isWholeJob) throw error
       // The next steps of a job read verdict and report without a cluster too. One check is enough for that, and `error` has the reason.
       await verifyCluster(context, { ...options, checks: ['api'], drills: [], settleTime: 0 })
         .then((report) => publishReport(report, { ...kit, log }, inputs))
