@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import os
 import shutil
 import sys
@@ -20,9 +21,11 @@ TOOLS = {
 
 
 def delete_old_results() -> None:
-    for result in HOME.glob(f'*/{command.RESULT}'):
-        if result.stat().st_mtime < time.time() - KEEP_SECONDS:
-            shutil.rmtree(result.parent, ignore_errors=True)
+    # Another command may be deleting them too.
+    with contextlib.suppress(OSError):
+        for result in HOME.glob(f'*/{command.RESULT}'):
+            if result.stat().st_mtime < time.time() - KEEP_SECONDS:
+                shutil.rmtree(result.parent)
 
 
 request = command.read_request()
