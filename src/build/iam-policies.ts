@@ -1,5 +1,6 @@
 import { permissions } from '../cluster/permissions/all-permissions.ts'
 import { balancerStatements } from '../cluster/permissions/balancer-policy.ts'
+import { imagesBucketStatements } from '../cluster/permissions/images-bucket-policy.ts'
 import { keyStatements, nodePolicy } from '../cluster/permissions/node-policy.ts'
 import { POLICY_ROLES } from '../cluster/permissions/permission.ts'
 import { rolePolicy } from '../cluster/permissions/role-policy.ts'
@@ -19,6 +20,7 @@ export const iamPolicies = (): Readonly<Record<string, string>> => ({
   ...Object.fromEntries(
     POLICY_ROLES.map((role) => [`policies/${role}.json`, json(rolePolicy(permissions, role))]),
   ),
+  'policies/images-bucket.json': policy(imagesBucketStatements('BUCKET')),
   'policies/node.json': json(JSON.parse(nodePolicy(PLACE))),
   'policies/node-kms.json': policy(keyStatements(PLACE, { kmsKey: 'KEY_ARN' }, 'server')),
   'policies/node-ebs.json': policy(volumeStatements(PLACE)),

@@ -1,5 +1,7 @@
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from '@jest/globals'
+import { policySchema } from '../../local-cloud/src/world/policy.ts'
 import { dockerFiles, type Image, imageOf, writeArchive } from '../images/make-archive.ts'
 import { ONE, start } from './running.ts'
 
@@ -79,7 +81,14 @@ test('a node without room fails the load, and gets the image from the next up; a
 })
 
 test('in a bucket of the user’s only the cluster’s archives are deleted, also after a load that was killed', async () => {
-  const { ok, run, archive, keys, account, wait } = await withArchives()
+  const { ok, run, archive, keys, account, wait, world } = await withArchives()
+  const use = (...files: string[]) => {
+    const read = (file: string) => readFileSync(`policies/${file}.json`, 'utf8').replaceAll('BUCKET', 'acme')
+    Object.assign(world, {
+      userPolicy: { Statement: files.flatMap((file) => policySchema.parse(read(file)).Statement) },
+    })
+  }
+  use('deploy', 'images-bucket')
   const others = ['ci/rke2-images/other/0123456789ab-01234567.tar', 'ci/rke2-images/shop/notes.txt']
   for (const key of others)
     account.bucket.objects.set(key, { body: Buffer.from('x'), etag: '""', modified: new Date(0) })
@@ -87,6 +96,7 @@ test('in a bucket of the user’s only the cluster’s archives are deleted, als
   await run(`load shop ${archive(second)}`, { signal: 'SIGKILL', at: /SendCommand load-image/ })
   expect(keys()).toHaveLength(4)
   await wait('10m')
+  use('teardown', 'images-bucket')
   await ok('down shop')
   expect(keys()).toEqual(others)
 })
