@@ -2,8 +2,9 @@ import { text } from 'node:stream/consumers'
 import { BUCKET_FOLDER, BUCKET_PREFIX, bucketName, clusterOfBucket } from '../cluster/state/bucket-name.ts'
 import { type Tags, tagKeys, timeTag } from '../cluster/state/tags.ts'
 import type { S3Location } from '../cluster/values/s3-url.ts'
-import { firstLineOf } from '../kit/errors.ts'
-import { awsCode, ignoreErrors, isDeleted } from './errors.ts'
+import { firstLineOf, UserError } from '../kit/errors.ts'
+import { step } from '../kit/next-step.ts'
+import { awsCode, ignoreErrors } from './errors.ts'
 import { callerIdentity } from './identity.ts'
 import { retryOutage } from './retry.ts'
 import { deleteObject, listObjects } from './s3.ts'
@@ -16,15 +17,16 @@ export async function locateBucket({ aws }: S3Context, cluster: string): Promise
   return { bucket: bucketName(cluster, { account, region: aws.region }), key: '', owner: account }
 }
 
-// Short, because a runner that reaches no S3 must still delete clusters.
-const LOOKUP_SECONDS = 10
-
 /**
  * Undefined if the bucket does not exist, which S3 tells callers without any rights too.
  * @throws UserError, with AccessDenied if the caller may not read the tags
  */
-export async function fetchBucketTags(context: S3Context, bucket: S3Location): Promise<Tags | undefined> {
-  const call = callS3(context, bucket, { query: { tagging: '' }, retrySeconds: LOOKUP_SECONDS }, text)
+export async function fetchBucketTags(
+  context: S3Context,
+  bucket: S3Location,
+  retrySeconds = 30,
+): Promise<Tags | undefined> {
+  const call = callS3(context, bucket, { query: { tagging: '' }, retrySeconds }, text)
   const xml = await ignoreErrors(
     ['NoSuchBucket'],
     ignoreErrors(['NoSuchTagSet'], call).then((found) => found ?? ''),
@@ -100,28 +102,36 @@ async function createBucket(context: S3Context, bucket: S3Location, given: Tags)
 }
 
 /** The clusters that buckets of this account and region are named after. @throws UserError */
-export async function listBucketClusters(context: S3Context): Promise<string[]> {
+export async function listBucketClusters(context: S3Context, retrySeconds: number): Promise<string[]> {
   const { region, sts } = context.aws
   const { account } = await callerIdentity(sts)
   // One page has 10,000 buckets.
-  const request = { query: { prefix: BUCKET_PREFIX, 'bucket-region': region }, retrySeconds: LOOKUP_SECONDS }
+  const request = { query: { prefix: BUCKET_PREFIX, 'bucket-region': region }, retrySeconds }
   const listed = await callS3(context, { bucket: '', key: '' }, request, text)
   return elements(listed, 'Name').flatMap((name) => clusterOfBucket(name, { account, region }) ?? [])
 }
 
 /**
  * Deletes the bucket of a cluster, with the objects and unfinished uploads in its folder. Leaves a bucket without the cluster's tag alone.
- * @returns false if the bucket is not empty afterwards
+ * @returns false if an upload has ended meanwhile
+ * @throws UserError if the bucket has other objects
  */
 export async function deleteClusterBucket(context: S3Context, cluster: string): Promise<boolean> {
   const bucket = await locateBucket(context, cluster)
   if ((await fetchBucketTags(context, bucket))?.[tagKeys.cluster] !== cluster) return true
-  const emptyAndDelete = async () => {
-    const folder = { ...bucket, key: `${BUCKET_FOLDER}/` }
+  const folder = { ...bucket, key: `${BUCKET_FOLDER}/` }
+  const listFiles = async () => (await listObjects(context, folder, { recursive: true })).files
+  try {
     await abortUploads(context, folder)
-    const { files } = await listObjects(context, folder, { recursive: true })
-    for (const { key } of files) await deleteObject(context, { ...bucket, key })
+    for (const { key } of await listFiles()) await deleteObject(context, { ...bucket, key })
     await callS3(context, bucket, { method: 'DELETE' }, text)
+    return true
+  } catch (error) {
+    if (awsCode(error) === 'NoSuchBucket') return true
+    if (awsCode(error) !== 'BucketNotEmpty') throw error
+    if ((await listFiles()).length) return false
+    throw new UserError(`${bucket.bucket} has old versions, or objects that rke2-action did not upload`, {
+      hint: `They were not deleted. To see them: aws s3api list-object-versions --bucket ${bucket.bucket}. Move or delete them, and run ${step('teardown')} again.`,
+    })
   }
-  return isDeleted(emptyAndDelete(), { notFound: 'NoSuchBucket', inUse: ['BucketNotEmpty'] })
 }

@@ -1,4 +1,5 @@
 import { deleteImage, deleteSnapshot } from '../aws/baked-images.ts'
+import { deleteClusterBucket } from '../aws/cluster-bucket.ts'
 import { userArchives } from '../aws/image-lists.ts'
 import { findInstances, terminateInstances } from '../aws/instances.ts'
 import { deleteVolume } from '../aws/leftovers.ts'
@@ -40,13 +41,14 @@ export class ClusterKeptError extends UserError {}
 
 type Reach = Pick<Context, 'aws' | 'clock' | 'log' | 'signal'>
 
-/** The calls that destroy machines and disks. Only the functions below hand them out. */
+/** The calls that destroy machines, disks and the cluster's bucket. Only the functions below hand them out. */
 export type Permit = ReturnType<typeof permitOf>
 
 const permitOf = (context: Reach, reason: Reason) => ({
   reason,
   terminate: (ids: readonly string[]) => terminateInstances(context.aws.ec2, ids),
   deleteVolume: (id: string) => deleteVolume(context.aws.ec2, id),
+  deleteBucket: (cluster: string) => deleteClusterBucket(context, cluster),
   deleteUserArchives: (cluster: string) => deleteUserArchives(context, cluster),
   uninstall: restoreMachine,
   leaveEtcd,

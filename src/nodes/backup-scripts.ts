@@ -11,11 +11,10 @@ import snapshots from './scripts/snapshots.py'
 import ssmEndpoint from './scripts/ssm-endpoint.py'
 import takeBackupBody from './scripts/take-backup.py'
 
-/** Python that moves snapshots between a node and S3. */
-export const S3_FILES = [ssmEndpoint, signRequest, s3Client, backupFiles]
-
 export const backupProgram = () =>
-  linkPython([...S3_FILES, snapshots, listObjects, takeBackupBody].join('\n'))
+  linkPython(
+    [ssmEndpoint, signRequest, s3Client, backupFiles, snapshots, listObjects, takeBackupBody].join('\n'),
+  )
 
 /** For a database of some gigabytes. */
 export const SNAPSHOT_SECONDS = 3600

@@ -1,23 +1,31 @@
 import { gzipSync } from 'node:zlib'
 import * as z from 'zod'
 import type { Snapshot } from '../cluster/backup/restore-faults.ts'
-import { S3_FILES, SNAPSHOT_SECONDS } from './backup-scripts.ts'
+import { SNAPSHOT_SECONDS } from './backup-scripts.ts'
 import { defineScript, pythonFunction } from './define-script.ts'
 import adoptBody from './scripts/adopt-restored.sh'
-import fetchBody from './scripts/fetch-snapshot.py'
+import backupFiles from './scripts/backup-files.py'
+import fetchProgram from './scripts/fetch-snapshot.py'
+import fetchBody from './scripts/fetch-snapshot.sh'
 import restoreBody from './scripts/restore-snapshot.sh'
 import restoredObjects from './scripts/restored-objects.py'
 import startConfigured from './scripts/start-configured.sh'
-import { CONFIGURED_START, type Configured, configuredSettings, type NodeIdentity } from './scripts.ts'
+import {
+  CONFIGURED_START,
+  type Configured,
+  configuredSettings,
+  type NodeIdentity,
+  PARAMETER_STORE,
+} from './scripts.ts'
 
 const RESTORED_OBJECTS = pythonFunction('restored_objects', restoredObjects)
 const LIST_SECONDS = 900
 
-/** Downloads a snapshot, or receives it as gzip on a local port. Without a source it only looks for it. */
-export const fetchSnapshot = (sha256: string, source?: { BUCKET: string; KEY: string } | { PORT: string }) =>
+/** Downloads a snapshot from the URL in a parameter, or receives it as gzip on a local port. Without a source it only looks for it. */
+export const fetchSnapshot = (sha256: string, source?: { URL_PARAMETER: string } | { PORT: string }) =>
   defineScript({
     name: 'fetch-snapshot',
-    body: `${pythonFunction('fetch', ...S3_FILES, fetchBody)}fetch >&3`,
+    body: `${PARAMETER_STORE}${pythonFunction('fetch_snapshot', backupFiles, fetchProgram)}${fetchBody}`,
     answer: z.object({ present: z.boolean() }),
     settings: { SHA256: sha256, ...source },
     timeoutSeconds: SNAPSHOT_SECONDS,

@@ -15,6 +15,8 @@ import {
 } from '../context/teardown-context.ts'
 import { throwAll, UserError } from '../kit/errors.ts'
 import { step } from '../kit/next-step.ts'
+import { allKinds } from './leftovers/all-kinds.ts'
+import { buckets, describeUnknownBucket } from './leftovers/buckets.ts'
 import { commandsIn, findDependents } from './leftovers/dependents.ts'
 import { type Found, findAll, listNames, type NamesByKind, namesByKind } from './leftovers/find-resources.ts'
 import { findForeignBalancers, warnAboutForeignBalancers } from './leftovers/foreign-balancers.ts'
@@ -54,7 +56,7 @@ export async function teardown(given: TeardownContext | Permitted): Promise<Tear
 
 /** What `teardown` would delete. Changes nothing. */
 export async function planTeardown(context: Permitted): Promise<Teardown> {
-  const removed = namesByKind(await findAll(context.aws, await searchOf(context)))
+  const removed = namesByKind(await findAll(context.aws, await searchOf(context), allKinds))
   for (const line of listNames(removed)) context.log.info(`would delete ${line}`)
   context.log.info('dry run: nothing was deleted')
   return { removed, residue: {} }
@@ -168,7 +170,14 @@ function concludeTeardown(
         }),
       ]
     : failures
+  const unknownBucket = describeUnknownBucket(aws, cluster)
+  if (unknownBucket) log.warning(unknownBucket)
   throwAll(all)
-  log.info('nothing is left: 0 instances, 0 load balancers, 0 other resources')
-  return { removed: namesByKind(found), residue }
+  log.info(
+    unknownBucket
+      ? 'all other resources are deleted: 0 instances, 0 load balancers'
+      : 'nothing is left: 0 instances, 0 load balancers, 0 other resources',
+  )
+  const proven = Object.entries(residue).filter(([kind]) => !(unknownBucket && kind === buckets.name))
+  return { removed: namesByKind(found), residue: Object.fromEntries(proven) }
 }

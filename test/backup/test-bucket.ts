@@ -44,6 +44,12 @@ export async function createBucket(
   return {
     put: (key: string, body: Buffer | string) => call('PUT', key, body),
     get: (key: string) => call('GET', key),
+    /** Makes a KMS key the default, and refuses uploads that don't name it. */
+    async demandKey() {
+      const rule = `<SSEAlgorithm>aws:kms</SSEAlgorithm><KMSMasterKeyID>${KMS_KEY}</KMSMasterKeyID>`
+      await call('PUT', '?encryption', rule)
+      await call('PUT', '?policy', DEMANDS_KMS)
+    },
     keys: async (prefix: string) => [
       ...(String(await call('GET', `?list-type=2&prefix=${prefix}`)).match(/(?<=<Key>)[^<]+/g) ?? []),
     ],

@@ -26,8 +26,17 @@ const BESIDES = [
   'route53:AssociateVPCWithHostedZone',
   'ssm:AddTagsToResource',
   // Signed without a client of the SDK.
-  's3:GetObject',
-  's3:ListBucket',
+  ...['s3:GetObject', 's3:PutObject', 's3:DeleteObject', 's3:AbortMultipartUpload'],
+  ...[
+    's3:CreateBucket',
+    's3:TagResource',
+    's3:DeleteBucket',
+    's3:GetBucketTagging',
+    's3:GetEncryptionConfiguration',
+  ],
+  ...['s3:ListAllMyBuckets', 's3:ListBucket', 's3:ListBucketMultipartUploads'],
+  // S3 calls it in the caller's name.
+  'kms:Decrypt',
   // For a session's websocket, which is not an SDK call.
   'ssmmessages:OpenDataChannel',
 ]

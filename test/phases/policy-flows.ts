@@ -1,16 +1,21 @@
 import { tmpdir } from 'node:os'
+import { Readable } from 'node:stream'
 import { AuthorizeSecurityGroupIngressCommand } from '@aws-sdk/client-ec2'
 import { CreatePolicyCommand } from '@aws-sdk/client-iam'
 import * as z from 'zod'
 import { snapshotOf } from '../../local-cloud/src/world/image.ts'
 import type { World } from '../../local-cloud/src/world/world.ts'
+import { ensureClusterBucket } from '../../src/aws/cluster-bucket.ts'
 import { terminateInstances } from '../../src/aws/instances.ts'
+import { deleteObject, headObject } from '../../src/aws/s3.ts'
+import { uploadObject } from '../../src/aws/s3-upload.ts'
 import { checkContextOf } from '../../src/checks/probes/check-context-of.ts'
 import type { PolicyRole } from '../../src/cluster/permissions/permission.ts'
 import { tagKeys } from '../../src/cluster/state/tags.ts'
 import type { Context } from '../../src/context/context.ts'
 import { withStoredSettings } from '../../src/context/keep-settings.ts'
 import { releaseLeases, withLease } from '../../src/context/lease/with-lease.ts'
+import { ownerTags } from '../../src/context/ownership.ts'
 import { runPhases } from '../../src/context/phase.ts'
 import { writeKubeconfig } from '../../src/job/api-access.ts'
 import { reportRunningCluster } from '../../src/job/delete-with-job.ts'
@@ -32,6 +37,7 @@ import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { planScale } from '../../src/phases/remove-nodes.ts'
 import { teardown } from '../../src/phases/teardown.ts'
 import { FOREIGN, withSnapshot } from '../backup/recorded-restore.ts'
+import { addBucket } from './add-bucket.ts'
 import { addImage } from './add-image.ts'
 import { createdByController, createdByKubernetes } from './attachments.ts'
 import { makeSubnetsPrivate } from './make-subnets-private.ts'
@@ -91,6 +97,7 @@ async function withLeftovers(cluster: Cluster): Promise<void> {
   const { world, contextOf } = cluster
   await runPhases([provisionNodes], contextOf({ 'create-vpc': true }))
   addEndpoint(world)
+  addBucket(world, 'pr-42')
   const volume = { ...{ zone: 'eu-west-1a', sizeGib: 1, type: 'gp3', device: '/dev/sdf', createdAt: 0 } }
   const rest = { encrypted: true, deleteOnTermination: false, instanceId: undefined }
   world.volumes.set('vol-0123456789abcdef0', { id: 'vol-0123456789abcdef0', ...volume, ...rest })
@@ -287,6 +294,17 @@ async function saveTwice({ world, nextRun }: Cluster): Promise<void> {
   await saveCluster(context, request)
 }
 
+/** What `load` asks of S3. */
+async function useBucket(_: Cluster, context: Context): Promise<void> {
+  const created = await ensureClusterBucket(context, 'pr-42', await ownerTags(context))
+  if ('refused' in created) throw new Error(created.refused)
+  const archive = { ...created.folder, key: `${created.folder.key}/a.tar` }
+  await headObject(context, archive)
+  await uploadObject(context, archive, Readable.from([Buffer.from('image')]))
+  await headObject(context, archive)
+  await deleteObject(context, archive)
+}
+
 /** What each role is taken on for, at its fullest: every call that the actions may make under it. */
 export const flows: Readonly<Record<PolicyRole, Flow>> = {
   deploy: { before: withBoundary, run: deploy },
@@ -297,6 +315,7 @@ export const flows: Readonly<Record<PolicyRole, Flow>> = {
   teardown: { before: withLeftovers, run: tearDown },
   kubernetes: { before: withAttachments, run: tearDown },
   'own-machines': { before: async () => {}, run: ownMachines },
+  images: { before: async () => {}, run: useBucket },
   bake: { before: async () => {}, run: bakeTwice },
   save: { before: async ({ nextRun }) => runPhases(clusterPhases, await nextRun(ON_DEMAND)), run: saveTwice },
   sweep: {

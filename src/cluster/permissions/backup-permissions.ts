@@ -1,5 +1,6 @@
 import { BACKUP_KEY } from '../backup/backup-secrets.ts'
 import { ec2, OURS, OWN_ROLE, on, type Permission } from './permission.ts'
+import { ANY_KEY, VIA_S3 } from './snapshot-policy.ts'
 
 const backup = ['backup'] as const
 const KEY = `ssm:*:*:parameter${BACKUP_KEY}`
@@ -11,7 +12,8 @@ export const backups: readonly Permission[] = [
   }),
   ...on(OWN_ROLE, backup, 'add the bucket to the policy of the nodes', ['iam:GetRolePolicy'], OURS),
   ...on('s3:::BUCKET', backup, 'check the bucket, and find the newest backup', ['s3:ListBucket']),
-  ...on('s3:::BUCKET/*', backup, 'check a snapshot before it is restored', ['s3:GetObject']),
+  ...on('s3:::BUCKET/*', backup, 'check a snapshot, and let the server download it', ['s3:GetObject']),
+  ...on(ANY_KEY, backup, 'the same in a bucket with its own KMS key', ['kms:Decrypt'], VIA_S3),
   ...on(ec2('vpc'), backup, 'let an isolated cluster find its endpoints', ['ec2:ModifyVpcAttribute'], OURS),
   ...on(
     ec2('security-group'),

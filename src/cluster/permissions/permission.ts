@@ -2,7 +2,7 @@ import { OWN_PATH } from '../state/names.ts'
 import { tagKeys } from '../state/tags.ts'
 
 /**
- * The roles that workflows assume. Each has its own policy. `network`, `backup` and `save` are additions to `deploy`, `bake` to `deploy` and `teardown`, and
+ * The roles that workflows assume. Each has its own policy. `network`, `backup`, `save` and `images` are additions to `deploy`, `bake` to `deploy` and `teardown`, and
  * `kubernetes`, for one cluster, to `teardown` or `sweep`. `access` is for jobs that use a cluster.
  */
 export const POLICY_ROLES = [
@@ -17,6 +17,7 @@ export const POLICY_ROLES = [
   'own-machines',
   'bake',
   'save',
+  'images',
 ] as const
 export type PolicyRole = (typeof POLICY_ROLES)[number]
 

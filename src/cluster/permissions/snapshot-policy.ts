@@ -1,6 +1,6 @@
 import { mergeSettings } from '../rke2/merge-rke2-settings.ts'
 import type { ClusterSpec } from '../settings/spec.ts'
-import { allow } from './permission.ts'
+import { allow, type Condition } from './permission.ts'
 import type { SimulatedRequest } from './simulation.ts'
 
 /** Where RKE2 uploads snapshots of etcd. */
@@ -31,13 +31,21 @@ const resourcesOf = ({ bucket, folder }: Destination, partition: string) => {
   return { bucket: arn, objects: [arn, ...(folder ? [folder] : []), '*'].join('/') }
 }
 
-/** What RKE2 needs on the nodes’ role to keep snapshots in a bucket. */
+/** A bucket's KMS key is not known in advance. The key's own policy decides too, and S3 uses it only for objects that the caller may read or write. */
+export const ANY_KEY = 'kms:*:*:key/*'
+export const VIA_S3: Condition = { StringLike: { 'kms:ViaService': 's3.*' } }
+
+/** What RKE2 and backups need on the servers’ role to keep snapshots in a bucket, also with its own KMS key. */
 export function snapshotStatements(destination: Destination, partition: string): object[] {
   const { bucket, objects } = resourcesOf(destination, partition)
-  return [allow(ON_BUCKET, bucket), allow(ON_OBJECTS, objects)]
+  return [
+    allow([...ON_BUCKET, 's3:GetEncryptionConfiguration'], bucket),
+    allow(ON_OBJECTS, objects),
+    allow(['kms:Decrypt', 'kms:GenerateDataKey'], `arn:${partition}:${ANY_KEY}`, VIA_S3),
+  ]
 }
 
-/** Requests that the policy allows, to check the user’s own role. */
+/** Requests that every bucket needs, to check the user’s own role. */
 export function snapshotRequests(destination: Destination, partition: string): SimulatedRequest[] {
   const { bucket, objects } = resourcesOf(destination, partition)
   return [

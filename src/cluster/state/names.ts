@@ -22,6 +22,8 @@ export const names = {
   agentToken: (cluster: string) => `${OWN_PATH}${cluster}/agent-token`,
   /** The presigned URL from which nodes fetch images. */
   imageUrl: (cluster: string) => `${OWN_PATH}${cluster}/image-url`,
+  /** The presigned URL from which a server fetches the snapshot to restore. */
+  snapshotUrl: (cluster: string) => `${OWN_PATH}${cluster}/snapshot-url`,
   /** The script that joins a machine outside EC2. */
   joinScript: (cluster: string, role: MachineRole) => `${OWN_PATH}${cluster}/join-${role}`,
   /** The client certificate of the load balancer's machines. */
@@ -35,6 +37,8 @@ export const names = {
   /** The container images that were loaded, and their archives in buckets of the user's. */
   images: (cluster: string) => `${OWN_PATH}settings.${cluster}/images`,
   imageArchives: (cluster: string) => `${OWN_PATH}settings.${cluster}/image-archives`,
+  /** The bucket and interval with which a backup has succeeded. */
+  provenSchedule: (cluster: string) => `${OWN_PATH}settings.${cluster}/proven-schedule`,
   /** What a save keeps besides its images. */
   saved: (id: string, part: 'layout' | 'registries' | 'token' | 'agent-token') =>
     `${OWN_PATH}saved.${id}/${part}`,

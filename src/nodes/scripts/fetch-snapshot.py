@@ -1,5 +1,7 @@
 # Gets the snapshot to restore: from S3, or from the runner through a port session. With neither, only says whether it is here.
-import gzip, socket, tempfile
+import gzip, hashlib, socket, tempfile
+
+from lib import presigned
 
 HOME = os.environ['OWN_DATA'] + '/restore/'
 TARGET = HOME + os.environ['SHA256']
@@ -7,8 +9,14 @@ TARGET = HOME + os.environ['SHA256']
 def store(stream):
     with tempfile.TemporaryFile(dir=HOME) as received, tempfile.NamedTemporaryFile(dir=HOME) as file:
         shutil.copyfileobj(stream, received)
+        # A download that breaks off raises nothing by itself.
+        if getattr(stream, 'length', 0):
+            raise OSError('the connection ended early')
         copy_database(received, file)
-        if sha256_of(file) != os.environ['SHA256']:
+        digest = hashlib.sha256()
+        for block in iter(lambda: file.read(1 << 20), b''):
+            digest.update(block)
+        if digest.hexdigest() != os.environ['SHA256']:
             raise OSError('the snapshot arrived with other content than was checked')
         if not os.path.exists(TARGET):
             os.link(file.name, TARGET)
@@ -26,6 +34,6 @@ def receive(port):
 os.makedirs(HOME, exist_ok=True)
 if 'PORT' in os.environ:
     receive(int(os.environ['PORT']))
-elif 'BUCKET' in os.environ:
-    s3('GET', os.environ['BUCKET'], os.environ['KEY'], consume=store)
+elif 'SNAPSHOT_URL' in os.environ:
+    presigned.download(os.environ['SNAPSHOT_URL'], store)
 print(json.dumps({'present': os.path.exists(TARGET)}))

@@ -13,7 +13,17 @@ def sha256_of(file):
 def xml_values(text, tag):
     return re.findall('<%s>(.*?)</%s>' % (tag, tag), text, re.S)
 
+def encryption_headers(bucket):
+    """Names the bucket's default encryption, because its policy may demand that. Without the headers, S3 applies the same default."""
+    try:
+        rule = s3('GET', bucket, query={'encryption': ''}, attempts=1).decode()
+    except SystemExit:
+        return {}
+    tags = {'x-amz-server-side-encryption': 'SSEAlgorithm', 'x-amz-server-side-encryption-aws-kms-key-id': 'KMSMasterKeyID'}
+    return {header: value for header, tag in tags.items() for value in xml_values(rule, tag) if value}
+
 def s3_request(method, bucket, key, query, file):
+    headers = encryption_headers(bucket) if method == 'PUT' else {}
     region, domain, keys = caller()
     region = bucket_regions.get(bucket, region)
     url = '%s/%s/%s' % (ssm_endpoint(region, domain, 's3'), bucket, urllib.parse.quote(key))
@@ -21,7 +31,7 @@ def s3_request(method, bucket, key, query, file):
         url += '?' + urllib.parse.urlencode(sorted(query.items()), quote_via=urllib.parse.quote)
     file.seek(0)
     digest = sha256_of(file)
-    headers = {'x-amz-content-sha256': digest}
+    headers['x-amz-content-sha256'] = digest
     if method == 'PUT':
         # A bucket with Object Lock takes no upload without a checksum.
         headers.update({'content-length': str(file.tell()), 'content-type': 'application/octet-stream',

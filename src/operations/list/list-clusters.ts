@@ -22,6 +22,7 @@ import findVersions from '../../nodes/scripts/find-versions.py'
 import { ssmRunner } from '../../nodes/ssm-runner.ts'
 import { roles } from '../../phases/leftovers/access.ts'
 import { targetGroups } from '../../phases/leftovers/balancing.ts'
+import { buckets } from '../../phases/leftovers/buckets.ts'
 import { tryFindAll } from '../../phases/leftovers/find-resources.ts'
 import { volumes } from '../../phases/leftovers/machines.ts'
 import { securityGroups, vpcs } from '../../phases/leftovers/network.ts'
@@ -55,7 +56,7 @@ export async function listClusters(context: ListContext): Promise<ListedCluster[
   const [instances, { found }, oldest] = await Promise.all([
     findInstances(context.aws.ec2, {}),
     // All that a killed run may have left, as far as the role may list it.
-    tryFindAll(context.aws, {}, [securityGroups, vpcs, roles, volumes, targetGroups]),
+    tryFindAll(context.aws, {}, [securityGroups, vpcs, roles, volumes, targetGroups, buckets]),
     findOldestParameters(context),
   ])
   const clusters = clustersIn([...instances, ...found.flatMap(({ resources }) => resources), ...oldest])

@@ -17,6 +17,7 @@ import { pluralize } from '../../kit/pluralize.ts'
 import { ssmRunner } from '../../nodes/ssm-runner.ts'
 import { hybridNodes } from '../../phases/leftovers/access.ts'
 import { allKinds } from '../../phases/leftovers/all-kinds.ts'
+import { buckets } from '../../phases/leftovers/buckets.ts'
 import {
   type FailedSearch,
   type Found,
@@ -64,7 +65,7 @@ export async function sweep(context: SweepContext): Promise<Sweep> {
   // Hybrid nodes can only be listed by cluster.
   const kinds = allKinds.filter((kind) => kind !== hybridNodes)
   const { found, failedSearches } = await tryFindAll(context.aws, {}, kinds)
-  if (!found.length) throw failedSearches[0]?.failure
+  if (found.every(({ kind }) => kind === buckets)) throw failedSearches[0]?.failure
   const results: SweepResults = {
     failures: failedSearches.map(({ failure }) => failure),
     leases: [],
@@ -105,7 +106,7 @@ async function sweepOne(
   results: SweepResults,
 ): Promise<SweptCluster | undefined> {
   const { aws, clock, dryRun } = context
-  const { found, failedSearches } = await tryFindAll(aws, { cluster: name })
+  const { found, failedSearches } = await tryFindAll(aws, { cluster: name }, allKinds)
   assertNoHoldHidden(failedSearches)
   const [cluster] = clustersIn(taggedOf(found))
   if (!cluster) {

@@ -18,6 +18,7 @@ import type { Parsed } from '../../kit/inputs.ts'
 import { settingOf } from '../../kit/next-step.ts'
 import { pluralize } from '../../kit/pluralize.ts'
 import { assertBucketExists } from '../../phases/backup/configure-backups.ts'
+import { proveBackups } from '../../phases/backup/take-backup.ts'
 import { clusterPhases, joinAll } from '../../phases/cluster.ts'
 import { withImagesLoaded } from '../../phases/images/with-images.ts'
 import { assertNotLost } from '../../phases/known-clusters.ts'
@@ -63,7 +64,7 @@ export const upPlanner: Planner<unknown, UpPlan> = {
         : [undoInterruptedSave, ...clusterPhases]
     return {
       steps: [],
-      phases: [announceNodes, ...(await withImagesLoaded(context, phases))],
+      phases: [announceNodes, ...(await withImagesLoaded(context, phases)), proveBackups],
       restored: restore !== undefined,
       mayDelete: !wasRestored,
     }

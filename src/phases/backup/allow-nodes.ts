@@ -7,7 +7,7 @@ import { retryUntilVisible } from '../../context/retry-until-visible.ts'
 /** Sets what the role of the servers, or another role of the cluster, may do for one purpose. A role of the user's own is not changed. */
 export async function allowNodes(
   context: Context,
-  purpose: 'Backup' | 'Restore' | 'Settings',
+  purpose: 'Backup' | 'Settings',
   statements: (partition: string) => readonly object[],
   role = names.role(context.spec.clusterName, context.aws.region),
 ): Promise<void> {

@@ -28,10 +28,22 @@ export async function assertBucketExists(context: Context): Promise<void> {
 /** Gives new servers the schedule, and all of them the current settings. The repair of a cluster does not fail for that. */
 export async function renewBackups(context: Context): Promise<void> {
   if (!context.spec.backupTo) return
-  await configureBackups(context).catch((error: unknown) => {
+  try {
+    await configureBackups(context)
+    reportSchedule(context)
+  } catch (error) {
     context.signal.throwIfAborted()
     context.log.warning(`backups could not be set up: ${firstLineOf(error)}. Run ${step('backup')}`)
-  })
+  }
+}
+
+export function reportSchedule(context: Context): void {
+  const { spec, log } = context
+  const place = folderOf(context)
+  if (place && spec.backupEvery)
+    log.info(
+      `a backup goes to ${s3Url(place)} every ${formatAge(spec.backupEvery).replace(/^1 /, '')}, and the last ${spec.backupKeep} stay`,
+    )
 }
 
 /** Gives the servers all that a backup needs, and starts their schedule. @returns those that have it, at least one */
@@ -58,10 +70,6 @@ export async function configureBackups(context: Context): Promise<ClusterNode[]>
   if (!ready.length) answersOf(outcomes)
   for (const { name } of servers.filter((server) => !ready.includes(server)))
     log.warning(`${name} did not get the settings for backups: run ${thisStep()} again when it is back`)
-  if (place && spec.backupEvery)
-    log.info(
-      `a backup goes to ${s3Url(place)} every ${formatAge(spec.backupEvery).replace(/^1 /, '')}, and the last ${spec.backupKeep} stay`,
-    )
   return ready
 }
 

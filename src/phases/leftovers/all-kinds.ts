@@ -1,5 +1,6 @@
 import { activations, hybridNodes, parameters, roles } from './access.ts'
 import { balancers, classicBalancers, targetGroups } from './balancing.ts'
+import { buckets } from './buckets.ts'
 import type { Kind } from './kind.ts'
 import { machines, volumes } from './machines.ts'
 import { endpoints, gateways, interfaces, routeTables, securityGroups, subnets, vpcs } from './network.ts'
@@ -11,7 +12,7 @@ import { endpoints, gateways, interfaces, routeTables, securityGroups, subnets, 
 export const deletionRows: readonly (readonly Kind[])[] = [
   [machines, balancers, classicBalancers, activations, endpoints],
   [balancers, classicBalancers],
-  [targetGroups, securityGroups, volumes, hybridNodes, parameters, roles],
+  [targetGroups, securityGroups, volumes, hybridNodes, parameters, roles, buckets],
   [gateways, subnets],
   [routeTables],
   [vpcs],
@@ -19,3 +20,6 @@ export const deletionRows: readonly (readonly Kind[])[] = [
 
 /** Every kind once, to search and to tag. */
 export const allKinds: readonly Kind[] = [...new Set([...deletionRows.flat(), interfaces])]
+
+/** Those that say how long a cluster stays and whose it is. Runs that delete nothing need no S3. */
+export const kindsWithoutBuckets = allKinds.filter((kind) => kind !== buckets)

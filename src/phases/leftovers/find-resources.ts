@@ -5,7 +5,7 @@ import type { Tags } from '../../cluster/state/tags.ts'
 import type { Context } from '../../context/context.ts'
 import { describeError, hintOf, messageOf, UserError } from '../../kit/errors.ts'
 import { pluralize } from '../../kit/pluralize.ts'
-import { allKinds } from './all-kinds.ts'
+import { kindsWithoutBuckets } from './all-kinds.ts'
 import { balancers, classicBalancers } from './balancing.ts'
 import type { Kind } from './kind.ts'
 import { volumes } from './machines.ts'
@@ -16,11 +16,11 @@ export interface Found {
   readonly resources: readonly Leftover[]
 }
 
-/** Searches every AWS service. @throws when one of them fails */
+/** @throws when one of the services fails */
 export const findAll = (
   aws: AwsClients,
   search: Search,
-  kinds: readonly Kind[] = allKinds,
+  kinds: readonly Kind[] = kindsWithoutBuckets,
 ): Promise<Found[]> =>
   Promise.all(kinds.map(async (kind) => ({ kind, resources: await kind.find(aws, search) })))
 
@@ -34,7 +34,7 @@ export interface FailedSearch {
 export async function tryFindAll(
   aws: AwsClients,
   search: Search,
-  kinds: readonly Kind[] = allKinds,
+  kinds: readonly Kind[] = kindsWithoutBuckets,
 ): Promise<{ found: Found[]; failedSearches: FailedSearch[] }> {
   const of = search.cluster ? ` of ${search.cluster}` : ''
   const results = await Promise.all(

@@ -56,6 +56,7 @@ test('a backup is proven in an isolated cluster, and its bare snapshot replaces 
     'acme',
     'us-west-2',
   )
+  await bucket.demandKey()
   await act('cluster', 'prod', { ...SMALL, 'cluster-cidr': '10.50.0.0/16' })
   const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'shop' }, data: { a: btoa('b') } }
   await onNode(cloud, 'prod-server-1', `echo '${JSON.stringify(secret)}' | ${KUBECTL} apply -f -`)
@@ -65,6 +66,7 @@ test('a backup is proven in an isolated cluster, and its bare snapshot replaces 
   expect(String(await bucket.get(record))).not.toContain(token.trim().split(':').at(-1))
 
   const proof = await restoreTwice('test', { ...SMALL, 'restore-from': 's3://acme/prod' })
+  expect(proof).not.toMatch(/could not download/)
   expect(proof).toMatch(/objects of \d+ kinds restored.*nothing is missing/)
   const download = `curl -s -m 2 -o /dev/null ${cloud.urls['artifact-url']}; printf $?`
   expect([
@@ -89,7 +91,9 @@ test('a backup is proven in an isolated cluster, and its bare snapshot replaces 
   writeFileSync(files['restore-from'], await bucket.get(first))
   writeFileSync(files['restore-token-file'], token)
   const replacement = { isolate: 'false', agents: '1', 'backup-to': 's3://acme', 'backup-every': '6h' }
-  expect(await restoreTwice('prod', { ...SMALL, ...files, ...replacement })).toMatch(/nothing is missing/)
+  expect(await restoreTwice('prod', { ...SMALL, ...files, ...replacement })).toMatch(
+    /saved and read back.*nothing is missing/s,
+  )
   expect(await onNode(cloud, 'prod-server-1', `${KUBECTL} get secret shop -o jsonpath={.data.a}`)).toBe(
     btoa('b'),
   )

@@ -54,8 +54,12 @@ export const backupScripts: Scripts = {
     return {}
   },
   'take-backup': withApi(takeBackup),
-  'fetch-snapshot'({ machine: { disk }, settings }) {
-    disk.fetched = settings['KEY'] ?? disk.fetched
+  'fetch-snapshot'({ machine: { disk }, settings: { URL_PARAMETER }, readParameter }) {
+    if (URL_PARAMETER)
+      disk.fetched = decodeURIComponent(new URL(readParameter(URL_PARAMETER)).pathname).replace(
+        /^\/.*?\//,
+        '',
+      )
     return { present: Boolean(disk.fetched) }
   },
   'restore-snapshot'(on) {

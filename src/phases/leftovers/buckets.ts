@@ -1,0 +1,64 @@
+import type { AwsClients } from '../../aws/clients.ts'
+import { fetchBucketTags, listBucketClusters, locateBucket } from '../../aws/cluster-bucket.ts'
+import { awsCode, credentialFault } from '../../aws/errors.ts'
+import type { Leftover } from '../../aws/leftover.ts'
+import { isDenied } from '../../aws/s3.ts'
+import { tagKeys } from '../../cluster/state/tags.ts'
+import { systemClock } from '../../kit/clock.ts'
+import { firstLineOf } from '../../kit/errors.ts'
+import { silentLog } from '../../kit/log.ts'
+import { step } from '../../kit/next-step.ts'
+import { type Kind, oneByOne } from './kind.ts'
+
+// Most clusters have no bucket. So a role without rights for S3, or a runner without a route to it, must still be able to delete them.
+const LOOKUP_SECONDS = 5
+
+/** The bucket that brings container images to a cluster's nodes. Its unfinished uploads go with it. */
+export const buckets: Kind = {
+  name: 'buckets',
+  async find(aws, { cluster }) {
+    const clusters = cluster ? [cluster] : await listClusters(aws)
+    return (await Promise.all(clusters.map((one) => findBucket(aws, one)))).flat()
+  },
+  remove: oneByOne((_, { tags }, permit) => permit.deleteBucket(tags[tagKeys.cluster] ?? '')),
+}
+
+/** By cluster: why a run can't tell whether it has a bucket. The run does not ask again. */
+const lookupFailures = new WeakMap<AwsClients, Map<string, unknown>>()
+
+const contextOf = (aws: AwsClients) => ({ aws, clock: systemClock, log: silentLog })
+
+/** Whether a search must fail as it does for any other service: AWS has an outage, or rejects the credentials. */
+const mustFail = (error: unknown): boolean =>
+  credentialFault(error) !== undefined ||
+  /^(Internal|ServiceUnavailable|SlowDown|Throttling)/.test(awsCode(error))
+
+const listClusters = (aws: AwsClients): Promise<string[]> =>
+  listBucketClusters(contextOf(aws), LOOKUP_SECONDS).catch((error: unknown) => {
+    if (mustFail(error)) throw error
+    return []
+  })
+
+async function findBucket(aws: AwsClients, cluster: string): Promise<Leftover[]> {
+  const failures = lookupFailures.get(aws) ?? new Map()
+  lookupFailures.set(aws, failures)
+  if (failures.has(cluster)) return []
+  try {
+    const location = await locateBucket(contextOf(aws), cluster)
+    const tags = await fetchBucketTags(contextOf(aws), location, LOOKUP_SECONDS)
+    return tags?.[tagKeys.cluster] === cluster ? [{ id: location.bucket, name: location.bucket, tags }] : []
+  } catch (error) {
+    if (mustFail(error)) throw error
+    failures.set(cluster, error)
+    return []
+  }
+}
+
+/** A warning, if an earlier search could not prove that the cluster has no bucket. */
+export function describeUnknownBucket(aws: AwsClients, cluster: string): string | undefined {
+  const failure = lookupFailures.get(aws)?.get(cluster)
+  if (!failure) return undefined
+  return isDenied(failure)
+    ? `${cluster} seems to have a bucket, which this role may not delete: ${firstLineOf(failure)}. Give the role the current policies/teardown.json or policies/sweep.json, and run ${step('teardown')} again`
+    : `if images were loaded into ${cluster}, its bucket is left, because S3 can’t be reached: ${firstLineOf(failure)}`
+}

@@ -1,0 +1,52 @@
+import { expect, jest, test } from '@jest/globals'
+import { addBucket, BUCKET } from '../phases/add-bucket.ts'
+import { ONE, running, start } from './running.ts'
+
+jest.setTimeout(60_000)
+
+test('down deletes the bucket with its objects and uploads, and no other bucket', async () => {
+  const { ok, world } = await running()
+  addBucket(world, 'shop')
+  addBucket(world, 'shop-2')
+  expect((await ok('down shop --dry-run')).text).toContain(`would delete buckets: ${BUCKET}`)
+  const { text, calls } = await ok('down shop')
+  expect([text, calls]).toEqual([
+    expect.stringContaining('nothing is left'),
+    expect.arrayContaining(['AbortMultipartUpload']),
+  ])
+  expect([...world.buckets.keys()]).toEqual(['acme', BUCKET.replace('shop', 'shop-2')])
+})
+
+test('a bucket that alone is left is listed and swept, but keeps no cluster alive and ends none', async () => {
+  const { ok, world, names } = await running(`${ONE} --ttl 2h`)
+  addBucket(world, 'shop')
+  addBucket(world, 'gone')
+  expect((await ok('list')).text).toContain('gone')
+  await ok('sweep')
+  expect([[...world.buckets.keys()], names().length]).toEqual([['acme', BUCKET], 2])
+})
+
+test('a bucket of that name without the tag stays, and so do objects that somebody else has put there', async () => {
+  const { ok, run, world } = await start()
+  const bucket = addBucket(world, 'shop', {})
+  await ok('down shop')
+  await ok('sweep')
+  expect(bucket.objects.size).toBe(1)
+  const { objects } = addBucket(world, 'shop')
+  objects.set('backups/a.db', { body: Buffer.from('x'), etag: '""', modified: new Date(0) })
+  expect(await run('down shop')).toMatchObject({ exitCode: 1, text: expect.stringMatching(/did not upload/) })
+  expect([...objects.keys()]).toEqual(['backups/a.db'])
+})
+
+test('a role without rights for S3 deletes clusters quietly, and warns only if there is a bucket', async () => {
+  const { ok, world, names } = await running()
+  Object.assign(world, {
+    userPolicy: { Statement: [{ Effect: 'Allow', NotAction: ['s3:*'], Resource: ['*'] }] },
+  })
+  expect((await ok('sweep')).text).not.toMatch(/bucket/i)
+  expect((await ok('down other')).text).toMatch(/^(?!.*bucket).*nothing is left/is)
+  addBucket(world, 'shop')
+  const { text, outputs } = await ok('down shop --json')
+  expect(text).toMatch(/^(?!.*nothing is left).*seems to have a bucket/s)
+  expect([names(), JSON.parse(outputs.residue).buckets]).toEqual([[], undefined])
+})
