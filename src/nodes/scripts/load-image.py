@@ -129,7 +129,8 @@ def load() -> None:
 def kind_of(output: str) -> str:
     if 'no space left' in output:
         return 'disk'
-    return 'broken' if re.search('wrong diff id|failed to extract layer|mismatched image rootfs', output) else 'import'
+    is_broken = re.search('wrong diff id|failed to extract layer|mismatched image rootfs', output)
+    return 'broken' if is_broken else 'import'
 
 
 try:

@@ -74,7 +74,7 @@ export async function sendImage(
   const groups = batches(nodes, SESSIONS)
   const minutes = Math.ceil((groups.length * packed.bytes) / SESSION_RATE / 60)
   context.log.warning(
-    `${describeImage(image)} (${formatMegabytes(packed.bytes)}) goes through the tunnel to ${pluralize(nodes.length, 'node')}, which takes up to ${pluralize(minutes, 'minute')}. Through S3 it takes seconds, but ${why}`,
+    `${describeImage(image)} (${formatMegabytes(packed.bytes)}) goes through the tunnel to ${pluralize(nodes.length, 'node')}, which takes up to ${pluralize(minutes, 'minute')}. S3 would be faster, but failed: ${why}`,
   )
   const failures: Failure[] = []
   const progress = reportProgress(context, `sending ${describeImage(image)}`, packed.bytes * nodes.length)

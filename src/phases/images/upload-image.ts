@@ -10,6 +10,7 @@ import type { Context } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import type { LocalImage } from '../../images/image-sources.ts'
 import { firstLineOf } from '../../kit/errors.ts'
+import { settingOf } from '../../kit/next-step.ts'
 import { reportProgress } from './report-progress.ts'
 
 /** `refused` says why S3 can't be used. */
@@ -31,10 +32,16 @@ export function createUploader(): (context: Context, image: LocalImage) => Promi
 
 async function chooseFolder(context: Context): Promise<{ folder: S3Location } | { refused: string }> {
   const folder = parseS3Url(context.spec.imagesBucket ?? '')
-  return folder
-    ? { folder }
-    : ensureClusterBucket(context, context.spec.clusterName, await ownerTags(context))
+  if (folder) return { folder }
+  const own = await ensureClusterBucket(context, context.spec.clusterName, await ownerTags(context))
+  return 'folder' in own ? own : refusal(context, own.refused)
 }
+
+const refusal = ({ spec }: Context, cause: string) => ({
+  refused: spec.imagesBucket
+    ? `${cause}. The role needs policies/images-bucket.json`
+    : `${cause}. Give the role policies/images.json, or set ${settingOf('images-bucket', 's3://BUCKET/FOLDER')}`,
+})
 
 async function uploadImage(context: Context, folder: S3Location, image: LocalImage): Promise<Upload> {
   const { aws, log, spec } = context
@@ -54,6 +61,6 @@ async function uploadImage(context: Context, folder: S3Location, image: LocalIma
   } catch (error) {
     if (!isDenied(error)) throw error
     await list(listed)
-    return { refused: firstLineOf(error) }
+    return refusal(context, firstLineOf(error))
   }
 }
