@@ -38,6 +38,10 @@ on:
         description: Label of a Linux runner, or several as a JSON list, such as ["self-hosted", "linux"].
         type: string
         default: ubuntu-24.04 # as in ci.yml; ubuntu-latest is 26.04, with other coreutils and another sudo
+    secrets:
+      registries:
+        description: RKE2's registries.yaml with its passwords, on one line. It replaces registries in config, which GitHub prints in the log.
+        required: false
     outputs:
       verdict:
         description: The verdict on high availability, pass or fail.
@@ -78,6 +82,7 @@ jobs:
           agents: ${{ inputs.agents < 0 && ' ' || inputs.agents }}
           rke2-version: ${{ inputs.rke2-version }}
           config: ${{ inputs.config }}
+          registries: ${{ secrets.registries }}
           drills: ${{ inputs.drills }}
           channel-url: ${{ steps.cloud.outputs.channel-url }}
           artifact-url: ${{ steps.cloud.outputs.artifact-url }}

@@ -53,6 +53,10 @@ on:
         description: Label of a Linux runner, or several as a JSON list, such as ["self-hosted", "linux"].
         type: string
         default: ubuntu-latest
+    secrets:
+      registries:
+        description: RKE2's registries.yaml with its passwords, on one line. It replaces registries in config, which GitHub prints in the log.
+        required: false
     outputs:
       cluster:
         description: Name, region and endpoint of the cluster as JSON. Never a secret.
@@ -119,6 +123,7 @@ jobs:
           rke2-version: ${{ inputs.rke2-version }}
           ttl: ${{ inputs.ttl }}
           config: ${{ inputs.config }}
+          registries: ${{ secrets.registries }}
           drills: ${{ inputs.drills }}
           html-path: ${{ runner.temp }}/ha-report-${{ inputs.cluster-name }}-${{ job.check_run_id }}.html
       - if: failure() && steps.cluster.outcome == 'failure'

@@ -1,6 +1,12 @@
 import type { ClusterSpec } from '../cluster/settings/spec.ts'
 import { isPrivateHost } from '../cluster/values/private-host.ts'
-import { artifactsUrl, parseVersion, RELEASES, versionInRedirect } from '../cluster/values/version.ts'
+import {
+  artifactsUrl,
+  parseVersion,
+  plainHttpWarning,
+  RELEASES,
+  versionInRedirect,
+} from '../cluster/values/version.ts'
 import { hintOf, UserError } from '../kit/errors.ts'
 import { type HttpAnswer, httpRequest } from '../kit/http-request.ts'
 import type { Log } from '../kit/log.ts'
@@ -53,6 +59,8 @@ async function checkMirror(
   version: string,
   log: Log,
 ): Promise<void> {
+  const warning = plainHttpWarning(artifactUrl)
+  if (warning) log.warning(warning)
   const fetchChecksums = (architecture: string) => {
     const url = `${artifactsUrl(artifactUrl, version)}/sha256sum-${architecture}.txt`
     return httpRequest(url, { method: 'HEAD', timeoutMs: MIRROR_TIMEOUT_MS })

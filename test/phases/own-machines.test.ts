@@ -237,6 +237,17 @@ test('a machine that is offline is named, the others are restored, and a later t
   expect(lines.join('\n')).toContain('nothing is left')
 }, 30_000)
 
+test('an agent with the name of a server does not get its registration deleted', async () => {
+  const site = await recordedSite({ servers: 1, agents: 1 })
+  await runPhases([inviteMachines], site.context)
+  site.turnOff(await site.join('hv-2', 'server'))
+  await runPhases([inviteMachines], site.context)
+  await site.join('hv-1', 'server')
+  await site.join('hv-2', 'agent')
+  await provisionNodes.run(site.context)
+  expect(site.lines.join('\n')).not.toContain('is deleted')
+}, 30_000)
+
 test('a machine that was reinstalled under its name takes its own place', async () => {
   const site = await recordedSite({ servers: 1, agents: 1 })
   const { context, lines } = site

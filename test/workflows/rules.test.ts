@@ -42,8 +42,20 @@ describe('every workflow', () => {
     expect(workflowOf(file).concurrency?.['cancel-in-progress'] ?? false).toBe(file.endsWith('/ci.yml'))
   })
 
-  test.each(workflows)('%s uses no secrets', (file) => {
-    expect(textOf(file)).not.toMatch(/\$\{\{[^}]*\bsecrets\b|^\s*secrets:/m)
+  test.each(workflows)('%s needs no secret', (file) => {
+    const others = textOf(file)
+      .replace(/^ {4}secrets:\n {6}registries:\n.*\n {8}required: false\n/m, '')
+      .replace(/^ +registries: \$\{\{ secrets\.registries \}\}\n/m, '')
+    expect(others).not.toMatch(/\$\{\{[^}]*\bsecrets\b|^\s*secrets:/m)
+  })
+
+  test.each(['up', 'own-machines', 'local'])('cluster-%s passes the secret registries on', (name) => {
+    const { on, jobs: all } = workflowOf(`.github/workflows/cluster-${name}.yml`)
+    expect(on).toMatchObject({ workflow_call: { secrets: { registries: { required: false } } } })
+    const step = Object.values(all)
+      .flatMap(({ steps = [] }) => steps)
+      .find(({ id }) => id === 'cluster')
+    expect(step?.with?.['registries']).toMatch(/^\$\{\{ secrets\.registries \}\}$/)
   })
 })
 

@@ -1,6 +1,7 @@
 import { stringify } from 'yaml'
 import * as z from 'zod'
 import { textOrFile } from '../../kit/read-text-file.ts'
+import { expressionFault } from '../values/unevaluated-expression.ts'
 import { placeOf, yamlObject } from '../values/yaml-object.ts'
 
 const text = z.union([z.string(), z.number()], { error: 'must be text' }).nullish()
@@ -40,6 +41,8 @@ const MAX_BYTES = 4096
 function faultsIn(file: string, isOwnText: boolean): string[] {
   const read = yamlObject(file)
   if ('fault' in read) return [read.fault]
+  const unevaluated = expressionFault(read.value)
+  if (unevaluated) return [unevaluated]
   const size = Buffer.byteLength(file)
   const tooLong = size > MAX_BYTES ? [`has ${size} bytes, and ${MAX_BYTES} are allowed: remove comments`] : []
   const { error } = registriesFile.safeParse(read.value)

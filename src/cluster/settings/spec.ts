@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { isRke2Key } from '../rke2/rke2-settings.ts'
 import { didYouMean } from '../values/did-you-mean.ts'
+import { expressionFault } from '../values/unevaluated-expression.ts'
 import { yamlObject } from '../values/yaml-object.ts'
 import { agentsIn } from './agent-groups.ts'
 import { moveRke2Settings } from './move-rke2-settings.ts'
@@ -118,6 +119,9 @@ function readConfig(text: string): Config | { fault: string } {
   if ('fault' in yaml) return yaml
   const values: Record<string, unknown> = {}
   const faults = Object.entries(yaml.value).flatMap(([key, value]) => {
+    // Manifests may have templates of other programs.
+    const message = key === 'manifests' ? undefined : expressionFault(value)
+    if (message) return [{ input: `config: ${key}`, message }]
     const read = readSetting(key, value)
     if ('value' in read) values[key] = read.value
     return 'faults' in read ? read.faults : []

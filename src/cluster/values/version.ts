@@ -45,3 +45,13 @@ export const RELEASES = 'https://github.com/rancher/rke2/releases/download'
 /** URL of the files of one version. GitHub needs + as %2B. */
 export const artifactsUrl = (artifactUrl: string, version: string) =>
   `${artifactUrl}/${version.replaceAll('+', '%2B')}`
+
+// Loopback, and the mirror of the local cloud.
+const ON_THIS_MACHINE = /^(localhost|127\.[\d.]+|mirror\.local-cloud\.internal)$/
+
+/** The checksums come from the same mirror as the files, so they show damage, but not tampering. */
+export function plainHttpWarning(artifactUrl: string): string | undefined {
+  const { protocol, hostname } = new URL(artifactUrl)
+  if (protocol !== 'http:' || ON_THIS_MACHINE.test(hostname)) return undefined
+  return `artifact-url: ${hostname} is used without TLS, so anyone between it and the nodes can replace RKE2 and its checksums. Use https://.`
+}

@@ -116,8 +116,11 @@ async function awaitRegistered(context: Context): Promise<RegisteredMachine[]> {
 /** A reinstalled machine registers again, so its former registration would be a second node with the same name. */
 async function forgetReinstalled(context: Context, machines: readonly RegisteredMachine[]): Promise<void> {
   const { aws, log } = context
+  // A machine chooses its own hostname, so an agent must not be able to name a server or a load balancer.
+  const replaces = (machine: RegisteredMachine, { hostname, role }: RegisteredMachine) =>
+    machine.hostname === hostname && (machine.role === role || machine.role === 'server')
   const stale = (await registeredMachines(context)).filter(
-    ({ online, hostname }) => !online && machines.some((machine) => machine.hostname === hostname),
+    (former) => !former.online && machines.some((machine) => replaces(machine, former)),
   )
   for (const { id, hostname } of stale) {
     await deregister(aws.ssm, id)

@@ -238,6 +238,14 @@ test('a config file is validated in the same way', () => {
   ])
 })
 
+test('an expression that GitHub has not evaluated is refused, except in a comment', () => {
+  const expression = ['$', '{{ steps.ecr.outputs.password }}'].join('')
+  const registries = `{ configs: { a.test: { auth: { password: "${expression}" } } } }`
+  expect(faultsOf({ config: `registries: ${registries}` })).toMatch(/config: registries: GitHub evaluates/)
+  expect(faultsOf({ registries })).toMatch(/registries: GitHub evaluates/)
+  expect(faultsOf({ config: `servers: 3 # ${expression}` })).toBe('')
+})
+
 test('errors of inputs, of the config and about combinations are reported together', () => {
   const error = faultsOf({
     servers: '2',

@@ -1,6 +1,8 @@
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { afterEach, expect, test } from '@jest/globals'
+import { afterEach, expect, jest, test } from '@jest/globals'
+import { MIRROR_NAME } from '../../../local-cloud/src/machines/mirror.ts'
+import { plainHttpWarning } from '../../../src/cluster/values/version.ts'
 import { resolveVersion } from '../../../src/context/resolve-version.ts'
 import { describeError } from '../../../src/kit/errors.ts'
 import { createLog, formatEntry } from '../../../src/kit/log.ts'
@@ -72,6 +74,23 @@ test('a mirror that does not answer this machine is taken: it may be for the nod
   closing.push(() => silent.close())
   const artifactUrl = `http://127.0.0.1:${(silent.address() as AddressInfo).port}/rke2`
   expect(await resolve({ rke2Version: EXACT, artifactUrl })).toEqual({ answer: EXACT, lines: [] })
+})
+
+test('plain HTTP is a warning, except on this machine', async () => {
+  // Through a proxy of this test, which refuses.
+  jest.replaceProperty(process, 'env', {
+    ...process.env,
+    http_proxy: await serve({}),
+    no_proxy: '',
+    NO_PROXY: '',
+  })
+  closing.push(() => jest.restoreAllMocks())
+  const { lines } = await resolve({ rke2Version: EXACT, artifactUrl: 'http://mirror.internal/rke2' })
+  expect(lines).toEqual([expect.stringContaining('mirror.internal is used without TLS')])
+  expect([`http://${MIRROR_NAME}/rke2`, 'https://mirror.internal'].map(plainHttpWarning)).toEqual([
+    undefined,
+    undefined,
+  ])
 })
 
 test('a mirror that denies access to this runner is no error', async () => {
