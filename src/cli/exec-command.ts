@@ -9,7 +9,8 @@ import { describeFailures, exitCodeOfAll, linesOf, type NodeResult } from '../op
 import { cancelledBySignals } from './cancel.ts'
 import type { Call } from './commands.ts'
 import { exitCodes } from './exit-codes.ts'
-import { openScreen, printError } from './output.ts'
+import { openScreen } from './output.ts'
+import { printError } from './printer.ts'
 import { createKit, openSession } from './run-action.ts'
 
 /** Runs a program on nodes, and exits with the highest of their exit codes. */
