@@ -53,7 +53,7 @@ export const provisionNodes: Phase = {
     const [balancer, instanceProfiles] = await runTogether(context, [
       (own) =>
         groups.balancer ? ensureBalancer(own, { network, securityGroup: groups.balancer, tags }) : undefined,
-      (own) => ensureProfiles(own, { tags, hasMachines: allNodes(chosen.existing).length > 0 }),
+      (own) => ensureProfiles(own, { tags, existing: chosen.existing }),
       // An SSM agent that starts before its role or the endpoints are ready waits for minutes.
       (own) => ensureEndpoints(own, choice, { nodesGroup: groups.nodes, tags }),
       (own) => ensureToken(own, { ...tags, ...ofRun }, chosen.existing),

@@ -106,6 +106,12 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
       'restore the value that the token parameter had when the first server started: aws ssm get-parameter-history --with-decryption shows it',
   },
   {
+    pattern: /cred\/passwd newer than datastore/,
+    cause: 'the server once started with another agent token than the cluster has',
+    change:
+      'copy agent-token from /etc/rancher/rke2/config.yaml of a working server, or remove it if that has none. Then delete /var/lib/rancher/rke2/server/cred/passwd and restart rke2-server',
+  },
+  {
     pattern: /token is required to join a cluster|--token is required/,
     cause: 'the node has no token',
     change: 'check that the instance profile may read the token parameter of this cluster',

@@ -1,6 +1,6 @@
 import { ensureInstanceProfile } from '../../aws/instance-profile.ts'
 import { nodePolicy, nodeRights } from '../../cluster/permissions/node-policy.ts'
-import type { Role } from '../../cluster/state/nodes.ts'
+import { allNodes, type ClusterNodes, type Role } from '../../cluster/state/nodes.ts'
 import type { Tags } from '../../cluster/state/tags.ts'
 import type { Context } from '../../context/context.ts'
 import { distinctRoles, findNodeRoles } from '../../context/node-roles.ts'
@@ -11,18 +11,21 @@ import { allOf } from '../../kit/all-of.ts'
 /** Names of the instance profiles for servers and agents: the user's own, or those that are created for this cluster. */
 export async function ensureProfiles(
   context: Context,
-  { tags, hasMachines }: { tags: Tags; hasMachines: boolean },
+  { tags, existing }: { tags: Tags; existing: ClusterNodes },
 ): Promise<Record<Role, string>> {
   const { spec, aws, log } = context
   if (spec.instanceProfile) return { server: spec.instanceProfile, agent: spec.instanceProfile }
-  const [roles, place] = await Promise.all([findNodeRoles(context, hasMachines), clusterPlace(context)])
+  const [roles, place] = await Promise.all([
+    findNodeRoles(context, allNodes(existing).length > 0),
+    clusterPlace(context),
+  ])
   const common = { partition: place.partition, tags, boundary: spec.permissionsBoundary, path: spec.iamPath }
   await allOf(
     distinctRoles(roles).map(async ({ role, name }) => {
       const options = { ...common, name, policy: nodePolicy(place, spec, role) }
-      // A run that failed before there were machines may have had other settings.
+      // A run that failed before there were servers, or a cluster that has lost them, may have had other settings.
       const { fresh } = await retryUntilVisible(context, name, () =>
-        ensureInstanceProfile(aws.iam, options, !hasMachines),
+        ensureInstanceProfile(aws.iam, options, !existing.servers.length),
       )
       if (fresh) log.info(`instance profile ${name}, for ${role}s: allows ${nodeRights(spec, role)}`)
     }),
