@@ -22,7 +22,9 @@ export const iamPolicies = (): Readonly<Record<string, string>> => ({
   ),
   'policies/images-bucket.json': policy(imagesBucketStatements('BUCKET')),
   'policies/node.json': json(JSON.parse(nodePolicy(PLACE))),
-  'policies/node-kms.json': policy(keyStatements(PLACE, { kmsKey: 'KEY_ARN' }, 'server')),
+  'policies/node-kms.json': policy(
+    keyStatements(PLACE, { kmsKey: 'arn:aws:kms:REGION:ACCOUNT:key/KEY_ID' }, 'server'),
+  ),
   'policies/node-ebs.json': policy(volumeStatements(PLACE)),
   'policies/node-balancers.json': policy(balancerStatements(PLACE)),
   'policies/node-snapshots.json': policy(snapshotStatements({ bucket: 'BUCKET', folder: '' }, 'aws')),

@@ -37,6 +37,8 @@ const BESIDES = [
   ...['s3:ListAllMyBuckets', 's3:ListBucket', 's3:ListBucketMultipartUploads'],
   // S3 calls it in the caller's name.
   'kms:Decrypt',
+  'kms:Encrypt',
+  'kms:GenerateDataKey',
   // For a session's websocket, which is not an SDK call.
   'ssmmessages:OpenDataChannel',
 ]

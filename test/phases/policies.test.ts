@@ -34,6 +34,7 @@ const BENEATH: Partial<Readonly<Record<PolicyRole, readonly PolicyRole[]>>> = {
   'own-machines': ['deploy'],
   bake: ['deploy', 'teardown'],
   save: ['deploy'],
+  kms: ['deploy', 'backup'],
   images: ['deploy'],
 }
 
@@ -104,6 +105,8 @@ const NOT_REACHED: Readonly<Record<PolicyRole, readonly string[]>> = {
   kubernetes: [],
   bake: [],
   save: [],
+  // For advanced parameters.
+  kms: Array(2).fill('kms:GenerateDataKey on kms:*:*:key/*'),
   // Those that deploy.json has too: teardown.json and verify.json don't.
   'own-machines': [
     'ssm:DescribeInstanceInformation on *',

@@ -282,6 +282,14 @@ async function restoreAndBackUp(cluster: Cluster): Promise<void> {
   await configureBackups(cluster.contextOf({ 'backup-to': 's3://acme' }))
 }
 
+/** A cluster with a key. The second backup reads the key of backups that the first one has stored. */
+async function withKey({ contextOf }: Cluster): Promise<void> {
+  const key = 'arn:aws:kms:eu-west-1:123456789012:key/1234abcd'
+  const settings = { servers: 1, agents: 0, balancer: 'none', timeout: 600, 'kms-key': key }
+  await runPhases(clusterPhases, contextOf(settings))
+  for (const _ of [1, 2]) await configureBackups(contextOf({ ...settings, 'backup-to': 's3://acme' }))
+}
+
 const ON_DEMAND = { servers: 1, agents: 0, timeout: 600 }
 
 /** The first save fails, and is deleted. */
@@ -318,6 +326,7 @@ export const flows: Readonly<Record<PolicyRole, Flow>> = {
   images: { before: async () => {}, run: useBucket },
   bake: { before: async () => {}, run: bakeTwice },
   save: { before: async ({ nextRun }) => runPhases(clusterPhases, await nextRun(ON_DEMAND)), run: saveTwice },
+  kms: { before: async (cluster) => void (await withSnapshot(cluster)), run: withKey },
   sweep: {
     before: async (cluster) => {
       await withLeftovers(cluster)

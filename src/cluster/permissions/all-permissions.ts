@@ -2,6 +2,7 @@ import { backups } from './backup-permissions.ts'
 import { bakedImages } from './baked-images.ts'
 import { balancers } from './balancers.ts'
 import { clusterBucket } from './bucket-permissions.ts'
+import { keys } from './keys.ts'
 import { kubernetesResources } from './kubernetes.ts'
 import { holds, holdTags, sweepTags } from './later-tags.ts'
 import { machines } from './machines.ts'
@@ -33,5 +34,6 @@ export const permissions: readonly Permission[] = [
   ...ownMachines,
   ...bakedImages,
   ...savedClusters,
+  ...keys,
   ...clusterBucket,
 ]

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto'
-import { ensureSecret, readSecret } from '../../aws/parameters.ts'
+import { posix } from 'node:path'
+import { ensureSecret, listParameters, readSecret } from '../../aws/parameters.ts'
 import { listObjects } from '../../aws/s3.ts'
 import { BACKUP_KEY, bootstrapKeyOf } from '../../cluster/backup/backup-secrets.ts'
 import { snapshotStatements } from '../../cluster/permissions/snapshot-policy.ts'
@@ -87,11 +88,21 @@ async function sealCluster(context: Context) {
   return { bootstrapKey: bootstrapKeyOf(token), record: { format: 1, cluster, region: aws.region, sealed } }
 }
 
+/** The parameter keeps its KMS key, because other clusters share it and their roles may lack this one. */
+async function warnAboutDefaultKey({ aws, log }: Context): Promise<void> {
+  const listed = await listParameters(aws.ssm, posix.dirname(BACKUP_KEY))
+  if (listed.some(({ name, kmsKey }) => name === BACKUP_KEY && !kmsKey))
+    log.warning(
+      `kms-key: the parameter ${BACKUP_KEY}, which opens the backups, is older and still encrypted with aws/ssm. docs/aws-account.md says how to change its key`,
+    )
+}
+
 /** Of two runs that create it at once, both get the same one. */
 const ensureKey = (context: Context): Promise<string> =>
   retryUntilVisible(context, BACKUP_KEY, async () => {
     const { aws, log, spec } = context
     const key = await readSecret(aws.ssm, BACKUP_KEY)
+    if (key && spec.kmsKey) await warnAboutDefaultKey(context)
     if (key) return key
     const description = 'Decrypts the tokens in backups of rke2-action. Without it they cannot be restored.'
     const value = randomBytes(32).toString('hex')
