@@ -1,5 +1,6 @@
 import type * as z from 'zod'
 import { inputsFor } from '../cluster/settings/inputs.ts'
+import { jobStatusInput } from '../cluster/settings/lifetime.ts'
 import { type ActionDefinition, defineAction, type Kit } from '../kit/define-action.ts'
 import type { PhaseName } from '../operations/up/single-phase.ts'
 import { inputsOf } from './inputs-of.ts'
@@ -39,7 +40,12 @@ export const provisionNodes = defineAction({
   description:
     'Creates the machines, the load balancer and the security groups of a cluster in your AWS account.',
   icon: 'server',
-  inputs: inputsOf(inputsFor('provision-nodes')),
+  inputs: inputsOf({
+    ...inputsFor('provision-nodes'),
+    'job-status': jobStatusInput['job-status'].describe(
+      'Don’t set this. GitHub fills in the job status, so that the post step can explain a failed job.',
+    ),
+  }),
   withoutName: 'create',
   outputs: { ...nameOutput, ...clusterOutputs, ...costOutput },
   run: (given, kit): Promise<unknown> =>
