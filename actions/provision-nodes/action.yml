@@ -184,6 +184,10 @@ inputs:
   wireguard:
     description: "Encrypt pod traffic between nodes with WireGuard. Default: true, with mesh: tailscale false, as Tailscale encrypts it already."
     required: false
+  job-status:
+    description: Don’t set this. GitHub fills in the job status, so that the post step can explain a failed job.
+    required: false
+    default: ${{ job.status }}
 outputs:
   cluster-name:
     description: "Name of the cluster: the input, or the name that this step has made up."
