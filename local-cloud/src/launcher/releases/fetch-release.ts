@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { mkdir, rename, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { allOf } from '../../../../src/kit/all-of.ts'
 import { UserError } from '../../../../src/kit/errors.ts'
 import { cacheDirectory } from '../../tools/cache-directory.ts'
 import { checkDiskSpace } from '../../tools/check-disk-space.ts'
@@ -79,7 +80,7 @@ async function fetchInto(place: string, base: string, { arch, log, only }: Fetch
     bytes: await missingBytes(wanted),
     hint: 'Free some disk space, or set XDG_CACHE_HOME to a directory on a larger disk.',
   })
-  for (const each of wanted) await download({ ...each, log })
+  await allOf(wanted.map((each) => download({ ...each, log })))
 }
 
 async function filesForCluster(base: string, arch: Architecture): Promise<string[]> {
