@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import type * as z from 'zod'
-import { DISK_BASE, startFlags } from '../../local-cloud/client.ts'
+import { assertLinux, DISK_BASE, startFlags } from '../../local-cloud/client.ts'
 import { useAccount } from '../aws/account.ts'
 import { localDefaults, localFaults } from '../cluster/settings/on-local-cloud.ts'
 import { readRequest } from '../context/read-spec.ts'
@@ -12,8 +12,8 @@ import { NOT_GIVEN, type Parsed, parseInputs } from '../kit/inputs.ts'
 import { accountOf, programOfCloud, startDetachedCloud } from './detached-cloud.ts'
 import type { SelectedCluster } from './job-cluster.ts'
 
-/** Keys of a step's state: the cloud that it has used, and the process that it has started. */
-export const [USED, STARTED] = ['local-cloud', 'local-cloud-process']
+/** Keys of a step's state: the cloud that it has used, the process that it has started, and whether its cluster came up. */
+export const [USED, STARTED, SUCCEEDED] = ['local-cloud', 'local-cloud-process', 'local-cloud-succeeded']
 
 /** The local cloud's waits are only there to test programs with. */
 const SPEED = 100
@@ -79,6 +79,7 @@ export async function startJobCloud<Inputs extends Parsed>(
   inputs: Inputs,
   kit: Kit<string>,
 ): Promise<Inputs> {
+  assertLinux()
   const { spec, requested } = readRequest(inputs.given)
   const chosen = (input: 'channel-url' | 'artifact-url') => requested.chosen[input] as string | undefined
   const sources = { 'channel-url': chosen('channel-url'), 'artifact-url': chosen('artifact-url') }

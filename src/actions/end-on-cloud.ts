@@ -12,7 +12,7 @@ import {
 import type { ActionDefinition, EndedStep, Kit } from '../kit/define-action.ts'
 import { JobFailure } from '../kit/errors.ts'
 import { waitFor } from '../kit/wait-for.ts'
-import { STARTED, USED } from './cloud-of-step.ts'
+import { STARTED, SUCCEEDED, USED } from './cloud-of-step.ts'
 import { programOfCloud } from './detached-cloud.ts'
 
 const run = promisify(execFile)
@@ -39,7 +39,7 @@ export async function endOnCloud(
       throw new JobFailure('the local cloud ended before the job did, and the cluster with it')
     useAccount(cloud.account)
     await post(kit, step)
-    hasFailed = kit.env['INPUT_JOB-STATUS'] === 'failure'
+    hasFailed = !kit.state.get(SUCCEEDED) || kit.env['INPUT_JOB-STATUS'] === 'failure'
   } finally {
     if (started) {
       const launcher = backgroundProcess.parse(JSON.parse(started))

@@ -5,7 +5,7 @@ import { updateJobCluster } from '../github/job-clusters.ts'
 import type { ActionDefinition, Kit } from '../kit/define-action.ts'
 import { firstLineOf } from '../kit/errors.ts'
 import { type Given, inputValues, NOT_GIVEN, type Parsed, parseInputs } from '../kit/inputs.ts'
-import { chooseCloud, parseLocalInputs, startJobCloud } from './cloud-of-step.ts'
+import { chooseCloud, parseLocalInputs, SUCCEEDED, startJobCloud } from './cloud-of-step.ts'
 import { endOnCloud } from './end-on-cloud.ts'
 import { type SelectedCluster, selectCluster } from './job-cluster.ts'
 
@@ -45,7 +45,8 @@ async function runStep(action: ActionDefinition, kit: Kit<string>, env: NodeJS.P
   })
   kit.output('cluster-name', name)
   if (selected.isNew) kit.log.info(`cluster-name is not set, so this step creates a new cluster, ${name}`)
-  if (cloud === 'start') return action.run(await startJobCloud(parsed, kit), kit)
+  if (cloud === 'start')
+    return action.run(await startJobCloud(parsed, kit), kit).then(() => kit.state.save(SUCCEEDED, 'true'))
   return action.run(selected.isNew ? deletedWithJob(parsed, selected) : parsed, kit)
 }
 

@@ -84,8 +84,8 @@ async function finishCluster(
   { ended, status }: Ending,
   kit: Kit,
 ): Promise<void> {
-  // The local cloud ends with all that is in it.
-  if (currentAccount().local?.endsWithJob) return
+  // The local cloud ends with all that is in it. A command ends sooner than the job.
+  if (currentAccount().local?.endsWithJob && !kit.isWholeJob) return
   const job = { ...record, ended, keepOnFailure: record.hold !== undefined, status }
   const end = jobEnd(job)
   const log = kit.log.scoped('teardown')

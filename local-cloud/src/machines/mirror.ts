@@ -28,6 +28,8 @@ export function createMirror({ directory, provide }: MirrorOptions) {
     response.writeHead(200, { 'Content-Type': 'application/octet-stream', 'Content-Length': size })
     if (request.method === 'HEAD') return void response.end()
     // Ignore a node that disconnects in the middle of a download.
-    await pipeline(createReadStream(path, { highWaterMark: 1024 ** 2 }), response).catch(() => response.destroy())
+    await pipeline(createReadStream(path, { highWaterMark: 1024 ** 2 }), response).catch(() =>
+      response.destroy(),
+    )
   }
 }
