@@ -1,5 +1,5 @@
-import { didYouMean } from '../cluster/values/did-you-mean.ts'
 import { UserError } from '../kit/errors.ts'
+import { suggestForValue, suggestOption } from './guesses.ts'
 import type { Option } from './options.ts'
 
 export interface CommandLine {
@@ -11,6 +11,7 @@ export interface CommandLine {
 
 /** What a command accepts. */
 export interface Syntax {
+  readonly name?: string
   readonly options: readonly Option[]
   /** The option that an argument without dashes sets. */
   readonly word?: string | undefined
@@ -49,7 +50,7 @@ function readArguments(args: readonly string[], syntax: Syntax) {
     const argument = rest.shift() ?? ''
     const isOption = argument.startsWith('-')
     if (isFurtherWord(argument, syntax, values)) more.push(argument)
-    else if (isOption) add(readOption(argument, rest, syntax.options))
+    else if (isOption) add(readOption(argument, rest, syntax))
     else if (values.has(syntax.word ?? '')) faults.push(describeExtraWord(argument, rest.splice(0), syntax))
     else add(readWord(argument, syntax))
   }
@@ -69,24 +70,28 @@ const readWord = (word: string, { word: name }: Syntax): Found =>
   name ? { name, value: word } : { fault: `${word}: takes only options, which begin with --` }
 
 /** The rest belongs to the same mistake. */
-function describeExtraWord(word: string, rest: readonly string[], { takesCommand, options }: Syntax): string {
-  if (/^v?1\.\d+/.test(word) && options.some(({ name }) => name === 'rke2-version'))
-    return `${word}: did you mean --rke2-version ${word}?`
-  return takesCommand
+function describeExtraWord(word: string, rest: readonly string[], syntax: Syntax): string {
+  const option = suggestForValue(word, namesOf(syntax))
+  if (option) return `${word}: did you mean ${option}?`
+  return syntax.takesCommand
     ? `${[word, ...rest].join(' ')}: to run this with the cluster, put -- before it`
     : `${word}: unexpected, because only one name can be given`
 }
 
-function readOption(argument: string, rest: string[], options: readonly Option[]): Found {
+const namesOf = ({ options }: Syntax) => options.map(({ name }) => name)
+
+function readOption(argument: string, rest: string[], syntax: Syntax): Found {
   const [, written = '', inline] = /^--([^=]*)(?:=([\s\S]*))?$/.exec(argument) ?? []
-  const find = (name: string) => options.find((option) => option.name === name)
+  const find = (name: string) => syntax.options.find((option) => option.name === name)
   const option = find(written)
   if (option) return inline === undefined ? readValue(option, rest) : { name: option.name, value: inline }
   const negated = written.startsWith('no-') ? find(written.slice(3)) : undefined
   if (negated?.isSwitch) return { name: negated.name, value: 'false' }
   // The next argument is probably its value.
   if (inline === undefined && rest[0] !== undefined && !rest[0].startsWith('-')) rest.shift()
-  return { fault: `${argument.split('=')[0]}: no such option${suggestion(written, options)}` }
+  const [typed = ''] = argument.split('=')
+  const suggestion = suggestOption(typed.replace(/^-+/, ''), namesOf(syntax), syntax.name)
+  return { fault: `${typed}: no such option${suggestion}` }
 }
 
 /** Removes the value from `rest`. */
@@ -97,19 +102,4 @@ function readValue({ name, isSwitch, bare }: Option, rest: string[]): Found {
     return bare === undefined ? { fault: `--${name}: its value is missing` } : { name, value: bare }
   rest.shift()
   return { name, value: next }
-}
-
-/** What people type, because other programs call it so. */
-const SAME = new Map([
-  ['workers', '--agents'],
-  ['to', '--backup-to'],
-])
-
-function suggestion(written: string, options: readonly Option[]): string {
-  const known = options.map(({ name }) => `--${name}`)
-  const same = SAME.get(written)
-  if (same && known.includes(same)) return `: did you mean ${same}?`
-  if (written === 'dry-run' && known.includes('--teardown'))
-    return ': rke2-action plan shows what up would do'
-  return didYouMean(`--${written}`, known).replaceAll('"', '')
 }

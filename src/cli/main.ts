@@ -15,6 +15,7 @@ import { exitCodes } from './exit-codes.ts'
 import { commandHelp, programHelp } from './help.ts'
 import { globalOptions, optionsOf } from './options.ts'
 import { printError } from './printer.ts'
+import { typedCommand } from './typed-command.ts'
 
 const columns = () => Math.min(process.stdout.columns || 100, 120)
 
@@ -37,7 +38,7 @@ export async function cli(args: readonly string[] = process.argv.slice(2)): Prom
 async function run([name, ...args]: readonly string[]): Promise<number> {
   const command = commands.find((one) => one.name === name)
   if (command) return await runCommand(command, args)
-  if (name === undefined || ['help', '--help', '-h'].includes(name)) return print(helpOf(args[0]))
+  if (name === undefined || ['help', '--help', '-h'].includes(name)) return print(helpOf(args[0], args[1]))
   if (['version', '--version'].includes(name)) return print(`${versionOf()}\n`)
   if (name === 'completion') return print(completion(args[0], commands))
   throw new UserError(`there is no command ${name}${suggestionFor(name)}`, {
@@ -56,6 +57,8 @@ const SAME: Readonly<Record<string, string>> = {
   get: 'list',
   status: 'list, or verify for one cluster',
   resize: 'scale',
+  ssh: 'exec',
+  shell: 'exec',
 }
 
 function suggestionFor(name: string): string {
@@ -65,9 +68,9 @@ function suggestionFor(name: string): string {
   return didYouMean(name, known).replaceAll('"', '')
 }
 
-const helpOf = (name: string | undefined): string => {
+const helpOf = (name: string | undefined, topic?: string): string => {
   const command = commands.find((one) => one.name === name)
-  return command ? commandHelp(command, columns()) : programHelp(commands, columns())
+  return command ? commandHelp(command, columns(), typedCommand, topic) : programHelp(commands, columns())
 }
 
 function print(text: string): number {
@@ -85,7 +88,8 @@ const versionOf = (): string =>
 async function runCommand(command: Command, args: readonly string[]): Promise<number> {
   const syntax = { ...command, options: [...optionsOf(command.inputs), ...globalOptions] }
   const end = args.includes('--') ? args.indexOf('--') : args.length
-  if (args.slice(0, end).some((one) => one === '--help' || one === '-h')) return print(helpOf(command.name))
+  const topic = helpTopic(args.slice(0, end))
+  if (topic !== undefined) return print(helpOf(command.name, topic))
   const { values, command: words } = withHelpHint(command, () => parseCommandLine(args, syntax))
   const { json, plain, help: _, ...typed } = values
   if ('aws-region' in command.inputs) enterJobCloud(process.env)
@@ -100,11 +104,19 @@ async function runCommand(command: Command, args: readonly string[]): Promise<nu
   })
 }
 
+/** The word after `--help`, which may be empty; undefined without `--help`. */
+function helpTopic(args: readonly string[]): string | undefined {
+  const at = args.findIndex((one) => /^(-h|--help(=.*)?)$/.test(one))
+  if (at < 0) return undefined
+  const topic = args[at]?.split('=')[1] ?? args[at + 1] ?? ''
+  return topic.startsWith('-') ? '' : topic
+}
+
 function withHelpHint<T>({ name }: Command, parse: () => T): T {
   try {
     return parse()
   } catch (error) {
     if (!(error instanceof UserError)) throw error
-    throw new UserError(error.message, { hint: `rke2-action ${name} --help lists the options.` })
+    throw new UserError(error.message, { hint: `rke2-action ${name} --help all lists the options.` })
   }
 }

@@ -1,5 +1,6 @@
 import type * as z from 'zod'
-import { flag } from '../cluster/values/values.ts'
+import { durationOrNone, flag } from '../cluster/values/values.ts'
+import { terminalDescription } from './terminal-description.ts'
 
 /** An action's input as a command line option. */
 export interface Option {
@@ -10,6 +11,8 @@ export interface Option {
   readonly isRequired: boolean
   /** Takes no value: `--hubble`, `--no-hubble`. */
   readonly isSwitch: boolean
+  /** Its value is written like `90s`. */
+  readonly isDuration?: boolean
   /** Its value when it is given without one; undefined if it always needs one. */
   readonly bare?: string | undefined
   /** The valid values; empty if there is no fixed list. */
@@ -51,10 +54,11 @@ export const optionsOf = ({ 'job-status': _, ...inputs }: z.ZodRawShape): Option
     const { description = '', bare } = (schema as z.ZodType).meta() ?? {}
     return {
       name,
-      description,
+      description: terminalDescription(name, description),
       fallback: fallback === undefined || fallback === '' ? undefined : String(fallback),
       isRequired: fallback === undefined && !layers.some((layer) => layer.def.type === 'optional'),
       isSwitch: layers.some((layer) => layer.schema === flag),
+      isDuration: layers.some((layer) => layer.schema === durationOrNone.in),
       ...(typeof bare === 'string' ? { bare } : {}),
       choices: layers.flatMap((layer) => Object.values(layer.def.entries ?? {})),
     }

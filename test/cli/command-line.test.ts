@@ -48,6 +48,15 @@ test('a value may hold an equals sign, spaces and new lines', () => {
 
 test.each([
   ['up', ['pr-42', '--server', '3'], '--server: no such option: did you mean --servers?'],
+  ['up', ['--region', 'x'], '--region: no such option: did you mean --aws-region?'],
+  ['up', ['--version', 'x'], '--version: no such option: did you mean --rke2-version?'],
+  ['up', ['--vpc', 'x'], '--vpc: no such option: did you mean --vpc-id or --create-vpc or --vpc-cidr?'],
+  ['up', ['--tll', 'x'], '--tll: no such option: did you mean --ttl?'],
+  ['up', ['-servers', '3'], '-servers: no such option: did you mean --servers?'],
+  ['up', ['-f', 'x.yaml'], '-f: no such option: did you mean --config?'],
+  ['scale', ['--nodes', '2'], '--nodes: no such option: did you mean --servers or --agents?'],
+  ['exec', ['--nodes', 'x'], '--nodes: no such option: did you mean --on?'],
+  ['exec', ['a', 'agents', '--', 'ls'], 'agents: did you mean --on agents?'],
   ['up', ['--no-servers'], '--no-servers: no such option'],
   ['scale', ['--workers', '3'], '--workers: no such option: did you mean --agents?'],
   ['backup', ['--to', 's3://acme'], '--to: no such option: did you mean --backup-to?'],

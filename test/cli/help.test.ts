@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, test } from '@jest/globals'
+import { describe, expect, test } from '@jest/globals'
 import { commands } from '../../src/cli/commands.ts'
 import { completion } from '../../src/cli/completion.ts'
 import { commandHelp, programHelp } from '../../src/cli/help.ts'
@@ -12,20 +12,58 @@ test.each([60, 100])('help fits a terminal with %i columns, except for long word
   const typed = (args) => `rke2-action ${args}`
   for (const text of [
     programHelp(commands, columns, typed),
-    ...commands.map((one) => commandHelp(one, columns, typed)),
+    ...commands.flatMap((one) => ['', 'all'].map((topic) => commandHelp(one, columns, typed, topic))),
   ])
     for (const line of text.split('\n'))
       if (line.length > columns) expect(line).toMatch(/^ {2}--[\w-]+ \S+( \(default \S+\))?$/)
 })
 
+describe.each(commands.map((command) => [command.name, command]))('the help of %s', (_, command) => {
+  const help = (topic?: string) => commandHelp(command, 80, (args) => `rke2-action ${args}`, topic)
+
+  test('has at most 60 lines of 80 columns, and its groups have the other options', () => {
+    expect(help().trimEnd().split('\n').length).toBeLessThanOrEqual(60)
+    const groups = /a group: (.*)\./.exec(help().replaceAll('\n', ' '))?.[1].split('.')[0].split(', ') ?? []
+    const reachable = [help(), ...groups.map(help)].join('\n')
+    for (const { name } of optionsOf(command.inputs))
+      expect(reachable).toMatch(RegExp(`^ {2}--${name}( |$)`, 'm'))
+  })
+
+  test('names each value, and has no words of GitHub', () => {
+    expect(help('all')).not.toMatch(/^ {2}--\S+ \[?(VALUE|OF|TO|FROM|WITH|FOR|ON|AS)\b/m)
+    const text = `${help('all')}${programHelp([command], 80)}`.replaceAll(/\s+/g, ' ')
+    // setup creates the roles of CI jobs, and RKE2's install jobs are those of Kubernetes.
+    if (command.name !== 'setup')
+      expect(
+        text.match(/.{0,30}((?<!install )\b(jobs?|steps?)\b|RUNNER_TEMP|root action).{0,30}/gi),
+      ).toBeNull()
+  })
+})
+
+test('the common options have the names of their values, and a topic shows one option or says what exists', () => {
+  const help = (topic?: string) => commandHelp(commands[0], 100, undefined, topic)
+  for (const heading of [
+    '--servers N',
+    '--ttl TIME (default 4h)',
+    '--config FILE|YAML',
+    '--aws-region REGION',
+  ])
+    expect(help()).toContain(`\n  ${heading}\n`)
+  expect(help()).not.toContain('tailscale')
+  expect(help('vpc-id')).toMatch(/^ {2}--vpc-id ID\n {6}VPC to use/)
+  expect(() => help('workers')).toThrow('--help workers: no such group or option: did you mean --agents?')
+})
+
 test('a long list of options has titles, and no option is missing', () => {
   for (const command of commands)
     for (const { name } of optionsOf(command.inputs))
-      expect(commandHelp(command, 100).split(`\n  --${name}`).length).toBeGreaterThan(1)
+      expect(commandHelp(command, 100, undefined, 'all').split(`\n  --${name}`).length).toBeGreaterThan(1)
   const [up, logs] = ['up', 'logs'].map((name) =>
     commandHelp(
       commands.find((one) => one.name === name),
       100,
+      undefined,
+      'all',
     ),
   )
   expect(up).toMatch(/\n\nLifetime and cleanup:\n\n {2}--teardown /)

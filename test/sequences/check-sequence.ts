@@ -154,7 +154,7 @@ const features = new Map<Program | undefined, Promise<{ canProtect: boolean; wit
 
 /** Earlier releases lack some options. */
 async function featuresOf({ run }: Play) {
-  const [up, down] = [await run('up --help'), await run('down --help')]
+  const [up, down] = [await run('up --help all'), await run('down --help all')]
   const withDryRun = [
     'scale',
     'upgrade',
