@@ -4,6 +4,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { afterAll, afterEach, expect, test } from '@jest/globals'
+import { parseCommandLine } from '../../src/cli/command-line.ts'
+import { imageFault } from '../../src/cluster/settings/image.ts'
 import { fullImageName, imageSourceFault } from '../../src/cluster/values/image-name.ts'
 import { findImageSources } from '../../src/images/image-sources.ts'
 import { headerOf } from '../../src/images/tar.ts'
@@ -65,6 +67,16 @@ test.each([
   ['0123456789ab', /ID or digest/],
   ['shop:pr app.tar', /commas/],
 ])('%s is no item of images', (text, fault) => expect(imageSourceFault(text)).toMatch(fault))
+
+test('a container image in the input image is sent to images', () =>
+  expect(imageFault('shop:pr')).toContain('For container images, set images'))
+
+test('the command takes images after the name, which a job may leave out', () => {
+  const syntax = { options: [], word: 'cluster-name', moreWords: 'images', takesCommand: false }
+  const parse = (line: string) => parseCommandLine(line.split(' '), syntax).values
+  expect(parse('demo shop app.tar')).toEqual({ 'cluster-name': 'demo', images: '\nshop\napp.tar' })
+  expect(parse('shop:pr')).toEqual({ images: '\nshop:pr' })
+})
 
 test('nodes get an archive with one image and its layers, links resolved, under a temporary name', async () => {
   const images = await read(archive(dockerFiles({ 'db:1': imageOf(['base', 'db']), 'shop:pr': shop })))
