@@ -25,7 +25,7 @@ interface RunPlace extends Place {
 
 // A run works without these, and reports it. The nodes' role has been read before the simulation.
 const OPTIONAL =
-  /^(pricing|servicequotas|ssmmessages):|^ssm:(\w+Session|CancelCommand)$|^iam:(Simulate|GetPolicy|GetAccountSummary|GetRole$)/
+  /^(pricing|servicequotas|ssmmessages):|^ssm:(\w+Session|CancelCommand)$|:(ModifyTargetGroup|DescribeInstanceAttribute)$|^iam:(Simulate|GetPolicy|GetAccountSummary|GetRole$)/
 
 /** What the caller must be allowed to do for a run: one request per statement of the generated policies. */
 export function simulatedRequests(
@@ -97,6 +97,7 @@ function resourceLike(pattern: string, { cluster, region, account, iamPath }: Ru
     .replace(/rke2-\*$/, names.role(cluster, region))
     .replace(/parameter\/rke2-action\/\*$/, `parameter${names.token(cluster)}`)
     .replace(/(?<=lease\.|settings\.)\*$/, cluster)
+    .replace(/^\*$/, 'targetgroup/*')
     .replace(/^(loadbalancer\/net|targetgroup)\/\*$/, `$1/${cluster}-*`)
     .replace(/^\*\/\*$/, 'instance/*')
   return [

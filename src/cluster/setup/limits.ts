@@ -39,11 +39,14 @@ const OWN_NAMES = [
 
 const READABLE = [parameter(`${OWN_PATH}saved.${OWN}`), 'arn:*:ssm:*::parameter/aws/service/*']
 
+// `list`, and the hint after a wrong name, read the tags of all clusters.
+const READ_TAGS = 'ssm:ListTagsForResource'
+
 /** The actions that the table limits by a name, and those that take a name which another cluster may need. */
 function actionsOnNames(): string[] {
   const actionsOn = (isResource: (resource: string) => boolean) =>
     commonPermissions.filter(({ resource }) => isResource(resource)).map(({ action }) => action)
-  const elsewhere = [...actionsOn((resource) => resource === '*'), 'ssm:GetParameter']
+  const elsewhere = [...actionsOn((resource) => resource === '*'), 'ssm:GetParameter', READ_TAGS]
   const named = actionsOn((resource) => resource.includes('rke2'))
   return [
     ...new Set(named.filter((action) => !elsewhere.includes(action))),
@@ -58,7 +61,7 @@ const ofOtherCluster = (key: string) => ({
 
 /** Takes from the role for pull requests whatever reaches beyond clusters with its prefix. */
 export const withinPrefix = (): object[] => [
-  deny('OtherClusters', '*', ofOtherCluster(`aws:ResourceTag/${tagKeys.cluster}`)),
+  { Sid: 'OtherClusters', Effect: 'Deny', NotAction: READ_TAGS, ...ofOtherCluster(`aws:ResourceTag/${tagKeys.cluster}`) },
   deny('TagsOfOtherClusters', '*', ofOtherCluster(`aws:RequestTag/${tagKeys.cluster}`)),
   deny('OtherNames', actionsOnNames(), { NotResource: OWN_NAMES }),
   deny('OtherParameters', 'ssm:GetParameter', { NotResource: [...OWN_NAMES.slice(0, 3), ...READABLE] }),

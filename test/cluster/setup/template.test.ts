@@ -109,7 +109,7 @@ test.each([
 test('the main role has every action of the table, and every denied action exists', async () => {
   const stack = resolveStack(PLACE)
   const { ManagedPolicyArns } = stack['MainRole'].Properties
-  const actionsOf = ({ Statement }) => Statement.flatMap(({ Action }) => Action)
+  const actionsOf = ({ Statement }) => Statement.flatMap(({ Action, NotAction }) => Action ?? NotAction)
   const granted = ManagedPolicyArns.flatMap((arn) =>
     actionsOf(stack[arn.split('/')[1]].Properties.PolicyDocument),
   )
