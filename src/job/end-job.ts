@@ -46,7 +46,7 @@ export async function endJob(
     if (!ended && record.heldLease) await undo?.(record)
     const failed = record.failed || failure !== undefined
     if (hasFailed({ ...job, failed })) await explainFailure(record, kit)
-    await finishCluster({ ...record, failed }, lease, job, kit)
+    if (!endsWithCloud(kit)) await finishCluster({ ...record, failed }, lease, job, kit)
   } finally {
     await releaseLeases(lease).catch((error: unknown) =>
       kit.log.warning(
@@ -56,6 +56,9 @@ export async function endJob(
   }
   if (failure) throw failure
 }
+
+/** The job's local cloud ends with all that is in it. A command ends sooner than the job. */
+const endsWithCloud = ({ isWholeJob }: Kit) => currentAccount().local?.endsWithJob && !isWholeJob
 
 type Ending = Pick<EndedJob, 'ended' | 'status'>
 
@@ -84,8 +87,6 @@ async function finishCluster(
   { ended, status }: Ending,
   kit: Kit,
 ): Promise<void> {
-  // The local cloud ends with all that is in it. A command ends sooner than the job.
-  if (currentAccount().local?.endsWithJob && !kit.isWholeJob) return
   const job = { ...record, ended, keepOnFailure: record.hold !== undefined, status }
   const end = jobEnd(job)
   const log = kit.log.scoped('teardown')
