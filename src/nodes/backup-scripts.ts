@@ -48,7 +48,8 @@ export const installBackup = (config: BackupConfig) =>
   })
 
 const takenBackup = z.object({
-  place: z.string(),
+  // It becomes an output, which a workflow may insert into a script.
+  place: z.string().regex(/^(s3:\/)?\/[\w.+=@:/-]+\.db$/),
   objects: z.int(),
   bytes: z.int(),
   /** Why older files were not deleted. */

@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto'
 import { stripVTControlCharacters } from 'node:util'
-import { gunzipSync } from 'node:zlib'
 import * as z from 'zod'
 import { anySignal } from '../kit/any-signal.ts'
 import { UserError } from '../kit/errors.ts'
 import { defineScript, pythonFunction } from './define-script.ts'
 import { filePart, readFileParts } from './file-parts.ts'
 import type { NodeAddress, NodeRunner } from './node-runner.ts'
+import { unpack } from './node-text.ts'
 import { SECRET_PATTERNS } from './redact-secrets.ts'
 import partOfFile from './scripts/file-part.sh'
 import findPods from './scripts/find-pods.py'
@@ -103,7 +103,7 @@ export async function collectPods(
       runner.run(findPodsScript(query, id, part), [server], anySignal(signal, answered.signal))
     const [file] = await readFileParts(run, [server])
     if (!file || file.fault) throw new UserError(`${server.name}: ${file?.fault}`)
-    return podReport.parse(JSON.parse(gunzipSync(file.packed).toString()))
+    return podReport.parse(JSON.parse(unpack(file.packed, 128).toString()))
   })
   try {
     return await Promise.any(attempts)

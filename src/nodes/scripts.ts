@@ -353,12 +353,16 @@ export const removeMember = (
   })
 
 /** Stores the kubeconfig in Parameter Store. Runs on a server. `endpoint` is https://NAME:6443. */
-export const publishKubeconfig = (options: Published & { endpoint: string }) =>
+export const publishKubeconfig = (options: Published & { endpoint: string; replace?: boolean }) =>
   defineScript({
     name: 'publish-kubeconfig',
     body: `${PARAMETER_STORE}${publishKubeconfigBody}`,
     answer: z.object({ fresh: z.boolean() }),
-    settings: { ENDPOINT: options.endpoint, ...parameterSettings(options) },
+    settings: {
+      ENDPOINT: options.endpoint,
+      REPLACE: String(options.replace ?? false),
+      ...parameterSettings(options),
+    },
   })
 
 /** In the output of `nodeLogs`: before it are logs of pods, after it everything else. */

@@ -13,6 +13,7 @@ import { systemClock } from '../../src/kit/clock.ts'
 import { UserError } from '../../src/kit/errors.ts'
 import { createLog } from '../../src/kit/log.ts'
 import { formatNames } from '../../src/kit/name-ranges.ts'
+import { backUpNow } from '../../src/nodes/backup-scripts.ts'
 import { collectNodeFiles } from '../../src/nodes/collect-files.ts'
 import { collectLogs } from '../../src/nodes/collect-logs.ts'
 import { defineScript } from '../../src/nodes/define-script.ts'
@@ -117,6 +118,15 @@ test('names and addresses that are passed on to other machines are validated', a
   }))
   expect(await findManagedMachines(ssm, [{ Key: 'tag:a', Values: ['b'] }])).toMatchObject([
     { hostname: 'mi-1', address: '' },
+  ])
+})
+
+test('the address of a backup, which becomes an output, has no characters of a shell', () => {
+  const isValid = (place) => answered(backUpNow(), { place, objects: 1, bytes: 1 }).ok
+  expect(['s3://bucket/a/b.db', '/var/lib/a.db', 's3://bucket/$(id).db'].map(isValid)).toEqual([
+    true,
+    true,
+    false,
   ])
 })
 

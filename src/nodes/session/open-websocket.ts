@@ -4,6 +4,7 @@ import { SignatureV4 } from '@smithy/signature-v4'
 import { WebSocket } from 'ws'
 import { isRetryable } from '../../aws/errors.ts'
 import type { SessionAddress } from '../../aws/port-sessions.ts'
+import { batchWrites } from '../../kit/batch-writes.ts'
 import { UserError } from '../../kit/errors.ts'
 import { explainTlsError } from '../../kit/explain-tls-error.ts'
 import { proxyAgent, publicAgent } from '../../kit/proxy-agent.ts'
@@ -34,6 +35,10 @@ export async function openWebSocket(
     maxPayload: MAX_BYTES,
     perMessageDeflate: false,
   })
+  // Each message is acknowledged, and several arrive together.
+  socket.once('upgrade', ({ socket: tcp }) =>
+    socket.once('open', () => tcp.prependListener('data', () => batchWrites(tcp))),
+  )
   socket.on('message', (data, isBinary) => {
     if (isBinary) onMessage(data as Buffer)
   })

@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net'
+import { batchWrites } from '../../kit/batch-writes.ts'
 
 /**
  * Multiplexes connections over one byte stream, with smux version 1 as in the agent (xtaci/smux). A frame has:
@@ -84,6 +85,7 @@ export function createStreams(to: {
 
   const write = (stream: Stream | undefined, data: Buffer) => {
     if (!stream?.socket.writable || !data.length) return
+    batchWrites(stream.socket)
     stream.socket.write(data)
     if (stream.socket.writableLength <= MAX_BUFFERED) return
     // Pausing instead would also stop all other connections.

@@ -12,6 +12,7 @@ import { OWN_PATH } from '../../cluster/state/names.ts'
 import { clusterNodes } from '../../cluster/state/nodes.ts'
 import { tagKeys } from '../../cluster/state/tags.ts'
 import { compareVersions } from '../../cluster/values/compare-versions.ts'
+import { reportedVersion } from '../../cluster/values/version.ts'
 import type { Context } from '../../context/context.ts'
 import { askServers } from '../../context/running-versions.ts'
 import { anySignal } from '../../kit/any-signal.ts'
@@ -128,7 +129,7 @@ const ANSWER_MS = 15_000
 const versionsScript = defineScript({
   name: 'find-versions',
   body: pythonProgram(findVersions),
-  answer: z.object({ versions: z.array(z.string()), end }),
+  answer: z.object({ versions: z.array(reportedVersion), end }),
   timeoutSeconds: 30,
 })
 
@@ -139,5 +140,8 @@ async function nodesOf({ aws, clock, signal }: ListContext, cluster: string) {
   const runner = ssmRunner({ ssm: aws.ssm, clock, signal: limited })
   const [answer] = await askServers({ runner }, found, versionsScript)
   const tagged = found.servers.slice(0, 1).map(({ rke2Version }) => rke2Version)
-  return { ...found, versions: answer?.versions.length ? answer.versions.toSorted(compareVersions) : tagged }
+  return {
+    ...found,
+    versions: answer?.versions.length ? answer.versions.filter(Boolean).toSorted(compareVersions) : tagged,
+  }
 }

@@ -1,5 +1,5 @@
 import { tagParameter } from '../../aws/parameters.ts'
-import { impendingExpiry, parseKubeconfig } from '../../cluster/state/kubeconfig.ts'
+import { type ApiAddress, impendingExpiry, parseKubeconfig } from '../../cluster/state/kubeconfig.ts'
 import { names } from '../../cluster/state/names.ts'
 import type { ClusterNode } from '../../cluster/state/nodes.ts'
 import type { Context } from '../../context/context.ts'
@@ -11,24 +11,31 @@ import { publishKubeconfig } from '../../nodes/scripts.ts'
 /** Stores the server's kubeconfig if none is stored, or if the stored one is invalid or ends soon. RKE2 renews only its own copy. */
 export async function ensureKubeconfig(context: Context, server: ClusterNode): Promise<void> {
   const stored = await readKubeconfig(context)
-  if (!stored || needsReplacing(stored, context.clock.now())) await storeKubeconfig(context, server)
+  if (!stored) return storeKubeconfig(context, server)
+  const api = validAddress(stored)
+  if (!api || impendingExpiry(api, context.clock.now()))
+    await storeKubeconfig(context, server, { replace: !api })
 }
 
-function needsReplacing(stored: string, now: number): boolean {
+function validAddress(stored: string): ApiAddress | undefined {
   try {
-    return impendingExpiry(parseKubeconfig(stored), now) !== undefined
+    return parseKubeconfig(stored)
   } catch {
-    return true
+    return undefined
   }
 }
 
-/** Stores the kubeconfig with the address of the load balancer or, without one, of this server. */
-export async function storeKubeconfig(context: Context, server: ClusterNode): Promise<void> {
+/** Stores the kubeconfig with the address of the load balancer or, without one, of this server. @param options replace: also if the server has stored the same before */
+export async function storeKubeconfig(
+  context: Context,
+  server: ClusterNode,
+  { replace = false } = {},
+): Promise<void> {
   const { aws, spec, runner, log } = context
   const parameter = names.kubeconfig(spec.clusterName)
   const [balancer, tags] = await Promise.all([context.balancer(), ownerTags(context)])
   const endpoint = `https://${balancer?.host ?? server.privateIp}:6443`
-  const script = publishKubeconfig({ endpoint, parameter, tags, kmsKey: spec.kmsKey })
+  const script = publishKubeconfig({ endpoint, parameter, tags, kmsKey: spec.kmsKey, replace })
   const [published] = answersOf(await runner.run(script, [server]))
   if (!published?.fresh) return
   // A server may not set the expiry.

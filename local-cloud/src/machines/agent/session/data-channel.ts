@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { WebSocket } from 'ws'
 import { messageOf } from '../../../../../src/kit/errors.ts'
+import { batchMessages } from '../../../wire/agent/batch-messages.ts'
 import type { SessionMessage } from '../../../wire/agent/session-message.ts'
 import { createDataStream } from './data-stream.ts'
 import { type ChannelOptions, openDataChannel } from './open-channel.ts'
@@ -28,7 +29,9 @@ export async function createDataChannel(options: DataChannelOptions) {
   let socket: WebSocket | undefined
   let closing = false
   const transmit = (bytes: Buffer) => {
-    if (socket?.readyState === WebSocket.OPEN) socket.send(bytes)
+    if (socket?.readyState !== WebSocket.OPEN) return
+    batchMessages(socket)
+    socket.send(bytes)
   }
   const stream = createDataStream({ transmit, onMessage })
 

@@ -1,4 +1,5 @@
 import { WebSocket } from 'ws'
+import { batchMessages } from '../../../wire/agent/batch-messages.ts'
 import { typeOf } from '../../../wire/agent/session-message.ts'
 
 /** With more unsent bytes to one end, reading from the other is paused. */
@@ -26,6 +27,7 @@ export function relay(
     if (type !== 'acknowledge') onData()
     const other = to()
     if (other?.readyState !== WebSocket.OPEN) return onNoPeer(data)
+    batchMessages(other)
     other.send(data, (failure) => {
       if (from.isPaused && (failure || other.bufferedAmount < MOST_WAITING_BYTES / 2)) from.resume()
     })
