@@ -116,13 +116,13 @@ export const startScripts: Scripts = {
   'publish-kubeconfig'({
     fleet,
     machine,
-    settings: { ENDPOINT, PARAMETER = '', TAGS = '', KMS_KEY },
+    settings: { ENDPOINT, PARAMETER = '', TAGS = '', KMS_KEY, REPLACE },
     writeParameter,
   }) {
     const datastore = datastoreOf(fleet, machine)
     if (!datastore) throw scriptFailure('/etc/rancher/rke2/rke2.yaml: No such file or directory')
     const published = `${ENDPOINT} ${datastore.ca} ${PARAMETER}`
-    const fresh = machine.disk.published !== published
+    const fresh = REPLACE === 'true' || machine.disk.published !== published
     if (fresh)
       writeParameter(PARAMETER, storedKubeconfig({ server: ENDPOINT, owner: datastore.ca }), TAGS, KMS_KEY)
     machine.disk.published = published
