@@ -26,11 +26,11 @@ export function errorHint(error: unknown, env: NodeJS.ProcessEnv = process.env):
   const ofSetup = setupHint(action, messageOf(error))
   if (ofSetup) return ofSetup
   if (!action)
-    return 'The role of this job lacks a permission. policies/README.md lists what each action needs.'
+    return 'The role of this run lacks a permission. policies/README.md lists what each action needs.'
   const files = policyFilesWith(permissions, action)
   if (!files.length)
-    return `The role of this job lacks ${action}, which is not part of rke2-action’s policies.`
-  return `The role of this job lacks ${action} for this resource. Add rke2-action’s policy to it (${files.join(', ')}), and check that no permissions boundary or organization policy denies it.`
+    return `The role of this run lacks ${action}, which is not part of rke2-action’s policies.`
+  return `The role of this run lacks ${action} for this resource. Add rke2-action’s policy to it (${files.join(', ')}), and check that no permissions boundary or organization policy denies it.`
 }
 
 /** The roles of `setup` have all our policies, so the advice to add one would be wrong. */
@@ -40,7 +40,7 @@ function setupHint(action: string | undefined, message: string): string | undefi
   if (role === 'pull-request')
     return `The role for pull requests only works on clusters and saves whose name starts with ${PULL_REQUEST_PREFIX}. Use such a name. docs/aws-account.md lists what else needs the role for the default branch.`
   if (action === 'iam:PutRolePolicy' || action === 'iam:CreateRole')
-    return 'The role of this job only creates and changes roles that have the permissions boundary of its stack. Remove the input permissions-boundary. For a cluster that is older than the stack, see "Move from an earlier role" in docs/aws-account.md.'
+    return 'The role of this run only creates and changes roles that have the permissions boundary of its stack. Remove the input permissions-boundary. For a cluster that is older than the stack, see "Move from an earlier role" in docs/aws-account.md.'
   return 'The stack of rke2-action setup does not allow this. If it is from an earlier release, run setup and deploy the stack again. docs/aws-account.md lists what needs more.'
 }
 
@@ -59,7 +59,7 @@ export function explainError(error: unknown, operation: string): unknown {
   const reason = reasonOf(error)
   if (awsCode(error) === WEB_PAGE)
     return new UserError(reason, {
-      hint: 'A proxy or firewall blocks the way to amazonaws.com, or this network wants a login first. Check HTTPS_PROXY, HTTP_PROXY and NO_PROXY in this job or shell.',
+      hint: 'A proxy or firewall blocks the way to amazonaws.com, or this network wants a login first. Check HTTPS_PROXY, HTTP_PROXY and NO_PROXY.',
       cause: error,
     })
   const hint = errorHint(error)

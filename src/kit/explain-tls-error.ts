@@ -12,7 +12,7 @@ const certificate = (is: string, hint: string): Fault => ({
 
 const UNKNOWN_AUTHORITY = certificate(
   'is from an authority that this machine doesn’t trust',
-  'If it is your company’s, or that of a proxy on the way, set AWS_CA_BUNDLE to a PEM file with the authority’s certificate, in this job or shell.',
+  'If it is your company’s, or that of a proxy on the way, set AWS_CA_BUNDLE to a PEM file with the authority’s certificate.',
 )
 const CHECK_CLOCK = 'Check the clock of this machine. If it is right,'
 
@@ -25,7 +25,7 @@ const FAULTS: Readonly<Record<string, Fault>> = {
   CERT_UNTRUSTED: UNKNOWN_AUTHORITY,
   DEPTH_ZERO_SELF_SIGNED_CERT: certificate(
     'is self-signed',
-    'If you know this server, set AWS_CA_BUNDLE to a PEM file with that certificate, in this job or shell.',
+    'If you know this server, set AWS_CA_BUNDLE to a PEM file with that certificate.',
   ),
   CERT_HAS_EXPIRED: certificate(
     'or of its authority has expired',

@@ -36,7 +36,7 @@ export async function publishReport(found: Report, kit: ReportKit, paths: Report
   for (const fault of unwritten) kit.log.error(fault)
   if (report.verdict === 'pass')
     throw new UserError(unwritten.join('\n'), {
-      hint: 'The cluster has passed. Set report-path, html-path and junit-path to files in a directory that this job may write to.',
+      hint: 'The cluster has passed. Set report-path, html-path and junit-path to files in a directory that this run may write to.',
     })
   throw new UserError(`${report.cluster} ${conclusionOf(report)}`, {
     hint: 'The findings above say why, and what to do.',

@@ -87,7 +87,7 @@ test('--help lists the options, and an unknown option is an error', async () => 
   expect(help.output()).toMatch(/--keep.*\n.*until Ctrl-C/)
   const wrong = start('--server', '3')
   expect(await wrong.ended).toBe(2)
-  expect(wrong.output()).toMatch(/did you mean --servers\?\n→ rke2-action local --help/)
+  expect(wrong.output()).toMatch(/did you mean --servers\?\n→ rke2-action local --help all/)
 })
 
 test('an invalid number of servers is an error, and nothing is left', async () => {

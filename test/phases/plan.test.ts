@@ -195,7 +195,7 @@ test('without permission to read prices the cost is unknown', async () => {
   await deny(world, { pricing: { GetProducts: failCall } }, 'AWS_ENDPOINT_URL_PRICING')
   const plan = await planCluster(context)
   expect(plan.cost).toEqual({
-    unknown: 'the role of this job may not read AWS’s price list: allow pricing:GetProducts',
+    unknown: 'the role of this run may not read AWS’s price list: allow pricing:GetProducts',
   })
   expect(planMarkdown(plan)).toContain('### Cost: unknown')
   expect(planMarkdown(plan)).not.toContain('USD')
@@ -241,7 +241,7 @@ test('without permission to read some quotas the plan says so', async () => {
     ],
     unknown: expect.stringContaining('allow servicequotas:GetServiceQuota'),
   })
-  expect(planMarkdown(plan)).toContain('Others are unknown: the role of this job may not read quotas')
+  expect(planMarkdown(plan)).toContain('Others are unknown: the role of this run may not read quotas')
 })
 
 test('without permission to read any quota they are unknown', async () => {

@@ -182,7 +182,7 @@ test('without permission to read prices a sweep works, and the cost is unknown',
   )
   const swept = await sweepOf(context, { later: HOUR })
   expect(sweepMarkdown(swept, false)).toContain(
-    '| unknown: the role of this job may not read AWS’s price list',
+    '| unknown: the role of this run may not read AWS’s price list',
   )
   expect(swept.clusters[0]?.removed).toBe(true)
 }, 60_000)

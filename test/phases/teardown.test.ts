@@ -366,7 +366,7 @@ test('credentials that expire during a teardown are reported once, with what to 
   }
   const failure = (await tearDown({ ...context, log }).catch((error: unknown) => error)) as Error
   expect(describeError(failure)).toMatch(
-    /^AWS rejected the credentials of this job while pr-42 was being deleted.*expired\n→ Run configure-aws-credentials and teardown again/,
+    /^AWS rejected the credentials of this run while pr-42 was being deleted.*expired\n→ Run configure-aws-credentials and teardown again/,
   )
 }, 60_000)
 

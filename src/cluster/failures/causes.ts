@@ -40,7 +40,7 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
     pattern: /in no tailnet yet, and there is no tailscale-key/,
     cause: 'the machine is in no tailnet, and was given no key for one',
     change:
-      'store an auth key in Parameter Store, run invite-machines with its name as tailscale-key, and then this step with it too',
+      'store an auth key in Parameter Store, run invite-machines with its name as tailscale-key, and then run again with it too',
   },
   {
     pattern: /authkey already used/,

@@ -10,7 +10,7 @@ export function publicWithoutRanges(settings: Partial<Settings>): Fault | undefi
   return {
     input: 'allowed-cidrs',
     message:
-      'an internet-facing load balancer needs the ranges that may reach it: your own, such as 203.0.113.0/24, or runner for this job',
+      'an internet-facing load balancer needs the ranges that may reach it: your own, such as 203.0.113.0/24, or runner for this machine',
   }
 }
 

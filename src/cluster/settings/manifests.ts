@@ -72,7 +72,7 @@ function sizeFaults(text: string): string[] {
   const size = Buffer.byteLength(text)
   return size > MAX_MANIFEST
     ? [
-        `has ${size} bytes, and ${MAX_MANIFEST} are allowed: split it, or apply it with kubectl after this step`,
+        `has ${size} bytes, and ${MAX_MANIFEST} are allowed: split it, or apply it with kubectl afterwards`,
       ]
     : []
 }
@@ -119,7 +119,7 @@ function objectFault(value: YamlObject, charts: readonly string[]): string[] {
   if (typeof name !== 'string') return [`a ${kind} has no metadata.name: write name below metadata, indented`]
   if (kind === 'Secret' && apiVersion === 'v1')
     return [
-      `the Secret ${name} would be readable in the command’s history: create it with kubectl after this step`,
+      `the Secret ${name} would be readable in the command’s history: create it with kubectl afterwards`,
     ]
   return kind === 'HelmChartConfig' ? chartConfigFault(name, value, charts) : []
 }

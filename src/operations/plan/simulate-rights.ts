@@ -80,9 +80,9 @@ export async function createsUnboundedRoles(context: Context): Promise<boolean> 
 
 function reasonOf(error: unknown): string {
   if (awsCode(error) === 'AccessDenied')
-    return 'the role of this job may not simulate its own policies: allow iam:SimulatePrincipalPolicy'
+    return 'the role of this run may not simulate its own policies: allow iam:SimulatePrincipalPolicy'
   if (awsCode(error) === 'NoSuchEntity')
-    return 'IAM’s simulator does not find the role of this job, because its path is not / and the credentials do not show it: allow iam:GetRole on the role'
+    return 'IAM’s simulator does not find the role of this run, because its path is not / and the credentials do not show it: allow iam:GetRole on the role'
   return `IAM’s simulator cannot be used: ${messageOf(error)}`
 }
 

@@ -41,7 +41,7 @@ export interface Removed {
 
 function credentialsExpired({ cluster }: Deletion, cause: unknown): UserError {
   return new UserError(
-    `AWS rejected the credentials of this job while ${cluster} was being deleted: ${(cause as Error).message}`,
+    `AWS rejected the credentials of this run while ${cluster} was being deleted: ${(cause as Error).message}`,
     {
       hint: 'Run configure-aws-credentials and teardown again, best in a separate job: credentials of a role expire after an hour unless role-duration-seconds is set. What is left keeps costing money until then.',
       cause,

@@ -52,7 +52,7 @@ async function endHold(context: Context<ClusterRef>): Promise<void> {
   if (keptByRun(first, run, clock.now()) === undefined) return
   await tagFound(aws, await findAll(aws, search), { [tagKeys.heldBy]: NOBODY })
   log.info(
-    `${spec.clusterName} is no longer held: this step succeeded after the failure that hold-on-failure kept it for`,
+    `${spec.clusterName} is no longer held: this run succeeded after the failure that hold-on-failure kept it for`,
   )
 }
 

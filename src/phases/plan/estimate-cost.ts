@@ -131,7 +131,7 @@ async function withPriceList<Result>(
 
 function reasonOf(error: unknown): string {
   if (awsCode(error) === 'AccessDenied')
-    return 'the role of this job may not read AWS’s price list: allow pricing:GetProducts'
+    return 'the role of this run may not read AWS’s price list: allow pricing:GetProducts'
   // Our own errors say what is missing.
   if (error instanceof UserError) return error.message
   return `AWS’s price list cannot be read: ${messageOf(error)}`

@@ -61,8 +61,8 @@ function reasonOf(error: unknown): string {
   if (awsCode(error) !== 'AccessDenied') return `quotas cannot be read: ${message}`
   const right = /iam:GetAccountSummary/.exec(message)?.[0]
   return right
-    ? `the role of this job may not read IAM’s quotas: allow ${right}`
-    : 'the role of this job may not read quotas: allow servicequotas:GetServiceQuota and servicequotas:GetAWSDefaultServiceQuota'
+    ? `the role of this run may not read IAM’s quotas: allow ${right}`
+    : 'the role of this run may not read quotas: allow servicequotas:GetServiceQuota and servicequotas:GetAWSDefaultServiceQuota'
 }
 
 /** What a run adds to a quota, and how to read the current use. */
