@@ -61,7 +61,12 @@ const ofOtherCluster = (key: string) => ({
 
 /** Takes from the role for pull requests whatever reaches beyond clusters with its prefix. */
 export const withinPrefix = (): object[] => [
-  { Sid: 'OtherClusters', Effect: 'Deny', NotAction: READ_TAGS, ...ofOtherCluster(`aws:ResourceTag/${tagKeys.cluster}`) },
+  {
+    Sid: 'OtherClusters',
+    Effect: 'Deny',
+    NotAction: READ_TAGS,
+    ...ofOtherCluster(`aws:ResourceTag/${tagKeys.cluster}`),
+  },
   deny('TagsOfOtherClusters', '*', ofOtherCluster(`aws:RequestTag/${tagKeys.cluster}`)),
   deny('OtherNames', actionsOnNames(), { NotResource: OWN_NAMES }),
   deny('OtherParameters', 'ssm:GetParameter', { NotResource: [...OWN_NAMES.slice(0, 3), ...READABLE] }),

@@ -1,0 +1,165 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { gunzipSync, gzipSync } from 'node:zlib'
+import { expect, test } from '@jest/globals'
+import { dockerFiles, imageOf, writeArchive } from '../images/make-archive.ts'
+import { ONE } from '../operations/running.ts'
+import { flows } from '../phases/policy-flows.ts'
+import { fastClock, recordedCluster } from '../phases/recorded-cluster.ts'
+import { createRole, deployStack, keyOf, MAIN, PULL_REQUEST, sessionOf } from './stack.ts'
+import { withStack } from './with-stack.ts'
+
+// Whole commands with the roles of `setup`, and with a role of an earlier release. jobs.test.ts has what the roles are refused.
+
+const UNBOUNDED = 'can create roles without a permissions boundary'
+
+const boundariesOf = ({ roles }) =>
+  new Set(
+    [...roles.values()]
+      .filter(({ name }) => name.startsWith('rke2-'))
+      .map((role) => role.permissionsBoundary?.split('/')[1]),
+  )
+const keyOfToken = ({ parameters }, cluster: string) => parameters.get(`/rke2-action/${cluster}/token`)?.keyId
+
+test('a pull request runs every command on its own cluster, beside another cluster', async () => {
+  const { actAs, ok, refused, world, names, account, directory } = await withStack()
+  actAs(MAIN)
+  await ok(`up prod ${ONE}`)
+  actAs(PULL_REQUEST)
+  const plan = await ok('plan pr-1 --create-vpc --json')
+  expect([plan.outputs['obstacles'], plan.text.includes(UNBOUNDED)]).toEqual(['[]', false])
+  const part = gzipSync('{"ending":"exited","code":0}').toString('base64')
+  account.scripts['exec'] = () => ({ parts: 1, part, end: true })
+  await ok('up pr-1 --servers 1 --agents 1 --rke2-version v1.34 --storage ebs')
+  expect(boundariesOf(world)).toEqual(new Set(['Boundary', 'PullRequestBoundary']))
+  expect(keyOfToken(world, 'pr-1')).toBe(keyOf(world))
+  for (const line of [
+    'verify pr-1',
+    `load pr-1 ${writeArchive(join(directory, 'shop.tar'), dockerFiles({ 'shop:pr': imageOf(['app']) }))}`,
+    'exec pr-1 --on all -- true',
+    'scale pr-1 --agents 2',
+    'upgrade pr-1 --rke2-version v1.35',
+    'list',
+    'down pr-1',
+  ])
+    await ok(line)
+  for (const line of ['down prod', 'up other'])
+    expect(await refused(line)).toContain('whose name starts with pr-')
+  expect([names(), [...world.buckets.keys()]]).toEqual([['prod-agent-1', 'prod-server-1'], ['acme']])
+}, 240_000)
+
+test('the default branch backs up, restores and sweeps, and pull requests copy only saves with their prefix', async () => {
+  const { actAs, ok, refused, wait, names, world } = await withStack()
+  actAs(MAIN)
+  expect((await ok('plan prod --json')).outputs['obstacles']).toBe('[]')
+  await ok(`up prod ${ONE} --backup-to s3://acme`)
+  for (const line of [
+    'backup prod',
+    'save prod --as secret',
+    'save prod --as pr-app',
+    'up check --restore-from s3://acme/prod',
+    'bake-image',
+  ])
+    await ok(line)
+  actAs(PULL_REQUEST)
+  await ok('up pr-1 --from pr-app')
+  expect(await refused('up pr-2 --from secret')).toContain('whose name starts with pr-')
+  actAs(MAIN)
+  await wait('1d')
+  await ok('sweep')
+  expect([names(), boundariesOf(world).size]).toEqual([[], 0])
+}, 240_000)
+
+test('an explicit key wins, and a key of another region is not used', async () => {
+  const { actAs, ok, world, iam } = await withStack()
+  const other = keyOf(world).replace(/\/.*/, '/other')
+  actAs(MAIN)
+  await ok(`up a ${ONE} --kms-key ${other}`)
+  const Value = keyOf({ ...world, region: 'us-west-2' })
+  await iam('TagRole', { RoleName: MAIN, Tags: [{ Key: 'rke2-action:kms-key', Value }] })
+  expect((await ok(`up b ${ONE}`)).text).toMatch(/key of this role is in us-west-2/)
+  expect([keyOfToken(world, 'a'), keyOfToken(world, 'b')]).toEqual([other, 'alias/aws/ssm'])
+}, 60_000)
+
+test('the new role runs a cluster of 2e1b13ca, and changes its role once that has the boundary', async () => {
+  const { actAs, ok, run, world, names } = await withStack({ from: '2e1b13ca-small' })
+  actAs(MAIN)
+  for (const line of ['verify shop', 'scale shop --agents 2', 'upgrade shop --rke2-version v1.35'])
+    await ok(line)
+  expect(keyOfToken(world, 'shop')).toBe('alias/aws/ssm')
+  expect((await run('backup shop --backup-to s3://acme')).text).toContain('Move from an earlier role')
+  const role = world.roles.get('rke2-shop-eu-west-1')
+  world.roles.set(role.name, {
+    ...role,
+    permissionsBoundary: `arn:aws:iam::${world.account}:policy/Boundary`,
+  })
+  for (const line of ['backup shop --backup-to s3://acme', 'down shop']) await ok(line)
+  expect([names(), boundariesOf(world).size]).toEqual([[], 0])
+}, 240_000)
+
+test('a role with the policies of 2e1b13ca runs what it ran, and plan warns about it', async () => {
+  const { actAs, ok, iam, wait, names } = await withStack({ from: '2e1b13ca-small' })
+  const released = gunzipSync(readFileSync('test/fixtures/releases/2e1b13ca-policies.json.gz')).toString()
+  const files = JSON.parse(released.replaceAll('BUCKET', 'acme'))
+  const roles = {
+    deploy: ['deploy'],
+    verify: ['verify'],
+    teardown: ['teardown'],
+    sweep: ['sweep'],
+    all: Object.keys(files),
+  }
+  for (const [name, policies] of Object.entries(roles))
+    await createRole(
+      iam,
+      name,
+      policies.map((policy) => files[policy]),
+    )
+  const runAs = async (role: string, ...lines: string[]) => {
+    actAs(role)
+    for (const line of lines) await ok(line)
+  }
+  await runAs(
+    'deploy',
+    'scale shop --agents 2',
+    'upgrade shop --rke2-version v1.35',
+    'up new --servers 1 --agents 1',
+  )
+  const plan = await ok('plan other --json')
+  expect([plan.outputs['obstacles'], plan.text.includes(UNBOUNDED)]).toEqual(['[]', true])
+  await runAs('verify', 'verify shop', 'verify new')
+  await runAs(
+    'all',
+    'backup shop --backup-to s3://acme',
+    'up check --restore-from s3://acme/shop',
+    'bake-image',
+  )
+  await runAs('all', `up base ${ONE}`, 'save base --as app --then delete', 'up copy --from app')
+  await runAs('teardown', 'down shop', 'down new')
+  await wait('1d')
+  await runAs('sweep', 'sweep')
+  expect(names()).toEqual([])
+}, 240_000)
+
+test('the default branch creates a cluster on own machines', async () => {
+  const cluster = await recordedCluster({ servers: 1, agents: 1, timeout: 600 }, undefined, fastClock(15))
+  const { world, handlers, contextOf } = cluster
+  await deployStack(
+    async (operation, input) => handlers.iam[operation](input, { service: 'iam', operation }),
+    world,
+  )
+  const { accessKeyId, secretAccessKey, token } = sessionOf(world, MAIN)
+  Object.assign(process.env, {
+    AWS_ACCESS_KEY_ID: accessKeyId,
+    AWS_SECRET_ACCESS_KEY: secretAccessKey,
+    AWS_SESSION_TOKEN: token,
+  })
+  const found = {
+    'permissions-boundary': `arn:aws:iam::${world.account}:policy/Boundary`,
+    'kms-key': keyOf(world),
+  }
+  await flows['own-machines'].run(
+    { ...cluster, contextOf: (more) => contextOf({ ...found, ...more }) },
+    cluster.context,
+  )
+  expect([boundariesOf(world), keyOfToken(world, 'pr-42')]).toEqual([new Set(['Boundary']), keyOf(world)])
+}, 60_000)
