@@ -50,7 +50,7 @@ def list_pods() -> list[kube.Object]:
     pods: list[kube.Object] = []
     after = ''
     while True:
-        page = kube.get(f'/api/v1/pods?limit=500&continue={quote(after)}', seconds_left())
+        page = kube.get('/api/v1/pods?limit=500' + (after and f'&continue={quote(after)}'), seconds_left())
         pods += [
             pod
             for pod in page.get('items') or []

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { expect, test } from '@jest/globals'
-import { collectPods } from '../../../src/nodes/collect-pods.ts'
+import { collectPods, findPodsScript } from '../../../src/nodes/collect-pods.ts'
 import type { NodeRunner } from '../../../src/nodes/node-runner.ts'
 import { outcomeOf } from '../../../src/nodes/outcome.ts'
 import { logText, podHeadline, podLines, podSummary } from '../../../src/report/pod-report.ts'
@@ -10,7 +10,7 @@ const KUBECTL = `
 echo "$*" >>"$FAKE/calls"
 case "$*" in
   */api/v1/pods*continue=next) cat "$FAKE/page-2" ;;
-  */api/v1/pods*) cat "$FAKE/page-1" ;;
+  */api/v1/pods?limit=500) cat "$FAKE/page-1" ;;
   *events*uid%3Dweb-1) cat "$FAKE/events" ;;
   *events*) echo '{"items":[]}' ;;
   */namespaces/shpo) echo 'Error from server (NotFound): namespaces "shpo" not found' >&2; exit 1 ;;
@@ -115,3 +115,12 @@ test('many pods and long logs are cut, keep their ends, and say so', async () =>
   expect(logText(report.logs[0])).toMatch(/\(only the last \d+ lines\)\n[\s\S]* 200$/)
   expect(podSummary('c', report, ['shop']).length).toBeLessThan(300_000)
 }, 120_000)
+
+test('says why the API does not answer', () => {
+  const machine = createMachine({ kubectl: 'echo "connection refused" >&2; exit 1' })
+  const query = { logsOf: [], maxLines: 200, maxPacked: 30_000, withinSeconds: 300 }
+  expect(machine.run(findPodsScript(query, 'id', 0))).toMatchObject({
+    code: 1,
+    stdout: 'connection refused\n',
+  })
+}, 60_000)
