@@ -62,8 +62,8 @@ test('a role that was added to its profile without a response is found at once',
   world.faults.inject({ name: 'lose-answer:AddRoleToInstanceProfile', count: 1 })
   await runPhases([provisionNodes], context)
   expect(world.faults.pending()).toEqual([])
-  // The first, and the one that is refused.
-  expect(calls.get('AddRoleToInstanceProfile')).toBe(2)
+  // One for each role, and the one that is refused.
+  expect(calls.get('AddRoleToInstanceProfile')).toBe(3)
 }, 30_000)
 
 test('an instance profile with somebody else’s role is rejected at once', async () => {

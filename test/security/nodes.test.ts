@@ -154,3 +154,16 @@ test('of your own machines, only a server reads the servers’ token or a script
     agent.may('ssm:AddTagsToResource', { ResourceType: 'ManagedInstance', ResourceId: agent.id, Tags }),
   ).toBe(false)
 })
+
+test('an invitation that gives agents the role of the servers, as in earlier releases, is replaced', async () => {
+  const { context, world } = await recordedSite({ servers: 1, agents: 1, balancer: 'none' })
+  await runPhases([inviteMachines], context)
+  const ofServers = 'rke2-pr-42-eu-west-1'
+  for (const [id, activation] of world.activations)
+    world.activations.set(id, { ...activation, iamRole: ofServers })
+  await runPhases([inviteMachines], context)
+  expect([...world.activations.values()].map(({ iamRole }) => iamRole)).toEqual([
+    ofServers,
+    'rke2-pr-42-euwest1-a',
+  ])
+})

@@ -6,7 +6,6 @@ import type { Context } from '../../context/context.ts'
 import { distinctRoles, findNodeRoles } from '../../context/node-roles.ts'
 import { clusterPlace } from '../../context/open-context.ts'
 import { retryUntilVisible } from '../../context/retry-until-visible.ts'
-import { allOf } from '../../kit/all-of.ts'
 
 /** Names of the instance profiles for servers and agents: the user's own, or those that are created for this cluster. */
 export async function ensureProfiles(
@@ -20,15 +19,13 @@ export async function ensureProfiles(
     clusterPlace(context),
   ])
   const common = { partition: place.partition, tags, boundary: spec.permissionsBoundary, path: spec.iamPath }
-  await allOf(
-    distinctRoles(roles).map(async ({ role, name }) => {
-      const options = { ...common, name, policy: nodePolicy(place, spec, role) }
-      // A run that failed before there were servers, or a cluster that has lost them, may have had other settings.
-      const { fresh } = await retryUntilVisible(context, name, () =>
-        ensureInstanceProfile(aws.iam, options, !existing.servers.length),
-      )
-      if (fresh) log.info(`instance profile ${name}, for ${role}s: allows ${nodeRights(spec, role)}`)
-    }),
-  )
+  for (const { role, name } of distinctRoles(roles)) {
+    const options = { ...common, name, policy: nodePolicy(place, spec, role) }
+    // A run that failed before there were servers, or a cluster that has lost them, may have had other settings.
+    const { fresh } = await retryUntilVisible(context, name, () =>
+      ensureInstanceProfile(aws.iam, options, !existing.servers.length),
+    )
+    if (fresh) log.info(`instance profile ${name}, for ${role}s: allows ${nodeRights(spec, role)}`)
+  }
   return roles
 }
