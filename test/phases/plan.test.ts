@@ -82,7 +82,7 @@ test('a new cluster is planned, and nothing is created', async () => {
     'instance pr-42-agent-3',
     'instance pr-42-agent-4',
   ])
-  expect(of(plan, 'create')).toHaveLength(15)
+  expect(of(plan, 'create')).toHaveLength(18)
   expect(plan.resources[12]).toEqual({
     kind: '2 instances',
     name: 'pr-42-agents',
