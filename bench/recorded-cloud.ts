@@ -2,6 +2,7 @@ import { authorityOf } from '../local-cloud/src/services/authority.ts'
 import { createServices } from '../local-cloud/src/services/create-services.ts'
 import { recordHypervisor } from '../local-cloud/src/services/record-hypervisor.ts'
 import type { RecordedCommand } from '../local-cloud/src/services/recorded-agent.ts'
+import { serveS3 } from '../local-cloud/src/services/s3/serve-s3.ts'
 import type { Call, Handlers } from '../local-cloud/src/wire/service.ts'
 import { listExistingResources } from '../local-cloud/src/world/existing-resources.ts'
 import type { TriggeredFault } from '../local-cloud/src/world/faults.ts'
@@ -42,7 +43,7 @@ export async function startRecordedCloud({ speed = 100, onFault, around }: Recor
   hypervisor.connect(handlers)
   const server = await startWireServer(watched(countCalls(handlers, calls), around), {
     authority: authorityOf(world),
-  })
+  }, (wire) => serveS3(world, wire))
   const cloud: BenchCloud = {
     endpoint: server.endpoint,
     ...world.userKey,

@@ -10,6 +10,7 @@ import { afterAll, expect, test } from '@jest/globals'
 import { authorityOf } from '../../local-cloud/src/services/authority.ts'
 import { createServices } from '../../local-cloud/src/services/create-services.ts'
 import { recordHypervisor } from '../../local-cloud/src/services/record-hypervisor.ts'
+import { serveS3 } from '../../local-cloud/src/services/s3/serve-s3.ts'
 import { createWorld } from '../../local-cloud/src/world/world.ts'
 import { startWireServer } from '../../local-cloud/test/wire/wire-server.ts'
 import { systemClock } from '../../src/kit/clock.ts'
@@ -44,7 +45,7 @@ test('the committed bundle works through a proxy, with end-to-end TLS', async ()
   const controller = new AbortController()
   const world = createWorld({ clock: systemClock, speed: 200, signal: controller.signal })
   const machines = recordHypervisor({ world, answer: () => ({ exitCode: 0, stdout: '' }) })
-  const aws = await startWireServer(createServices(world, machines), { authority: authorityOf(world) })
+  const aws = await startWireServer(createServices(world, machines), { authority: authorityOf(world) }, (wire) => serveS3(world, wire))
   const { key, cert } = certificate()
   const awsPort = Number(new URL(aws.endpoint).port)
   const tls = createTlsServer({ key: readFileSync(key), cert: readFileSync(cert) }, (socket) =>
