@@ -13,12 +13,21 @@ export async function killLoad(call: number, cleanup: 'down' | 'sweep') {
     if (created.exitCode) throw new Error(created.text)
     let count = 0
     const at = Object.assign(/./, { test: () => ++count === call })
-    const { calls, interruptedAt } = await run(`load shop ${archive}`, { signal: 'SIGKILL', at } satisfies Interrupt)
+    const { calls, interruptedAt } = await run(`load shop ${archive}`, {
+      signal: 'SIGKILL',
+      at,
+    } satisfies Interrupt)
     const own = () => [...world.buckets].filter(([name]) => name.startsWith('rke2-'))
     const [hadBucket, hadUpload] = [own().length > 0, own().some(([, { uploads }]) => uploads.size)]
     if (cleanup === 'sweep') await wait('3h')
     const { exitCode, text } = await run(cleanup === 'down' ? 'down shop' : 'sweep')
-    return { calls, interruptedAt, hadBucket, hadUpload, failure: exitCode || own().length ? text : undefined }
+    return {
+      calls,
+      interruptedAt,
+      hadBucket,
+      hadUpload,
+      failure: exitCode || own().length ? text : undefined,
+    }
   } finally {
     close()
   }

@@ -41,9 +41,13 @@ export async function startRecordedCloud({ speed = 100, onFault, around }: Recor
   })
   const handlers: Handlers = createServices(world, hypervisor, { report: console.error })
   hypervisor.connect(handlers)
-  const server = await startWireServer(watched(countCalls(handlers, calls), around), {
-    authority: authorityOf(world),
-  }, (wire) => serveS3(world, wire))
+  const server = await startWireServer(
+    watched(countCalls(handlers, calls), around),
+    {
+      authority: authorityOf(world),
+    },
+    (wire) => serveS3(world, wire),
+  )
   const cloud: BenchCloud = {
     endpoint: server.endpoint,
     ...world.userKey,

@@ -45,7 +45,11 @@ test('the committed bundle works through a proxy, with end-to-end TLS', async ()
   const controller = new AbortController()
   const world = createWorld({ clock: systemClock, speed: 200, signal: controller.signal })
   const machines = recordHypervisor({ world, answer: () => ({ exitCode: 0, stdout: '' }) })
-  const aws = await startWireServer(createServices(world, machines), { authority: authorityOf(world) }, (wire) => serveS3(world, wire))
+  const aws = await startWireServer(
+    createServices(world, machines),
+    { authority: authorityOf(world) },
+    (wire) => serveS3(world, wire),
+  )
   const { key, cert } = certificate()
   const awsPort = Number(new URL(aws.endpoint).port)
   const tls = createTlsServer({ key: readFileSync(key), cert: readFileSync(cert) }, (socket) =>

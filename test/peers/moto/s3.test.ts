@@ -4,7 +4,12 @@ import { buffer } from 'node:stream/consumers'
 import { expect, test } from '@jest/globals'
 import { useAccount } from '../../../src/aws/account.ts'
 import { awsClients } from '../../../src/aws/clients.ts'
-import { deleteClusterBucket, ensureClusterBucket, listBucketClusters, locateBucket } from '../../../src/aws/cluster-bucket.ts'
+import {
+  deleteClusterBucket,
+  ensureClusterBucket,
+  listBucketClusters,
+  locateBucket,
+} from '../../../src/aws/cluster-bucket.ts'
 import { awsCode } from '../../../src/aws/errors.ts'
 import { retryOutage } from '../../../src/aws/retry.ts'
 import { getObject, headObject } from '../../../src/aws/s3.ts'
@@ -21,7 +26,8 @@ test('our client for S3 creates, fills and deletes a cluster’s bucket in moto 
     const { signal } = new AbortController()
     const context = { aws: awsClients('eu-west-1'), clock: systemClock, log: silentLog, signal }
     // Moto ignores the tags in CreateBucket.
-    const body = '<Tagging><TagSet><Tag><Key>rke2-action:cluster</Key><Value>shop</Value></Tag></TagSet></Tagging>'
+    const body =
+      '<Tagging><TagSet><Tag><Key>rke2-action:cluster</Key><Value>shop</Value></Tag></TagSet></Tagging>'
     const bucket = await locateBucket(context, 'shop')
     const tag = () => callS3(context, bucket, { method: 'PUT', query: { tagging: '' }, body }, buffer)
     const [created] = await Promise.all([
