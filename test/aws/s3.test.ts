@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process'
 import { createHash, randomBytes } from 'node:crypto'
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
@@ -16,12 +16,15 @@ import { createWorld } from '../../local-cloud/src/world/world.ts'
 import { startWireServer } from '../../local-cloud/test/wire/wire-server.ts'
 import { awsClients } from '../../src/aws/clients.ts'
 import { ensureClusterBucket, findClusterFolder } from '../../src/aws/cluster-bucket.ts'
+import { writeSecret } from '../../src/aws/parameters.ts'
 import { getObject, headObject, presignGet } from '../../src/aws/s3.ts'
 import { callS3 } from '../../src/aws/s3-request.ts'
 import { uploadObject } from '../../src/aws/s3-upload.ts'
 import { bucketName } from '../../src/cluster/state/bucket-name.ts'
 import { systemClock } from '../../src/kit/clock.ts'
 import { silentLog } from '../../src/kit/log.ts'
+import { backupProgram } from '../../src/nodes/backup-scripts.ts'
+import { fetchSnapshot } from '../../src/nodes/restore-scripts.ts'
 import { DEMANDS_KMS, KMS_KEY } from '../backup/test-bucket.ts'
 
 jest.setTimeout(60_000)
@@ -164,6 +167,35 @@ test('a presigned URL reads one object with the rights of the signer, until it e
   expect(await download(url)).toMatch(/not authorized to perform: s3:GetObject/)
   time.ahead = 602_000
   expect(await download(url)).toMatch(/Request has expired/)
+})
+
+test('a server uploads to a bucket that demands its key, and fetches a snapshot by the URL in a parameter', async () => {
+  const { world, context, file, directory } = await openS3()
+  const encryption = { algorithm: 'aws:kms', keyId: KMS_KEY }
+  Object.assign(world.buckets.get(BUCKET) ?? {}, { encryption, policy: policySchema.parse(DEMANDS_KMS) })
+  const parameter = { name: '/url', description: 'URL', tags: {}, kmsKey: undefined }
+  // A machine outside EC2 has temporary keys in a file.
+  const { accessKeyId, secretAccessKey } = Object.assign(world.userKey, { sessionToken: 'token' })
+  const keys = join(directory, 'keys')
+  writeFileSync(
+    keys,
+    `[default]\naws_access_key_id=${accessKeyId}\naws_secret_access_key=${secretAccessKey}\naws_session_token=token`,
+  )
+  const env = {
+    ...{ PATH: process.env['PATH'], AWS_ENDPOINT_URL: process.env['AWS_ENDPOINT_URL'], OWN_DATA: directory },
+    ...{ AWS_SSM_INSTANCE_ID: 'mi-1', AWS_SSM_REGION_NAME: world.region, AWS_SHARED_CREDENTIALS_FILE: keys },
+  }
+  const put = `s3('PUT', '${BUCKET}', "${file.key}", file=io.BytesIO(b'etcd'), attempts=1)`
+  await promisify(execFile)('python3', ['-ISc', `__name__ = 'test'\n${backupProgram()}\n${put}`], { env })
+  expect(world.buckets.get(BUCKET)?.objects.get(file.key)?.encryption).toEqual(encryption)
+  process.env['AWS_SESSION_TOKEN'] = 'token'
+  const renewed = { ...context, aws: awsClients(world.region) }
+  await writeSecret(renewed.aws.ssm, { ...parameter, value: await presignGet(renewed, file, 600) })
+  const { body, settings } = fetchSnapshot(sha256(Buffer.from('etcd')), { URL_PARAMETER: parameter.name })
+  const fetched = await promisify(execFile)('bash', ['-euc', `exec 3>&1\n${body}`], {
+    env: { ...env, ...settings },
+  })
+  expect(JSON.parse(fetched.stdout)).toEqual({ present: true })
 })
 
 test('with AWS_USE_FIPS_ENDPOINT the bucket is part of a FIPS host name', async () => {

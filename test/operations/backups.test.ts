@@ -43,3 +43,20 @@ test('a restore passes its URL in a parameter only, and gives the server no righ
     )
   expect([policyOf('shop').includes('s3:GetObject'), policyOf('test').includes('s3:')]).toEqual([true, false])
 })
+
+test('a server that can’t download the snapshot gets it through a session', async () => {
+  const { account, run } = await running(`${ALONE} --backup-to s3://acme --backup-every 6h`)
+  account.scripts['fetch-snapshot'] = ({ settings }) => {
+    if (settings['URL_PARAMETER']) throw scriptFailure('could not download: AccessDenied')
+    return { present: false }
+  }
+  // Recorded machines have no sessions.
+  const { text, interruptedAt } = await run('up test --restore-from s3://acme/shop', {
+    signal: 'SIGKILL',
+    at: /StartSession/,
+  })
+  expect([text, interruptedAt]).toEqual([
+    expect.stringMatching(/through Session Manager.*AccessDenied/),
+    'StartSession',
+  ])
+})

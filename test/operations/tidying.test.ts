@@ -24,13 +24,12 @@ test('a backup whose server could not delete older ones succeeds with a warning'
   )
 }, 60_000)
 
-test('a restore goes on if the right to read the snapshot can’t be taken back', async () => {
+test('a restore goes on if the URL of the snapshot can’t be overwritten', async () => {
   const played = await running(`${ONE} --backup-to s3://acme`)
   await played.ok('backup shop')
-  const isFetched = () => Object.values(played.account.fleet.machines).some(({ disk }) => disk.fetched)
-  for (const call of ['iam:PutRolePolicy', 'iam:DeleteRolePolicy']) deny(played, call, isFetched)
-  const { text } = await played.ok('up test --restore-from s3://acme/shop --servers 1 --balancer none')
-  expect(text).toMatch(/can still read s3:\/\/acme\/shop\/.* is denied/)
+  deny(played, 'ssm:PutParameter', ({ Value }) => Value === 'used')
+  await played.ok('up test --restore-from s3://acme/shop --servers 1 --balancer none')
+  expect(played.account.readParameter('/rke2-action/test/snapshot-url')).toContain('X-Amz-Expires=900')
 }, 60_000)
 
 test('a save is complete although its tag stays on the machines', async () => {
