@@ -1,4 +1,6 @@
+import { join } from 'node:path'
 import { expect, jest, test } from '@jest/globals'
+import { dockerFiles, imageOf, writeArchive } from '../images/make-archive.ts'
 import { addBucket, BUCKET } from '../phases/add-bucket.ts'
 import { ONE, running, start } from './running.ts'
 
@@ -49,4 +51,18 @@ test('a role without rights for S3 deletes clusters quietly, and warns only if t
   const { text, outputs } = await ok('down shop --json')
   expect(text).toMatch(/^(?!.*nothing is left).*seems to have a bucket/s)
   expect([names(), JSON.parse(outputs.residue).buckets]).toEqual([[], undefined])
+})
+
+// npm run bench -- load-kills tries every call.
+test.each([
+  ['CreateBucket', 'down shop'],
+  ['UploadPart', 'sweep'],
+])('load is killed at %s, and %s leaves no bucket', async (call, cleanup) => {
+  const { ok, run, wait, world, directory } = await running(`${ONE} --ttl 2h`)
+  const archive = writeArchive(join(directory, 'a.tar'), dockerFiles({ 'shop:pr': imageOf(['a']) }))
+  const { interruptedAt } = await run(`load shop ${archive}`, { signal: 'SIGKILL', at: new RegExp(call) })
+  expect([interruptedAt, world.buckets.has(BUCKET)]).toEqual([call, true])
+  if (cleanup === 'sweep') await wait('3h')
+  await ok(cleanup)
+  expect([...world.buckets.keys()]).toEqual(['acme'])
 })
