@@ -83,7 +83,7 @@ test('a new cluster is planned, and nothing is created', async () => {
     'instance pr-42-agent-4',
   ])
   expect(of(plan, 'create')).toHaveLength(18)
-  expect(plan.resources[12]).toEqual({
+  expect(plan.resources[15]).toEqual({
     kind: '2 instances',
     name: 'pr-42-agents',
     change: 'create',

@@ -16,7 +16,7 @@ export function writeConfig({ machine, settings }: OnMachine, unit: 'server' | '
 }
 
 /** The passwords that write-config.sh gives a node. */
-export function tokensOf({ settings, readParameter }: OnMachine) {
+function tokensOf({ settings, readParameter }: OnMachine) {
   const token = readParameter(settings['TOKEN_PARAMETER'] ?? '')
   const ofAgents = settings['AGENT_TOKEN_PARAMETER']
   return { token, agentToken: ofAgents ? readParameter(ofAgents) : token }
