@@ -67,7 +67,8 @@ def import_archive(source: BufferedIOBase) -> None:
             ctr.wait()
         if ctr.returncode:
             output.seek(0)
-            raise images.ContainerdError(output.read().decode(errors='replace').strip()[-600:])
+            last_line = output.read().decode(errors='replace').strip().rpartition('\n')[2]
+            raise images.ContainerdError(last_line[-600:])
 
 
 def receive(port: int) -> None:
