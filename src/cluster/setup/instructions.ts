@@ -18,13 +18,15 @@ const chosenParameters = ({ branch, backupBucket }: Deployment) =>
  */
 export function deployCommand(deployment: Deployment): string {
   const { file, region } = deployment
+  // Also for IAM, where it selects the partition.
+  const inRegion = region ? ` --region ${region}` : ''
   const chosen = chosenParameters(deployment).map(([name, value]) => ` '${name}=${value}'`)
   return [
-    `aws cloudformation deploy --stack-name ${setupNames(deployment).stack}${region ? ` --region ${region}` : ''} \\`,
+    `aws cloudformation deploy --stack-name ${setupNames(deployment).stack}${inRegion} \\`,
     `  --template-file ${file} --capabilities CAPABILITY_NAMED_IAM \\`,
-    `  --parameter-overrides${chosen.join('')} "ProviderOwner=$(aws iam list-open-id-connect-providers --output text |`,
+    `  --parameter-overrides${chosen.join('')} "ProviderOwner=$(aws iam list-open-id-connect-providers${inRegion} --output text |`,
     `    grep -o 'arn:.*/${issuerOf(deployment)}$' |`,
-    '    xargs -I{} aws iam get-open-id-connect-provider --open-id-connect-provider-arn {} \\',
+    `    xargs -I{} aws iam get-open-id-connect-provider${inRegion} --open-id-connect-provider-arn {} \\`,
     `      --query "Tags[?Key=='${setupTags.stack}'].Value | [0]" --output text)"`,
   ].join('\n')
 }
