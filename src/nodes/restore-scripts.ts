@@ -4,7 +4,6 @@ import type { Snapshot } from '../cluster/backup/restore-faults.ts'
 import { SNAPSHOT_SECONDS } from './backup-scripts.ts'
 import { defineScript, pythonFunction } from './define-script.ts'
 import adoptBody from './scripts/adopt-restored.sh'
-import backupFiles from './scripts/backup-files.py'
 import fetchProgram from './scripts/fetch-snapshot.py'
 import fetchBody from './scripts/fetch-snapshot.sh'
 import restoreBody from './scripts/restore-snapshot.sh'
@@ -25,7 +24,7 @@ const LIST_SECONDS = 900
 export const fetchSnapshot = (sha256: string, source?: { URL_PARAMETER: string } | { PORT: string }) =>
   defineScript({
     name: 'fetch-snapshot',
-    body: `${PARAMETER_STORE}${pythonFunction('fetch_snapshot', backupFiles, fetchProgram)}${fetchBody}`,
+    body: `${PARAMETER_STORE}${pythonFunction('fetch_snapshot', fetchProgram)}${fetchBody}`,
     answer: z.object({ present: z.boolean() }),
     settings: { SHA256: sha256, ...source },
     timeoutSeconds: SNAPSHOT_SECONDS,

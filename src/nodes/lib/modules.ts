@@ -2,6 +2,7 @@ import api from './api.py'
 import background from './background.py'
 import command from './command.py'
 import containers from './containers.py'
+import database from './database.py'
 import etcd from './etcd.py'
 import files from './files.py'
 import images from './images.py'
@@ -24,6 +25,7 @@ export const PYTHON_MODULES: Readonly<Record<string, string>> = {
   background,
   command,
   containers,
+  database,
   etcd,
   files,
   images,

@@ -1,18 +1,29 @@
-# Gets the snapshot to restore: from S3, or from the runner through a port session. With neither, only says whether it is here.
-import gzip, hashlib, socket, tempfile
+"""Gets the snapshot to restore: from S3, or from the runner through a port session. With neither, only says whether it is here."""
 
-from lib import presigned
+from __future__ import annotations
+
+import gzip
+import hashlib
+import json
+import os
+import shutil
+import socket
+import tempfile
+from io import BufferedIOBase
+
+from lib import database, presigned
 
 HOME = os.environ['OWN_DATA'] + '/restore/'
 TARGET = HOME + os.environ['SHA256']
 
-def store(stream):
+
+def store(stream: BufferedIOBase) -> None:
     with tempfile.TemporaryFile(dir=HOME) as received, tempfile.NamedTemporaryFile(dir=HOME) as file:
         shutil.copyfileobj(stream, received)
         # A download that breaks off raises nothing by itself.
         if getattr(stream, 'length', 0):
             raise OSError('the connection ended early')
-        copy_database(received, file)
+        database.copy_database(received, file)
         digest = hashlib.sha256()
         for block in iter(lambda: file.read(1 << 20), b''):
             digest.update(block)
@@ -21,7 +32,8 @@ def store(stream):
         if not os.path.exists(TARGET):
             os.link(file.name, TARGET)
 
-def receive(port):
+
+def receive(port: int) -> None:
     with socket.socket() as server:
         server.settimeout(120)
         server.bind(('127.0.0.1', port))
@@ -29,7 +41,8 @@ def receive(port):
         connection, _ = server.accept()
     connection.settimeout(120)
     connection.sendall(b'ready')
-    store(gzip.open(connection.makefile('rb')))
+    store(gzip.GzipFile(fileobj=connection.makefile('rb'), mode='rb'))
+
 
 os.makedirs(HOME, exist_ok=True)
 if 'PORT' in os.environ:
