@@ -1,16 +1,20 @@
 import { join } from 'node:path'
 import { DescribeInstancesCommand, EC2Client, RunInstancesCommand } from '@aws-sdk/client-ec2'
+import { IAM } from '@aws-sdk/client-iam'
+import { type Credentials, STS } from '@aws-sdk/client-sts'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
 import { type LocalCloud, startLocalCloud } from '../../local-cloud/client.ts'
+import { deployStack, MAIN } from '../security/stack.ts'
 import { callOf } from './call-of.ts'
 import { A_WHOLE_CHAIN, type Real, startReal } from './real.ts'
 import { root, writeWorkflow } from './repositories.ts'
 
-// The workflows for AWS, with the local cloud instead of it. The cluster is small; real-fork.test.ts creates one with three servers.
+// The workflows for AWS, with the local cloud instead of it, and the main role of `setup`. The cluster is small; real-fork.test.ts creates one with three servers.
 
 let real: Real
 let cloud: LocalCloud
 let ec2: EC2Client
+let role: Credentials
 
 beforeAll(async () => {
   real = startReal()
@@ -18,6 +22,14 @@ beforeAll(async () => {
   const { endpoint, region, accessKeyId, secretAccessKey } = cloud.ready
   const credentials = { accessKeyId, secretAccessKey }
   ec2 = new EC2Client({ endpoint, region, credentials })
+  const account = '123456789012'
+  const iam = new IAM({ endpoint, region, credentials })
+  await deployStack((name, input) => iam[name.replace(/^./, (first) => first.toLowerCase())](input), {
+    account,
+    region,
+  })
+  const session = { RoleArn: `arn:aws:iam::${account}:role/${MAIN}`, RoleSessionName: 'job' }
+  role = (await new STS({ endpoint, region, credentials }).assumeRole(session)).Credentials
   for (const name of ['cluster-verify', 'cluster-down'])
     writeWorkflow(real.caller, `call-${name}`, callOf(name, 'by-hand'))
 }, A_WHOLE_CHAIN)
@@ -33,8 +45,9 @@ const onAws = (workflow: string, event: string, inputs: Record<string, string> =
     inputs,
     env: {
       AWS_ENDPOINT_URL: cloud.ready.endpoint,
-      STAND_IN_ACCESS_KEY_ID: cloud.ready.accessKeyId,
-      STAND_IN_SECRET_ACCESS_KEY: cloud.ready.secretAccessKey,
+      STAND_IN_ACCESS_KEY_ID: role.AccessKeyId,
+      STAND_IN_SECRET_ACCESS_KEY: role.SecretAccessKey,
+      STAND_IN_SESSION_TOKEN: role.SessionToken,
     },
   })
 
