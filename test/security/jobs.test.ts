@@ -29,7 +29,9 @@ beforeAll(async () => {
   world = played.world
   await ok(`up pr-old ${ONE}`)
   actAs(MAIN)
-  await ok('up prod --servers 1 --agents 0')
+  await ok(
+    `up prod --servers 1 --agents 0 --registries '{mirrors: {docker.io: {endpoint: [https://m.example]}}}'`,
+  )
   actAs(PULL_REQUEST)
   await ok('up pr-1 --servers 1 --agents 0')
   images['public'] = world.instances.get(machineOf('prod')).imageId
@@ -47,7 +49,7 @@ beforeAll(async () => {
   // The most that each job can give a role of its own making.
   await createRole(iam, 'made-by-main', [allow('*')], { PermissionsBoundary: policyArn('Boundary') })
   await createRole(iam, 'made-by-pr', [allow('*')], { PermissionsBoundary: policyArn('PullRequestBoundary') })
-  // What ReadOnlyAccess has of these services. test/peers/setup.test.ts checks AWS's own text.
+  // What ReadOnlyAccess has of these services. test/peers/moto/setup.test.ts checks AWS's own text.
   await createRole(iam, 'colleague', [
     allow(
       'ssm:Describe*',
@@ -57,6 +59,10 @@ beforeAll(async () => {
       'kms:Describe*',
       'kms:Get*',
       'kms:List*',
+      'iam:Get*',
+      'iam:List*',
+      's3:Get*',
+      's3:List*',
     ),
   ])
 }, 240_000)
@@ -117,6 +123,8 @@ const launch =
 /** What a job does to a cluster. */
 const onCluster = (cluster: string): Record<string, Request> => ({
   'read the token': read(`/rke2-action/${cluster}/token`),
+  'read the agent token': read(`/rke2-action/${cluster}/agent-token`),
+  'read the registries': read(`/rke2-action/${cluster}/registries`),
   'read the kubeconfig': read(`/rke2-action/${cluster}/kubeconfig`),
   'replace the kubeconfig': write(`/rke2-action/${cluster}/kubeconfig`),
   'change the settings': write(`/rke2-action/settings.${cluster}/1`),
@@ -260,7 +268,15 @@ describe('a read-only colleague', () => {
       { list: BOTH['list all machines'], output: BOTH['read the output of all commands'] },
       true,
     ))
-  test('reads no secret and changes nothing', () => expectAll('colleague', onCluster('prod'), false))
+  const { 'read its images': readImages, ...others } = onCluster('prod')
+  test('reads no secret and changes nothing', () =>
+    expectAll(
+      'colleague',
+      { ...others, role: newRole('next', 'Boundary'), ci: RISE['change a CI role'] },
+      false,
+    ))
+  test('downloads backups and images from a bucket without a key of its own', () =>
+    expectAll('colleague', { readImages, backup: MAIN_ONLY['read a backup'] }, true))
   test('reads the secrets of a cluster without the key', () =>
     expectAll('colleague', { kubeconfig: read('/rke2-action/pr-old/kubeconfig') }, true))
 })
