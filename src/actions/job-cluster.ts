@@ -30,7 +30,11 @@ export function selectCluster(
   const config = readConfig(given('config'))
   const filled = (more: Values, isNew = false) => ({ values: { ...values, ...more }, config, isNew })
   if (!('cluster-name' in inputs) || given('cluster-name')) return filled({})
-  if ('cluster-name' in config) return filled({ 'cluster-name': String(config['cluster-name'] ?? '') })
+  // The input has always overridden this name, so a typo in its expression must not select the file's cluster.
+  if ('cluster-name' in config)
+    throw new UserError('cluster-name is required, because config has a cluster-name too', {
+      hint: 'Nothing was changed. Give the name itself, or remove it from config.',
+    })
   // These select the machines of any cluster.
   const selectsMachines = given('instance-ids') ?? given('instance-tags')
   if (selectsMachines || withoutName === 'refuse' || !jobDirectory(env)) return filled({})

@@ -57,13 +57,13 @@ test.each([
   [{ config: 'teardown: never' }, 'never'],
   [{ teardown: 'on-failure' }, 'on-failure'],
   [{ 'cluster-name': 'prod' }, 'never'],
-  [{ config: 'cluster-name: prod' }, 'never'],
 ])('with %j teardown is %s', async (inputs, teardown) => {
   expect((await job().step('.', inputs)).spec().teardown).toBe(teardown)
 })
 
-test('an empty name in config is an error', async () => {
-  await expect(job().step('.', { config: 'cluster-name:' })).rejects.toThrow('cluster-name: is required')
+test('an empty name does not select the cluster in config, as it may be a typo in an expression', async () => {
+  const step = job().step('.', { config: 'cluster-name: prod', teardown: 'always' })
+  await expect(step).rejects.toThrow('cluster-name is required, because config has a cluster-name too')
 })
 
 test.each([
@@ -82,17 +82,14 @@ test('later steps find the cluster and its region, also after the job has switch
   expect(inputs).toMatchObject({ 'cluster-name': name, 'aws-region': 'eu-west-1' })
 })
 
-test.each([{ 'cluster-name': 'prod' }, { config: 'cluster-name: prod' }])(
-  'an empty name only reads the cluster of %j',
-  async (inputs) => {
-    const { step } = job()
-    await step('.', inputs)
-    expect(needName).toEqual(expect.arrayContaining(['teardown', 'scale', 'kubeconfig']))
-    for (const id of needName) await expect(step(id)).rejects.toThrow('prod, was created with a name')
-    expect((await step('node-logs')).name).toBe('prod')
-    expect((await step('.')).name).not.toBe('prod')
-  },
-)
+test('an empty name only reads a cluster that has a name', async () => {
+  const { step } = job()
+  await step('.', { 'cluster-name': 'prod' })
+  expect(needName).toEqual(expect.arrayContaining(['teardown', 'scale', 'kubeconfig']))
+  for (const id of needName) await expect(step(id)).rejects.toThrow('prod, was created with a name')
+  expect((await step('node-logs')).name).toBe('prod')
+  expect((await step('.')).name).not.toBe('prod')
+})
 
 test('with several clusters the name is required, and they are listed', async () => {
   const { step } = job()
