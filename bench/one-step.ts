@@ -104,13 +104,13 @@ async function startByHand(runner: LocalRunner, releases: string, configuration:
   const script = `set -e
 date +%s.%N
 mkdir -p /root/artifacts /var/lib/rancher/rke2/agent/images && cd /root/artifacts
-for file in sha256sum-${arch}.txt rke2.linux-${arch}.tar.gz rke2-images-{core,cilium}.linux-${arch}.tar.zst; do
+for file in sha256sum-${arch}.txt rke2.linux-${arch}.tar.gz rke2-images-core.linux-${arch}.tar.zst ${ciliumImages(arch)}; do
   curl -fsSO "http://mirror.local-cloud.internal/rke2/${runner.versions[0]}/$file"
 done
 sha256sum --quiet --check --ignore-missing sha256sum-${arch}.txt
 tar -xzf rke2.linux-${arch}.tar.gz -C /usr/local
 mv rke2-images-* /var/lib/rancher/rke2/agent/images
-base64 -d <<<'${configuration}' | tar -xC /
+echo '${configuration}' | base64 -d | tar -xC /
 sed -i '/^node-ip:/d' /etc/rancher/rke2/config.yaml
 systemctl daemon-reload
 systemctl start rke2-server

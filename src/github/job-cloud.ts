@@ -37,7 +37,7 @@ export function writeJobCloud(env: Env, cloud?: JobCloud): void {
   const directory = jobDirectory(env)
   if (!directory)
     throw new UserError('cloud: local needs a GitHub job, whose end stops the local cloud', {
-      hint: 'Elsewhere, run rke2-action local --keep --rke2.',
+      hint: 'Elsewhere, the command line has the same: rke2-action local --keep --rke2.',
     })
   const file = fileOf(directory)
   try {

@@ -13,27 +13,24 @@ import { type LocalRunner, startLocalRunner } from './local-runner.ts'
 const releases = process.env['GENUINE_RKE2']
 const BUSYBOX = 'rancher/mirrored-library-busybox:1.37.0'
 const AS_NOBODY = [
-  'sh',
+  'bash',
   '-c',
   'chown -R nobody "$RUNNER_TEMP"; HOME=$RUNNER_TEMP exec setpriv --reuid=65534 --regid=65534 --clear-groups "$@"',
-  'sh',
+  'bash',
 ]
 
 jest.setTimeout(900_000)
 
 const WEB = `apiVersion: v1
 kind: Pod
-metadata: { name: web, labels: { app: web } }
+metadata: { name: web }
 spec:
   containers:
     - name: web
       image: ${BUSYBOX}
       command: [sh, -c, 'echo from the pod >/tmp/index.html; exec httpd -f -p 8080 -h /tmp']
----
-apiVersion: v1
-kind: Service
-metadata: { name: web }
-spec: { type: NodePort, selector: { app: web }, ports: [{ port: 8080, nodePort: 30080 }] }`
+      # The local cloud's own Cilium has no NodePorts.
+      ports: [{ containerPort: 8080, hostPort: 30080 }]`
 
 /** What all network namespaces share. */
 const hostState = () =>
@@ -88,6 +85,8 @@ const hostState = () =>
   })
 
   test('a pod resolves a name on the internet, and fetches from it', async () => {
+    // Its first readiness probe comes after 30 s.
+    await kubectl('-n', 'kube-system', 'rollout', 'status', 'deployment/rke2-coredns-rke2-coredns')
     expect(await kubectl('exec', 'web', '--', 'wget', '-qO-', 'http://web.example')).toBe(
       `hello ${RUNNER_ADDRESS}`,
     )

@@ -29,8 +29,8 @@ export async function checkDisk(
   })
 }
 
-/** A machine holds a release's archives, the layers that containerd imports from them, and those layers unpacked. */
-const RELEASES_PER_DISK = 5
+/** A machine holds a release's archives, the layers that containerd imports from them, and those in use unpacked: 2.4 GB for a release of 0.3 GB. */
+const RELEASES_PER_DISK = 6
 /** For the user's images and logs, and the 5 % at which RKE2's kubelet evicts pods. */
 const WORKLOAD_BYTES = 1e9
 /** What stays free for the host: its own steps, the local cloud's S3, a second release. */
