@@ -40,7 +40,8 @@ test.each([
   expect(answerTo(sub, aud)).toBe(answer)
 })
 
-const eventsOf = (on: unknown): string[] => (Array.isArray(on) ? on : Object.keys(on as object))
+const eventsOf = (on: unknown): string[] =>
+  typeof on === 'string' ? [on] : Array.isArray(on) ? on : Object.keys(on as object)
 
 /** The end of the subject of a job without an environment, after the repository, if it isn't a run on main. */
 const ELSEWHERE: Readonly<Record<string, string>> = {
@@ -69,6 +70,7 @@ test('covers every trigger of the workflows to copy', () => {
     ['workflows/scale-cluster.yml', 'workflow_dispatch'],
     ['workflows/scheduled-teardown.yml', 'schedule'],
     ['workflows/scheduled-teardown.yml', 'workflow_dispatch'],
+    ['workflows/test-pull-request.yml', 'pull_request'],
     ['workflows/upgrade-cluster.yml', 'workflow_dispatch'],
   ])
 })
