@@ -24,6 +24,14 @@ const KUBECTL = '/var/lib/rancher/rke2/bin/kubectl --kubeconfig /etc/rancher/rke
 const MOMENTS = `date +%s -d "$(${KUBECTL} get nodes -o 'jsonpath={.items[0].status.conditions[?(@.type=="Ready")].lastTransitionTime}')"
 awk -v now="$(date +%s.%N)" 'NR == 1 { up = $1 } NR == 2 { printf "%.2f\\n", now - up + $22 / 100 }' /proc/uptime "/proc/$(pgrep -ox rke2)/stat"`
 
+/** As a tar archive in base64. Cilium's values come from the API, because the node does not keep their manifest. */
+const CONFIGURATION = `values=/var/lib/rancher/rke2/server/manifests/values.yaml
+mkdir -p "/tmp/copy$(dirname $values)"
+${KUBECTL} -n kube-system get helmchartconfig rke2-cilium -o json | python3 -c 'import json, sys
+found = json.load(sys.stdin)
+json.dump({**found, "metadata": {"name": "rke2-cilium", "namespace": "kube-system"}}, sys.stdout)' >/tmp/copy$values
+tar -c --exclude rke2.yaml -C / etc/rancher/rke2 -C /tmp/copy .$values | base64`
+
 /** @returns seconds, for each run */
 export async function measureOneStep(releases: string, runs: number, showsLog = false) {
   const directory = mkdtempSync(join(tmpdir(), 'one-step-'))
@@ -81,8 +89,7 @@ async function runStep(runner: LocalRunner, showsLog: boolean) {
         encoding: 'utf8',
       })
     const [ready, installed] = secondsAfter(started, onNode(MOMENTS))
-    const configuration = onNode(`tar -c --exclude rke2.yaml /etc/rancher/rke2 \\
-      $(grep -rL chartContent /var/lib/rancher/rke2/server/manifests) 2>/dev/null | base64`)
+    const configuration = onNode(CONFIGURATION)
     return { ready, installed, ended, configuration }
   } finally {
     await job.post('cancelled')
