@@ -1,0 +1,2 @@
+import { main, exec } from '../index.js'
+await main(exec)

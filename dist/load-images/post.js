@@ -1,0 +1,2 @@
+import { main, loadImages } from '../index.js'
+await main(loadImages, 'post')

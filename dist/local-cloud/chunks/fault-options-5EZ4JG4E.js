@@ -1,2 +1,0 @@
-import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);
-import{E as a,F as b,G as c}from"./chunk-OBOYWYKH.js";import"./chunk-C366XMO4.js";import"./chunk-H6T5VFA3.js";import"./chunk-3RJSZXF4.js";import"./chunk-4GJEGBFL.js";import"./chunk-XBBOZPEL.js";import"./chunk-XY7QUVLB.js";export{a as faultSchema,b as faultSettings,c as readFaultFlags};
