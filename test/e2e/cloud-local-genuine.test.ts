@@ -85,8 +85,6 @@ const hostState = () =>
   })
 
   test('a pod resolves a name on the internet, and fetches from it', async () => {
-    // Its first readiness probe comes after 30 s.
-    await kubectl('-n', 'kube-system', 'rollout', 'status', 'deployment/rke2-coredns-rke2-coredns')
     expect(await kubectl('exec', 'web', '--', 'wget', '-qO-', 'http://web.example')).toBe(
       `hello ${RUNNER_ADDRESS}`,
     )

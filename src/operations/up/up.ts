@@ -1,3 +1,4 @@
+import { currentAccount } from '../../aws/account.ts'
 import { findInstances } from '../../aws/instances.ts'
 import type { Restore } from '../../cluster/backup/restore-faults.ts'
 import type { KnownSettings } from '../../cluster/settings/kept-settings.ts'
@@ -22,6 +23,7 @@ import { proveBackups } from '../../phases/backup/take-backup.ts'
 import { clusterPhases, joinAll } from '../../phases/cluster.ts'
 import { withImagesLoaded } from '../../phases/images/with-images.ts'
 import { assertNotLost } from '../../phases/known-clusters.ts'
+import { awaitSystemPods } from '../../phases/nodes/await-workloads.ts'
 import { provisionNodes } from '../../phases/provision-nodes.ts'
 import { assertRoomForPods } from '../../phases/remove-nodes.ts'
 import { undoInterruptedSave } from '../../phases/save/resume-original.ts'
@@ -76,7 +78,12 @@ export const up: Operation<Parsed<Verification>, UpPlan, CostOutput | 'kubeconfi
   ...upPlanner,
   isShort: (inputs, kit) => !outlivesCredentials(verifyOptions(inputs, kit)),
   work: ({ phases, restored, mayDelete }, inputs, kit) => ({
-    phases: [...phases, (context) => openApiAccess(context, kit)],
+    phases: [
+      ...phases,
+      // With `cloud: local`, the quick checks end before DNS answers, and the user's next step needs DNS.
+      ...(currentAccount().local && !restored && inputs['wait-for'] !== 'nodes' ? [awaitSystemPods] : []),
+      (context) => openApiAccess(context, kit),
+    ],
     alongside: (context) => estimateAndReportCost(context, kit),
     verify: { ...inputs, restored },
     mayDelete,
