@@ -23,7 +23,15 @@ export interface ActionCall {
 }
 
 /** Runs an action as GitHub's runner does: inputs in the environment, outputs and summary through files. */
-export function runAction({ file, inputs, env, directory, enter = [], signal, onLine }: ActionCall): Promise<ActionRun> {
+export function runAction({
+  file,
+  inputs,
+  env,
+  directory,
+  enter = [],
+  signal,
+  onLine,
+}: ActionCall): Promise<ActionRun> {
   const outputFile = join(directory, 'output')
   const summaryFile = join(directory, 'summary.md')
   const stateFile = join(directory, 'state')

@@ -31,7 +31,12 @@ export function startJob(env: Record<string, string>, enter: readonly string[] =
   const directory = mkdtempSync(join(tmpdir(), 'rke2-action-job-'))
   const exported = join(directory, 'env')
   const ended: { action: string; inputs: Record<string, string>; state: Record<string, string> }[] = []
-  const start = async (file: string, inputs: Record<string, string>, more: Record<string, string>, cancelAt?: RegExp) => {
+  const start = async (
+    file: string,
+    inputs: Record<string, string>,
+    more: Record<string, string>,
+    cancelAt?: RegExp,
+  ) => {
     const cancel = new AbortController()
     const lines: string[] = []
     writeFileSync(exported, '')

@@ -31,7 +31,7 @@ test('it runs on all nodes before that of a group, later only on new machines, a
     `--node-groups '[{name: gpu, count: ${count}, node-setup: echo gpu}, {name: b, count: 1}]'`
   await ok(`up shop --servers 1 --balancer none --node-setup 'echo all' ${groups(1)}`)
   const first = taken()
-  expect(first.slice(0, 3).sort()).toEqual([
+  expect(first.slice(0, 3).sort((a, b) => a.localeCompare(b))).toEqual([
     'shop-agent-1: echo all',
     'shop-agent-2: echo all',
     'shop-server-1: echo all',

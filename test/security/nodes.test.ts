@@ -57,7 +57,7 @@ describe('in a cluster with a key, backups, volumes and load balancers', () => {
     await played.ok('backup shop')
     const idOf = (name: string) => played.machines().find((one) => one.name === name)?.instanceId ?? ''
     ;[server, agent] = [rightsOf(world, idOf('shop-server-1')), rightsOf(world, idOf('shop-agent-1'))]
-    parameters = [...world.parameters.keys()].sort()
+    parameters = [...world.parameters.keys()].sort((a, b) => a.localeCompare(b))
     hops = Object.fromEntries(
       played.machines().map(({ name, instanceId }) => [name, world.instances.get(instanceId)?.hopLimit]),
     )

@@ -71,9 +71,7 @@ function nameFaults(file: string, all: readonly string[]): string[] {
 function sizeFaults(text: string): string[] {
   const size = Buffer.byteLength(text)
   return size > MAX_MANIFEST
-    ? [
-        `has ${size} bytes, and ${MAX_MANIFEST} are allowed: split it, or apply it with kubectl afterwards`,
-      ]
+    ? [`has ${size} bytes, and ${MAX_MANIFEST} are allowed: split it, or apply it with kubectl afterwards`]
     : []
 }
 

@@ -142,7 +142,7 @@ test('connections at once are spread over eight sessions, of which seven are clo
   const { dial, time, lines } = await forwarded(one)
   const sockets = Array.from({ length: 16 }, () => dial().resume())
   await until(() => one.used.length === 16)
-  expect(one.used.toSorted()).toEqual([1, 1, 2, 2, 3, 3, 4, 4, 5, 5, 6, 6, 7, 7, 8, 8])
+  expect(one.used.toSorted((a, b) => a - b)).toEqual([1, 1, 2, 2, 3, 3, 4, 4, 5, 5, 6, 6, 7, 7, 8, 8])
   for (const socket of sockets) socket.destroy()
   await until(() => {
     time.now += 61_000

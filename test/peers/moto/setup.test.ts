@@ -21,7 +21,7 @@ test('the template of setup passes cfn-lint, in three partitions', () => {
 
 test('moto creates, updates and deletes its stack', () => {
   const { created, updated, deleted } = result
-  expect(Object.keys(created.roles).toSorted()).toEqual([MAIN, PULL_REQUEST])
+  expect(Object.keys(created.roles).toSorted((a, b) => a.localeCompare(b))).toEqual([MAIN, PULL_REQUEST])
   expect(created).toMatchObject({ status: 'CREATE_COMPLETE', keys: 1 })
   expect(JSON.stringify(created.roles[MAIN])).toContain('repo:acme/shop:ref:refs/heads/main')
   expect(updated).toMatchObject({ status: 'UPDATE_COMPLETE', keys: 1, policies: created.policies })

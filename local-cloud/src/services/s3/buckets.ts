@@ -62,7 +62,10 @@ function listBuckets({ world, query }: S3Request): S3Reply {
     .filter(([name]) => name.startsWith(query.get('prefix') ?? ''))
     .filter(([, { region }]) => region === (query.get('bucket-region') ?? region))
     .map(([Name, { region }]) => element('Bucket', xmlFields({ Name, BucketRegion: region })))
-  return xmlReply('ListAllMyBucketsResult', element('Buckets', items.sort().join('')))
+  return xmlReply(
+    'ListAllMyBucketsResult',
+    element('Buckets', items.sort((a, b) => a.localeCompare(b)).join('')),
+  )
 }
 
 function getTags(request: S3Request): S3Reply {
