@@ -119,7 +119,7 @@ test('the pair passes connections, replaces its active side, and leaves nothing'
     holder: '02:00:c0:a8:0a:0b',
   })
   expect(await onBoth(installBalancer())).toEqual([{ fresh: false }, { fresh: false }])
-  await run(SERVER, publishIdentity(IDENTITY, { 'rke2-action:cluster': 'berlin' }))
+  await run(SERVER, publishIdentity({ parameter: IDENTITY, tags: { 'rke2-action:cluster': 'berlin' } }))
   expect(await configure()).toEqual([{ changed: true }, { changed: true }])
   expect(await configure()).toEqual([{ changed: false }, { changed: false }])
   // SELinux confines nginx and keepalived if systemd starts them itself, and there is none here to show it.
