@@ -58,7 +58,7 @@ test('a plan writes its file, outputs and summary; a quota that would be exceede
   const written = JSON.parse(await readFile(outputs['plan-path'] ?? '', 'utf8'))
   expect(written).toMatchObject({ version: 1, cluster: 'pr-42', exists: false })
   // A t3.large at 0.12, 30 GB at 0.1 a month, a balancer at 0.03 and a public address at 0.005 for four hours: the local cloud's figures.
-  expect(outputs).toMatchObject({ changes: '10', 'cost-estimate-usd': '0.64' })
+  expect(outputs).toMatchObject({ changes: '13', 'cost-estimate-usd': '0.64' })
   expect(JSON.parse(outputs['obstacles'] ?? '')).toEqual([
     expect.stringContaining('0 of 1 are in use and 2 more'),
   ])
