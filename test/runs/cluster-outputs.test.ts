@@ -6,7 +6,7 @@ const node = (name, privateIp) => ({ name, privateIp, rke2Version: 'v1.36.6+rke2
 test('the output cluster has the address of every node, before and after the work', async () => {
   const nodes = { servers: [node('pr-42-server-1', '10.0.0.4')], agents: [] }
   const context = {
-    spec: { clusterName: 'pr-42', balancer: 'none' },
+    spec: { clusterName: 'pr-42', balancer: 'none', expose: [] },
     aws: { region: 'eu-west-1' },
     nodes: async () => nodes,
     balancer: async () => undefined,

@@ -11,14 +11,15 @@ const root = mkdtempSync(join(tmpdir(), 'unnamed-'))
 afterAll(() => rmSync(root, { recursive: true }))
 
 test.each([
-  ['', 0],
-  ['cluster-name: prod\nteardown: always', 1],
+  ['', '', 0],
+  ['prod', 'teardown: always', 1],
 ])(
-  'after a job whose provision-nodes has the config %j, %i machines are left',
-  async (config, left) => {
+  'after a job whose provision-nodes has the name %j and the config %j, %i machines are left',
+  async (name, config, left) => {
     const { world } = await recordedCluster()
     const { kit } = stepKit({
       RUNNER_TEMP: mkdtempSync(join(root, 'job-')),
+      'INPUT_CLUSTER-NAME': name,
       INPUT_CONFIG: config,
       INPUT_SERVERS: '1',
       INPUT_AGENTS: '0',
