@@ -62,7 +62,10 @@ test('a plan writes its file, outputs and summary; a quota that would be exceede
   expect(JSON.parse(outputs['obstacles'] ?? '')).toEqual([
     expect.stringContaining('0 of 1 are in use and 2 more'),
   ])
-  expect(lines.filter((line) => line.startsWith('warning'))).toHaveLength(1)
+  expect(lines.filter((line) => line.startsWith('warning'))).toEqual([
+    expect.stringContaining('vCPUs'),
+    expect.stringContaining('boundary'),
+  ])
   expect(summaries).toEqual([
     expect.stringMatching(/a run of pr-42 would fail: 1 problem[\s\S]*- ❌ vCPUs of running on-demand/),
   ])
