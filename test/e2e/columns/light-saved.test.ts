@@ -46,7 +46,7 @@ test('a cluster survives a killed save, is saved and deleted, and its copy has i
     'stat -c %a /etc/rancher/rke2/config.yaml',
   )
   expect(config).toMatch(
-    new RegExp(`pr-42-rke2-.*provider-id=\\S+/${(await machines(cloud))['demo-server-1']}\n600`, 's'),
+    new RegExp(`pr-42-rke2-.*provider-id=\\S+/${(await machines(cloud))['demo-server-1']}\n.*600\n$`, 's'),
   )
   expect(config).not.toContain('demo-rke2-')
   expect(
