@@ -73,7 +73,7 @@ test('a closed UDP port 8472 is reported within seconds, and recovers once it is
     results.map((answer, at) => ({ node: NODES[at] ?? aNode('agent', 9), answer })),
     false,
   )
-  expect(verdict).toMatchObject({ status: 'fail', remedy: expect.stringMatching(/open UDP 8472 \(VXLAN\)/) })
+  expect(verdict).toMatchObject({ status: 'fail', remedy: expect.stringMatching(/Open UDP 8472 \(VXLAN\)/) })
   n2.bash('nft delete table ip shut')
   expect(isReached()).toBe(true)
 })

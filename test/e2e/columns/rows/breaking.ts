@@ -89,7 +89,7 @@ export const BREAKING: readonly Row[] = [
     // Flows that the firewall tracks already live on, as on AWS, until they were idle for a while.
     await onNode(cloud, FIRST, 'sleep 1')
     return whileBroken(open, async () =>
-      seenIn(await verify(cloud, 'connectivity'), 'fail', /open UDP 8472 \(VXLAN\)/),
+      seenIn(await verify(cloud, 'connectivity'), 'fail', /Open UDP 8472 \(VXLAN\)/),
     )
   }),
   fault('UDP 8472 open again', async (cloud) => {

@@ -49,10 +49,10 @@ export function stoppingRows(cluster: Cluster): void {
       () => condition(nodeNamed(cluster.n1, 'n3'), 'Ready')?.status === 'Unknown',
       'Ready of the dead server to be Unknown',
     )
-    // It is a learner for less than a second, so it is killed from within.
+    // It is a learner for less than a second, and may be promoted before it logs that it waits. So it is killed from within, as soon as its etcd listens.
     const isBack = restart(cluster.n3)
     n5.bash(
-      "until grep -q 'not yet been promoted' /run/rke2.log; do sleep 0.01; done; kill -9 $(cat /run/rke2.pid)",
+      'until (: </dev/tcp/127.0.0.1/2379) 2>/dev/null; do sleep 0.01; done; kill -9 $(cat /run/rke2.pid)',
     )
     await isBack
   })
