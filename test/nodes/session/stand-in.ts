@@ -157,6 +157,7 @@ function createAgent(options: {
   let [sent, expected, acknowledged] = [0, 0, 0]
   let bytes = Buffer.alloc(0)
   let isStarted = false
+  let isEnded = false
   let heldBack: Buffer | undefined
 
   const write = (message: Buffer) => {
@@ -239,7 +240,7 @@ function createAgent(options: {
       say(5, Buffer.from(JSON.stringify({ AgentVersion: version, RequestedClientActions: [SessionType] })))
     },
     receive(data) {
-      if (faults.silent) return
+      if (faults.silent || isEnded) return
       const message = decodeMessage(data)
       if (message.type === 'acknowledge') {
         const { AcknowledgedMessageSequenceNumber } = JSON.parse(String(message.payload)) as Record<
@@ -265,6 +266,7 @@ function createAgent(options: {
       }
     },
     end(reason) {
+      isEnded = true
       clearInterval(resending)
       for (const socket of streams.values()) socket.destroy()
       write(
