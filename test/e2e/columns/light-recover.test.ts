@@ -43,7 +43,7 @@ test('two of five servers survive: the cluster continues from the newer one, als
     /kept: the data of five-server-4.*five-server-2 is \d+ writes behind.*after about 20.*confirm: five/s,
   )
   await cloud.act('recover', CONFIRMED, { killAt: /start-server/ })
-  expect(await act('recover', CONFIRMED, 0)).toMatch(/nothing is reset.*join five-server-2 again.*5 voters/s)
+  expect(await act('recover', CONFIRMED, 0)).toMatch(/nothing is reset.*rejoin five-server-2.*5 voters/s)
   expect(await onNode(cloud, 'five-server-2', `${KUBECTL} get namespace late`)).toMatch(/^late /m)
   expect(await act('recover', NAMED, 0)).toContain('etcd has a quorum')
 }, 480_000)

@@ -16,7 +16,7 @@ export const ROWS: readonly Row[] = [
   killed('join-servers', WHOLE, /joins? through/),
   phase('join-servers', WHOLE, /3 voters: quorum is 2, so the cluster tolerates the loss of 1/),
   killed('join-agents', NAMED, /joins? through/),
-  phase('join-agents', NAMED, /2 agents are registered/),
+  phase('join-agents', NAMED, /(?<=2 agents are (already )?)registered/),
   killed('install-cilium', WHOLE, /values (are up to date|applied)/),
   phase('install-cilium', WHOLE, /Cilium runs on all 5 nodes/),
   ...VERIFYING,
