@@ -2,6 +2,7 @@ import {
   CreateImageCommand,
   DeleteSnapshotCommand,
   DeregisterImageCommand,
+  DescribeSnapshotsCommand,
   type EC2Client,
   type Filter,
   type Image,
@@ -100,6 +101,15 @@ export interface ImageSnapshot {
   readonly gib: number
   /** In milliseconds since the epoch. */
   readonly createdAt: number
+}
+
+/** How far EC2 has copied these snapshots, on average, from 0 to 100. */
+export async function fetchSnapshotProgress(ec2: EC2Client, ids: readonly string[]): Promise<number> {
+  // Without ids, EC2 would list all public snapshots.
+  if (!ids.length) return 0
+  const { Snapshots = [] } = await ec2.send(new DescribeSnapshotsCommand({ SnapshotIds: [...ids] }))
+  const percents = Snapshots.map(({ Progress = '' }) => Number.parseFloat(Progress) || 0)
+  return Math.floor(percents.reduce((sum, one) => sum + one, 0) / ids.length)
 }
 
 /** The snapshots of all images with a tag, also of those that no longer exist. */

@@ -33,6 +33,7 @@ export async function listObjects(
     files: elements(pages, 'Contents').map((item) => ({
       key: textOf(item, 'Key'),
       modifiedAt: Date.parse(textOf(item, 'LastModified')),
+      bytes: Number(textOf(item, 'Size')),
     })),
     folders: elements(pages, 'CommonPrefixes').map((item) => textOf(item, 'Prefix')),
   }

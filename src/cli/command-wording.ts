@@ -18,6 +18,7 @@ const COMMANDS: Readonly<Record<StepName, string>> = {
   teardown: 'down',
   sweep: 'sweep',
   plan: 'plan',
+  list: 'list',
   'load-images': 'load',
   backup: 'backup',
   save: 'save',
@@ -29,7 +30,7 @@ const COMMANDS: Readonly<Record<StepName, string>> = {
 const LOCAL = 'local'
 /** Its machines are gone with it, unless it keeps them. */
 const LOCAL_KEPT = 'local --keep'
-const WITHOUT_CLUSTER = ['sweep', 'bake-image', LOCAL, LOCAL_KEPT]
+const WITHOUT_CLUSTER = ['list', 'sweep', 'bake-image', LOCAL, LOCAL_KEPT]
 
 const localCommand = (name: StepName) => (name === 'node-logs' || name === 'exec' ? LOCAL_KEPT : LOCAL)
 

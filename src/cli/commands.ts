@@ -141,8 +141,9 @@ export const commands: readonly Command[] = [
     run: async (call) => (await import('./recover-command.ts')).recoverCommand(call),
   }),
   actionCommand('list', list, {
-    summary: 'List a region’s clusters with size, version, age, expiry and cost so far.',
-    examples: ['list'],
+    summary: 'List a region’s clusters with their expiry and cost so far, or the backups in S3.',
+    examples: ['list s3://acme-backups', 'list'],
+    word: 'backups',
     run: async (call) =>
       (await runs()).runCommand(list, { ...call, output: call.output === 'json' ? 'json' : 'bare' }),
   }),
@@ -165,6 +166,7 @@ export const commands: readonly Command[] = [
     summary: 'Delete a cluster, and check that nothing is left.',
     examples: ['down pr-42 --dry-run', 'down pr-42'],
     word: 'cluster-name',
+    run: async (call) => (await import('./down-command.ts')).downCommand(call),
   }),
   actionCommand('sweep', sweep, {
     summary: 'Delete a region’s expired clusters.',

@@ -27,6 +27,7 @@ const BY_NAME: Readonly<Record<string, string>> = {
   'ports-between-nodes': 'PORTS',
   'instance-profile': 'NAME',
   'permissions-boundary': 'ARN',
+  backups: 'S3-URL',
   'backup-to': 'S3-URL',
   'restore-from': 'FILE|S3-URL',
   'compare-with': 'FILE',

@@ -14,6 +14,7 @@ export type StepName =
   | 'teardown'
   | 'sweep'
   | 'plan'
+  | 'list'
   | 'load-images'
   | 'backup'
   | 'save'

@@ -23,6 +23,31 @@ test('down --dry-run names what down deletes, and changes nothing', async () => 
   expect(planned).toMatchObject(removed)
 })
 
+test('on a terminal, down gives ten seconds to keep a cluster that has days left, and asks nothing', async () => {
+  const { ok, run, names } = await start({ terminal: { columns: 120, rows: 40 } })
+  await ok(`up shop ${ONE} --ttl 90d`)
+  const kept = await run('down shop', { signal: 'SIGINT', at: { seconds: 9 } })
+  expect(kept.text).toBe(
+    'shop has 2 machines and expires in 90 days. Deleting it in 10 s. Press Ctrl-C to keep it.\n\nCancelled. Nothing was deleted.\n',
+  )
+  expect([kept.exitCode, kept.calls, names().length]).toEqual([130, ['DescribeInstances'], 2])
+  expect((await ok('down shop --dry-run')).text).not.toContain('Deleting it in')
+  await ok('down shop')
+  expect(names()).toEqual([])
+})
+
+test.each([
+  ['--ttl 23h', ''],
+  ['--ttl 90d', '--plain'],
+  ['--ttl 90d', '--json'],
+  ['--protect', '--protect=false'],
+])('on a terminal, a cluster with %s is deleted at once by down %s', async (created, options) => {
+  const { ok, names } = await start({ terminal: { columns: 120, rows: 40 } })
+  await ok(`up shop ${ONE} ${created}`)
+  expect((await ok(`down shop ${options}`)).text).not.toContain('Deleting it in')
+  expect(names()).toEqual([])
+})
+
 test('a run that is refused does not advise to delete the cluster', async () => {
   const { ok, refused, run } = await running()
   await ok('backup shop --backup-to s3://acme')

@@ -3,8 +3,8 @@ import { AwsFault } from '../../local-cloud/src/wire/service.ts'
 import { terminateInstances } from '../../src/aws/instances.ts'
 import { storeSettings } from '../../src/context/keep-settings.ts'
 import { runPhases } from '../../src/context/phase.ts'
-import { listLines, listOutput, listsOf } from '../../src/operations/list/cluster-list.ts'
 import { listClusters } from '../../src/operations/list/list-clusters.ts'
+import { listLines, listOutput, listsOf } from '../../src/operations/list/tables.ts'
 import { inviteMachines } from '../../src/operations/up/invite-machines.ts'
 import { clusterPhases } from '../../src/phases/cluster.ts'
 import { siteOf } from './own-site.ts'
@@ -27,7 +27,7 @@ test('shows size, version, age, end, cost and run of each cluster', async () => 
   const later = Date.now() + 2 * HOUR
   const found = await listClusters({ ...context, clock: { ...context.clock, now: () => later } })
   expect(listsOf(found, [], later).flatMap(listLines)).toEqual([
-    expect.stringMatching(/^NAME +TOPOLOGY +SERVERS +AGENTS +STATUS +RKE2 +AGE +ENDS +USD +CREATED BY$/),
+    expect.stringMatching(/^NAME +TOPOLOGY +SERVERS +AGENTS +STATUS +RKE2 +AGE +EXPIRES +USD +CREATED BY$/),
     expect.stringMatching(
       /^pr-42 +cloud +1 +2 +running +v1\.36\.3\+rke2r1 +(2 h|1\d\d min) +in (2 h|1\d\d min) +0\.78 +\S+@\S+$/,
     ),

@@ -35,6 +35,11 @@ async function original() {
         }
         return answer
       },
+      DescribeSnapshots: async (...call) => {
+        const answer = await handlers.ec2.DescribeSnapshots(...call)
+        for (const snapshot of ec2.shows ? answer.Snapshots : []) snapshot.Progress = '37%'
+        return answer
+      },
     },
   }))
   const first = await cluster.nextRun({ servers: 1, agents: 0, balancer: 'none' })
@@ -89,7 +94,18 @@ test('the cluster runs again while its images are pending, which may take longer
   expect(await saveCluster(run, AND_START)).toMatchObject({ images: [{ state: 'available' }] })
   expect(seen[0]).toEqual([['running'], 1, expect.anything()])
   expect(seen[2]).toEqual(seen[0])
+  expect(lines).toContainEqual(expect.stringContaining('0 of 1 ready, 37% copied, 120 min'))
+})
+
+test('a role of an earlier release saves without the percentage, and is denied only once', async () => {
+  const { ec2, slow, lines, failCall } = await original()
+  ec2.shows = 'pending'
+  let [denied, polls] = [0, 0]
+  failCall('DescribeSnapshots', () => new AwsFault('UnauthorizedOperation', `denial ${++denied}`))
+  const run = slow(1, () => ++polls === 3 && Object.assign(ec2, { shows: '' }))
+  expect(await saveCluster(run, AND_START)).toMatchObject({ complete: true })
   expect(lines).toContainEqual(expect.stringContaining('0 of 1 ready, 120 min'))
+  expect(denied).toBe(1)
 })
 
 test.each([

@@ -14,7 +14,7 @@ import { type RunProcess, runAction } from './run-action.ts'
 export interface Interrupt {
   readonly signal: Signal
   /** The first call that matches, or the nth of those that change something. It has its effect, but the run gets no answer first. */
-  readonly at: number | RegExp
+  readonly at: number | RegExp | { readonly seconds: number }
 }
 
 export interface Result extends Ended {
@@ -94,7 +94,7 @@ export async function play({
     let changes = 0
     let interruptedAt: string | undefined
     const isDue = (call: string, at: Interrupt['at']) =>
-      typeof at === 'number' ? isChange(call) && ++changes === at : at.test(call)
+      typeof at === 'number' ? isChange(call) && ++changes === at : 'test' in at && at.test(call)
     const runProcess: RunProcess = (main, variables) => {
       const onCall = (call: string) => {
         calls.push(call)
@@ -108,6 +108,8 @@ export async function play({
         serve: (request) => account.serve(request, onCall),
         shortCut: (call) => answerDirectly(account, call, onCall),
       })
+      const { seconds } = Object(interrupt?.at)
+      if (interrupt && seconds) time.after(seconds * 1000, () => started.signal(interrupt.signal))
       return started.run()
     }
     const ended = parsed.isAction

@@ -27,6 +27,7 @@ export interface StoredFile {
   readonly key: string
   /** Milliseconds since the epoch. */
   readonly modifiedAt: number
+  readonly bytes: number
 }
 
 const OWN_NAME = /(\d{8}T\d\d)(\d\d)(\d\dZ)-([0-9a-f]{8})\.db$/
@@ -42,14 +43,16 @@ export function takenAt({ key, modifiedAt }: StoredFile): number {
   return Date.parse(own ?? '') || Number(RKE2_NAME.exec(key)?.[1]) * 1000 || modifiedAt
 }
 
-/** The newest snapshot of a folder. A backup without its record was interrupted, and does not count. */
-export function newestSnapshot(files: readonly StoredFile[]): StoredFile | undefined {
+/** The snapshots of a folder, the oldest first. A backup without its record was interrupted, and does not count. */
+export function snapshotsIn(files: readonly StoredFile[]): StoredFile[] {
   const keys = new Set(files.map(({ key }) => key))
   return files
     .filter(({ key }) => RKE2_NAME.test(key) || (OWN_NAME.test(key) && keys.has(recordOf(key))))
     .toSorted((one, other) => takenAt(one) - takenAt(other))
-    .at(-1)
 }
+
+export const newestSnapshot = (files: readonly StoredFile[]): StoredFile | undefined =>
+  snapshotsIn(files).at(-1)
 
 /** The newest backup of another cluster than that of `chosen`. The end of a backup's name identifies the cluster's CA. */
 export function newestOfOthers(files: readonly StoredFile[], chosen: StoredFile): StoredFile | undefined {

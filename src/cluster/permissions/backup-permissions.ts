@@ -11,7 +11,7 @@ export const backups: readonly Permission[] = [
     StringNotEquals: { 'ssm:Overwrite': 'true' },
   }),
   ...on(OWN_ROLE, backup, 'add the bucket to the policy of the nodes', ['iam:GetRolePolicy'], OURS),
-  ...on('s3:::BUCKET', backup, 'check the bucket, and find the newest backup', ['s3:ListBucket']),
+  ...on('s3:::BUCKET', backup, 'check the bucket, and list the backups', ['s3:ListBucket']),
   ...on('s3:::BUCKET/*', backup, 'check a snapshot, and let the server download it', ['s3:GetObject']),
   ...on(ANY_KEY, backup, 'the same in a bucket with its own KMS key', ['kms:Decrypt'], VIA_S3),
   ...on(ec2('vpc'), backup, 'let an isolated cluster find its endpoints', ['ec2:ModifyVpcAttribute'], OURS),

@@ -5,7 +5,7 @@ import type { Kit } from '../../kit/define-action.ts'
 import { OUTCOME } from '../../kit/events.ts'
 import type { Parsed } from '../../kit/inputs.ts'
 import { plain } from '../../kit/markdown-table.ts'
-import { settingOf } from '../../kit/next-step.ts'
+import { settingOf, step } from '../../kit/next-step.ts'
 import { assertBucketExists, reportSchedule } from '../../phases/backup/configure-backups.ts'
 import { takeBackup } from '../../phases/backup/take-backup.ts'
 
@@ -26,7 +26,8 @@ async function backUp(context: Context, kit: Kit<'backup' | 'objects'>): Promise
   kit.output('objects', String(objects))
   reportSchedule(context)
   await kit.summary(plain(`Backup of ${spec.clusterName}: ${result}`))
-  if (spec.backupTo) log.info(`to list all backups, run aws s3 ls ${place.replace(/[^/]*$/, '')}`, OUTCOME)
+  if (spec.backupTo)
+    log.info(`to list all backups, run ${step('list', { backups: place.replace(/\/[^/]*$/, '') })}`, OUTCOME)
   else
     log.warning(
       `the backup is stored only on ${server} and would be lost with that machine. Set ${settingOf('backup-to', 's3://BUCKET/FOLDER')}`,

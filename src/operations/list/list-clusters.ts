@@ -29,7 +29,7 @@ import { volumes } from '../../phases/leftovers/machines.ts'
 import { securityGroups, vpcs } from '../../phases/leftovers/network.ts'
 import { costSoFar } from '../../phases/plan/estimate-cost.ts'
 
-type ListContext = Pick<Context, 'aws' | 'clock' | 'log' | 'signal'>
+export type ListContext = Pick<Context, 'aws' | 'clock' | 'log' | 'signal'>
 
 /** A cluster of the region. Times are in milliseconds since the epoch, NaN if unknown. */
 export interface ListedCluster {

@@ -6,29 +6,56 @@ import { HOURS_A_MONTH } from '../../cluster/price/price.ts'
 import { newestSave, type Save } from '../../cluster/saved/saved-cluster.ts'
 import type { Settings } from '../../cluster/settings/settings.ts'
 import { tagKeys } from '../../cluster/state/tags.ts'
+import { parseS3Url, type S3Location, s3Url } from '../../cluster/values/s3-url.ts'
 import type { Context } from '../../context/context.ts'
 import { regionOf } from '../../context/open-context.ts'
 import type { Kit } from '../../kit/define-action.ts'
 import { firstLineOf } from '../../kit/errors.ts'
 import { snapshotCosts } from '../../phases/plan/estimate-cost.ts'
-import { listLines, listMarkdown, listOutput, listsOf, savedOutput } from './cluster-list.ts'
-import { listClusters } from './list-clusters.ts'
+import { listBackups } from './list-backups.ts'
+import { type ListContext, listClusters } from './list-clusters.ts'
+import {
+  backupLists,
+  backupsOutput,
+  type List,
+  listLines,
+  listMarkdown,
+  listOutput,
+  listsOf,
+  savedOutput,
+} from './tables.ts'
 
 export async function runList(
-  { 'aws-region': given }: Pick<Settings, 'aws-region'>,
-  kit: Kit<'clusters' | 'saved'>,
+  { 'aws-region': given, backups }: Pick<Settings, 'aws-region'> & { backups?: string | undefined },
+  kit: Kit<'clusters' | 'saved' | 'backups'>,
 ): Promise<void> {
   const { log, clock, signal, env } = kit
-  const region = regionOf(given, env)
-  const context = { aws: awsClients(region, { clock, signal }), clock, log, signal }
-  const clusters = await listClusters(context)
-  const saves = await listSaves(context)
-  kit.output('clusters', JSON.stringify(listOutput(clusters, region)))
-  kit.output('saved', JSON.stringify(savedOutput(saves)))
-  if (!clusters.length) log.info(`${region} has no rke2-action clusters`)
-  const lists = listsOf(clusters, saves, clock.now())
+  const context = { aws: awsClients(regionOf(given, env), { clock, signal }), clock, log, signal }
+  const folder = parseS3Url(backups ?? '')
+  const lists = folder ? await findBackupList(context, folder, kit) : await findClusterLists(context, kit)
   for (const line of lists.flatMap((list) => ['', ...listLines(list)]).slice(1)) log.info(line)
   if (lists.length) await kit.summary(lists.map(listMarkdown).join('\n\n'))
+}
+
+async function findBackupList(
+  context: ListContext,
+  folder: S3Location,
+  kit: Kit<'backups'>,
+): Promise<List[]> {
+  const backups = await listBackups(context, folder)
+  kit.output('backups', JSON.stringify(backupsOutput(backups)))
+  if (!backups.length) context.log.info(`${s3Url(folder)} has no backups`)
+  return backupLists(backups, context.clock.now())
+}
+
+async function findClusterLists(context: ListContext, kit: Kit<'clusters' | 'saved'>): Promise<List[]> {
+  const { aws, clock, log } = context
+  const clusters = await listClusters(context)
+  const saves = await listSaves(context)
+  kit.output('clusters', JSON.stringify(listOutput(clusters, aws.region)))
+  kit.output('saved', JSON.stringify(savedOutput(saves)))
+  if (!clusters.length) log.info(`${aws.region} has no rke2-action clusters`)
+  return listsOf(clusters, saves, clock.now())
 }
 
 export interface ListedSave extends Save {

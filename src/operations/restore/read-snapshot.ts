@@ -76,7 +76,7 @@ async function findFile(path: string): Promise<Found> {
       [file ? 'it is not a file' : 'there is no such file'],
       'Specify an etcd snapshot file, or s3://BUCKET/FOLDER.',
     )
-  return { key: path, modifiedAt: file.mtimeMs, hasRecord: record !== undefined }
+  return { key: path, modifiedAt: file.mtimeMs, bytes: file.size, hasRecord: record !== undefined }
 }
 
 async function findInS3(context: Context, location: S3Location): Promise<Found> {

@@ -1,4 +1,5 @@
-import { createImage, findTaggedImages } from '../../aws/baked-images.ts'
+import { createImage, fetchSnapshotProgress, findTaggedImages } from '../../aws/baked-images.ts'
+import { awsCode } from '../../aws/errors.ts'
 import { ANY_STATE, findInstances } from '../../aws/instances.ts'
 import { tagResources } from '../../aws/leftovers.ts'
 import { writeSecret } from '../../aws/parameters.ts'
@@ -190,6 +191,16 @@ function awaitImages(context: Context, { id, name, nodes }: Begun, what: 'snapsh
   const { aws, spec } = context
   const withinSeconds = Math.max(IMAGE_HOURS * 3600, spec.timeout)
   const next = `Run ${thisStep()} again to keep waiting. If ${spec.clusterName} is stopped, ${step('cluster')} starts it.`
+  let showsProgress = what === 'images'
+  const describeProgress = async (ids: readonly string[]) => {
+    try {
+      return showsProgress ? `${await fetchSnapshotProgress(aws.ec2, ids)}% copied, ` : ''
+    } catch (error) {
+      // The policies of earlier releases deny the call, and hours of denied calls set off alarms.
+      showsProgress = awsCode(error) !== 'UnauthorizedOperation'
+      return ''
+    }
+  }
   const probe = async (secondsLeft: number): Promise<Probe<Save>> => {
     const all = await findTaggedImages(aws.ec2, tagKeys.saved)
     const images = all.filter(({ tags }) => tags[tagKeys.saved] === id)
@@ -201,7 +212,9 @@ function awaitImages(context: Context, { id, name, nodes }: Begun, what: 'snapsh
       throw notSaved(`EC2 no longer lists all images of ${id}: an image failed or was deleted`)
     const ready = images.filter((one) => (what === 'images' ? !isPending(one) : one.hasSnapshots)).length
     const done = ready === nodes.length && (await findSaves(aws, name)).find((one) => one.id === id)
-    return done ? { done } : { notYet: `${ready} of ${nodes.length} ready, ${Math.floor(waited / 60)} min` }
+    if (done) return { done }
+    const copied = await describeProgress(images.flatMap(({ snapshotIds }) => snapshotIds))
+    return { notYet: `${ready} of ${nodes.length} ready, ${copied}${Math.floor(waited / 60)} min` }
   }
   const timeoutError = (missing: string) =>
     new StillPending(`timed out waiting for the ${what} of ${id}: ${missing}`, { hint: next })

@@ -6,9 +6,10 @@ import { runUrl } from '../../github/run-url.ts'
 import { plain, table } from '../../kit/markdown-table.ts'
 import { pluralize } from '../../kit/pluralize.ts'
 import type { ListedSave } from './list.ts'
+import type { ListedBackup } from './list-backups.ts'
 import type { ListedCluster } from './list-clusters.ts'
 
-interface List {
+export interface List {
   readonly columns: readonly string[]
   readonly rows: readonly (readonly string[])[]
 }
@@ -18,10 +19,23 @@ export const listsOf = (
   clusters: readonly ListedCluster[],
   saves: readonly ListedSave[],
   now: number,
-): List[] =>
-  [clusters.map((one) => cellsOf(one, now)), saves.map((one) => saveCells(one, now))]
-    .filter(({ length }) => length)
-    .map((rows) => ({ columns: Object.keys(rows[0] ?? {}), rows: rows.map(Object.values<string>) }))
+): List[] => [
+  ...toList(clusters.map((one) => cellsOf(one, now))),
+  ...toList(saves.map((one) => saveCells(one, now))),
+]
+
+/** The list of backups, if there are any. @param now in milliseconds since the epoch */
+export const backupLists = (backups: readonly ListedBackup[], now: number): List[] =>
+  toList(
+    backups.map(({ url, takenAt, bytes }) => ({
+      backup: url,
+      age: roughly(now - takenAt),
+      MiB: (bytes / 2 ** 20).toFixed(1),
+    })),
+  )
+
+const toList = (rows: readonly Record<string, string>[]): List[] =>
+  rows[0] ? [{ columns: Object.keys(rows[0]), rows: rows.map(Object.values<string>) }] : []
 
 /** Lines for a log or a terminal, with aligned columns. */
 export function listLines({ columns, rows }: List): string[] {
@@ -50,7 +64,7 @@ const saveCells = (save: ListedSave, now: number) => ({
   status: save.status,
   RKE2: save.rke2Version || '-',
   age: roughly(now - save.savedAt),
-  ends: endOf(save.expiresAt, now),
+  expires: endOf(save.expiresAt, now),
   GiB: save.gib?.toFixed(1) ?? '-',
   'USD a month': save.usdPerMonth === undefined ? '-' : usdText(save.usdPerMonth),
 })
@@ -63,7 +77,7 @@ const cellsOf = (cluster: ListedCluster, now: number) => ({
   status: statusOf(cluster),
   RKE2: cluster.rke2Versions.join(' and ') || '-',
   age: Number.isNaN(cluster.createdAt) ? '-' : roughly(now - cluster.createdAt),
-  ends: endOf(cluster.endsAt, now),
+  expires: endOf(cluster.endsAt, now),
   USD: 'usd' in cluster.spent ? spentText(cluster.spent) : '-',
   'created by': runUrl(cluster),
 })
@@ -115,5 +129,9 @@ export const savedOutput = (saves: readonly ListedSave[]) =>
       usdPerMonth: save.usdPerMonth === undefined ? null : usdText(save.usdPerMonth),
     }),
   )
+
+/** The output `backups`. Workflows read its keys. */
+export const backupsOutput = (backups: readonly ListedBackup[]) =>
+  backups.map((backup) => ({ ...backup, takenAt: timeTag(backup.takenAt) }))
 
 const timeOrNull = (time: number) => (Number.isNaN(time) ? null : timeTag(time))

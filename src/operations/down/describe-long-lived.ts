@@ -1,0 +1,26 @@
+import type { Settings } from '../../cluster/settings/settings.ts'
+import { latestTime, NEVER } from '../../cluster/state/expiry.ts'
+import { type ContextKit, openContext } from '../../context/open-context.ts'
+import { pluralize } from '../../kit/pluralize.ts'
+
+const DAY = 86_400_000
+
+/**
+ * A sentence about a cluster that has more than a day left, and so is hardly a test's. Undefined for a protected one, whose deletion takes
+ * its own option, and after any error, which the deletion reports.
+ */
+export async function describeLongLived(
+  { 'cluster-name': clusterName, 'aws-region': awsRegion }: Pick<Settings, 'cluster-name' | 'aws-region'>,
+  kit: ContextKit,
+): Promise<string | undefined> {
+  try {
+    const { servers, agents } = await openContext({ clusterName, awsRegion }, kit).nodes()
+    const nodes = [...servers, ...agents]
+    const expiresAt = nodes.map((node) => node.expiresAt).reduce(latestTime, Number.NaN)
+    const days = (expiresAt - kit.clock.now()) / DAY
+    if (!(days > 1) || expiresAt === NEVER) return undefined
+    return `${clusterName} has ${pluralize(nodes.length, 'machine')} and expires in ${pluralize(Math.round(days), 'day')}.`
+  } catch {
+    return undefined
+  }
+}
