@@ -144,19 +144,21 @@ test.each(CONNECTIONS)('%s trust the authority in AWS_CA_BUNDLE', async (_, open
 test.each(CONNECTIONS)('%s trust it through a proxy, too', async (_, open, answer) => {
   trust('company.pem')
   const tunnels: string[] = []
+  const sockets: Socket[] = []
   const proxy = createServer().on('connect', (request: IncomingMessage, client: Socket) => {
     tunnels.push(request.url ?? '')
     const upstream = connect(Number(new URL(urls['valid'] ?? '').port), '127.0.0.1', () => {
       client.write('HTTP/1.1 200 Connection established\r\n\r\n')
       upstream.pipe(client).pipe(upstream)
     })
-    for (const socket of [upstream, client]) socket.on('error', () => socket.destroy())
+    for (const socket of [upstream, client]) sockets.push(socket.on('error', () => socket.destroy()))
   })
   await once(proxy.listen(0, '127.0.0.1'), 'listening')
   process.env['HTTPS_PROXY'] = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`
   expect(await open('https://service.test')).toBe(answer)
   expect(new Set(tunnels)).toEqual(new Set(['service.test:443']))
-  proxy.closeAllConnections()
+  // After CONNECT they are no longer the server's.
+  for (const socket of sockets) socket.destroy()
   proxy.close()
 })
 

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { CreateTagsCommand } from '@aws-sdk/client-ec2'
+import { CreateTagsCommand, TerminateInstancesCommand } from '@aws-sdk/client-ec2'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
 import {
   defaultBase,
@@ -14,7 +14,7 @@ import {
 import { createBucket } from '../backup/test-bucket.ts'
 import { dockerFiles, imageOf, writeArchive } from '../images/make-archive.ts'
 import { dist } from './cloud.ts'
-import { ec2 } from './run-command.ts'
+import { ec2, machines, onNode } from './run-command.ts'
 
 // One small cluster lives through every command of the committed program. Each test continues where the previous one ended.
 
@@ -58,6 +58,7 @@ async function outputsOf(line: string): Promise<Record<string, string>> {
   return JSON.parse(lines.findLast((one) => one.startsWith('{')) ?? '').outputs
 }
 
+const account = () => ({ endpoint: cloud.ready.endpoint, env: environmentOf(cloud.ready) })
 const kubectl = (line: string) => run(`kubeconfig shop -- ${cloud.ready.kubectl} ${line}`)
 const read = (...path: string[]) => readFileSync(join(directory, ...path), 'utf8')
 
@@ -116,13 +117,14 @@ step('load puts an image on the node', async () => {
   expect(await run('load shop shop.tar')).toMatch(/shop:pr.* is on 1 node/)
 })
 
-step('backup writes a snapshot and its record to S3', async () => {
+step('backup writes a snapshot and its record to S3, and list finds them', async () => {
   const { endpoint, accessKeyId, secretAccessKey } = cloud.ready
   const bucket = await createBucket({ endpoint, accessKeyId, secretAccessKey }, 'acme')
   const { backup, objects } = await outputsOf('backup shop --backup-to s3://acme')
   const key = backup.replace('s3://acme/', '')
   expect(await bucket.keys('shop/')).toEqual([key, key.replace(/db$/, 'json')])
   expect(Number(objects)).toBeGreaterThan(10)
+  expect(JSON.parse((await outputsOf('list s3://acme'))['backups'])).toMatchObject([{ url: backup }])
 })
 
 step('upgrade installs the next release', async () => {
@@ -139,50 +141,66 @@ step('save makes an image of the server, and starts the cluster again with its d
   expect(await kubectl('get configmap stock -o jsonpath={.data.apples}')).toBe('7')
 })
 
-step('scale adds an agent, which gets the loaded image', async () => {
-  await run('scale shop --agents 1')
-  expect(await instances()).toHaveLength(2)
+step('scale adds two servers and an agent, which gets the loaded image', async () => {
+  await run('scale shop --servers 3 --agents 1')
+  expect(await instances()).toHaveLength(4)
   expect(await run('exec shop --on agents -- crictl images')).toMatch(/shop-agent-1: .*shop:pr/)
+})
+
+step('recover keeps the data after the loss of two servers, and replaces them', async () => {
+  const ids = await machines(account())
+  const InstanceIds = [ids['shop-server-1'], ids['shop-server-3']]
+  await ec2(account()).send(new TerminateInstancesCommand({ InstanceIds }))
+  await onNode(
+    account(),
+    'shop-server-2',
+    'while curl -sm 2 127.0.0.1:2381/health | grep -q true; do sleep 1; done',
+  )
+  await run('recover shop --confirm shop --checks etcd')
+  expect(await kubectl('get configmap stock -o jsonpath={.data.apples}')).toBe('7')
 })
 
 step('verify passes, and report compares its report with the first one', async () => {
   const verified = await outputsOf('verify shop --checks etcd,nodes,connectivity --report-path second.json')
   expect(verified['verdict']).toBe('pass')
   const text = await run('report second.json --compare-with first.json --html-path page.html')
-  expect(text).toContain('new nodes: agent-1')
+  expect(text).toMatch(/new nodes: .*agent-1/)
   expect(read('page.html')).toContain('shop-agent-1')
 })
 
 step('list and logs show the cluster', async () => {
   const { clusters, saved } = await outputsOf('list')
-  expect(JSON.parse(clusters)).toMatchObject([{ name: 'shop', servers: 1, agents: 1, rke2Version: NEW }])
+  expect(JSON.parse(clusters)).toMatchObject([{ name: 'shop', servers: 3, agents: 1, rke2Version: NEW }])
   expect(JSON.parse(saved)).toMatchObject([{ name: 'stocked' }])
   const logs = await outputsOf('logs shop')
   expect(readFileSync(join(logs['directory'], 'shop-agent-1/node.log'), 'utf8')).toContain('rke2-agent')
 })
 
-step('recover, sweep and invite leave a healthy cluster on EC2 alone', async () => {
+step('sweep and invite leave the cluster alone, and down withdraws the invitation of another', async () => {
   const before = await resources()
-  expect(await outputsOf('recover shop --dry-run')).toMatchObject({ steps: '[]' })
   expect(await outputsOf('sweep')).toMatchObject({ swept: '[]', kept: '["shop"]' })
   expect(await run('invite shop --servers 1 --agents 1', 1)).toContain('shop has EC2 instances')
+  expect(await run('invite berlin --servers 1 --agents 0')).toContain('/berlin/join-server')
+  expect(await resources()).not.toEqual(before)
+  await run('down berlin')
   expect(await resources()).toEqual(before)
-})
-
-step('local refuses two servers, and completion knows the commands', async () => {
-  expect(await run('local --control-plane light --servers 2', 2)).toMatch(/servers: .*2/)
-  expect(readdirSync(directory).filter((name) => name.startsWith('rke2-local-cloud'))).toEqual([])
-  expect(await run('completion bash')).toContain('bake-image')
 })
 
 step('down and sweep leave nothing but the key, which backups need', async () => {
   await run('down shop')
   expect(await instances()).toEqual([])
   const Tags = [{ Key: 'rke2-action:expires-at', Value: '2020-01-01T00:00:00Z' }]
-  const account = { endpoint: cloud.ready.endpoint, env: environmentOf(cloud.ready) }
-  await ec2(account).send(new CreateTagsCommand({ Resources: [image], Tags }))
+  await ec2(account()).send(new CreateTagsCommand({ Resources: [image], Tags }))
   await run('sweep --delete-saved stocked')
   expect(await resources()).toEqual(['/rke2-action-backups/key'])
+})
+
+step('local creates and deletes a cluster of its own, and completion knows the commands', async () => {
+  expect(await outputsOf('local --control-plane light --servers 1 --agents 0 --checks etcd')).toMatchObject({
+    verdict: 'pass',
+  })
+  expect(readdirSync(directory).filter((name) => name.startsWith('rke2-local-cloud'))).toEqual([])
+  expect(await run('completion bash')).toContain('bake-image')
 })
 
 step('that was every command, and nothing is left on this machine', async () => {

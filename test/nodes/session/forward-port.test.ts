@@ -78,7 +78,11 @@ async function forwarded(...targets: Machine[]) {
     lines,
     failures,
     ask: () => text(connect(port, '127.0.0.1')),
-    dial: () => connect(port, '127.0.0.1'),
+    dial() {
+      const socket = connect(port, '127.0.0.1')
+      closing.push(() => socket.destroy())
+      return socket
+    },
   }
 }
 
