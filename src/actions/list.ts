@@ -13,7 +13,7 @@ export const list = defineAction({
   icon: 'list',
   inputs: inputsOf({
     ...inputsFor('list'),
-    backups: checked(s3UrlFault)
+    backups: checked((text) => s3UrlFault(text)?.concat('. To list the clusters, omit this value'))
       .optional()
       .describe('List the backups in s3://BUCKET/FOLDER and its direct subfolders, instead of the clusters.'),
   }),

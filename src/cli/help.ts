@@ -14,6 +14,7 @@ const INDENT = 6
 const ARGUMENTS: Readonly<Record<string, string>> = {
   'cluster-name': 'CLUSTER',
   name: '[CLUSTER]',
+  backups: '[S3-URL]',
   report: 'REPORT',
   repository: 'OWNER/NAME',
 }

@@ -61,6 +61,7 @@ test('the usage names the argument, and a topic that is an option and a group sh
       topic,
     )
   expect(help('setup')).toContain('Usage: setup OWNER/NAME [OPTIONS]\n')
+  for (const { name } of commands) expect(help(name)).not.toContain('undefined')
   expect(help('exec')).toContain('Usage: exec CLUSTER [OPTIONS] -- COMMAND\n')
   expect(help('local', 'rke2')).toMatch(/^ {2}--rke2 \[VERSION\].*\n {2}--rke2-version /s)
 })

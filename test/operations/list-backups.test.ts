@@ -54,7 +54,10 @@ test('a missing bucket, a cluster’s name and too many folders are refused', as
     text: expect.stringContaining('NoSuchBucket'),
   })
   const [name, many] = [await run('list shop'), await run('list s3://acme')]
-  expect([name.exitCode, name.text]).toEqual([2, expect.stringContaining('expected s3://BUCKET/FOLDER')])
+  expect([name.exitCode, name.text]).toEqual([
+    2,
+    expect.stringMatching(/expected s3:.*To list the clusters, omit/),
+  ])
   expect([many.exitCode, many.calls.length, many.text]).toEqual([
     1,
     1,

@@ -28,7 +28,7 @@ test('on a terminal, down gives ten seconds to keep a cluster that has days left
   await ok(`up shop ${ONE} --ttl 90d`)
   const kept = await run('down shop', { signal: 'SIGINT', at: { seconds: 9 } })
   expect(kept.text).toBe(
-    'shop has 2 machines and expires in 90 days. Deleting it in 10 s. Press Ctrl-C to keep it.\n\nCancelled. Nothing was deleted.\n',
+    'shop has 2 machines and expires in 89 days. Deleting it in 10 s. Press Ctrl-C to keep it.\n\nCancelled. Nothing was deleted.\n',
   )
   expect([kept.exitCode, kept.calls, names().length]).toEqual([130, ['DescribeInstances'], 2])
   expect((await ok('down shop --dry-run')).text).not.toContain('Deleting it in')

@@ -19,7 +19,7 @@ export async function describeLongLived(
     const expiresAt = nodes.map((node) => node.expiresAt).reduce(latestTime, Number.NaN)
     const days = (expiresAt - kit.clock.now()) / DAY
     if (!(days > 1) || expiresAt === NEVER) return undefined
-    return `${clusterName} has ${pluralize(nodes.length, 'machine')} and expires in ${pluralize(Math.round(days), 'day')}.`
+    return `${clusterName} has ${pluralize(nodes.length, 'machine')} and expires in ${pluralize(Math.floor(days), 'day')}.`
   } catch {
     return undefined
   }
