@@ -17,7 +17,7 @@ test('the command that backup names lists the backups, also of a deleted cluster
   const advice = /rke2-action (list .*)/.exec((await ok('backup shop')).text)?.[1]
   await ok('down shop')
   expect((await ok(advice)).text.split('\n')).toEqual([
-    expect.stringMatching(/^BACKUP +AGE +MIB$/),
+    expect.stringMatching(/^BACKUP +AGE +MB$/),
     expect.stringMatching(`^${first.outputs.backup} +3 h +\\d`),
     expect.stringMatching(/^s3:\/\/acme\/prod\/shop\/\S+\.db +\d min /),
     '',

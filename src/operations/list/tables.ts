@@ -30,7 +30,7 @@ export const backupLists = (backups: readonly ListedBackup[], now: number): List
     backups.map(({ url, takenAt, bytes }) => ({
       backup: url,
       age: roughly(now - takenAt),
-      MiB: (bytes / 2 ** 20).toFixed(1),
+      MB: (bytes / 1e6).toFixed(1),
     })),
   )
 
