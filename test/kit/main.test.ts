@@ -36,7 +36,17 @@ const before = process.env['GITHUB_STATE']
 beforeEach(() => {
   process.env['GITHUB_STATE'] = 'a file'
 })
+const emitters = [
+  [process, 'SIGINT'],
+  [process, 'SIGTERM'],
+  [process.stdout, 'error'],
+  [process.stderr, 'error'],
+] as const
+const listeners = emitters.flatMap(([emitter, event]) => emitter.listeners(event))
 afterEach(() => {
+  // `main` expects a process of its own.
+  for (const [emitter, event] of emitters)
+    for (const one of emitter.listeners(event)) if (!listeners.includes(one)) emitter.off(event, one)
   if (before === undefined) delete process.env['GITHUB_STATE']
   process.exitCode = 0
   failures.length = 0

@@ -56,21 +56,11 @@ const nodeRuntime = (testPath) => ({
   leaveTestCode() {},
 })
 
-/** Each start of the program adds these. */
-const programListeners = () =>
-  [
-    ...['SIGINT', 'SIGTERM', 'SIGHUP'].map((signal) => [process, signal]),
-    ...[process.stdout, process.stderr].map((stream) => [stream, 'error']),
-  ].flatMap(([emitter, event]) => emitter.listeners(event).map((listener) => [emitter, event, listener]))
-
 /** @returns a function that undoes what a test file did to the process, for the next file */
 function saveProcessState() {
   const { env } = process
   const variables = { ...env }
-  const listeners = programListeners()
   return () => {
-    for (const [emitter, event, added] of programListeners())
-      if (!listeners.some(([, , earlier]) => earlier === added)) emitter.off(event, added)
     for (const name of Object.keys(env)) if (!(name in variables)) delete env[name]
     process.env = Object.assign(env, variables)
     process.exitCode = undefined
