@@ -27,6 +27,8 @@ const withTools = { ...offline, globalSetup: '<rootDir>/test/offline/global-setu
 export default {
   // Set so that jest starts a worker even for one file: workers have a network of their own, this process does not.
   workerIdleMemoryLimit: '2GB',
+  // On two busy cores a worker needs more than the default 0.5 s to exit, and Jest would report a leak.
+  workerGracefulExitTimeout: 5000,
   projects: [
     {
       ...offline,

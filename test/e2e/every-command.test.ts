@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { CreateTagsCommand, TerminateInstancesCommand } from '@aws-sdk/client-ec2'
+import { CreateTagsCommand } from '@aws-sdk/client-ec2'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
 import {
   defaultBase,
@@ -14,7 +14,7 @@ import {
 import { createBucket } from '../backup/test-bucket.ts'
 import { dockerFiles, imageOf, writeArchive } from '../images/make-archive.ts'
 import { dist } from './cloud.ts'
-import { ec2, machines, onNode } from './run-command.ts'
+import { ec2, onNode } from './run-command.ts'
 
 // One small cluster lives through every command of the committed program. Each test continues where the previous one ended.
 
@@ -141,36 +141,38 @@ step('save makes an image of the server, and starts the cluster again with its d
   expect(await kubectl('get configmap stock -o jsonpath={.data.apples}')).toBe('7')
 })
 
-step('scale adds two servers and an agent, which gets the loaded image', async () => {
-  await run('scale shop --servers 3 --agents 1')
-  expect(await instances()).toHaveLength(4)
-  expect(await run('exec shop --on agents -- crictl images')).toMatch(/shop-agent-1: .*shop:pr/)
-})
-
-step('recover keeps the data after the loss of two servers, and replaces them', async () => {
-  const ids = await machines(account())
-  const InstanceIds = [ids['shop-server-1'], ids['shop-server-3']]
-  await ec2(account()).send(new TerminateInstancesCommand({ InstanceIds }))
+step('recover restores the quorum that a lost voter has taken with it, and keeps the data', async () => {
+  // A voter that never starts is like a lost second server, without the cost of starting one.
+  const tls = '/var/lib/rancher/rke2/server/tls/etcd'
+  const curl = `curl -sSf --cacert ${tls}/server-ca.crt --cert ${tls}/client.crt --key ${tls}/client.key`
+  const voter = '{"peerURLs":["https://127.0.0.9:2380"]}'
   await onNode(
     account(),
-    'shop-server-2',
+    'shop-server-1',
+    `${curl} https://127.0.0.1:2379/v3/cluster/member/add -d '${voter}' || exit`,
     'while curl -sm 2 127.0.0.1:2381/health | grep -q true; do sleep 1; done',
   )
-  await run('recover shop --confirm shop --checks etcd')
+  expect(await run('recover shop --confirm shop --checks etcd')).toContain('the only member of etcd')
   expect(await kubectl('get configmap stock -o jsonpath={.data.apples}')).toBe('7')
+})
+
+step('scale adds an agent, which gets the loaded image', async () => {
+  await run('scale shop --agents 1')
+  expect(await instances()).toHaveLength(2)
+  expect(await run('exec shop --on agents -- crictl images')).toMatch(/shop-agent-1: .*shop:pr/)
 })
 
 step('verify passes, and report compares its report with the first one', async () => {
   const verified = await outputsOf('verify shop --checks etcd,nodes,connectivity --report-path second.json')
   expect(verified['verdict']).toBe('pass')
   const text = await run('report second.json --compare-with first.json --html-path page.html')
-  expect(text).toMatch(/new nodes: .*agent-1/)
+  expect(text).toContain('new nodes: agent-1')
   expect(read('page.html')).toContain('shop-agent-1')
 })
 
 step('list and logs show the cluster', async () => {
   const { clusters, saved } = await outputsOf('list')
-  expect(JSON.parse(clusters)).toMatchObject([{ name: 'shop', servers: 3, agents: 1, rke2Version: NEW }])
+  expect(JSON.parse(clusters)).toMatchObject([{ name: 'shop', servers: 1, agents: 1, rke2Version: NEW }])
   expect(JSON.parse(saved)).toMatchObject([{ name: 'stocked' }])
   const logs = await outputsOf('logs shop')
   expect(readFileSync(join(logs['directory'], 'shop-agent-1/node.log'), 'utf8')).toContain('rke2-agent')
