@@ -64,7 +64,7 @@ export function keepStaticPods(
   let stall: Stall | undefined
   const sync = () => {
     const present = existsSync(paths.podManifests) ? readdirSync(paths.podManifests) : []
-    const found = present.filter((file) => file.endsWith('.yaml')).map(read)
+    const found = present.filter((file) => file.endsWith('.yaml')).flatMap(read)
     if (stopFormer(pods, found).includes('etcd'))
       stall = { untilMs: now().getTime() + stallMs, apiServerRuns }
     if (isStalled(stall, now().getTime())) return
@@ -137,16 +137,20 @@ function track(pods: Map<string, StaticPod>, found: Read, now: () => Date): void
 
 type Read = Pick<StaticPod, 'name' | 'manifest' | 'process'>
 
-/** Parses a manifest again only after it was changed. */
-function createReader(nodeName: string): (file: string) => Read {
+/** Parses a manifest again only after it was changed. Skips a file that is no manifest, as one is while `mv` or `cp` writes it. */
+function createReader(nodeName: string): (file: string) => Read[] {
   const known = new Map<string, { writtenMs: number; pod: Read }>()
   return (file) => {
-    const writtenMs = statSync(join(paths.podManifests, file)).mtimeMs
-    const before = known.get(file)
-    if (before?.writtenMs === writtenMs) return before.pod
-    const pod = readPod(file, nodeName)
-    known.set(file, { writtenMs, pod })
-    return pod
+    try {
+      const writtenMs = statSync(join(paths.podManifests, file)).mtimeMs
+      const before = known.get(file)
+      if (before?.writtenMs === writtenMs) return [before.pod]
+      const pod = readPod(file, nodeName)
+      known.set(file, { writtenMs, pod })
+      return [pod]
+    } catch {
+      return []
+    }
   }
 }
 

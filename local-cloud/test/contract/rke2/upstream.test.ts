@@ -203,7 +203,8 @@ describeUpstream("upstream's control plane", () => {
     expect(first.bash(supervisor)).toBe('200')
     const hasEnded = ({ component, node, pid }: (typeof leaders)[number]) => pidOf(component, node) !== pid
     await until(() => leaders.every(hasEnded), 'their exit', 60)
-    second.bash(`mv /run/etcd.yaml ${manifest}`)
+    // As mv does between file systems, but slowly enough for the kubelet to see the empty file.
+    second.bash(`: >${manifest}; sleep 1; cat /run/etcd.yaml >${manifest}`)
     await until(isReady, 'an API server that is ready again', 90)
     await renewed()
   })
