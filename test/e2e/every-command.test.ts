@@ -178,8 +178,9 @@ step('list and logs show the cluster', async () => {
   expect(readFileSync(join(logs['directory'], 'shop-agent-1/node.log'), 'utf8')).toContain('rke2-agent')
 })
 
-step('sweep and invite leave the cluster alone, and down withdraws the invitation of another', async () => {
+step('recover, sweep and invite spare a healthy cluster, and down withdraws an invitation', async () => {
   const before = await resources()
+  expect(await outputsOf('recover shop --dry-run')).toMatchObject({ steps: '[]' })
   expect(await outputsOf('sweep')).toMatchObject({ swept: '[]', kept: '["shop"]' })
   expect(await run('invite shop --servers 1 --agents 1', 1)).toContain('shop has EC2 instances')
   expect(await run('invite berlin --servers 1 --agents 0')).toContain('/berlin/join-server')
@@ -198,6 +199,7 @@ step('down and sweep leave nothing but the key, which backups need', async () =>
 })
 
 step('local creates and deletes a cluster of its own, and completion knows the commands', async () => {
+  expect(await run('local --control-plane light --servers 2', 2)).toMatch(/servers: .*2/)
   expect(await outputsOf('local --control-plane light --servers 1 --agents 0 --checks etcd')).toMatchObject({
     verdict: 'pass',
   })
