@@ -1,23 +1,29 @@
 import { listExistingResources } from '../../local-cloud/src/world/existing-resources.ts'
 import { ownerOf } from '../cluster/state/stored-kubeconfig.ts'
 import { datastoreOf, readyNodesOf, votersOf } from './account/kubernetes.ts'
-import { nodeName } from './account/machine.ts'
+import { type Machine, nodeName } from './account/machine.ts'
 import type { Account } from './account/open-account.ts'
 import { endOf } from './account/power.ts'
 
 export type SeenMachine = ReturnType<typeof machinesOf>[number]
 
+/** One of the user's own machines counts once a run has made it a node. */
+const asInstance = ({ isOn }: Machine, tags: Record<string, string>) =>
+  tags['rke2-action:index'] && tags['rke2-action:role'] !== 'balancer'
+    ? { type: undefined, state: isOn ? 'running' : 'stopped' }
+    : undefined
+
 /** The machines of the account as they are now, by name: what EC2 knows, and what is on them. */
 export function machinesOf({ world, fleet }: Account) {
   const seen = Object.values(fleet.machines).flatMap((machine) => {
     const { instanceId, disk, rke2 } = machine
-    const instance = world.instances.get(instanceId)
-    if (!instance || instance.state === 'shutting-down') return []
     const tags = world.tags.get(instanceId) ?? {}
+    const instance = machine.hostname ? asInstance(machine, tags) : world.instances.get(instanceId)
+    if (!instance || instance.state === 'shutting-down') return []
     const datastore = datastoreOf(fleet, machine)
     return {
       ...{ instanceId, tags, type: instance.type, state: instance.state },
-      name: tags['Name'] ?? '',
+      name: machine.hostname ?? tags['Name'] ?? '',
       node: nodeName(machine),
       cluster: tags['rke2-action:cluster'] ?? '',
       role: tags['rke2-action:role'] ?? '',
@@ -38,8 +44,8 @@ export function machinesOf({ world, fleet }: Account) {
         datastore && votersOf(fleet, datastore).length && readyNodesOf(fleet, datastore).includes(machine),
       ),
       isCordoned: datastore?.nodes[nodeName(machine)]?.cordoned ?? false,
-      /** When its timer shuts it down, in milliseconds since the epoch. */
-      endsAt: endOf(machine),
+      /** When its timer shuts it down, or a sweep may remove an own machine, in milliseconds since the epoch. */
+      endsAt: machine.hostname ? Date.parse(tags['rke2-action:expires-at'] ?? '') : endOf(machine),
     }
   })
   return seen.toSorted((one, other) => one.name.localeCompare(other.name))
@@ -65,6 +71,12 @@ export function observe(account: Account) {
     now: world.clock.now(),
     machines,
     resources,
+    /** The user's own machines, whether they are registered or not. */
+    hosts: Object.values(fleet.machines).flatMap(({ instanceId, hostname, disk }) =>
+      hostname
+        ? { instanceId, hostname, software: [...(disk.software ?? [])], hasOurs: Boolean(disk.installed) }
+        : [],
+    ),
     backups: [...bucket.objects.keys()].filter((key) => key.endsWith('.db')),
     /** The CA in the stored kubeconfig, by cluster. */
     trusted: Object.fromEntries(

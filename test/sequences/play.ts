@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { answerDirectly } from './account/direct-calls.ts'
 import { type Account, openAccount, type SentScript } from './account/open-account.ts'
 import { loadRecording } from './account/recording.ts'
+import { joinSite, type OwnMachine } from './account/site.ts'
 import { parseLine } from './command-line.ts'
 import { machinesOf } from './observe.ts'
 import { loadProgram, type Program } from './process/load-program.ts'
@@ -148,6 +149,12 @@ export async function play({
     await time.pass(SETTLE_MS)
   }
 
+  /** Runs the script of `invite` on one of the user's own machines. */
+  async function joinOwn(machine: OwnMachine): Promise<boolean> {
+    const [hasJoined] = await Promise.all([joinSite(account, machine), time.pass(SETTLE_MS)])
+    return hasJoined
+  }
+
   function close(): void {
     account.close()
     rmSync(directory, { recursive: true, force: true })
@@ -155,7 +162,7 @@ export async function play({
   last = { close }
 
   return {
-    ...{ run, wait, lose, close, account, time, directory, world: account.world },
+    ...{ run, wait, lose, joinOwn, close, account, time, directory, world: account.world },
     machines: (cluster?: string) => machinesOf(account).filter((one) => !cluster || one.cluster === cluster),
   }
 }

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto'
 import { parse } from 'yaml'
 
 /** What etcd has of one cluster. */
@@ -65,11 +66,22 @@ export interface Disk {
   /** The directories of local volumes. */
   volumes?: string[]
   givenUp: string[]
+  /** What the user had installed on one of their own machines. */
+  software?: Software[]
 }
+
+export type Software = 'rke2' | 'nginx'
+
+export const emptyDisk = (): Disk => ({
+  ...{ password: randomUUID(), enabled: false, config: '', pausedAt: {}, copies: [], givenUp: [] },
+  timer: { enabled: false, atLaunch: Number.MAX_SAFE_INTEGER, graceSeconds: 0 },
+})
 
 export interface Machine {
   readonly instanceId: string
   readonly address: string
+  /** Only the user's own machines have one. */
+  readonly hostname?: string
   readonly vpc: string
   readonly disk: Disk
   isOn: boolean

@@ -23,8 +23,9 @@ import { poweredMachines } from './power.ts'
 import { recoveryScripts } from './recovery-scripts.ts'
 import { redirectScripts } from './redirect-scripts.ts'
 import { type Scripts, scriptFailure } from './script.ts'
-import { scriptOf, settingsOf } from './script-settings.ts'
+import { scriptOf, settingsOf, unsetIn } from './script-settings.ts'
 import { settingsScripts } from './settings-scripts.ts'
+import { siteScripts } from './site-scripts.ts'
 import { startScripts } from './start-scripts.ts'
 
 export interface SentScript {
@@ -55,6 +56,7 @@ export function openAccount(time: VirtualTime) {
     ...imageScripts,
     ...checkScripts,
     ...settingsScripts,
+    ...siteScripts,
   }
   const sent: SentScript[] = []
   /** Mistakes of the local cloud and of the recorded machines. */
@@ -104,6 +106,8 @@ export function openAccount(time: VirtualTime) {
       sent.push({ name, instanceId, settings })
       const script = scripts[name]
       if (!script) throw new Error(`recorded machines don’t know the script ${name}`)
+      const [unset] = unsetIn(text, settings)
+      if (unset) throw scriptFailure(`${unset}: parameter null or not set`)
       const answer = script({
         text,
         fleet,
@@ -155,7 +159,7 @@ export function openAccount(time: VirtualTime) {
   }
 
   return {
-    ...{ world, handlers, fleet, bucket, power, sent, errors, serve, readParameter },
+    ...{ world, handlers, fleet, bucket, power, sent, errors, serve, readParameter, runScript },
     /** A test may replace a script. */
     scripts: scripts as Record<string, Scripts[string]>,
     close: () => closed.abort(),

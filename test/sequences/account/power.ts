@@ -1,10 +1,9 @@
-import { randomUUID } from 'node:crypto'
 import type { Hypervisor, MachineSpec } from '../../../local-cloud/src/machines/hypervisor.ts'
 import { recordHypervisor } from '../../../local-cloud/src/services/record-hypervisor.ts'
 import type { Answer } from '../../../local-cloud/src/services/recorded-agent.ts'
 import type { World } from '../../../local-cloud/src/world/world.ts'
 import { converge, datastoreOf } from './kubernetes.ts'
-import { type Disk, editConfig, type Fleet, type Machine, startRke2 } from './machine.ts'
+import { type Disk, editConfig, emptyDisk, type Fleet, type Machine, startRke2 } from './machine.ts'
 import { settingsOf } from './script-settings.ts'
 
 /** When a machine shuts itself down, in milliseconds since the epoch. */
@@ -45,8 +44,7 @@ function firstBoot(
     atLaunch: Number(settings['EXPIRES_AT'] ?? Number.MAX_SAFE_INTEGER),
     graceSeconds: graceOf(userData),
   }
-  const empty = { password: randomUUID(), enabled: false, config: '', pausedAt: {}, copies: [], givenUp: [] }
-  const disk: Disk = { ...(image?.disk.unit ? image.disk : empty), timer }
+  const disk: Disk = { ...(image?.disk.unit ? image.disk : emptyDisk()), timer }
   const machine: Machine = { instanceId, address: privateIp, vpc, disk, isOn: false }
   fleet.machines[instanceId] = machine
   disk.installed = settings['RKE2_VERSION'] ?? disk.installed
@@ -72,8 +70,7 @@ export function poweredMachines(world: World, fleet: Fleet, answer: Answer) {
       if (Math.max(machine.timerFrom ?? Number.POSITIVE_INFINITY, endOf(machine)) > world.clock.now())
         continue
       expired.set(machine.instanceId, world.clock.now())
-      turnOff(machine.instanceId)
-      powerOff(machine.instanceId)
+      shutDown(machine.instanceId)
     }
   }
 
@@ -124,5 +121,10 @@ export function poweredMachines(world: World, fleet: Fleet, answer: Answer) {
       powerOff = listener
     },
   }
-  return { hypervisor, recorded, expired, runTimers, shutDown: (instanceId: string) => powerOff(instanceId) }
+  /** `shutdown -h now` */
+  function shutDown(instanceId: string): void {
+    turnOff(instanceId)
+    powerOff(instanceId)
+  }
+  return { hypervisor, recorded, expired, runTimers, shutDown }
 }

@@ -7,3 +7,9 @@ export function settingsOf(script: string): Record<string, string> {
 /** The script in a line of Run Command. */
 export const scriptOf = (command: string): string =>
   Buffer.from(/printf %s (\S+)/.exec(command)?.[1] ?? '', 'base64').toString()
+
+/** The settings that are empty though the script demands them, with `: "${NAME:?}"`. */
+export const unsetIn = (script: string, settings: Record<string, string>): string[] =>
+  [...script.matchAll(/^: ".*/gm)]
+    .flatMap(([line]) => [...line.matchAll(/\$\{(\w+):\?\}/g)].map(([, name = '']) => name))
+    .filter((name) => settings[name] === '')
