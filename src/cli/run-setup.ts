@@ -10,11 +10,13 @@ import {
 } from '../cluster/setup/instructions.ts'
 import { setupNames } from '../cluster/setup/repository.ts'
 import { DEFAULT_BRANCH, setupTemplate, templateDescription } from '../cluster/setup/template.ts'
+import { trustedSubjects } from '../cluster/setup/trust.ts'
 import { UserError } from '../kit/errors.ts'
 import { parseInputs } from '../kit/inputs.ts'
 import { writeTextFile } from '../kit/write-fault.ts'
 import type { Call } from './commands.ts'
 import { exitCodes } from './exit-codes.ts'
+import { findOtherSpelling } from './git-remotes.ts'
 import { printRecord } from './output.ts'
 import { setupInputs } from './setup-inputs.ts'
 
@@ -46,6 +48,11 @@ export async function runSetup(call: Call): Promise<number> {
   const deployment = { ...repository, file, branch, backupBucket, region, account }
   // Not wrapped, because people paste it.
   if (call.output !== 'json') process.stdout.write(instructions(deployment))
+  const spelling = findOtherSpelling(repository)
+  if (spelling)
+    process.stderr.write(
+      `\nwarning: this clone’s remote is ${spelling}, but the roles trust ${path}, and AWS is case-sensitive. If ${gitlab ? 'GitLab' : 'GitHub'} spells it ${spelling}, run setup again with that name.\n`,
+    )
   const outputs = {
     'template-path': file,
     stack,
@@ -74,9 +81,12 @@ function instructions(deployment: Deployment): string {
     `This file needs the variable RKE2_PR_ROLE${region ? '' : `, and ${gitlab ? 'RKE2_REGION' : 'AWS_REGION'}`}. With AWS credentials and --aws-region, setup fills in the values.`,
     `To print the roles: aws cloudformation describe-stacks --stack-name ${stack}${region ? ` --region ${region}` : ''} --query 'Stacks[0].Outputs'`,
   ]
+  const subjects = [...trustedSubjects(deployment, branch ?? DEFAULT_BRANCH), ...trustedSubjects(deployment)]
   const role = account ? `arn:${account.partition}:iam::${account.account}:role/${mainRole}` : mainRole
   return `${[
     `Wrote ${file}, with the roles for ${path}. Nothing has changed in AWS yet.`,
+    `The roles trust jobs whose OIDC token has one of these subjects. AWS is case-sensitive, so check that ${gitlab ? 'GitLab' : 'GitHub'} spells the name exactly like this:`,
+    subjects.map((subject) => `  ${subject}`).join('\n'),
     `1. Deploy it as an administrator${account ? ` of the account ${account.account}` : ''}. The same command updates the stack.`,
     deployCommand(deployment),
     `2. Save this as ${workflow.path}, and open a ${gitlab ? 'merge' : 'pull'} request.${gitlab ? '' : ' Then replace the comments with your own build and tests.'}`,

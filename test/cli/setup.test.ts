@@ -51,6 +51,37 @@ test('with credentials, the workflow needs no variable', async () => {
   expect(text).not.toContain('vars.')
 })
 
+test('it prints the subjects that the roles trust', async () => {
+  expect(await setup({ branch: 'master' })).toMatch(
+    /case-sensitive.*\n\n {2}repo:acme\/shop:ref:refs\/heads\/master\n.*\n {2}repo:acme\/shop:pull_request\n/,
+  )
+  expect(await setup({ gitlab: 'gitlab.com' })).toContain(
+    '  project_path:acme/shop:ref_type:branch:ref:main\n',
+  )
+})
+
+test.each([
+  ['git@github.com:Acme/Shop.git', {}, 'Acme/Shop'],
+  ['https://me:secret@github.com/acme/Shop/', {}, 'acme/Shop'],
+  [
+    'ssh://git@gitlab.com:22/Acme/Web/shop.git',
+    { repository: 'acme/web/shop', gitlab: 'gitlab.com' },
+    'Acme/Web/shop',
+  ],
+  ['https://github.com/acme/shop.git', {}, undefined],
+  ['https://github.com/NotAcme/Shop.git', {}, undefined],
+  ['https://gitlab.com/Acme/Shop.git', {}, undefined],
+])('in a clone of %s, it warns only if the name differs in case', async (url, values, spelling) => {
+  execFileSync('git', ['init', '--quiet'], { stdio: 'ignore' })
+  execFileSync('git', ['remote', 'add', 'origin', url])
+  const write = jest.spyOn(process.stderr, 'write').mockImplementation(() => true)
+  await setup(values)
+  const warning = write.mock.calls.join('')
+  write.mockRestore()
+  expect(/remote is (\S+), but/.exec(warning)?.[1]).toBe(spelling)
+  expect(warning).not.toContain('secret')
+})
+
 test('a foreign file stays', async () => {
   writeFileSync(FILE, 'mine')
   expect(await setup()).toContain('already exists, and was not written by setup')

@@ -11,18 +11,22 @@ export function trustCondition(repository: Repository, branch?: string): object 
   const { path, gitlab } = repository
   const subject = `${issuerOf(repository)}:sub`
   const StringEquals = { [`${issuerOf(repository)}:aud`]: AUDIENCES }
-  if (gitlab)
-    return {
-      StringEquals,
-      StringLike: { [subject]: `project_path:${path}:ref_type:branch:ref:${branch ?? '*'}` },
-    }
-  const [owner, name] = path.split('/')
-  const end = branch ? `ref:refs/heads/${branch}` : 'pull_request'
+  const subjects = trustedSubjects(repository, branch)
+  if (gitlab) return { StringEquals, StringLike: { [subject]: subjects[0] } }
+  const [, name] = path.split('/')
   return {
     StringEquals,
-    // The second form has ids, which only GitHub's API knows. No name can contain an @.
-    StringLike: { [subject]: [`repo:${path}:${end}`, `repo:${owner}@*/${name}@*:${end}`] },
+    StringLike: { [subject]: subjects },
     // Otherwise the first * could cover another repository of the owner, which has our name in a later part of a customized subject.
     StringNotLike: { [subject]: `repo:*:*/${name}@*` },
   }
+}
+
+/** The patterns for the token's subject. IAM compares them case-sensitively. */
+export function trustedSubjects({ path, gitlab }: Repository, branch?: string): string[] {
+  if (gitlab) return [`project_path:${path}:ref_type:branch:ref:${branch ?? '*'}`]
+  const [owner, name] = path.split('/')
+  const end = branch ? `ref:refs/heads/${branch}` : 'pull_request'
+  // The second form has ids, which only GitHub's API knows. No name can contain an @.
+  return [`repo:${path}:${end}`, `repo:${owner}@*/${name}@*:${end}`]
 }
