@@ -12,6 +12,20 @@ export function didYouMean(word: string, known: readonly string[], most = 2): st
   return alike ? `: did you mean "${alike}"?` : ''
 }
 
+/**
+ * Whether a cluster's name is likely a slip of the finger for another: one letter is missing, extra, wrong or swapped within a word. Names of
+ * siblings differ in digits, in a short word (site-a, prod-eu), in the last letter (sitea), or by a whole word (prod, pre-prod).
+ */
+export function isTypoOf(name: string, other: string): boolean {
+  const [mine = [], theirs = []] = [name, other].map((text) => text.replace(/\d/g, '').split('-'))
+  const differing = mine.flatMap((word, at) => (word === theirs[at] ? [] : [[word, theirs[at] ?? '']]))
+  const [[a = '', b = ''] = []] = differing
+  if (mine.length !== theirs.length || differing.length !== 1 || a.length < 4) return false
+  if (isSwapped(b, a)) return true
+  const isVariant = a.length === b.length && (a.length === 4 || a.slice(0, -1) === b.slice(0, -1))
+  return distance(a, b) === 1 && !isVariant
+}
+
 const isSwapped = (a: string, b: string): boolean =>
   [...a].some((letter, at) => at && `${a.slice(0, at - 1)}${letter}${a[at - 1]}${a.slice(at + 1)}` === b)
 

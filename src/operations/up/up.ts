@@ -4,7 +4,7 @@ import type { Restore } from '../../cluster/backup/restore-faults.ts'
 import type { KnownSettings } from '../../cluster/settings/kept-settings.ts'
 import { clustersIn, NEVER } from '../../cluster/state/expiry.ts'
 import { names } from '../../cluster/state/names.ts'
-import { didYouMean } from '../../cluster/values/did-you-mean.ts'
+import { isTypoOf } from '../../cluster/values/did-you-mean.ts'
 import type { Context } from '../../context/context.ts'
 import { protectedCluster } from '../../context/destroy.ts'
 import type { Phases } from '../../context/phase.ts'
@@ -121,17 +121,9 @@ async function checkName(
   { aws, log, run, spec: { clusterName: name } }: Context,
   chosen: KnownSettings,
 ): Promise<void> {
-  // pr-41 is no typo of pr-42.
-  const letters = (text: string) => text.replace(/[\d-]/g, '')
-  const all = clustersIn(await findInstances(aws.ec2, {}))
-  const suggestion =
-    letters(name).length > 3 &&
-    didYouMean(
-      name,
-      all.map((one) => one.name).filter((one) => letters(one) !== letters(name)),
-      1,
-    )
-  if (!suggestion) return
+  const meant = clustersIn(await findInstances(aws.ec2, {})).find((one) => isTypoOf(name, one.name))
+  if (!meant) return
+  const suggestion = `: did you mean "${meant.name}"?`
   const message = `there is no cluster ${name}, so this creates a new one${suggestion}`
   if (!isByHand(run) || SIZES.some((size) => size in chosen)) return log.warning(message)
   throw new UserError(`there is no cluster ${name}${suggestion}`, {
