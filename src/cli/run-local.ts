@@ -37,7 +37,7 @@ import { localClusterInputs, localInputs } from './local-inputs.ts'
 import { type Run, runStep, type Stage } from './local-step.ts'
 import { inviteOwnMachines, settingsOnSite } from './local-topology.ts'
 import { columnsOf, print, printFiles, printRecord } from './output.ts'
-import { REAL_CLUSTER, realClusterHint } from './real-cluster-hint.ts'
+import { largerClusterHint, REAL_CLUSTER, realClusterHint } from './real-cluster-hint.ts'
 import { renderTimeline } from './screen/render.ts'
 import { alignColumns } from './screen/report-text.ts'
 import { typedCommand } from './typed-command.ts'
@@ -66,6 +66,8 @@ export async function runLocal(typed: Call): Promise<number> {
       `A cluster of ${pluralize(servers, 'server')} and ${pluralize(agents, 'agent')} on the local cloud`,
     ),
   )
+  const larger = largerClusterHint(typed.values, call.values)
+  if (larger) say(larger)
   const before = readHostSettings()
   const { internet: hasUplink = isForWorkloads(call) } = options
   let pid = 0
