@@ -1,5 +1,6 @@
 import { realpathSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { normalizeVersion } from '../../src/cluster/values/version.ts'
 import { describeError, hintOf, UserError } from '../../src/kit/errors.ts'
 import { surviveLostOutput } from '../../src/kit/lost-output.ts'
 import type { FaultSettings } from './fault-options.ts'
@@ -99,7 +100,10 @@ async function fetchParts(flags: Flags, artifacts: Artifacts | undefined): Promi
     log('--control-plane and --kubernetes have no effect: a genuine RKE2 includes its own control plane')
   const setup = genuine
     ? GENUINE_CONTROL_PLANE
-    : await ensureControlPlane({ ...choice, releases: releasesFrom(flags['rke2-version']) }, log)
+    : await ensureControlPlane(
+        { ...choice, releases: releasesFrom(normalizeVersion(flags['rke2-version'])) },
+        log,
+      )
   const hasStandIn = !artifacts?.releases.every(({ rke2 }) => rke2 === 'genuine')
   const tools = ensureTools(log, flags.topology, { hasStandIn })
   return {

@@ -56,7 +56,7 @@ test.each([
     { 'agent-labels': 'node-role.kubernetes.io/worker=true' },
     /agent-labels: .*node-role/,
   ],
-  ['a malformed version', { 'rke2-version': '1.35' }, /rke2-version: .*v1\.35/],
+  ['a malformed version', { 'rke2-version': '1.35.x' }, /rke2-version: .*v1\.35/],
   [
     'an obsolete Cilium value',
     { 'cilium-values': 'hostServices:\n  enabled: true' },

@@ -73,7 +73,7 @@ export const accessSettings = {
   expose: {
     schema: exposedPorts.prefault(''),
     description:
-      'Application ports that the load balancer forwards to the agents. 80 and 443 go to the ingress controller, others to a NodePort or hostPort.',
+      'Application ports that the load balancer forwards to the agents. 80 and 443 go to the ingress controller, others to a hostPort, or from 30000 to 32767 also to a NodePort.',
     onChange: {
       when: 'removed',
       advice:

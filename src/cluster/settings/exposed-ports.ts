@@ -10,14 +10,14 @@ import type { ClusterSpec } from './spec.ts'
 const MAX_PORTS = 8
 const MAX_NODES = 50
 
-const NODE_PORTS = 30_000
+const [FIRST_NODE_PORT, LAST_NODE_PORT] = [30_000, 32_767]
 
 /** What uses this port of a node already, or undefined. */
 function userOf(port: number): string | undefined {
   if (port === 22) return 'SSH'
   const rule = INGRESS_RULES.find(
     ({ protocol, ports: [first, last] }) =>
-      protocol === 'tcp' && first < NODE_PORTS && port >= first && port <= last,
+      protocol === 'tcp' && first < FIRST_NODE_PORT && port >= first && port <= last,
   )
   return rule?.why
 }
@@ -64,7 +64,8 @@ export function describeExposed(
   port: number,
   version: string,
 ): string {
-  if (!INGRESS_PORTS.includes(port)) return 'your NodePort or hostPort'
+  if (port >= FIRST_NODE_PORT && port <= LAST_NODE_PORT) return 'your NodePort or hostPort'
+  if (!INGRESS_PORTS.includes(port)) return 'your hostPort'
   const [controller] = ingressControllers({ ...rke2Config, ...rke2ServerConfig }, version)
   return controller === 'none' ? 'your own ingress controller' : `the ingress controller ${controller}`
 }

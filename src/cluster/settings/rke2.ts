@@ -1,8 +1,8 @@
 import { valuesText } from '../cilium/cilium-values.ts'
 import { registriesInput } from '../rke2/registries.ts'
 import { rke2ConfigFile } from '../rke2/rke2-config-file.ts'
-import { checked, choice, flag, httpUrl, labels, taints } from '../values/values.ts'
-import { RELEASES, versionFault } from '../values/version.ts'
+import { choice, flag, httpUrl, labels, taints } from '../values/values.ts'
+import { RELEASES, versionInput } from '../values/version.ts'
 import { manifestsInput } from './manifests.ts'
 import { auditPolicy, POD_SECURITY } from './server-policies.ts'
 import { NEW_CLUSTER, REGISTERED, RESTART, SERVER_PHASES, type Setting } from './setting.ts'
@@ -10,8 +10,9 @@ import { NEW_CLUSTER, REGISTERED, RESTART, SERVER_PHASES, type Setting } from '.
 /** RKE2 and Cilium. */
 export const rke2Settings = {
   'rke2-version': {
-    schema: checked(versionFault).prefault('stable'),
-    description: 'RKE2 version: stable, latest, a minor version (v1.35), or an exact one (v1.35.4+rke2r1).',
+    schema: versionInput.prefault('stable'),
+    description:
+      'RKE2 version: stable, latest, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). The v is optional, and v1.35.4 means v1.35.4+rke2r1.',
     onChange: 'not-kept',
     actions: ['provision-nodes', 'bake-image', 'local'],
   },

@@ -4,6 +4,7 @@ import { didYouMean } from '../values/did-you-mean.ts'
 import { expressionFault } from '../values/unevaluated-expression.ts'
 import { yamlObject } from '../values/yaml-object.ts'
 import { agentsIn } from './agent-groups.ts'
+import { foreignConfigFault } from './foreign-config.ts'
 import { moveRke2Settings } from './move-rke2-settings.ts'
 import { validateCombinations } from './setting-combinations.ts'
 import { allSettings, type Fault, type Settings, settings } from './settings.ts'
@@ -117,6 +118,8 @@ interface Config {
 function readConfig(text: string): Config | { fault: string } {
   const yaml = yamlObject(text)
   if ('fault' in yaml) return yaml
+  const fault = foreignConfigFault(yaml.value)
+  if (fault) return { fault }
   const values: Record<string, unknown> = {}
   const faults = Object.entries(yaml.value).flatMap(([key, value]) => {
     // Manifests may have templates of other programs.

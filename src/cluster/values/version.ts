@@ -13,14 +13,36 @@ export const reportedVersion = z
 
 const CHANNEL = /^(stable|latest|testing|v\d+\.\d+)$/
 
-/** What is wrong with a version, or undefined. */
+// Image tags have a hyphen for the plus, and URLs %2B. A minor of one digit is what YAML leaves of 1.40.
+const SPELLING = /^v?(1\.\d{2,})(?:(\.\d+(?:-rc\d+)?)(?:(?:[+-]|%2b)(rke2r\d+))?)?$/
+
+/** RKE2's own spelling of a version. A version of Kubernetes means its first revision. Other text is returned as it is. */
+export function normalizeVersion(text: string): string {
+  const [, minor, patch, revision = 'rke2r1'] = SPELLING.exec(text.toLowerCase()) ?? []
+  if (!minor) return text
+  return patch ? `v${minor}${patch}+${revision}` : `v${minor}`
+}
+
+/** What is wrong with a normalized version, or undefined. */
 export function versionFault(text: string): string | undefined {
   if (EXACT.test(text) || CHANNEL.test(text)) return undefined
-  if (/^v?\d+\.\d+\.\d+$/.test(text))
-    return `"${text}" lacks RKE2's revision: use ${text.startsWith('v') ? '' : 'v'}${text}+rke2r1`
-  if (/^\d+\.\d+$/.test(text)) return `"${text}" needs a v: use v${text}`
+  if (/^1\.\d$/.test(text))
+    return `"${text}" is not a version. YAML reads ${text}0 as ${text}, so write v${text}0`
+  // Such as kindest/node:v1.35.0, v1.35.0-k3s1 or 1.35.x.
+  const [inside] = /(?<![\d.])1\.\d{2,}(\.\d+)?/.exec(text) ?? []
+  if (inside) return `"${text}" is not a version of RKE2: use ${normalizeVersion(inside)}`
   return `"${text}" is not a version: use stable, latest, a minor version such as v1.35, or an exact version such as v1.35.4+rke2r1`
 }
+
+/** The input `rke2-version`. YAML reads 1.35 as a number. */
+export const versionInput = z
+  .union([z.string(), z.number()], { error: 'must be a version, such as v1.35' })
+  .transform((value, context) => {
+    const version = normalizeVersion(String(value))
+    const fault = versionFault(version)
+    if (fault) context.addIssue(fault)
+    return version
+  })
 
 /** The text must be valid: see `versionFault`. */
 export function parseVersion(text: string): RequestedVersion {

@@ -55,6 +55,8 @@ test.each([
   ['v1.36.0+rke2r1', { 'ingress-controller': 'ingress-nginx' }, 80, 'the ingress controller ingress-nginx'],
   ['v1.35.8+rke2r1', { 'ingress-controller': ['none'] }, 80, 'your own ingress controller'],
   ['v1.35.8+rke2r1', {}, 30_080, 'your NodePort or hostPort'],
+  ['v1.35.8+rke2r1', {}, 8080, 'your hostPort'],
+  ['v1.35.8+rke2r1', {}, 32_768, 'your hostPort'],
 ])('RKE2 %s with %j: port %s is for %s', (version, config, port, words) => {
   expect(describeExposed(specOf({ 'rke2-config': config }), port, version)).toBe(words)
 })

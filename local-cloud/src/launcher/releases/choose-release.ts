@@ -1,6 +1,12 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { artifactsUrl, parseVersion, RELEASES, versionFault } from '../../../../src/cluster/values/version.ts'
+import {
+  artifactsUrl,
+  normalizeVersion,
+  parseVersion,
+  RELEASES,
+  versionFault,
+} from '../../../../src/cluster/values/version.ts'
 import { resolveVersion } from '../../../../src/context/resolve-version.ts'
 import { UserError } from '../../../../src/kit/errors.ts'
 import { createLog } from '../../../../src/kit/log.ts'
@@ -44,10 +50,11 @@ export async function chooseRelease(
 
 /** Resolves a version or a channel, and downloads it into the cache. @throws UserError */
 export async function chooseVersion(
-  requested: string,
+  typed: string,
   { channelUrl, artifactUrl }: Sources,
   log: (line: string) => void,
 ): Promise<Release> {
+  const requested = normalizeVersion(typed)
   const fault = versionFault(requested)
   if (fault)
     throw new UserError(`--rke2: ${fault}`, {

@@ -1,6 +1,11 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { artifactsUrl, RELEASES, versionFault } from '../../../../src/cluster/values/version.ts'
+import {
+  artifactsUrl,
+  normalizeVersion,
+  RELEASES,
+  versionFault,
+} from '../../../../src/cluster/values/version.ts'
 import { resolveVersion } from '../../../../src/context/resolve-version.ts'
 import { UserError } from '../../../../src/kit/errors.ts'
 import { createLog } from '../../../../src/kit/log.ts'
@@ -52,7 +57,8 @@ async function directoryOf(place: string, arch: Architecture, log: (line: string
   return join(directory, version)
 }
 
-async function urlOf(rke2Version: string, log: (line: string) => void): Promise<string> {
+async function urlOf(typed: string, log: (line: string) => void): Promise<string> {
+  const rke2Version = normalizeVersion(typed)
   const fault = versionFault(rke2Version)
   if (fault) throw new UserError(fault, { hint: 'You can also pass a directory or the URL of a release.' })
   const eventLog = createLog({ write: ({ message }) => log(message), mask: () => undefined }, () => 0)

@@ -78,8 +78,8 @@ test('a directory with releases, or of one release', async () => {
 test.each([
   ['v1.99', /^--rke2: there is no channel v1\.99/],
   ['v1.35.9+rke2r1', /^--rke2: RKE2 v1\.35\.9\+rke2r1 is not in http/],
-  ['1.35', /^--rke2: "1\.35" needs a v: use v1\.35$/],
-  ['v1.35.4', /use v1\.35\.4\+rke2r1/],
+  ['1.35.9-rke2r2', /^--rke2: RKE2 v1\.35\.9\+rke2r2 is not in http/],
+  ['v1.35.4-k3s1', /use v1\.35\.4\+rke2r1/],
   ['newest', /"newest" is not a version/],
   ['./nowhere', /the directory .* does not exist/],
 ])('%s is rejected with a hint', async (value, message) => {
