@@ -1,12 +1,18 @@
 import { protectionFault } from '../cluster/machines/baked-image.ts'
-import { parseSaveId, type Save, type SavedLayout, savedLayout } from '../cluster/saved/saved-cluster.ts'
+import {
+  parseSaveId,
+  type Save,
+  type SavedLayout,
+  type SaveRef,
+  savedLayout,
+} from '../cluster/saved/saved-cluster.ts'
 import { names, OWN_PATH } from '../cluster/state/names.ts'
 import { tagKeys, timeOfTag } from '../cluster/state/tags.ts'
 import { UserError } from '../kit/errors.ts'
 import { parseJson } from '../kit/parse-json.ts'
 import { deleteImage, findTaggedImages } from './baked-images.ts'
 import type { AwsClients } from './clients.ts'
-import { deleteParameters, findParameters } from './parameters.ts'
+import { deleteParameters, findParameters, readSecret } from './parameters.ts'
 import { readParts } from './settings.ts'
 
 const ID_IN_NAME = new RegExp(`^${OWN_PATH}saved\\.([^/]+/[^/]+)/`)
@@ -41,6 +47,10 @@ export async function findSaves({ ec2, ssm }: AwsClients, name?: string): Promis
       }
     })
 }
+
+/** By the token itself, as a list of parameters may be outdated. */
+export const hasToken = async ({ ssm }: AwsClients, { id }: SaveRef): Promise<boolean> =>
+  (await readSecret(ssm, names.saved(id, 'token'))) !== undefined
 
 /** Undefined if it is missing, or in the format of a newer release. */
 export const readLayout = async ({ ssm }: AwsClients, id: string): Promise<SavedLayout | undefined> =>

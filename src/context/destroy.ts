@@ -1,4 +1,5 @@
-import { deleteImage, deleteSnapshot } from '../aws/baked-images.ts'
+import { deleteImage, deleteSnapshot, type ImageSnapshot } from '../aws/baked-images.ts'
+import type { AwsClients } from '../aws/clients.ts'
 import { deleteClusterBucket } from '../aws/cluster-bucket.ts'
 import { userArchives } from '../aws/image-lists.ts'
 import { findInstances, terminateInstances } from '../aws/instances.ts'
@@ -6,14 +7,17 @@ import { deleteVolume } from '../aws/leftovers.ts'
 import { parameterTags } from '../aws/parameters.ts'
 import { retryOutage } from '../aws/retry.ts'
 import { deleteObject } from '../aws/s3.ts'
-import { deleteSave } from '../aws/saves.ts'
+import { deleteSave, hasToken } from '../aws/saves.ts'
 import { findSecurityGroups } from '../aws/security-groups.ts'
 import { isArchiveOf } from '../cluster/images/loaded-images.ts'
+import { type BakedImage, decideImage, orphans } from '../cluster/machines/baked-image.ts'
 import type { EtcdMember } from '../cluster/machines/join-plan.ts'
+import { decideSave, hasFailed, type Save } from '../cluster/saved/saved-cluster.ts'
 import { latestTime, NEVER } from '../cluster/state/expiry.ts'
+import { isSameRun } from '../cluster/state/lease.ts'
 import { names } from '../cluster/state/names.ts'
-import { type ClusterNode, idsOf, nodeOfMember } from '../cluster/state/nodes.ts'
-import { tagKeys, timeOfTag, timeTag } from '../cluster/state/tags.ts'
+import { type ClusterNode, idsOf, isOwnMachine, nodeOfMember } from '../cluster/state/nodes.ts'
+import { NOBODY, type Tags, tagKeys, timeOfTag, timeTag } from '../cluster/state/tags.ts'
 import { type S3Location, s3Url } from '../cluster/values/s3-url.ts'
 import { firstLineOf, UserError } from '../kit/errors.ts'
 import { step } from '../kit/next-step.ts'
@@ -21,19 +25,19 @@ import { installBackup } from '../nodes/backup-scripts.ts'
 import { leaveEtcd } from '../nodes/drain-scripts.ts'
 import { restoreMachine } from '../nodes/machine-scripts.ts'
 import { dropData, resetMembers } from '../nodes/recovery-scripts.ts'
-import { moveExpiry, removeMember } from '../nodes/scripts.ts'
+import { restoreSnapshot } from '../nodes/restore-scripts.ts'
+import { forgetMachine, importImages, moveExpiry, removeMember } from '../nodes/scripts.ts'
 import { saveSnapshotScript } from '../nodes/snapshot-script.ts'
 import type { Context } from './context.ts'
 
-// The one door for destruction: bin/lint-imports.mjs lets no other file import these calls. Each needs a reason.
+// The one door for destruction: bin/lint-imports.mjs lets no other file import these calls. Each checks its reason.
 
-/** Why something may be destroyed. A default or an omission is none. */
+/** Why something may be destroyed. A default or omitted input never justifies that. */
 export type Reason =
   /** `by` is the command or setting with which the user asked for it. */
   | { readonly because: 'named'; readonly by: string }
   /** By this very invocation. */
   | { readonly because: 'created' }
-  /** Its time is over, or a newer one of the same thing has replaced it. */
   | { readonly because: 'expired' }
 
 /** The cluster stays, as it is protected, or has not expired after all. */
@@ -64,6 +68,7 @@ export async function permitDeletion(
     readonly cluster: string
     readonly reason: Reason
     readonly protect?: boolean | undefined
+    readonly run?: Context['run']
   },
 ): Promise<Permit> {
   const { cluster, reason, clock, protect } = context
@@ -71,7 +76,20 @@ export async function permitDeletion(
   if (protect ?? expiresAt === NEVER) throw protectedCluster(cluster)
   if (reason.because === 'expired' && expiresAt > clock.now())
     throw new ClusterKeptError(`its expiry was just changed to ${timeTag(expiresAt)}`)
+  if (reason.because === 'created' && !(await isCreatedByRun(context, cluster)))
+    throw new ClusterKeptError(`${cluster} existed before this run`)
   return permitOf(context, reason)
+}
+
+/** The token names the run that began the cluster. A token that is missing or can't be read keeps no machine running. */
+async function isCreatedByRun(
+  { aws, run }: Reach & { run?: Context['run'] },
+  cluster: string,
+): Promise<boolean> {
+  if (!run) return false
+  const tags = await parameterTags(aws.ssm, names.token(cluster)).catch((): Tags => ({}))
+  const { [tagKeys.startedBy]: startedBy = run.id } = tags
+  return startedBy !== NOBODY && isSameRun({ ...run, run: startedBy }, { ...run, run: run.id })
 }
 
 /** Every resource has the expiry, so one service that answers is enough, and one that fails keeps no machine running. */
@@ -154,15 +172,66 @@ async function deleteUserArchives(context: Reach, cluster: string): Promise<void
     )
 }
 
-/** The calls that delete images, snapshots and backups. The scripts keep the newest copies, and delete those that these replace. */
-export const permitForCopies = (reason: Reason) => ({
-  reason,
-  deleteImage,
-  deleteSnapshot,
-  deleteSave,
-  installBackup,
-  saveSnapshotScript,
-})
+/** @returns whether its snapshots are deleted too @throws Error if something needs the image */
+export function deleteUnneededImage(
+  { ec2 }: AwsClients,
+  image: BakedImage,
+  surroundings: Parameters<typeof decideImage>[1],
+): Promise<boolean> {
+  const { decision, why } = decideImage(image, surroundings)
+  if (decision === 'keep') throw new Error(`${image.id} may not be deleted: ${why}`)
+  return deleteImage(ec2, image)
+}
+
+/** @returns whether its snapshots are deleted too @throws Error unless the save is named, expired, replaced or incomplete */
+export function deleteUnneededSave(
+  aws: AwsClients,
+  save: Save,
+  surroundings: Parameters<typeof decideSave>[1],
+): Promise<boolean> {
+  const { decision, why } = decideSave(save, surroundings)
+  if (decision === 'keep') throw new Error(`${save.id} may not be deleted: ${why}`)
+  return deleteSave(aws, save)
+}
+
+/** @throws Error if one of the images has the snapshot, or EC2 may not show that yet */
+export function deleteOrphan(
+  { ec2 }: AwsClients,
+  snapshot: ImageSnapshot,
+  { images, now }: { images: Parameters<typeof orphans>[1]; now: number },
+): Promise<boolean> {
+  if (!orphans([snapshot], images, now).length) throw new Error(`${snapshot.id} may belong to an image`)
+  return deleteSnapshot(ec2, snapshot.id)
+}
+
+/** Deletes a save that has ended, if no copy could start from it. */
+export async function deleteSaveIfFailed(aws: AwsClients, save: Save): Promise<void> {
+  if (save.images.some(hasFailed) || !(await hasToken(aws, save))) await deleteSave(aws, save)
+}
+
+/** The script that makes a server take backups. It deletes only those beyond the cluster's `backup-keep`. */
+export const permitBackups = ({ spec }: Context, config: Omit<Parameters<typeof installBackup>[0], 'keep'>) =>
+  installBackup({ ...config, keep: spec.backupKeep })
+
+/** The script that saves a snapshot of etcd, and deletes earlier ones of that name. @throws Error unless only we use the name */
+export function permitSnapshot(name: string) {
+  if (!/^(rke2-action-drill|v\d.*-before-upgrade)$/.test(name))
+    throw new Error(`snapshots named ${name} may be the user's`)
+  return saveSnapshotScript(name)
+}
+
+/** The script that restores a snapshot, and discards the data of an earlier attempt. @throws Error unless the user has named a backup */
+export function permitRestore({ spec }: Context) {
+  if (!spec.restoreFrom) throw new Error(`nobody has asked to restore ${spec.clusterName}`)
+  return restoreSnapshot
+}
+
+/** The scripts that wipe a machine for its image. @throws Error if it is the user's own, or its cluster has ever started */
+export function permitBaking({ changes }: Context, machine: ClusterNode) {
+  if (isOwnMachine(machine) || (changes?.progress ?? 'new') !== 'new')
+    throw new Error(`${machine.name} was not launched for an image`)
+  return { importImages, forgetMachine }
+}
 
 /** The scripts that give up members of etcd and their data. @throws Error unless the user has typed the cluster's name */
 export function permitRecovery({ spec }: Context, confirm: string | undefined) {

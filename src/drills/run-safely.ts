@@ -2,7 +2,7 @@ import type { CheckContext } from '../checks/probes/check-context.ts'
 import { queryAnyNode } from '../checks/probes/query-nodes.ts'
 import { fail, type Verdict } from '../checks/verdict/check.ts'
 import type { ClusterNode } from '../cluster/state/nodes.ts'
-import { permitForCopies } from '../context/destroy.ts'
+import { permitSnapshot } from '../context/destroy.ts'
 import { describeError } from '../kit/errors.ts'
 import { type Course, type Writing, whileWriting } from './while-writing.ts'
 
@@ -40,7 +40,7 @@ export async function runSafely(context: CheckContext, writer: ClusterNode, step
 
 /** Every drill that stops etcd members begins with a snapshot, on a server that stays up. @throws UserError if it can't be saved */
 async function saveSnapshot(context: CheckContext, server: ClusterNode): Promise<void> {
-  const script = permitForCopies({ because: 'expired' }).saveSnapshotScript('rke2-action-drill')
+  const script = permitSnapshot('rke2-action-drill')
   await queryAnyNode(context, script, [server])
   context.log.info(`etcd snapshot saved on ${server.name}`)
 }

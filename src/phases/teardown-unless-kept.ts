@@ -17,6 +17,7 @@ import {
 } from './leftovers/find-resources.ts'
 import { latestIn } from './lifetime/ensure-expiry.ts'
 import { keptByRun } from './lifetime/hold.ts'
+import { planRestore } from './own-machines/restore-machines.ts'
 import { planTeardown, type Teardown, teardown } from './teardown.ts'
 
 type RunTeardown = TeardownContext &
@@ -46,7 +47,10 @@ export async function teardownUnlessKept(context: RunTeardown): Promise<Teardown
     return { residue: namesByKind(found), removed: {} }
   }
   const permitted = { ...context, permit: await permitDeletion(context) }
-  if (dryRun) return planTeardown(permitted)
+  if (dryRun) {
+    await planRestore(context)
+    return planTeardown(permitted)
+  }
   return context.leavesRestToSweep ? teardownExpired(permitted, found) : teardown(permitted)
 }
 

@@ -279,9 +279,9 @@ function fileFindings({ files, programFiles }: Release, known: Known): Finding[]
       ...{
         change: 'new',
         effect: 'differs',
-        why: 'stays on own machines after a teardown, unless RKE2 deletes it',
+        why: 'stays on own machines after a teardown',
       },
-      fix: 'src/nodes/scripts/restore-machine.sh, then PROGRAM_FILES in src/build/upstream/known-release.ts',
+      fix: 'src/nodes/scripts/uninstall-rke2.sh, then PROGRAM_FILES in src/build/upstream/known-release.ts',
     }),
   ]
 }

@@ -30,7 +30,7 @@ const LOCAL_PORTS = [
   9879, // and of its agent.
 ]
 
-/** What the program archive contains. Teardown leaves to rke2-uninstall.sh what isn't named in restore-machine.sh. */
+/** What the program archive contains. A teardown deletes only what uninstall-rke2.sh names. */
 const PROGRAM_FILES = [
   'bin/rke2',
   'bin/rke2-killall.sh',

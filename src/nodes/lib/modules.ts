@@ -11,6 +11,7 @@ import kubeShell from './kube.sh'
 import names from './names.py'
 import node from './node.py'
 import objects from './objects.py'
+import ownershipShell from './ownership.sh'
 import pods from './pods.py'
 import presigned from './presigned.py'
 import pythonShell from './python.sh'
@@ -46,6 +47,7 @@ export const PYTHON_MODULES: Readonly<Record<string, string>> = {
 /** What a script may name in `source lib/….sh`. */
 export const SHELL_LIBRARIES: Readonly<Record<string, string>> = {
   kube: kubeShell,
+  ownership: ownershipShell,
   python: pythonShell,
   retry: retryShell,
   unit: unitShell,

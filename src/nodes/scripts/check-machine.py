@@ -1,6 +1,8 @@
 """Describes a machine of the user's own before anything is installed on it. Prints one line of JSON; decides nothing.
 
-  check-machine.py ROLE REGION NETWORK
+  check-machine.py ROLE REGION NETWORK STAGE
+
+STAGE is `new`, `prepared` once node-setup may have written to RKE2's directories, or `installed` once RKE2 or nginx is ours.
 """
 import email.utils
 import glob
@@ -20,7 +22,7 @@ DATA = "/var/lib/rancher/rke2"
 # What RKE2 and Cilium listen on: a service of the machine's own there would keep them from starting.
 PORTS = {"server": [2379, 2380, 6443, 9345, 10250], "agent": [10250], "balancer": [6443, 9345]}
 OTHERS = ["kubelet", "k3s", "rke2", "k0s", "microk8s"]
-# RKE2 uses these, and its uninstaller deletes them. A separate disk at /var/lib/rancher is allowed.
+# RKE2 uses these, and a teardown deletes them. A separate disk at /var/lib/rancher is allowed.
 PATHS = ["/etc/cni", "/opt/cni/bin", "/etc/rancher/rke2", "/var/lib/rancher/rke2", "/var/lib/kubelet"]
 WRITES = 60
 # What both machines of a load balancer must let in.
@@ -124,11 +126,11 @@ def sync_ms(directory):
     return round(sorted(taken)[WRITES * 9 // 10], 1)
 
 
-def main(role, region, network):
+def main(role, region, network, stage):
     directory = existing(DATA)
     disk = shutil.disk_usage(directory)
-    # Our scripts create these first: from then on RKE2 or nginx is ours, and uses those ports.
-    ours = any(os.path.exists("/var/lib/rke2-action/" + name) for name in ("artifacts", "balancer"))
+    ours = stage == "installed"
+    paths = PATHS if stage == "new" else []
     print(json.dumps({
         "hostname": socket.gethostname().split(".")[0].lower(),
         "address": own_address(network),
@@ -144,7 +146,7 @@ def main(role, region, network):
         "syncMs": sync_ms(directory) if role == "server" and not ours else None,
         "firewalled": is_firewalled(role),
         "taken": [] if ours else [port for port in PORTS[role] if is_taken(port)],
-        "others": [] if ours or role == "balancer" else [*filter(shutil.which, OTHERS), *filter(is_used, PATHS)],
+        "others": [] if ours or role == "balancer" else [*filter(shutil.which, OTHERS), *filter(is_used, paths)],
     }))
 
 

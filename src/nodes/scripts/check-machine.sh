@@ -1,8 +1,17 @@
 # shellcheck shell=bash
 # Describes this machine, so that the run can refuse it before anything is installed.
 : "${ROLE:?}" "${AWS_SSM_REGION_NAME:?}" "${NETWORK?}"
+source lib/ownership.sh
 source lib/python.sh
 require_python
 # Its time is that of the first command.
 grep -qsxF "${AWS_SSM_INSTANCE_ID:?}" "$OWN_DATA/ready" || echo "$AWS_SSM_INSTANCE_ID" >"$OWN_DATA/ready"
-describe_machine "$ROLE" "$AWS_SSM_REGION_NAME" "$NETWORK" >&3
+stage=new
+if [ "$ROLE" = balancer ]; then
+  if [ -d "$OWN_DATA/balancer" ]; then stage=installed; fi
+elif has_own_rke2; then
+  stage=installed
+elif [ -d "$OWN_DATA/artifacts" ] && ! has_other_rke2; then
+  stage=prepared
+fi
+describe_machine "$ROLE" "$AWS_SSM_REGION_NAME" "$NETWORK" "$stage" >&3

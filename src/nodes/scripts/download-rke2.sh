@@ -2,7 +2,9 @@
 # Downloads a version of RKE2 beside the one that runs, and lets that import the new images: as soon as the first server is upgraded, the new Cilium
 # starts on all nodes. Deletes the files of former versions first.
 # Needs install.sh and is-imported.sh.
+source lib/ownership.sh
 : "${WITH_NGINX:?}"
+mark_own_rke2
 installed=$(cat "$OWN_DATA/installed" 2>/dev/null || true)
 for directory in "$OWN_DATA/artifacts"/*/; do
   case $(basename "$directory") in "$installed" | "$RKE2_VERSION" | '*') ;; *) rm -rf "$directory" ;; esac

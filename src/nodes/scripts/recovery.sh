@@ -1,5 +1,7 @@
 # shellcheck shell=bash
 # Included before the scripts of a recovery. Needs ask-etcd.py as `ask_etcd`.
+source lib/ownership.sh
+refuse_other_rke2
 export ETCD_DATA=$RKE2_DATA/server/db/etcd
 export DATABASE=$ETCD_DATA/member/snap/db
 # Exists from the start of a reset until it has succeeded.

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# RKE2's uninstaller leaves Cilium's eBPF programs in the kernel. Until the next boot they would continue to handle packets for the deleted
+# rke2-killall.sh leaves Cilium's eBPF programs in the kernel. Until the next boot they would continue to handle packets for the deleted
 # cluster. Cilium's own cleanup does the same (cilium/cilium, cilium-dbg/cmd/cleanup.go).
 
 # Newer kernels have no such filters, but links, which end with their files in /sys/fs/bpf.

@@ -1,22 +1,23 @@
 # shellcheck shell=bash
-# Cleans one of the user's own machines: runs RKE2's uninstaller, then removes what our scripts have written.
-# Answers with what is left. The registration with Systems Manager ends last, as this answer needs it.
-# Needs remove-cilium.sh.
+# Cleans one of the user's own machines: removes what our marks show that our scripts have put there, and nothing else.
+# Answers with what is left of that. The registration with Systems Manager ends last, as this answer needs it.
+# Needs uninstall-rke2.sh.
+left=() notes=()
 if [ -e /etc/systemd/system/rke2-action-backup.service ]; then
   systemctl disable --now rke2-action-backup || true
   rm /etc/systemd/system/rke2-action-backup.service
 fi
 rm -rf "$OWN_DATA"/{backups,restore}
-uninstaller=$(command -v rke2-uninstall.sh || true)
-if [ -n "$uninstaller" ]; then
-  "$uninstaller"
-  remove_cilium
+if has_own_rke2; then
+  uninstall_rke2
+elif has_other_rke2; then
+  notes+=("RKE2 and its data stay, because nothing shows that rke2-action installed them")
 fi
 
-# A package stays if something else needs it by now.
+# remove_packages DIR [PATTERN]: a package stays if it matches, or if something else needs it by now.
 remove_packages() {
   local packages package problem removed=yes
-  mapfile -t packages < <(cat "$1/packages" 2>/dev/null)
+  mapfile -t packages < <(grep -Ev "${2:-^$}" "$1/packages" 2>/dev/null)
   if [ "${#packages[@]}" = 0 ]; then
     :
   elif command -v dpkg >/dev/null; then
@@ -37,15 +38,24 @@ remove_packages() {
 
 # Its login to Tailscale, if that is ours, and the program, if we have installed it.
 mesh=$OWN_DATA/mesh
-notes=
+# The mark has the address of our login, unless that failed or an earlier release wrote it.
+has_other_login() {
+  local address
+  address=$(timeout 20 tailscale ip -4 2>/dev/null) && [ "$address" ] || return 1
+  [ ! -e "$mesh/joined" ] || { [ -s "$mesh/joined" ] && [ "$(<"$mesh/joined")" != "$address" ]; }
+}
 if [ -d "$mesh" ]; then
-  # RKE2's uninstaller deletes the files of all units called rke2-*, and `disable --now` stops none without its file.
+  # An earlier teardown may have deleted the unit's file, and `disable --now` stops no unit without one.
   systemctl stop rke2-action-mesh || true
   systemctl disable rke2-action-mesh || true
   rm -f /etc/systemd/system/rke2-action-mesh.service
   ip route del unreachable 100.64.0.0/10 metric 4278198272 2>/dev/null || true
-  if [ -e "$mesh/joined" ] && ! timeout 60 tailscale logout; then
-    notes='"its Tailscale control server did not answer, and may list it until its key expires"'
+  if has_other_login; then
+    if [ -e "$mesh/packages" ] || [ -e "$mesh/joined" ]; then notes+=("Tailscale stays, because its login is not the cluster's"); fi
+    if [ -e "$mesh/joined" ]; then rm -f "$mesh/was-stopped"; fi
+    rm -f "$mesh"/{packages,joined}
+  elif [ -e "$mesh/joined" ] && ! timeout 60 tailscale logout; then
+    notes+=("its Tailscale control server did not answer, and may list it until its key expires")
   fi
   if [ -e "$mesh/was-stopped" ]; then systemctl disable --now tailscaled || true; fi
   if [ -e "$mesh/packages" ]; then
@@ -61,13 +71,25 @@ fi
 # Part of a load balancer.
 balancer=$OWN_DATA/balancer
 floating=$(sed -n 's|^ *\([0-9.]*\)/32 dev .*|\1|p' "$balancer/keepalived.conf" 2>/dev/null || true)
+# The owner uses a program if its own service runs, or if it has settings from before or after our installation, which a purge would delete.
+is_used_by_owner() {
+  [ "$(systemctl is-active "$1" || true)" = active ] ||
+    [ "$(find "/etc/$1" ! -type d \( ! -cnewer "$OWN_DATA/joined" -o -cnewer "$balancer/packages" \) -print -quit 2>/dev/null)" ]
+}
 if [ -d "$balancer" ]; then
   # As above, their files may be deleted already.
   systemctl stop rke2-action-keepalived rke2-action-nginx || true
   systemctl disable rke2-action-keepalived rke2-action-nginx || true
   rm -f /etc/systemd/system/rke2-action-{nginx,keepalived}.service
   systemctl daemon-reload
-  remove_packages "$balancer"
+  kept=
+  for program in nginx keepalived; do
+    if grep -qs "$program" "$balancer/packages" && is_used_by_owner "$program"; then
+      kept+=${kept:+|}$program
+      notes+=("the packages of $program stay, because it is in use outside of the cluster")
+    fi
+  done
+  remove_packages "$balancer" "$kept"
 fi
 
 drop_in=/etc/systemd/networkd.conf.d/90-rke2-action.conf
@@ -82,29 +104,25 @@ rm -f /dev/shm/rke2-action-*.gz
 # Of `profile: cis`. The kernel keeps the settings until the next boot.
 rm -f /etc/sysctl.d/90-rke2-action-cis.conf
 if grep -q '^etcd:.*:etcd of RKE2:' /etc/passwd; then userdel etcd || true; fi
-rmdir --ignore-fail-on-non-empty /etc/rancher /var/lib/rancher /var/lib/kubelet 2>/dev/null || true
 
-left=()
-for path in "$RKE2_DATA" /etc/rancher/rke2 /var/lib/kubelet /usr/local/bin/rke2 /usr/local/lib/systemd/system/rke2-{server,agent}.service \
-  /etc/systemd/system/rke2-action-{nginx,keepalived,mesh}.service; do
+for path in /etc/systemd/system/rke2-action-{nginx,keepalived,mesh}.service; do
   if [ -e "$path" ]; then left+=("$path"); fi
 done
-for link in cilium_host cilium_vxlan cilium_wg0; do
-  if [ -e "/sys/class/net/$link" ]; then left+=("network interface $link"); fi
-done
+if [ -e "$OWN_DATA/uninstalled" ] && ! has_other_rke2; then
+  for link in cilium_host cilium_vxlan cilium_wg0; do
+    if [ -e "/sys/class/net/$link" ]; then left+=("network interface $link"); fi
+  done
+  if [ -e /sys/fs/bpf/cilium ]; then left+=("Cilium eBPF programs"); fi
+  if has_mounts_below "$RKE2_DATA" || has_mounts_below /var/lib/kubelet; then left+=("mounts of RKE2"); fi
+  if (exec 4<>/dev/tcp/127.0.0.1/10250) 2>/dev/null; then left+=("a process on the kubelet's port 10250"); fi
+fi
 if [ -e "$mesh/packages" ] && [ -e /sys/class/net/tailscale0 ]; then left+=("network interface tailscale0"); fi
-if [ -e /sys/fs/bpf/cilium ]; then left+=("Cilium eBPF programs"); fi
-if grep -q " $RKE2_DATA\| /var/lib/kubelet" /proc/mounts; then left+=("mounts of RKE2"); fi
-if (exec 4<>/dev/tcp/127.0.0.1/10250) 2>/dev/null; then left+=("a process on the kubelet's port 10250"); fi
 for port in 6443 9345; do
   if [ -d "$balancer" ] && (exec 4<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then left+=("a process on port $port"); fi
 done
 if [ "$floating" ] && [ "$(ip -o -4 address show to "$floating")" ]; then left+=("the floating address $floating"); fi
 
-json=
-if [ "${#left[@]}" -gt 0 ]; then
-  json=$(printf ',"%s"' "${left[@]}")
-else
+if [ "${#left[@]}" = 0 ]; then
   # Detached, with time for this answer to arrive. The agent has written the profile `default`; others in that file stay.
   # shellcheck disable=SC2016 # The unit's own bash expands it.
   systemd-run --collect --unit=rke2-action-leave --on-active=30 bash -c '
@@ -118,4 +136,7 @@ else
     rmdir --ignore-fail-on-non-empty /root/.aws
     rm -rf /var/lib/rke2-action /var/log/rke2-action.log'
 fi
-answer "{\"left\":[${json#,}],\"notes\":[$notes]}"
+# Before 4.4, bash takes an empty array for an unset one.
+set +u
+json_list() { if (($#)); then printf ',"%s"' "$@" | cut -c 2-; fi; }
+answer "{\"left\":[$(json_list "${left[@]}")],\"notes\":[$(json_list "${notes[@]}")]}"

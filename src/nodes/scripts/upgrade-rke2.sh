@@ -1,9 +1,11 @@
 # shellcheck shell=bash
 # Installs a version of RKE2, changes its configuration, and restarts UNIT. ORDER is another one for each restart that was asked for, so that it happens
 # once, even if this script runs twice.
+source lib/ownership.sh
 source lib/unit.sh
 : "${UNIT:?}" "${ORDER:?}" "${KEYS?}" "${CONFIG?}" "${LEAVE?}"
 
+mark_own_rke2
 install_rke2
 order_file=$OWN_DATA/restarted
 if [ "$(cat "$order_file" 2>/dev/null)" != "$ORDER" ]; then

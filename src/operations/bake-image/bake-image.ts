@@ -73,7 +73,9 @@ async function deleteAfter(
   const [baked] = await Promise.allSettled([bake(context)])
   signal.throwIfAborted()
   const own = { ...context, cluster: spec.clusterName, timeout: spec.timeout, log: log.scoped('teardown') }
-  const [deleted] = await Promise.allSettled([teardown({ ...own, reason: { because: 'created' } })])
+  // The machine may be that of an interrupted run.
+  const reason = { because: 'named', by: 'bake-image' } as const
+  const [deleted] = await Promise.allSettled([teardown({ ...own, reason })])
   if (deleted.status === 'fulfilled') note({ heldLease: false })
   throwAll([baked, deleted].flatMap((one) => (one.status === 'rejected' ? [one.reason as unknown] : [])))
 }

@@ -13,7 +13,7 @@ import { timeFrom } from '../../cluster/state/expiry.ts'
 import { timeTag } from '../../cluster/state/tags.ts'
 import { userTags } from '../../cluster/state/user-tags.ts'
 import type { Context } from '../../context/context.ts'
-import { permitForCopies } from '../../context/destroy.ts'
+import { deleteUnneededImage, permitBaking } from '../../context/destroy.ts'
 import { runPhases } from '../../context/phase.ts'
 import { resolveVersion } from '../../context/resolve-version.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
@@ -22,7 +22,6 @@ import { OUTCOME } from '../../kit/events.ts'
 import { silentLog } from '../../kit/log.ts'
 import { step } from '../../kit/next-step.ts'
 import { answersOf } from '../../nodes/node-failure.ts'
-import { forgetMachine, importImages } from '../../nodes/scripts.ts'
 import { installOn } from '../../phases/nodes/install-on.ts'
 import { stopMachines } from '../../phases/provision/switch-machines.ts'
 import { provisionNodes } from '../../phases/provision-nodes.ts'
@@ -71,6 +70,7 @@ async function imageOfNewMachine(context: Context, { recipe, lifetime }: Baking)
   await runPhases([provisionNodes], { ...context, spec: exact })
   const [machine] = (await context.nodes()).servers
   if (!machine) throw new Error('the machine for the image does not exist')
+  const { importImages, forgetMachine } = permitBaking(context, machine)
   await installOn({ ...context, spec: exact }, [machine])
   if (recipe.imported) {
     log.info(`importing RKE2’s container images on ${machine.name}`)
@@ -96,7 +96,7 @@ async function imageOfNewMachine(context: Context, { recipe, lifetime }: Baking)
 
 /** @throws UserError when EC2 gives the image up, or needs longer than the timeout */
 async function awaitImage(context: Context, name: string): Promise<BakedImage> {
-  const { aws, log } = context
+  const { aws, clock, log } = context
   const image = await awaitWithinTimeout<BakedImage>(context, {
     what: 'image',
     next: `Run ${step('bake-image')} again to keep waiting. If EC2 always takes this long, increase timeout.`,
@@ -114,12 +114,14 @@ async function awaitImage(context: Context, name: string): Promise<BakedImage> {
     )
     return image
   }
-  const cleanup = await permitForCopies({ because: 'created' })
-    .deleteImage(aws.ec2, image)
-    .then(
-      () => 'The image was deleted.',
-      (error: unknown) => `The image could not be deleted: ${firstLineOf(error)}`,
-    )
+  const cleanup = await deleteUnneededImage(aws, image, {
+    images: [image],
+    inUse: [],
+    now: clock.now(),
+  }).then(
+    () => 'The image was deleted.',
+    (error: unknown) => `The image could not be deleted: ${firstLineOf(error)}`,
+  )
   throw new UserError(`EC2 could not create the image ${image.id}: its state is ${image.state}`, {
     hint: `Run ${step('bake-image')} again. ${cleanup}`,
   })

@@ -6,6 +6,7 @@ import { isIsolated } from '../../cluster/settings/backup-settings.ts'
 import { names } from '../../cluster/state/names.ts'
 import type { ClusterNode } from '../../cluster/state/nodes.ts'
 import type { Context } from '../../context/context.ts'
+import { permitRestore } from '../../context/destroy.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import type { Phase } from '../../context/phase.ts'
 import { NotListedError, retryUntilVisible } from '../../context/retry-until-visible.ts'
@@ -14,7 +15,7 @@ import { nodesAre } from '../../kit/events.ts'
 import { thisStep } from '../../kit/next-step.ts'
 import { waitFor } from '../../kit/wait-for.ts'
 import { answersOf } from '../../nodes/node-failure.ts'
-import { adoptRestored, restoreSnapshot } from '../../nodes/restore-scripts.ts'
+import { adoptRestored } from '../../nodes/restore-scripts.ts'
 import { runTogether } from '../../nodes/run-together.ts'
 import { publishFirst, startFirst } from '../../phases/bootstrap-first-server.ts'
 import { awaitJoined } from '../../phases/nodes/await-nodes.ts'
@@ -64,7 +65,7 @@ async function adoptTokens(context: Context, { snapshot, token }: Omit<Restore, 
 
 async function reset(context: Context, node: ClusterNode, sha256: string): Promise<void> {
   context.log.info(`restoring the snapshot on ${node.name}`)
-  const script = restoreSnapshot({
+  const script = permitRestore(context)({
     node,
     sha256,
     config: await serverConfigText(context, node.rke2Version),

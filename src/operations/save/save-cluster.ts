@@ -4,7 +4,7 @@ import { ANY_STATE, findInstances } from '../../aws/instances.ts'
 import { tagResources } from '../../aws/leftovers.ts'
 import { writeSecret } from '../../aws/parameters.ts'
 import { despiteOutages, retryOutage } from '../../aws/retry.ts'
-import { findSaves, readLayout } from '../../aws/saves.ts'
+import { findSaves, hasToken, readLayout } from '../../aws/saves.ts'
 import { writeParts } from '../../aws/settings.ts'
 import {
   hasFailed,
@@ -36,7 +36,7 @@ import { describeMissingCluster } from '../../phases/known-clusters.ts'
 import { ownTags } from '../../phases/leftovers/cluster-owner.ts'
 import { retireManifests } from '../../phases/nodes/retire-manifests.ts'
 import { stopMachines } from '../../phases/provision/switch-machines.ts'
-import { hasToken, resumeOriginal, undoInterruptedSave } from '../../phases/save/resume-original.ts'
+import { resumeOriginal, undoInterruptedSave } from '../../phases/save/resume-original.ts'
 import { inspectOriginal } from './inspect-original.ts'
 
 interface SaveRequest {
@@ -105,7 +105,7 @@ async function findPendingSave(context: Context, name: string): Promise<Begun | 
   if (!save?.images.some(isPending) || save.images.length !== nodes.length) return undefined
   if (!save.images.every(({ instanceId = '' }) => idsOf(nodes).includes(instanceId))) return undefined
   const layout = await readLayout(context.aws, save.id)
-  return layout && (await hasToken(context, save)) ? { ...save, layout, nodes } : undefined
+  return layout && (await hasToken(context.aws, save)) ? { ...save, layout, nodes } : undefined
 }
 
 async function beginSave(context: Context, name: string): Promise<Begun> {
@@ -230,5 +230,5 @@ export async function findSaveOfDeleted(context: Context, name: string): Promise
   if (machines.some(({ state }) => state !== 'shutting-down' && state !== 'terminated')) return undefined
   const [last] = machines.toSorted((a, b) => b.launchedAt - a.launchedAt)
   const save = (await findSaves(context.aws, name)).find(({ id }) => id === last?.node?.saving)
-  return save?.available && (await hasToken(context, save)) ? save : undefined
+  return save?.available && (await hasToken(context.aws, save)) ? save : undefined
 }

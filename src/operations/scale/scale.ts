@@ -20,6 +20,7 @@ import { findSeed } from '../../phases/join-agents.ts'
 import { assertNotLost } from '../../phases/known-clusters.ts'
 import { probePlacement } from '../../phases/nodes/read-placement.ts'
 import { listRisks } from '../../phases/nodes/vacate-node.ts'
+import { awaitedMachines } from '../../phases/own-machines/registered-machines.ts'
 import { assertRemovable, type CheckedPlan, planScale, removeNodes } from '../../phases/remove-nodes.ts'
 import type { ReportPaths } from '../../verify/publish-report.ts'
 import type { TrafficInputs } from '../../verify/traffic-inputs.ts'
@@ -34,7 +35,12 @@ export const scalePlanner: Planner<unknown, Plan & CheckedPlan> = {
     const plan = await planScale(context)
     if (plan.add.servers + plan.add.agents) assertLaunchable(context)
     if (!isGrowing(plan)) assertRemovable(context, plan.faults)
-    const steps = describeScale(plan)
+    const isOwn = context.spec.machines === 'own'
+    const awaited = isOwn && isGrowing(plan) ? await awaitedMachines(context) : []
+    const steps = [
+      ...awaited.map((machines) => `wait for ${machines} to run the command from the invitation`),
+      ...describeScale(plan, isOwn ? 'install RKE2 on' : 'create'),
+    ]
     const size = `${clusterName} already has ${pluralize(servers, 'server')} and ${pluralize(agents, 'agent')}`
     const risks = firstLines(
       plan.risks.map(({ text }) => `needs ${settingOf('confirm', clusterName)}: ${text}`),
@@ -107,13 +113,13 @@ async function awaitNewNodes(context: Context, { placement, remove, joining }: C
 const isGrowing = ({ add, joining }: CheckedPlan): boolean => add.servers + add.agents + joining.length > 0
 
 /** The steps of a run, in their order, to read. */
-export function describeScale({ add, joining, remove, placement }: CheckedPlan): string[] {
+export function describeScale({ add, joining, remove, placement }: CheckedPlan, verb = 'create'): string[] {
   const added = [
     ...(add.servers ? [pluralize(add.servers, 'server')] : []),
     ...(add.agents ? [pluralize(add.agents, 'agent')] : []),
   ]
   return [
-    ...(added.length ? [`create and join ${added.join(' and ')}`] : []),
+    ...(added.length ? [`${verb} and join ${added.join(' and ')}`] : []),
     ...(joining.length
       ? [`finish joining ${formatNames(joining.map(({ name }) => name))}, if necessary`]
       : []),
@@ -130,7 +136,7 @@ const stepsOf = ({ name, role, state, instanceId }: ClusterNode, { nodes }: Plac
       ? [nodes.some((one) => one.name === name && !one.ready) ? 'cordon it (it is not Ready)' : 'drain it']
       : []),
     ...(role === 'server' ? ['remove it from etcd'] : []),
-    isOwnMachine({ instanceId }) ? 'remove what the cluster installed' : 'terminate its machine',
+    isOwnMachine({ instanceId }) ? 'uninstall the cluster’s RKE2 with its data' : 'terminate its machine',
     'unregister it',
   ].join(', ')
 

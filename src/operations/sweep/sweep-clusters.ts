@@ -27,9 +27,11 @@ import {
   namesByKind,
   tagFound,
   tryFindAll,
+  withCurrentExpiry,
 } from '../../phases/leftovers/find-resources.ts'
 import { type VolumeClues, warnAboutDetachedVolumes } from '../../phases/leftovers/kept-volumes.ts'
 import { describeMissed, moveTimers } from '../../phases/lifetime/ensure-expiry.ts'
+import { planRestore } from '../../phases/own-machines/restore-machines.ts'
 import { costSoFar } from '../../phases/plan/estimate-cost.ts'
 import { prepareDeletion, removeCluster } from '../../phases/teardown.ts'
 import { type ImageContext, type SweptImage, sweepImages } from './sweep-images.ts'
@@ -110,7 +112,7 @@ async function sweepOne(
   const { aws, clock, dryRun } = context
   const { found, failedSearches } = await tryFindAll(aws, { cluster: name }, allKinds)
   assertNoHoldHidden(failedSearches)
-  const [cluster] = clustersIn(taggedOf(found))
+  const [cluster] = clustersIn(taggedOf(withCurrentExpiry(found)))
   if (!cluster) {
     // After a failed search something may still exist.
     if (!failedSearches.length) await sweepLeases(context, name, results)
@@ -124,6 +126,7 @@ async function sweepOne(
   const result = { ...cluster, ...decided, ...spent, resourceNames: namesByKind(found), removed: false }
   // Whether it is deleted is known only with its lease.
   if (dryRun || decided.decision !== 'remove') reportDecision(context, result)
+  if (dryRun && decided.decision === 'remove') await planRestore({ ...context, cluster: name })
   if (!dryRun && isHeldLonger(cluster, clock.now())) await keepMachines(context, cluster)
   if (dryRun || decided.decision === 'keep') return result
   if (decided.decision === 'mark') {

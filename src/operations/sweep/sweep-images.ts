@@ -13,7 +13,7 @@ import { type Spent, spentText } from '../../cluster/price/cost-so-far.ts'
 import { decideSave } from '../../cluster/saved/saved-cluster.ts'
 import type { ImageDecision } from '../../cluster/state/expiry.ts'
 import { tagKeys } from '../../cluster/state/tags.ts'
-import { permitForCopies } from '../../context/destroy.ts'
+import { deleteOrphan, deleteUnneededImage, deleteUnneededSave } from '../../context/destroy.ts'
 import type { TeardownContext } from '../../context/teardown-context.ts'
 import { UserError } from '../../kit/errors.ts'
 import { OUTCOME } from '../../kit/events.ts'
@@ -37,9 +37,6 @@ export interface SweptImage extends ImageDecision {
   /** False in a dry run, and when AWS refused the deletion. */
   readonly removed: boolean
 }
-
-const expired = permitForCopies({ because: 'expired' })
-const named = permitForCopies({ because: 'named', by: 'delete-saved' })
 
 /** An image, a saved cluster or a snapshot, with what a sweep has decided. */
 interface Decided extends Omit<SweptImage, 'gib' | 'spent' | 'removed'> {
@@ -87,9 +84,9 @@ async function decideBaked(context: ImageContext): Promise<Decided[]> {
       ...decideImage(image, { images, inUse, now }),
       own: snapshotsOf([image], snapshots),
       fault: protectionFault([image]),
-      remove: () => expired.deleteImage(ec2, image),
+      remove: () => deleteUnneededImage(context.aws, image, { images, inUse, now }),
     })),
-    ...orphans(snapshots, images, now).map((one) => orphaned(context, one)),
+    ...decideOrphans(context, snapshots, { images, now }),
   ]
 }
 
@@ -109,24 +106,25 @@ async function decideSaved(context: ImageContext): Promise<Decided[]> {
       ...decideSave(save, { saves, running, unwanted, now }),
       own: snapshotsOf(save.images, snapshots),
       fault: protectionFault(save.images),
-      remove: () => (unwanted.includes(save.name) ? named : expired).deleteSave(aws, save),
+      remove: () => deleteUnneededSave(aws, save, { saves, running, unwanted, now }),
     })),
-    ...orphans(
-      snapshots,
-      saves.flatMap(({ images }) => images),
-      now,
-    ).map((one) => orphaned(context, one)),
+    ...decideOrphans(context, snapshots, { images: saves.flatMap(({ images }) => images), now }),
   ]
 }
 
-const orphaned = ({ aws }: ImageContext, snapshot: ImageSnapshot): Decided => ({
-  id: snapshot.id,
-  content: 'snapshot',
-  decision: 'remove',
-  why: 'its image no longer exists',
-  own: [snapshot],
-  remove: () => expired.deleteSnapshot(aws.ec2, snapshot.id),
-})
+const decideOrphans = (
+  { aws }: ImageContext,
+  snapshots: readonly ImageSnapshot[],
+  { images, now }: Parameters<typeof deleteOrphan>[2],
+): Decided[] =>
+  orphans(snapshots, images, now).map((snapshot) => ({
+    id: snapshot.id,
+    content: 'snapshot',
+    decision: 'remove',
+    why: 'its image no longer exists',
+    own: [snapshot],
+    remove: () => deleteOrphan(aws, snapshot, { images, now }),
+  }))
 
 const contentOf = ({ rke2Version, base, architecture }: BakedImage) =>
   `RKE2 ${rke2Version} on ${base}, ${architecture}`

@@ -10,7 +10,7 @@ import { reportCaller } from '../../context/open-context.ts'
 import { ownership } from '../../context/ownership.ts'
 import type { Phase } from '../../context/phase.ts'
 import { UserError } from '../../kit/errors.ts'
-import { thisStep } from '../../kit/next-step.ts'
+import { step, thisStep } from '../../kit/next-step.ts'
 import { pluralize } from '../../kit/pluralize.ts'
 import { ec2Machines } from '../../machines/ec2.ts'
 import { joinCommand, joinScript } from '../../machines/join-command.ts'
@@ -36,6 +36,7 @@ export const inviteMachines: Phase = {
     const tags = clusterTags(owner)
     const registered = await registeredMachines(context)
     const roles = await ensureHybridRoles(context, { tags, hasMachines: registered.length > 0 })
+    let hasInvited = false
     for (const role of MACHINE_ROLES) {
       const wanted = wantedMachines(spec)[role]
       // One that is offline may have been reinstalled, and has to join again.
@@ -45,7 +46,12 @@ export const inviteMachines: Phase = {
       const iamRole = withPath(context, role === 'server' ? roles.server : roles.agent)
       if (missing > 0) await invite(context, { role, iamRole, missing, expiresAt: owner.expiresAt, tags })
       else if (wanted) context.log.info(`${pluralize(wanted, role)} already joined`)
+      hasInvited ||= missing > 0
     }
+    if (!hasInvited)
+      context.log.notice(
+        `no machine is missing. To add one, give the new size, as in ${step('invite-machines', { agents: spec.agents + 1 })}`,
+      )
   },
 }
 

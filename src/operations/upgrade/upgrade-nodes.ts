@@ -3,7 +3,7 @@ import { type ClusterNode, nodeNamesOf } from '../../cluster/state/nodes.ts'
 import { compareVersions } from '../../cluster/values/compare-versions.ts'
 import { artifactsUrl } from '../../cluster/values/version.ts'
 import type { Context } from '../../context/context.ts'
-import { permitForCopies } from '../../context/destroy.ts'
+import { permitSnapshot } from '../../context/destroy.ts'
 import { storeSettings } from '../../context/keep-settings.ts'
 import type { DeferredAbort } from '../../kit/defer-abort.ts'
 import { progressOf } from '../../kit/events.ts'
@@ -106,7 +106,7 @@ async function forgetNewSettings(context: Context): Promise<boolean> {
 async function saveSnapshots({ runner, log, nodes }: Context, version: string): Promise<void> {
   const { servers } = await nodes()
   const name = snapshotName(version)
-  answersOf(await runner.run(permitForCopies({ because: 'expired' }).saveSnapshotScript(name), servers))
+  answersOf(await runner.run(permitSnapshot(name), servers))
   log.info(`saved the etcd snapshot ${name} on ${summarizeNames(nodeNamesOf(servers))}`)
 }
 

@@ -9,7 +9,7 @@ import type { ClusterNode } from '../../cluster/state/nodes.ts'
 import { formatAge } from '../../cluster/values/format-age.ts'
 import { parseS3Url, s3Url } from '../../cluster/values/s3-url.ts'
 import type { Context } from '../../context/context.ts'
-import { permitForCopies } from '../../context/destroy.ts'
+import { permitBackups } from '../../context/destroy.ts'
 import { NotListedError, retryUntilVisible } from '../../context/retry-until-visible.ts'
 import { firstLineOf, UserError } from '../../kit/errors.ts'
 import { OUTCOME } from '../../kit/events.ts'
@@ -61,10 +61,9 @@ export async function configureBackups(context: Context): Promise<ClusterNode[]>
   const place = folderOf(context)
   const destination = { bucket: place?.bucket ?? '', folder: place?.key ?? '' }
   if (place) await allowNodes(context, 'Backup', (partition) => snapshotStatements(destination, partition))
-  const script = permitForCopies({ because: 'expired' }).installBackup({
+  const script = permitBackups(context, {
     ...destination,
     ...(await sealCluster(context)),
-    keep: spec.backupKeep,
     everySeconds: spec.backupEvery ?? 0,
     servers: servers.map(({ instanceId }) => instanceId),
   })

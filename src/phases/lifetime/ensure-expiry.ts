@@ -1,3 +1,4 @@
+import { tagHybridNode } from '../../aws/hybrid-nodes.ts'
 import { onlineInstances } from '../../aws/managed-nodes.ts'
 import { expiryMargin, latestTime, workingExpiry } from '../../cluster/state/expiry.ts'
 import { allNodes, type ClusterNode, idsOf, isOwnMachine } from '../../cluster/state/nodes.ts'
@@ -9,7 +10,8 @@ import { anySignal } from '../../kit/any-signal.ts'
 import { describeError, firstLineOf, messageOf, UserError } from '../../kit/errors.ts'
 import { step, thisStep } from '../../kit/next-step.ts'
 import type { Script } from '../../nodes/node-runner.ts'
-import { type Found, findAll, tagFound } from '../leftovers/find-resources.ts'
+import { hybridNodes } from '../leftovers/access.ts'
+import { type Found, findAll, tagFound, withCurrentExpiry } from '../leftovers/find-resources.ts'
 
 /**
  * Gives the cluster the expiry that the run asks for, or a later one if it would expire during the run.
@@ -76,7 +78,7 @@ export async function withoutExpiry(context: Context, work: () => Promise<void>)
 
 /** The latest time in a tag of these resources, in milliseconds since the epoch; NaN when none has one. */
 export const latestIn = (found: readonly Found[], key: string = tagKeys.expiresAt): number =>
-  found
+  withCurrentExpiry(found)
     .flatMap(({ resources }) => resources.map(({ tags }) => timeOfTag(tags[key])))
     .reduce(latestTime, Number.NaN)
 
@@ -100,6 +102,8 @@ export async function keepUntil(
 ): Promise<string[]> {
   const permit = permitExpiry(move, reason)
   const faults = new Set<string>()
+  const noteFault = (error: unknown) =>
+    faults.add(`some resources could not be tagged: ${describeError(error)}`)
   const tagAllBut = (ids: readonly string[]) =>
     tagFound(
       context.aws,
@@ -108,10 +112,13 @@ export async function keepUntil(
         resources: resources.filter(({ id }) => !ids.includes(id)),
       })),
       { ...tags, ...permit.tags },
-    ).catch((error: unknown) => faults.add(`some resources could not be tagged: ${describeError(error)}`))
+    ).catch(noteFault)
   const due = allNodes(await context.nodes()).filter(
     (node) => !isOwnMachine(node) && node.expiresAt !== move.to,
   )
+  // A sweep's role may not tag the user's own machines, so their kind takes no tags.
+  for (const { id } of found.find(({ kind }) => kind === hybridNodes)?.resources ?? [])
+    await tagHybridNode(context.aws.ssm, id, permit.tags).catch(noteFault)
   if (move.to < move.from) await tagAllBut(idsOf(due))
   // A tag set by hand may hold the cluster for longer.
   const missed = await moveTimers(context, due, permit.script(latestIn(found, tagKeys.holdUntil)))

@@ -10,6 +10,7 @@ import { allNodes, MACHINE_ROLES, type MachineRole } from '../../cluster/state/n
 import { clusterTags, type Tags, tagKeys } from '../../cluster/state/tags.ts'
 import { artifactsUrl } from '../../cluster/values/version.ts'
 import type { Context } from '../../context/context.ts'
+import { permitExpiry } from '../../context/destroy.ts'
 import { ensureToken } from '../../context/ensure-token.ts'
 import { reportCaller } from '../../context/open-context.ts'
 import { ownership } from '../../context/ownership.ts'
@@ -28,7 +29,12 @@ import { setUpNodes } from '../nodes/set-up-nodes.ts'
 import { ensureHybridRoles } from './ensure-hybrid-roles.ts'
 import { joinTailnet } from './join-tailnet.ts'
 import { findAddressFaults, floatingAddress, pairTags, preparePair } from './prepare-pair.ts'
-import { type RegisteredMachine, registeredMachines, wantedMachines } from './registered-machines.ts'
+import {
+  invitationAdvice,
+  type RegisteredMachine,
+  registeredMachines,
+  wantedMachines,
+} from './registered-machines.ts'
 
 /**
  * Waits until enough of the user's own machines have joined, checks them, and adds them to the cluster by tags. Installs nothing until
@@ -63,11 +69,14 @@ export async function provisionOwnMachines(context: Context): Promise<void> {
     members.map(({ machine }) => machine),
     machines,
   )
+  // A machine registers with the expiry that the cluster had at its invitation.
+  const { expiresAt } = await ownership(context)
   for (const { machine, tags: ofMesh } of members) {
     const { id, role } = machine
     await tagHybridNode(aws.ssm, id, {
       ...nodeTags.get(id),
       ...ofMesh,
+      ...permitExpiry({ from: expiresAt, to: expiresAt }).tags,
       ...(role === 'balancer' ? pairTags(context, address) : {}),
       [tagKeys.rke2Version]: rke2Version,
       [tagKeys.servers]: String(spec.servers),
@@ -91,7 +100,7 @@ async function awaitRegistered(context: Context): Promise<RegisteredMachine[]> {
   const wanted = wantedMachines(spec)
   return awaitWithinTimeout(context, {
     what: `${MACHINE_ROLES.flatMap((role) => missingOf(role, wanted[role])).join(', ')} to join`,
-    next: 'Run the command from invite-machines on each machine. If a machine has joined but is missing here, check that it reaches AWS: journalctl -u amazon-ssm-agent.',
+    next: `${invitationAdvice(spec)} If a machine has joined but is missing here, check that it reaches AWS: journalctl -u amazon-ssm-agent.`,
     probe: async () => {
       const all = await registeredMachines(context)
       const online = all.filter((machine) => machine.online)

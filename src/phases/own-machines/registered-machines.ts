@@ -1,8 +1,11 @@
-import { type HybridNode, ownMachinesWithTags } from '../../aws/hybrid-nodes.ts'
+import { findActivations, type HybridNode, ownMachinesWithTags } from '../../aws/hybrid-nodes.ts'
 import type { ClusterSpec } from '../../cluster/settings/spec.ts'
 import type { MachineRole } from '../../cluster/state/nodes.ts'
 import { tagKeys } from '../../cluster/state/tags.ts'
 import type { Context } from '../../context/context.ts'
+import { UserError } from '../../kit/errors.ts'
+import { step, thisStep } from '../../kit/next-step.ts'
+import { pluralize } from '../../kit/pluralize.ts'
 
 /** A machine that has joined with the command from invite-machines. */
 export interface RegisteredMachine extends HybridNode {
@@ -24,3 +27,36 @@ export const wantedMachines = ({ servers, agents, balancer }: ClusterSpec): Reco
   agent: agents,
   balancer: balancer === 'nginx' ? 2 : 0,
 })
+
+/** The invitation needs the size: a run that ends before its machines have joined doesn't store it. */
+export const invitationAdvice = ({ servers, agents }: ClusterSpec): string =>
+  `Run ${step('invite-machines', { servers, agents })}, and the command that it prints on each new machine. Then run ${thisStep()} again.`
+
+/**
+ * The machines that a cluster of this size still has to wait for, such as `2 agents`.
+ * @throws UserError if no invitation admits them
+ */
+export async function awaitedMachines(context: Context): Promise<string[]> {
+  const { aws, spec } = context
+  const [registered, activations] = await Promise.all([
+    registeredMachines(context),
+    findActivations(aws.ssm, { cluster: spec.clusterName }),
+  ])
+  const lacking = (['server', 'agent'] as const)
+    .map((role) => ({
+      role,
+      count: wantedMachines(spec)[role] - registered.filter((machine) => machine.role === role).length,
+    }))
+    .filter(({ count }) => count > 0)
+  const textOf = ({ count, role }: (typeof lacking)[number]) => pluralize(count, role)
+  const uninvited = lacking.filter(
+    ({ role, count }) =>
+      !activations.some(({ tags, admits }) => tags[tagKeys.role] === role && admits >= count),
+  )
+  if (uninvited.length)
+    throw new UserError(
+      `${spec.clusterName} runs on your own machines, so ${uninvited.map(textOf).join(' and ')} must be invited first`,
+      { hint: invitationAdvice(spec) },
+    )
+  return lacking.map(textOf)
+}

@@ -1,18 +1,18 @@
-import { deregister, findOwnMachines } from '../../aws/hybrid-nodes.ts'
+import { deregister, findOwnMachines, type OwnMachine } from '../../aws/hybrid-nodes.ts'
 import { retryOutage } from '../../aws/retry.ts'
 import type { Context } from '../../context/context.ts'
 import type { Permit } from '../../context/destroy.ts'
 import type { Permitted, TeardownContext } from '../../context/teardown-context.ts'
-import { throwAll, UserError } from '../../kit/errors.ts'
+import { firstLineOf, throwAll, UserError } from '../../kit/errors.ts'
 import { nodesAre } from '../../kit/events.ts'
 import { step } from '../../kit/next-step.ts'
-import type { Restored } from '../../nodes/machine-scripts.ts'
+import { findRke2, type Restored } from '../../nodes/machine-scripts.ts'
 import { nodeFailure } from '../../nodes/node-failure.ts'
 import type { NodeAddress, Outcome } from '../../nodes/node-runner.ts'
 import { ssmRunner } from '../../nodes/ssm-runner.ts'
 
 /**
- * Removes RKE2 and everything else that we installed from the user's own machines, checks the result, and deregisters them.
+ * Removes what we installed from the user's own machines, checks the result, and deregisters them.
  * @throws UserError or AggregateError with each machine that is offline or not clean. It stays registered and needs its IAM role, so
  * the rest of the cluster must not be deleted yet. That costs nothing, and a later run finishes the work.
  */
@@ -21,7 +21,7 @@ export async function restoreMachines(context: Permitted): Promise<void> {
   const machines = await findOwnMachines(aws.ssm, cluster)
   if (!machines.length) return
   const online = machines.filter((machine) => machine.online)
-  const nodes = online.map(({ id, hostname }) => ({ instanceId: id, name: hostname }))
+  const nodes = online.map(addressOf)
   const failures: Error[] = []
   if (nodes.length) {
     log.info(`restoring ${nodes.map(({ name }) => name).join(', ')}`, nodesAre('deleting', nodes))
@@ -38,6 +38,34 @@ export async function restoreMachines(context: Permitted): Promise<void> {
         }),
     ),
   ])
+}
+
+const addressOf = ({ id, hostname }: OwnMachine): NodeAddress => ({ instanceId: id, name: hostname })
+
+/** Names each of the user's own machines that would lose RKE2, or keep one. Changes nothing. */
+export async function planRestore(context: Omit<TeardownContext, 'reason' | 'timeout'>): Promise<void> {
+  const { aws, cluster, clock, log, signal } = context
+  const machines = await findOwnMachines(aws.ssm, cluster)
+  const nodes = machines.filter(({ online }) => online).map(addressOf)
+  const ask = () =>
+    ssmRunner({ ssm: aws.ssm, clock, signal })
+      .run(findRke2(), nodes)
+      .catch((error: unknown) => {
+        signal.throwIfAborted()
+        log.warning(`the machines of ${cluster} could not be inspected: ${firstLineOf(error)}`)
+        return []
+      })
+  const outcomes = nodes.length ? await ask() : []
+  for (const { id, hostname } of machines) {
+    const outcome = outcomes.find(({ node }) => node.instanceId === id)
+    const line = {
+      ours: `would uninstall RKE2 from ${hostname}, and delete its data and local volumes`,
+      other: `would leave RKE2 on ${hostname}, because nothing shows that rke2-action installed it`,
+      none: undefined,
+      unknown: `would uninstall RKE2 from ${hostname} if rke2-action installed it. The machine did not answer`,
+    }[outcome?.ok ? outcome.answer.rke2 : 'unknown']
+    if (line) log.info(line, { type: 'plan' })
+  }
 }
 
 /**
@@ -62,7 +90,8 @@ async function forget(
   for (const note of notes) log.warning(`${node.name}: ${note}`)
   if (left.length) return [notClean(node.name, left)]
   await retryOutage(context, `SSM to deregister ${node.name}`, () => deregister(aws.ssm, node.instanceId))
-  log.info(`${node.name} is clean, and no longer registered`, nodesAre('deleted', [node]))
+  const state = notes.length ? 'is no longer registered' : 'is clean, and no longer registered'
+  log.info(`${node.name} ${state}`, nodesAre('deleted', [node]))
   return []
 }
 

@@ -1,12 +1,10 @@
 import { untagInstances } from '../../aws/instance-power.ts'
-import { readSecret } from '../../aws/parameters.ts'
 import { findSaves } from '../../aws/saves.ts'
-import { hasFailed, parseSaveId, type SaveRef } from '../../cluster/saved/saved-cluster.ts'
-import { names } from '../../cluster/state/names.ts'
+import { parseSaveId, type SaveRef } from '../../cluster/saved/saved-cluster.ts'
 import { allNodes, type ClusterNodes, idsOf, nodeNamesOf } from '../../cluster/state/nodes.ts'
 import { tagKeys } from '../../cluster/state/tags.ts'
 import type { Context } from '../../context/context.ts'
-import { permitForCopies } from '../../context/destroy.ts'
+import { deleteSaveIfFailed } from '../../context/destroy.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
 import { firstLineOf } from '../../kit/errors.ts'
 import { step, thisStep } from '../../kit/next-step.ts'
@@ -22,10 +20,6 @@ import { startMachines } from '../provision/switch-machines.ts'
 /** The save that has stopped RKE2 on these machines, if any. */
 const saveOf = (nodes: ClusterNodes): SaveRef | undefined =>
   parseSaveId(allNodes(nodes).find(({ saving }) => saving)?.saving)
-
-/** By the token itself, as a list of parameters may be outdated. */
-export const hasToken = async ({ aws }: Context, { id }: SaveRef): Promise<boolean> =>
-  (await readSecret(aws.ssm, names.saved(id, 'token'))) !== undefined
 
 /** Starts the cluster again after a save, wherever that ended, unless it runs already. A save that can't become complete is deleted. */
 export async function resumeOriginal(context: Context, save: SaveRef): Promise<void> {
@@ -57,8 +51,7 @@ export async function resumeOriginal(context: Context, save: SaveRef): Promise<v
 async function discardFailed(context: Context, ref: SaveRef): Promise<void> {
   try {
     const save = (await findSaves(context.aws, ref.name)).find(({ id }) => id === ref.id)
-    if (save && (save.images.some(hasFailed) || !(await hasToken(context, save))))
-      await permitForCopies({ because: 'expired' }).deleteSave(context.aws, save)
+    if (save) await deleteSaveIfFailed(context.aws, save)
   } catch (error) {
     context.log.warning(`if ${ref.id} is incomplete, a sweep will delete it: ${firstLineOf(error)}`)
   }

@@ -12,6 +12,7 @@ echo "tailscale $*" >>"$FAKE/calls"
 case "$1" in
   status) state=$(cat "$FAKE/login" 2>/dev/null || echo NeedsLogin)
     printf '{"BackendState":"%s","TailscaleIPs":["100.64.0.7","fd7a::7"],"Self":{"DNSName":"hv-1.example.ts.net.","Tags":%s}}' "$state" "$(cat "$FAKE/tags" 2>/dev/null || echo null)" ;;
+  ip) [ -e "$FAKE/login" ] && { cat "$FAKE/address" 2>/dev/null || echo 100.64.0.7; } ;;
   debug) echo '{"ControlURL":"https://controlplane.tailscale.com"}' ;;
   up) if [ -e "$FAKE/refusal" ]; then cat "$FAKE/refusal" >&2; exit 1; fi
     cat /dev/fd/5 >"$FAKE/key"
@@ -64,6 +65,24 @@ test('an existing login is kept, also after the teardown', () => {
   expect(run(script).answer).toMatchObject({ kept: true, tagged: false })
   run(restoreMachine())
   expect(calls()).not.toMatch(/tailscale (up|logout)/)
+})
+
+test.each([
+  ['has logged in to another tailnet since', 'address', '100.64.9.9'],
+  ['had a login that our package brought back', 'login', 'Running'],
+])('Tailscale stays if the owner %s', (_, state, value) => {
+  const { run, writeState, calls, enter, has } = machine()
+  writeState('tags', '["tag:rke2"]')
+  writeState(state, value)
+  run(script)
+  enter(['sh', '-c', 'mkdir /var/lib/tailscale; echo tailscale >/var/lib/rke2-action/mesh/packages'])
+  if (state === 'login') enter(['rm', '/var/lib/rke2-action/mesh/was-stopped'])
+  expect(run(restoreMachine()).answer).toEqual({
+    left: [],
+    notes: [expect.stringMatching(/^Tailscale stays/)],
+  })
+  expect(calls()).not.toMatch(/logout|--now tailscaled/)
+  expect(has('/var/lib/tailscale')).toBe(true)
 })
 
 test('a login at another control server is an error', () => {

@@ -39,6 +39,7 @@ for place in /etc/rancher /var/lib /var/log /usr/local /dev/shm; do
   mkdir -p "$home/disk$place"
   mount --bind "$home/disk$place" "$place"
 done
+for place in /etc/cni /opt/cni /run/cilium; do [ ! -d $place ] || mount -t tmpfs tmpfs $place; done
 ip link set lo up
 ip address add 169.254.169.254/32 dev lo
 exec "$@"

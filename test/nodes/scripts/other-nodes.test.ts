@@ -20,6 +20,11 @@ test('lists the Nodes with other names, also one without an address', () => {
   })
 })
 
+test('the names of the user’s own machines have no prefix', () => {
+  const { run } = createMachine({ kubectl: `printf 'hv-1 10.0.0.1\\nhv-2 10.0.0.2\\n'` })
+  expect(run(otherNodes('', ['hv-1'])).answer).toMatchObject({ others: [{ name: 'hv-2' }] })
+})
+
 test('says why the API did not answer', () => {
   const { run } = createMachine({ kubectl: 'echo "connection refused" >&2; exit 1' })
   expect(run(script)).toMatchObject({ code: 0, answer: { missing: 'connection refused', others: [] } })

@@ -57,6 +57,17 @@ test('on Red Hat’s systems, the agent is AWS’s own package, and only with it
   expect(join(machine)).toEqual({ status: 0, output: expect.stringContaining('has joined berlin.') })
 })
 
+test('a machine that still has the RKE2 of another cluster does not join', () => {
+  const machine = createMachine({ systemctl: FAKE_SYSTEMCTL, 'amazon-ssm-agent': AGENT })
+  const joinedTo = (cluster) =>
+    `mkdir -p /var/lib/rke2-action /usr/local/bin; cd /var/lib/rke2-action; touch installed /usr/local/bin/rke2; echo ${cluster} a-0 >joined`
+  machine.enter(['sh', '-c', joinedTo('paris')])
+  expect(join(machine)).toEqual({ status: 1, output: expect.stringContaining('data of the cluster paris') })
+  expect(machine.calls()).toBe('')
+  machine.enter(['sh', '-c', joinedTo('berlin')])
+  expect(join(machine).status).toBe(0)
+})
+
 test('the join script fits into a free parameter', () => {
   expect(Buffer.byteLength(script)).toBeLessThan(4096 - 200)
 })
@@ -118,17 +129,6 @@ test('control groups v1 are reported, unless the kubelet is told to accept them'
   })
 })
 
-test('our own RKE2 is not a conflict', () => {
-  const machine = createMachine({ k3s: '' })
-  mkdirSync(machine.disk('/var/lib/rke2-action/artifacts'), { recursive: true })
-  expect(machine.run(checkMachine('agent')).answer).toMatchObject({
-    kernel: '',
-    taken: [],
-    others: [],
-    syncMs: null,
-  })
-})
-
 /** apt-get installs nginx and keepalived with a library, and updates another one. Its lines end as those of a terminal. */
 const PACKAGES = {
   'apt-get': `echo "apt-get $*" >>"$FAKE/calls"
@@ -187,39 +187,26 @@ test('a package of Red Hat’s that something else needs by now stays, and no ot
   expect(ours.filter((name) => existsSync(`${machine.home}/installed-${name}`))).toEqual(['libnl3'])
 })
 
-const UNINSTALL = 'echo uninstalled >>"$FAKE/calls"; rm -rf /var/lib/rancher/rke2'
-
-test('a machine is cleaned with RKE2’s uninstaller, and deregistered when nothing is left', () => {
-  const fakes = { 'rke2-uninstall.sh': UNINSTALL, 'systemd-run': 'echo "systemd-run $*" >>"$FAKE/calls"' }
-  const machine = createMachine({ ...fakes, systemctl: FAKE_SYSTEMCTL })
-  mkdirSync(machine.disk('/var/lib/rancher/rke2/server'), { recursive: true })
-  mkdirSync(machine.disk('/dev/shm'), { recursive: true })
-  writeFileSync(machine.disk('/dev/shm/rke2-action-1.gz'), 'logs that were copied')
-  expect(machine.run(restoreMachine()).answer).toEqual({ left: [], notes: [] })
-  expect(machine.calls()).toMatch(/uninstalled[\s\S]*systemd-run .*--on-active=30/)
-  expect(machine.has('/var/lib/rancher')).toBe(false)
-  expect(machine.has('/dev/shm/rke2-action-1.gz')).toBe(false)
-})
-
-/** Output of iproute2: a filter of Cilium, and one of another program. */
-const FILTERS = `
-echo "tc $*" >>"$FAKE/calls"
-if [ "$*" = 'filter show dev lo ingress' ]; then
-  echo 'filter protocol all pref 1 bpf chain 0'
-  echo 'filter protocol all pref 1 bpf chain 0 handle 0x1 cil_from_netdev-lo direct-action not_in_hw id 3117 jited'
-  echo 'filter protocol all pref 2 bpf chain 0 handle 0x1 other.o direct-action not_in_hw id 3118 jited'
-fi`
-
-test('Cilium’s programs, which RKE2’s uninstaller leaves, are removed', () => {
-  const fakes = { 'rke2-uninstall.sh': UNINSTALL, 'systemd-run': 'true', tc: FILTERS }
-  const machine = createMachine({ ...fakes, systemctl: FAKE_SYSTEMCTL })
-  expect(machine.run(restoreMachine()).answer).toEqual({ left: [], notes: [] })
-  expect(machine.calls().match(/^tc filter del .*/gm)).toEqual(['tc filter del dev lo ingress pref 1'])
-})
-
-test('a machine that is not clean reports what is left, and stays registered', () => {
-  const machine = createMachine({ systemctl: FAKE_SYSTEMCTL, 'systemd-run': 'echo left >>"$FAKE/calls"' })
-  mkdirSync(machine.disk('/var/lib/kubelet/pods'), { recursive: true })
-  expect(machine.run(restoreMachine()).answer).toEqual({ left: ['/var/lib/kubelet'], notes: [] })
-  expect(machine.calls()).not.toContain('left')
+test.each([
+  ['runs its service', 'echo active >"$FAKE/state"'],
+  [
+    'has added a site',
+    'touch -d 2001-01-01 /var/lib/rke2-action/joined /var/lib/rke2-action/balancer/packages',
+  ],
+  [
+    'had settings before',
+    'touch -d tomorrow /var/lib/rke2-action/joined /var/lib/rke2-action/balancer/packages',
+  ],
+])('the nginx that we installed stays if the owner %s', (_, use) => {
+  const machine = createMachine({ ...PACKAGES, systemctl: FAKE_SYSTEMCTL, 'systemd-run': 'true' })
+  machine.run(installBalancer())
+  machine.enter(['sh', '-c', use])
+  const restore = restoreMachine()
+  // Each run has its own /etc.
+  const body = `mkdir -p /etc/nginx; touch /etc/nginx/shop.conf\n${restore.body}`
+  expect(machine.run({ ...restore, body }).answer).toEqual({
+    left: [],
+    notes: [expect.stringContaining('the packages of nginx stay')],
+  })
+  expect(machine.calls().match(/^dpkg .*/gm)).toEqual(['dpkg --purge libnl:amd64'])
 })

@@ -1,0 +1,37 @@
+# shellcheck shell=bash
+# Removes the RKE2 that our scripts have installed. rke2-uninstall.sh would take more: all units and packages called rke2-*, such as the owner's
+# rke2-selinux, and the files of other container systems. Needs remove-cilium.sh.
+source lib/ownership.sh
+
+# A pod's volume that is still mounted may be a directory of the owner's.
+has_mounts_below() { grep -qF " $(readlink -m "$1")/" /proc/mounts; }
+
+# The directory itself stays if it is a link or a disk.
+delete_directory() {
+  if [ ! -d "$1" ] || has_mounts_below "$1"; then return; fi
+  find "$1/" -mindepth 1 ! -path "$OWN_MARK" -delete || true
+  rmdir "$1" 2>/dev/null || true
+}
+
+uninstall_rke2() {
+  local directory
+  touch "$OWN_MARK" "$OWN_DATA/uninstalled"
+  if command -v rke2-killall.sh; then rke2-killall.sh 3>&-; fi
+  systemctl disable rke2-server rke2-agent || true
+  systemctl reset-failed rke2-server rke2-agent || true
+  remove_cilium
+  for directory in "${SHARED_DIRECTORIES[@]}" /etc/rancher/rke2 "$RKE2_DATA"; do
+    if grep -qxF "$directory" "$OWN_MARK"; then
+      notes+=("$directory stays, because it was in use before the cluster")
+      continue
+    fi
+    delete_directory "$directory"
+    if [ "$(find "$directory/" -mindepth 1 ! -path "$OWN_MARK" -print -quit 2>/dev/null)" ]; then left+=("$directory"); fi
+  done
+  # The next attempt needs the mark and rke2-killall.sh.
+  if ((${#left[@]})); then return; fi
+  rm -rf /usr/local/bin/rke2{,-killall.sh,-uninstall.sh} /usr/local/lib/systemd/system/rke2-{server,agent}.{service,env} /usr/local/share/rke2
+  systemctl daemon-reload
+  rm "$OWN_MARK"
+  rmdir "$RKE2_DATA" /var/lib/rancher /etc/rancher /opt/cni 2>/dev/null || true
+}
