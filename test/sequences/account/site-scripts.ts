@@ -13,10 +13,24 @@ export const siteScripts: Scripts = {
   'publish-identity': () => ({ published: true }),
   'configure-balancer': () => ({ changed: true }),
   'await-balancer': () => ({ error: '' }),
-  'restore-machine'({ machine }) {
+  'join-mesh'({ machine }) {
+    const address = machine.address.replace('192.168.10.', '100.64.0.')
+    Object.assign(machine, { address })
+    return { address, dnsName: `${machine.hostname}.example.ts.net`, kept: false, tagged: true }
+  },
+  'check-mesh'({ settings }) {
+    const peers = Object.keys(JSON.parse(settings['PEERS'] ?? '{}')).length
+    return { direct: peers, relayed: [], silent: [], lost: [], whole: peers, bytes: 1230, end: true }
+  },
+  'find-rke2': ({ machine: { disk } }) => ({
+    rke2: disk.software?.includes('rke2') ? 'other' : disk.installed ? 'ours' : 'none',
+  }),
+  'restore-machine'({ machine, text }) {
+    // Earlier releases uninstall any RKE2.
+    const keeps = text.includes('has_other_rke2') && machine.disk.software?.includes('rke2')
     stopRke2(machine)
-    const software = machine.disk.software?.filter((one) => one !== 'rke2')
+    const software = machine.disk.software?.filter((one) => keeps || one !== 'rke2')
     Object.assign(machine, { disk: { ...emptyDisk(), software } })
-    return { left: [] }
+    return { left: [], notes: keeps ? ['RKE2 and its data stay'] : [] }
   },
 }
