@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import type * as z from 'zod'
 import { assertLinux, DISK_BASE, readHostSettings, startFlags } from '../../local-cloud/client.ts'
 import { useAccount } from '../aws/account.ts'
-import { localDefaults, localFaults } from '../cluster/settings/on-local-cloud.ts'
+import { localDefaults, localFaults, unreachableMirrors } from '../cluster/settings/on-local-cloud.ts'
 import { readRequest } from '../context/read-spec.ts'
 import { enterJobCloud, type JobCloud, readJobCloud, writeJobCloud } from '../github/job-cloud.ts'
 import { readJobClusters, updateJobCluster } from '../github/job-clusters.ts'
@@ -84,6 +84,7 @@ export async function startJobCloud<Inputs extends Parsed>(
 ): Promise<Inputs> {
   assertLinux()
   const { spec, requested } = readRequest(inputs.given)
+  for (const warning of unreachableMirrors(spec)) kit.log.warning(warning)
   const chosen = (input: 'channel-url' | 'artifact-url') => requested.chosen[input] as string | undefined
   const sources = { 'channel-url': chosen('channel-url'), 'artifact-url': chosen('artifact-url') }
   const { servers, agents, awsRegion: region, rke2Version: rke2 } = spec

@@ -1,9 +1,10 @@
 import * as z from 'zod'
 import type { Fault } from '../cluster/settings/settings.ts'
+import { setupFaults } from '../cluster/settings/setup-faults.ts'
 import { validateSettings } from '../cluster/settings/spec.ts'
 import { defaultCounts } from '../cluster/settings/topology.ts'
 import { isObject } from '../cluster/values/yaml-object.ts'
-import { textOrFile } from '../kit/read-text-file.ts'
+import { isJobFile, textOrFile } from '../kit/read-text-file.ts'
 import { selectionFaults } from '../machines/selection.ts'
 import { trafficFaults } from '../verify/traffic-inputs.ts'
 import { hasDrills, verifyFaults } from '../verify/verify-inputs.ts'
@@ -42,8 +43,8 @@ function countsIn(shape: z.ZodRawShape, { topology }: Record<string, unknown>): 
 
 function findFaults(given: Record<string, unknown>, invalid: ReadonlySet<string>): Fault[] {
   const { config } = given
-  if (typeof config !== 'string') return validateSettings(given, undefined, invalid).faults
-  const read = textOrFile(config)
+  const read = typeof config === 'string' ? textOrFile(config) : { text: undefined }
   if ('fault' in read) return [{ input: 'config', message: read.fault }]
-  return validateSettings(given, read.text, invalid).faults
+  const { valid, faults } = validateSettings(given, read.text, invalid)
+  return [...faults, ...setupFaults(valid, isJobFile)]
 }

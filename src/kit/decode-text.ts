@@ -8,7 +8,10 @@ export type TextRead = { text: string } | { fault: string }
  * a wrong guess would turn a wrong letter into a wrong setting.
  */
 export function decodeText(bytes: Uint8Array): TextRead {
-  const encoding = unicodeOf(bytes)
+  const start = Buffer.from(bytes.subarray(0, 6)).toString('hex')
+  const [compression] = COMPRESSIONS.find(([, magic]) => magic.test(start)) ?? []
+  if (compression) return { fault: `is compressed with ${compression}. Decompress it` }
+  const encoding = unicodeOf(start)
   if (encoding === 'utf-32') return { fault: 'is in UTF-32. Save it as UTF-8' }
   try {
     // It drops the byte-order mark.
@@ -42,10 +45,14 @@ const STARTS = [
   ['utf-16be', /^(feff|00(?!00)..)/],
 ] as const
 
-function unicodeOf(bytes: Uint8Array) {
-  const start = Buffer.from(bytes.subarray(0, 4)).toString('hex')
-  return STARTS.find(([, pattern]) => pattern.test(start))?.[0] ?? 'utf-8'
-}
+const COMPRESSIONS = [
+  ['gzip', /^1f8b/],
+  ['zstd', /^28b52ffd/],
+  ['xz', /^fd377a585a00/],
+  ['bzip2', /^425a683[1-9]3141/],
+] as const
+
+const unicodeOf = (start: string) => STARTS.find(([, pattern]) => pattern.test(start))?.[0] ?? 'utf-8'
 
 function notUtf8(bytes: Uint8Array): string {
   const lines = Buffer.from(bytes)

@@ -1,4 +1,4 @@
-import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
+import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs'
 import { isAbsolute } from 'node:path'
 import { decodeText, type TextRead } from './decode-text.ts'
 
@@ -28,6 +28,22 @@ export function readTextFile(path: string, limit = SETTINGS): TextRead {
       : ''
     return { fault: `${missing}. The path is relative to ${process.cwd()}${checkout}` }
   }
+}
+
+/** False also for a text that can't be a path, because it is too long, for example. */
+export function isFile(path: string): boolean {
+  try {
+    return !statSync(path).isDirectory()
+  } catch {
+    return false
+  }
+}
+
+/** Whether a word names a file in the working directory or the job's workspace. Other absolute paths may exist on any machine. */
+export function isJobFile(word: string): boolean {
+  const workspace = process.env['GITHUB_WORKSPACE']
+  const isOfJob = isAbsolute(word) ? workspace && word.startsWith(`${workspace}/`) : /[./]/.test(word)
+  return Boolean(isOfJob) && isFile(word)
 }
 
 /** A pipe is empty after it was read, and a file of settings is read to validate it and again to use it. */

@@ -18,6 +18,10 @@ const TRUNCATED = '--output truncated--'
 // The agent reports this when it restarts, if the machine went down during the script.
 const MACHINE_LOST = 'document process failed unexpectedly'
 
+/** Whether the machine went down during the script. */
+export const isMachineLost = (outcome: Outcome<unknown>): boolean =>
+  !outcome.ok && outcome.output.trimStart().startsWith(MACHINE_LOST)
+
 /** Parses the result of a script. The answer is the last line that it printed, validated by its schema. */
 export function outcomeOf<Answer>(
   script: Script<Answer>,

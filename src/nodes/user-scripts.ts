@@ -79,7 +79,10 @@ export type SetupStatus = z.output<typeof setupStatus>
 
 /** Starts a script of `node-setup` if necessary, and waits for a while. After the answer `rebooting`, it reboots the machine first. */
 export const nodeSetup = (
-  request: Pick<CommandRequest, 'id' | 'timeoutSeconds'> & { readonly script: string },
+  request: Pick<CommandRequest, 'id' | 'timeoutSeconds'> & {
+    readonly script: string
+    readonly isOfGroup?: boolean
+  },
   nodes: readonly (NodeAddress & { readonly role: string; readonly group: string })[],
 ) =>
   defineScript({

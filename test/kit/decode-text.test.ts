@@ -1,3 +1,4 @@
+import { gzipSync } from 'node:zlib'
 import { expect, test } from '@jest/globals'
 import { decodeText } from '../../src/kit/decode-text.ts'
 
@@ -26,6 +27,8 @@ test.each([
   ['a quote of Windows-1252', Buffer.from('a: \x92\n', 'latin1'), /line 1 has 0x92\)\. Save it as UTF-8$/],
   ['UTF-32', utf32('servers: 3'), /^is in UTF-32/],
   ['UTF-16 that was cut', le.subarray(0, 21), /^is in UTF-16, but damaged/],
+  ['gzip', gzipSync(TEXT), /^is compressed with gzip/],
+  ['xz', Buffer.from('fd377a585a000004', 'hex'), /^is compressed with xz/],
   ['an archive', Buffer.from('PK\x03\x04'), /^is not text: line 1/],
 ])('%s is rejected with its name', (_, bytes, fault) => {
   expect(decodeText(bytes)).toEqual({ fault: expect.stringMatching(fault) })

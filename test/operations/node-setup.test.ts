@@ -1,5 +1,9 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { gzipSync } from 'node:zlib'
 import { expect, test } from '@jest/globals'
 import { nodeName } from '../sequences/account/machine.ts'
+import { scriptFailure } from '../sequences/account/script.ts'
 import { requestOf } from './command-request.ts'
 import { ONE, start } from './running.ts'
 
@@ -70,4 +74,28 @@ test('a copy does not run it again, but its new machines do', async () => {
   expect(taken()).toEqual([])
   await ok('scale copy --agents 2')
   expect(taken()).toEqual(['shop-agent-2: echo all'])
+})
+
+test.each(['plan', 'up', 'uses provision-nodes', 'scale'])(
+  '%s refuses other user data before any call',
+  async (command) => {
+    const { directory, run } = await start()
+    const [config, packed] = [join(directory, 'cloud.yaml'), join(directory, 'setup.gz')]
+    writeFileSync(config, '#cloud-config\npackages: [jq]')
+    writeFileSync(packed, gzipSync('#!/bin/sh'))
+    const groups = `--node-groups '[{name: a, count: 1, node-setup: ${config}}]'`
+    const { calls, exitCode, text } = await run(`${command} shop --node-setup ${packed} ${groups}`)
+    expect([calls, exitCode > 0]).toEqual([[], true])
+    expect(text).toContain('is compressed with gzip')
+    expect(text).toContain('a: node-setup: this is cloud-config')
+  },
+)
+
+test('a machine that goes down with the waiting command gets the advice for reboots', async () => {
+  const { account, run } = await start()
+  account.scripts['node-setup'] = () => {
+    throw scriptFailure('document process failed unexpectedly: ipc messaging received timeout signal')
+  }
+  const { text } = await run(`up shop ${ONE} --node-setup 'true && reboot'`)
+  expect(text).toMatch(/the machine went down while it ran\. To reboot, .* \|\| exit 194/)
 })

@@ -1,6 +1,12 @@
+import { readRegistries } from '../rke2/registries.ts'
+import { contains } from '../values/cidr.ts'
+import { isPrivateHost } from '../values/private-host.ts'
 import { choice } from '../values/values.ts'
 import { nodeGroups } from './agent-groups.ts'
+import { setupScript } from './node-setup.ts'
 import type { Fault, Settings } from './settings.ts'
+import { commandLines, scriptFaults } from './setup-faults.ts'
+import type { ClusterSpec } from './spec.ts'
 
 /** An input of the root action only. It is no setting, because a cluster does not keep it. */
 export const cloudInput = {
@@ -82,6 +88,7 @@ export const localFaults = (given: Values, { isEmpty }: { isEmpty: boolean }): F
     }),
   ),
   ...groupFaults(given['node-groups']),
+  ...packageFaults(given),
   ...(isEmpty && String(given['restore-from']).startsWith('s3://')
     ? [{ input: 'restore-from', message: 'with cloud: local it must be a file. Download the snapshot first' }]
     : []),
@@ -96,3 +103,48 @@ const groupFaults = (groups: unknown): Fault[] =>
         message: `${group.name}: ${key} can’t be used with cloud: local, because ${SHARED}`,
       })),
   )
+
+const INSTALLS = /^(?:sudo +|\w+=\S+ +)*(apt-get|apt|dnf|yum|zypper) (?:.* )?install /
+// With a condition or an alternative, the script may be meant for both clouds.
+const BRANCHES = /^\s*(if|case|\[+|test|command|which|set \+e)(\s|$)|\|\|/
+
+const packageFaults = (given: Values): Fault[] =>
+  scriptFaults(
+    {
+      'node-setup': setupScript.safeParse(given['node-setup']).data ?? '',
+      'node-groups': nodeGroups.safeParse(given['node-groups']).data ?? [],
+    },
+    (script) => {
+      const lines = commandLines(script)
+      if (lines.some((line) => BRANCHES.test(line))) return []
+      const [program] = lines.flatMap((line) => INSTALLS.exec(line)?.[1] ?? [])
+      return [
+        program &&
+          `${program} can’t install packages with cloud: local, because the nodes use this runner’s programs. Install them on the runner in an earlier step`,
+      ]
+    },
+  )
+
+/** The local cloud's default VPC. */
+const VPC = '172.31.0.0/16'
+
+/** A line for each mirror on the runner or its networks. It is no fault, because containerd then tries the registry itself. */
+export function unreachableMirrors(
+  spec: Pick<ClusterSpec, 'registries' | 'clusterCidr' | 'serviceCidr'>,
+): string[] {
+  const isInside = (host: string) =>
+    /^[\d.]+$/.test(host)
+      ? [VPC, spec.clusterCidr, spec.serviceCidr].some((range) => contains(range, `${host}/32`))
+      : host.endsWith('.local-cloud.internal')
+  const endpoints = Object.values(readRegistries(spec.registries).mirrors ?? {}).flatMap(
+    (mirror) => mirror?.endpoint ?? [],
+  )
+  return [...new Set(endpoints)].flatMap((endpoint) => {
+    const [, host = ''] = /\/\/([^/:]*)/.exec(endpoint) ?? []
+    // Only Docker's networks resolve the name of a container, such as kind-registry.
+    const isPrivate = isPrivateHost(host) || (/^[a-z][\w-]*$/i.test(host) && host !== 'localhost')
+    return isPrivate && !isInside(host)
+      ? `registries: the nodes can’t reach the mirror ${host}, because the local cloud has no route to this machine or to private networks. To copy images to the nodes, use images`
+      : []
+  })
+}

@@ -73,9 +73,9 @@ function fileFaults(file: Rke2Settings, settings: Partial<Settings>): string[] {
         ]
       : []),
     ...Object.entries(POLICY_INPUTS).flatMap(([key, input]) => {
-      if (!file[key] || settings[input] || !isStandard) return []
+      if (!file[key] || settings[input] || settings['node-setup'] || !isStandard) return []
       return [
-        `"${key}" names a file that the standard images don’t have. Set ${input} too, which writes the file`,
+        `"${key}" names a file that the standard images don’t have. Write yours with node-setup, or set ${input} instead`,
       ]
     }),
     ...(hubble && domain && domainOfHubble && domain !== domainOfHubble

@@ -12,6 +12,11 @@ from lib import command, files, node
 
 HOME = node.OWN_DATA / 'node-setup'
 PROGRESS = HOME / 'progress.json'
+# Its time tells a config.yaml that a script wrote from one that the machine had before.
+BEGUN = HOME / 'begun'
+CONFIG = Path(node.setting('CONFIG_FILE'))
+# The lists that the cluster's own config.yaml may have too.
+LISTS = rb'node-label|node-taint|tls-san|disable|[a-z-]+-(?:arg|extra-env|extra-mount)'
 # A reboot deletes it.
 BEFORE_REBOOT = Path('/dev/shm/rke2-action-reboot')
 # The SSM agent reboots the machine after this exit code, and then runs the same command again.
@@ -20,9 +25,23 @@ REBOOT = 194
 
 def is_configured() -> bool:
     """Whether write-config.sh has prepared the start of RKE2 here, or on the machine that this one is a copy of."""
-    config = Path(node.setting('CONFIG_FILE'))
-    text = config.read_text(errors='replace') if config.exists() else ''
+    text = CONFIG.read_text(errors='replace') if CONFIG.exists() else ''
     return all(re.search(f'^{key}: ', text, re.MULTILINE) for key in ('node-name', 'node-ip', 'token'))
+
+
+def drop_in_of(request: Any) -> Path:
+    """RKE2 reads config.yaml.d in alphabetical order, so the user's own files there still win."""
+    return Path(f'{CONFIG}.d') / ('01-group-setup.yaml' if request.get('isOfGroup') else '00-node-setup.yaml')
+
+
+def keep_config(drop_in: Path) -> None:
+    """Moves a script's config.yaml out of the way of ours. With a plus sign, a list adds to ours instead of replacing it."""
+    if not CONFIG.exists() or CONFIG.lstat().st_ctime < BEGUN.stat().st_mtime:
+        return
+    drop_in.parent.mkdir(exist_ok=True)
+    key = rb"""(?m)^(["']?(?:%b))(["']?[ \t]*:)""" % LISTS
+    drop_in.write_bytes(re.sub(key, rb'\1+\2', CONFIG.read_bytes()))
+    CONFIG.unlink()
 
 
 def own_variables() -> dict[str, str]:
@@ -61,6 +80,9 @@ def resume(request: Any) -> Any:
         progress = None
     if not progress or (progress['run'] != request['id'] and has_failed(progress, request)):
         progress = {'hash': request['hash'], 'firstRun': request['id'], 'reboots': 0, 'rebooting': False}
+        # The settings of a script that was corrected must not outlive it.
+        if drop_in_of(request).exists():
+            drop_in_of(request).unlink()
     if progress['rebooting'] and not BEFORE_REBOOT.exists():
         progress.update(reboots=progress['reboots'] + 1, rebooting=False)
     progress['run'] = request['id']
@@ -74,6 +96,8 @@ def set_up(request: Any) -> dict[str, object]:
         return {'state': 'done-before'}
     if is_configured():
         return {'state': 'too-late'}
+    if not BEGUN.exists():
+        BEGUN.touch()
     progress = resume(request)
     if progress['rebooting']:
         raise SystemExit(REBOOT)
@@ -86,6 +110,8 @@ def set_up(request: Any) -> dict[str, object]:
     if state == 'rebooting':
         BEFORE_REBOOT.touch()
         files.write_json(PROGRESS, {**progress, 'rebooting': True})
+    else:
+        keep_config(drop_in_of(request))
     if state == 'done':
         files.write_json(done, {})
     if state != 'failed':

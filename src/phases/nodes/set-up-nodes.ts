@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { DEFAULT_GROUP } from '../../cluster/settings/agent-groups.ts'
+import { HOW_TO_REBOOT } from '../../cluster/settings/setup-faults.ts'
 import type { ClusterNode } from '../../cluster/state/nodes.ts'
 import type { Context } from '../../context/context.ts'
 import { batches } from '../../kit/batches.ts'
@@ -9,13 +10,15 @@ import { step, thisStep } from '../../kit/next-step.ts'
 import { printableText } from '../../kit/printable-text.ts'
 import { waitFor } from '../../kit/wait-for.ts'
 import { answersOf } from '../../nodes/node-failure.ts'
-import { redactSecrets } from '../../nodes/redact-secrets.ts'
+import { isMachineLost } from '../../nodes/outcome.ts'
+import { redactUserOutput } from '../../nodes/redact-secrets.ts'
 import { runTogether } from '../../nodes/run-together.ts'
 import { MAX_REBOOTS, nodeSetup, REBOOT_SECONDS, type SetupStatus } from '../../nodes/user-scripts.ts'
 
 // The command has the names of its nodes beside the script.
 const NODES_PER_COMMAND = 25
 const SHOWN_FAILURES = 3
+const LOST: SetupStatus = { state: 'failed', ending: 'lost', code: null, tail: '' }
 
 interface Setup {
   /** For messages. */
@@ -71,13 +74,22 @@ async function runSetup(context: Context, setup: Setup, nodes: readonly ClusterN
 }
 
 /** The last status of each node by its name, once the script has ended on all. */
-function awaitSetup(context: Context, { title, script }: Setup, nodes: readonly ClusterNode[]) {
+function awaitSetup(context: Context, { title, input, script }: Setup, nodes: readonly ClusterNode[]) {
   const { log, spec } = context
-  const request = { id: randomUUID(), script, timeoutSeconds: spec.timeout }
+  const request = {
+    id: randomUUID(),
+    script,
+    timeoutSeconds: spec.timeout,
+    isOfGroup: input === 'node-groups',
+  }
   const statuses = new Map<string, SetupStatus>()
   let open = nodes.map((node) => ({ ...node, group: groupOf(node) }))
   const poll = (some: typeof open) => async (own: Context) => {
-    const answers = answersOf(await own.runner.run(nodeSetup(request, some), some))
+    const outcomes = await own.runner.run(nodeSetup(request, some), some)
+    // The command that waits for the script goes down with the machine, so the node can't report this itself.
+    const answers = answersOf(
+      outcomes.map((one) => (isMachineLost(one) ? { node: one.node, ok: true, answer: LOST } : one)),
+    )
     for (const [at, answer] of answers.entries()) statuses.set(some[at]?.name ?? '', answer)
   }
   const isIn = (state: SetupStatus['state']) => (node: ClusterNode) =>
@@ -100,11 +112,12 @@ function awaitSetup(context: Context, { title, script }: Setup, nodes: readonly 
 
 function describeFailure({ ending, code, tail }: SetupStatus & { state: 'failed' }, timeout: number): string {
   const reason = {
-    exited: code === 194 ? `it requested more than ${MAX_REBOOTS} reboots` : `exit code ${code}`,
+    exited:
+      code === 194 ? `it requested more than ${MAX_REBOOTS} reboots. ${HOW_TO_REBOOT}` : `exit code ${code}`,
     'timed-out': `it did not finish within the timeout of ${timeout} s`,
     cancelled: 'it was stopped by a run with a different script',
-    lost: 'the machine went down while it ran. To reboot, end the script with exit 194',
+    lost: `the machine went down while it ran. ${HOW_TO_REBOOT}`,
   }[ending]
-  const lines = redactSecrets(printableText(tail))
+  const lines = redactUserOutput(printableText(tail))
   return lines ? `${reason}\n${lines.replace(/^/gm, '    ')}` : reason
 }

@@ -1,7 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
 import { parse } from 'yaml'
-import { localDefaults, localFaults } from '../../../src/cluster/settings/on-local-cloud.ts'
+import {
+  localDefaults,
+  localFaults,
+  unreachableMirrors,
+} from '../../../src/cluster/settings/on-local-cloud.ts'
 
 const defaultsWith = (...inputs: string[]) => localDefaults((input) => inputs.includes(input))
 
@@ -19,6 +23,13 @@ test.each([
     { 'node-groups': '[{ name: a, count: 1 }, { name: gpu, count: 1, instance-type: g5.xlarge }]' },
     ['node-groups'],
   ],
+  [{ 'node-setup': 'apt-get update && apt-get install -y nfs-common' }, ['node-setup']],
+  [
+    { 'node-groups': [{ name: 'a', count: 1, 'node-setup': 'sync\nsudo dnf -y install nfs-utils' }] },
+    ['node-groups'],
+  ],
+  [{ 'node-setup': 'apt-get install -y nfs-common || true' }, []],
+  [{ 'node-setup': 'if [ -s /var/lib/dpkg/status ]; then\napt-get install -y nfs-common\nfi' }, []],
 ])('of %j, %j make no sense', (given, inputs) => {
   expect(localFaults(given, { isEmpty: true }).map(({ input }) => input)).toEqual(inputs)
 })
@@ -38,3 +49,17 @@ test.each(['action.yml', 'actions/cluster/action.yml'])(
     expect(defaultsWith(...Object.keys(passed))).toEqual(defaultsWith())
   },
 )
+
+test.each([
+  ['http://172.17.0.1:5000', 1],
+  ['http://host.docker.internal:5000', 1],
+  ['http://kind-registry:5000', 1],
+  ['http://localhost:31999', 0],
+  ['http://10.43.0.50:5000', 0],
+  ['https://mirror.gcr.io', 0],
+])('a mirror at %s draws %d warnings', (endpoint, count) => {
+  const registries = JSON.stringify({ mirrors: { 'docker.io': { endpoint: [endpoint] } } })
+  const ranges = { clusterCidr: '10.42.0.0/16', serviceCidr: '10.43.0.0/16' }
+  expect(unreachableMirrors({ registries, ...ranges })).toHaveLength(count)
+  expect(unreachableMirrors({ registries: '', ...ranges })).toEqual([])
+})

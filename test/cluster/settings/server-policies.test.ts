@@ -53,11 +53,12 @@ test.each([
   expect(faults).toEqual([expect.stringContaining(message)])
 })
 
-test('a policy is written to the path in rke2-config; without one only the user’s own image can have that file', () => {
+test('a policy is written to the path in rke2-config; without one only node-setup or the user’s own image can have that file', () => {
   const path = '/etc/own/audit.yaml'
   const settings = { 'rke2-config': { 'audit-policy-file': path }, image: 'ubuntu-24.04' }
   const spec = specOf({ ...settings, 'audit-policy': POLICY })
   expect([Object.keys(policyFiles(spec)), serverConfig(spec)['audit-policy-file']]).toEqual([[path], path])
-  expect(JSON.stringify(read(settings))).toContain('Set audit-policy too')
+  expect(JSON.stringify(read(settings))).toContain('Write yours with node-setup, or set audit-policy instead')
+  expect(read({ ...settings, 'node-setup': `echo >${path}\n` })).toHaveProperty('spec')
   expect(read({ ...settings, image: 'ami-0123456789abcdef0' })).toHaveProperty('spec')
 })

@@ -1,7 +1,8 @@
 import { randomBytes, randomUUID } from 'node:crypto'
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, test } from '@jest/globals'
+import { parse } from 'yaml'
 import { MAX_SCRIPT_BYTES } from '../../../src/cluster/values/script.ts'
 import { commandLine } from '../../../src/nodes/script.ts'
 import { execCommand, nodeSetup, stopCommand } from '../../../src/nodes/user-scripts.ts'
@@ -164,6 +165,38 @@ describe('node-setup', () => {
     interrupt(machine, scriptOf(`trap 'echo stopped >>"$FAKE/calls"' EXIT; ${NOTE}; sleep 60`))
     expect(machine.run(scriptOf(NOTE, 'second')).answer).toEqual({ state: 'done' })
     expect(machine.calls()).toBe('ran 0\nstopped\nran 0\n')
+  })
+
+  const CONFIG = '/etc/rancher/rke2/config.yaml'
+  const writing = (text: string) => `mkdir -p /etc/rancher/rke2; printf '${text}' >>${CONFIG}`
+
+  test('the settings of a script and of a group are kept, and their lists add to the cluster’s', () => {
+    const machine = newMachine()
+    machine.run(scriptOf(writing('token: wrong\n')))
+    machine.run(scriptOf(writing('kubelet-arg: [max-pods=250]\n"node-label":\n- a=b\ndebug: true\n'), 'second'))
+    const script = writing('node-taint+: [a:NoSchedule]\n')
+    machine.run(nodeSetup({ id: 'group', script, timeoutSeconds: 60, isOfGroup: true }, [node]))
+    expect(machine.read(`${CONFIG}.d/00-node-setup.yaml`)).toBe(
+      'kubelet-arg+: [max-pods=250]\n"node-label+":\n- a=b\ndebug: true\n',
+    )
+    expect(machine.read(`${CONFIG}.d/01-group-setup.yaml`)).toBe('node-taint+: [a:NoSchedule]\n')
+    machine.run(scriptOf('true', 'third'))
+    expect([machine.has(CONFIG), machine.has(`${CONFIG}.d/00-node-setup.yaml`)]).toEqual([false, false])
+  })
+
+  test('a config.yaml that the script has not touched stays where it is', () => {
+    const machine = newMachine()
+    machine.enter(['sh', '-c', writing('debug: true\n')])
+    machine.run(scriptOf('true'))
+    expect([machine.has(CONFIG), machine.has(`${CONFIG}.d`)]).toEqual([true, false])
+  })
+
+  test.each(['update', 'install'])('the documented example fails if apt-get %s does', (verb) => {
+    const [example] = /^node-setup: \|\n( .*\n)+/m.exec(readFileSync('docs/cluster-settings.md', 'utf8'))
+    const apt = `[[ $* != *${verb}* ]] || { echo E: locked; exit 100; }`
+    const machine = createMachine({ 'cloud-init': '', sysctl: '', 'apt-get': apt })
+    const { answer } = machine.run(scriptOf(parse(example)['node-setup']))
+    expect(answer).toMatchObject({ state: 'failed', code: 100, tail: 'E: locked' })
   })
 
   test('nothing runs where RKE2 has started', () => {
