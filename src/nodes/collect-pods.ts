@@ -7,7 +7,7 @@ import { defineScript, pythonFunction } from './define-script.ts'
 import { filePart, readFileParts } from './file-parts.ts'
 import type { NodeAddress, NodeRunner } from './node-runner.ts'
 import { unpack } from './node-text.ts'
-import { SECRET_PATTERNS } from './redact-secrets.ts'
+import { USER_SECRET_PATTERNS } from './redact-secrets.ts'
 import partOfFile from './scripts/file-part.sh'
 import findPods from './scripts/find-pods.py'
 import packFiles from './scripts/pack-files.sh'
@@ -78,7 +78,7 @@ export const findPodsScript = (
       MAX_LINES: String(maxLines),
       MAX_PACKED: String(maxPacked),
       WITHIN: String(withinSeconds),
-      SECRETS: SECRET_PATTERNS,
+      SECRETS: USER_SECRET_PATTERNS,
     },
     answer: filePart,
     timeoutSeconds: withinSeconds + 15,

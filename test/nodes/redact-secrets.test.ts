@@ -1,6 +1,11 @@
 import { execFileSync } from 'node:child_process'
 import { expect, test } from '@jest/globals'
-import { redactSecrets, SECRET_PATTERNS } from '../../src/nodes/redact-secrets.ts'
+import {
+  redactSecrets,
+  redactUserOutput,
+  SECRET_PATTERNS,
+  USER_SECRET_PATTERNS,
+} from '../../src/nodes/redact-secrets.ts'
 import redactPython from '../../src/nodes/scripts/redact-secrets.py'
 
 const FULL_TOKEN = `K10${'0a'.repeat(32)}::server:5f1c9a7e`
@@ -30,12 +35,16 @@ const HIDDEN: [string, string, string][] = [
     String.raw`{"a":"{\"password\":\"hunter2\"}"}`,
     String.raw`{"a":"{\"password\":\"***"}"}`,
   ],
-  ['a value after a word that could be one', 'the token password abc123', 'the token password ***'],
+  ['a value after a word that could be one', 'the token password abc1234', 'the token password ***'],
+  ['a line of YAML', 'db:\n  password: abc\n  user: x', 'db:\n  password: ***\n  user: x'],
   ['a private key in base64', `key ${btoa('-----BEGIN EC PRIVATE KEY-----\nMHcCAQ')} end`, 'key *** end'],
 ]
 
 test.each(HIDDEN)('%s is not shown', (_, text, shown) => {
   expect(redactSecrets(text)).toBe(shown)
+  expect(redactUserOutput(text.replace('MHcCAQ', 'MHcCAQEEIKt0bqZl'))).not.toMatch(
+    /5f1c|IQoJ|LS0t|hunter2|abc|eyJ|MHcC|QgAE/,
+  )
 })
 
 const KEPT = [
@@ -51,12 +60,31 @@ test.each(KEPT)('the reason of a failure is kept: %s', (text) => {
   expect(redactSecrets(text)).toBe(text)
 })
 
-test('the nodes remove the same', () => {
+const MESSAGES = [
+  'error: failed to get token: unauthorized',
+  'SyntaxError: Unexpected token: <',
+  'open /run/secrets/db-password: no such file or directory',
+  'failed to fetch anonymous token: Get "https://auth.docker.io/token?scope=x": i/o timeout',
+  'failed to refresh token: 401 Unauthorized',
+  'reading password /run/secrets/db1, token is_expired',
+  'authorization: denied for this user',
+  'no "-----BEGIN PRIVATE KEY-----" found\nexiting',
+  'starting: yes\nexpected -----END PRIVATE KEY-----',
+]
+
+test.each([...KEPT, ...MESSAGES])('the user’s programs keep their words: %s', (text) => {
+  expect(redactUserOutput(text)).toBe(text)
+})
+
+test.each([
+  ['their logs', SECRET_PATTERNS, redactSecrets],
+  ['the logs of pods', USER_SECRET_PATTERNS, redactUserOutput],
+])('the nodes remove the same from %s', (_, patterns, redact) => {
   const program = `${redactPython}\nimport sys\nprint(json.dumps([redact(text) for text in json.loads(sys.argv[1])]))`
-  const texts = [...HIDDEN.map(([, text]) => text), ...KEPT]
+  const texts = [...HIDDEN.map(([, text]) => text), ...KEPT, ...MESSAGES]
   const redacted = execFileSync('python3', ['-ISc', program, JSON.stringify(texts)], {
-    env: { ...process.env, SECRETS: SECRET_PATTERNS },
+    env: { ...process.env, SECRETS: patterns },
     encoding: 'utf8',
   })
-  expect(JSON.parse(redacted)).toEqual(texts.map(redactSecrets))
+  expect(JSON.parse(redacted)).toEqual(texts.map(redact))
 })
