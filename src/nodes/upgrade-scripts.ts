@@ -5,6 +5,7 @@ import { defineScript, pythonProgram } from './define-script.ts'
 import { preparationFor } from './prepare-machine.ts'
 import awaitRestartedBody from './scripts/await-restarted.py'
 import awaitSettledBody from './scripts/await-settled.py'
+import checkSpaceBody from './scripts/check-space.py'
 import downloadRke2Body from './scripts/download-rke2.sh'
 import editConfig from './scripts/edit-config.sh'
 import install from './scripts/install.sh'
@@ -29,6 +30,18 @@ export const runningNodes = () =>
     body: pythonProgram(runningNodesBody),
     answer: runningAnswer,
     timeoutSeconds: 60,
+  })
+
+/** The free space for a version beside the one that runs. Changes nothing. */
+export const checkSpace = (version: string) =>
+  defineScript({
+    name: 'check-space',
+    body: pythonProgram(checkSpaceBody),
+    settings: { VERSION: version },
+    answer: z.object({
+      release: z.number(),
+      disks: z.array(z.object({ path: z.string().regex(/^[\w/-]+$/), free: z.number(), size: z.number() })),
+    }),
   })
 
 /** Downloads a version beside the one that runs. `withNginx` adds the images of ingress-nginx, if the mirror has them. */

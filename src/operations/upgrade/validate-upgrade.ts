@@ -1,4 +1,5 @@
 import type { RunningNode, UpgradePlan } from '../../cluster/machines/upgrade-plan.ts'
+import { spaceFaults } from '../../cluster/machines/upgrade-space.ts'
 import { closedPorts } from '../../cluster/node-config/closed-ports.ts'
 import { type ConfigChange, changeText } from '../../cluster/node-config/config-change.ts'
 import { FIXED_KEYS, fixedSettingFaults } from '../../cluster/node-config/fixed-settings.ts'
@@ -8,10 +9,12 @@ import { unknownRelease } from '../../cluster/rke2/rke2-releases.ts'
 import { serverInput } from '../../cluster/settings/server-input.ts'
 import type { Role } from '../../cluster/state/nodes.ts'
 import type { Context } from '../../context/context.ts'
+import { advice } from '../../kit/advice.ts'
 import { throwAll, UserError } from '../../kit/errors.ts'
-import { formatNames } from '../../kit/name-ranges.ts'
+import { firstLines, formatNames, groupLines } from '../../kit/name-ranges.ts'
 import { answersOf } from '../../nodes/node-failure.ts'
 import { chartSettings, checkSettings } from '../../nodes/settings-scripts.ts'
+import { checkSpace } from '../../nodes/upgrade-scripts.ts'
 import { versionFaults } from '../../phases/choose/validate-for-version.ts'
 
 interface Proposal {
@@ -33,9 +36,10 @@ export async function validateUpgrade(context: Context, proposal: Proposal): Pro
   const servers = mergeSettings(spec.rke2Config, spec.rke2ServerConfig)
   const keeps = keepsIngress(servers, version)
   const asksCharts = keeps || FIXED_KEYS.some((key) => config.server.keys.includes(key))
-  const [charts, overridden] = await Promise.all([
+  const [charts, overridden, full] = await Promise.all([
     asksCharts ? fetchChartSettings(context, running) : undefined,
     findOverrides(context, proposal),
+    findFullDisks(context, proposal),
   ])
   const keepsNginx = keeps && charts?.ingress === 'ingress-nginx'
   const kept = keepsNginx && !dropsNginx(version) ? { 'ingress-controller': ['ingress-nginx'] } : {}
@@ -57,6 +61,7 @@ export async function validateUpgrade(context: Context, proposal: Proposal): Pro
       overridden,
       'Remove the keys from these files, because RKE2 reads them after config.yaml. Nothing was changed.',
     ),
+    ...asError(full, `${makeSpace()} Nothing was changed.`),
   ])
   warnOfEffects(context, proposal)
   return { withNginx: needsNginxArchive({ ...servers, ...kept }, version) }
@@ -95,6 +100,22 @@ async function findOverrides({ runner }: Context, { running, config }: Proposal)
     (fault) => `${formatNames(found.filter((one) => one.fault === fault).map(({ name }) => name))}: ${fault}`,
   )
 }
+
+/** A line for the nodes that have no room for the version. A node that does not answer is left to the checks. */
+async function findFullDisks({ runner }: Context, { running, version }: Proposal): Promise<string[]> {
+  const nodes = running.filter((one) => one.version !== version).map(({ node }) => node)
+  const outcomes = nodes.length ? await runner.run(checkSpace(version), nodes) : []
+  const remarks = outcomes.flatMap((one) =>
+    one.ok ? spaceFaults(one.answer).map((what) => ({ name: one.node.name, what })) : [],
+  )
+  return firstLines(groupLines(remarks))
+}
+
+const makeSpace = () =>
+  advice({
+    aws: 'Enlarge these disks, or find out what is using the space: du -xh -d 3 /var | sort -h | tail.',
+    local: 'Free disk space on the runner before the cluster starts, or use fewer nodes.',
+  })
 
 function warnOfEffects({ spec, log }: Context, { running, version, config }: Proposal): void {
   const own = [spec.rke2Config, spec.rke2ServerConfig, spec.rke2AgentConfig, spec.ciliumValues]

@@ -1,0 +1,23 @@
+/** What a node reports before an upgrade, in bytes. */
+export interface Space {
+  /** The archives of images of the release that it runs. That of the next release is unknown before the download, and similar. */
+  readonly release: number
+  /** The disk with containerd's images comes first, and then that for downloads, if it is another. */
+  readonly disks: readonly { readonly path: string; readonly free: number; readonly size: number }[]
+}
+
+/** The archives, their layers in containerd, and those unpacked: a node had 2.4 GB with a release of 0.3 GB, and 4.6 GB with one of 0.64 GB. */
+const RELEASES_IN_CONTAINERD = 6
+/** Below this share the kubelet evicts pods (RKE2's eviction-hard). */
+const RESERVE = 0.05
+
+const gigabytes = (bytes: number) => `${(bytes / 1e9).toFixed(1)} GB`
+
+/** A line for each disk that has no room for a second release. */
+export const spaceFaults = ({ release, disks }: Space): string[] =>
+  disks.flatMap(({ path, free, size }, at) => {
+    const needed = at ? release : RELEASES_IN_CONTAINERD * release + RESERVE * size
+    return free < needed
+      ? `${path} has ${gigabytes(free)} free, but the new release needs about ${gigabytes(needed)}`
+      : []
+  })
