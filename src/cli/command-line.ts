@@ -58,12 +58,14 @@ function readArguments(args: readonly string[], syntax: Syntax) {
   return { values, more, faults }
 }
 
-/** In a job the name may be left out, and no name has a colon, a dot or a slash. */
+/** In a job the name may be left out, and no name has a colon, a dot or a slash. `-` is stdin. */
 const isFurtherWord = (
   argument: string,
   { word = '', moreWords }: Syntax,
   values: ReadonlyMap<string, string>,
-) => moreWords !== undefined && !argument.startsWith('-') && (values.has(word) || /[:./]/.test(argument))
+) =>
+  moreWords !== undefined &&
+  (argument === '-' || (!argument.startsWith('-') && (values.has(word) || /[:./]/.test(argument))))
 
 type Found = { name: string; value: string } | { fault: string }
 

@@ -1,10 +1,18 @@
 import { closeSync } from 'node:fs'
 import type { LoadedImage } from '../cluster/images/loaded-images.ts'
-import { isArchivePath, namesOnNodes } from '../cluster/values/image-name.ts'
+import {
+  fullImageName,
+  hasTag,
+  isArchivePath,
+  namesOnNodes,
+  parseArchivedName,
+} from '../cluster/values/image-name.ts'
 import { allOf } from '../kit/all-of.ts'
 import { UserError } from '../kit/errors.ts'
 import type { Log } from '../kit/log.ts'
-import { openArchive } from './open-archive.ts'
+import { printableText } from '../kit/printable-text.ts'
+import { isFile } from '../kit/read-text-file.ts'
+import { describePath, openArchive } from './open-archive.ts'
 import { type Packed, packImage } from './pack-image.ts'
 import { runProgram, writeTemporary } from './programs.ts'
 import { type ArchivedImage, readArchive } from './read-archive.ts'
@@ -30,12 +38,19 @@ interface Run {
 
 /** Finds the images in Docker or Podman, and reads the lists of content of archives. @throws UserError for each that is missing or broken */
 export const findImageSources = (items: readonly string[], run: Run): Promise<ImageSource[]> =>
-  allOf([...new Set(items)].map((item) => (isArchivePath(item) ? fromArchive : fromEngine)(item, run)))
+  allOf([...new Set(items)].map((item) => findSource(item, run)))
 
-const toLocalImages = (file: number, image: ArchivedImage, names = image.names): LocalImage[] =>
-  names
-    .flatMap(namesOnNodes)
-    .map((name) => ({ name, platform: image.platform, id: image.id, ...packImage(file, image) }))
+/** A word such as `result` may be an image or a file. The image wins. */
+async function findSource(item: string, run: Run): Promise<ImageSource> {
+  if (isArchivePath(item) || !fullImageName(item)) return await fromArchive(item, run)
+  return await fromEngine(item, run).catch((error: unknown) => {
+    if (run.signal.aborted || !isFile(item)) throw error
+    return fromArchive(item, run)
+  })
+}
+
+const toLocalImages = (file: number, image: ArchivedImage, names: readonly string[]): LocalImage[] =>
+  names.map((name) => ({ name, platform: image.platform, id: image.id, ...packImage(file, image) }))
 
 async function fromArchive(path: string, { log, signal }: Run): Promise<ImageSource> {
   let file: number | undefined
@@ -47,21 +62,37 @@ async function fromArchive(path: string, { log, signal }: Run): Promise<ImageSou
     const opened = await openArchive(path, signal)
     file = opened
     const archived = readArchive(opened)
-    const images = archived.flatMap((image) => toLocalImages(opened, image))
+    const images = archived.flatMap((image) =>
+      toLocalImages(
+        opened,
+        image,
+        image.names.flatMap((name) => parseArchivedName(name).names),
+      ),
+    )
+    const faults = describeUnnamed(archived, images).join(', ')
     if (!images.length)
-      throw new UserError(`images: ${path} has no image with a name, and pods find an image by its name`, {
-        hint: 'Save the image by name, not by ID: docker save -o app.tar shop:pr. With buildx, set --tag.',
-      })
-    const unnamed = archived.filter(({ id }) => !images.some((named) => named.id === id))
-    if (unnamed.length)
-      log.warning(
-        `${path} has images without a name, which are not loaded: ${unnamed.map(({ id }) => id).join(', ')}`,
+      throw new UserError(
+        `images: ${describePath(path)} has no image with a name that pods can use${faults && `: ${faults}`}`,
+        {
+          hint: 'Save the image by name and tag: docker save -o app.tar shop:pr. With buildx, set --tag. With Buildah or skopeo, write to oci-archive:app.tar:shop:pr.',
+        },
       )
+    if (faults) log.warning(`part of ${describePath(path)} is not loaded: ${faults}`)
     return { known: images, read: async () => images, close }
   } catch (error) {
     close()
-    throw explainBroken(error, path)
+    throw explainBroken(error, path === '-' ? 'on stdin' : path)
   }
+}
+
+/** The names of an archive that nodes don't get, and its images without any. */
+function describeUnnamed(archived: readonly ArchivedImage[], loaded: readonly LocalImage[]): string[] {
+  const faults = archived.flatMap(({ id, names, reference }) =>
+    names.length || loaded.some((image) => image.id === id)
+      ? names.flatMap((name) => parseArchivedName(name).fault ?? [])
+      : [reference ? `"${reference}" is not of the form NAME:TAG` : `${id} has no name`],
+  )
+  return [...new Set(faults)].map((fault) => printableText(fault))
 }
 
 const explainBroken = (error: unknown, what: string): unknown =>
@@ -73,7 +104,7 @@ const explainBroken = (error: unknown, what: string): unknown =>
 
 async function fromEngine(typed: string, { log, signal }: Run): Promise<ImageSource> {
   // Without a tag, docker save takes all tags.
-  const reference = /:[^/]+$/.test(typed) ? typed : `${typed}:latest`
+  const reference = hasTag(typed) ? typed : `${typed}:latest`
   const { engine, platform } = await inspectImage(reference, signal)
   let file: number | undefined
   let saved: Promise<LocalImage[]> | undefined
@@ -84,7 +115,7 @@ async function fromEngine(typed: string, { log, signal }: Run): Promise<ImageSou
       if (fault) throw new UserError(`${engine} save ${reference} failed: ${fault}`)
     })
     file = written
-    return readArchive(written).flatMap((image) => toLocalImages(written, image, [reference]))
+    return readArchive(written).flatMap((image) => toLocalImages(written, image, namesOnNodes(reference)))
   }
   return {
     known: namesOnNodes(reference).map((name) => ({ name, platform })),
@@ -111,6 +142,6 @@ async function inspectImage(reference: string, signal: AbortSignal) {
     answers.push(`\n  ${engine}: ${isMissing ? 'not installed' : fault.split('\n').at(-1)}`)
   }
   throw new UserError(`images: ${reference} was not found on this machine${answers.join('')}`, {
-    hint: 'Build or pull the image first. docker buildx needs --load. An archive’s path must end with .tar or begin with ./',
+    hint: 'Build or pull the image first. docker buildx needs --load. No file has this name either.',
   })
 }

@@ -8,6 +8,8 @@ import { BrokenArchive, listMembers, type Member, readMember } from './tar.ts'
 export interface ArchivedImage {
   /** As the archive has them. */
   readonly names: readonly string[]
+  /** What an OCI layout calls it, which may be no name. */
+  readonly reference?: string | undefined
   /** Such as linux/amd64. */
   readonly platform: string
   /** The digest of its configuration. That is its ID in Kubernetes, but not in Docker's containerd store (moby/moby#44833). */
@@ -95,7 +97,7 @@ function readLayout(archive: Archive): ArchivedImage[] {
     const images = manifestsBelow(archive, pathOf(entry), lacking).flatMap(({ config: own, layers }) => {
       const absent = [own, ...layers].map(pathOf).filter((path) => !archive.has(path))
       lacking.push(...absent)
-      return absent.length ? [] : [imageOf(archive, names, pathOf(own), layers.map(pathOf))]
+      return absent.length ? [] : [{ ...imageOf(archive, names, pathOf(own), layers.map(pathOf)), reference }]
     })
     // Attestations have this platform.
     const runnable = images.filter(({ platform }) => platform !== 'unknown/unknown')

@@ -10,7 +10,7 @@ export interface Member {
 /** The content of an archive is not as its format demands. The message completes "the archive is broken:". */
 export class BrokenArchive extends Error {}
 
-const BLOCK = 512
+export const BLOCK = 512
 /** containerd's limit for the JSON files of an archive (core/images/archive/importer.go). */
 const LARGEST_TEXT = 20 * 2 ** 20
 
@@ -32,6 +32,9 @@ const textAt = (header: Buffer, start: number, length: number) =>
 
 const checksumOf = (header: Buffer) =>
   header.reduce((sum, byte, at) => sum + (at >= 148 && at < 156 ? 0x20 : byte), 0)
+
+export const isHeader = (block: Buffer): boolean =>
+  block.length === BLOCK && checksumOf(block) === Number.parseInt(textAt(block, 148, 8), 8)
 
 /** From 8 GiB on, GNU tar and Go write a binary number. */
 const sizeOf = (header: Buffer) =>
@@ -74,13 +77,8 @@ function* readEntries(file: number) {
 }
 
 function parseHeader(header: Buffer, at: number, extended: Extended) {
-  const size = header.length === BLOCK ? Number(extended['size'] ?? sizeOf(header)) : -1
-  if (
-    !Number.isSafeInteger(size) ||
-    size < 0 ||
-    checksumOf(header) !== Number.parseInt(textAt(header, 148, 8), 8)
-  )
-    throw new BrokenArchive(at ? `it is damaged at byte ${at}` : 'it is not a tar file')
+  const size = isHeader(header) ? Number(extended['size'] ?? sizeOf(header)) : -1
+  if (!Number.isSafeInteger(size) || size < 0) throw new BrokenArchive(`it is damaged at byte ${at}`)
   const prefix = textAt(header, 257, 6) === 'ustar' ? textAt(header, 345, 155) : ''
   return {
     type: textAt(header, 156, 1) || '0',

@@ -1,10 +1,11 @@
-import { execFileSync } from 'node:child_process'
+import { execFileSync, spawn } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { afterAll, afterEach, expect, test } from '@jest/globals'
 import { parseCommandLine } from '../../src/cli/command-line.ts'
+import { containerImageSettings } from '../../src/cluster/settings/container-images.ts'
 import { imageFault } from '../../src/cluster/settings/image.ts'
 import { fullImageName, imageSourceFault } from '../../src/cluster/values/image-name.ts'
 import { findImageSources } from '../../src/images/image-sources.ts'
@@ -66,6 +67,8 @@ test.each([
   ['ubuntu-24.04', /set image instead/],
   ['0123456789ab', /ID or digest/],
   ['shop:pr app.tar', /commas/],
+  ['ghcr.io/Acme/Shop:PR', /must be lowercase: ghcr.io\/acme\/shop:PR/],
+  ['Shop', /must be lowercase: shop/],
 ])('%s is no item of images', (text, fault) => expect(imageSourceFault(text)).toMatch(fault))
 
 test('a container image in the input image is sent to images', () =>
@@ -76,6 +79,8 @@ test('the command takes images after the name, which a job may leave out', () =>
   const parse = (line: string) => parseCommandLine(line.split(' '), syntax).values
   expect(parse('demo shop app.tar')).toEqual({ 'cluster-name': 'demo', images: '\nshop\napp.tar' })
   expect(parse('shop:pr')).toEqual({ images: '\nshop:pr' })
+  expect(parse('demo -')).toEqual({ 'cluster-name': 'demo', images: '\n-' })
+  expect(parse('-')).toEqual({ images: '\n-' })
 })
 
 test('nodes get an archive with one image and its layers, links resolved, under a temporary name', async () => {
@@ -96,7 +101,7 @@ test('the header of a layer with more than 8 GiB has its size', () => {
   expect(String(listing)).toContain(` ${2 ** 34} `)
 })
 
-test.each(['--gzip', '--zstd', '--bzip2', '--use-compress-program=lz4', '--format=posix'])(
+test.each(['--gzip', '--zstd', '--bzip2', '--xz', '--use-compress-program=lz4', '--format=posix'])(
   'an archive of tar %s is read, and leaves no file',
   async (option) => {
     const path = archive(dockerFiles({ 'shop:pr': shop }), option)
@@ -105,6 +110,65 @@ test.each(['--gzip', '--zstd', '--bzip2', '--use-compress-program=lz4', '--forma
     expect(readdirSync(process.env['TMPDIR'])).toEqual([])
   },
 )
+
+/** A named pipe, and a shell command that writes to it. */
+function pipeFrom(command: string) {
+  const path = join(home, `pipe-${++count}`)
+  execFileSync('mkfifo', [path])
+  spawn('sh', ['-c', `exec >${path}; ${command}`], { stdio: 'ignore' })
+  return path
+}
+
+test.each(['cat', 'gzip -c', 'xz -c'])('an archive is read from the pipe of %s', async (program) => {
+  const large = imageOf(['x'.repeat(300_000)])
+  const pipe = pipeFrom(`${program} ${archive(dockerFiles({ 'shop:pr': large }))}`)
+  expect(await listed(pipe)).toEqual([['docker.io/library/shop:pr', 'linux/amd64', large.id]])
+})
+
+test.each([
+  ['true', /is empty/],
+  ['yes', /is text, not a tar archive/],
+  ['cat /dev/zero', /is not a tar archive/],
+  ['echo "#!/bin/sh"', /is a script, not a tar archive/],
+  ["printf 'PK\\3\\4'", /is a zip file, not a tar archive/],
+  ['echo Error | gzip', /is text, not a tar archive/],
+])('the output of %s is refused as what it is', async (command, message) =>
+  expect(await refusal(pipeFrom(command))).toMatch(message),
+)
+
+test('a file is read whatever its name, unless an engine has an image of that name', async () => {
+  const names = ['dist/shop:pr.tar', 'Build Output', 'result', 'db']
+  const folder = mkdtempSync(join(home, 'files-'))
+  mkdirSync(join(folder, 'dist'))
+  for (const name of names) writeArchive(join(folder, name), dockerFiles({ 'shop:pr': shop }))
+  useEngines({ docker: { name: 'db:latest', archive: archive(dockerFiles({ 'db:latest': arm })) } })
+  const before = process.cwd()
+  process.chdir(folder)
+  try {
+    const items = containerImageSettings.images.schema.parse(names)
+    expect((await read(...items)).map(({ id }) => id)).toEqual([shop.id, shop.id, shop.id, arm.id])
+  } finally {
+    process.chdir(before)
+  }
+})
+
+test('a name in an archive loses its digest, and a name that pods can’t use is shown', async () => {
+  const named = (name: string) => archive(layoutFiles({ 'org.opencontainers.image.ref.name': name }, [shop]))
+  expect(await listed(named(`quay.io/acme/relay:v1@${shop.id}`))).toEqual([
+    ['quay.io/acme/relay:v1', 'linux/amd64', shop.id],
+  ])
+  expect(await refusal(named(`localhost:5000/relay@${shop.id}`))).toMatch(/relay@sha256:\w+" has a digest/)
+  expect(await refusal(named('ghcr.io/Acme/Shop:pr'))).toContain('"ghcr.io/Acme/Shop:pr" must be lowercase')
+  expect(await refusal(named('shop'))).toContain('"shop" is not of the form NAME:TAG')
+  expect((await listed(archive(dockerFiles({ shop }))))[0]).toContain('docker.io/library/shop:latest')
+
+  const warnings: string[] = []
+  await findImageSources([archive(dockerFiles({ 'shop:pr': shop, 'Shop:v1': shop }))], {
+    log: { ...silentLog, warning: (text) => void warnings.push(text) },
+    signal: new AbortController().signal,
+  })
+  expect(warnings).toEqual([expect.stringContaining('"Shop:v1" must be lowercase')])
+})
 
 test('of Docker’s containerd store, each platform that is there has the digest of its configuration', async () => {
   const attestation = imageOf(['{}'], 'unknown', 'unknown')
@@ -137,12 +201,14 @@ test('a build of Podman gets the name that pods use', async () => {
 
 test('all that is missing is named at once', async () => {
   useEngines({ docker: { name: 'other:1', archive: '' } })
-  const text = await refusal('shop:pr', 'app.tar', home)
+  const text = await refusal('shop:pr', 'app.tar', home, '/dev/zero', 'a.tar b.tar')
   expect(text).toContain(
     'docker: Error response from daemon: No such image: shop:pr\n  podman: not installed',
   )
   expect(text).toContain('app.tar does not exist')
-  expect(text).toContain('is not a file')
+  expect(text).toContain(`${home} is a directory`)
+  expect(text).toContain('/dev/zero is a device')
+  expect(text).toMatch(/a.tar b.tar does not exist.*\n.*commas/)
 })
 
 test('a broken archive is named', async () => {
@@ -165,7 +231,7 @@ test('a broken archive is named', async () => {
   )
   expect(await refusal(archive({ 'etc/passwd': '' }))).toMatch(/docker export/)
   expect(await refusal(archive(layoutFiles({}, [], [shop])))).toMatch(/is broken: it lacks blobs/)
-  expect(await refusal('./package.json')).toMatch(/is not a tar file/)
+  expect(await refusal('./package.json')).toMatch(/is text, not a tar archive/)
   expect(await refusal(archive(dockerFiles({ '': shop })))).toMatch(/no image with a name/)
 })
 

@@ -101,12 +101,26 @@ test('in a bucket of the user’s only the cluster’s archives are deleted, als
   expect(keys()).toEqual(others)
 })
 
-test('a copy knows the images of its original, and says why a new node lacks them', async () => {
-  const { ok, archive } = await withArchives()
+test('a load that is repeated after a kill leaves an archive for later nodes', async () => {
+  const { ok, run, archive, builds, wait } = await withArchives()
+  await ok(`up shop ${ONE}`)
+  await run(`load shop ${archive(first)}`, { signal: 'SIGKILL', at: /SendCommand load-image/ })
+  await wait('10m')
+  expect((await ok(`load shop ${archive(first)}`)).text).toContain('is on 2 nodes already')
+  await ok('scale shop --agents 2')
+  expect(builds()).toEqual([first.id, first.id, first.id])
+})
+
+test('a copy knows the images of its original, and says why a new node lacks them until they are loaded again', async () => {
+  const { ok, archive, builds } = await withArchives()
   await ok(`up shop ${ONE} --create-vpc --images ${archive(first)}`)
   await ok('save shop --as golden --then delete')
   expect((await ok('up copy --from golden')).text).toContain('is on 2 nodes already')
   expect((await ok('scale copy --agents 2')).text).toMatch(
     /shop:pr is not on shop-agent-2[\s\S]*with a saved cluster/,
   )
+  await ok('scale copy --agents 1')
+  await ok(`load copy ${archive(first)}`)
+  await ok('scale copy --agents 2')
+  expect(builds()).toEqual([first.id, first.id, first.id])
 })

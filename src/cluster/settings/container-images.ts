@@ -1,3 +1,4 @@
+import { isFile } from '../../kit/read-text-file.ts'
 import { imageSourceFault } from '../values/image-name.ts'
 import { s3UrlFault } from '../values/s3-url.ts'
 import { checked, list } from '../values/values.ts'
@@ -8,7 +9,7 @@ const MOST = 100
 /** The user's container images. */
 export const containerImageSettings = {
   images: {
-    schema: list(imageSourceFault)
+    schema: list((item) => (isFile(item) ? undefined : imageSourceFault(item)))
       .refine((items) => items.length <= MOST, `must not have more than ${MOST} items`)
       .prefault(''),
     description:

@@ -26,9 +26,25 @@ export const namesOnNodes = (text: string): string[] => [
   ...new Set([text.replace(/^localhost\//, ''), text].flatMap((name) => fullImageName(name) ?? [])),
 ]
 
-/** Whether an item of `images` is written as a file. An image such as `shop:1.tar` has a colon, which a path has only in C:\. */
+export const hasTag = (name: string): boolean => /:[^/]+$/.test(name)
+
+/** Docker refuses capitals between the registry and the tag. */
+function caseFault(text: string): string | undefined {
+  const lowercase = text.replace(/^(.*\/)?[^:]*/s, (name) => name.toLowerCase())
+  return fullImageName(lowercase) && `"${text}" must be lowercase: ${lowercase}`
+}
+
+/** The full names on nodes for a name in an archive, or why there are none. */
+export function parseArchivedName(text: string): { names: string[]; fault?: string } {
+  const [name = '', digest] = text.split('@')
+  if (digest && !hasTag(name)) return { names: [], fault: `"${text}" has a digest, but no tag` }
+  const names = namesOnNodes(name)
+  return names.length ? { names } : { names, fault: caseFault(name) ?? `"${text}" is not a valid name` }
+}
+
+/** Whether an item of `images` is written as a file, or as `-` for stdin. An image such as `shop:1.tar` has a colon, which a path has only in C:\. */
 export const isArchivePath = (text: string): boolean =>
-  /^([./~\\]|[A-Z]:[\\/])/.test(text) || /^[^:]+\.(tar(\.\w+)?|tgz|tzst|tbz2?)$/.test(text)
+  /^([./~\\]|[A-Z]:[\\/]|-$)/.test(text) || /^[^:]+\.(tar(\.\w+)?|tgz|txz|tzst|tbz2?)$/.test(text)
 
 /** Whether a value is meant for the input `image`, which is the machines' operating system. */
 const isMachineImage = (text: string): boolean =>
@@ -42,5 +58,8 @@ export function imageSourceFault(text: string): string | undefined {
   if (/^(sha256:)?[0-9a-f]{12,64}$|@sha256:/.test(text))
     return `"${text}" is an ID or digest: pods find a loaded image by its tag, so specify a tag, such as shop:pr`
   if (fullImageName(text)) return undefined
-  return `"${text}" is neither an image, such as shop:pr, nor an archive, such as app.tar or ./app${/\s/.test(text) ? '. Separate multiple images with commas or newlines' : ''}`
+  return (
+    caseFault(text) ??
+    `"${text}" is neither an image, such as shop:pr, nor an archive, such as app.tar or ./app${/\s/.test(text) ? '. Separate multiple images with commas or newlines' : ''}`
+  )
 }

@@ -68,6 +68,12 @@ export async function spreadImage(
       return download(sized, upload.archive, nodes)
     })
     await attempt((nodes, why) => sendImage(context, sized, { packed: local.source, nodes, why }))
+    // Nodes that join later need an archive, even if no node lacks the image now.
+    if (!archive && !missing.length) {
+      const upload = await local.upload(context, local.source)
+      if ('archive' in upload) stored = { archive: upload.archive, bytes: sized.bytes }
+      else log.warning(`nodes that join later won’t get ${describeImage(image)}: ${upload.refused}`)
+    }
   }
   const changed = unnamed.length + missing.length
   const total = changed + survey.nodesWith(image, 'loaded').length

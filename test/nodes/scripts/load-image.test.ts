@@ -35,7 +35,12 @@ const image = (digit: string, ...names: string[]) => ({
 })
 
 function createNode() {
-  const machine = createMachine({ ctr: CTR, crictl: CRICTL })
+  // Docker brings its own, which lacks --local.
+  const machine = createMachine({ ctr: 'exit 1', crictl: 'exit 1' })
+  const bin = machine.disk('/var/lib/rancher/rke2/bin')
+  mkdirSync(bin, { recursive: true })
+  for (const [name, body] of Object.entries({ ctr: CTR, crictl: CRICTL }))
+    writeFileSync(join(bin, name), `#!/bin/bash\n${body}`, { mode: 0o755 })
   const agent = machine.disk('/var/lib/rancher/rke2/agent')
   for (const folder of [join(machine.home, 'names'), `${agent}/containerd`, `${agent}/etc/containerd`])
     mkdirSync(folder, { recursive: true })
