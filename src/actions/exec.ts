@@ -39,7 +39,7 @@ export const exec = defineAction({
   }),
   outputs: {
     'exit-code':
-      'The highest exit code of all nodes: 124 after a timeout, 255 if a node’s result is unknown.',
+      'The highest exit code of all nodes: 124 after a timeout, 125 if output was dropped, 255 if a node’s result is unknown.',
     stdout: 'The standard output of all nodes, concatenated, without node names.',
     'results-path': 'Path of a JSON list with node, status, exitCode, stdout and stderr for each node.',
   },

@@ -2,15 +2,23 @@ import * as z from 'zod'
 import { execInputs } from '../actions/exec.ts'
 import { runs } from '../actions/runs.ts'
 import { MAX_SCRIPT_BYTES } from '../cluster/values/script.ts'
+import type { ContextKit } from '../context/open-context.ts'
 import { describeError, UserError } from '../kit/errors.ts'
 import { parseInputs } from '../kit/inputs.ts'
-import { withoutWorkflowCommands } from '../kit/printable-text.ts'
-import { describeFailures, exitCodeOfAll, linesOf, type NodeResult } from '../operations/exec/node-results.ts'
+import type { ExecOptions } from '../operations/exec/exec.ts'
+import {
+  describeFailures,
+  EXIT_CODES,
+  exitCodeOfAll,
+  type NodeResult,
+} from '../operations/exec/node-results.ts'
 import { cancelledBySignals } from './cancel.ts'
 import type { Call } from './commands.ts'
+import { printOutput, write } from './exec-output.ts'
 import { exitCodes } from './exit-codes.ts'
 import { isLive, openScreen } from './output.ts'
 import { printError } from './printer.ts'
+import { readStdin } from './read-stdin.ts'
 import { createKit, openSession } from './run-action.ts'
 
 /** Runs a program on nodes, and exits with the highest of their exit codes. */
@@ -30,17 +38,20 @@ export async function execCommand(call: Call): Promise<number> {
   const screen = openScreen(target, () => true)
   const kit = createKit(openSession({ env: process.env, directory: '', hasPostStep: false }), screen, signal)
   try {
-    const nodes = await (await runs()).execOnNodes(
-      inputs,
-      { arguments: call.command },
-      { ...kit, log: isLive(call) ? kit.log.scoped('exec') : kit.log },
-    )
+    const nodes = await runWithStdin(call, inputs, {
+      ...kit,
+      log: isLive(call) ? kit.log.scoped('exec') : kit.log,
+    })
     const [exitCode, failures] = [exitCodeOfAll(nodes), describeFailures(nodes)]
     screen.end(!failures)
     if (isJson) return await printResult({ exitCode, nodes, error: failures })
-    await printOutput(nodes, inputs.on)
+    const fault = await printOutput(nodes, inputs.on).then(
+      () => undefined,
+      (error: unknown) => error,
+    )
+    if (fault) printError(fault)
     if (failures) printError(new UserError(failures))
-    return exitCode
+    return exitCode || (fault ? EXIT_CODES.incomplete : 0)
   } catch (error) {
     screen.end(false)
     const exitCode = signal.aborted ? exitCodes.cancelled : exitCodes.failed
@@ -48,6 +59,23 @@ export async function execCommand(call: Call): Promise<number> {
     printError(error)
     return exitCode
   }
+}
+
+/** Input that no node has read stays in stdin, if possible. */
+async function runWithStdin(call: Call, options: ExecOptions, kit: ContextKit): Promise<NodeResult[]> {
+  const { input, putBack } = await readStdin(kit)
+  const isCopy = !process.stdout.isTTY && call.output !== 'json'
+  const nodes = await (await runs())
+    .execOnNodes(options, { arguments: call.command, input, isCopy }, kit)
+    .catch((error: unknown) => {
+      putBack()
+      throw error
+    })
+  if (!nodes.some(({ readInput }) => readInput) && !putBack())
+    kit.log.warning(
+      'the command did not read its input, which is now used up. In a loop that reads stdin, add </dev/null to exec',
+    )
+  return nodes
 }
 
 /** @throws UserError with all faults */
@@ -65,18 +93,6 @@ function parseCall({ values, command }: Call) {
   return parseInputs(schema, values)
 }
 
-/** Each line begins with its node, unless the user has named only that node: a pipe then gets the output as it is. */
-async function printOutput(nodes: readonly NodeResult[], [word = '']: readonly string[]): Promise<void> {
-  const isBare = nodes.length === 1 && (word === nodes[0]?.node || /^(server|agent)-\d+$/.test(word))
-  for (const result of nodes)
-    for (const name of ['stdout', 'stderr'] as const) {
-      const lines = linesOf(result[name]).map((line) => `${isBare ? '' : `${result.node}: `}${line}\n`)
-      if (lines.length) await write(process[name], asText(lines.join('')))
-    }
-}
-
-const asText = (text: string) => (process.env['GITHUB_ACTIONS'] ? withoutWorkflowCommands(text) : text)
-
 async function printResult(result: { exitCode: number; nodes: NodeResult[]; error: string | undefined }) {
   // JSON allows control characters beyond ASCII, and a workflow's runner reads `##[`.
   const line = JSON.stringify({ type: 'result', outputs: {}, ...result }).replaceAll(
@@ -86,7 +102,3 @@ async function printResult(result: { exitCode: number; nodes: NodeResult[]; erro
   await write(process.stdout, `${line}\n`)
   return result.exitCode
 }
-
-/** The process ends next, and would drop what a slow pipe has not taken yet. */
-const write = (stream: NodeJS.WriteStream, text: string) =>
-  new Promise((resolve) => stream.write(text, resolve))

@@ -9,3 +9,10 @@ export const printableText = (text: string): string =>
 /** Output of a node may look like a workflow command: the runner reads `::` at the start of a line, and `##[` anywhere. */
 export const withoutWorkflowCommands = (text: string): string =>
   text.replaceAll(/(^|[\r\n])([^\S\r\n]*):(?=:)/g, '$1$2: ').replaceAll('##[', '## [')
+
+/**
+ * Whether the runner might find a command in a text (actions/runner, ActionCommand.cs). Unlike `withoutWorkflowCommands`, this spares `::1` and
+ * nearly all binary data. .NET may overlook characters that have no width.
+ */
+export const hasWorkflowCommand = (text: string): boolean =>
+  /(^[^\S\r\n]*::|##\[)[a-z-]{5,}( |::|\])/im.test(text.replaceAll(/[^\P{Cc}\r\n]|[\p{Cf}\ufffd]/gu, ''))

@@ -22,6 +22,8 @@ export interface CommandRequest {
   readonly timeoutSeconds: number
   /** How much is kept of the end of stdout, and of stderr. */
   readonly outputBytes: number
+  /** Whether stdin is a pipe, which stays open until `decryptInput` has run. Otherwise it is /dev/null. */
+  readonly hasInput?: boolean
 }
 
 /** `lost`: the machine went down, or the supervisor of the command was killed. */
@@ -34,7 +36,11 @@ export const commandResult = z.object({
   code: exitCode,
   stdout: z.string().default(''),
   stderr: z.string().default(''),
+  /** Instead of the text, if a stream is not UTF-8. */
+  stdoutBase64: z.string().optional(),
+  stderrBase64: z.string().optional(),
   omittedBytes: z.number().default(0),
+  readInput: z.boolean().default(false),
 })
 
 // Run Command gives up on a dead node only after the timeout of a script, so no script waits for long.

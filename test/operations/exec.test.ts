@@ -1,15 +1,27 @@
-import { randomBytes } from 'node:crypto'
+import { generateKeyPairSync, randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
+import { PassThrough } from 'node:stream'
 import { gzipSync } from 'node:zlib'
-import { beforeAll, expect, test } from '@jest/globals'
+import { beforeAll, beforeEach, describe, expect, test } from '@jest/globals'
 import { nodeName } from '../sequences/account/machine.ts'
 import { scriptFailure } from '../sequences/account/script.ts'
+import { current } from '../sequences/process/current.ts'
+import { loadProgram } from '../sequences/process/load-program.ts'
 import { requestOf } from './command-request.ts'
-import { running } from './running.ts'
+import { start } from './running.ts'
 
-let played: Awaited<ReturnType<typeof running>>
+let played: Awaited<ReturnType<typeof start>>
+/** Of the next command. */
+let stdin: PassThrough | undefined
 beforeAll(async () => {
-  played = await running('--servers 1 --agents 2 --balancer none')
+  const program = await loadProgram()
+  const shared = (isAction: boolean) => {
+    if (stdin) Object.assign(current.running.process, { stdin })
+    stdin = undefined
+    return program.shared(isAction)
+  }
+  played = await start({ program: { ...program, shared } })
+  await played.ok('up shop --servers 1 --agents 2 --balancer none')
 })
 
 /** Nodes return what `resultOf` says for their name; undefined while the command runs. */
@@ -43,6 +55,102 @@ test('the long output of one named node comes whole, without its name', async ()
   const stdout = `${randomBytes(60_000).toString('base64')}\n`
   answer(() => ({ stdout }))
   expect(await played.run('exec shop --on server-1 -- cat x')).toMatchObject({ exitCode: 0, text: stdout })
+})
+
+test('one named node’s output keeps its last line, its carriage returns and its escapes', async () => {
+  const stdout = 'a\r\n\x1b[1mb\0'
+  answer(() => ({ stdout }))
+  expect(await played.run('exec shop --on server-1 -- cat x')).toMatchObject({ exitCode: 0, text: stdout })
+})
+
+test('JSON has the bytes of output that is not UTF-8', async () => {
+  answer(() => ({ stdoutBase64: 'Yf8=' }))
+  const { text } = await played.run('exec shop --on server-1 --json -- cat x')
+  expect(JSON.parse(text.trim().split('\n').at(-1)).nodes).toMatchObject([
+    { stdout: 'a\ufffd', stdoutBase64: 'Yf8=' },
+  ])
+})
+
+test.each([
+  ['exec shop --on server-1 -- cat x', 125],
+  ["uses exec shop --on server-1 --run 'cat x'", 1],
+])('%s fails if output was dropped', async (line, exitCode) => {
+  answer(() => ({ stdout: 'end\n', omittedBytes: 7 }))
+  expect(await played.run(line)).toMatchObject({
+    exitCode,
+    text: expect.stringMatching(/the first 7 bytes[\s\S]*the output is incomplete/),
+  })
+})
+
+describe('stdin', () => {
+  const key = generateKeyPairSync('rsa', { modulusLength: 2048 }).publicKey.export({
+    type: 'spki',
+    format: 'pem',
+  })
+  const received = new Set<string>()
+  const line = 'exec shop --on agents -- cp /dev/stdin x'
+  const namesOf = ({ scripts }) => [...new Set(scripts.map(({ name }) => name))]
+  beforeEach(() => {
+    received.clear()
+    Object.assign(played.account.scripts, {
+      'create-input-key': () => ({ key }),
+      'write-input-part': () => ({}),
+      'decrypt-input': ({ machine }) => received.add(nodeName(machine)) && {},
+      'stop-command': () => ({ stopped: true }),
+    })
+    answer((name) => (received.has(name) ? { readInput: true } : undefined))
+    stdin = new PassThrough()
+  })
+
+  test('reaches each node before the command starts', async () => {
+    stdin.end('text')
+    const result = await played.run(line)
+    expect(result).toMatchObject({ exitCode: 0, text: '' })
+    expect(namesOf(result)).toEqual(['create-input-key', 'write-input-part', 'decrypt-input', 'exec'])
+    expect(requestOf(result.scripts.at(-1).settings).hasInput).toBe(true)
+  })
+
+  test('of a slow program follows the command', async () => {
+    const pipe = stdin
+    played.time.after(45_000, () => pipe.end('text'))
+    const result = await played.run(line)
+    expect(result).toMatchObject({ exitCode: 0, text: expect.stringContaining('stdin is still open') })
+    expect(namesOf(result)).toEqual(['exec', 'create-input-key', 'write-input-part', 'decrypt-input'])
+  })
+
+  test('that is idle holds nothing up', async () => {
+    answer(() => ({}))
+    const result = await played.run(line)
+    expect([result.exitCode, result.text, namesOf(result)]).toEqual([0, '', ['exec']])
+  })
+
+  test('that is used up without being read is reported', async () => {
+    answer(() => ({}))
+    stdin.end('agent-2\n')
+    expect((await played.run(line)).text).toContain('add </dev/null')
+  })
+
+  test('that is too large is refused before any call, or stops the command if it is late', async () => {
+    const large = Buffer.alloc(2 ** 24 + 1)
+    const text = expect.stringContaining('stdin has more than 16 MiB')
+    stdin.write(large)
+    expect(await played.run(line)).toMatchObject({ exitCode: 1, text, calls: [] })
+    const pipe = new PassThrough()
+    stdin = pipe
+    played.time.after(10_000, () => pipe.write(large))
+    const late = await played.run(line)
+    expect([late.exitCode, late.text, namesOf(late)]).toEqual([1, text, ['exec', 'stop-command']])
+  })
+
+  test('that one node does not get starts the command on none', async () => {
+    played.account.scripts['create-input-key'] = ({ machine }) => ({
+      key: nodeName(machine) === 'shop-agent-2' ? 'no key' : key,
+    })
+    stdin.end('text')
+    const result = await played.run(line)
+    expect(result).toMatchObject({ exitCode: 1, text: expect.stringContaining('shop-agent-2') })
+    expect(namesOf(result)).not.toContain('exec')
+  })
 })
 
 test('a node without an answer is unknown', async () => {

@@ -16,7 +16,7 @@ import signal
 import subprocess
 import time
 import zlib
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import IO, Any
 
@@ -31,12 +31,37 @@ _LINGER_SECONDS = 1
 _OWN_VARIABLES = 'SCRIPT REQUEST COMMAND_ID PART NODES CONFIG_FILE OWN_DATA RKE2_DATA LC_CTYPE'
 
 
+class Streams:
+    """Keeps the last bytes of a command's output."""
+
+    stdin = subprocess.DEVNULL
+
+    def __init__(self, limit: int) -> None:
+        self.limit = limit
+        self.pipes: dict[IO[bytes], str] = {}
+        self.kept = {'stdout': bytearray(), 'stderr': bytearray()}
+        self.omitted = 0
+
+    def read(self, seconds: float, writable: Sequence[int] = ()) -> None:
+        for pipe in select.select(list(self.pipes), writable, [], seconds)[0]:
+            kept, data = self.kept[self.pipes[pipe]], os.read(pipe.fileno(), 65536)
+            if not data:
+                del self.pipes[pipe]
+            kept += data
+            excess = max(0, len(kept) - self.limit)
+            del kept[:excess]
+            self.omitted += excess
+
+    def fields(self) -> dict[str, object]:
+        return {name: data.decode(errors='replace') for name, data in self.kept.items()}
+
+
 def read_request() -> Any:
     """The setting REQUEST. src/nodes/user-scripts.ts describes it."""
     return json.loads(zlib.decompress(base64.b64decode(node.setting('REQUEST'))).decode())
 
 
-def run(directory: Path, request: Any, variables: Mapping[str, str]) -> Any:
+def run(directory: Path, request: Any, variables: Mapping[str, str], streams: type[Streams] = Streams) -> Any:
     """Starts the command unless it was started before, and waits for a while. Returns its result, or None while it runs."""
     directory.mkdir(parents=True, exist_ok=True)
     deadline = time.monotonic() + request['waitSeconds']
@@ -49,7 +74,7 @@ def run(directory: Path, request: Any, variables: Mapping[str, str]) -> Any:
                 with open(directory / 'started', 'w') as started:
                     os.fsync(started.fileno())
                 if not os.fork():
-                    _detach_and_supervise(directory, lock, request, variables)
+                    _detach_and_supervise(directory, lock, request, variables, streams)
         if time.monotonic() > deadline:
             return None
         time.sleep(_TICK_SECONDS)
@@ -85,13 +110,16 @@ def _read_result(directory: Path) -> Any:
     return json.loads(gzip.decompress((directory / RESULT).read_bytes()).decode())
 
 
-def _detach_and_supervise(directory: Path, lock: IO[str], request: Any, variables: Mapping[str, str]) -> None:
+def _detach_and_supervise(
+    directory: Path, lock: IO[str], request: Any, variables: Mapping[str, str], streams: type[Streams]
+) -> None:
     """Never returns. Run Command waits for whoever holds its output, and kills its process group."""
     try:
         os.setsid()
         os.closerange(node.ANSWER_DESCRIPTOR, lock.fileno())
         os.umask(0o022)
-        output = _supervise(directory, request, variables)
+        output = streams(request.get('outputBytes', 0))
+        _supervise(directory, request, variables, output)
         lock.close()
         # A daemon that the command has started would die of a closed pipe.
         while output.pipes:
@@ -102,49 +130,26 @@ def _detach_and_supervise(directory: Path, lock: IO[str], request: Any, variable
         os._exit(0)
 
 
-class _Output:
-    """The last bytes of a command's streams."""
-
-    def __init__(self, limit: int) -> None:
-        self.limit = limit
-        self.pipes: dict[IO[bytes], str] = {}
-        self.kept = {'stdout': bytearray(), 'stderr': bytearray()}
-        self.omitted = 0
-
-    def read(self, seconds: float) -> None:
-        for pipe in select.select(list(self.pipes), [], [], seconds)[0]:
-            kept, data = self.kept[self.pipes[pipe]], os.read(pipe.fileno(), 65536)
-            if not data:
-                del self.pipes[pipe]
-            kept += data
-            excess = max(0, len(kept) - self.limit)
-            del kept[:excess]
-            self.omitted += excess
-
-
-def _supervise(directory: Path, request: Any, variables: Mapping[str, str]) -> _Output:
-    output = _Output(request.get('outputBytes', 0))
+def _supervise(directory: Path, request: Any, variables: Mapping[str, str], output: Streams) -> None:
     if (directory / 'stop').exists():
         _write_result(directory, 'cancelled')
-        return output
+        return
     try:
-        process = _spawn(directory, request, variables)
+        process = _spawn(directory, request, variables, output.stdin)
     except OSError as error:
         # The exit codes of a shell.
         code = 127 if isinstance(error, FileNotFoundError) else 126
         _write_result(directory, 'exited', code, stderr=f'{request["arguments"][0]}: {error.strerror}\n')
-        return output
+        return
     output.pipes = {
         pipe: name for pipe, name in ((process.stdout, 'stdout'), (process.stderr, 'stderr')) if pipe
     }
     ending = _await_end(process, output, directory, time.monotonic() + request['timeoutSeconds'])
     code = process.returncode if process.returncode >= 0 else 128 - process.returncode
-    texts = {name: data.decode(errors='replace') for name, data in output.kept.items()}
-    _write_result(directory, ending, code, omittedBytes=output.omitted, **texts)
-    return output
+    _write_result(directory, ending, code, omittedBytes=output.omitted, **output.fields())
 
 
-def _spawn(directory: Path, request: Any, variables: Mapping[str, str]) -> subprocess.Popen[bytes]:
+def _spawn(directory: Path, request: Any, variables: Mapping[str, str], stdin: int) -> subprocess.Popen[bytes]:
     arguments = list(request['arguments'])
     if 'script' in request:
         # As an argument of its interpreter, a script also runs where /var is mounted with noexec.
@@ -154,14 +159,14 @@ def _spawn(directory: Path, request: Any, variables: Mapping[str, str]) -> subpr
     return subprocess.Popen(
         arguments,
         env={**inherited, **variables},
-        stdin=subprocess.DEVNULL,
+        stdin=stdin,
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT if request.get('mergesOutput') else subprocess.PIPE,
         start_new_session=True,
     )
 
 
-def _await_end(process: subprocess.Popen[bytes], output: _Output, directory: Path, deadline: float) -> str:
+def _await_end(process: subprocess.Popen[bytes], output: Streams, directory: Path, deadline: float) -> str:
     ending = 'exited'
     while process.poll() is None:
         if ending == 'exited' and (time.monotonic() > deadline or (directory / 'stop').exists()):

@@ -13,9 +13,11 @@ import { runOnEach } from '../../nodes/collect-logs.ts'
 import { type NodeFile, readFileParts } from '../../nodes/file-parts.ts'
 import type { NodeAddress, Outcome } from '../../nodes/node-runner.ts'
 import { unpack } from '../../nodes/node-text.ts'
+import { runTogether } from '../../nodes/run-together.ts'
 import { type CommandRequest, commandResult, execCommand, stopCommand } from '../../nodes/user-scripts.ts'
 import { describeMissingCluster } from '../../phases/known-clusters.ts'
-import type { NodeResult } from './node-results.ts'
+import { bytesOf, type NodeResult } from './node-results.ts'
+import { type Input, sendInput, sendLateInput } from './send-input.ts'
 
 export interface ExecOptions {
   readonly 'cluster-name': string
@@ -26,11 +28,16 @@ export interface ExecOptions {
 }
 
 /** A program with its arguments, or an interpreter and its script. */
-export type UserCommand = Pick<CommandRequest, 'arguments' | 'script'>
+export interface UserCommand extends Pick<CommandRequest, 'arguments' | 'script'> {
+  /** Without it, stdin is /dev/null. */
+  readonly input?: Input | undefined
+  /** Whether a file or a program gets the output of a single node, which may then be larger. */
+  readonly isCopy?: boolean
+}
 
 const MIB = 1024 * 1024
 // For each stream. The output of all nodes is in memory.
-const MAX_BYTES = { ofNode: MIB, ofAll: 32 * MIB }
+const MAX_BYTES = { ofNode: MIB, ofCopy: 16 * MIB, ofAll: 32 * MIB }
 // After the timeout, for a node to end the command and say so.
 const GRACE_SECONDS = 60
 const COPY_SECONDS = 600
@@ -42,7 +49,7 @@ const STOP_SECONDS = 30
  */
 export async function execOnNodes(
   options: ExecOptions,
-  command: UserCommand,
+  { input, isCopy, ...command }: UserCommand,
   kit: ContextKit,
 ): Promise<NodeResult[]> {
   const spec = { clusterName: options['cluster-name'], awsRegion: options['aws-region'] }
@@ -53,20 +60,31 @@ export async function execOnNodes(
   })
   const nodes = await findNodes(context, options.on)
   const running = nodes.filter(({ state }) => state === 'running')
-  const outputBytes = Math.min(MAX_BYTES.ofNode, Math.floor(MAX_BYTES.ofAll / nodes.length))
-  const request = { ...command, id: randomUUID(), timeoutSeconds: options.timeout, outputBytes }
+  const outputBytes =
+    isCopy && nodes.length === 1
+      ? MAX_BYTES.ofCopy
+      : Math.min(MAX_BYTES.ofNode, Math.floor(MAX_BYTES.ofAll / nodes.length))
+  const request = {
+    ...command,
+    id: randomUUID(),
+    timeoutSeconds: options.timeout,
+    outputBytes,
+    hasInput: Boolean(input),
+  }
   kit.log.info(`running the command on ${formatNames(nodeNamesOf(nodes))}`)
-  const files = await runAndCopy(context, request, running).catch(async (error: unknown) => {
+  const files = await runAndCopy(context, request, running, input).catch(async (error: unknown) => {
     await stop(spec, kit, request.id, running)
     throw error
   })
   const results = nodes.map(({ name, state }) => {
     const file = files.find(({ node }) => node.name === name)
-    return file ? toResult(file) : unknown(name, `the machine is ${state}, so the command was not sent`)
+    return file
+      ? toResult(file, outputBytes)
+      : unknown(name, `the machine is ${state}, so the command was not sent`)
   })
   for (const { node, omittedBytes } of results.filter((result) => result.omittedBytes))
     kit.log.warning(
-      `${node}: the first ${omittedBytes} bytes of the output were dropped, because only the last ${outputBytes} bytes of each stream are kept`,
+      `${node}: the first ${omittedBytes} bytes of the output were dropped, because only the last ${outputBytes} bytes of each stream are kept. Write it to a file on the node, and fetch that compressed or in parts`,
     )
   return results
 }
@@ -90,10 +108,16 @@ async function runAndCopy(
   context: Context<ClusterRef>,
   request: CommandRequest,
   nodes: readonly NodeAddress[],
+  input: Input | undefined,
 ): Promise<NodeFile[]> {
   const { clock, runner, signal } = context
-  const ended = await awaitEnd(context, request, nodes)
-  const deadline = clock.now() + COPY_SECONDS * 1000
+  if (input && 'bytes' in input) await sendInput(context, request.id, input.bytes, nodes)
+  const done = new AbortController()
+  const [ended] = await runTogether(context, [
+    (own) => awaitEnd(own, request, nodes).finally(() => done.abort()),
+    (own) => input && 'later' in input && sendLateInput(own, request.id, input.later, nodes, done.signal),
+  ])
+  const deadline = clock.now() + Math.max(COPY_SECONDS, request.timeoutSeconds) * 1000
   const files = await readFileParts(
     async (part, some) => (part ? await runOnEach(runner, execCommand(request, part), some) : ended),
     nodes,
@@ -154,15 +178,21 @@ const unknown = (node: string, reason: string): NodeResult => ({
   stdout: '',
   stderr: '',
   omittedBytes: 0,
+  readInput: false,
   reason: printableText(reason).replaceAll('\n', ' '),
 })
 
-function toResult({ node: { name }, packed, fault }: NodeFile): NodeResult {
+function toResult({ node: { name }, packed, fault }: NodeFile, outputBytes: number): NodeResult {
   if (fault) return unknown(name, fault)
   try {
     // In JSON, a byte may take six characters.
-    const text = unpack(packed, (13 * MAX_BYTES.ofNode) / 1e6).toString()
-    const { ending, code, ...output } = commandResult.parse(JSON.parse(text))
+    const text = unpack(packed, Math.ceil((13 * Math.max(outputBytes, MIB)) / 1e6)).toString()
+    const { ending, code, ...fields } = commandResult.parse(JSON.parse(text))
+    const output = {
+      ...fields,
+      stdout: bytesOf(fields, 'stdout').toString(),
+      stderr: bytesOf(fields, 'stderr').toString(),
+    }
     if (ending === 'timed-out') return { node: name, status: ending, exitCode: null, ...output }
     if (ending === 'exited' && code !== null) return { node: name, status: ending, exitCode: code, ...output }
     return unknown(name, 'the machine went down while the command ran, or its supervisor was killed')

@@ -1,0 +1,68 @@
+import type { ClusterRef, Context } from '../../context/context.ts'
+import { anySignal } from '../../kit/any-signal.ts'
+import { batches } from '../../kit/batches.ts'
+import { createInputKey, decryptInput, encryptInput, writeInputPart } from '../../nodes/input-scripts.ts'
+import { answersOf } from '../../nodes/node-failure.ts'
+import { BATCH, type NodeAddress, type Script } from '../../nodes/node-runner.ts'
+import { runTogether } from '../../nodes/run-together.ts'
+
+/** The stdin of a command: complete before its start, or only `later`, if ever. */
+export type Input = { readonly bytes: Buffer } | { readonly later: Promise<Buffer> }
+
+type Sender = Pick<Context<ClusterRef>, 'runner' | 'signal'>
+
+// The SSM agent runs up to five commands at once, and one waits for the user's command.
+const AT_ONCE = 4
+const SILENCE_SECONDS = 30
+
+/**
+ * Gives the command `id` its input on each node. That takes only Run Command, so it works with every role and on own machines.
+ * @throws UserError unless all nodes have all of it
+ */
+export async function sendInput(
+  context: Sender,
+  id: string,
+  bytes: Buffer,
+  nodes: readonly NodeAddress[],
+): Promise<void> {
+  const run = async <Answer>({ runner }: Sender, script: Script<Answer>, some = nodes) =>
+    answersOf(await runner.run(script, some))
+  const keys = await run(context, createInputKey(id))
+  const { parts, passwordFor } = encryptInput(bytes)
+  for (const some of batches([...parts.entries()], AT_ONCE))
+    await runTogether(
+      context,
+      some.map(
+        ([at, part]) =>
+          (own: Sender) =>
+            run(own, writeInputPart(id, at, part)),
+      ),
+    )
+  const recipients = nodes.map((node, at) => ({ ...node, password: passwordFor(keys[at]?.key ?? '') }))
+  for (const some of batches(recipients, BATCH))
+    await run(context, decryptInput(id, parts.length, some), some)
+}
+
+/** The same for a command that runs already. Gives up when it has `ended`. */
+export async function sendLateInput(
+  context: Context<ClusterRef>,
+  id: string,
+  later: Promise<Buffer>,
+  nodes: readonly NodeAddress[],
+  ended: AbortSignal,
+): Promise<void> {
+  const signal = anySignal(context.signal, ended)
+  const pause = (seconds: number) => context.clock.sleep(seconds * 1000, signal)
+  try {
+    let bytes = await Promise.race([later, pause(SILENCE_SECONDS)])
+    if (!bytes)
+      context.log.warning(
+        'stdin is still open, and the command gets its input only when that ends. If it needs none, add </dev/null',
+      )
+    while (!bytes) bytes = await Promise.race([later, pause(SILENCE_SECONDS)])
+    const whole = bytes
+    await runTogether({ ...context, signal }, [(own) => sendInput(own, id, whole, nodes)])
+  } catch (error) {
+    if (!ended.aborted) throw error
+  }
+}
