@@ -83,7 +83,7 @@ inputs:
     description: "Lifetime of the cluster, counted from the last run that sets it. At expiry the machines shut down, and sweep deletes the cluster. Default: 4h."
     required: false
   protect:
-    description: "Keep the cluster and its disks from expiring or being deleted, until a run sets false. Default: unchanged, or false for a new cluster."
+    description: "Keep the cluster and its disks from expiring or being deleted, also by a shutdown or in the EC2 console, until a run sets false. Requires cluster-name. Default: unchanged, or false for a new cluster."
     required: false
   hold-on-failure:
     description: If the step fails, keep the cluster at least this long for debugging, and print how to open a shell. With teardown, later steps count too. A cancelled job keeps nothing.

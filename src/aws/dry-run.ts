@@ -3,6 +3,7 @@ import {
   CreateTagsCommand,
   CreateVpcCommand,
   type EC2Client,
+  ModifyInstanceAttributeCommand,
   RunInstancesCommand,
 } from '@aws-sdk/client-ec2'
 import { accountHint } from '../cluster/failures/account-refusals.ts'
@@ -87,6 +88,18 @@ export const tryCreateVpc = (
 
 export const tryTagging = (ec2: EC2Client, id: string, tags: Tags): Promise<DryRun> =>
   runDry(ec2.send(new CreateTagsCommand({ Resources: [id], Tags: tagList(tags), DryRun: true })))
+
+export const tryUnlocking = (ec2: EC2Client, InstanceId: string): Promise<DryRun> =>
+  runDry(
+    ec2.send(
+      new ModifyInstanceAttributeCommand({
+        InstanceId,
+        Attribute: 'disableApiTermination',
+        Value: 'false',
+        DryRun: true,
+      }),
+    ),
+  )
 
 /** A dry run always fails. The error shows whether the call would succeed. */
 async function runDry(call: Promise<unknown>): Promise<DryRun> {

@@ -1,5 +1,4 @@
 import {
-  DescribeInstanceAttributeCommand,
   type EC2Client,
   type Filter,
   GetConsoleOutputCommand,
@@ -10,9 +9,8 @@ import {
 import type { ClusterNode } from '../cluster/state/nodes.ts'
 import { kubernetesTag, nodeOfTags, type Tags, tagKeys } from '../cluster/state/tags.ts'
 import { batches } from '../kit/batches.ts'
-import { messageOf, UserError } from '../kit/errors.ts'
-import { thisStep } from '../kit/next-step.ts'
 import { ignoreErrors } from './errors.ts'
+import { explainProtection, liftOwnLocks } from './instance-protection.ts'
 import { withOurTag } from './leftover.ts'
 import { tagsOf } from './tag-list.ts'
 
@@ -122,7 +120,8 @@ export function toInstance(instance: Instance): TaggedInstance {
     instanceType,
     state: state as ClusterNode['state'],
   }
-  const node = fromTags && { ...fromTags, ...machine }
+  const spot = instance.InstanceLifecycle === 'spot'
+  const node = fromTags && { ...fromTags, ...machine, ...(spot && { spot }) }
   const { Code: code = '', Message: message = '' } = instance.StateReason ?? {}
   const reason = code ? { code, message } : undefined
   const endedAt = endOf(state, instance.StateTransitionReason)
@@ -132,7 +131,7 @@ export function toInstance(instance: Instance): TaggedInstance {
     tags,
     instanceType,
     imageId: instance.ImageId ?? '',
-    spot: instance.InstanceLifecycle === 'spot',
+    spot,
     launchedAt: LaunchTime?.getTime() ?? 0,
     firstLaunchedAt: firstLaunchOf(instance),
     endedAt,
@@ -170,38 +169,22 @@ export async function consoleOutput(ec2: EC2Client, InstanceId: string): Promise
 // The limit of TerminateInstances.
 const MAX_TERMINATED = 1000
 
-/** If one instance is unknown or protected, EC2 terminates none of the call: then each one is terminated separately. */
+/**
+ * If one instance is unknown or protected, EC2 refuses the call: then each one is terminated separately. The termination protection that
+ * `protect` has set is lifted for that, but not a user's own.
+ */
 export async function terminateInstances(ec2: EC2Client, ids: readonly string[]): Promise<void> {
   const terminate = (InstanceIds: string[]) => ec2.send(new TerminateInstancesCommand({ InstanceIds }))
   for (const batch of batches(ids, MAX_TERMINATED)) {
     const done = await ignoreErrors(['InvalidInstanceID.NotFound', 'OperationNotPermitted'], terminate(batch))
     if (done) continue
+    await liftOwnLocks(ec2, await instancesById(ec2, batch))
     const settled = await Promise.allSettled(
       batch.map((id) => ignoreErrors(['InvalidInstanceID.NotFound'], terminate([id]))),
     )
-    for (const one of settled) if (one.status === 'rejected') throw await explainProtection(ec2, one.reason)
+    const refusals = settled.flatMap((one): unknown[] => (one.status === 'rejected' ? [one.reason] : []))
+    if (refusals.length) throw await explainProtection(ec2, refusals)
   }
-}
-
-async function explainProtection(ec2: EC2Client, cause: unknown): Promise<unknown> {
-  const [, id, attribute] = /'(i-\w+)'.*'(disableApi\w+)'/.exec(messageOf(cause)) ?? []
-  if (!id || !attribute) return cause
-  const hint = `Remove the protection, then run ${thisStep()} again:\n  ${await liftCommand(ec2, id, attribute)}`
-  return new UserError(messageOf(cause), { hint, cause })
-}
-
-const liftCommand = async ({ config }: EC2Client, id: string, attribute: string) =>
-  `aws ec2 modify-instance-attribute --instance-id ${id} --region ${await config.region()} --no-${attribute.replaceAll(/[A-Z]/g, '-$&').toLowerCase()}`
-
-/** The commands that lift what protects an instance from termination. Stop protection does that too. */
-export async function findProtections(ec2: EC2Client, InstanceId: string): Promise<string[]> {
-  const commands: string[] = []
-  for (const Attribute of ['disableApiTermination', 'disableApiStop'] as const) {
-    const found = await ec2.send(new DescribeInstanceAttributeCommand({ InstanceId, Attribute }))
-    if (found.DisableApiTermination?.Value || found.DisableApiStop?.Value)
-      commands.push(await liftCommand(ec2, InstanceId, Attribute))
-  }
-  return commands
 }
 
 /** Instances that belong to another Kubernetes cluster with the same name: they have its tag, but not ours. */

@@ -29,6 +29,8 @@ export interface Launch {
   readonly securityGroupIds: readonly string[]
   readonly instanceProfile: string
   readonly userData: string
+  /** For a protected cluster. Spot instances can't. */
+  readonly stopsOnShutdown?: boolean
   readonly tags: Tags
 }
 
@@ -74,7 +76,7 @@ export function launchRequest(launch: Launch): RunInstancesCommandInput {
     IamInstanceProfile: { Name: launch.instanceProfile },
     UserData: Buffer.from(launch.userData).toString('base64'),
     // An expired machine shuts itself down, and must not remain as a stopped instance that still costs money.
-    InstanceInitiatedShutdownBehavior: 'terminate',
+    InstanceInitiatedShutdownBehavior: launch.stopsOnShutdown ? 'stop' : 'terminate',
     ...(spot ? { InstanceMarketOptions: ONE_TIME_SPOT } : {}),
     // With one hop, pods outside the host network can't get the credentials of the node's role.
     MetadataOptions: {

@@ -6,9 +6,9 @@ import { type Desired, desiredSettings } from '../cluster/settings/desired-setti
 import type { KnownSettings, StoredSettings } from '../cluster/settings/kept-settings.ts'
 import { parseStored, withoutUnknown } from '../cluster/settings/kept-settings.ts'
 import { settingsError } from '../cluster/settings/settings.ts'
-import { requestedExpiry } from '../cluster/state/expiry.ts'
+import { NEVER, requestedExpiry } from '../cluster/state/expiry.ts'
 import { names } from '../cluster/state/names.ts'
-import { tagKeys } from '../cluster/state/tags.ts'
+import { tagKeys, timeOfTag } from '../cluster/state/tags.ts'
 import { UserError } from '../kit/errors.ts'
 import { step } from '../kit/next-step.ts'
 import type { Context } from './context.ts'
@@ -28,6 +28,8 @@ export interface SettingChanges extends Omit<Desired, 'spec' | 'faults'> {
   readonly expiresAt: number | undefined
   /** The expiry before the run, if that has the input `ttl`. */
   readonly formerExpiry: number | undefined
+  /** Whether the cluster was protected before the run. For advice only: the door for destruction asks AWS again. */
+  readonly wasProtected: boolean
   /** Names of changed values of Cilium. */
   readonly cilium: readonly string[]
   /** The stored settings; undefined for a new cluster, and for one of an earlier release. */
@@ -47,7 +49,7 @@ export async function keepSettings(
 ): Promise<Context> {
   const { aws, clock } = context
   const cluster = context.spec.clusterName
-  const { stored: own, text, nodes, exists, progress, copy } = await readStored(context, chosen)
+  const { stored: own, text, nodes, exists, progress, copy, wasProtected } = await readStored(context, chosen)
   // Own machines may have been invited.
   const isNew = !exists && progress === 'new' && own.settings['machines'] !== 'own'
   const { stored, boundary } = await withSetupDefaults(context, { stored: own, chosen, isNew })
@@ -84,6 +86,7 @@ export async function keepSettings(
       stored: text,
       // The other steps of a chain have inputs for the rest.
       unknown: changes.unknown.filter((name) => !inputs.includes('config') || inputs.includes(name)),
+      wasProtected,
       formerExpiry: current,
       expiresAt: current && requestedExpiry({ current, now, ttl: spec.ttl }, chosen),
       cilium: exists ? changedCiliumValues({ ...spec, ...ciliumBefore(stored.settings) }, spec) : [],
@@ -123,6 +126,7 @@ async function readStored(context: Context, chosen: KnownSettings) {
     exists,
     progress,
     copy,
+    wasProtected: timeOfTag(tags[tagKeys.expiresAt]) === NEVER,
   }
 }
 

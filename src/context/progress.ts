@@ -1,5 +1,4 @@
 import { readSecret, replaceSecret } from '../aws/parameters.ts'
-import type { ClusterSpec } from '../cluster/settings/spec.ts'
 import { names } from '../cluster/state/names.ts'
 import { UserError } from '../kit/errors.ts'
 import { step } from '../kit/next-step.ts'
@@ -33,10 +32,13 @@ export const markReplaced = ({ aws, spec }: Pick<Context, 'aws' | 'spec'>): Prom
   replaceSecret(aws.ssm, { name: names.kubeconfig(spec.clusterName), value: LOST, kmsKey: spec.kmsKey })
 
 /** An empty cluster must not take the place of one whose data is lost. */
-export const lostCluster = ({ clusterName, backupTo = 's3://BUCKET/FOLDER' }: ClusterSpec): UserError =>
+export const lostCluster = ({
+  spec: { clusterName, backupTo = 's3://BUCKET/FOLDER' },
+  changes,
+}: Context): UserError =>
   new UserError(
-    `${clusterName} no longer has a server with its data. The cluster has expired, or its machines were terminated`,
+    `${clusterName} no longer has a server with its data. ${changes?.wasProtected ? 'Its' : 'The cluster has expired, or its'} machines were terminated`,
     {
-      hint: `To restore a backup under this name, run ${step('cluster', { 'restore-from': `${backupTo.replace(/\/$/, '')}/${clusterName}`, isolate: false })}. To discard the cluster and its volumes and start an empty one, run ${step('teardown')} first.`,
+      hint: `To restore a backup under this name, run ${step('cluster', { 'restore-from': `${backupTo.replace(/\/$/, '')}/${clusterName}`, isolate: false })}. To discard the cluster and its volumes and start an empty one, run ${step('teardown', changes?.wasProtected ? { protect: false } : {})} first.`,
     },
   )

@@ -69,7 +69,7 @@ async function bootstrap(context: Context, beside: Parameters<typeof bootstrapBe
     return await publishFirst(context, plan.wait)
   }
   const isNew = statuses.every(({ status }) => !status.data)
-  if (isNew && context.changes?.progress === 'started') throw lostCluster(context.spec)
+  if (isNew && context.changes?.progress === 'started') throw lostCluster(context)
   await runTogether(context, [
     (own) => startAndAwait(own, plan.start, isNew),
     (own) => (isNew ? beside(own, plan.start) : undefined),

@@ -1,5 +1,5 @@
 import type { AwsClients } from '../aws/clients.ts'
-import { clustersIn } from '../cluster/state/expiry.ts'
+import { clustersIn, NEVER } from '../cluster/state/expiry.ts'
 import type { ClusterNodes } from '../cluster/state/nodes.ts'
 import { allNodes } from '../cluster/state/nodes.ts'
 import { didYouMean } from '../cluster/values/did-you-mean.ts'
@@ -15,9 +15,11 @@ import { securityGroups } from './leftovers/network.ts'
 export async function describeMissingCluster(aws: AwsClients, cluster: string): Promise<string> {
   // A cluster that costs money has at least one of these.
   const { found, failedSearches } = await tryFindAll(aws, {}, [machines, securityGroups])
-  const names = clustersIn(found.flatMap(({ resources }) => resources)).map(({ name }) => name)
+  const clusters = clustersIn(found.flatMap(({ resources }) => resources))
+  const names = clusters.map(({ name }) => name)
+  const isProtected = clusters.some(({ name, expiresAt }) => name === cluster && expiresAt === NEVER)
   if (names.includes(cluster))
-    return `${cluster} no longer has machines in ${aws.region}. They were deleted, or shut down when the cluster expired. You can restore its backups under the same name. To delete its remaining resources, run ${step('teardown')}.`
+    return `${cluster} no longer has machines in ${aws.region}. They were deleted${isProtected ? '' : ', or shut down when the cluster expired'}. You can restore its backups under the same name. To delete its remaining resources, run ${step('teardown', isProtected ? { protect: false } : {})}.`
   const others = names.length ? `Existing clusters: ${names.join(', ')}.` : 'The region has no clusters.'
   return `no cluster ${cluster} was found in ${aws.region}${didYouMean(cluster, names) || '.'} ${failedSearches.length && !names.length ? 'Existing clusters could not be listed.' : others} Check aws-region too.`
 }
@@ -29,6 +31,6 @@ export async function assertClusterExists({ aws, spec, nodes }: Pick<Context, 'a
 }
 
 /** @throws UserError if the cluster had started, and has no server left */
-export function assertNotLost({ changes, spec }: Context, { servers }: ClusterNodes): void {
-  if (changes?.progress !== 'new' && !servers.length) throw lostCluster(spec)
+export function assertNotLost(context: Context, { servers }: ClusterNodes): void {
+  if (context.changes?.progress !== 'new' && !servers.length) throw lostCluster(context)
 }

@@ -3,7 +3,7 @@ import type { Image } from '../aws/images.ts'
 import { isBalanced } from '../cluster/network/port-matrix.ts'
 import { exposedNodes } from '../cluster/settings/exposed-ports.ts'
 import type { ClusterNodes } from '../cluster/state/nodes.ts'
-import { allNodes } from '../cluster/state/nodes.ts'
+import { allNodes, idsOf } from '../cluster/state/nodes.ts'
 import { clusterTags } from '../cluster/state/tags.ts'
 import type { Context } from '../context/context.ts'
 import { ensureToken } from '../context/ensure-token.ts'
@@ -19,6 +19,7 @@ import { chooseMachines } from './choose/choose-machines.ts'
 import { assertNoConflicts } from './choose/conflicting-resources.ts'
 import { takeOver } from './leftovers/cluster-owner.ts'
 import { confirmExpiry } from './lifetime/ensure-expiry.ts'
+import { ensureProtection } from './lifetime/ensure-protection.ts'
 import { awaitReady } from './nodes/await-ready.ts'
 import { setUpNodes } from './nodes/set-up-nodes.ts'
 import { provisionOwnMachines } from './own-machines/provision-own.ts'
@@ -45,6 +46,9 @@ export const provisionNodes: Phase = {
     ])
     const owner = await ownership(context)
     const ofRun = await takeOver(context, owner)
+    // Existing machines come first, as a launch may fail.
+    const expiresAt = context.changes?.expiresAt ?? owner.expiresAt
+    await ensureProtection(context, allNodes(chosen.existing), expiresAt)
     const tags = clusterTags(owner)
     const network = await ensureNetwork(context, chosen.network, tags)
     const choice = { ...chosen, network }
@@ -66,6 +70,9 @@ export const provisionNodes: Phase = {
       tags,
       expiresAt: owner.expiresAt,
     })
+    const known = new Set(idsOf(allNodes(chosen.existing)))
+    const launched = allNodes(nodes).filter(({ instanceId }) => !known.has(instanceId))
+    await ensureProtection(context, launched, expiresAt)
     const images = chosen.pools.map(({ imageFound }) => imageFound)
     await registerAndAwait(context, balancer ? balancer.targetGroups : [], { nodes, images })
     await confirmExpiry(context)

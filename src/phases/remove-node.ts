@@ -1,9 +1,9 @@
-import { tryTagging } from '../aws/dry-run.ts'
+import { tryTagging, tryUnlocking } from '../aws/dry-run.ts'
 import { ignoreErrors } from '../aws/errors.ts'
 import { tagHybridNode } from '../aws/hybrid-nodes.ts'
-import { findProtections } from '../aws/instances.ts'
+import { findProtections } from '../aws/instance-protection.ts'
 import { tagResources } from '../aws/leftovers.ts'
-import { allNodes, type ClusterNode, isOwnMachine } from '../cluster/state/nodes.ts'
+import { allNodes, type ClusterNode, isLockedByUs, isOwnMachine } from '../cluster/state/nodes.ts'
 import { type Tags, tagKeys } from '../cluster/state/tags.ts'
 import type { Context } from '../context/context.ts'
 import { type Permit, permitRemoval } from '../context/destroy.ts'
@@ -107,9 +107,14 @@ export async function removalObstacles({ aws }: Context, going: readonly Cluster
     obstacles.push(
       'the role may not tag machines for removal. Update its policy to this release’s policies/deploy.json',
     )
-  for (const { name, instanceId } of instances) {
+  for (const node of instances) {
+    const { name, instanceId } = node
+    const unlocks = isLockedByUs(node) && (await tryUnlocking(aws.ec2, instanceId)).allowed === true
     // Earlier policies don't allow this. Then the error of the termination has the same command.
-    const commands = await ignoreErrors(['UnauthorizedOperation'], findProtections(aws.ec2, instanceId))
+    const commands = await ignoreErrors(
+      ['UnauthorizedOperation'],
+      findProtections(aws.ec2, instanceId, { unlocks }),
+    )
     if (commands?.length)
       obstacles.push(
         `${name} is protected from termination. To remove the protection: ${commands.join(' && ')}`,

@@ -29,6 +29,7 @@ import {
   warnAboutSnapshots,
   warnAboutUntaggedVolumes,
 } from './leftovers/kept-volumes.ts'
+import { unlockMachines } from './leftovers/machines.ts'
 import { findLeftovers, hasLateMachine, type Removed, removeAll } from './leftovers/remove-all.ts'
 import { restoreMachines } from './own-machines/restore-machines.ts'
 
@@ -78,6 +79,7 @@ export async function removeCluster(
   context: Permitted,
   { search, untagged }: PreparedDeletion,
 ): Promise<Teardown> {
+  await unlockMachines(context)
   const [dependents, foreign] = await Promise.all([
     findDependents(context, search),
     findForeignBalancers(context, search),

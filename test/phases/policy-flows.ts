@@ -11,6 +11,7 @@ import { deleteObject, headObject } from '../../src/aws/s3.ts'
 import { uploadObject } from '../../src/aws/s3-upload.ts'
 import { checkContextOf } from '../../src/checks/probes/check-context-of.ts'
 import type { PolicyRole } from '../../src/cluster/permissions/permission.ts'
+import { NEVER } from '../../src/cluster/state/expiry.ts'
 import { tagKeys } from '../../src/cluster/state/tags.ts'
 import type { Context } from '../../src/context/context.ts'
 import { withStoredSettings } from '../../src/context/keep-settings.ts'
@@ -31,6 +32,7 @@ import { inviteMachines } from '../../src/operations/up/invite-machines.ts'
 import { restorePhases } from '../../src/operations/up/up.ts'
 import { configureBackups } from '../../src/phases/backup/configure-backups.ts'
 import { clusterPhases } from '../../src/phases/cluster.ts'
+import { ensureProtection } from '../../src/phases/lifetime/ensure-protection.ts'
 import { hold } from '../../src/phases/lifetime/hold.ts'
 import { startStopped } from '../../src/phases/provision/switch-machines.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
@@ -92,10 +94,20 @@ function addEndpoint({ network, tags }: World): void {
   tags.set(id, { [tagKeys.cluster]: 'pr-42' })
 }
 
-/** A network of the cluster's own, an endpoint, and a disk that outlived its machine. */
+const protectServers = async (context: Context) =>
+  ensureProtection(context, (await context.nodes()).servers, NEVER)
+
+/** The protection is set, and lifted again. */
+async function protect(_: Cluster, context: Context): Promise<void> {
+  await protectServers(context)
+  await runPhases([provisionNodes], context)
+}
+
+/** A network of the cluster's own, an endpoint, a disk that outlived its machine, and a protection that outlived the setting. */
 async function withLeftovers(cluster: Cluster): Promise<void> {
   const { world, contextOf } = cluster
   await runPhases([provisionNodes], contextOf({ 'create-vpc': true }))
+  await protectServers(contextOf())
   addEndpoint(world)
   addBucket(world, 'pr-42')
   const volume = { ...{ zone: 'eu-west-1a', sizeGib: 1, type: 'gp3', device: '/dev/sdf', createdAt: 0 } }
@@ -324,6 +336,7 @@ export const flows: Readonly<Record<PolicyRole, Flow>> = {
   kubernetes: { before: withAttachments, run: tearDown },
   'own-machines': { before: async () => {}, run: ownMachines },
   images: { before: async () => {}, run: useBucket },
+  protect: { before: ({ context }) => runPhases([provisionNodes], context), run: protect },
   bake: { before: async () => {}, run: bakeTwice },
   save: { before: async ({ nextRun }) => runPhases(clusterPhases, await nextRun(ON_DEMAND)), run: saveTwice },
   kms: { before: async (cluster) => void (await withSnapshot(cluster)), run: withKey },

@@ -36,6 +36,7 @@ const BENEATH: Partial<Readonly<Record<PolicyRole, readonly PolicyRole[]>>> = {
   save: ['deploy'],
   kms: ['deploy', 'backup'],
   images: ['deploy'],
+  protect: ['deploy'],
 }
 
 const withThoseBeneath = (role: PolicyRole): PolicyRole[] => [...(BENEATH[role] ?? []), role]
@@ -94,6 +95,7 @@ const NOT_REACHED: Readonly<Record<PolicyRole, readonly string[]>> = {
   network: [],
   backup: [],
   images: [],
+  protect: [],
   access: SESSIONS,
   verify: [CONSOLE],
   teardown: [FOREIGN_TARGETS, ...OUTSIDE_EC2],

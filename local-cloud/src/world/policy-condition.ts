@@ -40,6 +40,7 @@ const KNOWN_KEYS = [
   ...[
     'ec2:region',
     'ec2:createaction',
+    'ec2:attribute',
     'ec2:instancetype',
     'ec2:metadatahttptokens',
     'ec2:encrypted',

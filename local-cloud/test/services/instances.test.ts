@@ -161,6 +161,30 @@ test('a missing or protected instance makes the whole termination fail', async (
   expect((await describe(cloud)).map(({ State: { Name } }) => Name)).toEqual(['running', 'running'])
 })
 
+test('a protected instance does not save those in other zones', async () => {
+  const cloud = startCloud()
+  const inZone = (zone: string) => ({ Placement: { AvailabilityZone: `eu-west-1${zone}` } })
+  const InstanceIds = [
+    await cloud.launchOne({ ...inZone('a'), DisableApiTermination: true }),
+    await cloud.launchOne(inZone('b')),
+  ]
+  expect(await errorCode(cloud.call('ec2', 'TerminateInstances', { InstanceIds }))).toBe(
+    'OperationNotPermitted',
+  )
+  expect((await describe(cloud)).map(({ State: { Name } }) => Name === 'running')).toEqual([true, false])
+})
+
+test('one attribute is modified at a time, and a spot instance gets no termination protection', async () => {
+  const cloud = startCloud()
+  const modify = (InstanceId: string, more: object) =>
+    errorCode(cloud.call('ec2', 'ModifyInstanceAttribute', { InstanceId, ...more }))
+  const lock = { Attribute: 'disableApiTermination', Value: 'true' }
+  const spot = await cloud.launchOne({ InstanceMarketOptions: { MarketType: 'spot' } })
+  expect(await modify(spot, lock)).toBe('UnsupportedOperation')
+  const both = { ...lock, SourceDestCheck: { Value: false } }
+  expect(await modify(await cloud.launchOne(), both)).toBe('InvalidParameterCombination')
+})
+
 test('all filters must match, with any of their values and wildcards; an unknown one is an error', async () => {
   const cloud = startCloud()
   for (const role of ['server', 'agent']) {

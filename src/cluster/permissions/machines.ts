@@ -1,18 +1,27 @@
+import { tagKeys } from '../state/tags.ts'
 import {
   all,
   anywhere,
+  type Condition,
   deploy,
   ec2,
   keepAndRemove,
   OURS,
   OWN_TAG_KEYS,
   on,
+  onlyTag,
   type Permission,
   remove,
   TAGGED,
   tagsOnly,
   verify,
 } from './permission.ts'
+
+/** The same call can also replace an instance's user data, which runs as root. AWS's examples spell these names in two ways. */
+const onlyAttributes = (...attributes: string[]): Condition => ({
+  ...OURS,
+  StringEqualsIgnoreCase: { 'ec2:Attribute': attributes },
+})
 
 export const machines: readonly Permission[] = [
   ...anywhere(all, 'find the machines of a cluster by their tags', 'ec2:DescribeInstances'),
@@ -71,6 +80,27 @@ export const machines: readonly Permission[] = [
   // A deployment replaces machines that never register.
   ...on(ec2('instance'), keepAndRemove, 'terminate machines', ['ec2:TerminateInstances'], OURS),
   ...on(ec2('instance'), deploy, 'find termination protection', ['ec2:DescribeInstanceAttribute'], OURS),
+  ...on(
+    ec2('instance'),
+    ['protect'],
+    'record what protect has switched on',
+    ['ec2:CreateTags'],
+    onlyTag(tagKeys.protection),
+  ),
+  ...on(
+    ec2('instance'),
+    ['protect'],
+    'protect machines against termination and shutdown, and lift that',
+    ['ec2:ModifyInstanceAttribute'],
+    onlyAttributes('disableApiTermination', 'instanceInitiatedShutdownBehavior'),
+  ),
+  ...on(
+    ec2('instance'),
+    remove,
+    'lift the termination protection that protect has set',
+    ['ec2:ModifyInstanceAttribute'],
+    onlyAttributes('disableApiTermination'),
+  ),
   ...anywhere(keepAndRemove, 'find leftover volumes', 'ec2:DescribeVolumes'),
   ...anywhere(
     all,

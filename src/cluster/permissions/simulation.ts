@@ -25,7 +25,7 @@ interface RunPlace extends Place {
 
 // A run works without these, and reports it. The nodes' role has been read before the simulation.
 const OPTIONAL =
-  /^(pricing|servicequotas|ssmmessages):|^ssm:(\w+Session|CancelCommand)$|:(ModifyTargetGroup|DescribeInstanceAttribute)$|^iam:(Simulate|GetPolicy|GetAccountSummary|GetRole$)/
+  /^(pricing|servicequotas|ssmmessages):|^ssm:(\w+Session|CancelCommand)$|:(ModifyTargetGroup|(Describe|Modify)InstanceAttribute)$|^iam:(Simulate|GetPolicy|GetAccountSummary|GetRole$)/
 
 /** What the caller must be allowed to do for a run: one request per statement of the generated policies. */
 export function simulatedRequests(

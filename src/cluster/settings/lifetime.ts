@@ -21,7 +21,7 @@ export const lifetimeSettings = {
   protect: {
     schema: flag.optional(),
     description:
-      'Keep the cluster and its disks from expiring or being deleted, until a run sets false. Default: unchanged, or false for a new cluster.',
+      'Keep the cluster and its disks from expiring or being deleted, also by a shutdown or in the EC2 console, until a run sets false. Requires cluster-name. Default: unchanged, or false for a new cluster.',
     onChange: 'not-kept',
     actions: ['provision-nodes', 'teardown'],
   },

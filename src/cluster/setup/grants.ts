@@ -3,7 +3,7 @@ import type { Permission, PolicyRole } from '../permissions/permission.ts'
 import { rolePolicy } from '../permissions/role-policy.ts'
 
 // kubernetes.json is for a single cluster, so no role of a stack has it.
-const MAIN_ONLY: readonly PolicyRole[] = ['sweep', 'backup', 'own-machines', 'bake', 'save']
+const MAIN_ONLY: readonly PolicyRole[] = ['sweep', 'backup', 'own-machines', 'bake', 'save', 'protect']
 const isCommon = (role: PolicyRole) => role !== 'kubernetes' && !MAIN_ONLY.includes(role)
 
 const keyOf = ({ action, resource, condition }: Permission) => JSON.stringify([action, resource, condition])

@@ -10,6 +10,14 @@ export interface MachineCounts {
   readonly agents: number
 }
 
+/** What an instance is protected against: a shutdown only stops it, and EC2 may also refuse to terminate it. */
+export const PROTECTIONS = ['shutdown', 'shutdown+termination'] as const
+export type Protection = (typeof PROTECTIONS)[number]
+
+/** Whether `protect` has switched on EC2's termination protection. A user may have done that too, which doesn't count. */
+export const isLockedByUs = (node: Pick<ClusterNode, 'protection'> | undefined): boolean =>
+  node?.protection === 'shutdown+termination'
+
 /** A machine of a cluster, from its tags and from EC2. `name` is its node name in Kubernetes. */
 export interface ClusterNode {
   readonly instanceId: string
@@ -42,6 +50,9 @@ export interface ClusterNode {
   readonly expiresAt: number
   /** Its shutdown timer waits after a boot. */
   readonly timerWaits?: boolean
+  readonly spot?: boolean
+  /** What `protect` has switched on, or has begun to. */
+  readonly protection?: Protection
   /** A drill has powered it off and not started it again: the drill is running, or was killed. */
   readonly underDrill: boolean
   /** It is being removed from the cluster: the removal is running, or was interrupted. */

@@ -1,5 +1,5 @@
 import { names } from './names.ts'
-import type { ClusterNode, MachineCounts, Role } from './nodes.ts'
+import { type ClusterNode, type MachineCounts, PROTECTIONS, type Role } from './nodes.ts'
 
 /** Tag keys. Without `/`, which EC2 does not allow if instance metadata shows tags. */
 export const tagKeys = {
@@ -38,6 +38,8 @@ export const tagKeys = {
   nodePrefix: 'rke2-action:node-prefix',
   /** On a machine whose shutdown timer waits after a boot, so that a run can move it. Those of earlier releases don't. */
   timerWaits: 'rke2-action:timer-waits',
+  /** On a machine: what `protect` has switched on in EC2. Only that is switched off again. */
+  protection: 'rke2-action:protection',
   /** On the join token: the run that `teardown: on-failure` may delete the cluster for, as it did not work before. */
   startedBy: 'rke2-action:started-by',
   /** On a machine that a drill has powered off, until it is started again. */
@@ -159,6 +161,7 @@ export function nodeOfTags(tags: Tags, launchIndex: number): Tagged | undefined 
   } = tags
   if (!cluster || (role !== 'server' && role !== 'agent') || !/^\d+$/.test(first ?? '')) return undefined
   const index = Number(first) + launchIndex
+  const protection = PROTECTIONS.find((one) => one === tags[tagKeys.protection])
   return {
     name: names.node(prefix ?? cluster, role, index),
     ...(prefix ? { prefix } : {}),
@@ -173,6 +176,7 @@ export function nodeOfTags(tags: Tags, launchIndex: number): Tagged | undefined 
     underDrill: tagKeys.drill in tags,
     ...(tagKeys.timerWaits in tags ? { timerWaits: true } : {}),
     ...(tagKeys.leaving in tags ? { leaving: true } : {}),
+    ...(protection ? { protection } : {}),
   }
 }
 

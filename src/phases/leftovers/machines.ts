@@ -1,4 +1,5 @@
 import type { AwsClients } from '../../aws/clients.ts'
+import { liftOwnLocks } from '../../aws/instance-protection.ts'
 import { findInstances, type TaggedInstance } from '../../aws/instances.ts'
 import type { Leftover } from '../../aws/leftover.ts'
 import { findVolumes } from '../../aws/leftovers.ts'
@@ -29,6 +30,17 @@ export const machines: Kind = {
     return { held: await machines.find(aws, { cluster }), failures: [] }
   },
   tag: tagInEc2,
+}
+
+/**
+ * Lifts the termination protection of `protect` before anything is deleted. A role that may not do that tries the termination at once, as
+ * the user may have lifted it: machines that stay must keep their load balancer, roles and secrets.
+ * @throws UserError with the command that lifts it
+ */
+export async function unlockMachines({ aws, cluster, permit }: Permitted): Promise<void> {
+  // The deletion reports an outage.
+  const instances = await findInstances(aws.ec2, { cluster }).catch(() => [])
+  await permit.terminate(await liftOwnLocks(aws.ec2, instances))
 }
 
 /**

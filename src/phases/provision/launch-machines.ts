@@ -5,6 +5,7 @@ import { type CopiedMachine, launchPlan, type PlannedLaunch } from '../../cluste
 import { changeForCopy, changeText } from '../../cluster/node-config/config-change.ts'
 import { hopLimitOf } from '../../cluster/node-config/ebs-storage.ts'
 import type { CapacityOption } from '../../cluster/settings/capacity-options.ts'
+import { NEVER } from '../../cluster/state/expiry.ts'
 import { type ClusterNode, type ClusterNodes, nodePrefixOf, type Role } from '../../cluster/state/nodes.ts'
 import { launchTags, type Tags, tagKeys } from '../../cluster/state/tags.ts'
 import { artifactsUrl } from '../../cluster/values/version.ts'
@@ -88,6 +89,8 @@ function launchAt(
   // verify-ha uses it to explain why a zone has too many servers.
   const plannedZone =
     pool.role === 'server' && option.zone !== planned.first.zone ? planned.first.zone : undefined
+  // Termination protection follows later: any role can set it at a launch, but not every role can lift it.
+  const stops = settings.expiresAt === NEVER && option.capacityType !== 'spot'
   return {
     count: planned.count,
     minCount: 1,
@@ -104,7 +107,12 @@ function launchAt(
       artifactsUrl: artifactsUrl(spec.artifactUrl, rke2Version),
       expiresAt: settings.expiresAt,
     }),
-    tags: { ...settings.tags, ...launchTags({ ...planned, plannedZone, rke2Version, wanted: spec }) },
+    ...(stops && { stopsOnShutdown: true }),
+    tags: {
+      ...settings.tags,
+      ...launchTags({ ...planned, plannedZone, rke2Version, wanted: spec }),
+      ...(stops && { [tagKeys.protection]: 'shutdown' }),
+    },
     ...(planned.copied && fromSavedDisk(spec, planned.copied, settings)),
   }
 }

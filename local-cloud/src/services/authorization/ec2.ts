@@ -154,7 +154,11 @@ export const ec2Rules: Rules = {
   StopInstances: ofInstances,
   TerminateInstances: ofInstances,
   DescribeInstanceAttribute: ofInstance,
-  ModifyInstanceAttribute: ofInstance,
+  // EC2's user guide has this key for the parameter Attribute, and another one for each attribute that is a parameter itself.
+  ModifyInstanceAttribute: (
+    world,
+    { InstanceId = '', Attribute }: { InstanceId?: string; Attribute?: string },
+  ) => [existingResource(world, InstanceId, Attribute ? { 'ec2:attribute': [Attribute] } : {})],
   GetConsoleOutput: ofInstance,
   DeleteVolume: (world, { VolumeId: id = '' }) => [existingResource(world, id)],
   CreateImage: createImage,

@@ -40,12 +40,38 @@ export function describeInstanceAttribute({ world }: Cloud, input: DescribeInsta
   return { InstanceId: instance.id, ...attribute }
 }
 
+/** The parameters for the attributes that a request may also give as `Attribute` and `Value`. */
+function namedAttribute({
+  Attribute,
+  Value,
+}: ModifyInstanceAttributeRequest): Partial<ModifyInstanceAttributeRequest> {
+  if (Attribute === undefined) return {}
+  if (Attribute === 'disableApiTermination') return { DisableApiTermination: { Value: Value === 'true' } }
+  if (Attribute === 'instanceInitiatedShutdownBehavior')
+    return { InstanceInitiatedShutdownBehavior: { Value } }
+  throw new AwsFault('UnsupportedOperation', `the local cloud does not support the attribute ${Attribute}`)
+}
+
+/** EC2's API reference allows one attribute at a time, and no termination protection for spot instances (the message is from cloud-custodian#2083). */
+function checkModification({ spotRequestId }: Instance, request: ModifyInstanceAttributeRequest): void {
+  const { InstanceId: _id, DryRun: _dry, Value: _value, ...attributes } = request
+  if (Object.values(attributes).filter((one) => one !== undefined).length > 1)
+    throw new AwsFault('InvalidParameterCombination', 'Only one attribute can be modified at a time.')
+  if (spotRequestId && (request.DisableApiTermination || request.Attribute === 'disableApiTermination'))
+    throw new AwsFault(
+      'UnsupportedOperation',
+      "Modifying 'disableApiTermination' is not supported for spot instances.",
+    )
+}
+
 export async function modifyInstanceAttribute(
   cloud: Cloud,
-  input: ModifyInstanceAttributeRequest,
+  request: ModifyInstanceAttributeRequest,
 ): Promise<void> {
   const { world } = cloud
-  const instance = instanceById(world, input.InstanceId)
+  const instance = instanceById(world, request.InstanceId)
+  checkModification(instance, request)
+  const input = { ...request, ...namedAttribute(request) }
   const behavior = input.InstanceInitiatedShutdownBehavior?.Value ?? instance.shutdownBehavior
   const groupIds = input.Groups && groupsFor(world, vpcOf(world, instance.subnetId) ?? '', input.Groups)
   endDryRun(input)

@@ -60,6 +60,7 @@ export const ec2Operations: Readonly<Record<string, Operation>> = {
   StartInstances: operation(startInstances, ['InstanceIds', 'DryRun']),
   DescribeInstanceAttribute: operation(attributes.describeInstanceAttribute, ['Attribute', 'InstanceId']),
   ModifyInstanceAttribute: operation(attributes.modifyInstanceAttribute, [
+    'Attribute',
     'DisableApiStop',
     'DisableApiTermination',
     'DryRun',
@@ -67,6 +68,7 @@ export const ec2Operations: Readonly<Record<string, Operation>> = {
     'InstanceId',
     'InstanceInitiatedShutdownBehavior',
     'SourceDestCheck',
+    'Value',
   ]),
   GetConsoleOutput: operation(attributes.getConsoleOutput, ['DryRun', 'InstanceId', 'Latest']),
   DescribeVolumes: operation(describeVolumes, ['Filters', 'MaxResults', 'NextToken', 'VolumeIds']),

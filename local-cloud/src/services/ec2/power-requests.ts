@@ -19,13 +19,15 @@ import { endDryRun } from './dry-run.ts'
 import { checkCapacity } from './launch-checks.ts'
 import { powerOff, powerOn } from './power.ts'
 
-/** Terminates all instances or none, if an id is missing or protected. */
+/** A missing id stops the whole call. A protected instance fails it too, but those in other zones are terminated (EC2's API reference). */
 export function terminateInstances(cloud: Cloud, input: TerminateInstancesRequest) {
   const instances = instancesById(cloud.world, input.InstanceIds ?? [])
   endDryRun(input)
-  checkProtection(instances, 'terminated')
+  const kept = new Set(instances.filter((one) => protectionOf(one, 'terminated')).map(({ zone }) => zone))
   const force = Boolean(input.SkipOsShutdown)
-  for (const { id } of instances) powerOff(cloud, id, { to: 'terminate', cause: 'terminate', force })
+  for (const { id, zone } of instances)
+    if (!kept.has(zone)) powerOff(cloud, id, { to: 'terminate', cause: 'terminate', force })
+  checkProtection(instances, 'terminated')
   return { TerminatingInstances: changes(cloud.world, instances) }
 }
 
@@ -79,17 +81,24 @@ function changes(world: World, before: readonly Instance[]): InstanceStateChange
   }))
 }
 
+/** The attribute that forbids the request, if any. */
+function protectionOf(
+  { state, terminationProtected, stopProtected }: Instance,
+  to: 'stopped' | 'terminated',
+) {
+  if (state === 'terminated') return undefined
+  if (to === 'terminated' && terminationProtected) return 'disableApiTermination'
+  return stopProtected ? 'disableApiStop' : undefined
+}
+
 /** A dry run checks only permissions, so it does not get here. @throws AwsFault OperationNotPermitted */
 function checkProtection(instances: readonly Instance[], to: 'stopped' | 'terminated'): void {
-  for (const { id, state, terminationProtected, stopProtected } of instances) {
-    const attribute =
-      to === 'terminated' && terminationProtected
-        ? 'disableApiTermination'
-        : stopProtected && 'disableApiStop'
-    if (attribute && state !== 'terminated')
+  for (const instance of instances) {
+    const attribute = protectionOf(instance, to)
+    if (attribute)
       throw new AwsFault(
         'OperationNotPermitted',
-        `The instance '${id}' may not be ${to}. Modify its '${attribute}' instance attribute and try again.`,
+        `The instance '${instance.id}' may not be ${to}. Modify its '${attribute}' instance attribute and try again.`,
       )
   }
 }
