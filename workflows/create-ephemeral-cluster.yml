@@ -24,9 +24,8 @@ on:
         description: Agents (worker nodes). Empty for 3, or as many as the cluster has
         type: string
       rke2-version:
-        description: stable, latest, a minor such as v1.35, or exact
+        description: stable, latest, a minor such as v1.35, or exact. Empty for stable, or what config says
         type: string
-        default: stable
       ttl:
         description: Lifetime of the cluster, such as 90m. Empty for 4h, or unchanged
         type: string

@@ -19,9 +19,9 @@ on:
         type: number
         default: -1
       rke2-version:
-        description: stable, latest, a minor such as v1.35, or exact such as v1.35.4+rke2r1.
+        description: stable, latest, a minor such as v1.35, or exact such as v1.35.4+rke2r1. By default what config says, or stable.
         type: string
-        default: stable
+        default: ''
       config:
         description: More settings as YAML, inline or the path of a file in the calling repository.
         type: string

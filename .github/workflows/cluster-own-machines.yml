@@ -39,9 +39,9 @@ on:
         type: string
         default: ''
       rke2-version:
-        description: stable, latest, a minor such as v1.35, or exact such as v1.35.4+rke2r1.
+        description: stable, latest, a minor such as v1.35, or exact such as v1.35.4+rke2r1. By default what config says, or stable.
         type: string
-        default: stable
+        default: ''
       ttl:
         description: Lifetime of the cluster. Then a sweep deletes it and restores the machines. Default 4h for a new one.
         type: string
@@ -55,9 +55,9 @@ on:
         type: string
         default: none
       teardown:
-        description: When to delete the cluster and restore the machines, which then have to join again. on-failure, always or never. on-failure keeps a cluster that worked before.
+        description: When to delete the cluster and restore the machines, which then have to join again. on-failure, always or never (the default). on-failure keeps a cluster that worked before.
         type: string
-        default: never
+        default: ''
       environment:
         description: GitHub environment that the role trusts. Its reviewers approve the cleanup too. None by default.
         type: string
@@ -115,7 +115,7 @@ jobs:
           TEARDOWN: ${{ inputs.teardown }}
         run: |
           case "$TEARDOWN" in
-            on-failure | always | never) ;;
+            '' | on-failure | always | never) ;;
             *) echo "::error::teardown: write on-failure, always or never, not \"$TEARDOWN\""; exit 1 ;;
           esac
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -150,6 +150,7 @@ jobs:
           config: ${{ inputs.config }}
           registries: ${{ secrets.registries }}
           drills: ${{ inputs.drills }}
+          teardown: ${{ inputs.teardown && 'never' || '' }} # the caller's choice overrides config, and the next job carries it out
           html-path: ${{ runner.temp }}/ha-report-${{ inputs.cluster-name }}-${{ job.check_run_id }}.html
       - if: failure() && steps.cluster.outcome == 'failure'
         continue-on-error: true # a diagnosis that fails must not hide what it was asked about

@@ -26,9 +26,9 @@ on:
         type: number
         default: -1
       rke2-version:
-        description: stable, latest, a minor such as v1.35, or exact such as v1.35.4+rke2r1.
+        description: stable, latest, a minor such as v1.35, or exact such as v1.35.4+rke2r1. By default what config says, or stable.
         type: string
-        default: stable
+        default: ''
       ttl:
         description: Lifetime of the cluster. Then its machines stop by themselves, and a sweep deletes it. Default 4h for a new one.
         type: string
@@ -42,9 +42,9 @@ on:
         type: string
         default: none
       teardown:
-        description: When to delete the cluster, on-failure, always or never. on-failure keeps a cluster that worked before.
+        description: When to delete the cluster, on-failure (the default), always or never. on-failure keeps a cluster that worked before.
         type: string
-        default: on-failure
+        default: ''
       environment:
         description: GitHub environment that the role trusts. Its reviewers approve the cleanup too. None by default.
         type: string
@@ -102,7 +102,7 @@ jobs:
           TEARDOWN: ${{ inputs.teardown }}
         run: |
           case "$TEARDOWN" in
-            on-failure | always | never) ;;
+            '' | on-failure | always | never) ;;
             *) echo "::error::teardown: write on-failure, always or never, not \"$TEARDOWN\""; exit 1 ;;
           esac
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -125,6 +125,7 @@ jobs:
           config: ${{ inputs.config }}
           registries: ${{ secrets.registries }}
           drills: ${{ inputs.drills }}
+          teardown: ${{ inputs.teardown && 'never' || '' }} # the caller's choice overrides config, and the next job carries it out
           html-path: ${{ runner.temp }}/ha-report-${{ inputs.cluster-name }}-${{ job.check_run_id }}.html
       - if: failure() && steps.cluster.outcome == 'failure'
         continue-on-error: true # a diagnosis that fails must not hide what it was asked about
@@ -148,7 +149,7 @@ jobs:
   # cluster by its tags and needs no output of `up`.
   teardown:
     needs: up
-    if: always() && (inputs.teardown == 'always' || (inputs.teardown == 'on-failure' && needs.up.result != 'success'))
+    if: always() && (inputs.teardown == 'always' || (contains(fromJSON('["", "on-failure"]'), inputs.teardown) && needs.up.result != 'success'))
     runs-on: ${{ startsWith(inputs.runs-on, '[') && fromJSON(inputs.runs-on) || inputs.runs-on || 'ubuntu-latest' }}
     environment: ${{ inputs.environment }}
     timeout-minutes: 30
@@ -164,5 +165,5 @@ jobs:
           cluster-name: ${{ inputs.cluster-name }}
           aws-region: ${{ inputs.aws-region }}
           only-own: true # `up` may have failed before it began, and another run's cluster have that name
-          keep-existing: ${{ inputs.teardown == 'on-failure' }} # somebody may use a cluster that worked before
+          keep-existing: ${{ inputs.teardown != 'always' }} # somebody may use a cluster that worked before
           on-busy: wait # a killed job of this run holds the cluster for up to 5 minutes

@@ -16,7 +16,7 @@ inputs:
     description: "AWS region. Default: AWS_REGION."
     required: false
   config:
-    description: Settings as YAML or a file path, with input names as keys. An input that differs from its default overrides the file.
+    description: Settings as YAML or a file path, with input names as keys. An input that you set overrides the file.
     required: false
   from:
     description: Saved cluster to copy into a new VPC, with its settings, applications and data. All copies share the same keys.
@@ -75,7 +75,6 @@ inputs:
   images:
     description: "Container images to load into every node: names in Docker or Podman (shop:pr), or archives (app.tar)."
     required: false
-    default: ""
   images-bucket:
     description: "Your own bucket for transferring images: s3://BUCKET/FOLDER. Default: a bucket that is deleted with the cluster."
     required: false
@@ -94,15 +93,12 @@ inputs:
   logs-of:
     description: Namespaces whose pod logs, current and previous, are printed after a failure, or saved by logs and diagnose. Your application’s secrets are not masked, and anyone who can see the run can read them.
     required: false
-    default: ""
   on-busy:
-    description: "If another run is using the cluster: fail, or wait up to timeout."
+    description: "If another run is using the cluster: fail, or wait up to timeout. Default: fail."
     required: false
-    default: fail
   timeout:
-    description: Timeout for each wait. A phase may have several.
+    description: "Timeout for each wait. A phase may have several. Default: 20m."
     required: false
-    default: 20m
   api-access:
     description: "How kubectl reaches the API. session: through Systems Manager, so the API stays private. balancer: through the load balancer. none: no kubeconfig is written. Default: session."
     required: false
@@ -122,7 +118,7 @@ inputs:
     description: 'Ranges outside the VPC that may reach the load balancer on 6443 and 9345 (with balancer: none, the servers on 6443). "runner" means this machine’s public address.'
     required: false
   expose:
-    description: Application ports that the load balancer forwards to the agents. 80 and 443 go to the ingress controller, others to a NodePort or hostPort.
+    description: Application ports that the load balancer forwards to the agents. 80 and 443 go to the ingress controller, others to a hostPort, or from 30000 to 32767 also to a NodePort.
     required: false
   expose-cidrs:
     description: "Ranges outside the VPC that may reach the exposed ports. Default: allowed-cidrs."
@@ -188,9 +184,8 @@ inputs:
     description: "IMDS hop limit. At 1, only host-network pods can get a node’s AWS credentials. Above 1, any pod can, and a server’s credentials give admin access to the cluster. Default: 1."
     required: false
   rke2-version:
-    description: "RKE2 version: stable, latest, a minor version (v1.35), or an exact one (v1.35.4+rke2r1)."
+    description: "RKE2 version: stable, latest, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). The v is optional, and v1.35.4 means v1.35.4+rke2r1. Default: stable."
     required: false
-    default: stable
   channel-url:
     description: "URL of RKE2’s release channels. Default: https://update.rke2.io/v1-release/channels."
     required: false
@@ -221,7 +216,6 @@ inputs:
   registries:
     description: RKE2’s registries.yaml, as YAML or a file path. Passwords reach the nodes through Parameter Store.
     required: false
-    default: ""
   audit-policy:
     description: Kubernetes audit policy, as YAML or a file path. Servers log to /var/lib/rancher/rke2/server/logs/audit.log.
     required: false
@@ -231,7 +225,6 @@ inputs:
   manifests:
     description: "Manifests for RKE2 to apply at startup: a directory, a file or YAML. A HelmChartConfig customizes a bundled chart."
     required: false
-    default: ""
   storage:
     description: "Default StorageClass of a new cluster. local: directories on the nodes. ebs: EBS volumes, deleted with the cluster. none: install your own. Default: local."
     required: false
@@ -239,9 +232,8 @@ inputs:
     description: "none or aws. aws gives a new cluster a load balancer for each LoadBalancer Service. They are deleted with the cluster. Default: none."
     required: false
   join:
-    description: "How servers join. parallel: all start together, though etcd admits one at a time. serial: one after another."
+    description: "How servers join. parallel: all start together, though etcd admits one at a time. serial: one after another. Default: parallel."
     required: false
-    default: parallel
   hubble:
     description: "Enable Hubble, with relay and UI. Default: true."
     required: false

@@ -13,7 +13,7 @@ inputs:
     description: "AWS region. Default: AWS_REGION."
     required: false
   config:
-    description: Settings as YAML or a file path, with input names as keys. An input that differs from its default overrides the file.
+    description: Settings as YAML or a file path, with input names as keys. An input that you set overrides the file.
     required: false
   servers:
     description: "Number of servers (control plane and etcd): 1, 3, 5 or 7. Default: 3, or 1 with topology: edge."
@@ -25,13 +25,11 @@ inputs:
     description: If the step fails, keep the cluster at least this long for debugging, and print how to open a shell. With teardown, later steps count too. A cancelled job keeps nothing.
     required: false
   on-busy:
-    description: "If another run is using the cluster: fail, or wait up to timeout."
+    description: "If another run is using the cluster: fail, or wait up to timeout. Default: fail."
     required: false
-    default: fail
   timeout:
-    description: Timeout for each wait. A phase may have several.
+    description: "Timeout for each wait. A phase may have several. Default: 20m."
     required: false
-    default: 20m
   hubble:
     description: "Enable Hubble, with relay and UI. Default: true."
     required: false

@@ -13,7 +13,7 @@ inputs:
     description: "AWS region. Default: AWS_REGION."
     required: false
   config:
-    description: Settings as YAML or a file path, with input names as keys. An input that differs from its default overrides the file.
+    description: Settings as YAML or a file path, with input names as keys. An input that you set overrides the file.
     required: false
   node-groups:
     description: Groups of agents, instead of agents. A YAML list with name, count, and optionally instance-type, architecture, capacity-type, image, labels, taints and node-setup. Omitted keys come from the other inputs.
@@ -22,13 +22,11 @@ inputs:
     description: If the step fails, keep the cluster at least this long for debugging, and print how to open a shell. With teardown, later steps count too. A cancelled job keeps nothing.
     required: false
   on-busy:
-    description: "If another run is using the cluster: fail, or wait up to timeout."
+    description: "If another run is using the cluster: fail, or wait up to timeout. Default: fail."
     required: false
-    default: fail
   timeout:
-    description: Timeout for each wait. A phase may have several.
+    description: "Timeout for each wait. A phase may have several. Default: 20m."
     required: false
-    default: 20m
   artifact-url:
     description: "Where nodes download RKE2, as <version>/<file>. Use a mirror for air-gapped clusters. Default: https://github.com/rancher/rke2/releases/download."
     required: false
@@ -47,7 +45,6 @@ inputs:
   registries:
     description: RKE2’s registries.yaml, as YAML or a file path. Passwords reach the nodes through Parameter Store.
     required: false
-    default: ""
 outputs:
   cluster:
     description: "JSON without secrets: name, region, endpoint (the API), host (the load balancer), servers and agents (names and private addresses). With expose, exposed has each port’s host:port (on this runner with cloud: local)."

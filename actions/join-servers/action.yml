@@ -13,7 +13,7 @@ inputs:
     description: "AWS region. Default: AWS_REGION."
     required: false
   config:
-    description: Settings as YAML or a file path, with input names as keys. An input that differs from its default overrides the file.
+    description: Settings as YAML or a file path, with input names as keys. An input that you set overrides the file.
     required: false
   topology:
     description: "Preset for machines, balancer, mesh and network. cloud: EC2 behind a network load balancer. datacenter: your own machines behind nginx and keepalived. edge: your own machines at several sites, connected by Tailscale. Default: cloud."
@@ -25,13 +25,11 @@ inputs:
     description: If the step fails, keep the cluster at least this long for debugging, and print how to open a shell. With teardown, later steps count too. A cancelled job keeps nothing.
     required: false
   on-busy:
-    description: "If another run is using the cluster: fail, or wait up to timeout."
+    description: "If another run is using the cluster: fail, or wait up to timeout. Default: fail."
     required: false
-    default: fail
   timeout:
-    description: Timeout for each wait. A phase may have several.
+    description: "Timeout for each wait. A phase may have several. Default: 20m."
     required: false
-    default: 20m
   tls-san:
     description: Extra names and addresses for the API certificate, besides the load balancer’s.
     required: false
@@ -62,7 +60,6 @@ inputs:
   registries:
     description: RKE2’s registries.yaml, as YAML or a file path. Passwords reach the nodes through Parameter Store.
     required: false
-    default: ""
   audit-policy:
     description: Kubernetes audit policy, as YAML or a file path. Servers log to /var/lib/rancher/rke2/server/logs/audit.log.
     required: false
@@ -70,9 +67,8 @@ inputs:
     description: "Pod Security Standard for unlabelled namespaces: privileged, baseline or restricted. Default: privileged, or restricted with profile: cis in rke2-config."
     required: false
   join:
-    description: "How servers join. parallel: all start together, though etcd admits one at a time. serial: one after another."
+    description: "How servers join. parallel: all start together, though etcd admits one at a time. serial: one after another. Default: parallel."
     required: false
-    default: parallel
 outputs:
   cluster:
     description: "JSON without secrets: name, region, endpoint (the API), host (the load balancer), servers and agents (names and private addresses). With expose, exposed has each port’s host:port (on this runner with cloud: local)."

@@ -13,7 +13,7 @@ inputs:
     description: "AWS region. Default: AWS_REGION."
     required: false
   config:
-    description: Settings as YAML or a file path, with input names as keys. An input that differs from its default overrides the file.
+    description: Settings as YAML or a file path, with input names as keys. An input that you set overrides the file.
     required: false
   topology:
     description: "Preset for machines, balancer, mesh and network. cloud: EC2 behind a network load balancer. datacenter: your own machines behind nginx and keepalived. edge: your own machines at several sites, connected by Tailscale. Default: cloud."
@@ -78,15 +78,12 @@ inputs:
   logs-of:
     description: Namespaces whose pod logs, current and previous, are printed after a failure, or saved by logs and diagnose. Your application’s secrets are not masked, and anyone who can see the run can read them.
     required: false
-    default: ""
   on-busy:
-    description: "If another run is using the cluster: fail, or wait up to timeout."
+    description: "If another run is using the cluster: fail, or wait up to timeout. Default: fail."
     required: false
-    default: fail
   timeout:
-    description: Timeout for each wait. A phase may have several.
+    description: "Timeout for each wait. A phase may have several. Default: 20m."
     required: false
-    default: 20m
   balancer:
     description: "Load balancer for the API. nlb: a network load balancer. nginx: two of your own machines, sharing balancer-address. none: the kubeconfig points to one server. Default: nlb on EC2, nginx with topology: datacenter, otherwise none."
     required: false
@@ -103,7 +100,7 @@ inputs:
     description: 'Ranges outside the VPC that may reach the load balancer on 6443 and 9345 (with balancer: none, the servers on 6443). "runner" means this machine’s public address.'
     required: false
   expose:
-    description: Application ports that the load balancer forwards to the agents. 80 and 443 go to the ingress controller, others to a NodePort or hostPort.
+    description: Application ports that the load balancer forwards to the agents. 80 and 443 go to the ingress controller, others to a hostPort, or from 30000 to 32767 also to a NodePort.
     required: false
   expose-cidrs:
     description: "Ranges outside the VPC that may reach the exposed ports. Default: allowed-cidrs."
@@ -163,9 +160,8 @@ inputs:
     description: "IMDS hop limit. At 1, only host-network pods can get a node’s AWS credentials. Above 1, any pod can, and a server’s credentials give admin access to the cluster. Default: 1."
     required: false
   rke2-version:
-    description: "RKE2 version: stable, latest, a minor version (v1.35), or an exact one (v1.35.4+rke2r1)."
+    description: "RKE2 version: stable, latest, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). The v is optional, and v1.35.4 means v1.35.4+rke2r1. Default: stable."
     required: false
-    default: stable
   channel-url:
     description: "URL of RKE2’s release channels. Default: https://update.rke2.io/v1-release/channels."
     required: false

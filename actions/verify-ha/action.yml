@@ -13,19 +13,17 @@ inputs:
     description: "AWS region. Default: AWS_REGION."
     required: false
   config:
-    description: Settings as YAML or a file path, with input names as keys. An input that differs from its default overrides the file.
+    description: Settings as YAML or a file path, with input names as keys. An input that you set overrides the file.
     required: false
   node-groups:
     description: Groups of agents, instead of agents. A YAML list with name, count, and optionally instance-type, architecture, capacity-type, image, labels, taints and node-setup. Omitted keys come from the other inputs.
     required: false
   on-busy:
-    description: "If another run is drilling the cluster: fail, or wait up to timeout."
+    description: "If another run is drilling the cluster: fail, or wait up to timeout. Default: fail."
     required: false
-    default: fail
   timeout:
-    description: "How long to wait for another run, with on-busy: wait."
+    description: "How long to wait for another run, with on-busy: wait. Default: 20m."
     required: false
-    default: 20m
   server-taints:
     description: "Taints for servers, key=value:Effect. Not applied without agents. RKE2’s install Jobs must tolerate them. Default: CriticalAddonsOnly=true:NoExecute."
     required: false

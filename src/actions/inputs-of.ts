@@ -3,7 +3,7 @@ import type { Fault } from '../cluster/settings/settings.ts'
 import { setupFaults } from '../cluster/settings/setup-faults.ts'
 import { validateSettings } from '../cluster/settings/spec.ts'
 import { defaultCounts } from '../cluster/settings/topology.ts'
-import { isObject } from '../cluster/values/yaml-object.ts'
+import { type InputRules, inputRules } from '../kit/inputs.ts'
 import { isJobFile, textOrFile } from '../kit/read-text-file.ts'
 import { selectionFaults } from '../machines/selection.ts'
 import { trafficFaults } from '../verify/traffic-inputs.ts'
@@ -18,21 +18,18 @@ export function inputsOf<Shape extends z.ZodRawShape>(
   shape: Shape,
   { measuresChange = false } = {},
 ): z.ZodObject<Shape> {
-  return z.object(shape).superRefine(
-    (value, context) => {
-      if (!isObject(value)) return
-      const invalid = new Set(context.issues.map((issue) => String(issue.path?.[0])))
-      const faults = findFaults({ ...countsIn(shape, value), ...value }, invalid)
-      for (const { input, message } of [
-        ...faults,
-        ...verifyFaults(value),
-        ...trafficFaults(value, measuresChange || hasDrills(value)),
-        ...selectionFaults(value, invalid),
-      ])
-        context.addIssue({ code: 'custom', path: [input], message })
-    },
-    { when: () => true },
-  )
+  const rules: InputRules = (value, { typed, invalid }) => [
+    ...findFaults(Object.fromEntries([...typed].map((name) => [name, value[name]])), {
+      invalid,
+      assumed: { ...countsIn(shape, value), ...value },
+    }),
+    ...verifyFaults(value),
+    ...trafficFaults(value, measuresChange || hasDrills(value)),
+    ...selectionFaults(value, invalid),
+  ]
+  const schema = z.object(shape)
+  inputRules.add(schema, { rules })
+  return schema
 }
 
 /** Default numbers of machines, for an action that has these inputs: the pod network must have room for all. */
@@ -41,10 +38,13 @@ function countsIn(shape: z.ZodRawShape, { topology }: Record<string, unknown>): 
   return Object.fromEntries(Object.entries(counts).filter(([name]) => name in shape))
 }
 
-function findFaults(given: Record<string, unknown>, invalid: ReadonlySet<string>): Fault[] {
+function findFaults(
+  given: Record<string, unknown>,
+  options: Parameters<typeof validateSettings>[2],
+): Fault[] {
   const { config } = given
   const read = typeof config === 'string' ? textOrFile(config) : { text: undefined }
   if ('fault' in read) return [{ input: 'config', message: read.fault }]
-  const { valid, faults } = validateSettings(given, read.text, invalid)
+  const { valid, faults } = validateSettings(given, read.text, options)
   return [...faults, ...setupFaults(valid, isJobFile)]
 }

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { currentAccount } from '../aws/account.ts'
+import { flag } from '../cluster/values/values.ts'
 import { addProgramToPath } from '../github/add-program-to-path.ts'
 import { updateJobCluster } from '../github/job-clusters.ts'
 import { useLocalAdvice } from '../kit/advice.ts'
@@ -37,7 +38,10 @@ async function runStep(action: ActionDefinition, kit: Kit<string>, env: NodeJS.P
   const parsed =
     cloud !== 'aws' && 'cloud' in values
       ? parseLocalInputs(schema, selected, { env, isFirst: cloud === 'start' })
-      : parseInputs(schema, selected.values)
+      : parseInputs(
+          mayProtectUnnamed(action, values) ? refusingProtect(schema, selected) : schema,
+          selected.values,
+        )
   const name = parsed['cluster-name']
   if (withoutName !== 'create' || typeof name !== 'string') return action.run(parsed, kit)
   const region =
@@ -56,6 +60,20 @@ async function runStep(action: ActionDefinition, kit: Kit<string>, env: NodeJS.P
     return action.run(await startJobCloud(parsed, kit), kit).then(() => kit.state.save(SUCCEEDED, 'true'))
   return action.run(selected.isNew ? deletedWithJob(parsed, selected) : parsed, kit)
 }
+
+/** Only the actions with `ttl` set how long a cluster lasts, and `plan` creates nothing. */
+const mayProtectUnnamed = (
+  { inputs, withoutName }: ActionDefinition,
+  values: Readonly<Record<string, string>>,
+) => 'ttl' in inputs.shape && withoutName !== 'plan' && !values['cluster-name']?.trim()
+
+const refusingProtect = (schema: z.ZodObject, { config }: SelectedCluster): z.ZodObject =>
+  schema.refine(({ protect = flag.safeParse(config['protect']).data }) => protect !== true, {
+    path: ['protect'],
+    message:
+      'requires cluster-name. Otherwise each run would leave a cluster with a random name that never expires',
+    when: () => true,
+  })
 
 /** No later job knows a name that was made up, so `teardown` defaults to always. */
 function deletedWithJob(inputs: Parsed<Given>, { config }: SelectedCluster): Parsed<Given> {

@@ -1,6 +1,7 @@
 import { stringify } from 'yaml'
 import * as z from 'zod'
 import { keptNames } from '../cluster/settings/kept-settings.ts'
+import { settings } from '../cluster/settings/settings.ts'
 import type { ActionDefinition } from '../kit/define-action.ts'
 
 export interface InputRow {
@@ -33,25 +34,24 @@ export function inputRows(inputs: z.ZodObject): InputRow[] {
 const BY_CLOUD = ['api-access', 'profile']
 
 /**
- * GitHub passes a default like a value that the user has written. But an existing cluster keeps the settings that the user has not set, so
- * theirs are in the description only. So are those that depend on `cloud`, and that of `teardown`, which depends on whether the cluster has a name.
+ * GitHub passes a default like a value that the user has written, which overrides `config` and what an existing cluster has. So the defaults
+ * of such settings are in the description only. So are those that depend on `cloud`. The description of `teardown` has its two defaults already.
  */
-function toInput({ name, description, required, default: fallback }: InputRow, hasCloud: boolean) {
-  if (keptNames.includes(name) || (hasCloud && BY_CLOUD.includes(name)))
+function toInput({ name, description, required, default: fallback }: InputRow, inputs: z.ZodRawShape) {
+  if (name === 'teardown') return { description, required }
+  const overrides = keptNames.includes(name) || ('config' in inputs && name in settings)
+  if (overrides || ('cloud' in inputs && BY_CLOUD.includes(name)))
     return { description: fallback ? `${description} Default: ${fallback}.` : description, required }
-  return {
-    description,
-    required,
-    ...(fallback !== undefined && name !== 'teardown' && { default: fallback }),
-  }
+  return { description, required, ...(fallback !== undefined && { default: fallback }) }
 }
 
 const HEADER = '# Generated from src/ by `npm run bundle`. Edit the zod schema of the action instead.\n'
 
 /** The text of an action.yml. `entry` is the path of the entry point, relative to the action's folder. */
 export function actionYml(action: ActionDefinition, entry: string): string {
-  const hasCloud = 'cloud' in action.inputs.shape
-  const inputs = Object.fromEntries(inputRows(action.inputs).map((row) => [row.name, toInput(row, hasCloud)]))
+  const inputs = Object.fromEntries(
+    inputRows(action.inputs).map((row) => [row.name, toInput(row, action.inputs.shape)]),
+  )
   const outputs = Object.fromEntries(
     Object.entries(action.outputs).map(([name, description]) => [name, { description }]),
   )

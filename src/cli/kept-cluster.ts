@@ -2,7 +2,7 @@ import { NEVER } from '../cluster/state/expiry.ts'
 import type { RunEvent } from '../kit/events.ts'
 import { step } from '../kit/next-step.ts'
 
-/** As given on the command line: the next commands need it too. */
+/** As given on the command line or in `config`: the next commands need it too. */
 export type Region = string | undefined
 
 const regionOf = (region: Region) => (region ? { 'aws-region': region } : {})

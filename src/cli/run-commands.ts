@@ -2,7 +2,7 @@ import { cluster } from '../actions/cluster.ts'
 import { kubeconfig } from '../actions/kubeconfig.ts'
 import { runs } from '../actions/runs.ts'
 import { upgrade } from '../actions/upgrade.ts'
-import { chosenMachines } from '../cluster/settings/topology.ts'
+import { previewSpec } from '../context/read-spec.ts'
 import { systemClock } from '../kit/clock.ts'
 import type { ActionDefinition, InputsOf, KitOf } from '../kit/define-action.ts'
 import { firstLineOf } from '../kit/errors.ts'
@@ -24,32 +24,37 @@ const nameOf = ({ values }: Call) => values['cluster-name'] ?? 'the cluster'
 /** Creates a cluster, runs the user's command with it, and then the action's post step. */
 export async function runUp(call: Call): Promise<number> {
   const name = nameOf(call)
-  const region = call.values['aws-region']
   const inputs = parseInputs(cluster.inputs, {
     ...call.values,
     // Without a command nothing would use the connection.
     ...(call.command.length ? {} : { 'api-access': 'none' }),
   })
   if (isMissing(call)) return NO_PROGRAM
-  const lastWords = describeUnknown(name, region, chosenMachines(inputs).machines === 'ec2')
+  reportUnusedAccess(call)
+  const { teardown, machines, awsRegion: region } = previewSpec(inputs.given)
+  const lastWords = describeUnknown(name, region, machines === 'ec2')
   const signal = cancelledBySignals(
-    inputs.teardown === 'never'
+    teardown === 'never'
       ? 'Checking what exists.'
-      : `Deleting ${name} now${inputs.teardown === 'always' ? '' : ', unless it worked before'} (teardown: ${inputs.teardown}). Press Ctrl-C again to skip this.`,
+      : `Deleting ${name} now${teardown === 'always' ? '' : ', unless it worked before'} (teardown: ${teardown}). Press Ctrl-C again to skip this.`,
     lastWords,
   )
   const run = { call, session: newSession(), signal, use: useThenVerify(inputs), lastWords }
   const end = await runWithEnd(cluster, inputs, run)
-  const { error, exitCode, left, costs } = end
+  const { error, left, costs } = end
   // The last lines: what failed, then what costs money.
-  if (error && (call.command.length || inputs.teardown !== 'never')) print(call, `\n${error}`)
+  if (error && (call.command.length || teardown !== 'never')) print(call, `\n${error}`)
   const expiresAt = run.session.outputs.get('expires-at')
-  const isKept = inputs.teardown === 'never' || (inputs.teardown === 'on-failure' && !exitCode)
   if (left === 'unknown') print(call, `\n${lastWords}`)
-  else if (left) print(call, describeStays(left, { region, failed: !signal.aborted }))
-  else if (isKept && expiresAt && !end.failed && !signal.aborted)
+  else if (typeof left === 'object') print(call, describeStays(left, { region, failed: !signal.aborted }))
+  else if (!left && expiresAt && !end.failed && !signal.aborted)
     print(call, describeKeptCluster(name, { expiresAt, region, costs }))
   return conclude(run, end)
+}
+
+function reportUnusedAccess(call: Call): void {
+  if (!call.command.length && (call.values['api-access'] ?? 'none') !== 'none')
+    print(call, '--api-access has no effect without a command after --.')
 }
 
 /** Runs the user's command. With `wait-for: nodes` the verdict comes after it, before the cluster is deleted. */
@@ -105,6 +110,7 @@ export async function runUpgrade(call: Call): Promise<number> {
     ...(hasCommand ? { run: call.command.map(shellWord).join(' ') } : { 'api-access': 'none' }),
   })
   if (isMissing(call)) return NO_PROGRAM
+  reportUnusedAccess(call)
   // The command writes to the terminal too.
   const run = startRun(upgrade, hasCommand && call.output === 'live' ? { ...call, output: 'plain' } : call)
   const end = await runWithEnd(upgrade, inputs, run)

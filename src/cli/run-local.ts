@@ -23,9 +23,8 @@ import { localCloud } from '../actions/local-cloud.ts'
 import { teardown } from '../actions/teardown.ts'
 import { useAccount } from '../aws/account.ts'
 import { localDefaults } from '../cluster/settings/on-local-cloud.ts'
-import { defaultCounts } from '../cluster/settings/topology.ts'
 import { flag } from '../cluster/values/values.ts'
-import { readRequest } from '../context/read-spec.ts'
+import { previewSpec, readRequest } from '../context/read-spec.ts'
 import { describeError, UserError } from '../kit/errors.ts'
 import { type Parsed, parseInputs } from '../kit/inputs.ts'
 import { pluralize } from '../kit/pluralize.ts'
@@ -53,8 +52,7 @@ export async function runLocal(typed: Call): Promise<number> {
   assertLinux(` With an AWS account, you can run this instead: ${typedCommand('up demo --teardown always')}`)
   const call = withLocalDefaults(typed)
   const given = parseInputs(z.object(localInputs), call.values)
-  const usual = defaultCounts(given)
-  const { servers = usual.servers, agents = usual.agents } = given
+  const { servers, agents } = previewSpec(given.given)
   const options = { ...given, servers, agents }
   const signal = cancelledBySignals('Deleting the cluster and its files.')
   const base = needsDisk(call) ? DISK_BASE : defaultBase(process.env)
@@ -203,7 +201,7 @@ async function bringUp(stage: Stage) {
   const invitation = onSite && (await inviteOwnMachines(stage, onSite))
   if (invitation?.ending.failed) return invitation
   const run = await runStep(stage, cluster, {
-    ...(onSite ?? { drills: call.values['servers'] === '1' ? 'none' : 'lose-one-server' }),
+    ...(onSite ?? { drills: options.servers === 1 ? 'none' : 'lose-one-server' }),
     checks: cloud.ready.runsWorkloads ? 'all, !conformance' : 'all',
     // Its pods would crash for ever.
     ...(cloud.ready.hasHubble ? {} : { hubble: 'false' }),

@@ -43,8 +43,8 @@ export interface RunEnd {
   readonly exitCode: number
   /** Why the run or the user's command failed, in one line; undefined after a success. */
   readonly error: string | undefined
-  /** What the post step left. `unknown` if it failed. */
-  readonly left: Stays | 'unknown' | undefined
+  /** What the post step did to the cluster. `unknown` if it failed, and undefined if it had nothing to report. */
+  readonly left: Stays | 'deleted' | 'unknown' | undefined
   /** Whether the main step failed. */
   readonly failed: boolean
   /** False if the run has found out that its cluster is free of charge. */
@@ -109,6 +109,7 @@ async function runPost(
   let left: RunEnd['left']
   const screen = openScreen(call, ({ event }) => {
     if (event?.type === 'stays') left = event
+    if (event?.type === 'deleted') left = 'deleted'
     // The last lines say it, with the command to run.
     return event?.type !== 'stays' || call.output === 'json'
   })

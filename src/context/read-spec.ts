@@ -1,9 +1,10 @@
 import type { Restore } from '../cluster/backup/restore-faults.ts'
 import type { KnownSettings } from '../cluster/settings/kept-settings.ts'
 import { settingsError } from '../cluster/settings/settings.ts'
-import { type ClusterSpec, clusterSpec } from '../cluster/settings/spec.ts'
+import { type ClusterSpec, clusterSpec, specOf, validateSettings } from '../cluster/settings/spec.ts'
 import { type Given, NOT_GIVEN } from '../kit/inputs.ts'
 import type { Log } from '../kit/log.ts'
+import { inputNoun } from '../kit/next-step.ts'
 import { textOrFile } from '../kit/read-text-file.ts'
 
 /** What the user has set in a run. */
@@ -21,14 +22,26 @@ export interface Requested {
  * @throws UserError with all errors at once
  */
 export function readRequest(inputs: Given, log?: Log): { spec: ClusterSpec; requested: Requested } {
-  const { config, ...given } = Object.fromEntries(
-    Object.entries(inputs).filter(([, value]) => value !== NOT_GIVEN),
-  )
-  const file = typeof config === 'string' ? textOrFile(config) : { text: undefined }
+  const { config, given, file } = splitConfig(inputs)
   const read =
     'fault' in file ? { faults: [{ input: 'config', message: file.fault }] } : clusterSpec(given, file.text)
   if ('text' in file && file.text?.trim() === '')
     log?.warning(`config: ${config} is empty, so it sets nothing`)
   if ('faults' in read) throw settingsError(read.faults)
+  if (read.overridden.length)
+    log?.notice(`${inputNoun()}s override these settings of config: ${read.overridden.join(', ')}`)
   return { spec: read.spec, requested: { chosen: read.chosen, names: Object.keys(inputs) } }
+}
+
+/** What the inputs and `config` ask for, to announce it. It leaves invalid settings out, which the run then reports. */
+export function previewSpec(inputs: Given): ClusterSpec {
+  const { given, file } = splitConfig(inputs)
+  return specOf(validateSettings(given, 'text' in file ? file.text : undefined).valid)
+}
+
+function splitConfig(inputs: Given) {
+  const { config, ...given } = Object.fromEntries(
+    Object.entries(inputs).filter(([, value]) => value !== NOT_GIVEN),
+  )
+  return { config, given, file: typeof config === 'string' ? textOrFile(config) : { text: undefined } }
 }

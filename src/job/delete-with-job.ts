@@ -49,24 +49,34 @@ export async function deleteWithJob(
   const mismatch = await credentialsMismatch(context, record, kit)
   if (mismatch) return report(mismatch)
   try {
-    await withLease({ ...lease, log }, { onBusy: 'fail', timeout, idleSeconds: 0 }, (signal) =>
-      teardownUnlessKept({
-        ...context,
-        cluster,
-        signal,
-        timeout,
-        reason: record.teardown === 'always' ? { because: 'named', by: 'teardown' } : { because: 'created' },
-        onlyOwn: true,
-        leavesRestToSweep: true,
-      }),
+    const { removed, residue } = await withLease(
+      { ...lease, log },
+      { onBusy: 'fail', timeout, idleSeconds: 0 },
+      (signal) =>
+        teardownUnlessKept({
+          ...context,
+          cluster,
+          signal,
+          timeout,
+          reason:
+            record.teardown === 'always' ? { because: 'named', by: 'teardown' } : { because: 'created' },
+          onlyOwn: true,
+          leavesRestToSweep: true,
+        }),
     )
+    if (listNames(removed).length || !listNames(residue).length)
+      log.info(`${cluster} is deleted (teardown: ${record.teardown})`, {
+        type: 'deleted',
+        cluster,
+        complete: true,
+      })
   } catch (error) {
     if (error instanceof ClusterBusyError) return log.notice(`${cluster} stays: ${error.message}`)
     const { description, costs } = await describeLeftovers(context)
     await kit.summary(`## ⚠️ \`${cluster}\` is not fully deleted\n\n${description}`)
     const full = `${description}\n${describeError(error)}`
     if (costs) report(full)
-    else log.warning(full)
+    else log.warning(full, { type: 'deleted', cluster, complete: false })
   }
 }
 

@@ -7,6 +7,7 @@ import type { EndedJob } from '../cluster/settings/job-end.ts'
 import { hasFailed, isCancelled, jobEnd } from '../cluster/settings/job-end.ts'
 import { jobStatusInput } from '../cluster/settings/lifetime.ts'
 import type { ClusterSpec } from '../cluster/settings/spec.ts'
+import { timeTag } from '../cluster/state/tags.ts'
 import { userTags } from '../cluster/state/user-tags.ts'
 import type { ClusterRef } from '../context/context.ts'
 import type { LeaseContext } from '../context/lease/acquire-lease.ts'
@@ -85,7 +86,7 @@ async function finishCluster(
   record: JobRecord,
   lease: LeaseContext,
   { ended, status }: Ending,
-  kit: Kit,
+  kit: Kit<string>,
 ): Promise<void> {
   const job = { ...record, ended, keepOnFailure: record.hold !== undefined, status }
   const end = jobEnd(job)
@@ -93,7 +94,8 @@ async function finishCluster(
   const context = openContext(record, { ...kit, log })
   if (end === 'delete') return deleteWithJob(context, { lease, record, cancelled: isCancelled(job) }, kit)
   // When the step itself failed, it has held the cluster already. This is for failures of later steps.
-  if (end === 'hold' && !record.failed) await hold(context, record.hold ?? 0)
+  const heldUntil = end === 'hold' && !record.failed && (await hold(context, record.hold ?? 0))
+  if (heldUntil) kit.output('expires-at', timeTag(heldUntil))
   if (record.existedBefore && record.teardown === 'on-failure')
     log.notice(
       `${record.clusterName} existed and worked before this run, so teardown: on-failure does not delete it`,

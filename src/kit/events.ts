@@ -27,6 +27,8 @@ export type RunEvent =
   | { readonly type: 'progress'; readonly first: number; readonly last: number; readonly total: number }
   | { readonly type: 'finding'; readonly name: string; readonly status: 'pass' | 'warn' | 'fail' | 'skip' }
   | { readonly type: 'cost'; readonly usdPerHour?: number }
+  /** The end of the run has deleted its cluster; unless `complete`, some resources remain. */
+  | { readonly type: 'deleted'; readonly cluster: string; readonly complete: boolean }
   | {
       /** What exists after a run that did not delete its cluster. */
       readonly type: 'stays'

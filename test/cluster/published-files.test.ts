@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { clusterSpec } from '../../src/cluster/settings/spec.ts'
+import { readRequest } from '../../src/context/read-spec.ts'
 import { faultsOf, readAll } from './read-all.ts'
 
 interface Published {
@@ -312,10 +312,10 @@ hubble:
 test.each(Object.entries(FILES))('%s', (_, { input, file, refused = [], others = {} }) => {
   const given = { ...others, [input]: file }
   expect(faultsOf(given)).toEqual(refused.map((reason) => expect.stringContaining(reason)))
-  if (!refused.length) expect(clusterSpec(readAll(given))).toHaveProperty('spec')
+  if (!refused.length) expect(readRequest(readAll(given).given)).toHaveProperty('spec')
 })
 
 test('an empty list of taints lets applications run on servers', () => {
-  const spec = clusterSpec(readAll({ 'rke2-config': 'node-taint: []' }))
+  const spec = readRequest(readAll({ 'rke2-config': 'node-taint: []' }).given)
   expect(spec).toMatchObject({ spec: { serverTaints: [] } })
 })

@@ -124,9 +124,9 @@ test('an earlier role protects what it can, says what it can’t, and locks noth
   await ok(`up shop ${SINGLE}`)
   const { text } = await ok('up shop --agents 1 --protect')
   expect(text).toMatch(
-    /a shutdown still deletes shop-server-1, and the EC2 console can still terminate shop-server-1/,
+    /a shutdown still deletes shop-server-1, and there is no termination protection for shop-server-1/,
   )
-  expect(text).toMatch(/but the EC2 console can still terminate shop-agent-1.*protect\.json/)
+  expect(text).toMatch(/but there is no termination protection for shop-agent-1.*protect\.json/)
   expect(inEc2(played)).toEqual(['terminate', 'stop'])
   await ok('down shop --protect=false')
   expect(inEc2(played)).toEqual([])

@@ -31,7 +31,8 @@ test('passes all inputs to the cluster action, with credentials and on Node 24',
   expect(calls).toMatchObject([
     {
       action: 'cluster',
-      inputs: { ...requested, 'aws-region': 'eu-west-1' },
+      // The cleanup job deletes the cluster, so a teardown in config must not.
+      inputs: { ...requested, 'aws-region': 'eu-west-1', teardown: 'never' },
       credentials: true,
       node: expect.stringMatching(/^v24\./),
     },

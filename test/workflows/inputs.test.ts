@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { describe, expect, test } from '@jest/globals'
+import { settings } from '../../src/cluster/settings/settings.ts'
 import { actionOf, callInputsOf, type Inputs, ownPath, reusable, workflowOf } from './workflow-files.ts'
 
 // Settings that a reusable workflow chooses itself, and the name, which it may choose for a temporary cluster.
@@ -30,6 +31,15 @@ describe.each(reusable)('%s', (file) => {
   )
 })
 
+test('no action with config has a default for a setting, which GitHub would pass like a typed value', () => {
+  const filled = readdirSync('actions').flatMap((name) => {
+    const { inputs } = actionOf(`actions/${name}/action.yml`)
+    const names = 'config' in inputs ? Object.keys(settings) : []
+    return names.filter((input) => inputs[input]?.default !== undefined).map((input) => `${name}: ${input}`)
+  })
+  expect(filled).toEqual([])
+})
+
 const stepsOf = (file: string) => Object.values(workflowOf(file).jobs).flatMap((job) => job.steps ?? [])
 
 test.each(reusable.filter((file) => 'config' in callInputsOf(file)))(
@@ -48,9 +58,12 @@ test.each([
   ...readdirSync('workflows')
     .filter((name) => name.endsWith('.yml'))
     .map((name) => `workflows/${name}`),
-])('no default of %s overrides the size or the lifetime in config, or of a cluster that exists', (file) => {
-  const { workflow_call: call, workflow_dispatch: form } = workflowOf(file).on
-  const inputs = { ...call?.inputs, ...form?.inputs }
-  for (const name of ['servers', 'agents', 'ttl'])
-    expect([undefined, '', -1, 'default']).toContain(inputs[name]?.default)
-})
+])(
+  'no default of %s overrides the size, the version or the lifetime in config, or of a cluster that exists',
+  (file) => {
+    const { workflow_call: call, workflow_dispatch: form } = workflowOf(file).on
+    const inputs = { ...call?.inputs, ...form?.inputs }
+    for (const name of ['servers', 'agents', 'rke2-version', 'ttl'])
+      expect([undefined, '', -1, 'default']).toContain(inputs[name]?.default)
+  },
+)

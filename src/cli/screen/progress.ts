@@ -15,7 +15,7 @@ export interface PhaseProgress {
   position?: string
 }
 
-const LASTING: readonly (RunEvent['type'] | undefined)[] = ['plan', 'cost', 'outcome']
+const LASTING: readonly (RunEvent['type'] | undefined)[] = ['plan', 'cost', 'outcome', 'deleted']
 
 /** Whether an entry stays on the screen in full. The others only update the row of their phase. */
 export const isLasting = ({ level, event }: LogEntry): boolean =>

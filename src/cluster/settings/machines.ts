@@ -33,7 +33,7 @@ export const machineSettings = {
   config: {
     schema: z.string().optional(),
     description:
-      'Settings as YAML or a file path, with input names as keys. An input that differs from its default overrides the file.',
+      'Settings as YAML or a file path, with input names as keys. An input that you set overrides the file.',
     onChange: 'not-kept',
     actions: [...PHASES, 'verify-ha', 'local'],
   },

@@ -28,7 +28,7 @@ export function moveRke2Settings(given: Values, defaults: Values): { moved: Valu
   const faults: Fault[] = []
   for (const { file, key, input, items } of inputsIn(given)) {
     const current = moved[input] ?? defaults[input]
-    const isDefault = JSON.stringify(current) === JSON.stringify(defaults[input])
+    const isDefault = !(input in given) && JSON.stringify(current) === JSON.stringify(defaults[input])
     if (Array.isArray(current)) moved[input] = mergeLists(current, items, isDefault)
     else if (isDefault) moved[input] = items[0]
     else if (current !== items[0])

@@ -34,14 +34,15 @@ type Values = Readonly<Record<string, unknown>>
 
 /**
  * The spec from an action's inputs and a config file.
- * @returns also `chosen`: the settings without the defaults for those that are missing
+ * @param given only what the user has set, without defaults
+ * @returns also `chosen`: the settings without the defaults for those that are missing, and the keys of the file that inputs override
  */
 export function clusterSpec(
   given: Values,
   configText?: string,
-): { spec: ClusterSpec; chosen: Partial<Settings> } | { faults: Fault[] } {
-  const { valid, faults } = validateSettings(given, configText)
-  return faults.length ? { faults } : { spec: specOf(valid), chosen: valid }
+): { spec: ClusterSpec; chosen: Partial<Settings>; overridden: string[] } | { faults: Fault[] } {
+  const { valid, faults, overridden } = validateSettings(given, configText)
+  return faults.length ? { faults } : { spec: specOf(valid), chosen: valid, overridden }
 }
 
 /** Fills in the defaults of valid settings. */
@@ -49,36 +50,38 @@ export const specOf = (valid: Partial<Settings>): ClusterSpec =>
   camelCased(withoutUselessTaints(withAgentCount(withChoices({ ...defaults(), ...valid } as Settings))))
 
 /**
- * Merges inputs and config. Returns the valid settings, and what is wrong with the config or with combinations of settings.
+ * Merges inputs and config. An input wins, also if it equals its default. Returns the valid settings, and what is wrong with the config or with combinations of settings.
  * @param invalid inputs that are already reported as invalid: they may be missing in `given`
+ * @param assumed what combinations are validated with, where neither sets a value
  */
 export function validateSettings(
   given: Values,
   configText?: string,
-  invalid: ReadonlySet<string> = new Set(),
-): { valid: Partial<Settings>; faults: Fault[] } {
+  { invalid = new Set(), assumed = {} }: { invalid?: ReadonlySet<string>; assumed?: Values } = {},
+): { valid: Partial<Settings>; faults: Fault[]; overridden: string[] } {
   const config = readConfig(configText ?? '')
   // Without the file, combinations of settings can't be validated.
-  if ('fault' in config) return { valid: {}, faults: [{ input: 'config', message: config.fault }] }
-  const merged = Object.entries(inputOverConfig(given, config.values))
-  const valid = Object.fromEntries(merged.filter(([key]) => !invalid.has(key) && !config.invalid.has(key)))
-  const { moved, faults } = moveRke2Settings(valid, defaults())
-  return { valid: moved, faults: [...config.faults, ...faults, ...validateCombinations(moved)] }
-}
-
-/** Workflows pass these, so they don't override the config either. */
-const USUAL: Values = { ...defaultCounts({}), wireguard: true }
-
-/** An input overrides the config if it differs from its default: GitHub does not say whether the user set an input. */
-function inputOverConfig(given: Values, config: Values): Values {
-  const defaultValues = { ...defaults(), ...USUAL }
-  const merged: Record<string, unknown> = { ...config }
-  for (const [key, value] of Object.entries(given)) {
-    if (!Object.hasOwn(settings, key) || value === undefined) continue
-    const isDefault = JSON.stringify(value) === JSON.stringify(defaultValues[key])
-    if (!isDefault || !Object.hasOwn(config, key)) merged[key] = value
+  if ('fault' in config)
+    return { valid: {}, faults: [{ input: 'config', message: config.fault }], overridden: [] }
+  const validIn = (values: Values): Values =>
+    Object.fromEntries(
+      Object.entries(values).filter(
+        ([key, value]) =>
+          Object.hasOwn(settings, key) &&
+          value !== undefined &&
+          !invalid.has(key) &&
+          !config.invalid.has(key),
+      ),
+    )
+  const [inFile, typed] = [validIn(config.values), validIn(given)]
+  const { moved, faults } = moveRke2Settings({ ...inFile, ...typed }, defaults())
+  return {
+    valid: moved,
+    faults: [...config.faults, ...faults, ...validateCombinations({ ...validIn(assumed), ...moved })],
+    overridden: Object.keys(inFile).filter(
+      (key) => key in typed && JSON.stringify(typed[key]) !== JSON.stringify(inFile[key]),
+    ),
   }
-  return merged
 }
 
 /** Fills in what depends on other settings. */

@@ -49,6 +49,11 @@ export const upPlanner: Planner<unknown, UpPlan> = {
     const nodes = await context.nodes()
     if (!restore) assertNotLost(context, nodes)
     assertRoomForPods(context, nodes)
+    if (spec.teardown === 'always' && spec.protect)
+      throw new UserError(
+        `${settingOf('protect', true)} keeps ${spec.clusterName}, but ${settingOf('teardown', 'always')} would delete it`,
+        { hint: 'Nothing was changed. Remove one of them.' },
+      )
     if (spec.teardown === 'always' && (changes?.expiresAt ?? changes?.formerExpiry) === NEVER)
       throw protectedCluster(spec.clusterName)
     if (changes?.progress === 'new' && !changes.stored && !nodes.servers.length)

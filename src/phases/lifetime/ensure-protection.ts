@@ -66,7 +66,7 @@ async function protect(context: Context, nodes: readonly ClusterNode[]): Promise
   if (!refused) return
   const gaps = Object.entries({
     'a shutdown still deletes': refused.nodes.filter(({ stops }) => !stops),
-    'the EC2 console can still terminate': refused.nodes.filter(({ isLocked }) => !isLocked),
+    'there is no termination protection for': refused.nodes.filter(({ isLocked }) => !isLocked),
   }).flatMap(([gap, some]) => (some.length ? `${gap} ${namesOf(some)}` : []))
   context.log.warning(
     `${context.spec.clusterName} does not expire, but ${gaps.join(', and ')}. ${refused.why}`,

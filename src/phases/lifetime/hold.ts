@@ -15,11 +15,12 @@ import { keepUntil, latestIn } from './ensure-expiry.ts'
 /**
  * Keeps a cluster for at least `seconds` from now, also from this run's own teardown, and prints how to reach its
  * machines. Does nothing when there is no cluster.
+ * @returns the cluster's new expiry, in milliseconds since the epoch
  */
-export async function hold(context: Context<ClusterRef>, seconds: number): Promise<void> {
+export async function hold(context: Context<ClusterRef>, seconds: number): Promise<number | undefined> {
   const { aws, clock, log, run, spec } = context
   const found = await findAll(aws, { cluster: spec.clusterName })
-  if (found.every(({ resources }) => !resources.length)) return
+  if (found.every(({ resources }) => !resources.length)) return undefined
   const wanted = timeFrom(clock.now(), seconds)
   const from = latestIn(found)
   const until = latestTime(wanted, from)
@@ -37,6 +38,7 @@ export async function hold(context: Context<ClusterRef>, seconds: number): Promi
       `rke2-action exec ${spec.clusterName} --aws-region ${aws.region} --on all -- journalctl -n 50`,
       OUTCOME,
     )
+  return until
 }
 
 /** Until when hold-on-failure of this run keeps the resources, in milliseconds since the epoch; undefined when it doesn't. */

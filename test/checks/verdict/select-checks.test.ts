@@ -4,6 +4,7 @@ import { verifyHa } from '../../../src/actions/verify-ha.ts'
 import { loadChecks } from '../../../src/checks/all-checks.ts'
 import { selectChecks } from '../../../src/checks/verdict/select-checks.ts'
 import { DRILL_NAMES, drillsOf } from '../../../src/drills/all-drills.ts'
+import { parseInputs } from '../../../src/kit/inputs.ts'
 import { verifyFaults, verifyInputs, verifyOptions } from '../../../src/verify/verify-inputs.ts'
 
 const ALL_CHECKS = await loadChecks()
@@ -72,23 +73,16 @@ test('conformance: the results are beside the report, and checks must not leave 
     directory: '/tmp/job/conformance',
   })
   expect(optionsOf({ 'report-path': 'reports/ha.json' }).conformance?.directory).toBe('reports/conformance')
-  const { error } = verifyHa.inputs.safeParse({
-    'cluster-name': 'x',
-    checks: '!conformance',
-    conformance: 'quick',
-  })
-  expect(error?.issues.map(({ path, message }) => `${String(path[0])}: ${message}`)).toEqual([
-    'conformance: checks excludes conformance. Remove one of the two',
-  ])
+  expect(() =>
+    parseInputs(verifyHa.inputs, { 'cluster-name': 'x', checks: '!conformance', conformance: 'quick' }),
+  ).toThrow('1 input is invalid:\n  conformance: checks excludes conformance. Remove one of the two')
 })
 
 test('certified conformance tests evict the pods of Cilium’s connectivity test', () => {
-  const faults = (given: object) =>
-    verifyHa.inputs.safeParse({ 'cluster-name': 'x', ...given }).error?.issues.map(({ message }) => message)
-  expect(faults({ conformance: 'certified', 'connectivity-test': 'smoke' })).toEqual([
-    expect.stringMatching(/Run them separately/),
-  ])
-  expect(faults({ conformance: 'quick', 'connectivity-test': 'smoke' })).toBeUndefined()
+  const parsing = (conformance: string) => () =>
+    parseInputs(verifyHa.inputs, { 'cluster-name': 'x', conformance, 'connectivity-test': 'smoke' })
+  expect(parsing('certified')).toThrow(/Run them separately/)
+  expect(parsing('quick')).not.toThrow()
 })
 
 test('a skipped check, until its last day is over', () => {

@@ -2,16 +2,12 @@ import { expect, test } from '@jest/globals'
 import { joinServers } from '../../../src/actions/phase-actions.ts'
 import { ciliumValues } from '../../../src/cluster/cilium/cilium-values.ts'
 import { agentConfig, serverConfig } from '../../../src/cluster/node-config/rke2-config.ts'
-import { clusterSpec } from '../../../src/cluster/settings/spec.ts'
+import { readRequest } from '../../../src/context/read-spec.ts'
 import { faultsOf as faultLines, readAll } from '../read-all.ts'
 
 const faultsOf = (given: Record<string, string>) => faultLines(given).join('\n')
 
-function specOf(given: Record<string, string>) {
-  const parsed = clusterSpec(readAll(given))
-  if ('faults' in parsed) throw new Error(JSON.stringify(parsed.faults))
-  return parsed.spec
-}
+const specOf = (given: Record<string, string>) => readRequest(readAll(given).given).spec
 
 const NO_GROUP = { labels: [], taints: [] }
 

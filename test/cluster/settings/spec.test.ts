@@ -3,6 +3,7 @@ import { inputsOf } from '../../../src/actions/inputs-of.ts'
 import { agentGroups } from '../../../src/cluster/settings/agent-groups.ts'
 import { inputs } from '../../../src/cluster/settings/inputs.ts'
 import { clusterSpec } from '../../../src/cluster/settings/spec.ts'
+import { readRequest } from '../../../src/context/read-spec.ts'
 import { readInputs } from '../../../src/kit/inputs.ts'
 
 const everyInput = inputsOf(inputs)
@@ -224,9 +225,25 @@ test('a list is separated by commas or lines, and none is an empty list', () => 
 })
 
 test('an input wins over the config file, a default does not', () => {
-  const given = readInputs(everyInput, environment({ 'cluster-name': 'a', agents: '5' }))
-  const read = clusterSpec(given, 'servers: 5\nagents: 10\ncilium-values: { debug: { enabled: true } }')
-  expect(read).toMatchObject({ spec: { servers: 5, agents: 5, ciliumValues: { debug: { enabled: true } } } })
+  const config = 'servers: 5\nagents: 10\ncilium-values: { debug: { enabled: true } }'
+  const { given } = readInputs(everyInput, environment({ 'cluster-name': 'a', agents: '5', config }))
+  expect(readRequest(given).spec).toMatchObject({
+    servers: 5,
+    agents: 5,
+    ciliumValues: { debug: { enabled: true } },
+  })
+})
+
+test('combinations are validated with the value that wins', () => {
+  const config = 'cluster-cidr: 10.43.0.0/16'
+  expect(faultsOf({ config })).toMatch(/overlaps/)
+  expect(faultsOf({ config, 'cluster-cidr': '10.42.0.0/16' })).toBe('')
+})
+
+test('rke2-config does not replace a typed default', () => {
+  const given = { 'rke2-config': 'cluster-cidr: 10.52.0.0/16' }
+  expect(faultsOf(given)).toBe('')
+  expect(faultsOf({ ...given, 'cluster-cidr': '10.42.0.0/16' })).toMatch(/Remove one of them/)
 })
 
 test('a config file is validated in the same way', () => {

@@ -74,9 +74,9 @@ test.each([
   expect(read(settings)).toEqual({ faults: [{ input, message: expect.stringMatching(reason) }] })
 })
 
-test('a config file overrides the numbers of machines that a workflow passes by default', () => {
+test('inputs override a config file, also with the usual numbers of machines', () => {
   const given = { 'cluster-name': 'pr-42', servers: 3, agents: 3, wireguard: true }
   expect(clusterSpec(given, 'servers: 5\nwireguard: false')).toMatchObject({
-    spec: { servers: 5, agents: 3, wireguard: false },
+    spec: { servers: 3, agents: 3, wireguard: true },
   })
 })
