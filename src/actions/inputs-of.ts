@@ -19,13 +19,13 @@ export function inputsOf<Shape extends z.ZodRawShape>(
   { measuresChange = false } = {},
 ): z.ZodObject<Shape> {
   const rules: InputRules = (value, { typed, invalid }) => [
-    ...findFaults(Object.fromEntries([...typed].map((name) => [name, value[name]])), {
-      invalid,
+    ...findFaults(Object.fromEntries(typed.map((name) => [name, value[name]])), {
+      invalid: new Set(invalid),
       assumed: { ...countsIn(shape, value), ...value },
     }),
     ...verifyFaults(value),
     ...trafficFaults(value, measuresChange || hasDrills(value)),
-    ...selectionFaults(value, invalid),
+    ...selectionFaults(value, new Set(invalid)),
   ]
   const schema = z.object(shape)
   inputRules.add(schema, { rules })

@@ -16,18 +16,18 @@ export type Parsed<Inputs = object> = Inputs & { readonly given: Given }
 /** Finds faults across inputs. `values` has the defaults too, and may lack the `invalid` inputs. */
 export type InputRules = (
   values: Given,
-  names: { readonly typed: ReadonlySet<string>; readonly invalid: ReadonlySet<string> },
+  names: { readonly typed: readonly string[]; readonly invalid: readonly string[] },
 ) => readonly { readonly input: string; readonly message: string }[]
 
 /** The rules that `parseInputs` applies with a schema. A refinement of the schema itself can't tell a default from a typed value. */
 export const inputRules = z.registry<{ rules: InputRules }, z.ZodObject>()
 
-function withRules<Inputs extends z.ZodObject>(inputs: Inputs, typed: ReadonlySet<string>): Inputs {
+function withRules<Inputs extends z.ZodObject>(inputs: Inputs, typed: readonly string[]): Inputs {
   const { rules } = inputRules.get<z.ZodObject>(inputs) ?? {}
   if (!rules) return inputs
   return inputs.superRefine(
     (values, context) => {
-      const invalid = new Set(context.issues.map((issue) => String(issue.path?.[0])))
+      const invalid = context.issues.map((issue) => String(issue.path?.[0]))
       for (const { input, message } of rules(values, { typed, invalid }))
         context.addIssue({ code: 'custom', path: [input], message })
     },
@@ -61,7 +61,7 @@ export function parseInputs<Inputs extends z.ZodObject>(
     const value = normalText(text).trim()
     if (value) given[name] = value
   }
-  const parsed = withRules(inputs, new Set(Object.keys(given))).safeParse(given, { reportInput: true })
+  const parsed = withRules(inputs, Object.keys(given)).safeParse(given, { reportInput: true })
   if (parsed.success) {
     const data: Given = parsed.data
     const all = Object.keys(inputs.shape).map((name) => [name, name in given ? data[name] : NOT_GIVEN])

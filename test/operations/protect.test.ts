@@ -112,9 +112,9 @@ test('a user’s own termination protection stays, and a spot instance is named'
   const played = await running(`${ONE} --agent-capacity-type spot`)
   await setLock(played, serverOf(played), true)
   expect((await played.ok('up shop --protect')).text).toMatch(/can’t protect spot instances.* shop-agent-1/)
-  expect(inEc2(played).toSorted()).toEqual(['stop, locked', 'terminate'])
+  expect(new Set(inEc2(played))).toEqual(new Set(['stop, locked', 'terminate']))
   await played.ok('up shop --protect=false')
-  expect(inEc2(played).toSorted()).toEqual(['terminate', 'terminate, locked'])
+  expect(new Set(inEc2(played))).toEqual(new Set(['terminate, locked', 'terminate']))
 })
 
 test('an earlier role protects what it can, says what it can’t, and locks nothing that it can’t unlock', async () => {
