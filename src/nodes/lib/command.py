@@ -149,7 +149,9 @@ def _supervise(directory: Path, request: Any, variables: Mapping[str, str], outp
     _write_result(directory, ending, code, omittedBytes=output.omitted, **output.fields())
 
 
-def _spawn(directory: Path, request: Any, variables: Mapping[str, str], stdin: int) -> subprocess.Popen[bytes]:
+def _spawn(
+    directory: Path, request: Any, variables: Mapping[str, str], stdin: int
+) -> subprocess.Popen[bytes]:
     arguments = list(request['arguments'])
     if 'script' in request:
         # As an argument of its interpreter, a script also runs where /var is mounted with noexec.
