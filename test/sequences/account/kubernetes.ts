@@ -45,8 +45,11 @@ export function createDatastore(fleet: Fleet, machine: Machine, from: Partial<Da
 function join(fleet: Fleet, machine: Machine): void {
   const { disk, vpc } = machine
   if (disk.member) return
-  const server = Object.values(fleet.machines).find((one) => one.address === disk.through && one.vpc === vpc)
-  const datastore = server && isHealthy(fleet, server) && datastoreOf(fleet, server)
+  const near = Object.values(fleet.machines).filter((one) => one.vpc === vpc)
+  const side = near.find((one) => one.isOn && one.disk.balancer && one.disk.balancer.floating === disk.through)
+  const addresses = side?.disk.balancer?.servers ?? [disk.through]
+  const server = near.find((one) => addresses.includes(one.address) && isHealthy(fleet, one))
+  const datastore = server && datastoreOf(fleet, server)
   // An agent that has joined trusts any server with the same CA, also one that was restored.
   if (datastore && disk.datastore && fleet.datastores[disk.datastore]?.ca !== datastore.ca) return
   if (!datastore || (datastore.nodes[nodeName(machine)] ?? disk).password !== disk.password) return

@@ -42,6 +42,8 @@ export interface Disk {
   config: string
   /** The copy of keep-settings.sh. */
   formerConfig?: string
+  /** On one side of a load balancer: its floating address, and those of the servers behind it. */
+  balancer?: { floating: string; servers: string[] }
   /** The address through which it joins. */
   through?: string
   datastore?: string

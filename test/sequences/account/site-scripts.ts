@@ -11,7 +11,18 @@ export const siteScripts: Scripts = {
   'check-address': () => ({ connected: true, holder: '' }),
   'install-balancer': () => ({ fresh: true }),
   'publish-identity': () => ({ published: true }),
-  'configure-balancer': () => ({ changed: true }),
+  'configure-balancer'({ machine, settings: { FLOATING: floating = '', NGINX_CONFIG = '' } }) {
+    machine.disk.balancer = { floating, servers: NGINX_CONFIG.match(/[\d.]+(?=:9345)/g) ?? [] }
+    return { changed: true }
+  },
+  'check-side': ({ fleet, machine }) => ({
+    ...{ nginx: true, keepalived: true, servers: machine.disk.balancer?.servers ?? [] },
+    active:
+      machine ===
+      Object.values(fleet.machines).find(
+        ({ isOn, disk }) => isOn && disk.balancer?.floating === machine.disk.balancer?.floating,
+      ),
+  }),
   'await-balancer': () => ({ error: '' }),
   'join-mesh'({ machine }) {
     const address = machine.address.replace('192.168.10.', '100.64.0.')
