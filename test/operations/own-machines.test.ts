@@ -14,7 +14,9 @@ async function invited(options: string, hostnames: string[], software = []) {
   await played.call('ssm', 'PutParameter', { Name: KEY, Value: 'key', Type: 'SecureString' })
   await played.ok(`invite site ${options}`)
   const joinOwn = async (hostname: string) =>
-    expect(await played.joinOwn({ cluster: 'site', role: hostname.split('-')[0], hostname, software })).toBe(true)
+    expect(await played.joinOwn({ cluster: 'site', role: hostname.split('-')[0], hostname, software })).toBe(
+      true,
+    )
   for (const hostname of hostnames) await joinOwn(hostname)
   const disks = () => Object.values(played.account.fleet.machines).map(({ disk }) => disk)
   return { ...played, joinOwn, disks }
@@ -25,7 +27,11 @@ test.each([
   ['a sweep', ['5h', 'sweep']],
   ['teardown: on-failure', [`up site --machines own ${SIZE} --teardown on-failure`]],
 ])('%s only deregisters a machine that has the owner’s RKE2', async (_, lines) => {
-  const { run, wait, disks, world, refused, ok } = await invited(`--machines own ${SIZE}`, ['server-1'], ['rke2'])
+  const { run, wait, disks, world, refused, ok } = await invited(
+    `--machines own ${SIZE}`,
+    ['server-1'],
+    ['rke2'],
+  )
   expect(await refused(`up site --machines own ${SIZE}`)).toContain('another Kubernetes')
   expect((await ok('down site --dry-run')).text).toContain('would leave RKE2 on server-1')
   let text = ''
@@ -49,7 +55,9 @@ test('dry runs name each machine that would lose RKE2', async () => {
   const options = '--machines own --servers 1 --agents 2'
   const { ok, wait, lose, disks } = await invited(options, ['server-1', 'agent-1', 'agent-2'])
   await ok(`up site ${options}`)
-  expect((await ok('scale site --agents 1 --dry-run')).text).toMatch(/remove agent-2 .*uninstall the cluster’s RKE2/)
+  expect((await ok('scale site --agents 1 --dry-run')).text).toMatch(
+    /remove agent-2 .*uninstall the cluster’s RKE2/,
+  )
   await lose('agent-2')
   await wait('5h')
   for (const line of ['down site --dry-run', 'sweep --dry-run']) {
@@ -79,7 +87,9 @@ test('a cluster grows only by machines that are invited, and says how to invite 
   await ok(`up site --machines own ${SIZE}`)
   expect((await ok('invite site')).text).toContain('invite site --agents 1')
   for (const line of ['scale site --agents 1 --dry-run', 'scale site --agents 1'])
-    expect(await refused(line)).toMatch(/1 agent must be invited first[\s\S]*invite site --servers 1 --agents 1/)
+    expect(await refused(line)).toMatch(
+      /1 agent must be invited first[\s\S]*invite site --servers 1 --agents 1/,
+    )
   expect((await ok('invite site --servers 1 --agents 1')).text).toContain('join-agent')
   expect((await ok('scale site --agents 1 --dry-run')).text).toMatch(/wait for 1 agent[\s\S]*install RKE2 on/)
   await joinOwn('agent-1')
@@ -97,7 +107,13 @@ test.each([
   ['edge', `--tailscale-key ${KEY}`, []],
 ])('every command works with topology: %s, or says why not', async (topology, setting, balancers) => {
   const options = `--topology ${topology} ${setting} --servers 3 --agents 1`
-  const site = await invited(options.replace(/--balancer-address \S+ /, ''), ['server-1', 'server-2', 'server-3', 'agent-1', ...balancers])
+  const site = await invited(options.replace(/--balancer-address \S+ /, ''), [
+    'server-1',
+    'server-2',
+    'server-3',
+    'agent-1',
+    ...balancers,
+  ])
   const { directory, names, world } = site
   const tried = ['invite']
   const ok = async (line: string) => {
@@ -117,7 +133,11 @@ test.each([
   expect(await ok('list')).toMatch(new RegExp(`site +${topology} .* running`))
   await ok('kubeconfig site -- true')
   await ok(`logs site`)
-  site.account.scripts['exec'] ??= () => ({parts:1,part:gzipSync('{"ending":"exited","code":0}').toString('base64'),end:true})
+  site.account.scripts['exec'] ??= () => ({
+    parts: 1,
+    part: gzipSync('{"ending":"exited","code":0}').toString('base64'),
+    end: true,
+  })
   await ok('exec site --on all -- true')
   expect(await ok(`load site ${archive}`)).toContain('is on 4 nodes')
   await ok('backup site --backup-to s3://acme')
@@ -128,6 +148,7 @@ test.each([
   await site.joinOwn('agent-2')
   await ok('scale site --agents 2')
   await ok('scale site --agents 1')
+  await ok('verify site')
   await site.lose('server-2', 'server-3')
   for (const { instanceId } of site.machines().filter(({ state }) => state !== 'running'))
     await site.call('ssm', 'DeregisterManagedInstance', { InstanceId: instanceId })
@@ -135,7 +156,7 @@ test.each([
   expect(waited.text).toMatch(/server-1 accepts writes[\s\S]*invite site --servers 3 --agents 1/)
   await ok('invite site --servers 3 --agents 1')
   for (const hostname of ['server-4', 'server-5']) await site.joinOwn(hostname)
-  console.log(await ok('recover site --confirm site'))
+  await ok('recover site --confirm site')
   expect(names().sort()).toEqual(['agent-1', 'server-1', 'server-4', 'server-5'])
   expect(await ok('sweep')).toContain('site stays')
   await ok('down site')

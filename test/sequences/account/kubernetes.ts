@@ -46,7 +46,9 @@ function join(fleet: Fleet, machine: Machine): void {
   const { disk, vpc } = machine
   if (disk.member) return
   const near = Object.values(fleet.machines).filter((one) => one.vpc === vpc)
-  const side = near.find((one) => one.isOn && one.disk.balancer && one.disk.balancer.floating === disk.through)
+  const side = near.find(
+    (one) => one.isOn && one.disk.balancer && one.disk.balancer.floating === disk.through,
+  )
   const addresses = side?.disk.balancer?.servers ?? [disk.through]
   const server = near.find((one) => addresses.includes(one.address) && isHealthy(fleet, one))
   const datastore = server && datastoreOf(fleet, server)
