@@ -51,7 +51,8 @@ export async function removeNode(context: Context, node: ClusterNode, removal: R
   // A machine of the user's own is forgotten last, as a later run could not find it then. That of an instance which is gone is deleted by name.
   if (isOwnMachine(node)) await deleteNodesByName(context, [node.name], seed)
   await endMachine(context, node, permit)
-  if (!isOwnMachine(node)) await deleteNodesByName(context, [node.name], seed)
+  // Until it has ended, a kubelet that restarts registers again.
+  await deleteNodesByName(context, [node.name], seed)
   log.info(`${node.name} is removed`, nodesAre('deleted', [node]))
   if (lost.length)
     log.warning(
