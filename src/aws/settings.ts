@@ -1,4 +1,5 @@
 import type { SSMClient } from '@aws-sdk/client-ssm'
+import { mayLackNewer, newerPart, withNewer } from '../cluster/settings/newer-settings.ts'
 import { names } from '../cluster/state/names.ts'
 import type { Tags } from '../cluster/state/tags.ts'
 import { readSecret, writeSecret } from './parameters.ts'
@@ -13,10 +14,20 @@ interface Parts {
 }
 
 /** The stored settings of a cluster; undefined if it has none. */
-export const readSettings = (ssm: SSMClient, cluster: string) => readParts(ssm, names.settings(cluster))
+export async function readSettings(ssm: SSMClient, cluster: string): Promise<string | undefined> {
+  const text = await readParts(ssm, names.settings(cluster))
+  if (text === undefined || !mayLackNewer(text)) return text
+  const newer = await readParts(ssm, names.newerSettings(cluster))
+  return newer === undefined ? text : withNewer(text, newer)
+}
 
-export const writeSettings = (ssm: SSMClient, cluster: string, settings: Parts) =>
-  writeParts(ssm, names.settings(cluster), settings)
+export async function writeSettings(ssm: SSMClient, cluster: string, settings: Parts): Promise<void> {
+  const path = names.newerSettings(cluster)
+  const text = newerPart(settings.text)
+  if (text !== ((await readParts(ssm, path))?.trim() ?? '{}'))
+    await writeParts(ssm, path, { ...settings, text })
+  await writeParts(ssm, names.settings(cluster), settings)
+}
 
 /** What `writeParts` has stored; undefined if there is nothing. */
 export async function readParts(ssm: SSMClient, path: string): Promise<string | undefined> {

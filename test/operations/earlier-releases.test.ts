@@ -1,4 +1,6 @@
 import { expect, test } from '@jest/globals'
+import { keptNames } from '../../src/cluster/settings/kept-settings.ts'
+import { NEWER_SETTINGS } from '../../src/cluster/settings/newer-settings.ts'
 import { start } from './running.ts'
 
 const FROM = { from: '20440be9-small' }
@@ -56,4 +58,47 @@ test('its mirror is read from a machine', async () => {
 test('up refuses to leave only its tainted servers', async () => {
   const { refused } = await start({ from: '20440be9-groups' })
   expect(await refused('up shop --agents 0')).toMatch(/leaves no node for pods/)
+})
+
+const SETTINGS = '/rke2-action/settings.shop/1'
+
+/** A cluster of 2e1b13ca. `known` has the names that this release has stored. */
+async function ofPinnedRelease() {
+  const played = await start({ from: '2e1b13ca-small' })
+  const stored = () => JSON.parse(played.account.readParameter(SETTINGS))
+  const store = (settings: object) =>
+    played.call('ssm', 'PutParameter', {
+      Name: SETTINGS,
+      Type: 'SecureString',
+      Value: JSON.stringify(settings),
+      Overwrite: true,
+    })
+  return { ...played, stored, store, known: Object.keys(stored()) }
+}
+
+test('no null is stored for a setting that 2e1b13ca does not know, and those of c687163b are removed', async () => {
+  const { ok, stored, store, known } = await ofPinnedRelease()
+  expect(new Set(keptNames.filter((name) => !known.includes(name)))).toEqual(new Set(NEWER_SETTINGS))
+  for (const line of ['up shop', 'backup shop']) {
+    await store({ ...stored(), 'kms-key': null, 'images-bucket': null })
+    await ok(line)
+    expect(Object.keys(stored()).filter((name) => stored()[name] === null && !known.includes(name))).toEqual(
+      [],
+    )
+  }
+})
+
+test('a setting that 2e1b13ca drops when it stores the others comes back, but not after the user removed it', async () => {
+  const { ok, stored, store, known, account } = await ofPinnedRelease()
+  account.scripts['node-setup'] = () => ({ state: 'too-late' })
+  for (const [given, kept] of [
+    ["'modprobe nfs'", 'modprobe nfs\n'],
+    ['none', undefined],
+  ]) {
+    await ok(`up shop --node-setup ${given}`)
+    await store(Object.fromEntries(known.map((name) => [name, stored()[name]])))
+    await ok('backup shop')
+    await ok('up shop')
+    expect(stored()['node-setup'] || undefined).toBe(kept)
+  }
 })

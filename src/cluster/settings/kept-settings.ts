@@ -1,5 +1,7 @@
 import * as z from 'zod'
+import { asciiJson } from '../values/ascii-json.ts'
 import { entries } from './inputs.ts'
+import { forEarlierReleases } from './newer-settings.ts'
 import { defaults, readSetting } from './spec.ts'
 
 /** The value of a setting that a cluster has, but that can't be found out: the first releases stored only hashes. */
@@ -10,7 +12,9 @@ export type KnownSettings = Readonly<Record<string, unknown>>
 
 /** The settings that a cluster keeps until somebody sets them again. */
 export const keptNames: readonly string[] = Object.entries(entries)
-  .filter(([, { onChange }]) => onChange !== 'not-kept')
+  .filter(
+    ([, { onChange }]) => onChange !== 'not-kept' && !(typeof onChange === 'object' && onChange.storedApart),
+  )
   .map(([name]) => name)
 
 /** What a cluster has stored. */
@@ -28,19 +32,19 @@ const toJson = (settings: KnownSettings) =>
       .map(([name, value]) => [name, isDuration(name, value) ? durationText(value) : (value ?? null)]),
   )
 
+export const isSame = (one: unknown, other: unknown): boolean =>
+  (one === UNKNOWN) === (other === UNKNOWN) && JSON.stringify(one) === JSON.stringify(other)
+
 export const unknownIn = (settings: KnownSettings): string[] =>
   Object.keys(settings).filter((name) => settings[name] === UNKNOWN)
 
-/** JSON in ASCII. Parameter Store accepts no `{{`. Earlier releases ignore the keys `unknown` and `pending`. */
+/** Earlier releases ignore the keys `unknown` and `pending`. */
 export function settingsText(settings: KnownSettings, pending: readonly KnownSettings[] = []): string {
   const lists = Object.entries({ unknown: unknownIn(settings), pending: pending.map(toJson) })
-  return JSON.stringify({
-    ...toJson(settings),
+  return asciiJson({
+    ...forEarlierReleases(toJson(settings)),
     ...Object.fromEntries(lists.filter(([, list]) => list.length)),
-  }).replace(
-    /[^\x20-\x7e]|(?<=\{)\{/g,
-    (letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  )
+  })
 }
 
 /** `config` has durations as text only. */
@@ -74,6 +78,7 @@ export const withoutUnknown = (settings: KnownSettings): KnownSettings =>
 const fromJson = (values: KnownSettings): KnownSettings =>
   Object.fromEntries(
     Object.entries(values).flatMap(([name, value]) => {
+      if (!Object.hasOwn(entries, name)) return []
       // A setting with a default can't be unused: an earlier release stored null for an unknown value.
       if (value === null) return [[name, defaults()[name] === undefined ? undefined : UNKNOWN]]
       const setting = readSetting(name, value)

@@ -29,8 +29,10 @@ export interface Unapplied {
   readonly fixed?: true
   /** RKE2 reads it when it starts, so `upgrade` applies it, which needs it as an input. */
   readonly restarts?: true
-  /** For lists: a run applies the other kinds of change. */
-  readonly when?: 'added' | 'removed' | 'edited'
+  /** For lists, and flags that add something: a run applies the other kinds of change. */
+  readonly when?: 'added-or-removed' | 'removed' | 'edited'
+  /** It has a parameter of its own, and is not among the stored settings. */
+  readonly storedApart?: true
 }
 
 export const NEW_MACHINES = {
