@@ -68,6 +68,7 @@ async function linksOf(context: Context, { servers, agents }: ClusterNodes): Pro
       topology,
       machines: 'ec2',
       mesh: 'none',
+      network: 'lan',
       ...typesOf('server', servers),
       ...typesOf('agent', agents),
       ...(balancer?.scheme ? { 'load-balancer': balancer.scheme } : {}),

@@ -48,7 +48,6 @@ export async function keepSettings(
   restarts = false,
 ): Promise<Context> {
   const { aws, clock } = context
-  const cluster = context.spec.clusterName
   const { stored: own, text, nodes, exists, progress, copy, wasProtected } = await readStored(context, chosen)
   // Own machines may have been invited.
   const isNew = !exists && progress === 'new' && own.settings['machines'] !== 'own'
@@ -60,14 +59,11 @@ export async function keepSettings(
     ...changes
   } = desiredSettings(stored, chosen, { exists, restarts, names: inputs })
   if (faults.length) throw settingsError(faults)
-  // They have a parameter of their own, as nodes read them.
-  const registries =
-    'registries' in chosen || !(exists || copy)
-      ? desired.registries
-      : await readSecret(aws.ssm, copy ? names.saved(copy.id, 'registries') : names.registries(cluster))
+  const registries = await keptRegistries({ ...context, copy }, chosen, exists)
+  const lacksRegistries = exists && progress === 'started' && registries.isNew
   const spec = {
     ...desired,
-    registries: registries ?? '',
+    registries: registries.text,
     permissionsBoundary: desired.permissionsBoundary ?? boundary,
   }
   assertKeyInRegion(spec.kmsKey, aws.region)
@@ -81,6 +77,7 @@ export async function keepSettings(
     copy,
     changes: {
       ...changes,
+      unapplied: [...changes.unapplied, ...(lacksRegistries ? ['registries'] : [])],
       chosen,
       progress,
       stored: text,
@@ -92,6 +89,15 @@ export async function keepSettings(
       cilium: exists ? changedCiliumValues({ ...spec, ...ciliumBefore(stored.settings) }, spec) : [],
     },
   })
+}
+
+/** They have a parameter of their own, as nodes read them. */
+async function keptRegistries({ aws, spec, copy }: Context, chosen: KnownSettings, exists: boolean) {
+  const name = copy ? names.saved(copy.id, 'registries') : names.registries(spec.clusterName)
+  const former = ((exists || copy) && (await readSecret(aws.ssm, name))) || ''
+  // A deployment may not delete the parameter, so an empty file takes the place of a removed one.
+  const text = 'registries' in chosen ? String(chosen['registries']) || (former && '{}') : former
+  return { text, isNew: text !== former }
 }
 
 function assertKeyInRegion(kmsKey: string | undefined, region: string): void {

@@ -1,4 +1,5 @@
 import { describeUnapplied } from '../cluster/settings/desired-settings.ts'
+import { defaults } from '../cluster/settings/spec.ts'
 import { NEVER } from '../cluster/state/expiry.ts'
 import { timeTag } from '../cluster/state/tags.ts'
 import type { Context } from '../context/context.ts'
@@ -91,6 +92,8 @@ export function reportChanges({ changes, clock, log, spec }: Context): void {
   const { clusterName: cluster } = spec
   for (const line of changes.changed) log.info(`new setting: ${line}`)
   if (changes.unapplied.length) log.warning(describeUnapplied(cluster, changes.unapplied))
+  if (spec.backupKeep !== defaults()['backup-keep'] && 'backup-keep' in changes.chosen && !spec.backupTo)
+    log.warning('backup-keep has no effect without backup-to')
   const { formerExpiry: from = 0, expiresAt: to = from } = changes
   const before =
     from === NEVER

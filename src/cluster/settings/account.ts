@@ -11,8 +11,9 @@ export const accountSettings = {
       .prefault(''),
     description: 'Tags for all resources, as key=value.',
     onChange: {
-      when: 'added',
-      advice: 'only new resources get the tags. Tag existing resources by hand, or create a new cluster',
+      when: 'added-or-removed',
+      advice:
+        'only new resources get the new tags. Change those of existing resources by hand, or create a new cluster',
     },
     actions: ['invite-machines', 'provision-nodes', 'bake-image'],
   },

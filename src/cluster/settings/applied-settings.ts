@@ -31,6 +31,8 @@ const EARLIER: KnownSettings = {
   'rke2-config': {},
   'rke2-server-config': {},
   'rke2-agent-config': {},
+  'audit-policy': '',
+  'pod-security': undefined,
   storage: 'none',
   'cloud-provider': 'none',
   'security-group-ids': [],

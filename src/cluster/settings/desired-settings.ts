@@ -1,10 +1,9 @@
-import { isObject } from '../values/yaml-object.ts'
 import { agentsIn } from './agent-groups.ts'
 import { backupFaults } from './backup-faults.ts'
+import { describeChange } from './describe-change.ts'
 import { entries } from './inputs.ts'
 import {
-  durationText,
-  isDuration,
+  isSame,
   type KnownSettings,
   keptNames,
   type StoredSettings,
@@ -92,9 +91,9 @@ export function desiredSettings(
     faults: faults.filter(({ input }) => !unknown.includes(input)),
     changed: differing
       .filter((name) => !fixed.includes(name))
-      .map((name) => `${name}: ${describeChange(kept[name], asked[name], name)}`),
+      .map((name) => `${name}: ${describeChange(name, kept[name], asked[name])}`),
     unapplied: differing.filter(
-      (name) => isUnapplied(name, asked[name], kept[name]) && !(restarts && waiting.includes(name)),
+      (name) => isUnapplied(name, asked, kept) && !(restarts && waiting.includes(name)),
     ),
     unknown: unknown.filter((name) => name !== 'ttl'),
     pending: waiting,
@@ -106,9 +105,6 @@ export function desiredSettings(
 
 const pick = (settings: KnownSettings, names: readonly string[]): KnownSettings =>
   Object.fromEntries(names.map((name) => [name, settings[name]]))
-
-const isSame = (one: unknown, other: unknown) =>
-  (one === UNKNOWN) === (other === UNKNOWN) && JSON.stringify(one) === JSON.stringify(other)
 
 /** Nodes whose taints are unknown must not be expected to have the default one. */
 const toSpec = (settings: KnownSettings): ClusterSpec =>
@@ -147,49 +143,30 @@ export function unappliedChange(name: string): Unapplied | undefined {
   return typeof onChange === 'object' ? onChange : undefined
 }
 
-function isUnapplied(name: string, asked: unknown, kept: unknown): boolean {
+function isUnapplied(name: string, asked: KnownSettings, kept: KnownSettings): boolean {
   const change = unappliedChange(name)
-  if (!change?.when || !Array.isArray(asked) || !Array.isArray(kept)) return change !== undefined
+  const [next, old] = [itemsOf(asked[name]), itemsOf(name === 'expose-cidrs' ? openRanges(kept) : kept[name])]
+  if (!change?.when || !Array.isArray(next) || !Array.isArray(old)) return change !== undefined
   // The nodes themselves say whether they have run a group's script.
   const machineOf = (group: object) => ({ ...group, count: undefined, 'node-setup': undefined })
   if (change.when === 'edited')
-    return asked.some((one) =>
-      kept.some((old) => old.name === one.name && !isSame(machineOf(old), machineOf(one))),
+    return next.some((one) =>
+      old.some((former) => former.name === one.name && !isSame(machineOf(former), machineOf(one))),
     )
-  const [some, others] = change.when === 'added' ? [asked, kept] : [kept, asked]
-  return some.some((one) => !others.includes(one))
+  const removes = old.some((one) => !next.includes(one))
+  return removes || (change.when === 'added-or-removed' && next.some((one) => !old.includes(one)))
 }
+
+const itemsOf = (value: unknown) => (typeof value === 'boolean' ? [value].filter(Boolean) : value)
+
+const isEmpty = (list: unknown) => isSame(list ?? [], [])
+
+/** Exposed ports without ranges of their own are open to `allowed-cidrs`. */
+const openRanges = (kept: KnownSettings) =>
+  kept[isEmpty(kept['expose-cidrs']) && !isEmpty(kept['expose']) ? 'allowed-cidrs' : 'expose-cidrs']
 
 /** One line per setting, with who gets it. */
 export const describeUnapplied = (cluster: string, names: readonly string[]): string =>
   `${cluster} was created with different settings. These changes are not applied:${names
     .map((name) => `\n  ${name}: ${unappliedChange(name)?.advice}`)
     .join('')}`
-
-/** `1 → 2`, or `adds debug; removes kubelet-arg`. Values of files are left out, as they may be confidential. */
-function describeChange(before: unknown, after: unknown, name = ''): string {
-  const [old, next] = [keysOf(before), keysOf(after)]
-  if (!next) return `${after}`.includes('\n') ? 'changes' : `${shown(name, before)} → ${shown(name, after)}`
-  const keys = {
-    adds: [...next.keys()].filter((key) => !old?.has(key)),
-    changes: [...next.keys()].filter((key) => old?.has(key) && !isSame(old.get(key), next.get(key))),
-    removes: [...(old?.keys() ?? [])].filter((key) => !next.has(key)),
-  }
-  const parts = Object.entries(keys).flatMap(([verb, some]) =>
-    some.length ? `${verb} ${some.join(', ')}` : [],
-  )
-  if (before === UNKNOWN) parts.push('the previous entries are unknown, and remain on existing nodes')
-  return parts.join('; ') || 'same entries'
-}
-
-const keysOf = (value: unknown): Map<string, unknown> | undefined =>
-  Array.isArray(value)
-    ? new Map(value.map((item) => [String(isObject(item) ? item['name'] : item), item]))
-    : isObject(value)
-      ? new Map(Object.entries(value))
-      : undefined
-
-const shown = (name: string, value: unknown): string =>
-  value === UNKNOWN
-    ? 'unknown'
-    : `${isDuration(name, value) ? durationText(value) : (value ?? '')}`.split('\n')[0] || 'none'

@@ -183,7 +183,7 @@ export const machineSettings = {
     description:
       'Start machines from a matching bake-image AMI, if one exists. Ignored if image is an AMI id.',
     only: { machines: 'ec2' },
-    onChange: 'applied',
+    onChange: NEW_MACHINES,
     actions: ['provision-nodes'],
   },
 } as const satisfies Record<string, Setting>

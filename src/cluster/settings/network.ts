@@ -75,7 +75,7 @@ export const networkSettings = {
     description:
       'Create VPC endpoints for the SSM agent, for subnets without internet access. They are deleted with the cluster.',
     only: { machines: 'ec2' },
-    onChange: 'applied',
+    onChange: { when: 'removed', advice: 'existing endpoints stay until the cluster is deleted' },
     actions: ['provision-nodes', 'bake-image'],
   },
   'min-zones': {
@@ -83,7 +83,7 @@ export const networkSettings = {
     description:
       'Minimum number of zones for several servers. Below 3, a zone outage can take the cluster down.',
     only: { machines: 'ec2' },
-    onChange: 'applied',
+    onChange: { advice: 'existing servers stay in their zones. Only new machines get the new value' },
     actions: ['provision-nodes'],
   },
   network: {

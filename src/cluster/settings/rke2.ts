@@ -76,7 +76,11 @@ export const rke2Settings = {
     schema: registriesInput.prefault(''),
     description:
       'RKE2’s registries.yaml, as YAML or a file path. Passwords reach the nodes through Parameter Store.',
-    onChange: 'not-kept',
+    onChange: {
+      advice:
+        'only nodes that join from now on get the new file. On existing nodes, edit /etc/rancher/rke2/registries.yaml, and then run upgrade with restart: true',
+      storedApart: true,
+    },
     actions: [...SERVER_PHASES, 'join-agents', 'local'],
   },
   'audit-policy': {

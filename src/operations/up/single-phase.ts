@@ -10,6 +10,7 @@ import { installCilium } from '../../phases/install-cilium.ts'
 import { joinAgents } from '../../phases/join-agents.ts'
 import { joinServers } from '../../phases/join-servers.ts'
 import { assertNotLost } from '../../phases/known-clusters.ts'
+import { storeRegistries } from '../../phases/nodes/install-on.ts'
 import { provisionNodes } from '../../phases/provision-nodes.ts'
 import { undoInterruptedSave } from '../../phases/save/resume-original.ts'
 import { inviteMachines } from './invite-machines.ts'
@@ -64,8 +65,11 @@ export const singlePhase = (name: PhaseName): Operation<Parsed, Plan, CostOutput
 const hasTeardown = ({ given }: Parsed) => 'teardown' in given
 
 /** For the next step, which may not have the same inputs. A mistyped name must leave nothing. */
-const storeIfStarted = async (context: Context) =>
-  (await context.nodes()).servers.length && storeSettings(context)
+async function storeIfStarted(context: Context): Promise<void> {
+  if (!(await context.nodes()).servers.length) return
+  await storeSettings(context)
+  await storeRegistries(context)
+}
 
 /** The machines would find out only after they have joined. */
 async function warnWithoutKey({ spec, log }: Context): Promise<void> {

@@ -36,9 +36,15 @@ async function findVersion(context: Context, { servers, agents }: ClusterNodes):
     (node) => node.rke2Version,
   )?.rke2Version
   if (known === undefined) return resolveVersion(spec, log, context.signal)
-  if (!excludes(spec.rke2Version, known)) return known
-  if (!(await hasStarted(context))) throw launchedForAnother(spec, known)
   const asked = spec.rke2Version
+  const { changes } = context
+  // Only the channel's server knows whether stable or latest has moved on.
+  if (changes?.progress === 'started' && 'rke2-version' in changes.chosen && !asked.startsWith('v'))
+    log.info(
+      `${spec.clusterName} stays on RKE2 ${known}, because rke2-version ${asked} only selects the version of a new cluster. To upgrade, run ${step('upgrade', { 'rke2-version': asked })}`,
+    )
+  if (!excludes(asked, known)) return known
+  if (!(await hasStarted(context))) throw launchedForAnother(spec, known)
   const advice = isOlder(asked.includes('+') ? asked : `${asked}.0+rke2r1`, known)
     ? `RKE2 can’t be downgraded, so set ${settingOf('rke2-version', known)}`
     : `to upgrade it, run ${step('upgrade', { 'rke2-version': asked })}`

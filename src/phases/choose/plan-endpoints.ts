@@ -50,7 +50,8 @@ export async function planEndpoints(context: Context, network: Network): Promise
   if (unreachable)
     throw refusal(unreachable, 'Set subnet-ids to public subnets, or set load-balancer: internal.')
   // Only subnets without a route to the internet need endpoints.
-  if (!isolationOf(spec.clusterName, network.subnets, tables, []).subnets.length) return NO_ENDPOINTS
+  if (!isolationOf(spec.clusterName, network.subnets, tables, []).subnets.length)
+    return withoutEndpoints(context)
   const endpoints = await interfaceEndpointsOf(aws.ec2, network.vpcId)
   const isolation = isolationOf(spec.clusterName, network.subnets, tables, endpoints)
   await validateIsolation(context, network, isolation)
@@ -61,6 +62,12 @@ export async function planEndpoints(context: Context, network: Network): Promise
   const found = await endpointServices(aws.ec2, aws.region, serviceNames)
   const gateways = found.slice(missing.length).map(({ name }) => name)
   return { ...placeInterfaces(found.slice(0, missing.length), subnets), gateways, tableIds }
+}
+
+function withoutEndpoints({ spec, log }: Context): PlannedEndpoints {
+  if (spec.createEndpoints)
+    log.info('create-endpoints: none are created, because all subnets have a route to the internet')
+  return NO_ENDPOINTS
 }
 
 /** Not every service has endpoints in every zone (aws/aws-cdk, issue 4912). @throws UserError if one has none in the zones of the subnets */

@@ -56,9 +56,6 @@ export async function storeRegistries(context: Context): Promise<void> {
     return
   }
   await replaceSecret(aws.ssm, { name, value, kmsKey })
-  log.warning(
-    'registries: nodes that join from now on get the new file. Change /etc/rancher/rke2/registries.yaml on the existing nodes, and restart RKE2 on one node at a time',
-  )
 }
 
 /** The parameters that a starting node reads. That of the registries is empty without any. */

@@ -134,7 +134,11 @@ test('another topology is reported for a cluster with machines, and free to choo
 })
 
 test('settings of another release are left out', () => {
-  expect(parseSettings('{"hubble":false,"of-tomorrow":1,"storage":"tape","pod-security":null}')).toEqual({
+  expect(
+    parseSettings(
+      '{"hubble":false,"of-tomorrow":1,"unused-tomorrow":null,"storage":"tape","pod-security":null}',
+    ),
+  ).toStrictEqual({
     hubble: false,
     'pod-security': undefined,
   })
@@ -196,4 +200,31 @@ test('existing agents of a group keep their type, and the run says so', () => {
   expect(again(GROUPS, { 'node-groups': [{ ...group, 'instance-type': 'g6.xlarge' }] }).unapplied).toEqual([
     'node-groups',
   ])
+})
+
+test('a change names the keys that a group or a nested value loses', () => {
+  expect(again(GROUPS, { 'node-groups': [{ name: 'gpu', count: 3 }] }).changed).toEqual([
+    'node-groups: changes gpu.count; removes gpu.instance-type, gpu.taints',
+  ])
+  expect(again(CLOUD, { 'cilium-values': { hubble: { ui: { replicas: 2 } } } }).changed).toEqual([
+    'cilium-values: adds hubble.ui; removes hubble.metrics',
+  ])
+})
+
+test('what a run can’t take away is reported: a tag, endpoints, and ranges that reached exposed ports by default', () => {
+  expect(again(CLOUD, { tags: [] }).unapplied).toEqual(['tags'])
+  expect(again({ 'create-endpoints': true }, { 'create-endpoints': false }).unapplied).toEqual([
+    'create-endpoints',
+  ])
+  expect(again({}, { 'create-endpoints': true }).unapplied).toEqual([])
+  const open = { 'allowed-cidrs': ['0.0.0.0/0'] }
+  const narrow = { expose: [443], 'expose-cidrs': ['203.0.113.0/24'] }
+  expect(again({ ...open, expose: [443] }, narrow).unapplied).toEqual(['expose-cidrs'])
+  expect(again(open, narrow).unapplied).toEqual([])
+})
+
+test('a group with a script keeps the null that stops a release which would replace the group', () => {
+  const groups = [{ name: 'gpu', count: 1, 'node-setup': 'modprobe nvidia' }]
+  expect(JSON.parse(storedAfter({ 'node-groups': groups }))).toHaveProperty('images-bucket', null)
+  expect(JSON.parse(storedAfter(GROUPS))).not.toHaveProperty('images-bucket')
 })

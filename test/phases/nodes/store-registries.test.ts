@@ -9,16 +9,14 @@ const fileWith = (password: string) => `configs:
 `
 const NAME = '/rke2-action/pr-42/registries'
 
-test('registries are stored once, a new file replaces them, and existing nodes are named', async () => {
+test('registries are stored once, and a new file replaces them', async () => {
   const { contextOf, lines } = await recordedCluster({ servers: 1, agents: 0 })
   const first = contextOf({ registries: fileWith('first-one') })
   await storeRegistries(first)
   await storeRegistries(first)
   expect(await readSecret(first.aws.ssm, NAME)).toBe(fileWith('first-one'))
-  expect(lines.filter((line) => line.startsWith('warning'))).toEqual([])
   await storeRegistries(contextOf({ registries: fileWith('second-one') }))
   expect(await readSecret(first.aws.ssm, NAME)).toBe(fileWith('second-one'))
-  expect(lines.join('\n')).toMatch(/warning .*nodes that join from now on get the new file/)
   expect(lines.join('\n')).not.toMatch(/first-one|second-one/)
 })
 

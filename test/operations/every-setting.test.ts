@@ -1,0 +1,203 @@
+import { expect, test } from '@jest/globals'
+import { entries } from '../../src/cluster/settings/inputs.ts'
+import { ONE, running, start } from './running.ts'
+
+type Played = Awaited<ReturnType<typeof start>>
+
+/** The run lists it among the changes that are not applied, with who gets it. */
+const LISTED = 'listed'
+
+/** By setting, a value that the running cluster does not have, and the result: what the run says, or a test that it has taken effect. */
+type Changes = Record<string, [value: string, result: typeof LISTED | RegExp | ((played: Played) => unknown)]>
+
+const has = (value: unknown, text: string) =>
+  JSON.stringify(value, (_, one) => (one instanceof Map || one instanceof Set ? [...one] : one)).includes(
+    text,
+  )
+const inGroups = (text: string) => (played: Played) => has(played.world.securityGroups, text)
+const inCilium = (text: RegExp) => (played: Played) =>
+  Object.values(played.account.fleet.datastores).some(({ ciliumManifest }) => text.test(ciliumManifest))
+const inBackups = (key: string, value: unknown) => (played: Played) =>
+  played.machines().some(({ backup }) => backup?.[key] === value)
+/** It describes how later runs work, and nothing that exists. */
+const isStored = (name: string, value: string) => (played: Played) =>
+  JSON.parse(played.account.readParameter('/rke2-action/settings.shop/1'))[name] === value
+
+const APPLIED: Changes = {
+  servers: ['3', ({ names }) => names().includes('shop-server-3')],
+  agents: ['2', ({ names }) => names().includes('shop-agent-2')],
+  'node-groups': [
+    '[{name: agents, count: 1}, {name: db, count: 1}]',
+    ({ machines }) => machines().some(({ group }) => group === 'db'),
+  ],
+  ttl: ['30d', ({ daysLeft }) => daysLeft().every((days) => days === 30)],
+  'allowed-cidrs': ['203.0.113.0/24', inGroups('203.0.113.0/24')],
+  expose: ['30080', ({ world }) => has(world.listeners, '30080')],
+  'expose-cidrs': ['198.51.100.0/24', inGroups('198.51.100.0/24')],
+  'ports-between-nodes': ['9100', inGroups('9100')],
+  hubble: ['false', (played) => !inCilium(/relay:\s+enabled: true/)(played)],
+  wireguard: ['false', (played) => !inCilium(/type: wireguard/)(played)],
+  'cilium-values': ['{debug: {enabled: true}}', inCilium(/debug:\s+enabled: true/)],
+  'backup-to': ['s3://acme', inBackups('bucket', 'acme')],
+  'backup-every': ['6h', inBackups('everySeconds', 21_600)],
+  'backup-keep': ['5', inBackups('keep', 5)],
+  'images-bucket': ['s3://acme/images', isStored('images-bucket', 's3://acme/images')],
+  'address-url': ['https://ip.example', isStored('address-url', 'https://ip.example')],
+  'channel-url': [
+    'https://mirror.example/channels',
+    isStored('channel-url', 'https://mirror.example/channels'),
+  ],
+  'artifact-url': ['https://mirror.example/rke2', ({ machines }) => has(machines(), 'mirror.example/rke2')],
+}
+
+const REPORTED: Changes = {
+  'server-instance-type': ['m7i.large', LISTED],
+  'agent-instance-type': ['m7i.large', LISTED],
+  'agent-capacity-type': ['spot', LISTED],
+  'node-setup': ['modprobe nfs', /node-setup has not run on shop-/],
+  'volume-size': ['50', LISTED],
+  image: ['ubuntu-22.04', LISTED],
+  'baked-image': ['false', LISTED],
+  'load-balancer': ['internet-facing', LISTED],
+  'allowed-cidrs': ['203.0.113.0/24', inGroups('203.0.113.0/24')],
+  'tls-san': ['api.example.com', LISTED],
+  'vpc-cidr': ['10.50.0.0/16', LISTED],
+  'create-endpoints': ['true', /create-endpoints: none are created/],
+  'min-zones': ['2', LISTED],
+  network: ['wan', LISTED],
+  'health-check': ['classic', LISTED],
+  'cluster-cidr': ['10.44.0.0/16', LISTED],
+  'service-cidr': ['10.45.0.0/16', LISTED],
+  tags: ['team=shop', LISTED],
+  'permissions-boundary': ['arn:aws:iam::123456789012:policy/limit', LISTED],
+  'iam-path': ['/team/', LISTED],
+  'kms-key': ['arn:aws:kms:eu-west-1:123456789012:key/k', LISTED],
+  'metadata-hop-limit': ['2', LISTED],
+  'rke2-version': ['latest', /rke2-version latest .*upgrade shop --rke2-version latest/],
+  'server-taints': ['none', LISTED],
+  'server-labels': ['team=shop', LISTED],
+  'agent-labels': ['team=shop', LISTED],
+  'agent-taints': ['team=shop:PreferNoSchedule', LISTED],
+  'rke2-config': ['{debug: true}', LISTED],
+  'rke2-server-config': ['{etcd-expose-metrics: true}', LISTED],
+  'rke2-agent-config': ['{kubelet-arg: [max-pods=200]}', LISTED],
+  registries: ['{mirrors: {docker.io: {endpoint: [https://mirror.example]}}}', LISTED],
+  'audit-policy': ['{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}', LISTED],
+  'pod-security': ['baseline', LISTED],
+  manifests: ['{apiVersion: v1, kind: Namespace, metadata: {name: shop}}', /manifests are only applied when/],
+  storage: ['ebs', LISTED],
+  'cloud-provider': ['aws', LISTED],
+  'backup-keep': ['5', /backup-keep has no effect without backup-to/],
+}
+
+/** These don't go with some of the others. */
+const REPORTED_TOO: Changes = {
+  balancer: ['none', LISTED],
+  isolate: ['true', LISTED],
+  'instance-profile': ['ours', LISTED],
+  'security-group-ids': ['sg-0123456789abcdef0', LISTED],
+  protect: ['true', ({ daysLeft }) => daysLeft().every((days) => days > 1000)],
+}
+
+const ON_OWN_MACHINES: Changes = {
+  topology: ['datacenter', isStored('topology', 'datacenter')],
+  'small-machines': ['warn', isStored('small-machines', 'warn')],
+  'machine-network': ['192.168.0.0/16', LISTED],
+  'balancer-address': ['192.168.10.6', /balancer-address: the cluster keeps 192.168.10.5/],
+  'balancer-timeout': ['2h', ({ account }) => has(account.sent, '7200')],
+}
+
+/** The run changes nothing. */
+const REFUSED: Changes = {
+  from: ['golden', /from: shop already exists/],
+  topology: ['edge', /machines: own: shop has EC2 instances/],
+  machines: ['own', /machines: own: shop has EC2 instances/],
+  mesh: ['tailscale', /mesh: /],
+  'tailscale-key': ['/edge/key', /tailscale-key: has no effect/],
+  'tailscale-server': ['https://headscale.example', /tailscale-server: has no effect/],
+  'vpc-id': ['vpc-0123456789abcdef0', /vpc-id: \S+ does not exist/],
+  'subnet-ids': ['subnet-0123456789abcdef0', /subnet-ids: \S+ does not exist/],
+  'create-vpc': ['true', /Use the same .* create-vpc/],
+  'restore-from': ['s3://acme/shop', /restore-from: shop already exists/],
+  'restore-token-file': ['token', /restore-token-file: has no effect/],
+  'restore-max-age': ['1d', /restore-max-age: has no effect/],
+}
+
+/** They describe the run, and not the cluster. */
+const OF_THE_RUN = [
+  ...['cluster-name', 'aws-region', 'config', 'teardown', 'hold-on-failure', 'logs-of', 'on-busy', 'timeout'],
+  ...['api-access', 'join'],
+]
+
+const optionsOf = (changes: Changes) =>
+  Object.entries(changes)
+    .map(([name, [value]]) => `'--${name}=${value}'`)
+    .join(' ')
+
+/** The settings that `up` has neither applied nor named as expected. */
+async function ignoredBy(played: Played, changes: Changes): Promise<string[]> {
+  played.account.scripts['node-setup'] = () => ({ state: 'too-late' })
+  const { text } = await played.ok(`up shop --checks api ${optionsOf(changes)}`)
+  const listed = text.slice(text.indexOf('These changes are not applied:'))
+  return Object.entries(changes).flatMap(([name, [, result]]) => {
+    if (result === LISTED) return new RegExp(`^\\s+${name}: `, 'm').test(listed) ? [] : name
+    return (result instanceof RegExp ? result.test(text) : result(played)) ? [] : name
+  })
+}
+
+test('every setting is in a table', () => {
+  // images.test.ts loads images into a running cluster.
+  const tables = { ...APPLIED, ...REPORTED, ...REPORTED_TOO, ...ON_OWN_MACHINES, ...REFUSED }
+  expect(new Set([...Object.keys(tables), ...OF_THE_RUN, 'images'])).toEqual(new Set(Object.keys(entries)))
+})
+
+test.each(Object.entries({ APPLIED, REPORTED, REPORTED_TOO }))(
+  'a running cluster gets each setting, or the run says why not: %s',
+  async (_, changes) => {
+    expect(await ignoredBy(await running('--servers 1 --agents 1'), changes)).toEqual([])
+  },
+)
+
+test.each(['2e1b13ca-small', '20440be9-small'])(
+  'so does a cluster of an earlier release: %s',
+  async (from) => {
+    const names = ['network', 'registries', 'audit-policy', 'pod-security', 'kms-key', 'node-setup', 'tags']
+    const changes = Object.entries(REPORTED).filter(([name]) => names.includes(name))
+    expect(await ignoredBy(await start({ from }), Object.fromEntries(changes))).toEqual([])
+  },
+)
+
+test('so does a cluster on the user’s own machines', async () => {
+  const played = await start()
+  const site = 'shop --topology datacenter --servers 1 --agents 0'
+  await played.ok(`invite ${site}`)
+  for (const [at, role] of (['server', 'balancer', 'balancer'] as const).entries())
+    await played.joinOwn({ cluster: 'shop', role, hostname: `${role}-${at}` })
+  await played.ok(`up ${site} --balancer-address 192.168.10.5 --checks api`)
+  expect(await ignoredBy(played, ON_OWN_MACHINES)).toEqual([])
+})
+
+test('the other settings are refused by name', async () => {
+  const { run, machines } = await running(ONE)
+  const before = machines()
+  for (const [name, change] of Object.entries(REFUSED)) {
+    const { exitCode, text } = await run(`up shop ${optionsOf({ [name]: change })}`)
+    expect([name, exitCode > 0, text]).toEqual([name, true, expect.stringMatching(change[1] as RegExp)])
+  }
+  expect(machines()).toEqual(before)
+})
+
+test('new registries are reported once, also by plan, and reach the next node', async () => {
+  const { ok, account } = await running()
+  const option = "--registries '{configs: {a.example: {auth: {username: ci, password: hunter2}}}}'"
+  for (const command of ['plan', 'up']) {
+    const { text } = await ok(`${command} shop ${option}`)
+    expect(text).toMatch(/registries: only nodes that join from now on/)
+    expect(text).not.toContain('hunter2')
+  }
+  expect((await ok(`up shop ${option}`)).text).not.toContain('registries')
+  const { scripts } = await ok('scale shop --agents 2')
+  expect(has(scripts, '/rke2-action/shop/registries')).toBe(true)
+  expect((await ok(`up shop --config 'registries: ""'`)).text).toMatch(/registries: only nodes/)
+  expect(account.readParameter('/rke2-action/shop/registries')).toBe('{}')
+})
