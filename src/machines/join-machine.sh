@@ -54,7 +54,7 @@ main() {
   fi
   former=$(cut -d ' ' -f 1 "$mark" 2>/dev/null || true)
   if [ "${former:-$CLUSTER}" != "$CLUSTER" ] && [ -e "${mark%/*}/installed" ] && [ -e /usr/local/bin/rke2 ]; then
-    fail "This machine still has RKE2 and the data of the cluster $former. To delete both, run rke2-uninstall.sh."
+    fail "This machine still has RKE2 and the data of the cluster $former. If you no longer need them, run rke2-uninstall.sh."
   fi
   # The agent writes the keys of its role there, and renews them.
   if grep -q '^\[default\]' /root/.aws/credentials 2>/dev/null; then

@@ -47,7 +47,8 @@ test('the post step leaves an RKE2 that the owner has installed in the place of 
   const { ok, run, disks, world } = await invited(`--machines own ${SIZE}`, ['server-1'])
   await ok(`up site --machines own ${SIZE}`)
   disks()[0].software = ['rke2']
-  expect((await run('uses cluster site --teardown always')).text).toContain('RKE2 and its data stay')
+  const { text } = await run('uses cluster site --teardown always')
+  expect(text).toMatch(/If the RKE2 on server-1 belongs to this cluster[\s\S]*RKE2 and its data stay/)
   expect([world.registrations.size, disks()[0].software]).toEqual([0, ['rke2']])
 })
 

@@ -17,6 +17,7 @@ import { ownership } from '../../context/ownership.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
 import { UserError } from '../../kit/errors.ts'
 import { nodesAre } from '../../kit/events.ts'
+import { formatNames } from '../../kit/name-ranges.ts'
 import { pluralize } from '../../kit/pluralize.ts'
 import { ec2Machines } from '../../machines/ec2.ts'
 import { checkMachine } from '../../nodes/machine-scripts.ts'
@@ -165,7 +166,7 @@ async function checkMachines(
   ]
   if (faults.length)
     throw new UserError(faults.join('\n'), {
-      hint: `Nothing was installed.${small.length ? ' To use small machines anyway, set small-machines: warn.' : ''}`,
+      hint: `Nothing was installed.${small.length ? ' To use small machines anyway, set small-machines: warn.' : ''}${markAdvice(checked, machines)}`,
     })
   if (small.length) log.warning(small.join('\n'))
   for (const warning of firewallWarnings(checked)) log.warning(warning)
@@ -173,6 +174,15 @@ async function checkMachines(
   if (slow.length)
     log.warning(`slow disks for etcd: ${slow.join(', ')}. Writes may be slow under load. An SSD helps.`)
   return checked
+}
+
+/** A node of an earlier release may have lost the files that show who installed its RKE2. */
+function markAdvice(checked: readonly CheckedMachine[], machines: readonly RegisteredMachine[]): string {
+  const nodes = machines.filter(({ tags }) => tags[tagKeys.index]).map(({ id }) => id)
+  const unmarked = checked.filter(({ id, facts }) => nodes.includes(id) && facts.others.includes('rke2'))
+  if (!unmarked.length) return ''
+  const names = formatNames(unmarked.map(({ facts }) => facts.hostname))
+  return ` If the RKE2 on ${names} belongs to this cluster, keep it, and run this there: touch /var/lib/rancher/rke2/installed-by-rke2-action`
 }
 
 /** Tags, by machine id, that add registered machines to the cluster. A machine keeps its index. */
