@@ -124,3 +124,17 @@ test('a copy knows the images of its original, and says why a new node lacks the
   await ok('scale copy --agents 2')
   expect(builds()).toEqual([first.id, first.id, first.id])
 })
+
+test('each further image costs one write to Parameter Store, also with the user’s bucket', async () => {
+  const { ok, directory, keys } = await withArchives()
+  const writes = async (name: string, length: number) => {
+    await ok(`up ${name} ${ONE}`)
+    const images = Array.from({ length }, (_, at) => [`app${at}:pr`, imageOf([`${at}`])])
+    const archive = writeArchive(join(directory, `${name}.tar`), dockerFiles(Object.fromEntries(images)))
+    const { calls } = await ok(`load ${name} ${archive} --images-bucket s3://acme`)
+    await ok(`down ${name}`)
+    return calls.filter((call) => call === 'PutParameter').length
+  }
+  expect((await writes('many', 6)) - (await writes('few', 2))).toBe(4)
+  expect(keys()).toEqual([])
+})

@@ -1,4 +1,4 @@
-import { writeSecret } from '../../aws/parameters.ts'
+import { replaceSecret, writeSecret } from '../../aws/parameters.ts'
 import { presignGet } from '../../aws/s3.ts'
 import { describeImage, formatMegabytes, type NamedImage } from '../../cluster/images/loaded-images.ts'
 import { names } from '../../cluster/state/names.ts'
@@ -41,22 +41,35 @@ export const nameImage = async ({ runner }: Context, image: NamedImage, nodes: r
 // S3 checks the expiry when a download begins.
 const URL_SECONDS = 900
 
+// Parameter Store takes three writes a second for the whole account, and the lease needs some too.
+const WRITE_GAP_MS = 500
+/** When a phase has last stored a URL. */
+const storedAt = new WeakMap<Context, number>()
+
+/** After the first image the parameter exists, so one write is enough. */
+async function storeUrl(context: Context, name: string, value: string): Promise<void> {
+  const { aws, clock, signal, spec } = context
+  const secret = { name, value, kmsKey: spec.kmsKey }
+  const last = storedAt.get(context)
+  if (last === undefined) {
+    const description = 'Where the nodes of an RKE2 cluster find an image'
+    await writeSecret(aws.ssm, { ...secret, description, tags: await ownerTags(context) })
+  } else {
+    await clock.sleep(Math.max(0, last + WRITE_GAP_MS - clock.now()), signal)
+    await replaceSecret(aws.ssm, secret)
+  }
+  storedAt.set(context, clock.now())
+}
+
 /** Nodes need no right to the bucket. The URL travels in a parameter, because commands stay readable for 30 days. */
 export async function downloadImage(
   context: Context,
   image: NamedImage,
   { archive, nodes }: { archive: S3Location; nodes: readonly NodeAddress[] },
 ): Promise<Failure[]> {
-  const { aws, runner, spec } = context
+  const { runner, spec } = context
   const name = names.imageUrl(spec.clusterName)
-  const [value, tags] = await Promise.all([presignGet(context, archive, URL_SECONDS), ownerTags(context)])
-  await writeSecret(aws.ssm, {
-    name,
-    value,
-    description: 'Where the nodes of an RKE2 cluster find an image',
-    tags,
-    kmsKey: spec.kmsKey,
-  })
+  await storeUrl(context, name, await presignGet(context, archive, URL_SECONDS))
   const FILE = archive.key.slice(archive.key.lastIndexOf('/') + 1)
   return failuresOf(await runner.run(loadImage(image, { URL_PARAMETER: name, FILE }), nodes))
 }

@@ -33,10 +33,12 @@ export const loadImages = (sources: readonly ImageSource[], upload = createUploa
     for (const { text } of mismatches) context.log.warning(text)
 
     const added = choosePlatforms(local, survey.platforms)
+    const unstored = added.filter(({ id }) => !before.some((one) => one.id === id && one.archive))
+    const uploadNext = (own: Context, image: LocalImage) => upload(own, image, unstored)
     const results: Spread[] = []
     for (const image of groupById(withImages(before, added))) {
       const source = added.find(({ id }) => id === image.id)
-      const result = await spreadImage(context, image, survey, source && { source, upload })
+      const result = await spreadImage(context, image, survey, source && { source, upload: uploadNext })
       if (source) results.push(result)
       else warn(context, explainFailures(result))
     }

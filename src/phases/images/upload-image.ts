@@ -16,18 +16,60 @@ import { reportProgress } from './report-progress.ts'
 /** `refused` says why S3 can't be used. */
 export type Upload = { readonly archive: S3Location } | { readonly refused: string }
 
-/** A function that uploads each image once, however often it is asked. */
-export function createUploader(): (context: Context, image: LocalImage) => Promise<Upload> {
-  const uploads = new Map<string, Promise<Upload>>()
-  let place: ReturnType<typeof chooseFolder> | undefined
-  return (context, image) => {
-    place ??= chooseFolder(context)
-    const upload =
-      uploads.get(image.id) ??
-      place.then((chosen) => ('folder' in chosen ? uploadImage(context, chosen.folder, image) : chosen))
+/** @param expected the images that will probably be uploaded too */
+type Uploader = (context: Context, image: LocalImage, expected?: readonly LocalImage[]) => Promise<Upload>
+
+/** A function that uploads each image once, however often it is asked. It must be called for one image after another. */
+export function createUploader(): Uploader {
+  const uploads = new Map<string, Upload>()
+  /** The archives that are listed, but not uploaded yet, by the id of their image. */
+  const planned = new Map<string, S3Location>()
+  let place: Awaited<ReturnType<typeof chooseFolder>> | undefined
+
+  /** Lists all at once, because a write of the whole list for each image would exceed Parameter Store's rate. */
+  async function plan(
+    context: Context,
+    folder: S3Location,
+    image: LocalImage,
+    others: readonly LocalImage[],
+  ) {
+    const locate = ({ id }: LocalImage) =>
+      archiveLocation(folder, context.spec.clusterName, id, randomBytes(4).toString('hex'))
+    const archive = locate(image)
+    const added = new Map(
+      others.filter(({ id }) => !uploads.has(id) && !planned.has(id)).map((one) => [one.id, locate(one)]),
+    ).set(image.id, archive)
+    await editList(context, (listed) => [...listed, ...added.values()])
+    for (const [id, one] of added) planned.set(id, one)
+    return archive
+  }
+
+  return async (context, image, expected = []) => {
+    const known = uploads.get(image.id)
+    if (known) return known
+    place ??= await chooseFolder(context)
+    if ('refused' in place) return place
+    const archive = planned.get(image.id) ?? (await plan(context, place.folder, image, expected))
+    const upload = await uploadImage(context, { folder: place.folder, archive }, image)
+    if ('refused' in upload) {
+      place = upload
+      // A role that may not upload may not delete either.
+      const keys = new Set([...planned.values()].map(({ key }) => key))
+      await editList(context, (listed) => listed.filter(({ key }) => !keys.has(key)))
+    }
+    planned.delete(image.id)
     uploads.set(image.id, upload)
     return upload
   }
+}
+
+/** Changes the list of archives in the user's bucket. The cluster's own bucket needs none. */
+async function editList(context: Context, edit: (listed: S3Location[]) => S3Location[]): Promise<void> {
+  const { clusterName: cluster, imagesBucket, kmsKey } = context.spec
+  if (!imagesBucket) return
+  const { ssm } = context.aws
+  const items = edit((await userArchives.read(ssm, cluster)) ?? [])
+  await userArchives.write(ssm, cluster, { items, tags: await ownerTags(context), kmsKey })
 }
 
 async function chooseFolder(context: Context): Promise<{ folder: S3Location } | { refused: string }> {
@@ -43,14 +85,12 @@ const refusal = ({ spec }: Context, cause: string) => ({
     : `${cause}. Give the role policies/images.json, or set ${settingOf('images-bucket', 's3://BUCKET/FOLDER')}`,
 })
 
-async function uploadImage(context: Context, folder: S3Location, image: LocalImage): Promise<Upload> {
-  const { aws, log, spec } = context
-  const archive = archiveLocation(folder, spec.clusterName, image.id, randomBytes(4).toString('hex'))
-  const { clusterName: cluster, imagesBucket, kmsKey } = spec
-  const listed = imagesBucket ? ((await userArchives.read(aws.ssm, cluster)) ?? []) : []
-  const list = async (items: readonly S3Location[]) =>
-    imagesBucket && userArchives.write(aws.ssm, cluster, { items, tags: await ownerTags(context), kmsKey })
-  await list([...listed, archive])
+async function uploadImage(
+  context: Context,
+  { folder, archive }: { folder: S3Location; archive: S3Location },
+  image: LocalImage,
+): Promise<Upload> {
+  const { log } = context
   const what = `uploading ${shortImageName(image.name)}`
   log.info(`${what} (${formatMegabytes(image.bytes)}) to ${s3Url(folder)}`)
   try {
@@ -60,7 +100,6 @@ async function uploadImage(context: Context, folder: S3Location, image: LocalIma
     return { archive }
   } catch (error) {
     if (!isDenied(error)) throw error
-    await list(listed)
     return refusal(context, firstLineOf(error))
   }
 }

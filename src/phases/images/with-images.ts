@@ -25,7 +25,8 @@ export async function withImagesLoaded(planning: Context, phases: Phases): Promi
     const images = await readSources(sources)
     if (!isNew || !platforms) return
     await awaitFirstMachine(context)
-    for (const image of choosePlatforms(images, platforms)) await upload(context, image)
+    const chosen = choosePlatforms(images, platforms)
+    for (const image of chosen) await upload(context, image, chosen)
   }
   return [
     async (context) => {
