@@ -27,10 +27,17 @@ export function agentSteps(due: readonly ClusterNode[], total: number, found: Pl
     const undrained = whyNotDrain(placement, agents)
     return undrained ? { agents, undrained } : { agents }
   }
-  const ranked = due
-    .map((agent) => {
-      const step = stepOf([agent])
-      const { ready = true, cordoned = false } = found.nodes.find(({ name }) => name === agent.name) ?? {}
+  const size = Math.max(1, Math.floor(total * BATCH_SHARE))
+  const nodes = new Map(found.nodes.map((node) => [node.name, node]))
+  // A prediction reads all pods. If agents can be drained together, none needs its own.
+  const singles = batches(due, size).flatMap((batch) =>
+    stepOf(batch).undrained
+      ? batch.map((agent) => stepOf([agent]))
+      : batch.map((agent): AgentStep => ({ agents: [agent] })),
+  )
+  const ranked = singles
+    .map((step) => {
+      const { ready = true, cordoned = false } = nodes.get(step.agents[0]?.name ?? '') ?? {}
       return { step, rank: [!ready, cordoned, Boolean(step.undrained), true].indexOf(true) }
     })
     .toSorted((a, b) => a.rank - b.rank)
@@ -39,7 +46,7 @@ export function agentSteps(due: readonly ClusterNode[], total: number, found: Pl
   const others = ranked.slice(alone.length).flatMap(({ agents }) => agents)
   return [
     ...alone,
-    ...batches(others, Math.max(1, Math.floor(total * BATCH_SHARE))).flatMap((batch) =>
+    ...batches(others, size).flatMap((batch) =>
       stepOf(batch).undrained ? batch.map((agent) => ({ agents: [agent] })) : [{ agents: batch }],
     ),
   ]

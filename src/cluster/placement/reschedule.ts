@@ -22,27 +22,23 @@ export function reschedule(
     if (node) occupancy.place(pod, node)
   }
 
+  const candidates = [...staying.values()]
   const unplaced = new Map<Pod, Mismatch>()
   for (const pod of moving.toSorted(hardestFirst)) {
     const own = volumes.filter(({ claim }) => pod.claims.includes(claim))
     const rivals = occupancy.rivalsOf(pod)
-    const avoids = (some: readonly Rival[]) => (node: KubeNode) =>
-      !some.some(({ node: other, key }) => isTogether(node, other, key))
-    const found = narrow(
-      [...staying.values()],
-      [
-        ['volume', (node) => own.every(({ nodeTerms }) => matchesNodeTerms(node, nodeTerms))],
-        ['no-node', (node) => node.ready && !node.cordoned],
-        ['selector', (node) => selectsNode(pod, node)],
-        ['taint', (node) => node.taints.every((taint) => tolerates(pod, taint))],
-        ['replicas', avoids(rivals.filter((rival) => rival.pod.workload === pod.workload))],
-        ['affinity', avoids(rivals)],
-        ...pod.affinity.map(
-          (term): Rule => ['affinity', attractedBy(pod, term, occupancy.selectedBy(pod, term))],
-        ),
-        ['room', (node) => hasRoom(node, occupancy.requestedOn(node), pod)],
-      ],
-    )
+    const found = narrow(candidates, [
+      ['volume', (node) => own.every(({ nodeTerms }) => matchesNodeTerms(node, nodeTerms))],
+      ['no-node', (node) => node.ready && !node.cordoned],
+      ['selector', (node) => selectsNode(pod, node)],
+      ['taint', (node) => node.taints.every((taint) => tolerates(pod, taint))],
+      ['replicas', avoids(rivals.filter((rival) => rival.pod.workload === pod.workload))],
+      ['affinity', avoids(rivals)],
+      ...pod.affinity.map(
+        (term): Rule => ['affinity', attractedBy(pod, term, occupancy.selectedBy(pod, term))],
+      ),
+      ['room', (node) => hasRoom(node, occupancy.requestedOn(node), pod)],
+    ])
     if (typeof found === 'string') unplaced.set(pod, found)
     else occupancy.place(pod, found)
   }
@@ -53,13 +49,15 @@ type Rule = readonly [Mismatch, (node: KubeNode) => boolean]
 
 /** The first node that keeps all rules, or the rule that leaves none. */
 function narrow(nodes: readonly KubeNode[], rules: readonly Rule[]): KubeNode | Mismatch {
+  const first = nodes.find((node) => rules.every(([, isKept]) => isKept(node)))
+  if (first) return first
   let left = nodes
   for (const [mismatch, isKept] of rules) {
     if (!left.length) break
     left = left.filter(isKept)
     if (!left.length) return mismatch
   }
-  return left[0] ?? 'no-node'
+  return 'no-node'
 }
 
 /** Large pods before small ones, and a pod after those that it has to be near. */
@@ -70,6 +68,16 @@ const hardestFirst = (a: Pod, b: Pod): number =>
 
 const isTogether = (one: KubeNode, other: KubeNode, key: string): boolean =>
   one.labels[key] !== undefined && one.labels[key] === other.labels[key]
+
+/** Whether a node shares no topology with any of the rivals. */
+function avoids(rivals: readonly Rival[]): Rule[1] {
+  const taken = new Map<string, Set<string | undefined>>()
+  for (const { node, key } of rivals)
+    taken.set(key, (taken.get(key) ?? new Set<string | undefined>()).add(node.labels[key]))
+  const domains = [...taken]
+  return ({ labels }) =>
+    !domains.some(([key, values]) => labels[key] !== undefined && values.has(labels[key]))
+}
 
 /** The first of several pods that want to be near each other may go anywhere. */
 function attractedBy(pod: Pod, term: PodTerm, partners: readonly Placed[]): Rule[1] {

@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { type RunningNode, upgradePlan } from '../../../src/cluster/machines/upgrade-plan.ts'
+import { placementSchema } from '../../../src/cluster/placement/placement.ts'
 import type { ClusterNode, Role } from '../../../src/cluster/state/nodes.ts'
 
 const OLD = 'v1.35.10+rke2r1'
@@ -99,4 +100,18 @@ test('refuses to leave agents behind that the new servers no longer support', ()
     error: expect.stringContaining('a-agent-1 runs v1.33.10+rke2r3'),
     hint: expect.stringContaining('rke2-version: v1.36 '),
   })
+})
+
+test('ten times the agents need no more predictions of where pods go', () => {
+  const readsOfPods = (count: number) => {
+    const nodes = [...servers(OLD), ...agents(...Array(count).fill(OLD))]
+    const placement = placementSchema.parse({
+      nodes: nodes.map(({ node }) => ({ name: node.name, ready: true })),
+    })
+    let reads = 0
+    const pods = new Proxy([], { get: (list, key) => ++reads && list[key] })
+    upgradePlan(nodes, NEW, { ...placement, pods })
+    return reads
+  }
+  expect(readsOfPods(300)).toBe(readsOfPods(30))
 })
