@@ -22,7 +22,7 @@ import { selectCluster } from '../actions/job-cluster.ts'
 import { localCloud } from '../actions/local-cloud.ts'
 import { teardown } from '../actions/teardown.ts'
 import { useAccount } from '../aws/account.ts'
-import { localDefaults } from '../cluster/settings/on-local-cloud.ts'
+import { localDefaults, unreachableMirrors } from '../cluster/settings/on-local-cloud.ts'
 import { flag } from '../cluster/values/values.ts'
 import { previewSpec, readRequest } from '../context/read-spec.ts'
 import { describeError, UserError } from '../kit/errors.ts'
@@ -66,6 +66,8 @@ export async function runLocal(typed: Call): Promise<number> {
   )
   const larger = largerClusterHint(typed.values, call.values)
   if (larger) say(larger)
+  if (isForWorkloads(call) && options.topology === 'cloud')
+    for (const line of unreachableMirrors(specOf(options))) say(line)
   const before = readHostSettings()
   const { internet: hasUplink = isForWorkloads(call) } = options
   let pid = 0
@@ -110,9 +112,12 @@ function withLocalDefaults(call: Call): Call {
 
 const heading = (text: string) => `\n${styleText('bold', text)}\n`
 
+const specOf = ({ given, name }: Parsed<{ name: string }>) =>
+  readRequest({ ...given, 'cluster-name': name }).spec
+
 /** The numbers of machines, which `config` and `node-groups` may set too. */
-function sizeOf({ given, name }: Parsed<{ name: string }>) {
-  const { servers, agents } = readRequest({ ...given, 'cluster-name': name }).spec
+function sizeOf(options: Parsed<{ name: string }>) {
+  const { servers, agents } = specOf(options)
   return { servers, agents }
 }
 

@@ -39,7 +39,7 @@ export const lifetimeSettings = {
       .refine((names) => names.length <= 20, 'must have at most 20 namespaces')
       .prefault(''),
     description:
-      'Namespaces whose pod logs, current and previous, are printed after a failure, or saved by logs and diagnose. Your application’s secrets are not masked, and anyone who can see the run can read them.',
+      'Namespaces whose pod logs, current and previous, are printed after a failure, or saved by logs and diagnose. Only obvious secrets are masked, and anyone who can see the run can read them.',
     onChange: 'not-kept',
     actions: ['provision-nodes', 'node-logs'],
   },

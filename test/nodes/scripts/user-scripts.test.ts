@@ -173,7 +173,9 @@ describe('node-setup', () => {
   test('the settings of a script and of a group are kept, and their lists add to the cluster’s', () => {
     const machine = newMachine()
     machine.run(scriptOf(writing('token: wrong\n')))
-    machine.run(scriptOf(writing('kubelet-arg: [max-pods=250]\n"node-label":\n- a=b\ndebug: true\n'), 'second'))
+    machine.run(
+      scriptOf(writing('kubelet-arg: [max-pods=250]\n"node-label":\n- a=b\ndebug: true\n'), 'second'),
+    )
     const script = writing('node-taint+: [a:NoSchedule]\n')
     machine.run(nodeSetup({ id: 'group', script, timeoutSeconds: 60, isOfGroup: true }, [node]))
     expect(machine.read(`${CONFIG}.d/00-node-setup.yaml`)).toBe(
