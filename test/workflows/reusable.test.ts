@@ -47,13 +47,19 @@ test.each([
 })
 
 test.each([
-  ['on-failure', 'true'],
-  ['always', 'false'],
-])('after a failure, cluster-up with teardown: %s gives keep-existing: %s', async (teardown, keeps) => {
-  writeWorkflow(stubbed.caller, 'failing', `${callOf('cluster-up', 'mine')}      teardown: ${teardown}\n`)
-  const { calls } = await stubbed.run({ workflow: 'failing', event: 'workflow_dispatch' }, ['cluster'])
-  expect(calls.at(-1)).toMatchObject({ action: 'teardown', inputs: { 'keep-existing': keeps } })
-})
+  ["''", 'true', ''],
+  ['on-failure', 'true', 'never'],
+  ['always', 'false', 'never'],
+])(
+  'after a failure, cluster-up with teardown: %s gives keep-existing: %s',
+  async (teardown, keeps, ofStep) => {
+    writeWorkflow(stubbed.caller, 'failing', `${callOf('cluster-up', 'mine')}      teardown: ${teardown}\n`)
+    const { calls } = await stubbed.run({ workflow: 'failing', event: 'workflow_dispatch' }, ['cluster'])
+    // Only a teardown that the caller passes overrides the one in config.
+    expect(calls[0]?.inputs['teardown'] ?? '').toBe(ofStep)
+    expect(calls.at(-1)).toMatchObject({ action: 'teardown', inputs: { 'keep-existing': keeps } })
+  },
+)
 
 // act has a runner with the label ubuntu-latest, and skips a job that no runner has the labels for.
 test.each([
