@@ -138,3 +138,22 @@ test('each further image costs one write to Parameter Store, also with the userâ
   expect((await writes('many', 6)) - (await writes('few', 2))).toBe(4)
   expect(keys()).toEqual([])
 })
+
+test('archives that the role may not upload are not left on the list for down', async () => {
+  const { ok, archive, account, world } = await withArchives()
+  await ok(`up shop ${ONE}`)
+  for (const { disk } of Object.values(account.fleet.machines))
+    disk.containerImages = { one: first.id, other: second.id }
+  const Statement = [
+    { Effect: 'Allow', Action: '*', Resource: '*' },
+    { Effect: 'Deny', Action: ['s3:PutObject', 's3:DeleteObject'], Resource: '*' },
+  ]
+  Object.assign(world, {
+    userPolicy: policySchema.parse(JSON.stringify({ Version: '2012-10-17', Statement })),
+  })
+  const { text } = await ok(
+    `load shop ${archive(first)} ${archive(second, 'shop:v2')} --images-bucket s3://acme`,
+  )
+  expect(text.match(/nodes that join later wonâ€™t get/g)).toHaveLength(2)
+  expect(text + (await ok('down shop')).text).not.toContain('could not be deleted')
+})

@@ -15,7 +15,12 @@ export const setupFaults = (given: Given, isJobFile: IsJobFile): Fault[] =>
   scriptFaults(given, (script) => {
     const format = userDataFault(script) ?? interpreterFault(script)
     if (format) return [format]
-    return [jobFileFault(script, isJobFile), rebootFault(script), ...overwrittenFiles(script, given)]
+    return [
+      jobFileFault(script, isJobFile),
+      rebootFault(script),
+      startFault(script),
+      ...overwrittenFiles(script, given),
+    ]
   })
 
 /** Applies a rule to the script for all nodes, and to that of each group. */
@@ -86,6 +91,15 @@ const REBOOTS = /^(sudo +)?(\S*\/)?(reboot|systemctl +reboot|shutdown +-r|init +
 function rebootFault(script: string): string | undefined {
   const last = commandLines(script).findLast((line) => !/^(sleep|exit)( \w+)?\s*$/.test(line)) ?? ''
   return REBOOTS.test(last) ? `"${last.trim()}" would interrupt the run. ${HOW_TO_REBOOT}` : undefined
+}
+
+/** As in the user data of RKE2's guides. Each node would form a cluster of its own, or wait for a server. */
+function startFault(script: string): string | undefined {
+  const lines = commandLines(script)
+  return lines.some((line) => line.includes('get.rke2.io')) &&
+    lines.some((line) => /systemctl .*(start|--now) .*rke2-(server|agent)/.test(line))
+    ? 'it installs and starts RKE2, which happens after the script. Remove those commands, and put RKE2’s settings in rke2-config'
+    : undefined
 }
 
 function overwrittenFiles(script: string, given: Given): string[] {

@@ -62,6 +62,7 @@ test.each([
   [`${FILE} --fast`, 'not on the nodes'],
   [`mkdir -p /etc/a && sudo cp "${FILE}" /etc/a`, 'not on the nodes'],
   ['My Project/missing.sh', 'there is no file "My Project/missing.sh"'],
+  ['curl -sfL https://get.rke2.io | sh -\nsystemctl enable --now rke2-server', 'installs and starts RKE2'],
   ['sync\nreboot', '"reboot" would interrupt the run. To reboot, end the script with: ['],
   ['#!/bin/sh\nsudo /sbin/shutdown -r now\nsleep 60', 'would interrupt the run'],
   ['echo >/var/lib/rancher/rke2/server/manifests/rke2-cilium-config.yaml', 'cilium-values'],
