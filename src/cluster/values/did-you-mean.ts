@@ -17,14 +17,17 @@ export function didYouMean(word: string, known: readonly string[], most = 2): st
  * siblings differ in digits, in a short word (site-a, prod-eu), in the last letter (sitea), or by a whole word (prod, pre-prod).
  */
 export function isTypoOf(name: string, other: string): boolean {
-  const [mine = [], theirs = []] = [name, other].map((text) => text.replace(/\d/g, '').split('-'))
+  const [mine = [], theirs = []] = [name, other].map((text) => text.split('-'))
   const differing = mine.flatMap((word, at) => (word === theirs[at] ? [] : [[word, theirs[at] ?? '']]))
   const [[a = '', b = ''] = []] = differing
-  if (mine.length !== theirs.length || differing.length !== 1 || a.length < 4) return false
+  if (mine.length !== theirs.length || differing.length !== 1) return false
+  if (withoutDigits(a).length < 4 || withoutDigits(a) === withoutDigits(b)) return false
   if (isSwapped(b, a)) return true
   const isVariant = a.length === b.length && (a.length === 4 || a.slice(0, -1) === b.slice(0, -1))
   return distance(a, b) === 1 && !isVariant
 }
+
+const withoutDigits = (word: string) => word.replace(/\d/g, '')
 
 const isSwapped = (a: string, b: string): boolean =>
   [...a].some((letter, at) => at && `${a.slice(0, at - 1)}${letter}${a[at - 1]}${a.slice(at + 1)}` === b)

@@ -28,6 +28,7 @@ test.each([
   ['shop-us', 'shop-uk'],
   ['pr-41', 'pr-42'],
   ['staging2', 'staging'],
+  ['staging2', 'stagin'],
   ['prod', 'preprod'],
   ['shop', 'old-shop'],
   ['ship', 'shop'],
