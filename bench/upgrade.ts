@@ -44,7 +44,7 @@ const SABOTAGES: readonly Sabotage[] = [
   {
     // One that is full before would already fail the check `disk`.
     name: 'a disk that the download fills',
-    named: /bench-agent-2 .*(disk is full|No space left)/s,
+    named: /bench-agent-2\b.*(disk is full|No space left|GB free)/s,
     upgraded: 0,
     set: ({ shell }, isBroken) =>
       shell('bench-agent-2', `${isBroken ? 'mount -t tmpfs -o size=64k small' : 'umount'} ${DOWNLOADS}`),

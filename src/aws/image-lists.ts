@@ -4,7 +4,11 @@ import * as z from 'zod'
 import { loadedImage, s3Object } from '../cluster/images/loaded-images.ts'
 import { names } from '../cluster/state/names.ts'
 import type { Tags } from '../cluster/state/tags.ts'
+import type { Clock } from '../kit/clock.ts'
 import { readParts, writeParts } from './settings.ts'
+
+// Parameter Store takes three writes a second, and a parameter that exists needs two.
+const PAUSE_MS = 700
 
 /** Compressed, some 50 images fit into one parameter, which is written at once. */
 const storedList = <Item>(pathOf: (cluster: string) => string, item: z.ZodType<Item>) => ({
@@ -21,12 +25,14 @@ const storedList = <Item>(pathOf: (cluster: string) => string, item: z.ZodType<I
     }
   },
   write: (
-    ssm: SSMClient,
+    { aws, clock }: { aws: { ssm: SSMClient }; clock: Clock },
     cluster: string,
     { items, ...options }: { items: readonly Item[]; tags: Tags; kmsKey: string | undefined },
   ) =>
-    writeParts(ssm, pathOf(cluster), {
+    writeParts(aws.ssm, pathOf(cluster), {
       text: gzipSync(JSON.stringify(items)).toString('base64'),
+      // Without the run's signal, because a list that is half written is damaged.
+      pause: () => clock.sleep(PAUSE_MS),
       ...options,
     }),
 })

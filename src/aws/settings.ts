@@ -11,6 +11,8 @@ interface Parts {
   readonly text: string
   readonly tags: Tags
   readonly kmsKey: string | undefined
+  /** Waits between two parameters. */
+  readonly pause?: () => Promise<void>
 }
 
 /** The stored settings of a cluster; undefined if it has none. */
@@ -42,9 +44,14 @@ export async function readParts(ssm: SSMClient, path: string): Promise<string | 
 }
 
 /** Stores JSON in ASCII, in as many parameters below a path as it needs. */
-export async function writeParts(ssm: SSMClient, path: string, { text, ...options }: Parts): Promise<void> {
+export async function writeParts(
+  ssm: SSMClient,
+  path: string,
+  { text, pause, ...options }: Parts,
+): Promise<void> {
   const padded = text.length % LONGEST ? text : `${text} `
   for (let number = 1; (number - 1) * LONGEST < padded.length; number++) {
+    if (number > 1) await pause?.()
     const name = `${path}/${number}`
     const value = padded.slice((number - 1) * LONGEST, number * LONGEST)
     await writeSecret(ssm, { name, value, description: 'Settings of an RKE2 cluster', ...options })

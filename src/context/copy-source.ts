@@ -116,7 +116,7 @@ export async function beginCopy(
   ])
   await writeTokens(context, { token, agentToken }, [names.token(cluster), names.agentToken(cluster)], tags)
   if (token === agentToken) warnAboutSharedToken(context, `the agents of ${id} did`)
-  if (items) await loadedImages.write(context.aws.ssm, cluster, { items, tags, kmsKey: context.spec.kmsKey })
+  if (items) await loadedImages.write(context, cluster, { items, tags, kmsKey: context.spec.kmsKey })
   await writeSecret(context.aws.ssm, {
     name: names.copySource(cluster),
     value: id,

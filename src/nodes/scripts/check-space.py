@@ -22,16 +22,19 @@ def former_bytes() -> int:
     return sum(file.st_size for file in files if file.st_nlink == 1)
 
 
+def usage_of(path: Path, freed: int) -> dict[str, object]:
+    usage = shutil.disk_usage(path)
+    return {'path': str(path), 'free': usage.free + freed, 'size': usage.total}
+
+
 def disks() -> list[dict[str, object]]:
     images, downloads = existing(node.DATA / 'agent/containerd'), existing(DOWNLOADS)
     is_shared = images.stat().st_dev == downloads.stat().st_dev
     freed = {images: former_bytes()} if is_shared else {images: 0, downloads: former_bytes()}
-    return [
-        {'path': str(path), 'free': shutil.disk_usage(path).free + more, 'size': shutil.disk_usage(path).total}
-        for path, more in freed.items()
-    ]
+    return [usage_of(path, more) for path, more in freed.items()]
 
 
 archives = (node.DATA / 'agent/images').glob('*rke2-images-*.tar.zst')
+release = sum(file.stat().st_size for file in archives)
 is_downloaded = (DOWNLOADS / node.setting('VERSION') / 'complete').exists()
-node.answer({'release': sum(file.stat().st_size for file in archives), 'disks': [] if is_downloaded else disks()})
+node.answer({'release': release, 'disks': [] if is_downloaded else disks()})

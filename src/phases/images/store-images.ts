@@ -39,12 +39,12 @@ export async function storeImages(
     ownerTags(context),
     spec.imagesBucket ? userArchives.read(aws.ssm, cluster) : [],
   ])
-  await loadedImages.write(aws.ssm, cluster, { items: after, tags, kmsKey })
+  await loadedImages.write(context, cluster, { items: after, tags, kmsKey })
   const unused = unusedArchives(
     [...before.flatMap(({ archive }) => archive ?? []), ...uploaded, ...listed],
     after,
   )
   const deleted = await deleteImageArchives(context, cluster, unused)
   const items = listed.filter(({ key }) => !deleted.includes(key))
-  if (items.length < listed.length) await userArchives.write(aws.ssm, cluster, { items, tags, kmsKey })
+  if (items.length < listed.length) await userArchives.write(context, cluster, { items, tags, kmsKey })
 }

@@ -14,7 +14,7 @@ import { settingOf } from '../../kit/next-step.ts'
 import { reportProgress } from './report-progress.ts'
 
 /** `refused` says why S3 can't be used. */
-export type Upload = { readonly archive: S3Location } | { readonly refused: string }
+type Upload = { readonly archive: S3Location } | { readonly refused: string }
 
 /** @param expected the images that will probably be uploaded too */
 type Uploader = (context: Context, image: LocalImage, expected?: readonly LocalImage[]) => Promise<Upload>
@@ -67,9 +67,8 @@ export function createUploader(): Uploader {
 async function editList(context: Context, edit: (listed: S3Location[]) => S3Location[]): Promise<void> {
   const { clusterName: cluster, imagesBucket, kmsKey } = context.spec
   if (!imagesBucket) return
-  const { ssm } = context.aws
-  const items = edit((await userArchives.read(ssm, cluster)) ?? [])
-  await userArchives.write(ssm, cluster, { items, tags: await ownerTags(context), kmsKey })
+  const items = edit((await userArchives.read(context.aws.ssm, cluster)) ?? [])
+  await userArchives.write(context, cluster, { items, tags: await ownerTags(context), kmsKey })
 }
 
 async function chooseFolder(context: Context): Promise<{ folder: S3Location } | { refused: string }> {
