@@ -42,7 +42,9 @@ export async function playSeeds(
     steps.push(outcome.transcript.length)
     if (steps.length % 50 === 0) console.error(`${steps.length} of ${seeds.length}`)
     const rules = [...new Set(outcome.violations.map(([rule]) => rule))]
-    if (!rules.length) covered.set(seed, outcome.covered)
+    // The sample of `npm test` can't count on Git's history.
+    if (!rules.length && !sequenceOf(seed).steps.some((step) => 'pinned' in step))
+      covered.set(seed, outcome.covered)
     const isNew = rules.find((rule) => !broken.has(rule))
     for (const rule of rules) broken.set(rule, [...(broken.get(rule) ?? []), seed])
     if (isNew)

@@ -3,6 +3,8 @@ import { adviceIn, adviceWorks } from './invariants/advice-works.ts'
 import { allListed } from './invariants/all-listed.ts'
 import { asPlanned, dryRunOf } from './invariants/as-planned.ts'
 import { endKept } from './invariants/end-kept.ts'
+import { hostsKept } from './invariants/hosts-kept.ts'
+import { lastLines } from './invariants/last-lines.ts'
 import { nothingLost } from './invariants/nothing-lost.ts'
 import { type Requests, withCommand, withDefaults } from './invariants/requests.ts'
 import { settingsKept } from './invariants/settings-kept.ts'
@@ -16,12 +18,13 @@ import {
   type Turn,
   type Violation,
 } from './invariants/turn.ts'
-import { workDone } from './invariants/work-done.ts'
+import { CRASH, workDone } from './invariants/work-done.ts'
 import { observe, type Seen } from './observe.ts'
 import { isChange, type Play, play, type Result } from './play.ts'
 import type { Program } from './process/load-program.ts'
-import { RECORDED } from './releases.ts'
+import { loadRelease, RECORDED } from './releases.ts'
 import { type Command, LAST_ADVICE, type Sequence, type Step } from './sequence.ts'
+import { CONFIG_FILE, writeConfig } from './user-files.ts'
 
 export interface Outcome {
   /** What the user has done, a line for each step. */
@@ -40,9 +43,22 @@ interface Session extends Outcome {
   readonly withDryRun: readonly string[]
   requests: Requests
   listed: string
+  config: Command['config']
+  /** Whether the last step was an `up` that has left the cluster `shop` working. */
+  isFresh: boolean
 }
 
-const INVARIANTS = [nothingLost, asPlanned, settingsKept, endKept, workDone, adviceWorks, terminalWords]
+const INVARIANTS = [
+  nothingLost,
+  asPlanned,
+  settingsKept,
+  endKept,
+  workDone,
+  adviceWorks,
+  terminalWords,
+  hostsKept,
+  lastLines,
+]
 
 const idsOf = ({ resources }: Seen) => resources.map(({ id }) => id).join()
 
@@ -54,10 +70,12 @@ function* unchanged(result: Result, before: Seen, after: Seen): Iterable<Violati
   if (changes.length) yield ['a dry run has changed something', changes.join(', ')]
 }
 
-function noteOf({ exitCode, interruptedAt }: Result, { interrupt }: Command): string {
+function noteOf({ exitCode, interruptedAt }: Result, { interrupt, faults }: Command): string {
   const how = interrupt?.signal === 'SIGINT' ? 'Ctrl-C' : 'kill -9'
   const interrupted = interruptedAt && `${how} at ${interruptedAt}, change ${interrupt?.at}`
-  return [interrupted, exitCode !== null && `exit ${exitCode}`].filter(Boolean).join('; ')
+  return [faults && `faults of seed ${faults}`, interrupted, exitCode !== null && `exit ${exitCode}`]
+    .filter(Boolean)
+    .join('; ')
 }
 
 async function waitForEnd({ play: { machines, time }, transcript }: Session, { line, secondsLeft }: Command) {
@@ -69,16 +87,24 @@ async function waitForEnd({ play: { machines, time }, transcript }: Session, { l
 }
 
 async function takeTurn(session: Session, command: Command, isRecommended: boolean): Promise<Turn> {
-  const { run, account } = session.play
-  const line = parseLine(command.line)
+  const { run, account, directory, world } = session.play
+  if (command.config) {
+    session.config = command.config
+    session.transcript.push(`echo '${JSON.stringify(command.config)}' >${CONFIG_FILE}`)
+    writeConfig(directory, command.config)
+  }
+  const typed = parseLine(command.line)
+  const line = { ...typed, options: { ...(typed.options['config'] && session.config), ...typed.options } }
   const operation = operationOf(line)
-  const dryLine = dryRunOf(line, session.withDryRun)
+  const dryLine = dryRunOf(typed, session.withDryRun)
   const first = observe(account)
   const dryRun = dryLine && (await run(lineOf(dryLine)))
   if (dryRun) session.violations.push(...unchanged(dryRun, first, observe(account)))
   await waitForEnd(session, command)
   const before = observe(account)
+  if (command.faults) world.faults.injectRandom(command.faults)
   const result = await run(command.line, command.interrupt)
+  world.faults.clear()
   const note = `${noteOf(result, command)}${isRecommended ? '; as recommended' : ''}`
   session.transcript.push(`${line.isAction ? '' : 'rke2-action '}${command.line}  # ${note}`)
   const earlier = session.requests
@@ -96,16 +122,18 @@ async function takeTurn(session: Session, command: Command, isRecommended: boole
     earlier,
     requests,
     isRecommended,
+    hasFaults: Boolean(command.faults),
     ...seen,
   }
 }
 
-function coveredBy({ line: { isAction, command, options }, operation, result }: Turn): string[] {
-  const modes = ['restore-from', 'from', 'teardown', 'confirm'].filter((name) => name in options)
+function coveredBy({ line: { isAction, command, options }, operation, result, hasFaults }: Turn): string[] {
+  const modes = ['restore-from', 'from', 'teardown', 'confirm', 'config'].filter((name) => name in options)
   return [
     isAction ? `uses ${command}` : command,
     ...modes.map((mode) => `${operation} --${mode}`),
     ...(operation === 'save' ? [`save --then ${options['then'] ?? 'start'}`] : []),
+    ...(hasFaults ? ['faults'] : []),
     ...result.scripts.map(({ name }) => name),
   ]
 }
@@ -118,6 +146,7 @@ async function checkCommand(session: Session, command: Command, isRecommended = 
   if (isDryRun(turn)) session.violations.push(...unchanged(result, turn.before, after))
   session.requests = turn.requests
   if (result.interruptedAt && command.interrupt) session.covered.add(command.interrupt.signal)
+  session.isFresh = hasSucceeded(turn) && operation === 'up' && own(turn, after)[0]?.cluster === 'shop'
   if (!hasSucceeded(turn)) return
   for (const name of coveredBy(turn)) session.covered.add(name)
   const works = ['up', 'scale', 'upgrade', 'recover', 'install-cilium'].includes(operation)
@@ -134,21 +163,60 @@ async function checkList(session: Session): Promise<void> {
   if (idsOf(observe(account)) === session.listed) session.violations.push(...allListed(seen, list))
 }
 
+/** An earlier release works on a cluster that today's has just left working, and deletes none of it. */
+async function checkPinned(session: Session, release: string, line: string): Promise<void> {
+  const { play: user, transcript, violations, covered, isFresh } = session
+  if (!isFresh) return
+  const before = observe(user.account)
+  const { exitCode, text } = await user.run(line, undefined, await loadRelease(release))
+  const after = observe(user.account)
+  transcript.push(`rke2-action ${line}  # by ${release}; exit ${exitCode}`)
+  covered.add('pinned')
+  const { command } = parseLine(line)
+  if (exitCode !== 0 || CRASH.test(text))
+    violations.push([`${command} of ${release} has failed`, text.slice(-600)])
+  const deleted = deletedIn({ before, after }).filter(
+    ({ kind, id }) => kind === 'instance' && !user.account.power.expired.has(id),
+  )
+  if (deleted.length)
+    violations.push([`${command} of ${release} has terminated a machine`, deleted[0]?.id ?? ''])
+  const given = { line: parseLine(line), operation: command, before, exitCode }
+  session.requests = withCommand(session.requests, given)
+}
+
+async function checkShutdown(
+  { play: user, requests, violations, covered }: Session,
+  names: readonly string[],
+) {
+  const isProtected = requests['shop']?.worked && requests['shop'].protect.every(Boolean)
+  const before = user.machines('shop')
+  await user.shutDown(...names)
+  if (isProtected && user.machines('shop').length < before.length)
+    violations.push(['a shutdown has deleted a protected machine', names.join(', ')])
+  if (user.machines('shop').some(({ state }) => state !== 'running')) covered.add('powered off')
+}
+
+async function checkAdvice(session: Session, nth: number): Promise<void> {
+  // Nearly every message ends with `down`, after which there is little left to try.
+  const some = adviceIn(session.text).filter((one) => nth === LAST_ADVICE || !one.startsWith('down '))
+  const line = some[nth % some.length]
+  if (line) await checkCommand(session, { line }, true)
+}
+
 async function checkStep(session: Session, step: Step): Promise<void> {
   const { play: user, transcript } = session
   if ('line' in step) return checkCommand(session, step)
-  const advice = adviceIn(session.text)
-  if ('follow' in step) {
-    // Nearly every message ends with `down`, after which there is little left to try.
-    const some = advice.filter((one) => step.follow === LAST_ADVICE || !one.startsWith('down '))
-    const line = some[step.follow % some.length]
-    if (line) await checkCommand(session, { line }, true)
-    return
-  }
+  if ('follow' in step) return checkAdvice(session, step.follow)
   // Advice is for the state in which it is read.
   session.text = ''
-  transcript.push('wait' in step ? `# wait ${step.wait}` : `# lose ${step.lose.join(' ')}`)
-  await ('wait' in step ? user.wait(step.wait) : user.lose(...step.lose))
+  if ('pinned' in step) return checkPinned(session, step.release, step.pinned)
+  session.isFresh = false
+  transcript.push(`# ${JSON.stringify(step).replace(/^.|"|.$/g, '')}`)
+  if ('wait' in step) await user.wait(step.wait)
+  if ('lose' in step) await user.lose(...step.lose)
+  if ('shutDown' in step) await checkShutdown(session, step.shutDown)
+  if ('turnOn' in step) await user.turnOn()
+  if ('join' in step) for (const machine of step.join) await user.joinOwn(machine)
 }
 
 const features = new Map<Program | undefined, Promise<{ canProtect: boolean; withDryRun: string[] }>>()
@@ -175,7 +243,15 @@ export async function checkSequence({ from, steps }: Sequence, program?: Program
   const { canProtect, withDryRun = [] } = (await features.get(program)) ?? {}
   const user = await play({ program, from })
   const outcome = { transcript: [], violations: [], covered: new Set<string>(), text: '' }
-  const session: Session = { ...outcome, play: user, withDryRun, requests: {}, listed: '' }
+  const session: Session = {
+    ...outcome,
+    play: user,
+    withDryRun,
+    requests: {},
+    listed: '',
+    config: {},
+    isFresh: false,
+  }
   if (from) {
     const [line, seen] = [parseLine(RECORDED[from] ?? ''), observe(user.account)]
     const before = { ...seen, machines: [], resources: [] }

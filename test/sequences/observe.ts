@@ -7,9 +7,11 @@ import { endOf } from './account/power.ts'
 
 export type SeenMachine = ReturnType<typeof machinesOf>[number]
 
+const expiryIn = (tags: Record<string, string>) => Date.parse(tags['rke2-action:expires-at'] ?? '')
+
 /** One of the user's own machines counts once a run has made it a node. */
-const asInstance = ({ isOn }: Machine, tags: Record<string, string>) =>
-  tags['rke2-action:index'] && tags['rke2-action:role'] !== 'balancer'
+const asInstance = ({ isOn, hostname }: Machine, tags: Record<string, string>) =>
+  hostname && tags['rke2-action:index'] && tags['rke2-action:role'] !== 'balancer'
     ? { type: undefined, state: isOn ? 'running' : 'stopped' }
     : undefined
 
@@ -18,7 +20,7 @@ export function machinesOf({ world, fleet }: Account) {
   const seen = Object.values(fleet.machines).flatMap((machine) => {
     const { instanceId, disk, rke2 } = machine
     const tags = world.tags.get(instanceId) ?? {}
-    const instance = machine.hostname ? asInstance(machine, tags) : world.instances.get(instanceId)
+    const instance = world.instances.get(instanceId) ?? asInstance(machine, tags)
     if (!instance || instance.state === 'shutting-down') return []
     const datastore = datastoreOf(fleet, machine)
     return {
@@ -39,13 +41,17 @@ export function machinesOf({ world, fleet }: Account) {
       members: datastore?.members.map(({ address }) => address) ?? [],
       address: machine.address,
       backup: disk.backup,
+      /** The ID of the image `shop:pr`. */
+      image: disk.containerImages?.['docker.io/library/shop:pr'],
+      /** The last script of `node-setup` that it has run. */
+      setup: disk.setups?.at(-1),
       artifactsUrl: disk.artifactsUrl,
       isReady: Boolean(
         datastore && votersOf(fleet, datastore).length && readyNodesOf(fleet, datastore).includes(machine),
       ),
       isCordoned: datastore?.nodes[nodeName(machine)]?.cordoned ?? false,
       /** When its timer shuts it down, or a sweep may remove an own machine, in milliseconds since the epoch. */
-      endsAt: machine.hostname ? Date.parse(tags['rke2-action:expires-at'] ?? '') : endOf(machine),
+      endsAt: machine.hostname ? expiryIn(tags) : endOf(machine),
     }
   })
   return seen.toSorted((one, other) => one.name.localeCompare(other.name))
@@ -64,7 +70,7 @@ export function observe(account: Account) {
       ...{ kind, id, tags },
       cluster: tags['rke2-action:cluster'],
       saved: tags['rke2-action:saved'],
-      expiresAt: Date.parse(tags['rke2-action:expires-at'] ?? ''),
+      expiresAt: expiryIn(tags),
     }))
   const kubeconfigs = resources.filter(({ id }) => id.endsWith('/kubeconfig'))
   return {

@@ -4,13 +4,14 @@ import { join } from 'node:path'
 import { answerDirectly } from './account/direct-calls.ts'
 import { type Account, openAccount, type SentScript } from './account/open-account.ts'
 import { loadRecording } from './account/recording.ts'
-import { joinSite, type OwnMachine } from './account/site.ts'
+import { joinSite, type OwnMachine, turnOnOwn } from './account/site.ts'
 import { parseLine } from './command-line.ts'
 import { machinesOf } from './observe.ts'
 import { loadProgram, type Program } from './process/load-program.ts'
 import { type Ended, type Signal, type Start, startProcess } from './process/start-process.ts'
 import { virtualTime } from './process/virtual-time.ts'
 import { type RunProcess, runAction } from './run-action.ts'
+import { withFiles } from './user-files.ts'
 
 export interface Interrupt {
   readonly signal: Signal
@@ -77,7 +78,7 @@ export async function play({
   terminal,
 }: { program?: Program; from?: string } & Pick<Start, 'terminal'> = {}) {
   last?.close()
-  const { root, start, shared } = program ?? (await loadProgram())
+  const today = program ?? (await loadProgram())
   const time = virtualTime(START)
   const account = openAccount(time)
   const directory = mkdtempSync(join(tmpdir(), 'sequence-'))
@@ -85,8 +86,8 @@ export async function play({
   if (from) await loadRecording(account, time, from)
 
   /** Runs `up a --servers 1`, or a job with an action: `uses scale a --agents 2`. */
-  async function run(line: string, interrupt?: Interrupt): Promise<Result> {
-    const parsed = parseLine(line)
+  async function run(line: string, interrupt?: Interrupt, { root, start, shared } = today): Promise<Result> {
+    const parsed = parseLine(withFiles(line, directory))
     // Only the handlers of signals need modules of their own, which take half as long again.
     const load = interrupt ? start : () => shared(parsed.isAction)
     const calls: string[] = []
@@ -142,11 +143,25 @@ export async function play({
     await time.pass(SETTLE_MS)
   }
 
-  /** Terminates machines behind the back of the product, by their names in EC2. */
-  async function lose(...names: string[]): Promise<void> {
-    for (const { instanceId, name } of machinesOf(account))
-      if (names.includes(name)) account.power.shutDown(instanceId)
+  const named = (names: readonly string[]) => machinesOf(account).filter(({ name }) => names.includes(name))
+
+  /** `shutdown -h now` on machines, by their names. */
+  async function shutDown(...names: string[]): Promise<void> {
+    for (const { instanceId } of named(names)) account.power.shutDown(instanceId)
     await time.pass(SETTLE_MS)
+  }
+
+  /** Terminates machines behind the back of the product, whatever protects them. An own machine only falls silent. */
+  function lose(...names: string[]): Promise<void> {
+    for (const { instanceId } of named(names))
+      Object.assign(account.world.instances.get(instanceId) ?? {}, { shutdownBehavior: 'terminate' })
+    return shutDown(...names)
+  }
+
+  /** Starts those of the user's own machines that are off. */
+  async function turnOn(): Promise<void> {
+    const off = Object.values(account.fleet.machines).filter(({ hostname, isOn }) => hostname && !isOn)
+    await Promise.all([...off.map((machine) => turnOnOwn(account, machine)), time.pass(SETTLE_MS)])
   }
 
   /** Runs the script of `invite` on one of the user's own machines. */
@@ -162,7 +177,7 @@ export async function play({
   last = { close }
 
   return {
-    ...{ run, wait, lose, joinOwn, close, account, time, directory, world: account.world },
+    ...{ run, wait, lose, shutDown, turnOn, joinOwn, close, account, time, directory, world: account.world },
     machines: (cluster?: string) => machinesOf(account).filter((one) => !cluster || one.cluster === cluster),
   }
 }

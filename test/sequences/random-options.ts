@@ -1,8 +1,9 @@
 import fc, { type Arbitrary } from 'fast-check'
+import { BUILDS } from './user-files.ts'
 
 export type Options = Record<string, string>
 
-/** The values that sequences give. None is a default, apart from those that take another one back. */
+/** The values that sequences give. A default is among them where it takes back another value, or that of a config file. */
 const VALUES = {
   servers: ['1', '3'],
   agents: ['1', '2', '0'],
@@ -24,9 +25,11 @@ const VALUES = {
   'rke2-version': ['v1.34', 'v1.35', 'v1.36'],
   'artifact-url': ['https://mirror.internal/rke2'],
   balancer: ['none'],
-  ttl: ['90m', '47h', '30d', '7m'],
+  ttl: ['90m', '47h', '30d', '7m', '4h'],
   protect: ['true', 'false'],
-  teardown: ['on-failure', 'always'],
+  teardown: ['on-failure', 'always', 'never'],
+  'node-setup': ['echo one', 'echo two'],
+  images: Object.keys(BUILDS),
   'backup-to': ['s3://acme'],
   'backup-every': ['6h', '1d'],
   'backup-keep': ['2', '5'],

@@ -3,8 +3,15 @@ import { lineOf, parseLine } from './command-line.ts'
 import { type Options, options } from './random-options.ts'
 import { RECORDED } from './releases.ts'
 import { type Command, LAST_ADVICE, type Sequence, type Step } from './sequence.ts'
+import { BUILDS, CONFIG_FILE } from './user-files.ts'
 
-const ACTIONS = { up: 'cluster', down: 'teardown', verify: 'verify-ha', logs: 'node-logs' }
+const ACTIONS = {
+  load: 'load-images',
+  up: 'cluster',
+  down: 'teardown',
+  verify: 'verify-ha',
+  logs: 'node-logs',
+}
 const PHASES = ['bootstrap-first-server', 'join-servers', 'join-agents', 'install-cilium']
 
 /** `value` in so many percent of the cases. Shrinking leaves it out. */
@@ -44,11 +51,13 @@ function command(
       program: sometimes(withProgram, fc.constantFrom('true', 'false')),
       interrupt: sometimes(interrupted, interrupt),
       secondsLeft: sometimes(6, fc.integer({ min: 3, max: 5 })),
+      faults: sometimes(6, fc.integer({ min: 1, max: 999 })),
     })
-    .map(({ interrupt, secondsLeft, ...line }) => ({
+    .map(({ interrupt, secondsLeft, faults, ...line }) => ({
       line: lineOf({ ...line, command: (line.isAction && ACTIONS[name]) || name }),
       ...(interrupt && { interrupt }),
-      ...(secondsLeft && { secondsLeft }),
+      // Retries take longer than those few seconds.
+      ...(faults ? { faults } : secondsLeft && { secondsLeft }),
     }))
 }
 
@@ -57,10 +66,11 @@ const MACHINES = {
   ...{ servers: 50, agents: 40, 'node-groups': 35, 'server-instance-type': 50, 'agent-instance-type': 60 },
   ...{ 'volume-size': 60, 'artifact-url': 30, balancer: 60, ttl: 85, protect: 15 },
 }
-const NODES = { 'server-labels': 50, 'agent-labels': 50, 'rke2-config': 75 }
+const NODES = { 'server-labels': 50, 'agent-labels': 50, 'rke2-config': 75, 'node-setup': 25, images: 20 }
 const CHANGES = {
   ...{ servers: 10, agents: 15, 'node-groups': 6, 'server-instance-type': 6, 'agent-instance-type': 12 },
   ...{ 'volume-size': 10, 'agent-labels': 8, 'rke2-config': 8, 'rke2-version': 8, ttl: 45, protect: 12 },
+  ...{ 'node-setup': 6, images: 6 },
 }
 const version = fc.constantFrom('v1.34', 'v1.35')
 
@@ -83,6 +93,27 @@ const ORIGINAL = {
 
 const up = command('up', options(CHANGES), { withProgram: 10 })
 const upWithTeardown = command('up', options({ ttl: 20, teardown: 100 }), { withProgram: 80 })
+/** The user edits the config file, and types some of its settings too. */
+const upWithConfig = fc
+  .tuple(
+    command('up', options({ ttl: 50, teardown: 60, 'volume-size': 30 }, { config: CONFIG_FILE })),
+    options({ ttl: 70, teardown: 60, 'volume-size': 40, 'agent-instance-type': 30, agents: 20 }),
+  )
+  .map(([step, config]) => ({ ...step, config }))
+const build = fc.constantFrom(...Object.keys(BUILDS))
+/** The action takes archives as an input, and the command as words. */
+const load = (interrupted = 15, archive = build) =>
+  command(
+    'load',
+    archive.map((images) => ({ images })),
+    { interrupted },
+  ).map((step) =>
+    step.line.startsWith('uses') ? step : { ...step, line: step.line.replace('--images ', '') },
+  )
+const exec = command('exec', fc.constant({ on: 'all' }), { asAction: 0 }).map((step) => ({
+  ...step,
+  line: `${step.line} -- true`,
+}))
 const scale = (interrupted = 15) =>
   command('scale', options({ servers: 40, agents: 50, 'node-groups': 20, 'dry-run': 4 }), { interrupted })
 const upgrade = (interrupted = 15) =>
@@ -149,11 +180,25 @@ const lose = fc.record({
 const loseQuorum = fc.record({
   lose: fc.constantFrom(['shop-server-1', 'shop-server-2'], ['shop-server-2', 'shop-server-3']),
 })
+const shutDown = fc.record({ shutDown: fc.constantFrom(['shop-server-1'], ['shop-agent-1']) })
+// Recorded machines answer checks in today's form.
+const pinned = fc.record({
+  release: fc.constantFrom('2e1b13ca', 'c687163b'),
+  pinned: fc.constantFrom(
+    'backup shop --backup-to s3://acme',
+    'scale shop --checks connectivity',
+    'up shop --checks connectivity',
+  ),
+})
 const follow = fc.record({ follow: fc.nat(LAST_ADVICE) })
 
 const anyStep = weighted<Step>(
   [8, up],
   [3, upWithTeardown],
+  [4, upWithConfig],
+  [3, load()],
+  [2, exec],
+  [2, shutDown],
   [1, command('up', options({ ttl: 80 }), { cluster: fc.constant('shpo') })],
   [2, command('up', options({ ttl: 30 }, ORIGINAL), { cluster: shop })],
   [6, scale()],
@@ -172,6 +217,9 @@ const anyStep = weighted<Step>(
 )
 
 const threeServers = command('scale', fc.constant({ servers: '3' }), { cluster: shop, interrupted: 0 })
+
+const moreAgents = command('scale', fc.constant({ agents: '3' }), { cluster: shop, interrupted: 0 })
+const protect = command('up', fc.constant({ protect: 'true' }), { cluster: shop })
 
 const inOrder = (...steps: Arbitrary<Step>[]): Arbitrary<Step[]> => fc.tuple(...steps)
 const maybe = (step: Arbitrary<Step>) => sometimes(50, step).map((one) => one ?? { wait: '1s' })
@@ -196,6 +244,38 @@ const episode = weighted<Step[]>(
   [2, inOrder(wait, fc.oneof(sweep, up), follow)],
   [2, inOrder(up, fc.oneof(scale(), follow))],
   [2, inOrder(lose, fc.oneof(up, scale(), recover), follow)],
+  [1, inOrder(upWithConfig, upWithConfig)],
+  [2, build.chain((one) => inOrder(load(80, fc.constant(one)), load(0, fc.constant(one)), moreAgents))],
+  [2, inOrder(protect, shutDown, fc.oneof(up, anyStep), follow)],
+  [3, inOrder(up, pinned)],
+)
+
+const OWN = { machines: 'own', servers: '1', agents: '2' }
+const ofShop = { cluster: shop, interrupted: 10 }
+const invite = (given: Arbitrary<Options>) => command('invite', given, { ...ofShop, asAction: 0 })
+const ownMachine = (role: 'server' | 'agent', index: number) =>
+  sometimes(15, fc.constantFrom('rke2' as const, 'nginx' as const)).map((software) => ({
+    ...{ cluster: 'shop', role, hostname: `shop-${role}-${index}` },
+    ...(software && { software: [software] }),
+  }))
+const join = fc.record({
+  join: fc.tuple(ownMachine('server', 1), ownMachine('agent', 1), ownMachine('agent', 2)),
+})
+const upOwn = command(
+  'up',
+  options({ ttl: 50, protect: 25, teardown: 10, 'node-setup': 15, images: 15 }, OWN),
+  ofShop,
+)
+const scaleOwn = (agents: string) => command('scale', fc.constant({ agents }), ofShop)
+
+const ownEpisode = weighted<Step[]>(
+  [4, inOrder(upOwn)],
+  [3, inOrder(scaleOwn('1'))],
+  [6, inOrder(fc.oneof(upgrade(), backup, load(), exec, look, recover, follow))],
+  [3, inOrder(down, follow)],
+  [2, inOrder(wait, sweep)],
+  [2, inOrder(shutDown, fc.oneof(down, upOwn, scaleOwn('1'), exec), fc.constant({ turnOn: true }), upOwn)],
+  [2, inOrder(scaleOwn('1'), invite(fc.constant(OWN)), join, scaleOwn('2'))],
 )
 
 const start = weighted<Sequence>(
@@ -204,10 +284,15 @@ const start = weighted<Sequence>(
   [7, fc.constantFrom(...Object.keys(RECORDED)).map((from) => ({ from, steps: [] }))],
 )
 
+const ownStart = inOrder(invite(options({ ttl: 60 }, OWN)), join, upOwn).map((steps) => ({ steps }))
+
+const followedBy = (first: Arbitrary<Sequence>, next: Arbitrary<Step[]>): Arbitrary<Sequence> =>
+  fc
+    .tuple(first, fc.array(sometimes(75, next), { minLength: 4, maxLength: 4 }))
+    .map(([one, episodes]) => ({
+      ...one,
+      steps: [...one.steps, ...episodes.flatMap((steps) => steps ?? [])],
+    }))
+
 /** A cluster, and what a user may do with it. */
-export const randomSequence: Arbitrary<Sequence> = fc
-  .tuple(start, fc.array(sometimes(75, episode), { minLength: 4, maxLength: 4 }))
-  .map(([first, episodes]) => ({
-    ...first,
-    steps: [...first.steps, ...episodes.flatMap((steps) => steps ?? [])],
-  }))
+export const randomSequence = weighted([6, followedBy(start, episode)], [1, followedBy(ownStart, ownEpisode)])

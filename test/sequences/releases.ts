@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { writeRecording } from './account/recording.ts'
 import { play } from './play.ts'
-import { loadProgram } from './process/load-program.ts'
+import { loadProgram, type Program } from './process/load-program.ts'
 
 const CLUSTERS = {
   small:
@@ -20,23 +20,35 @@ export const RECORDED: Readonly<Record<string, string>> = Object.fromEntries(
   ),
 )
 
-/** Writes the fixtures anew, with the `dist` of each release from the history: `npm run bench -- sequences --record`. */
+async function loadFromHistory(release: string): Promise<Program> {
+  const root = mkdtempSync(join(tmpdir(), 'release-'))
+  try {
+    const input = execFileSync('git', ['archive', release, 'dist'], { maxBuffer: 2 ** 28 })
+    // Without the entries of the actions, which would be bundled with the chunks beside them.
+    execFileSync('tar', ['-x', '-C', root, '--exclude', 'dist/*/*'], { input })
+    return await loadProgram(root, 'dist/index.js')
+  } finally {
+    rmSync(root, { recursive: true })
+  }
+}
+
+const loaded: Record<string, Promise<Program>> = {}
+
+/** The command line of a release. It needs Git's history, so only the benchmark runs it. */
+export function loadRelease(release: string): Promise<Program> {
+  loaded[release] ??= loadFromHistory(release)
+  return loaded[release]
+}
+
+/** Writes the fixtures anew: `npm run bench -- sequences --record`. */
 export async function recordReleases(): Promise<void> {
   mkdirSync('test/fixtures/releases', { recursive: true })
   for (const [name, line] of Object.entries(RECORDED)) {
-    const root = mkdtempSync(join(tmpdir(), 'release-'))
-    try {
-      const input = execFileSync('git', ['archive', name.replace(/-.*/, ''), 'dist'], { maxBuffer: 2 ** 28 })
-      // Without the entries of the actions, which would be bundled with the chunks beside them.
-      execFileSync('tar', ['-x', '-C', root, '--exclude', 'dist/*/*'], { input })
-      const { run, account, close } = await play({ program: await loadProgram(root, 'dist/index.js') })
-      // Recorded machines answer checks in today's form.
-      const { exitCode, text } = await run(`${line} --checks connectivity`)
-      if (exitCode !== 0) throw new Error(`${name}: ${text}`)
-      writeRecording(account, name)
-      close()
-    } finally {
-      rmSync(root, { recursive: true })
-    }
+    const { run, account, close } = await play({ program: await loadRelease(name.replace(/-.*/, '')) })
+    // Recorded machines answer checks in today's form.
+    const { exitCode, text } = await run(`${line} --checks connectivity`)
+    if (exitCode !== 0) throw new Error(`${name}: ${text}`)
+    writeRecording(account, name)
+    close()
   }
 }

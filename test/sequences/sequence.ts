@@ -1,3 +1,4 @@
+import type { OwnMachine } from './account/site.ts'
 import type { Interrupt } from './play.ts'
 
 export interface Command {
@@ -5,6 +6,10 @@ export interface Command {
   readonly interrupt?: Interrupt & { at: number }
   /** It begins this many seconds before the first machine of its cluster expires. */
   readonly secondsLeft?: number
+  /** What the user has written to the config file just before. */
+  readonly config?: Readonly<Record<string, string>>
+  /** The seed of AWS's faults while it runs. */
+  readonly faults?: number
 }
 
 /** The highest `follow`. */
@@ -14,6 +19,12 @@ export type Step =
   | Command
   | { readonly wait: string }
   | { readonly lose: readonly string[] }
+  | { readonly shutDown: readonly string[] }
+  /** Starts the user's own machines that are off. */
+  | { readonly turnOn: true }
+  | { readonly join: readonly OwnMachine[] }
+  /** A command of an earlier release, which a pinned workflow runs. */
+  | { readonly release: string; readonly pinned: string }
   /** Runs the nth of the commands that the last message has recommended. */
   | { readonly follow: number }
 

@@ -65,6 +65,8 @@ export interface Disk {
   copies: string[]
   /** The IDs of loaded images, by name. */
   containerImages?: Record<string, string>
+  /** The scripts of `node-setup` that have succeeded. */
+  setups?: string[]
   /** The directories of local volumes. */
   volumes?: string[]
   givenUp: string[]

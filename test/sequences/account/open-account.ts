@@ -12,6 +12,7 @@ import { backupScripts } from './backup-scripts.ts'
 import { answerIfS3, BUCKET } from './bucket.ts'
 import { changeScripts } from './change-scripts.ts'
 import { checkScripts } from './check-scripts.ts'
+import { commandScripts } from './command-scripts.ts'
 import { nameOfCall } from './direct-calls.ts'
 import { imageScripts } from './image-scripts.ts'
 import { answerOthers } from './internet.ts'
@@ -57,6 +58,7 @@ export function openAccount(time: VirtualTime) {
     ...checkScripts,
     ...settingsScripts,
     ...siteScripts,
+    ...commandScripts,
   }
   const sent: SentScript[] = []
   /** Mistakes of the local cloud and of the recorded machines. */

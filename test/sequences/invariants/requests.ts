@@ -2,6 +2,7 @@ import { parse } from 'yaml'
 import type { CommandLine } from '../command-line.ts'
 import type { Seen, SeenMachine } from '../observe.ts'
 import { millisecondsOf } from '../play.ts'
+import { BUILDS } from '../user-files.ts'
 
 /** What the user has asked of one cluster. */
 interface Request {
@@ -16,6 +17,8 @@ interface Request {
   nextConfig?: string
   /** 20440be9 has noted groups nowhere else, so with the last agent nothing shows them. */
   groupsOnlyOnAgents?: boolean
+  /** As `settings`, the IDs that the image `shop:pr` may have, once a command has loaded one. */
+  images?: string[]
   /** As `settings`. */
   protect: boolean[]
 }
@@ -42,13 +45,14 @@ const labelsOf = ({ config }: SeenMachine) =>
 
 /** The settings that a machine shows. Undefined where it can't tell. */
 export function settingsOn(machine: SeenMachine): Record<string, string | undefined> {
-  const { role, group, type, volumeSize, config, artifactsUrl } = machine
+  const { role, group, type, volumeSize, config, artifactsUrl, setup = 'none' } = machine
   return {
     ...(group
       ? { [`instance-type of ${group}`]: type }
       : { [`${role}-instance-type`]: type, [`${role}-labels`]: labelsOf(machine) }),
     'volume-size': volumeSize?.toString(),
     'rke2-config': config && configOf(config),
+    'node-setup': config && setup,
     'artifact-url': artifactsUrl?.replace(/\/[^/]*$/, ''),
   }
 }
@@ -75,7 +79,7 @@ export function backupsOn({ backup }: SeenMachine): Record<string, string> {
 
 const AS_GIVEN = [
   ...['servers', 'agents', 'server-instance-type', 'agent-instance-type', 'server-labels', 'agent-labels'],
-  ...['volume-size', 'artifact-url', 'balancer', 'backup-to', 'backup-keep'],
+  ...['volume-size', 'artifact-url', 'balancer', 'backup-to', 'backup-keep', 'node-setup'],
 ]
 
 /** The settings of a command, in the form in which machines show them. */
@@ -132,6 +136,12 @@ function requestBefore(known: Request | undefined, { line: { cluster }, before }
   return { settings: {}, worked: false, protect: known && hasLeftovers ? [false, ...known.protect] : [false] }
 }
 
+function imagesAfter(former: string[] | undefined, { line: { options, words }, exitCode }: Given) {
+  const build = BUILDS[options['images'] ?? words[2]]?.id
+  if (!build) return former
+  return exitCode === 0 ? [build] : former && [...former, build]
+}
+
 /** The requests with those of one more command. */
 export function withCommand(requests: Requests, given: Given): Requests {
   const { line, operation, before, exitCode } = given
@@ -145,6 +155,7 @@ export function withCommand(requests: Requests, given: Given): Requests {
     else request.settings[name]?.push(...values)
     if (name === 'rke2-config') request.nextConfig = exitCode === 0 ? value : undefined
   }
+  request.images = imagesAfter(request.images, given)
   if (options['protect'])
     request.protect = [...(exitCode === 0 ? [] : request.protect), options['protect'] === 'true']
   return { ...requests, [cluster]: request }

@@ -1,7 +1,7 @@
 import { versionOf } from '../account/internet.ts'
 import type { SeenMachine } from '../observe.ts'
 import { backupsOn, configOf, countsIn, settingsIn, settingsOn, sizeOf } from './requests.ts'
-import { hasSucceeded, type Invariant, own, type Turn, type Violation } from './turn.ts'
+import { hasSucceeded, type Invariant, namesOf, own, type Turn, type Violation } from './turn.ts'
 
 function* compare(turn: Turn, what: string, shown: Record<string, string | undefined>): Iterable<Violation> {
   const settings = turn.requests[turn.line.cluster ?? '']?.settings ?? {}
@@ -77,6 +77,12 @@ function* sized(turn: Turn): Iterable<Violation> {
   }
 }
 
+function* withImages(turn: Turn): Iterable<Violation> {
+  const allowed = turn.requests[turn.line.cluster ?? '']?.images
+  const lacking = own(turn, turn.after).filter(({ image = '' }) => allowed && !allowed.includes(image))
+  if (lacking.length) yield [`after ${turn.operation} a node lacks the loaded image`, namesOf(lacking)]
+}
+
 /** Every setting that the command didn't give is as before, and the nodes have those that it gave. */
 export const settingsKept: Invariant = function* (turn) {
   const { operation, before, after, line } = turn
@@ -89,6 +95,7 @@ export const settingsKept: Invariant = function* (turn) {
   if (!hasSucceeded(turn) || !machines.length) return
   if (operation === 'upgrade') yield* upgraded(turn)
   if (['up', 'scale'].includes(operation)) yield* sized(turn)
+  if (['up', 'scale', 'load'].includes(operation)) yield* withImages(turn)
   if (!['up', 'scale', 'backup', 'recover'].includes(operation)) return
   const hadBackups = own(turn, before).some(({ backup }) => backup?.bucket)
   for (const server of machines.filter(({ role, isReady }) => role === 'server' && isReady))

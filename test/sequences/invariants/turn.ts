@@ -5,6 +5,7 @@ import type { Requests } from './requests.ts'
 
 /** One command, with all that a user could see of it. */
 export interface Turn {
+  /** With the options of its config file, where it has not typed them. */
   readonly line: CommandLine
   /** The command, also of an action: `up` for `uses cluster`. */
   readonly operation: string
@@ -20,6 +21,8 @@ export interface Turn {
   readonly expired: ReadonlyMap<string, number>
   /** Whether the message of the command before it has recommended it. */
   readonly isRecommended: boolean
+  /** Whether AWS has throttled, failed or lagged while it ran. */
+  readonly hasFaults: boolean
 }
 
 /** The rule that is broken, in words that are the same each time, and the facts. */
@@ -27,7 +30,13 @@ export type Violation = readonly [rule: string, facts: string]
 
 export type Invariant = (turn: Turn) => Iterable<Violation>
 
-const COMMANDS = { cluster: 'up', teardown: 'down', 'verify-ha': 'verify', 'node-logs': 'logs' }
+const COMMANDS = {
+  'load-images': 'load',
+  cluster: 'up',
+  teardown: 'down',
+  'verify-ha': 'verify',
+  'node-logs': 'logs',
+}
 
 export const operationOf = ({ command }: CommandLine): string => COMMANDS[command] ?? command
 

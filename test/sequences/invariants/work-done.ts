@@ -86,6 +86,12 @@ const WORK: Readonly<Record<string, Missing>> = {
   // The action follows a failure, which may have created nothing.
   logs: (turn) => !turn.line.isAction && exists(turn),
   kubeconfig: exists,
+  load: exists,
+  exec: (turn) => {
+    const ran = turn.result.scripts.filter(({ name }) => name === 'exec').map(({ instanceId }) => instanceId)
+    const spared = own(turn, turn.after).filter(({ instanceId }) => !ran.includes(instanceId))
+    return exists(turn) || (spared.length > 0 && `${namesOf(spared)}: the command has not run on a node`)
+  },
   backup: ({ result }) => !result.scripts.some(({ name }) => name === 'take-backup') && 'no backup was taken',
   'bake-image': ({ after }) =>
     !after.resources.some(({ kind, saved: id }) => kind === 'image' && !id) && 'there is no image',
@@ -98,7 +104,7 @@ const WORK: Readonly<Record<string, Missing>> = {
   },
 }
 
-const CRASH =
+export const CRASH =
   /\b(?:TypeError|ReferenceError|RangeError|ZodError|uncaught|undefined|NaN|Invalid Date)\b.*|\[object Object\]/
 
 /** Nothing fails on recorded machines, so what stops a command was there before, and it could have looked. */
@@ -106,6 +112,7 @@ function* failedMidway(turn: Turn): Iterable<Violation> {
   const { operation, result, line, expired } = turn
   const isExplained =
     result.interruptedAt ||
+    turn.hasFaults ||
     line.program === 'false' ||
     result.exitCode === 3 ||
     result.outputs['verdict'] === 'fail' ||
