@@ -37,7 +37,7 @@ export const joinServers: Phase = {
     const servers = all.filter(({ leaving }) => !leaving)
     if (!servers.length) throw noMachines(context.spec.clusterName)
     const stopped = servers.filter((server) => server.state !== 'running')
-    const probed = await statesOf(context, servers)
+    const probed = await awaitFirstIfBusy(context, servers)
     const states = (await setAside(context, formerMembers(probed)))
       ? await statesOf(context, servers)
       : probed
@@ -67,6 +67,8 @@ export const joinServers: Phase = {
 interface ProbedServer extends ServerState {
   /** A Node of its name may be its own. */
   readonly mayRegister: boolean
+  /** Its rke2-server is active. */
+  readonly up: boolean
 }
 
 /** A server whose rke2-server keeps failing is still an etcd voter: it is waited for, not joined again. */
@@ -76,11 +78,21 @@ export async function statesOf(context: Context, servers: readonly ClusterNode[]
   return statuses.map(({ node, status }) => ({
     node,
     member: status.voter && (isUp(status) || isDown(status)),
+    up: isUp(status),
     down: isDown(status),
     empty: !status.data,
     mayRegister: mayRegister(status),
     members: status.members,
   }))
+}
+
+/** Under load, the only server with data may not confirm its vote in time. That doesn't mean that there is no cluster. */
+async function awaitFirstIfBusy(context: Context, servers: readonly ClusterNode[]): Promise<ProbedServer[]> {
+  const states = await statesOf(context, servers)
+  const [first, ...others] = states.filter(({ empty }) => !empty)
+  if (!first?.up || first.member || first.members.length > 1 || others.length) return states
+  await awaitJoined(context, first.node)
+  return statesOf(context, servers)
 }
 
 /** etcd never takes a removed member back, so its server has to join as a new one. @returns whether there was one */
