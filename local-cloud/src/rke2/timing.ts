@@ -27,3 +27,18 @@ export const microTime = () => new Date().toISOString().replace('Z', '000Z')
 
 export const sleep = (milliseconds: number): Promise<void> =>
   new Promise((resolve) => setTimeout(resolve, milliseconds))
+
+const PAUSE_FACTOR = 8
+const LONGEST_PAUSE_MS = 4_000
+
+/**
+ * Repeats `step` until `signal` is aborted. The pause is `pauseMs`, or longer after a slow step: on an overloaded machine, polls at a fixed
+ * rate would leave the API server and etcd no time for real work.
+ */
+export async function poll(step: () => Promise<void>, pauseMs: number, signal: AbortSignal): Promise<void> {
+  while (!signal.aborted) {
+    const startedAt = performance.now()
+    await step()
+    await sleep(Math.max(pauseMs, Math.min((performance.now() - startedAt) * PAUSE_FACTOR, LONGEST_PAUSE_MS)))
+  }
+}

@@ -4,7 +4,7 @@ import type { ApiClient, KubernetesObject } from '../kubernetes/api-client.ts'
 import { attempt } from '../kubernetes/attempt.ts'
 import { runLeaderElection } from '../kubernetes/leader-election.ts'
 import { collectionPath, type ObjectList } from '../kubernetes/resources.ts'
-import { type Scale, sleep } from '../timing.ts'
+import { poll, type Scale } from '../timing.ts'
 
 const NODES = collectionPath('v1', 'Node')
 const UNINITIALIZED = 'node.cloudprovider.kubernetes.io/uninitialized'
@@ -49,10 +49,8 @@ export function cloudController(api: ApiClient, scale: Scale, signal: AbortSigna
       if (missing) await api.request('PATCH', `${NODES}/${node.metadata.name}`, missing)
     }
   }
-  void (async () => {
-    while (!signal.aborted) {
-      if (leadership.held) await attempt(initializeNodes)
-      await sleep(POLL_MS)
-    }
-  })()
+  const step = async () => {
+    if (leadership.held) await attempt(initializeNodes)
+  }
+  void poll(step, POLL_MS, signal)
 }

@@ -3,7 +3,7 @@ import { attempt } from '../kubernetes/attempt.ts'
 import type { Leadership } from '../kubernetes/leader-election.ts'
 import { collectionPath } from '../kubernetes/resources.ts'
 import { log } from '../log.ts'
-import { sleep } from '../timing.ts'
+import { poll } from '../timing.ts'
 import type { Etcd, Member } from './gateway.ts'
 
 const NODES = collectionPath('v1', 'Node')
@@ -45,13 +45,12 @@ export async function reportVoters(
   tickMs: number,
   signal: AbortSignal,
 ): Promise<void> {
-  while (!signal.aborted) {
-    if (leadership.held) {
-      await attempt(() => report(api, etcd, [...nodes.values()], HEARTBEAT_TICKS * tickMs))
-      for (const node of nodes.values()) await removeMemberOf(api, etcd, node)
-    }
-    await sleep(tickMs)
+  const step = async () => {
+    if (!leadership.held) return
+    await attempt(() => report(api, etcd, [...nodes.values()], HEARTBEAT_TICKS * tickMs))
+    for (const node of nodes.values()) await removeMemberOf(api, etcd, node)
   }
+  await poll(step, tickMs, signal)
 }
 
 async function report(

@@ -1,20 +1,15 @@
+import { attempt } from '../kubernetes/attempt.ts'
 import { log } from '../log.ts'
-import { sleep } from '../timing.ts'
-import { type Etcd, EtcdError } from './gateway.ts'
+import { poll, sleep } from '../timing.ts'
+import type { Etcd } from './gateway.ts'
 
 /**
  * On the etcd leader, promotes every learner that has caught up. On other members it does nothing. Runs until `signal` is aborted.
  */
 export async function promoteLearners(etcd: Etcd, tickMs: number, signal: AbortSignal): Promise<void> {
-  while (!signal.aborted) {
-    await sleep(tickMs)
-    try {
-      await tick(etcd)
-    } catch (error) {
-      // Without a leader, or while a learner is behind, retry at the next tick.
-      if (!(error instanceof EtcdError)) throw error
-    }
-  }
+  await sleep(tickMs)
+  // Without a leader, or while a learner is behind, retry at the next tick.
+  await poll(() => attempt(() => tick(etcd)), tickMs, signal)
 }
 
 async function tick(etcd: Etcd): Promise<void> {

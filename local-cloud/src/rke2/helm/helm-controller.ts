@@ -9,7 +9,7 @@ import {
   type ObjectList,
   objectCollection,
 } from '../kubernetes/resources.ts'
-import { sleep } from '../timing.ts'
+import { poll } from '../timing.ts'
 import { coreImages } from './images.ts'
 import { effectivePolicy } from './job-rules.ts'
 
@@ -25,10 +25,10 @@ export async function installCharts(
   leadership: Leadership,
   signal: AbortSignal,
 ): Promise<void> {
-  while (!signal.aborted) {
+  const step = async () => {
     if (leadership.held) await attempt(() => installPending(api))
-    await sleep(POLL_MS)
   }
+  await poll(step, POLL_MS, signal)
 }
 
 async function installPending(api: ApiClient): Promise<void> {
