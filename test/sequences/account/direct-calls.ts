@@ -56,6 +56,8 @@ export async function answerDirectly(
   const service = SERVICES[serviceId]
   const handler = service && handlers[service]?.[operation]
   if (!service || !handler || !QUESTION.test(operation)) return undefined
+  // The SDK's retries have to meet each fault.
+  if (world.faults.mayTrigger('throttle')) return undefined
   const model = models[service]
   const shapes = model.operations[operation]
   const call = {

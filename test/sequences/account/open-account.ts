@@ -4,6 +4,7 @@ import { createServices } from '../../../local-cloud/src/services/create-service
 import type { Answer } from '../../../local-cloud/src/services/recorded-agent.ts'
 import { recordPing } from '../../../local-cloud/src/services/ssm/instance-information.ts'
 import { answer as answerAws } from '../../../local-cloud/src/wire/create-wire.ts'
+import { LostAnswer } from '../../../local-cloud/src/wire/service.ts'
 import type { Bucket } from '../../../local-cloud/src/world/bucket.ts'
 import { createWorld } from '../../../local-cloud/src/world/world.ts'
 import type { Request, Response } from '../process/current.ts'
@@ -148,7 +149,7 @@ export function openAccount(time: VirtualTime) {
     const ofS3 = answerIfS3(world, request, onCall)
     if (ofS3) return ofS3
     const observe = ({ operation }, { error }) => {
-      if (error) errors.push(error)
+      if (error && !(error instanceof LostAnswer)) errors.push(error)
       // EC2 is asked for permissions with the calls that would change something.
       if (String(body).includes('DryRun=true')) return
       onCall(nameOfCall(operation, /"Comment":"(.*?)"/.exec(String(body))?.[1]))

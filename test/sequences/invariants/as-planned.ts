@@ -16,7 +16,8 @@ import {
 /** The line that shows what this one would do. */
 export function dryRunOf(line: CommandLine, commands: readonly string[]): CommandLine | undefined {
   const operation = operationOf(line)
-  if (line.options['dry-run']) return undefined
+  // `plan` is for machines in EC2.
+  if (line.options['dry-run'] || line.options['machines'] === 'own') return undefined
   const options = { ...line.options, ...(line.isAction ? {} : { json: 'true' }) }
   if (operation === 'up') return { ...line, command: 'plan', options, program: undefined }
   if (!commands.includes(operation)) return undefined

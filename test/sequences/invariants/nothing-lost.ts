@@ -111,14 +111,16 @@ function* lostBackups({ before, after, operation, line, requests }: Turn): Itera
 }
 
 /** They go with their machines. */
-const OF_MACHINES = ['instance', 'volume', 'network-interface']
+const isOfMachine = ({ before }: Turn, { kind, id }: Resource) =>
+  ['instance', 'volume', 'network-interface'].includes(kind) ||
+  before.machines.some(({ instanceId }) => instanceId === id)
 
 /** Nothing is gone that the command didn't name. */
 export const nothingLost: Invariant = function* (turn) {
   const isReal = !isDryRun(turn)
   const machines = terminatedIn(turn).filter((one) => !isReal || !mayTerminate(turn, one))
   const others = deletedIn(turn).filter(
-    (one) => !OF_MACHINES.includes(one.kind) && !(isReal && mayDelete(turn, one)),
+    (one) => !isOfMachine(turn, one) && !(isReal && mayDelete(turn, one)),
   )
   if (machines.length)
     yield [`${turn.operation} has terminated a machine that nobody named`, namesOf(machines)]
