@@ -267,7 +267,9 @@ export async function checkSequence({ from, steps }: Sequence, program?: Program
     session.covered.add(`from ${from.replace(/-.*/, '')}`)
   }
   for (const step of steps) {
-    await checkStep(session, canProtect ? step : withoutProtect(step))
+    await checkStep(session, canProtect ? step : withoutProtect(step)).catch((error) =>
+      session.violations.push(['the account has failed', `${JSON.stringify(step)}: ${error.stack}`]),
+    )
     await checkList(session)
     if (session.violations.length) break
   }

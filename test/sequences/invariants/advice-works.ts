@@ -38,7 +38,8 @@ export const adviceWorks: Invariant = function* (turn) {
       .split('\n')
       .findLast((_, at, all) => all[at + 1]?.startsWith('→')) ?? ''
   // A refusal is fine if it leads on, as long as the way is not the same command.
-  const leadsOn = advice.some((one) => one !== lineOf(line) && !/^(down|logs) /.test(one))
+  const hasGap = [...result.text.matchAll(COMMAND)].some(([, , gap]) => gap)
+  const leadsOn = hasGap || advice.some((one) => one !== lineOf(line) && !/^(down|logs) /.test(one))
   const isRefusal = result.exitCode === 2 || (result.exitCode === 1 && isUntouched && !leadsOn)
   if (isRefusal || (result.exitCode === 1 && advice.includes(lineOf(line)) && !leadsOn))
     yield [`the recommended ${operation} can’t be run`, error]

@@ -84,6 +84,8 @@ function mayDelete(turn: Turn, resource: Resource): boolean {
   if (operation === 'bake-image')
     return !((resource.cluster ?? '') in turn.requests) && resource.kind !== 'image'
   if (resource.cluster !== line.cluster) return false
+  // It replaces an invitation that admits too few machines.
+  if (operation === 'invite') return resource.kind === 'activation'
   if (deletesCluster(turn)) return !isProtected(turn, resource.cluster)
   // Notes of a run, and what belongs to a cluster that has no data.
   const isNote = resource.kind === 'parameter' && !/\/(token|kubeconfig)$/.test(resource.id)
