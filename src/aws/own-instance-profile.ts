@@ -36,7 +36,10 @@ export async function deleteOwnInstanceProfile(
   name: string,
   cluster: string,
 ): Promise<boolean> {
-  const { role, profile } = await ownInstanceProfile(iam, name, cluster)
+  const found = await findRoleAndProfile(iam, name)
+  // IAM may not show a new one yet, so only one that it shows with other tags is spared.
+  const isOwn = (tags: Tags | undefined) => !tags || tags[tagKeys.cluster] === cluster
+  const [role, profile] = [isOwn(found.role), isOwn(found.profile)]
   if (!role && !profile) return true
   const profileName = { InstanceProfileName: name }
   await ignoreErrors(

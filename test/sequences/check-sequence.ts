@@ -270,7 +270,7 @@ export async function checkSequence({ from, steps }: Sequence, program?: Program
     await checkStep(session, canProtect ? step : withoutProtect(step)).catch((error) =>
       session.violations.push(['the account has failed', `${JSON.stringify(step)}: ${error.stack}`]),
     )
-    await checkList(session)
+    if (!session.violations.length) await checkList(session)
     if (session.violations.length) break
   }
   user.close()
