@@ -186,7 +186,7 @@ const pinned = fc.record({
   release: fc.constantFrom('2e1b13ca', 'c687163b'),
   pinned: fc.constantFrom(
     'backup shop --backup-to s3://acme',
-    'scale shop',
+    'scale shop --dry-run',
     'up shop --checks connectivity',
   ),
 })
