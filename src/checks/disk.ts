@@ -3,7 +3,7 @@ import { firstLines, shorten } from '../kit/name-ranges.ts'
 import type { NodeProbe } from './probes/node-script.ts'
 import { answers, type NodeAnswer } from './probes/query-nodes.ts'
 import type { Latency, ServerProbe } from './probes/server-script.ts'
-import { type Check, fail, noAnswer, pass, type Verdict, warn } from './verdict/check.ts'
+import { type Check, fail, noAnswer, pass, skip, type Verdict, warn } from './verdict/check.ts'
 
 export const disk: Check = {
   name: 'disk',
@@ -68,6 +68,7 @@ export function evaluateDisk(
     )
   const [least] = disks
   if (least && least.freePercent < LOW_PERCENT) return warn(shorten(space), makeSpace(), { evidence })
+  if (!measured.length) return skip('there is no server whose writes could be measured')
   const slowest = Math.max(...measured.flatMap(({ of, ms }) => (of === 'fsync' ? [ms] : [])))
   return pass(`etcd write latency ${slowest} ms; every disk is at least ${least?.freePercent} % free`, {
     evidence,

@@ -85,3 +85,7 @@ test('a node that does not answer', () => {
     detail: 'no answer from pr-42-agent-2',
   })
 })
+
+test('without a server it claims no latency', () => {
+  expect(evaluateDisk([], [agent(50)])).toMatchObject({ status: 'skip' })
+})
