@@ -127,7 +127,7 @@ const stages = {
   'every-workflow': () => inTurn('workflows', { only: EVERY_WORKFLOW }),
   // An emulated processor is barely fast enough for a whole cluster, so that guest has both cores to itself.
   vm: async () => {
-    await jest('vm', '--testPathPatterns=npm-start')
+    await inTurn('vm', { only: 'npm-start' })
     await jest('vm', '--maxWorkers=2', '--testPathPatterns=^(?!.*npm-start)')
   },
 }

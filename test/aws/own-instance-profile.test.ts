@@ -17,9 +17,12 @@ async function deletedWith(shown: { role?: string; profile?: string }) {
   return deleted
 }
 
-test.each([{ role: 'shop' }, { profile: 'shop' }, {}])('what IAM doesn’t show yet is deleted too: %j', async (shown) => {
-  expect(await deletedWith(shown)).toEqual(['InstanceProfile', 'Role'])
-})
+test.each([{ role: 'shop' }, { profile: 'shop' }, {}])(
+  'what IAM doesn’t show yet is deleted too: %j',
+  async (shown) => {
+    expect(await deletedWith(shown)).toEqual(['InstanceProfile', 'Role'])
+  },
+)
 
 test('what has the tag of another cluster stays', async () => {
   expect(await deletedWith({ role: 'other', profile: 'other' })).toEqual([])

@@ -287,12 +287,10 @@ const start = weighted<Sequence>(
 const ownStart = inOrder(invite(options({ ttl: 60 }, OWN)), join, upOwn).map((steps) => ({ steps }))
 
 const followedBy = (first: Arbitrary<Sequence>, next: Arbitrary<Step[]>): Arbitrary<Sequence> =>
-  fc
-    .tuple(first, fc.array(sometimes(75, next), { minLength: 4, maxLength: 4 }))
-    .map(([one, episodes]) => ({
-      ...one,
-      steps: [...one.steps, ...episodes.flatMap((steps) => steps ?? [])],
-    }))
+  fc.tuple(first, fc.array(sometimes(75, next), { minLength: 4, maxLength: 4 })).map(([one, episodes]) => ({
+    ...one,
+    steps: [...one.steps, ...episodes.flatMap((steps) => steps ?? [])],
+  }))
 
 /** A cluster, and what a user may do with it. */
 export const randomSequence = weighted([6, followedBy(start, episode)], [1, followedBy(ownStart, ownEpisode)])

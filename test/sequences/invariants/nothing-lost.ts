@@ -77,9 +77,17 @@ function mayDeleteSaved(turn: Turn, resource: Resource): boolean {
   return options['delete-saved'] === name || isReplaced || isUnfinished(turn, resource)
 }
 
+/** An invitation is older than its cluster, and goes when the machines have expired. */
+function hasExpired({ before, after }: Turn, { kind, cluster, expiresAt }: Resource): boolean {
+  const machines = before.machines.filter((one) => one.cluster === cluster)
+  const withMachines =
+    machines.length > 0 && machines.every(({ endsAt }) => (endsAt ?? Number.NaN) <= after.now)
+  return expiresAt <= after.now || (kind === 'activation' && withMachines)
+}
+
 function mayDelete(turn: Turn, resource: Resource): boolean {
-  const { line, operation, after } = turn
-  if (operation === 'sweep' && resource.expiresAt <= after.now) return !isProtected(turn, resource.cluster)
+  const { line, operation } = turn
+  if (operation === 'sweep' && hasExpired(turn, resource)) return !isProtected(turn, resource.cluster)
   if (resource.saved) return mayDeleteSaved(turn, resource)
   if (operation === 'bake-image')
     return !((resource.cluster ?? '') in turn.requests) && resource.kind !== 'image'
@@ -121,9 +129,7 @@ const isOfMachine = ({ before }: Turn, { kind, id }: Resource) =>
 export const nothingLost: Invariant = function* (turn) {
   const isReal = !isDryRun(turn)
   const machines = terminatedIn(turn).filter((one) => !isReal || !mayTerminate(turn, one))
-  const others = deletedIn(turn).filter(
-    (one) => !isOfMachine(turn, one) && !(isReal && mayDelete(turn, one)),
-  )
+  const others = deletedIn(turn).filter((one) => !isOfMachine(turn, one) && !(isReal && mayDelete(turn, one)))
   if (machines.length)
     yield [`${turn.operation} has terminated a machine that nobody named`, namesOf(machines)]
   else if (others.length)

@@ -113,7 +113,9 @@ function* failedMidway(turn: Turn): Iterable<Violation> {
   const isExplained =
     result.interruptedAt ||
     turn.hasFaults ||
-    turn.before.machines.some(({ instanceId, state }) => instanceId.startsWith('mi-') && state !== 'running') ||
+    turn.before.machines.some(
+      ({ instanceId, state }) => instanceId.startsWith('mi-') && state !== 'running',
+    ) ||
     line.program === 'false' ||
     result.exitCode === 3 ||
     result.outputs['verdict'] === 'fail' ||
