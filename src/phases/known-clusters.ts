@@ -30,7 +30,18 @@ export async function assertClusterExists({ aws, spec, nodes }: Pick<Context, 'a
     throw new UserError(await describeMissingCluster(aws, spec.clusterName))
 }
 
-/** @throws UserError if the cluster had started, and has no server left */
-export function assertNotLost(context: Context, { servers }: ClusterNodes): void {
-  if (context.changes?.progress !== 'new' && !servers.length) throw lostCluster(context)
+// EC2 is eventually consistent, and the error's advice deletes data.
+const REREAD_SECONDS = [1, 2, 4]
+
+/** The machines of a cluster. @throws UserError if it had started, and has no server left */
+export async function readSurvivingNodes(context: Context): Promise<ClusterNodes> {
+  const isLost = ({ servers }: ClusterNodes) => context.changes?.progress !== 'new' && !servers.length
+  let nodes = await context.nodes()
+  for (const seconds of REREAD_SECONDS) {
+    if (!isLost(nodes)) break
+    await context.clock.sleep(seconds * 1000, context.signal)
+    nodes = await context.nodes()
+  }
+  if (isLost(nodes)) throw lostCluster(context)
+  return nodes
 }

@@ -121,3 +121,12 @@ test('a machine that is terminated while it waits for capacity ends the wait', a
     'shop-agent-1 can’t be started: it was terminated',
   )
 })
+
+test('a cluster is not taken for lost because EC2 has left its machines out of a few answers', async () => {
+  const { ok, account } = await running()
+  const { DescribeInstances } = account.handlers.ec2
+  const until = account.world.clock.now() + 2000
+  account.handlers.ec2.DescribeInstances = (input, call) =>
+    account.world.clock.now() < until ? { Reservations: [] } : DescribeInstances(input, call)
+  expect((await ok('up shop')).calls).not.toContain('RunInstances')
+})

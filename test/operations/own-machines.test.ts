@@ -169,3 +169,13 @@ test.each([
   await ok(`up site --topology ${topology} ${setting} ${SIZE} --restore-from s3://acme/site --isolate=false`)
   expect(new Set([...tried, ...OF_NO_CLUSTER])).toEqual(new Set(commands.map(({ name }) => name)))
 })
+
+test('a size that counts on a machine which has begun to leave is refused', async () => {
+  const size = '--machines own --servers 1 --agents 2'
+  const { ok, run, refused } = await invited(size, ['server-1', 'agent-1', 'agent-2'])
+  await ok(`up site ${size}`)
+  await run('scale site --agents 1', { signal: 'SIGINT', at: /AddTagsToResource/ })
+  for (const command of ['scale', 'up'])
+    expect(await refused(`${command} site --agents 2`)).toMatch(/agent-2.*scale site --servers 1 --agents 1/s)
+  await ok('scale site --servers 1 --agents 1')
+})

@@ -17,10 +17,10 @@ import { clusterPhases } from '../../phases/cluster.ts'
 import { passOnImages } from '../../phases/images/load-images.ts'
 import { installCilium } from '../../phases/install-cilium.ts'
 import { findSeed } from '../../phases/join-agents.ts'
-import { assertNotLost } from '../../phases/known-clusters.ts'
+import { readSurvivingNodes } from '../../phases/known-clusters.ts'
 import { probePlacement } from '../../phases/nodes/read-placement.ts'
 import { listRisks } from '../../phases/nodes/vacate-node.ts'
-import { awaitedMachines } from '../../phases/own-machines/registered-machines.ts'
+import { assertEnoughStay, awaitedMachines } from '../../phases/own-machines/registered-machines.ts'
 import { assertRemovable, type CheckedPlan, planScale, removeNodes } from '../../phases/remove-nodes.ts'
 import type { ReportPaths } from '../../verify/publish-report.ts'
 import type { TrafficInputs } from '../../verify/traffic-inputs.ts'
@@ -31,11 +31,12 @@ export const scalePlanner: Planner<unknown, Plan & CheckedPlan> = {
   name: 'scale',
   async plan(context) {
     const { clusterName, servers, agents } = context.spec
-    assertNotLost(context, await context.nodes())
+    await readSurvivingNodes(context)
     const plan = await planScale(context)
     if (plan.add.servers + plan.add.agents) assertLaunchable(context)
     if (!isGrowing(plan)) assertRemovable(context, plan.faults)
     const isOwn = context.spec.machines === 'own'
+    if (isOwn) await assertEnoughStay(context)
     const awaited = isOwn && isGrowing(plan) ? await awaitedMachines(context) : []
     const steps = [
       ...awaited.map((machines) => `wait for ${machines} to run the command from the invitation`),

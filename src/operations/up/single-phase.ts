@@ -9,7 +9,7 @@ import { passOnImages } from '../../phases/images/load-images.ts'
 import { installCilium } from '../../phases/install-cilium.ts'
 import { joinAgents } from '../../phases/join-agents.ts'
 import { joinServers } from '../../phases/join-servers.ts'
-import { assertNotLost } from '../../phases/known-clusters.ts'
+import { readSurvivingNodes } from '../../phases/known-clusters.ts'
 import { storeRegistries } from '../../phases/nodes/install-on.ts'
 import { provisionNodes } from '../../phases/provision-nodes.ts'
 import { undoInterruptedSave } from '../../phases/save/resume-original.ts'
@@ -33,7 +33,7 @@ export const singlePhase = (name: PhaseName): Operation<Parsed, Plan, CostOutput
   isShort: () => true,
   async plan(context, inputs) {
     const { log, spec } = context
-    if (name === 'provision-nodes') assertNotLost(context, await context.nodes())
+    if (name === 'provision-nodes') await readSurvivingNodes(context)
     if (spec.teardown !== 'never' && !hasTeardown(inputs))
       log.notice(
         `teardown: ${spec.teardown} applies only to the root action. Use actions/teardown to delete this cluster`,

@@ -22,8 +22,9 @@ import { assertBucketExists } from '../../phases/backup/configure-backups.ts'
 import { proveBackups } from '../../phases/backup/take-backup.ts'
 import { clusterPhases, joinAll } from '../../phases/cluster.ts'
 import { withImagesLoaded } from '../../phases/images/with-images.ts'
-import { assertNotLost } from '../../phases/known-clusters.ts'
+import { readSurvivingNodes } from '../../phases/known-clusters.ts'
 import { awaitSystemPods } from '../../phases/nodes/await-workloads.ts'
+import { assertEnoughStay } from '../../phases/own-machines/registered-machines.ts'
 import { provisionNodes } from '../../phases/provision-nodes.ts'
 import { assertRoomForPods } from '../../phases/remove-nodes.ts'
 import { undoInterruptedSave } from '../../phases/save/resume-original.ts'
@@ -46,8 +47,8 @@ export const upPlanner: Planner<unknown, UpPlan> = {
   prepare: prepareRestore,
   async plan(context, _, { restore, chosen }) {
     const { changes, copy, log, spec } = context
-    const nodes = await context.nodes()
-    if (!restore) assertNotLost(context, nodes)
+    const nodes = await (restore ? context.nodes() : readSurvivingNodes(context))
+    if (spec.machines === 'own') await assertEnoughStay(context)
     assertRoomForPods(context, nodes)
     if (spec.teardown === 'always' && spec.protect)
       throw new UserError(

@@ -6,7 +6,7 @@ import type { Operation, Plan, Planner } from '../../job/operation.ts'
 import type { Kit } from '../../kit/define-action.ts'
 import type { Parsed } from '../../kit/inputs.ts'
 import { findSeed } from '../../phases/join-agents.ts'
-import { assertNotLost } from '../../phases/known-clusters.ts'
+import { readSurvivingNodes } from '../../phases/known-clusters.ts'
 import { uncordonNodes } from '../../phases/nodes/drain-node.ts'
 import { certificateNames } from '../../phases/nodes/install-on.ts'
 import { returnToBalancer } from '../../phases/nodes/out-of-balancer.ts'
@@ -34,8 +34,7 @@ export const upgradePlanner: Planner<Options, UpgradePlan> = {
   restarts: true,
   async plan(context, options) {
     const { log, spec } = context
-    const nodes = await context.nodes()
-    assertNotLost(context, nodes)
+    const nodes = await readSurvivingNodes(context)
     await awaitRestarts(context)
     const upgrade = await planUpgrade(context, options)
     const { steps, version } = upgrade

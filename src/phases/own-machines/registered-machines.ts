@@ -1,9 +1,10 @@
 import { findActivations, type HybridNode, ownMachinesWithTags } from '../../aws/hybrid-nodes.ts'
 import type { ClusterSpec } from '../../cluster/settings/spec.ts'
-import type { MachineRole } from '../../cluster/state/nodes.ts'
+import { allNodes, type MachineRole } from '../../cluster/state/nodes.ts'
 import { tagKeys } from '../../cluster/state/tags.ts'
 import type { Context } from '../../context/context.ts'
 import { UserError } from '../../kit/errors.ts'
+import { formatNames } from '../../kit/name-ranges.ts'
 import { step, thisStep } from '../../kit/next-step.ts'
 import { pluralize } from '../../kit/pluralize.ts'
 
@@ -59,4 +60,27 @@ export async function awaitedMachines(context: Context): Promise<string[]> {
       { hint: invitationAdvice(spec) },
     )
   return lacking.map(textOf)
+}
+
+/**
+ * A machine that has begun to leave always finishes, and nothing launches another one in its place.
+ * @throws UserError if the requested size counts on such a machine
+ */
+export async function assertEnoughStay(context: Context): Promise<void> {
+  const { spec } = context
+  const nodes = allNodes(await context.nodes())
+  const leaving = nodes.filter((node) => node.leaving)
+  if (!leaving.length) return
+  const registered = await registeredMachines(context)
+  const count = (role: MachineRole, some: readonly { role: MachineRole }[]) =>
+    some.filter((one) => one.role === role).length
+  const sizeOf = (role: MachineRole) =>
+    Math.min(wantedMachines(spec)[role], count(role, registered) - count(role, leaving))
+  if (leaving.every(({ role }) => sizeOf(role) === wantedMachines(spec)[role])) return
+  throw new UserError(
+    `an interrupted run has begun to remove ${formatNames(leaving.map(({ name }) => name))}, so ${spec.clusterName} has too few machines for this size`,
+    {
+      hint: `Nothing was changed. To finish the removal, run ${step('scale', { servers: sizeOf('server'), agents: sizeOf('agent') })}. Then you can invite the same machine again.`,
+    },
+  )
 }

@@ -72,7 +72,7 @@ function* compareSteps(turn: Turn, dryRun: Result): Iterable<Violation> {
   if (unnamed.length)
     yield [`${operation} has removed or restarted a node that its dry run didn’t name`, namesOf(unnamed)]
   const launched = launchedIn(turn)
-  if (launched.length && !/create|launch|replace|new |wait for/.test(planned))
+  if (launched.length && !/create|launch|replace|new |wait for|install RKE2 on/.test(planned))
     yield [`${operation} has launched a machine that its dry run didn’t name`, namesOf(launched)]
 }
 
