@@ -24,7 +24,7 @@ inputs:
     required: true
 outputs:
   exit-code:
-    description: "The highest exit code of all nodes: 124 after a timeout, 255 if a node’s result is unknown."
+    description: "The highest exit code of all nodes: 124 after a timeout, 125 if output was dropped, 255 if a node’s result is unknown."
   stdout:
     description: The standard output of all nodes, concatenated, without node names.
   results-path:

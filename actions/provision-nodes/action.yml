@@ -76,7 +76,7 @@ inputs:
     description: If the step fails, keep the cluster at least this long for debugging, and print how to open a shell. With teardown, later steps count too. A cancelled job keeps nothing.
     required: false
   logs-of:
-    description: Namespaces whose pod logs, current and previous, are printed after a failure, or saved by logs and diagnose. Your application’s secrets are not masked, and anyone who can see the run can read them.
+    description: Namespaces whose pod logs, current and previous, are printed after a failure, or saved by logs and diagnose. Only obvious secrets are masked, and anyone who can see the run can read them.
     required: false
   on-busy:
     description: "If another run is using the cluster: fail, or wait up to timeout. Default: fail."
