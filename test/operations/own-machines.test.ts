@@ -172,9 +172,11 @@ test.each([
 
 test('a size that counts on a machine which has begun to leave is refused', async () => {
   const size = '--machines own --servers 1 --agents 2'
-  const { ok, run, refused } = await invited(size, ['server-1', 'agent-1', 'agent-2'])
+  const { ok, call, machines, refused } = await invited(size, ['server-1', 'agent-1', 'agent-2'])
   await ok(`up site ${size}`)
-  await run('scale site --agents 1', { signal: 'SIGINT', at: /AddTagsToResource/ })
+  const ResourceId = machines().find(({ name }) => name.endsWith('agent-2')).instanceId
+  const Tags = [{ Key: 'rke2-action:leaving', Value: 'true' }]
+  await call('ssm', 'AddTagsToResource', { ResourceType: 'ManagedInstance', ResourceId, Tags })
   for (const command of ['scale', 'up'])
     expect(await refused(`${command} site --agents 2`)).toMatch(/agent-2.*scale site --servers 1 --agents 1/s)
   await ok('scale site --servers 1 --agents 1')

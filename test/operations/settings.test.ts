@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { ONE, running } from './running.ts'
+import { ONE, running, start } from './running.ts'
 
 const GROUPS = "--servers 1 --balancer none --node-groups '[{name: db, count: 1, instance-type: m7i.large}]'"
 
@@ -133,4 +133,11 @@ test.each(['up shop', 'verify shop'])('%s names a change of a setting that has s
   expect((await ok(line)).text).toMatch(/not all nodes have the new rke2-config.* upgrade shop/)
   await ok('upgrade shop')
   expect((await ok(line)).text).not.toContain('not all nodes')
+})
+
+test('an unfinished cluster refuses node groups that leave out its agents', async () => {
+  const { run, wait, refused } = await start()
+  await run(`up shop ${ONE}`, { signal: 'SIGKILL', at: /install-rke2/ })
+  await wait('10m')
+  expect(await refused("up shop --node-groups '[{name: db, count: 1}]'")).toContain('not in node-groups')
 })

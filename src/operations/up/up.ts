@@ -4,6 +4,7 @@ import type { Restore } from '../../cluster/backup/restore-faults.ts'
 import type { KnownSettings } from '../../cluster/settings/kept-settings.ts'
 import { clustersIn, NEVER } from '../../cluster/state/expiry.ts'
 import { names } from '../../cluster/state/names.ts'
+import type { ClusterNodes } from '../../cluster/state/nodes.ts'
 import { isTypoOf } from '../../cluster/values/did-you-mean.ts'
 import type { Context } from '../../context/context.ts'
 import { protectedCluster } from '../../context/destroy.ts'
@@ -24,6 +25,7 @@ import { clusterPhases, joinAll } from '../../phases/cluster.ts'
 import { withImagesLoaded } from '../../phases/images/with-images.ts'
 import { readSurvivingNodes } from '../../phases/known-clusters.ts'
 import { awaitSystemPods } from '../../phases/nodes/await-workloads.ts'
+import { assertGroupsDefined } from '../../phases/nodes/start-joining.ts'
 import { assertEnoughStay } from '../../phases/own-machines/registered-machines.ts'
 import { provisionNodes } from '../../phases/provision-nodes.ts'
 import { assertRoomForPods } from '../../phases/remove-nodes.ts'
@@ -48,8 +50,7 @@ export const upPlanner: Planner<unknown, UpPlan> = {
   async plan(context, _, { restore, chosen }) {
     const { changes, copy, log, spec } = context
     const nodes = await (restore ? context.nodes() : readSurvivingNodes(context))
-    if (spec.machines === 'own') await assertEnoughStay(context)
-    assertRoomForPods(context, nodes)
+    await assertMachinesFit(context, nodes)
     if (spec.teardown === 'always' && spec.protect)
       throw new UserError(
         `${settingOf('protect', true)} keeps ${spec.clusterName}, but ${settingOf('teardown', 'always')} would delete it`,
@@ -77,6 +78,15 @@ export const upPlanner: Planner<unknown, UpPlan> = {
       mayDelete: !wasRestored,
     }
   },
+}
+
+/** @throws UserError if the settings don't fit the machines that exist */
+async function assertMachinesFit(context: Context, nodes: ClusterNodes): Promise<void> {
+  const { changes, copy, spec } = context
+  if (spec.machines === 'own') await assertEnoughStay(context)
+  assertRoomForPods(context, nodes)
+  // No agent has joined yet, and none can without its group.
+  if (changes?.progress === 'new' && !copy) assertGroupsDefined(spec, nodes.agents)
 }
 
 /** The whole chain in one process: brings the cluster up, then proves that it is highly available. */

@@ -109,13 +109,11 @@ function reportStarted(
     )
 }
 
-/** The agents by node group: their tags name the group, the settings define it. @throws UserError for a group that isn't defined */
-function byGroup(
-  spec: ClusterSpec,
-  agents: readonly ClusterNode[],
-): { group: AgentGroup; members: ClusterNode[] }[] {
+const groupOf = ({ group }: ClusterNode) => group ?? DEFAULT_GROUP
+
+/** The tags of agents name their group, and the settings define it. @throws UserError for a group that isn't defined */
+export function assertGroupsDefined(spec: ClusterSpec, agents: readonly ClusterNode[]): void {
   const groups = agentGroups(spec)
-  const groupOf = ({ group }: ClusterNode) => group ?? DEFAULT_GROUP
   const unknown = agents.find((agent) => !groups.some(({ name }) => name === groupOf(agent)))
   if (unknown)
     throw new UserError(
@@ -124,7 +122,15 @@ function byGroup(
         hint: 'Use the same node-groups (or config) as when the machines were created.',
       },
     )
-  return groups
+}
+
+/** @throws as `assertGroupsDefined` */
+function byGroup(
+  spec: ClusterSpec,
+  agents: readonly ClusterNode[],
+): { group: AgentGroup; members: ClusterNode[] }[] {
+  assertGroupsDefined(spec, agents)
+  return agentGroups(spec)
     .map((group) => ({ group, members: agents.filter((agent) => groupOf(agent) === group.name) }))
     .filter(({ members }) => members.length)
 }

@@ -101,6 +101,8 @@ function mayDelete(turn: Turn, resource: Resource): boolean {
 }
 
 function* lostMembers(turn: Turn): Iterable<Violation> {
+  // An own machine loses RKE2 before its registration.
+  if (turn.operation === 'down') return
   for (const before of turn.before.machines) {
     const after = turn.after.machines.find(({ instanceId }) => instanceId === before.instanceId)
     if (!after || !before.members.includes(before.address) || after.tags['rke2-action:leaving']) continue
