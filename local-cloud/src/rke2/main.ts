@@ -5,7 +5,7 @@ import { toNodeConfig } from './config/node-config.ts'
 import { readConfig } from './config/read-config.ts'
 import { FatalError, log } from './log.ts'
 import { paths } from './paths.ts'
-import { readSpeed, scaleBy } from './timing.ts'
+import { measureSlowness, readSpeed, scaleBy } from './timing.ts'
 import { readVersion } from './version.ts'
 
 // After SIGTERM an API server takes no new connection, but waits this long for its open watches (its --request-timeout).
@@ -68,6 +68,7 @@ async function startNode(role: Role, arguments_: readonly string[]): Promise<voi
   }
 }
 
+measureSlowness()
 try {
   await run(process.argv.slice(2))
 } catch (error) {

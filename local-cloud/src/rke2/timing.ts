@@ -15,11 +15,25 @@ export function readSpeed(file = join(paths.localCloud, 'settings.json')): numbe
   }
 }
 
+// Node.js and this program start in under 0.2 s of CPU time on an ordinary processor, and in several seconds on an emulated one.
+const ORDINARY_START_MS = 500
+const MAX_SLOWNESS = 6
+
+let slowness = 1
+
+/** Call it when the program starts. On a very slow processor, heartbeats and polls at the usual rate would leave no time for real work. */
+export function measureSlowness({ user, system }: NodeJS.CpuUsage = process.cpuUsage()): void {
+  slowness = Math.min(Math.max(1, Math.floor((user + system) / 1000 / ORDINARY_START_MS)), MAX_SLOWNESS)
+}
+
+/** An interval or deadline that is set by what this machine can do, not by `speed`. */
+export const stretch = (milliseconds: number): number => milliseconds * slowness
+
 /** Converts real seconds to the shorter wait in milliseconds, at least `floorMs`. */
 export type Scale = (realSeconds: number, floorMs?: number) => number
 
 export function scaleBy(speed: number): Scale {
-  return (realSeconds, floorMs = 0) => Math.max((realSeconds * 1000) / speed, floorMs)
+  return (realSeconds, floorMs = 0) => Math.max((realSeconds * 1000) / speed, stretch(floorMs))
 }
 
 /** The present time with microseconds, as in Kubernetes' leases. */
@@ -39,6 +53,7 @@ export async function poll(step: () => Promise<void>, pauseMs: number, signal: A
   while (!signal.aborted) {
     const startedAt = performance.now()
     await step()
-    await sleep(Math.max(pauseMs, Math.min((performance.now() - startedAt) * PAUSE_FACTOR, LONGEST_PAUSE_MS)))
+    const afterStep = Math.min((performance.now() - startedAt) * PAUSE_FACTOR, stretch(LONGEST_PAUSE_MS))
+    await sleep(Math.max(pauseMs, afterStep))
   }
 }

@@ -3,7 +3,7 @@ import { runCommand } from '../kubelet/command.ts'
 import { ApiError, type KubernetesObject } from '../kubernetes/api-client.ts'
 import { follow } from '../kubernetes/follow.ts'
 import { collectionPath, type ObjectList } from '../kubernetes/resources.ts'
-import { sleep } from '../timing.ts'
+import { sleep, stretch } from '../timing.ts'
 import type { AgentHost } from './join-network.ts'
 
 const selector = z.strictObject({ matchLabels: z.record(z.string(), z.string()).default({}) })
@@ -53,7 +53,7 @@ export function followPolicies({ api, write, signal }: AgentHost): void {
         )
         if (!(error instanceof ApiError)) break
       }
-      await sleep(POLL_MS)
+      await sleep(stretch(POLL_MS))
     } while (policies.objects.size && !signal.aborted)
     running = false
     if (!policies.objects.size) await enforce().catch(() => undefined)

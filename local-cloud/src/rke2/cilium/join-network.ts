@@ -5,7 +5,7 @@ import { ApiError } from '../kubernetes/api-client.ts'
 import { follow } from '../kubernetes/follow.ts'
 import { collectionPath, find } from '../kubernetes/resources.ts'
 import { addressOf } from '../server/watch-nodes.ts'
-import { type Scale, sleep } from '../timing.ts'
+import { type Scale, sleep, stretch } from '../timing.ts'
 import { awaitedDefinitions } from './custom-resources.ts'
 import { addPeer, createTunnel, type PeerNode, removePeer } from './datapath.ts'
 
@@ -51,7 +51,7 @@ async function waitForDefinitions({ api, write, scale, signal }: AgentHost): Pro
         `level=info msg="Still waiting for Cilium Operator to register CRDs" CRDs="[crd:${missing.join(' crd:')}]"`,
       )
     }
-    await sleep(POLL_MS)
+    await sleep(stretch(POLL_MS))
   }
 }
 
@@ -69,7 +69,7 @@ async function waitForPodCidr({ api, nodeName, signal }: AgentHost): Promise<Pee
     const node = await findOrUndefined(api, `${collectionPath('v1', 'Node')}/${nodeName}`)
     const self = node && peerOf(node)
     if (self) return self
-    await sleep(POLL_MS)
+    await sleep(stretch(POLL_MS))
   }
   throw new Error('stopped while waiting for a podCIDR')
 }

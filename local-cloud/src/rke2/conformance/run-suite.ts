@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import * as z from 'zod'
 import { type ApiClient, createApiClient, isStatus } from '../kubernetes/api-client.ts'
 import { find, type ObjectList } from '../kubernetes/resources.ts'
-import { sleep } from '../timing.ts'
+import { sleep, stretch } from '../timing.ts'
 import { type ConformanceTest, selectTests, summary, type TestContext, type TestResult } from './suite.ts'
 import { blockingTaints, nonBlockingTaints } from './taints.ts'
 import { tests } from './tests.ts'
@@ -106,7 +106,7 @@ function contextOf(api: ApiClient, namespace: string): TestContext {
         } catch (error) {
           last = `: ${(error as Error).message}`
         }
-        await sleep(POLL_MS)
+        await sleep(stretch(POLL_MS))
       }
       throw new Error(`timed out after ${seconds} s waiting for ${what}${last}`)
     },

@@ -4,7 +4,7 @@ import type { ApiClient, KubernetesObject } from '../kubernetes/api-client.ts'
 import { attempt } from '../kubernetes/attempt.ts'
 import { runLeaderElection } from '../kubernetes/leader-election.ts'
 import { collectionPath, type ObjectList } from '../kubernetes/resources.ts'
-import { poll, type Scale } from '../timing.ts'
+import { poll, type Scale, stretch } from '../timing.ts'
 
 const NODES = collectionPath('v1', 'Node')
 const UNINITIALIZED = 'node.cloudprovider.kubernetes.io/uninitialized'
@@ -52,5 +52,5 @@ export function cloudController(api: ApiClient, scale: Scale, signal: AbortSigna
   const step = async () => {
     if (leadership.held) await attempt(initializeNodes)
   }
-  void poll(step, POLL_MS, signal)
+  void poll(step, stretch(POLL_MS), signal)
 }

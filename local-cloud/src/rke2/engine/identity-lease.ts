@@ -1,5 +1,5 @@
 import { createHash, randomUUID } from 'node:crypto'
-import { microTime } from '../timing.ts'
+import { microTime, stretch } from '../timing.ts'
 import { NAMESPACE, newLease } from './leases.ts'
 import type { Objects } from './store/objects.ts'
 import { builtin } from './store/resources.ts'
@@ -43,7 +43,7 @@ export async function keepIdentityLease(
       () => true,
       () => false,
     )
-    const pause = isRenewed ? Math.max(IDENTITY_RENEW_MS / speed, 2_000) : 300
+    const pause = isRenewed ? Math.max(IDENTITY_RENEW_MS / speed, stretch(2_000)) : 300
     await new Promise((resolve) => setTimeout(resolve, pause))
   }
 }

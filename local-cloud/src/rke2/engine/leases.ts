@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { microTime } from '../timing.ts'
+import { microTime, stretch } from '../timing.ts'
 import type { Lease } from './kubernetes.ts'
 import type { Cache } from './store/cache.ts'
 import type { Objects } from './store/objects.ts'
@@ -16,9 +16,9 @@ export interface ElectionTiming {
 
 /** Kubernetes: 15 s, 10 s, 2 s. The minimums are for a busy machine with two cores: each renewal is a write to all etcd members. */
 export const electionTiming = (speed: number): ElectionTiming => ({
-  retry: Math.max(2_000 / speed, 1_000),
-  renewDeadline: Math.max(10_000 / speed, 3_000),
-  takeover: Math.max(15_000 / speed, 4_000),
+  retry: Math.max(2_000 / speed, stretch(1_000)),
+  renewDeadline: Math.max(10_000 / speed, stretch(3_000)),
+  takeover: Math.max(15_000 / speed, stretch(4_000)),
 })
 
 const LEASE_SECONDS = 15

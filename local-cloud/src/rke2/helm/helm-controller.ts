@@ -9,7 +9,7 @@ import {
   type ObjectList,
   objectCollection,
 } from '../kubernetes/resources.ts'
-import { poll } from '../timing.ts'
+import { poll, stretch } from '../timing.ts'
 import { coreImages } from './images.ts'
 import { effectivePolicy } from './job-rules.ts'
 
@@ -28,7 +28,7 @@ export async function installCharts(
   const step = async () => {
     if (leadership.held) await attempt(() => installPending(api))
   }
-  await poll(step, POLL_MS, signal)
+  await poll(step, stretch(POLL_MS), signal)
 }
 
 async function installPending(api: ApiClient): Promise<void> {

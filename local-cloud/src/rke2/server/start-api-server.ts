@@ -2,7 +2,7 @@ import type { ControlPlane } from '../control-plane/control-plane.ts'
 import { type ApiClient, ApiError } from '../kubernetes/api-client.ts'
 import { apply } from '../kubernetes/resources.ts'
 import { log } from '../log.ts'
-import { sleep } from '../timing.ts'
+import { sleep, stretch } from '../timing.ts'
 import { writeManifest } from './static-manifests.ts'
 
 const POLL_MS = 150
@@ -30,6 +30,6 @@ async function waitUntilServed(request: () => Promise<unknown>): Promise<void> {
     } catch (error) {
       if (!(error instanceof ApiError)) throw error
     }
-    await sleep(POLL_MS)
+    await sleep(stretch(POLL_MS))
   }
 }

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import { stretch } from '../../timing.ts'
 import type { Condition, Lease, NodeObject, Pod, Taint } from '../kubernetes.ts'
 import { withCondition } from '../store/conditions.ts'
 import { timestamp } from '../store/objects.ts'
@@ -22,8 +23,8 @@ const OURS = new Set([NOT_READY, UNREACHABLE, UNSCHEDULABLE, ...Object.values(CO
 
 /** Kubernetes' --node-monitor-grace-period (50 s since 1.32) and --node-monitor-period (5 s), with minimums for a busy machine. */
 const monitorTiming = (speed: number) => ({
-  graceMs: Math.max(50_000 / speed, 6_000),
-  periodMs: Math.max(5_000 / speed, 1_000),
+  graceMs: Math.max(50_000 / speed, stretch(6_000)),
+  periodMs: Math.max(5_000 / speed, stretch(1_000)),
 })
 
 /** The conditions of a node whose kubelet has stopped reporting. */
