@@ -12,7 +12,7 @@ import { type CiliumRollout, chartPolicy, ciliumConfig, ciliumRollout } from '..
 import { answersOf, nodeFailure } from '../nodes/node-failure.ts'
 import { runTogether } from '../nodes/run-together.ts'
 import { failedManifests } from '../nodes/scripts.ts'
-import { probeServers, secondsToProbe } from './nodes/await-nodes.ts'
+import { awaitJoined, probeServers, secondsToProbe } from './nodes/await-nodes.ts'
 import { settledNodes } from './nodes/await-ready.ts'
 import { deleteGoneNodes } from './nodes/gone-machines.ts'
 import { retireManifests } from './nodes/retire-manifests.ts'
@@ -25,11 +25,7 @@ export const installCilium: Phase = {
   name: 'install-cilium',
   async run(context) {
     const { servers, agents } = await settledNodes(context, ['server', 'agent'])
-    const member = (await probeServers(context, servers)).find(({ status }) => status.voter)?.node
-    if (!member)
-      throw new UserError('no server’s API is ready', {
-        hint: `Run ${step('bootstrap-first-server')} first.`,
-      })
+    const member = await findVoter(context, servers)
     // The mesh in the machines' tags counts, not the inputs of this step.
     const options = { ...context.spec, ...(member.mesh ? { mesh: member.mesh } : {}) }
     const versions = servers.map(({ rke2Version }) => rke2Version)
@@ -43,6 +39,18 @@ export const installCilium: Phase = {
     await warnOfManifests(context)
     await retireManifests(context, servers)
   },
+}
+
+/** The only server is waited for if its RKE2 runs: while it installs its charts, a small machine may answer late. @throws UserError without a voter */
+async function findVoter(context: Context, servers: readonly ClusterNode[]): Promise<ClusterNode> {
+  const probed = await probeServers(context, servers)
+  const voter = probed.find(({ status }) => status.voter)
+  if (voter) return voter.node
+  const [only] = servers.length === 1 ? probed : []
+  if (only?.status.unit !== 'active')
+    throw new UserError('no server’s API is ready', { hint: `Run ${step('bootstrap-first-server')} first.` })
+  await awaitJoined(context, only.node)
+  return only.node
 }
 
 async function applyValues(

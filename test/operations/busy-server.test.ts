@@ -1,7 +1,10 @@
 import { expect, test } from '@jest/globals'
 import { running } from './running.ts'
 
-test('the only server is waited for if it answers too slowly for a moment', async () => {
+test.each([
+  ['join-servers', 'every server has already joined'],
+  ['install-cilium', 'Cilium runs on'],
+])('%s waits for the only server if it answers too slowly for a moment', async (action, outcome) => {
   const { ok, account } = await running()
   const answer = account.scripts['await-server']
   let asked = 0
@@ -9,5 +12,5 @@ test('the only server is waited for if it answers too slowly for a moment', asyn
     ...answer(on),
     ...(asked++ < 2 && { readyz: false, voter: false }),
   })
-  expect((await ok('uses join-servers shop')).text).toContain('every server has already joined')
+  expect((await ok(`uses ${action} shop`)).text).toContain(outcome)
 })
