@@ -61,14 +61,14 @@ test('what can’t run is refused before anything is created', async () => {
 })
 
 test('a node without room fails the load, and gets the image from the next up; a broken build is not passed on', async () => {
-  const { ok, refused, archive, builds, keys, account } = await withArchives()
+  const { ok, run, refused, archive, builds, keys, account } = await withArchives()
   await ok(`up shop ${ONE}`)
   const load = account.scripts['load-image']
   account.scripts['load-image'] = (on) =>
     on.machine.disk.unit === 'agent' ? { fault: 'disk', detail: '5 MB are free' } : load(on)
-  expect(await refused(`load shop ${archive(first)}`)).toMatch(
-    /shop:pr is not on shop-agent-1, because the disk is too full\s+shop-agent-1: 5 MB/,
-  )
+  const { exitCode, text } = await run(`load shop ${archive(first)}`)
+  expect(exitCode).toBe(1)
+  expect(text).toMatch(/shop:pr is not on shop-agent-1, because the disk is too full\s+shop-agent-1: 5 MB/)
   expect((await ok('up shop')).text).toContain('because the disk is too full')
   account.scripts['load-image'] = () => ({ fault: 'broken', detail: 'wrong diff id' })
   expect(await refused(`load shop ${archive(second)}`)).toContain('a layer in its archive is corrupt')

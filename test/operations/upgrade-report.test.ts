@@ -95,5 +95,7 @@ test('in 80 columns, long commands show the progress view, and what the user nee
   expect((await watch('recover shop --dry-run')).last).toMatch(/✓ recover /)
   expect((await watch('sweep')).last).toMatch(/\nshop stays/)
   expect((await watch('down shop --dry-run')).drawn).toContain('would delete instances: shop-server-1')
-  expect((await watch('up shop --teardown always')).last).toMatch(/^ ✓ teardown .* nothing is left/)
+  expect((await watch('up shop --teardown always')).last).toMatch(
+    /^shop is deleted.*\n ✓ teardown .* nothing is left/,
+  )
 })
