@@ -32,6 +32,8 @@ export interface Bucket {
   /** By upload id. */
   readonly uploads: Map<string, Upload>
   readonly tags?: Readonly<Record<string, string>>
+  /** The fault `bucket-late`, in milliseconds since the epoch. */
+  readonly missingUntil?: number
   /** Undefined for AES256. */
   readonly encryption?: Encryption
   readonly policy?: Policy

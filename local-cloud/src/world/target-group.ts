@@ -41,6 +41,8 @@ export interface TargetGroup {
   vpcId: string
   healthCheck: HealthCheck
   attributes: Readonly<Record<string, string>>
+  /** The fault `https-check-fails`. */
+  failsHandshakes?: boolean
   /** By `id:port`. */
   targets: ReadonlyMap<string, Target>
 }

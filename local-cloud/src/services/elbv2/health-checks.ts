@@ -76,7 +76,8 @@ async function check(cloud: Cloud, group: TargetGroup, key: string, target: Targ
   // Programs on the machines answer no sooner at a higher speed.
   const answerMs = timeoutSeconds * 1000
   const passed = request
-    ? matchesCodes(await hypervisor.probeHttps({ ...probe, path: request.path, answerMs }), request.codes)
+    ? !group.failsHandshakes &&
+      matchesCodes(await hypervisor.probeHttps({ ...probe, path: request.path, answerMs }), request.codes)
     : await hypervisor.probeTcp(probe)
   changeTarget(world, group.arn, key, (one) => ({
     ...one,

@@ -95,7 +95,9 @@ export function describeTargetGroups({ world }: Cloud, input: DescribeTargetGrou
 
 export function modifyTargetGroup({ world }: Cloud, input: ModifyTargetGroupInput) {
   const group = groupByArn(world, input.TargetGroupArn)
-  const changed = { ...group, healthCheck: healthCheckOf(input, group.healthCheck) }
+  const healthCheck = healthCheckOf(input, group.healthCheck)
+  const fails = healthCheck.https && world.faults.triggers('https-check-fails')
+  const changed = { ...group, healthCheck, ...(fails && { failsHandshakes: true }) }
   world.targetGroups.set(group.arn, changed)
   return { TargetGroups: [groupView(world, changed)] }
 }

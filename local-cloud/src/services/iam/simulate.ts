@@ -22,7 +22,7 @@ export function simulatePrincipalPolicy({ world }: Cloud, input: SimulatePrincip
   const boundary = input.PermissionsBoundaryPolicyInputList?.map(readPolicy)
   const more = (input.PolicyInputList ?? []).map(readPolicy)
   return answers(input, {
-    policies: [...rights.policies, ...more],
+    policies: world.faults.triggers('simulator-denies') ? [] : [...rights.policies, ...more],
     boundary: boundary?.length ? boundary : rights.boundary,
   })
 }
@@ -43,10 +43,10 @@ function rightsOfSource(world: World, arn: string): Rights {
 }
 
 /** Simulates the given policies, with an optional permissions boundary. */
-export const simulateCustomPolicy = (_: Cloud, input: SimulateCustomPolicyRequest) => {
+export const simulateCustomPolicy = ({ world }: Cloud, input: SimulateCustomPolicyRequest) => {
   const boundary = input.PermissionsBoundaryPolicyInputList?.map(readPolicy)
   return answers(input, {
-    policies: (input.PolicyInputList ?? []).map(readPolicy),
+    policies: world.faults.triggers('simulator-denies') ? [] : (input.PolicyInputList ?? []).map(readPolicy),
     boundary: boundary?.length ? boundary : undefined,
   })
 }

@@ -32,7 +32,12 @@ function createBucket(request: S3Request): S3Reply {
       409,
       'Your previous request to create the named bucket succeeded and you already own it.',
     )
-  world.buckets.set(name, { region, objects: new Map(), uploads: new Map(), tags: requestedTags(request) })
+  const { faults, clock, speed } = world
+  world.buckets.set(name, {
+    ...{ region, objects: new Map(), uploads: new Map() },
+    tags: faults.triggers('bucket-without-tags') ? {} : requestedTags(request),
+    ...(faults.triggers('bucket-late') && { missingUntil: clock.now() + 30_000 / speed }),
+  })
   return {}
 }
 

@@ -60,9 +60,10 @@ export const textOf = (xml: Piece | string, tag: string): string | undefined =>
     code ? String.fromCharCode(Number(code)) : (ENTITIES[name] ?? all),
   )
 
-export function bucketOf({ world, name }: S3Request): Bucket {
+export function bucketOf({ world, name, query }: S3Request): Bucket {
   const bucket = world.buckets.get(name)
-  if (!bucket) throw s3Fault('NoSuchBucket', 404, 'The specified bucket does not exist')
+  const isLate = world.clock.now() < (bucket?.missingUntil ?? 0) && !query.has('tagging')
+  if (!bucket || isLate) throw s3Fault('NoSuchBucket', 404, 'The specified bucket does not exist')
   return bucket
 }
 
