@@ -2,13 +2,14 @@ import { text } from 'node:stream/consumers'
 import { BUCKET_FOLDER, BUCKET_PREFIX, bucketName, clusterOfBucket } from '../cluster/state/bucket-name.ts'
 import { type Tags, tagKeys, timeTag } from '../cluster/state/tags.ts'
 import type { S3Location } from '../cluster/values/s3-url.ts'
-import { firstLineOf, UserError } from '../kit/errors.ts'
+import { UserError } from '../kit/errors.ts'
 import { step } from '../kit/next-step.ts'
 import { awsCode, ignoreErrors } from './errors.ts'
+import { canFallBack, describeFailedCall, warnOfFallback } from './fallback.ts'
 import { callerIdentity } from './identity.ts'
 import { retryOutage } from './retry.ts'
 import { deleteObject, listObjects } from './s3.ts'
-import { callS3, elements, type S3Context, textOf, toXml } from './s3-request.ts'
+import { callS3, elements, markBucketNew, type S3Context, textOf, toXml } from './s3-request.ts'
 import { abortUploads } from './s3-upload.ts'
 
 /** Where a cluster's bucket is, if it has one. */
@@ -45,42 +46,52 @@ export async function findClusterFolder(
   return tags?.[tagKeys.cluster] === cluster ? { ...bucket, key: BUCKET_FOLDER } : undefined
 }
 
-// Not every region has account regional namespaces.
-const REFUSALS = ['AccessDenied', 'InvalidBucketNamespace', 'InvalidBucketName', 'TooManyBuckets']
-
 /**
  * Finds or creates the bucket of a cluster. S3 blocks public access to new buckets, and encrypts them.
- * @returns the folder for objects, or why this role or account can't have the bucket
- * @throws UserError for any other failure
+ * @returns the folder for objects, or why there is none: not every role, account and region allows such a bucket
+ * @throws UserError only after a cancellation, or for bad credentials
  */
 export async function ensureClusterBucket(
   context: S3Context & { readonly signal: AbortSignal },
   cluster: string,
   tags: Tags,
 ): Promise<{ folder: S3Location } | { refused: string }> {
-  const bucket = await locateBucket(context, cluster)
-  const fetchTags = () => fetchBucketTags(context, bucket)
   try {
-    let found = await fetchTags()
-    if (!found) {
-      await createBucket(context, bucket, tags)
-      // A new bucket and its tags are eventually consistent.
-      found = await retryOutage(
-        context,
-        `the bucket ${bucket.bucket}`,
-        async () => {
-          const visible = await fetchTags()
-          if (!visible?.[tagKeys.cluster]) throw new NotVisibleError('S3 does not show its tags yet')
-          return visible
-        },
-        (error) => error instanceof NotVisibleError,
-      )
-    }
+    const bucket = await locateBucket(context, cluster)
+    const found = (await fetchBucketTags(context, bucket)) ?? (await createTagged(context, bucket, tags))
     if (found[tagKeys.cluster] === cluster) return { folder: { ...bucket, key: BUCKET_FOLDER } }
     return { refused: `the bucket ${bucket.bucket} exists, but lacks the tag ${tagKeys.cluster}=${cluster}` }
   } catch (error) {
-    if (!REFUSALS.includes(awsCode(error))) throw error
-    return { refused: firstLineOf(error) }
+    if (!canFallBack(error, context.signal)) throw error
+    return { refused: describeFailedCall(error) }
+  }
+}
+
+/** No teardown deletes a bucket without its tag, so this does if the tag never shows. S3 deletes only an empty bucket. */
+async function createTagged(
+  context: S3Context & { readonly signal: AbortSignal },
+  bucket: S3Location,
+  tags: Tags,
+): Promise<Tags> {
+  await createBucket(context, bucket, tags)
+  markBucketNew(context, bucket.bucket)
+  const fetchVisible = async () => {
+    const visible = await fetchBucketTags(context, bucket)
+    if (!visible?.[tagKeys.cluster]) throw new NotVisibleError('S3 does not show its tags')
+    return visible
+  }
+  try {
+    const isLate = (error: unknown) => error instanceof NotVisibleError
+    return await retryOutage(context, `the new bucket ${bucket.bucket}`, fetchVisible, isLate)
+  } catch (error) {
+    if (!canFallBack(error, context.signal)) throw error
+    const deletion = callS3(context, bucket, { method: 'DELETE' }, text)
+    await ignoreErrors(['NoSuchBucket'], deletion).catch((cause: unknown) =>
+      context.log.warning(
+        `the empty bucket ${bucket.bucket} may lack its tags, and could not be deleted: ${describeFailedCall(cause)}. Run aws s3 rb s3://${bucket.bucket}`,
+      ),
+    )
+    throw error
   }
 }
 
@@ -122,7 +133,11 @@ export async function deleteClusterBucket(context: S3Context, cluster: string): 
   const folder = { ...bucket, key: `${BUCKET_FOLDER}/` }
   const listFiles = async () => (await listObjects(context, folder, { recursive: true })).files
   try {
-    await abortUploads(context, folder)
+    // Unfinished uploads don't keep S3 from deleting a bucket.
+    await abortUploads(context, folder).catch((error: unknown) => {
+      if (awsCode(error) === 'NoSuchBucket' || !canFallBack(error, context.signal)) throw error
+      warnOfFallback(context, 'unfinished uploads are deleted with their bucket', describeFailedCall(error))
+    })
     for (const { key } of await listFiles()) await deleteObject(context, { ...bucket, key })
     await callS3(context, bucket, { method: 'DELETE' }, text)
     return true

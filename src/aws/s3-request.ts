@@ -30,6 +30,8 @@ interface Connection {
   readonly handler: AwsClients['ssm']['config']['requestHandler']
   /** By bucket. */
   readonly regions: Map<string, string>
+  /** By bucket: until when S3 may deny that it exists, in milliseconds since the epoch. */
+  readonly newUntil: Map<string, number>
 }
 
 const connections = new WeakMap<AwsClients, Connection>()
@@ -38,12 +40,21 @@ function connectionOf(aws: AwsClients): Connection {
   const connection = connections.get(aws) ?? {
     handler: awsClients(aws.region).ssm.config.requestHandler,
     regions: new Map(),
+    newUntil: new Map(),
   }
   connections.set(aws, connection)
   return connection
 }
 
 const regionOf = (aws: AwsClients, bucket: string) => connectionOf(aws).regions.get(bucket) ?? aws.region
+
+// NoSuchBucket can follow a call that has found a new bucket (gchq/sleeper, issue 512; aws-ia/taskcat, issue 421).
+const NEW_BUCKET_MS = 60_000
+
+/** Lets `callS3` retry NoSuchBucket for a minute. */
+export function markBucketNew({ aws, clock }: S3Context, bucket: string): void {
+  connectionOf(aws).newUntil.set(bucket, clock.now() + NEW_BUCKET_MS)
+}
 
 /**
  * Sends a request and passes the response to `consume`. Repeats both after throttling, a server error or a lost connection.
@@ -67,6 +78,8 @@ export function callS3<T>(
   }
   const shouldRetry = (error: unknown) => {
     cause = error
+    if (awsCode(error) === 'NoSuchBucket')
+      return context.clock.now() < (connectionOf(aws).newUntil.get(location.bucket) ?? 0)
     return isRetryable(error) || awsCode(error) === 'OperationAborted'
   }
   const attempt = async () => {
@@ -80,10 +93,14 @@ export function callS3<T>(
     }
     const { statusCode = 0 } = response
     if (statusCode >= 200 && statusCode < 300) return consume(response)
-    throw toS3Error(location, statusCode, await text(response))
+    throw toS3Error(location, statusCode, await text(response), describeRequest(request))
   }
   return retry(wait, shouldRetry, () => withRenewal(attempt))
 }
+
+/** S3's requests don't name their operation: `POST ?uploads`. */
+const describeRequest = ({ method = 'GET', query = {} }: S3Request): string =>
+  [method, ...Object.keys(query).slice(0, 1)].join(' ?')
 
 // A part of an upload takes this long with 1 Mbit/s. A connection without progress ends sooner.
 const UPLOAD_TIMEOUT_MS = 300_000
@@ -188,9 +205,18 @@ const HINTS: Readonly<Record<string, string>> = {
 // The response to HEAD has no body.
 const CODES: Readonly<Record<number, string>> = { 403: 'AccessDenied', 404: 'NotFound' }
 
-export function toS3Error(location: S3Location, httpStatusCode: number, body: string): UserError {
+export function toS3Error(
+  location: S3Location,
+  httpStatusCode: number,
+  body: string,
+  operation?: string,
+): UserError {
   const name = textOf(body, 'Code') || CODES[httpStatusCode] || `HTTP ${httpStatusCode}`
-  const cause = Object.assign(new Error(textOf(body, 'Message')), { name, $metadata: { httpStatusCode } })
+  const cause = Object.assign(new Error(textOf(body, 'Message')), {
+    name,
+    operation,
+    $metadata: { httpStatusCode, requestId: textOf(body, 'RequestId') || undefined },
+  })
   // Only the cluster's own bucket has a known owner, and it has nothing to do with backups.
   const known = location.owner ? undefined : HINTS[name]
   const hint = known ?? errorHint(cause) ?? `Check that this works: aws s3 ls ${s3Url(location)}`

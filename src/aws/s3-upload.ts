@@ -2,7 +2,8 @@ import { text } from 'node:stream/consumers'
 import { type S3Location, s3Url } from '../cluster/values/s3-url.ts'
 import { anySignal } from '../kit/any-signal.ts'
 import { firstLineOf, UserError } from '../kit/errors.ts'
-import { awsCode, ignoreErrors } from './errors.ts'
+import { awsCode, ignoreErrors, isRetryable } from './errors.ts'
+import { canFallBack, describeFailedCall, warnOfFallback } from './fallback.ts'
 import { headObject } from './s3.ts'
 import { callS3, elements, type S3Context, textOf, toS3Error, toXml } from './s3-request.ts'
 
@@ -44,11 +45,17 @@ export async function uploadObject(
   }
 }
 
-/** Names the bucket's default encryption, because a policy may demand that. Empty if the caller may not read the default. */
+/** Names the bucket's default encryption, because a policy may demand that. Empty if the default can't be read. */
 async function fetchEncryptionHeaders(context: S3Context, location: S3Location) {
   const call = callS3(context, { ...location, key: '' }, { query: { encryption: '' } }, text)
-  const rule =
-    (await ignoreErrors(['AccessDenied', 'ServerSideEncryptionConfigurationNotFoundError'], call)) ?? ''
+  const expected = ['AccessDenied', 'ServerSideEncryptionConfigurationNotFoundError']
+  const found = await ignoreErrors(expected, call).catch((error: unknown) => {
+    // The upload would fail in the same way.
+    const isLasting = awsCode(error) === 'NoSuchBucket' || isRetryable(error)
+    if (isLasting || !canFallBack(error, context.signal)) throw error
+    warnOfFallback(context, 'uploads leave their encryption to the bucket', describeFailedCall(error))
+  })
+  const rule = found ?? ''
   const [algorithm, key] = [textOf(rule, 'SSEAlgorithm'), textOf(rule, 'KMSMasterKeyID')]
   return {
     ...(algorithm && { 'x-amz-server-side-encryption': algorithm }),
@@ -113,7 +120,7 @@ async function completeUpload(context: S3Context, upload: Upload, etags: readonl
     await callS3(context, location, { method: 'POST', query: { uploadId }, body }, async (response) => {
       // S3 sends the status 200 before it knows the result.
       const result = await text(response)
-      if (result.includes('<Error>')) throw toS3Error(location, 500, result)
+      if (result.includes('<Error>')) throw toS3Error(location, 500, result, 'POST ?uploadId')
     })
   } catch (error) {
     // An attempt whose response was lost may have completed the upload.

@@ -49,7 +49,7 @@ type CostKit = Pick<Kit<CostOutput>, 'log' | 'output'>
 export function reportCost(estimate: Estimate, { log, output }: CostKit): void {
   if ('unknown' in estimate) {
     output('cost-estimate-usd', '')
-    log.info(`no cost estimate: ${estimate.unknown}`, { type: 'cost' })
+    log[estimate.isUnexpected ? 'warning' : 'info'](`no cost estimate: ${estimate.unknown}`, { type: 'cost' })
     return
   }
   const { lines, usdPerHour, usdUntilExpiry, hours } = estimate.cost

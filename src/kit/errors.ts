@@ -46,7 +46,8 @@ const withHint = (message: string, hint: string | undefined) => (hint ? `${messa
 function fullText(error: unknown): string {
   if (error instanceof UserError) return withHint(error.message, error.hint)
   // For an error response of AWS the stack doesn't help.
-  if (error instanceof Error && '$fault' in error) return `${error.name}: ${error.message}`
+  if (error instanceof Error && '$fault' in error)
+    return `${'operation' in error ? `AWS refused ${error.operation}: ` : ''}${error.name}: ${error.message}`
   if (error instanceof Error) return error.stack ?? error.message
   return String(error)
 }

@@ -43,8 +43,8 @@ export interface TypeFacts {
   /** Undefined if RKE2 does not support it. */
   readonly architecture: Architecture | undefined
   readonly spot: boolean
-  /** Zones that offer it. */
-  readonly zones: readonly string[]
+  /** Zones that offer it. Undefined if EC2 has not said: then each is tried. */
+  readonly zones: readonly string[] | undefined
 }
 
 /** Why a pool can't use its instance types: unknown types, mixed architectures, zones without them, no spot. */
@@ -77,7 +77,7 @@ function typeFault(
   if (architecture && type.architecture !== architecture)
     return `${name} is ${type.architecture}, but architecture is ${architecture}`
   if (capacityType === 'spot' && !type.spot) return `${name} is not available as spot`
-  if (!zones.some((zone) => type.zones.includes(zone)))
+  if (type.zones && !zones.some((zone) => type.zones?.includes(zone)))
     return `${name} is offered in ${type.zones.join(', ') || 'no zone'}, but the subnets are in ${zones.join(', ')}`
   return undefined
 }

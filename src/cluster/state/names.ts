@@ -41,6 +41,8 @@ export const names = {
   imageArchives: (cluster: string) => `${OWN_PATH}settings.${cluster}/image-archives`,
   /** The bucket and interval with which a backup has succeeded. */
   provenSchedule: (cluster: string) => `${OWN_PATH}settings.${cluster}/proven-schedule`,
+  /** Exists once AWS's HTTPS health checks have failed a server that was ready. */
+  tcpChecks: (cluster: string) => `${OWN_PATH}settings.${cluster}/tcp-health-checks`,
   /** What a save keeps besides its images. */
   saved: (id: string, part: 'layout' | 'registries' | 'token' | 'agent-token') =>
     `${OWN_PATH}saved.${id}/${part}`,

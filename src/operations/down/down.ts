@@ -1,3 +1,4 @@
+import { describeFailedCall, isUnexpectedRefusal, warnOfFallback } from '../../aws/fallback.ts'
 import { findSaves } from '../../aws/saves.ts'
 import type { Settings } from '../../cluster/settings/settings.ts'
 import type { Context } from '../../context/context.ts'
@@ -47,7 +48,11 @@ export async function runTeardown(
 
 /** A teardown leaves saves alone, so it names those that the user may take for deleted. The role need not be allowed to list them. */
 async function reportSaves({ aws, log }: Pick<Context, 'aws' | 'log'>, cluster: string): Promise<void> {
-  const saves = await findSaves(aws).catch(() => [])
+  const saves = await findSaves(aws).catch((error: unknown) => {
+    if (isUnexpectedRefusal(error))
+      warnOfFallback({ aws, log }, 'saves are not listed, and none is deleted', describeFailedCall(error))
+    return []
+  })
   const advice = (name: string) =>
     `To delete all saves named ${name}, run ${step('sweep', { 'delete-saved': name })}.`
   if (saves.some(({ name }) => name === cluster))

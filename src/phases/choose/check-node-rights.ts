@@ -1,4 +1,6 @@
 import { awsCode } from '../../aws/errors.ts'
+import { canFallBack, describeFailedCall, warnOfFallback } from '../../aws/fallback.ts'
+import { findSetup } from '../../aws/find-setup.ts'
 import { policyDocument, roleInProfile } from '../../aws/node-rights.ts'
 import { simulateBoundary, simulatePrincipal, type Verdict } from '../../aws/simulate.ts'
 import { balancerRequests } from '../../cluster/permissions/balancer-policy.ts'
@@ -14,7 +16,7 @@ import type { SimulatedRequest } from '../../cluster/permissions/simulation.ts'
 import { volumeRequests } from '../../cluster/permissions/volume-policy.ts'
 import type { Context } from '../../context/context.ts'
 import { clusterPlace } from '../../context/open-context.ts'
-import { UserError } from '../../kit/errors.ts'
+import { messageOf, UserError } from '../../kit/errors.ts'
 
 /**
  * Checks that nodes will have the permissions which their SSM agent and RKE2 need, as far as the caller may query IAM. Otherwise a
@@ -30,13 +32,16 @@ export async function checkNodeRights(context: Context): Promise<void> {
     log.notice(
       'instance-profile: the agents share it with the servers, so they can read the servers’ token and the kubeconfig',
     )
-  try {
-    await check?.(context)
-  } catch (error) {
-    if (awsCode(error) !== 'AccessDenied') throw error
-    const input = spec.instanceProfile ? 'instance-profile' : 'permissions-boundary'
-    log.info(`${input} could not be checked: ${(error as Error).message}`)
-  }
+  await check?.(context).catch((error: unknown) => skipCheck(context, error))
+}
+
+/** A cluster can do without the check. @throws `error` if it is the check's finding */
+function skipCheck(context: Context, error: unknown): void {
+  const isFinding = error instanceof UserError && error.cause === undefined
+  if (isFinding || !canFallBack(error, context.signal)) throw error
+  const unchecked = `${context.spec.instanceProfile ? 'instance-profile' : 'permissions-boundary'} could not be checked`
+  if (awsCode(error) === 'AccessDenied') context.log.info(`${unchecked}: ${messageOf(error)}`)
+  else warnOfFallback(context, `${unchecked}, and is used as it is`, describeFailedCall(error))
 }
 
 async function checkProfile({ aws, spec, log }: Context): Promise<void> {
@@ -93,10 +98,17 @@ async function checkBoundary({ aws, spec, log }: Context): Promise<void> {
     simulateBoundary(aws.iam, { policy, boundary }, request),
   )
   const denied = deniedOf(log, 'permissions-boundary', verdicts)
-  if (denied)
-    throw new UserError(`permissions-boundary: ${arn} does not allow ${denied}, which nodes need`, {
-      hint: `Add the permissions in ${policyFiles(spec)} to the boundary, or choose another boundary.${spec.cloudProvider === 'aws' ? ' The boundaries of rke2-action setup can’t allow cloud-provider: aws, see docs/aws-account.md.' : ''} Nothing was created.`,
-    })
+  if (!denied) return
+  // The stack's boundary is made from the nodes' policy, and the user can't choose another. So the simulator is more likely to be wrong.
+  if (spec.cloudProvider !== 'aws' && (await findSetup(aws)).boundary === arn)
+    return warnOfFallback(
+      { aws, log },
+      'the boundary of the stack is used as it is. If machines never respond, run setup and deploy the stack again',
+      `IAM’s simulator says that ${arn} does not allow ${denied}`,
+    )
+  throw new UserError(`permissions-boundary: ${arn} does not allow ${denied}, which nodes need`, {
+    hint: `Add the permissions in ${policyFiles(spec)} to the boundary, or choose another boundary.${spec.cloudProvider === 'aws' ? ' The boundaries of rke2-action setup can’t allow cloud-provider: aws, see docs/aws-account.md.' : ''} Nothing was created.`,
+  })
 }
 
 const policyFiles = ({ storage, cloudProvider, kmsKey }: Context['spec']) =>

@@ -1,3 +1,4 @@
+import { canFallBack, describeFailedCall, warnOfFallback } from '../../aws/fallback.ts'
 import type { Image } from '../../aws/images.ts'
 import { describeTypes } from '../../aws/instance-types.ts'
 import { findNetwork, type Network } from '../../aws/network.ts'
@@ -51,6 +52,10 @@ export async function chooseMachines(context: Context): Promise<Choice> {
   const types = describeTypes(
     aws.ec2,
     requested.flatMap(({ instanceTypes }) => instanceTypes),
+    (error) => {
+      if (!canFallBack(error, context.signal)) throw error
+      warnOfFallback(context, 'every zone is taken to offer the instance types', describeFailedCall(error))
+    },
   )
   const network = spec.createVpc
     ? planNetwork(context, requested, types)
@@ -118,7 +123,7 @@ function poolChooser(
     if (faults.length)
       throw new UserError(faults.join('\n'), { hint: 'Nothing was created. Choose other instance types.' })
     const architecture = facts.get(pool.instanceTypes[0] ?? '')?.architecture ?? 'amd64'
-    const capacity = capacityOptions({ ...pool, zones, offered: (name) => facts.get(name)?.zones ?? [] })
+    const capacity = capacityOptions({ ...pool, zones, offered: (name) => facts.get(name)?.zones ?? zones })
     const copied = copy ? await chooseCopied(context, copy, { ...pool, architecture, capacity }) : []
     if (copied[0]) return { ...pool, capacity, copied, imageFound: copied[0].image }
     const key = `${pool.image} ${architecture}`

@@ -1,3 +1,4 @@
+import { canFallBack, describeFailedCall, warnOfFallback } from '../../aws/fallback.ts'
 import { replaceSecret, writeSecret } from '../../aws/parameters.ts'
 import { presignGet } from '../../aws/s3.ts'
 import { describeImage, formatMegabytes, type NamedImage } from '../../cluster/images/loaded-images.ts'
@@ -69,7 +70,13 @@ export async function downloadImage(
 ): Promise<Failure[]> {
   const { runner, spec } = context
   const name = names.imageUrl(spec.clusterName)
-  await storeUrl(context, name, await presignGet(context, archive, URL_SECONDS))
+  try {
+    await storeUrl(context, name, await presignGet(context, archive, URL_SECONDS))
+  } catch (error) {
+    // A long session token may make the URL too large for a parameter.
+    if (!canFallBack(error, context.signal)) throw error
+    return nodes.map((node) => ({ node, fault: 'transfer', detail: describeFailedCall(error) }))
+  }
   const FILE = archive.key.slice(archive.key.lastIndexOf('/') + 1)
   return failuresOf(await runner.run(loadImage(image, { URL_PARAMETER: name, FILE }), nodes))
 }
@@ -86,8 +93,9 @@ export async function sendImage(
 ): Promise<Failure[]> {
   const groups = batches(nodes, SESSIONS)
   const minutes = Math.ceil((groups.length * packed.bytes) / SESSION_RATE / 60)
-  context.log.warning(
-    `${describeImage(image)} (${formatMegabytes(packed.bytes)}) goes through the tunnel to ${pluralize(nodes.length, 'node')}, which takes up to ${pluralize(minutes, 'minute')}. S3 would be faster, but failed: ${why}`,
+  warnOfFallback(context, 'images go through the tunnel, which is much slower than S3', why)
+  context.log.info(
+    `${describeImage(image)} (${formatMegabytes(packed.bytes)}) goes through the tunnel to ${pluralize(nodes.length, 'node')}, which takes up to ${pluralize(minutes, 'minute')}`,
   )
   const failures: Failure[] = []
   const progress = reportProgress(context, `sending ${describeImage(image)}`, packed.bytes * nodes.length)

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { ensureClusterBucket } from '../../aws/cluster-bucket.ts'
+import { canFallBack, describeFailedCall } from '../../aws/fallback.ts'
 import { userArchives } from '../../aws/image-lists.ts'
 import { isDenied } from '../../aws/s3.ts'
 import { uploadObject } from '../../aws/s3-upload.ts'
@@ -9,7 +10,6 @@ import { parseS3Url, type S3Location, s3Url } from '../../cluster/values/s3-url.
 import type { Context } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import type { LocalImage } from '../../images/image-sources.ts'
-import { firstLineOf } from '../../kit/errors.ts'
 import { settingOf } from '../../kit/next-step.ts'
 import { reportProgress } from './report-progress.ts'
 
@@ -81,7 +81,7 @@ async function chooseFolder(context: Context): Promise<{ folder: S3Location } | 
 const refusal = ({ spec }: Context, cause: string) => ({
   refused: spec.imagesBucket
     ? `${cause}. The role needs policies/images-bucket.json`
-    : `${cause}. Give the role policies/images.json, or set ${settingOf('images-bucket', 's3://BUCKET/FOLDER')}`,
+    : `${cause}. ${cause.includes('AccessDenied') ? 'Give the role policies/images.json, or set' : 'To use a bucket of your own, set'} ${settingOf('images-bucket', 's3://BUCKET/FOLDER')}`,
 })
 
 async function uploadImage(
@@ -92,13 +92,22 @@ async function uploadImage(
   const { log } = context
   const what = `uploading ${shortImageName(image.name)}`
   log.info(`${what} (${formatMegabytes(image.bytes)}) to ${s3Url(folder)}`)
+  let isUnreadable = false
+  async function* read() {
+    try {
+      yield* image.read()
+    } catch (error) {
+      isUnreadable = true
+      throw error
+    }
+  }
   try {
-    await uploadObject(context, archive, image.read(), {
-      onProgress: reportProgress(context, what, image.bytes),
-    })
+    await uploadObject(context, archive, read(), { onProgress: reportProgress(context, what, image.bytes) })
     return { archive }
   } catch (error) {
-    if (!isDenied(error)) throw error
-    return refusal(context, firstLineOf(error))
+    // A bucket that the user has named must work, unless the role lacks a right.
+    const isOptional = !context.spec.imagesBucket && canFallBack(error, context.signal)
+    if (isUnreadable || !(isOptional || isDenied(error))) throw error
+    return refusal(context, describeFailedCall(error))
   }
 }

@@ -29,6 +29,17 @@ export async function probeServers(
   })
 }
 
+/** The servers whose API is ready, which includes their etcd. */
+export async function readyServers(
+  { runner }: Context,
+  servers: readonly ClusterNode[],
+): Promise<ClusterNode[]> {
+  const running = servers.filter(({ state }) => state === 'running')
+  const outcomes = running.length ? await runner.run(awaitServer({ withinSeconds: 0 }), running) : []
+  const ready = outcomes.filter((outcome) => outcome.ok && outcome.answer.readyz)
+  return running.filter(({ instanceId }) => ready.some(({ node }) => node.instanceId === instanceId))
+}
+
 /**
  * Waits until a server has joined: its own API is ready, its Node is an etcd voter, its etcd is healthy, and its unit is active.
  * @throws UserError with the end of its log and the cause: at once when RKE2 keeps failing, else at the deadline

@@ -9,9 +9,10 @@ import type { Context } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import { messageOf } from '../../kit/errors.ts'
 import { thisStep } from '../../kit/next-step.ts'
-import { awaitServer } from '../../nodes/scripts.ts'
+import { readyServers } from './await-nodes.ts'
 import { allTargets, awaitHealthyTarget, awaitNoTraffic } from './await-traffic.ts'
 import { passToJoined } from './pass-to-joined.ts'
+import { watchHealthChecks } from './watch-health-checks.ts'
 
 /** How one kind of load balancer takes a server out and puts it back. */
 interface Absence {
@@ -58,6 +59,7 @@ export async function withoutTraffic(
     throw error
   }
   await absence.putBack()
+  await watchHealthChecks(context, balancer)
   if (absence.healthyPorts.length) await awaitHealthyTarget(context, balancer, server, absence.healthyPorts)
   if (absence.leavesApi) log.info(`${server.name}: back in the load balancer`)
 }
@@ -100,14 +102,6 @@ async function planForPair(
     await balancer.passTo?.({ ...context, cluster: context.spec.clusterName, tags }, some)
   }
   return { leavesApi: ready.length > 0, leave: passTo(others), putBack: passTo(servers), healthyPorts: [] }
-}
-
-/** The servers whose API is ready, which includes their etcd. */
-async function readyServers({ runner }: Context, servers: readonly ClusterNode[]): Promise<ClusterNode[]> {
-  const running = servers.filter(({ state }) => state === 'running')
-  const outcomes = running.length ? await runner.run(awaitServer({ withinSeconds: 0 }), running) : []
-  const ready = outcomes.filter((outcome) => outcome.ok && outcome.answer.readyz)
-  return running.filter(({ instanceId }) => ready.some(({ node }) => node.instanceId === instanceId))
 }
 
 /** Never throws: the failure that came first is the one to report. */

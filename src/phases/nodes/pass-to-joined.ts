@@ -2,16 +2,21 @@ import type { Context } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import { probeServers } from './await-nodes.ts'
 import { updateHealthChecks } from './update-health-checks.ts'
+import { watchHealthChecks } from './watch-health-checks.ts'
 
 /**
  * Lets the load balancer know which servers work. That of AWS finds out by itself, and gets its health checks. A pair gets the current
  * servers, without those that are still joining: their port 9345 is open long before other nodes can join through it. A stopped server
  * stays, since connections to it fail over.
+ * @param watch false leaves it to a later call to see whether the servers pass the health checks, which may take minutes
  */
-export async function passToJoined(context: Context): Promise<void> {
+export async function passToJoined(context: Context, { watch = true } = {}): Promise<void> {
   const balancer = await context.balancer()
   if (!balancer) return
-  if (!balancer.passTo) return await updateHealthChecks(context, balancer)
+  if (!balancer.passTo) {
+    await updateHealthChecks(context, balancer)
+    return watch ? await watchHealthChecks(context, balancer) : undefined
+  }
   const { servers } = await context.nodes()
   const statuses = await probeServers(context, servers)
   const joining = statuses.filter(({ status }) => !status.voter).map(({ node }) => node.name)

@@ -1,14 +1,16 @@
 import { awsCode } from '../../aws/errors.ts'
+import { canFallBack, describeFailedCall, warnOfFallback } from '../../aws/fallback.ts'
+import { readSecret } from '../../aws/parameters.ts'
 import { setHealthProtocol } from '../../aws/target-groups.ts'
 import type { Balancer } from '../../balancers/balancer.ts'
 import { healthProtocol } from '../../cluster/machines/health-protocol.ts'
 import { isBalanced } from '../../cluster/network/port-matrix.ts'
+import { names } from '../../cluster/state/names.ts'
 import type { Context } from '../../context/context.ts'
 import { messageOf } from '../../kit/errors.ts'
+import { noteSwitch, TCP_ONLY } from './watch-health-checks.ts'
 
 const DECIDING = ['health-check', 'rke2-config', 'rke2-server-config']
-// A role from an earlier policy, and AWS's refusal of the change.
-const REFUSALS = ['AccessDenied', 'InvalidConfigurationRequest']
 
 /**
  * Gives the target groups of the servers the health check that fits the settings. Target groups are created with TCP, which always works:
@@ -25,12 +27,14 @@ export async function updateHealthChecks(context: Context, balancer: Balancer): 
   )
   if (!outdated.length) return
   try {
+    if (protocol === 'HTTPS' && (await readSecret(aws.ssm, names.tcpChecks(spec.clusterName)))) return
     await Promise.all(outdated.map(({ arn }) => setHealthProtocol(aws.elb, arn, protocol)))
-    log.info(`the load balancer checks the API servers with ${protocol}`)
   } catch (error) {
-    if (protocol === 'TCP' || !REFUSALS.includes(awsCode(error))) throw error
-    log.notice(
-      `the load balancer keeps its TCP health checks, which pass even if a server accepts connections but never responds. HTTPS checks need this release’s policies/deploy.json: ${messageOf(error)}`,
-    )
+    if (protocol === 'TCP' || !canFallBack(error, context.signal)) throw error
+    const keeps = `the load balancer keeps its ${TCP_ONLY}`
+    if (awsCode(error) !== 'AccessDenied') return warnOfFallback(context, keeps, describeFailedCall(error))
+    return log.notice(`${keeps}. HTTPS checks need this release’s policies/deploy.json: ${messageOf(error)}`)
   }
+  log.info(`the load balancer checks the API servers with ${protocol}`)
+  if (protocol === 'HTTPS') await noteSwitch(context, balancer)
 }

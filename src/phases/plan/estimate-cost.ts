@@ -1,5 +1,6 @@
 import { type AwsClients, priceListClient } from '../../aws/clients.ts'
 import { awsCode } from '../../aws/errors.ts'
+import { describeFailedCall, isUnexpectedRefusal } from '../../aws/fallback.ts'
 import { ANY_STATE, findInstances } from '../../aws/instances.ts'
 import { endpointInterfaces } from '../../aws/network-leftovers.ts'
 import { readPrice } from '../../aws/prices.ts'
@@ -25,13 +26,13 @@ import { NEVER } from '../../cluster/state/expiry.ts'
 import { tagKeys, timeOfTag } from '../../cluster/state/tags.ts'
 import type { Context } from '../../context/context.ts'
 import { ownership } from '../../context/ownership.ts'
-import { messageOf, UserError } from '../../kit/errors.ts'
+import { UserError } from '../../kit/errors.ts'
 import type { Choice } from '../choose/choose-machines.ts'
 import { balancers } from '../leftovers/balancing.ts'
 import { chargedNetwork, dataDisksGib } from './charged-resources.ts'
 
 /** What a cluster costs, or why that is unknown. Prices are never guessed. */
-export type Estimate = { readonly cost: Cost } | { readonly unknown: string }
+export type Estimate = { readonly cost: Cost } | { readonly unknown: string; readonly isUnexpected?: true }
 
 /**
  * The cost of the cluster after this run, from now until `expires-at`, by AWS's price list. The user's own machines are free. Never throws.
@@ -126,7 +127,7 @@ async function withPriceList<Result>(
   try {
     return await estimate((charges) => Promise.all(charges.map(priced)))
   } catch (error) {
-    return { unknown: reasonOf(error) }
+    return { unknown: reasonOf(error), ...(isUnexpectedRefusal(error) && { isUnexpected: true }) }
   }
 }
 
@@ -135,5 +136,5 @@ function reasonOf(error: unknown): string {
     return 'the role of this run may not read AWS’s price list: allow pricing:GetProducts'
   // Our own errors say what is missing.
   if (error instanceof UserError) return error.message
-  return `AWS’s price list cannot be read: ${messageOf(error)}`
+  return `AWS’s price list cannot be read: ${describeFailedCall(error)}`
 }

@@ -1,5 +1,6 @@
 import { type AwsClients, quotasClient } from '../../aws/clients.ts'
 import { awsCode } from '../../aws/errors.ts'
+import { describeFailedCall, isUnexpectedRefusal } from '../../aws/fallback.ts'
 import { readQuota } from '../../aws/quotas.ts'
 import {
   countBalancers,
@@ -26,9 +27,10 @@ import type { Context } from '../../context/context.ts'
 import { messageOf } from '../../kit/errors.ts'
 
 /** The quotas that a run adds to, and why some or all of them are unknown. Quotas are never guessed. */
-export type Quotas =
+export type Quotas = { readonly isUnexpected?: true } & (
   | { readonly quotas: readonly QuotaUse[]; readonly unknown?: string }
   | { readonly unknown: string }
+)
 
 export const exceededQuotas = (planned: Quotas): readonly QuotaUse[] =>
   'quotas' in planned ? planned.quotas.filter((quota) => quota.passed) : []
@@ -45,10 +47,13 @@ export async function planQuotas(
     ...otherAdditions(aws, created, read).map(async (addition) => [await inUse(addition)]),
   ])
   const quotas = settled.flatMap((one) => (one.status === 'fulfilled' ? one.value : []))
-  const reasons = settled.flatMap((one) => (one.status === 'rejected' ? [reasonOf(one.reason)] : []))
-  const unknown = [...new Set(reasons)].join('; ')
+  const errors = settled.flatMap((one): unknown[] => (one.status === 'rejected' ? [one.reason] : []))
+  // Each call has a request id of its own.
+  const distinct = new Map(errors.map((error) => [messageOf(error), reasonOf(error)]))
+  const unknown = [...new Set(distinct.values())].join('; ')
   if (!unknown) return { quotas }
-  return quotas.length ? { quotas, unknown } : { unknown }
+  const failure = { unknown, ...(errors.some(isUnexpectedRefusal) && { isUnexpected: true as const }) }
+  return quotas.length ? { quotas, ...failure } : failure
 }
 
 async function inUse({ quota, needed, used, value }: Addition): Promise<QuotaUse> {
@@ -58,7 +63,7 @@ async function inUse({ quota, needed, used, value }: Addition): Promise<QuotaUse
 
 function reasonOf(error: unknown): string {
   const message = messageOf(error)
-  if (awsCode(error) !== 'AccessDenied') return `quotas cannot be read: ${message}`
+  if (awsCode(error) !== 'AccessDenied') return `quotas cannot be read: ${describeFailedCall(error)}`
   const right = /iam:GetAccountSummary/.exec(message)?.[0]
   return right
     ? `the role of this run may not read IAM’s quotas: allow ${right}`

@@ -26,7 +26,8 @@ export async function checkQuotas(context: Context, choice: Choice): Promise<voi
   if (!launches.length) return
   const plan = { ...choice, spec }
   const planned = await planQuotas(context, { launches, created: allResources(plan) })
-  if (planned.unknown) log.info(`some quotas could not be checked: ${planned.unknown}`)
+  if (planned.unknown)
+    log[planned.isUnexpected ? 'warning' : 'info'](`some quotas could not be checked: ${planned.unknown}`)
   if (!exceededQuotas(planned).length) return
   // Some of it may exist already from an interrupted run. Checked only now, as it takes as many calls again.
   const created = missingResources(plan, await planResources(context, choice))

@@ -23,7 +23,7 @@ test('a role without S3 loads through the tunnel, and is told that a later node 
     async (cluster) => {
       const { lines } = await cluster.run('load-images', { images: archive('pr') })
       expect(lines.join('\n')).toMatch(
-        /goes through the tunnel to 1 node, which takes up to 1 minute.*AccessDenied[\s\S]*is on 1 node/,
+        /go through the tunnel.*AccessDenied[\s\S]*to 1 node, which takes up to 1 minute[\s\S]*is on 1 node/,
       )
       await cluster.kubectl('run shop --image shop:pr')
       await cluster.kubectl('wait pod/shop --for condition=Ready --timeout=60s')
