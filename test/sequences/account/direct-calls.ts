@@ -41,11 +41,17 @@ export const nameOfCall = (operation: string, comment?: string): string =>
 /** As the SDK throws it: with the name of its shape. */
 function sdkError({ shapes }: ServiceModel, { code, message, status = 400 }: AwsFault): Error {
   const name = Object.keys(shapes).find((one) => (shapes[one] as StructureShape).error?.code === code) ?? code
-  return Object.assign(new Error(message), { name, Code: code, $metadata: { httpStatusCode: status } })
+  return Object.assign(new Error(message), {
+    name,
+    Code: code,
+    $fault: 'client',
+    $metadata: { httpStatusCode: status },
+  })
 }
 
 const QUESTION = /^(Describe|Get|List|Simulate|SendCommand)/
-const ABSENT = /^(NoSuchEntity|(Parameter|LoadBalancer|TargetGroup)NotFound)$/
+/** The SDK retries none of these. */
+const FINAL = /^(NeverSeenBefore|NoSuchEntity|(Parameter|LoadBalancer|TargetGroup)NotFound)$/
 
 /** Passes a question or a script straight to its handler. Changes take the wire, and so does a second attempt after an unusual error. */
 export async function answerDirectly(
@@ -73,7 +79,7 @@ export async function answerDirectly(
     onCall(nameOfCall(operation, given.Comment))
     return { ...copy(model, structureOf(model, shapes?.output), output), $metadata: {} }
   } catch (error) {
-    if (!(error instanceof AwsFault && ABSENT.test(error.code))) return undefined
+    if (!(error instanceof AwsFault && FINAL.test(error.code))) return undefined
     onCall(operation)
     throw sdkError(model, error)
   }
