@@ -21,6 +21,8 @@ const OPERATORS: Readonly<Record<string, { compare: Compare; negated: boolean }>
   ArnLike: { compare: matches, negated: false },
   ArnNotEquals: { compare: matches, negated: true },
   ArnNotLike: { compare: matches, negated: true },
+  NumericGreaterThan: { compare: (wanted, found) => Number(found) > Number(wanted), negated: false },
+  NumericLessThanEquals: { compare: (wanted, found) => Number(found) <= Number(wanted), negated: false },
   Bool: { compare: sameInAnyCase, negated: false },
 }
 
@@ -46,6 +48,7 @@ const KNOWN_KEYS = [
     'ec2:encrypted',
     'ec2:public',
   ],
+  ...['ec2:tenancy', 'ec2:volumesize', 'ec2:volumeiops', 'ec2:vpc', 'ec2:vpcid'],
   ...['iam:passedtoservice', 'iam:awsservicename', 'iam:permissionsboundary', 'iam:policyarn'],
   ...['ssm:sessiondocumentaccesscheck', 'ssm:overwrite'],
   ...[
@@ -54,7 +57,7 @@ const KNOWN_KEYS = [
     's3:x-amz-server-side-encryption-aws-kms-key-id',
   ],
   'kms:viaservice',
-  ...['kms:calleraccount', 'kms:encryptioncontext:*'],
+  ...['kms:calleraccount', 'kms:grantisforawsresource', 'kms:encryptioncontext:*'],
   'token.actions.githubusercontent.com:*',
 ]
 

@@ -50,6 +50,8 @@ export interface World {
   readonly isNewAccount: boolean
   /** When a new account first tried to launch a machine, by region. */
   readonly firstLaunches: Map<string, number>
+  /** ARN of the default key for EBS, by region, where it is a customer managed key and not aws/ebs. */
+  readonly ebsKeys: Map<string, string>
   /** Policy of the account's user. Without one everything is allowed. */
   readonly userPolicy: Policy | undefined
   readonly cipher: Cipher
@@ -148,6 +150,7 @@ export function createWorld({
     throttles,
     isNewAccount,
     firstLaunches: new Map(),
+    ebsKeys: new Map(),
     userPolicy,
     cipher: createCipher(),
     calls: new Map(),

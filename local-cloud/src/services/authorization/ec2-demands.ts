@@ -28,7 +28,11 @@ export function existingResource(world: World, id: string, keys: ConditionKeys =
   const type = TYPES[id.split('-')[0] ?? ''] ?? '*'
   return {
     resource: arnOf(world, type, id),
-    keys: { ...keys, ...resourceTags(world.tags.get(id), 'ec2') },
+    keys: {
+      ...keys,
+      ...(type === 'vpc' && { 'ec2:vpcid': [id] }),
+      ...resourceTags(world.tags.get(id), 'ec2'),
+    },
   }
 }
 

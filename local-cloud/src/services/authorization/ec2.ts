@@ -7,6 +7,7 @@ import type {
 } from '@aws-sdk/client-ec2'
 import { snapshotOf } from '../../world/image.ts'
 import { defaultVpc } from '../../world/network.ts'
+import type { ConditionKeys } from '../../world/policy-condition.ts'
 import { imageById, type World } from '../../world/world.ts'
 import { anyResource, type Demand, type Rule, type Rules, requestTags } from './demand.ts'
 import { existingResource, newResource, tagging } from './ec2-demands.ts'
@@ -25,17 +26,18 @@ function runInstances(world: World, input: RunInstancesRequest): Demand[] {
     ...tagsFor('instance'),
     ...(type !== undefined && { 'ec2:instancetype': [type] }),
     'ec2:metadatahttptokens': [input.MetadataOptions?.HttpTokens ?? 'optional'],
+    'ec2:tenancy': [input.Placement?.Tenancy ?? 'default'],
   }
+  const vpcId = world.network.subnets.get(subnet)?.vpcId
+  const inVpc = vpcId ? { 'ec2:vpc': [existingResource(world, vpcId).resource] } : {}
+  const volume = { ...tagsFor('volume'), 'ec2:encrypted': [String(isEncrypted(world, input))] }
   return [
     launchImage(world, image),
-    existingResource(world, subnet),
-    ...launchGroups(world, input, subnet).map((id) => existingResource(world, id)),
+    existingResource(world, subnet, inVpc),
+    ...launchGroups(world, input, subnet).map((id) => existingResource(world, id, inVpc)),
     newResource(world, 'instance', instance),
-    newResource(world, 'volume', {
-      ...tagsFor('volume'),
-      'ec2:encrypted': [String(isEncrypted(world, input))],
-    }),
-    newResource(world, 'network-interface', tagsFor('network-interface')),
+    ...volumeKeys(world, input).map((keys) => newResource(world, 'volume', { ...volume, ...keys })),
+    newResource(world, 'network-interface', { ...tagsFor('network-interface'), ...inVpc }),
     ...(input.InstanceMarketOptions?.MarketType === 'spot'
       ? [
           newResource(world, 'spot-instances-request', tagsFor('spot-instances-request')),
@@ -52,6 +54,25 @@ function launchImage(world: World, id: string): Demand {
   const isPublic = imageById(world, id)?.isPublic ?? true
   const { keys } = existingResource(world, id, { 'ec2:public': [String(isPublic)] })
   return { resource: `arn:aws:ec2:${world.region}::image/${id}`, keys }
+}
+
+/** Size and IOPS of each volume of a launch, from the request or else from the image. */
+function volumeKeys(
+  world: World,
+  { ImageId, BlockDeviceMappings: mappings = [] }: RunInstancesRequest,
+): ConditionKeys[] {
+  const disks = imageById(world, ImageId)?.disks ?? []
+  const devices = new Set([...disks.map(({ device }) => device), ...mappings.map((one) => one.DeviceName)])
+  if (!devices.size) return [{}]
+  return [...devices].map((name) => {
+    const disk = disks.find(({ device }) => device === name)
+    const { VolumeSize = disk?.gib, Iops = disk?.iops } =
+      mappings.find(({ DeviceName }) => DeviceName === name)?.Ebs ?? {}
+    return {
+      ...(VolumeSize !== undefined && { 'ec2:volumesize': [String(VolumeSize)] }),
+      ...(Iops !== undefined && { 'ec2:volumeiops': [String(Iops)] }),
+    }
+  })
 }
 
 /** Whether all volumes are encrypted, including those from the image. */

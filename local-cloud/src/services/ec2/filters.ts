@@ -44,10 +44,13 @@ function readerOf<Item extends { id: string }>(
   return reader
 }
 
+const WILDCARDS: Readonly<Record<string, string>> = { '*': '.*', '?': '.' }
+
+/** A backslash makes a wildcard or another backslash literal (EC2 user guide, "Find your Amazon EC2 resources"). */
 function toPattern(value: string): RegExp {
-  const source = value
-    .replace(/[.+^${}()|[\]\\]/g, '\\$&')
-    .replaceAll('*', '.*')
-    .replaceAll('?', '.')
+  const source = value.replace(
+    /\\[\\*?]|[*?.+^${}()|[\]\\]/g,
+    (found) => WILDCARDS[found] ?? `\\${found.at(-1)}`,
+  )
   return new RegExp(`^${source}$`, 's')
 }

@@ -47,6 +47,7 @@ function namedAttribute({
 }: ModifyInstanceAttributeRequest): Partial<ModifyInstanceAttributeRequest> {
   if (Attribute === undefined) return {}
   if (Attribute === 'disableApiTermination') return { DisableApiTermination: { Value: Value === 'true' } }
+  if (Attribute === 'disableApiStop') return { DisableApiStop: { Value: Value === 'true' } }
   if (Attribute === 'instanceInitiatedShutdownBehavior')
     return { InstanceInitiatedShutdownBehavior: { Value } }
   throw new AwsFault('UnsupportedOperation', `the local cloud does not support the attribute ${Attribute}`)

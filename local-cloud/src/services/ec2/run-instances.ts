@@ -1,4 +1,5 @@
 import type { Reservation, RunInstancesRequest } from '@aws-sdk/client-ec2'
+import type { Call } from '../../wire/service.ts'
 import { newId } from '../../world/ids.ts'
 import { type Instance, isLaunchFailure, LAUNCH_FAILURES } from '../../world/instance.ts'
 import type { World } from '../../world/world.ts'
@@ -6,6 +7,7 @@ import type { Cloud } from '../cloud.ts'
 import { checkFreePlan, checkValidated } from '../new-account.ts'
 import { findEarlierResult, rememberResult } from './client-tokens.ts'
 import { endDryRun } from './dry-run.ts'
+import { mayUseEbsKey } from './ebs-key.ts'
 import { instanceView } from './instance-view.ts'
 import { recordLaunch } from './launch.ts'
 import { availableCapacity, checkCapacity, checkVcpuQuota } from './launch-checks.ts'
@@ -13,7 +15,11 @@ import { planLaunch } from './launch-plan.ts'
 import { failLaunch, powerOn } from './power.ts'
 
 /** Launches instances. With a client token that was used before, returns the existing ones in their current state. */
-export async function runInstances(cloud: Cloud, input: RunInstancesRequest): Promise<Reservation> {
+export async function runInstances(
+  cloud: Cloud,
+  input: RunInstancesRequest,
+  call: Call,
+): Promise<Reservation> {
   const { world } = cloud
   const earlier = findEarlierResult(world, 'RunInstances', input)
   if (earlier)
@@ -35,8 +41,10 @@ export async function runInstances(cloud: Cloud, input: RunInstancesRequest): Pr
   const ids = instances.map((instance) => instance.id)
   rememberResult(world, 'RunInstances', input, ids)
   await cloud.syncNetwork()
+  // EC2 accepts the launch, and only then asks KMS.
+  const lacksKey = plan.volumes.some(({ encrypted }) => encrypted) && !mayUseEbsKey(world, call)
   for (const { id: instanceId } of instances) {
-    const failure = injectedLaunchFailure(world)
+    const failure = lacksKey ? 'Client.InternalError' : injectedLaunchFailure(world)
     if (failure) failLaunch(cloud, instanceId, failure)
     else powerOn(cloud, instanceId, 'create')
   }

@@ -9,6 +9,9 @@ export function tagEntity(world: World, arn: string, tags: readonly Tag[] | unde
   const all = { ...world.tags.get(arn) }
   for (const { Key = '', Value = '' } of tags ?? []) {
     if (/^aws:/i.test(Key)) throw new AwsFault('InvalidInput', `Tag key ${Key} starts with the reserved aws:`)
+    // Only for roles and users, keys that differ in case are the same (IAM user guide, "Tags for IAM resources").
+    if (arn.includes(':role/'))
+      for (const other of Object.keys(all)) if (other.toLowerCase() === Key.toLowerCase()) delete all[other]
     all[Key] = Value
   }
   if (Object.keys(all).length > MOST_TAGS)
