@@ -1,17 +1,9 @@
-import {
-  DeleteInstanceProfileCommand,
-  DeleteRoleCommand,
-  DeleteRolePolicyCommand,
-  type IAMClient,
-  RemoveRoleFromInstanceProfileCommand,
-  TagInstanceProfileCommand,
-  TagRoleCommand,
-} from '@aws-sdk/client-iam'
+import { type IAMClient, type Tag, TagInstanceProfileCommand, TagRoleCommand } from '@aws-sdk/client-iam'
 import { type Tags, tagKeys } from '../cluster/state/tags.ts'
-import { ignoreErrors, isDeleted } from './errors.ts'
-import { NODE_POLICY } from './instance-profile.ts'
-import { findRoleAndProfile, type RoleAndProfile } from './roles.ts'
-import { tagList } from './tag-list.ts'
+import { deleteProfile, deleteRole, removeFromProfile } from './delete-roles.ts'
+import { ignoreErrors } from './errors.ts'
+import { findProfile, findRole, findRoleAndProfile, type RoleAndProfile } from './roles.ts'
+import { tagList, tagsOf } from './tag-list.ts'
 
 /**
  * The role and the instance profile with this name, if they belong to the cluster. Both are tagged when they are created, so one without the
@@ -29,38 +21,28 @@ export async function ownInstanceProfile(
 
 /**
  * Deletes the cluster's role and instance profile, in the order that IAM requires. Succeeds if they no longer exist.
+ * @param force also delete inline policies that we did not write
  * @returns whether both are deleted. If not, IAM still sees the role in the profile, or something else is attached
  */
 export async function deleteOwnInstanceProfile(
   iam: IAMClient,
   name: string,
   cluster: string,
+  force = false,
 ): Promise<boolean> {
-  const found = await findRoleAndProfile(iam, name)
+  const [foundRole, foundProfile] = await Promise.all([findRole(iam, name), findProfile(iam, name)])
   // IAM may not show a new one yet, so only one that it shows with other tags is spared.
-  const isOwn = (tags: Tags | undefined) => !tags || tags[tagKeys.cluster] === cluster
-  const [role, profile] = [isOwn(found.role), isOwn(found.profile)]
+  const isOwn = (found: { Tags?: Tag[] | undefined } | undefined) =>
+    !found || tagsOf(found.Tags)[tagKeys.cluster] === cluster
+  const [role, profile] = [isOwn(foundRole?.Role), isOwn(foundProfile?.InstanceProfile)]
   if (!role && !profile) return true
-  const profileName = { InstanceProfileName: name }
-  await ignoreErrors(
-    NOT_FOUND,
-    iam.send(new RemoveRoleFromInstanceProfileCommand({ ...profileName, RoleName: name })),
-  )
-  const profileDeleted =
-    !profile || (await tryDelete(iam.send(new DeleteInstanceProfileCommand(profileName))))
-  if (!role) return profileDeleted
-  await ignoreErrors(
-    NOT_FOUND,
-    iam.send(new DeleteRolePolicyCommand({ RoleName: name, PolicyName: NODE_POLICY })),
-  )
-  return (await tryDelete(iam.send(new DeleteRoleCommand({ RoleName: name })))) && profileDeleted
+  const inProfile = force && profile ? foundProfile?.InstanceProfile?.Roles?.[0]?.RoleName : undefined
+  await removeFromProfile(iam, name, inProfile ?? name)
+  const profileDeleted = !profile || (await deleteProfile(iam, name))
+  return (!role || (await deleteRole(iam, name, force))) && profileDeleted
 }
 
-const NO_SUCH = 'NoSuchEntity'
-const NOT_FOUND = [NO_SUCH]
-
-const tryDelete = (deletion: Promise<unknown>) =>
-  isDeleted(deletion, { notFound: NO_SUCH, inUse: ['DeleteConflict'] })
+const NOT_FOUND = ['NoSuchEntity']
 
 /** Tags the cluster's role and instance profile. */
 export async function tagOwnInstanceProfile(

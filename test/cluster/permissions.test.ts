@@ -39,6 +39,14 @@ const BESIDES = [
   'kms:Decrypt',
   'kms:Encrypt',
   'kms:GenerateDataKey',
+  // So does EC2.
+  ...[
+    'kms:CreateGrant',
+    'kms:DescribeKey',
+    'kms:GenerateDataKeyWithoutPlaintext',
+    'kms:ReEncryptFrom',
+    'kms:ReEncryptTo',
+  ],
   // For a session's websocket, which is not an SDK call.
   'ssmmessages:OpenDataChannel',
 ]

@@ -60,7 +60,7 @@ export function describeTermination({ id, name, reason }: LaunchedMachine): stri
 export function terminationHint(code: string, message: string): string {
   const bare = code.replace(/^(Client|Server)\./, '')
   if (code === 'Client.InternalError' || /kms/i.test(code + message))
-    return 'Usually EC2 can’t use the KMS key of the volumes. Check that the account’s default key (aws ec2 get-ebs-default-kms-key-id) is enabled, and allow the role of this run kms:CreateGrant, kms:Decrypt, kms:DescribeKey, kms:GenerateDataKeyWithoutPlaintext and kms:ReEncrypt* on it.'
+    return 'Usually EC2 can’t use the KMS key of the volumes. Check that the account’s default key (aws ec2 get-ebs-default-kms-key-id) is enabled, and allow the role of this run kms:CreateGrant, kms:Decrypt, kms:DescribeKey, kms:GenerateDataKeyWithoutPlaintext and kms:ReEncrypt* on it. policies/kms.json has these, and so has a current stack of rke2-action setup. The key policy must allow them too.'
   if (bare === 'VolumeLimitExceeded') return quotaReached(QUOTAS.gp3)
   if (launchFailure(bare, message) === 'no room' || /^SpotInstance/.test(bare))
     return `AWS had no capacity for it, or reclaimed it: run ${thisStep()} again, or add instance types to server-instance-type or agent-instance-type, and zones to subnet-ids.`

@@ -1,5 +1,6 @@
 import { BACKUP_KEY } from '../backup/backup-secrets.ts'
 import { OWN_PATH } from '../state/names.ts'
+import { EBS_KEY_USES } from './ebs-key.ts'
 import { on, type Permission } from './permission.ts'
 
 // An advanced parameter needs kms:GenerateDataKey in the place of kms:Encrypt.
@@ -13,8 +14,11 @@ const forParameters = (name: string, why: string) =>
     },
   })
 
-/** For `kms-key`. Only through Parameter Store, so a role reads and writes no more parameters than its other policies allow. */
+/** For `kms-key`, only through Parameter Store, so a role reads and writes no more parameters than its other policies allow. And for disks. */
 export const keys: readonly Permission[] = [
   ...forParameters(`${OWN_PATH}*`, 'encrypt the secrets of clusters and saves'),
   ...forParameters(BACKUP_KEY, 'encrypt the key of backups'),
+  ...EBS_KEY_USES.flatMap(({ actions, condition }) =>
+    on('kms:*:*:key/*', ['kms'], 'encrypt disks with the account’s own default key', actions, condition),
+  ),
 ]

@@ -43,11 +43,16 @@ export const roles: readonly Permission[] = [
     'check whether the nodes’ role exists, and find the path of the caller’s role',
     'iam:GetRole',
   ),
-  ...on(NAMED_PROFILE, remove, 'delete role and instance profile', [
+  ...on(OWN_PROFILE, remove, 'delete role and instance profile', [
     'iam:RemoveRoleFromInstanceProfile',
     'iam:DeleteInstanceProfile',
   ]),
-  ...on(NAMED_ROLE, remove, 'delete role and instance profile', ['iam:DeleteRolePolicy', 'iam:DeleteRole']),
+  ...on(OWN_ROLE, remove, 'delete role and instance profile', ['iam:DeleteRolePolicy', 'iam:DeleteRole']),
   ...anywhere(sweep, 'find roles that a killed run has left', 'iam:ListRoles'),
+  ...anywhere(sweep, 'find instance profiles without a cluster', 'iam:ListInstanceProfiles'),
+  ...on(OWN_ROLE, sweep, 'find what blocks the deletion of a role', [
+    'iam:ListRolePolicies',
+    'iam:ListInstanceProfilesForRole',
+  ]),
   ...on(NAMED_ROLE, sweep, 'check the cluster and expiry of a role', ['iam:ListRoleTags']),
 ]

@@ -3,7 +3,8 @@ import { tagKeys } from '../state/tags.ts'
 
 /**
  * The roles that workflows assume. Each has its own policy. `network`, `backup`, `save`, `images` and `protect` are additions to `deploy`, `bake` to `deploy` and `teardown`, and
- * `kubernetes`, for one cluster, to `teardown` or `sweep`. `access` is for jobs that use a cluster. `kms` is an addition to each role that reads or writes secrets.
+ * `kubernetes`, for one cluster, to `teardown` or `sweep`. `access` is for jobs that use a cluster. `kms` is an addition to each role that reads or writes secrets,
+ * or starts machines in an account with its own default key for EBS.
  */
 export const POLICY_ROLES = [
   'deploy',
@@ -100,7 +101,7 @@ export const PARAMETER = `ssm:*:*:parameter${OWN_PATH}*`
 export const LEASE = `ssm:*:*:parameter${OWN_PATH}lease.*`
 export const OWN_ROLE = `iam::*:role${OWN_PATH}rke2-*`
 export const OWN_PROFILE = `iam::*:instance-profile${OWN_PATH}rke2-*`
-// If a role does not exist, IAM checks its ARN without the path. Reads and repeated deletions need this one.
+// If a role does not exist, IAM checks its ARN without the path. Reads need this one, which also matches those below our path.
 export const NAMED_ROLE = 'iam::*:role/rke2-*'
 export const NAMED_PROFILE = 'iam::*:instance-profile/rke2-*'
 

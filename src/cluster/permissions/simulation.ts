@@ -1,3 +1,4 @@
+import { BUCKET_PREFIX, bucketName } from '../state/bucket-name.ts'
 import { names, OWN_PATH } from '../state/names.ts'
 import type { Tags } from '../state/tags.ts'
 import { iamRegion } from '../values/partitions.ts'
@@ -27,6 +28,9 @@ interface RunPlace extends Place {
 const OPTIONAL =
   /^(pricing|servicequotas|ssmmessages):|^ssm:(\w+Session|CancelCommand)$|:(ModifyTargetGroup|(Describe|Modify)InstanceAttribute)$|^iam:(Simulate|GetPolicy|GetAccountSummary|GetRole$)/
 
+// Only the user's own machines need these, and a plan is for EC2.
+const OUTSIDE_EC2 = ['ssm:DeleteActivation', 'ssm:DeregisterManagedInstance']
+
 /** What the caller must be allowed to do for a run: one request per statement of the generated policies. */
 export function simulatedRequests(
   roles: readonly PolicyRole[],
@@ -34,6 +38,7 @@ export function simulatedRequests(
 ): SimulatedRequest[] {
   const needed = (right: Permission) =>
     !OPTIONAL.test(right.action) &&
+    !OUTSIDE_EC2.includes(right.action) &&
     (ownRole || !right.resource.startsWith('iam::')) &&
     (endpoints || !/^(ec2:CreateVpcEndpoint|route53:)/.test(right.action))
   return roles.flatMap((role) =>
@@ -93,6 +98,7 @@ function resourceLike(pattern: string, { cluster, region, account, iamPath }: Ru
   const [arn, partition, service, regions, accounts, ...rest] = pattern.split(':')
   const resource = rest
     .join(':')
+    .replace(`${BUCKET_PREFIX}*-an`, bucketName(cluster, { account, region }))
     .replace(`${OWN_PATH}rke2-*`, `${iamPath}rke2-*`)
     .replace(/rke2-\*$/, names.role(cluster, region))
     .replace(/parameter\/rke2-action\/\*$/, `parameter${names.token(cluster)}`)
@@ -112,11 +118,14 @@ function resourceLike(pattern: string, { cluster, region, account, iamPath }: Ru
 
 /** A context that meets the condition, with all tags of the request: other policies may have conditions on those. */
 function contextOf(condition: Permission['condition'], place: RunPlace): Record<string, readonly string[]> {
-  const { tags, boundary } = place
+  const { tags, boundary, account } = place
+  // The simulator fills in variables in policies, but not in the values of a request.
+  const firstOf = (values: string | readonly string[]) =>
+    ([values].flat()[0] ?? '').replace(/\$\{aws:PrincipalAccount\}/, account)
   const keys = Object.entries(condition ?? {}).flatMap(([operator, wanted]) =>
     Object.entries(wanted).map(([key, values]): [string, string[]] => [
       key,
-      operator === 'Null' ? [tags[key.replace(/^.*?\//, '')] ?? 'simulated'] : [[values].flat()[0] ?? ''],
+      operator === 'Null' ? [tags[key.replace(/^.*?\//, '')] ?? 'simulated'] : [firstOf(values)],
     ]),
   )
   const creates = keys.some(([key]) => /^aws:RequestTag\/|:CreateAction$/.test(key))

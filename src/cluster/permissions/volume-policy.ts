@@ -1,4 +1,5 @@
 import { tagKeys } from '../state/tags.ts'
+import { EBS_KEY_USES } from './ebs-key.ts'
 import { allow, type Place } from './permission.ts'
 import type { SimulatedRequest } from './simulation.ts'
 
@@ -30,6 +31,9 @@ export function volumeStatements({ cluster, partition }: Pick<Place, 'cluster' |
       ofCluster('ResourceTag', cluster),
     ),
     allow(['ec2:DeleteVolume', 'ec2:ModifyVolume'], any('volume'), ofCluster('ResourceTag', cluster)),
+    ...EBS_KEY_USES.map(({ actions, condition }) =>
+      allow(actions, `arn:${partition}:kms:*:*:key/*`, condition),
+    ),
   ]
 }
 
