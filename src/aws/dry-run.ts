@@ -7,6 +7,7 @@ import {
   RunInstancesCommand,
 } from '@aws-sdk/client-ec2'
 import { accountHint } from '../cluster/failures/account-refusals.ts'
+import { budgetHint } from '../cluster/setup/budget.ts'
 import type { Tags } from '../cluster/state/tags.ts'
 import { messageOf } from '../kit/errors.ts'
 import { awsCode } from './errors.ts'
@@ -110,7 +111,8 @@ async function runDry(call: Promise<unknown>): Promise<DryRun> {
     const code = awsCode(error)
     if (code === '' || code === 'Error') throw error
     if (code === 'DryRunOperation') return { allowed: true, refusal: '' }
-    const hint = accountHint(code, messageOf(error))
+    // A denial for the network proves nothing, as a launch may be tried in the default VPC.
+    const hint = accountHint(code, messageOf(error)) ?? budgetHint(messageOf(error), ['instance', 'volume'])
     return {
       allowed: code !== 'UnauthorizedOperation',
       refusal: `${code}: ${messageOf(error)}`,

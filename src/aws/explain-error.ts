@@ -1,6 +1,7 @@
 import { accountHint, quotaHint } from '../cluster/failures/account-refusals.ts'
 import { permissions } from '../cluster/permissions/all-permissions.ts'
 import { policyFilesWith } from '../cluster/permissions/role-policy.ts'
+import { budgetHint } from '../cluster/setup/budget.ts'
 import { PULL_REQUEST_PREFIX, setupRoleIn } from '../cluster/setup/repository.ts'
 import { messageOf, UserError } from '../kit/errors.ts'
 import { explainTlsError } from '../kit/explain-tls-error.ts'
@@ -23,7 +24,7 @@ export function errorHint(error: unknown, env: NodeJS.ProcessEnv = process.env):
     return `subnet-ids: use larger subnets, or free addresses in this one (with create-vpc, use a larger vpc-cidr), and run ${thisStep()} again.`
   if (!['UnauthorizedOperation', 'AccessDenied'].includes(code)) return undefined
   const [, action] = /is not authorized to perform: ([\w-]+:\w+)/.exec((error as Error).message) ?? []
-  const ofSetup = setupHint(action, messageOf(error))
+  const ofSetup = budgetHint(messageOf(error)) ?? setupHint(action, messageOf(error))
   if (ofSetup) return ofSetup
   if (!action) return 'This run’s role lacks a permission. policies/README.md lists what each action needs.'
   const files = policyFilesWith(permissions, action)
@@ -36,7 +37,7 @@ function setupHint(action: string | undefined, message: string): string | undefi
   const role = setupRoleIn(message)
   if (!role || message.includes('service control policy')) return undefined
   if (role === 'pull-request')
-    return `The role for pull requests only works on clusters and saves whose name starts with ${PULL_REQUEST_PREFIX}. Use such a name. docs/aws-account.md lists what else needs the role for the default branch.`
+    return `The role for pull requests only works on clusters and saves whose name starts with ${PULL_REQUEST_PREFIX}, and in the regions of the stack’s parameter PullRequestRegions, by default the stack’s own. Use such a name and region. docs/aws-account.md lists what else needs the role for the default branch.`
   if (action === 'iam:PutRolePolicy' || action === 'iam:CreateRole')
     return 'This run’s role only creates and changes roles that have the permissions boundary of its stack. Remove the input permissions-boundary. For a cluster that is older than the stack, see "Move from an earlier role" in docs/aws-account.md.'
   return 'The stack from rke2-action setup does not allow this. If it is from an earlier release, run setup and deploy the stack again. docs/aws-account.md lists what needs more.'

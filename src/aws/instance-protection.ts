@@ -55,6 +55,15 @@ export async function liftOwnLocks(
   return []
 }
 
+/** Lifts termination and stop protection, whoever set them. Errors are ignored, because the termination reports what still prevents it. */
+export async function liftProtections(ec2: EC2Client, ids: readonly string[]): Promise<void> {
+  for (const InstanceId of ids)
+    for (const Attribute of ['disableApiTermination', 'disableApiStop'] as const)
+      await ec2
+        .send(new ModifyInstanceAttributeCommand({ InstanceId, Attribute, Value: 'false' }))
+        .catch(() => undefined)
+}
+
 /** The command with which a user switches an attribute off. */
 export async function liftCommand(
   { config }: EC2Client,

@@ -10,7 +10,7 @@ import type { ClusterNode } from '../cluster/state/nodes.ts'
 import { kubernetesTag, nodeOfTags, type Tags, tagKeys } from '../cluster/state/tags.ts'
 import { batches } from '../kit/batches.ts'
 import { ignoreErrors } from './errors.ts'
-import { explainProtection, liftOwnLocks } from './instance-protection.ts'
+import { explainProtection, liftOwnLocks, liftProtections } from './instance-protection.ts'
 import { withOurTag } from './leftover.ts'
 import { tagsOf } from './tag-list.ts'
 
@@ -22,6 +22,8 @@ export interface TaggedInstance {
   readonly tags: Tags
   readonly instanceType: string
   readonly imageId: string
+  /** ARN of its instance profile. */
+  readonly profile?: string | undefined
   readonly spot: boolean
   /** Time of its last start, in milliseconds since the epoch. */
   readonly launchedAt: number
@@ -131,6 +133,7 @@ export function toInstance(instance: Instance): TaggedInstance {
     tags,
     instanceType,
     imageId: instance.ImageId ?? '',
+    profile: instance.IamInstanceProfile?.Arn,
     spot,
     launchedAt: LaunchTime?.getTime() ?? 0,
     firstLaunchedAt: firstLaunchOf(instance),
@@ -172,13 +175,19 @@ const MAX_TERMINATED = 1000
 /**
  * If one instance is unknown or protected, EC2 refuses the call: then each one is terminated separately. The termination protection that
  * `protect` has set is lifted for that, but not a user's own.
+ * @param force lift any protection
  */
-export async function terminateInstances(ec2: EC2Client, ids: readonly string[]): Promise<void> {
+export async function terminateInstances(
+  ec2: EC2Client,
+  ids: readonly string[],
+  force = false,
+): Promise<void> {
   const terminate = (InstanceIds: string[]) => ec2.send(new TerminateInstancesCommand({ InstanceIds }))
   for (const batch of batches(ids, MAX_TERMINATED)) {
     const done = await ignoreErrors(['InvalidInstanceID.NotFound', 'OperationNotPermitted'], terminate(batch))
     if (done) continue
-    await liftOwnLocks(ec2, await instancesById(ec2, batch))
+    if (force) await liftProtections(ec2, batch)
+    else await liftOwnLocks(ec2, await instancesById(ec2, batch))
     const settled = await Promise.allSettled(
       batch.map((id) => ignoreErrors(['InvalidInstanceID.NotFound'], terminate([id]))),
     )

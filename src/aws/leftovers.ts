@@ -21,7 +21,10 @@ const PAGE = 500
 /** Volumes of a cluster that are not already being deleted. */
 export const findVolumes = (ec2: EC2Client, search: Search): Promise<Leftover[]> =>
   searchEc2(search, async (filter) =>
-    (await findExistingVolumes(ec2, [filter])).map(({ VolumeId, Tags }) => leftoverOf(VolumeId, Tags)),
+    (await findExistingVolumes(ec2, [filter])).map(({ VolumeId, CreateTime, Tags }) => ({
+      ...leftoverOf(VolumeId, Tags),
+      createdAt: CreateTime?.getTime(),
+    })),
   )
 
 async function findExistingVolumes(client: EC2Client, Filters: Filter[]): Promise<Volume[]> {

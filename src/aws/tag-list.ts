@@ -9,8 +9,11 @@ export const tagsOf = (
   list: readonly { Key?: string | undefined; Value?: string | undefined }[] | undefined,
 ): Tags => Object.fromEntries((list ?? []).map(({ Key = '', Value = '' }) => [Key, Value]))
 
-/** EC2 filter for the resources of a cluster. */
-export const ofCluster = (cluster: string) => ({ Name: `tag:${tagKeys.cluster}`, Values: [cluster] })
+/** EC2 filter for the resources of a cluster. The sweep takes names from tags, where they may contain EC2's wildcards. */
+export const ofCluster = (cluster: string) => ({
+  Name: `tag:${tagKeys.cluster}`,
+  Values: [cluster.replace(/[\\*?]/g, '\\$&')],
+})
 
 /** TagSpecifications for a call that creates one EC2 resource. */
 export const tagSpecifications = (type: ResourceType, name: string, tags: Tags) => [

@@ -2,16 +2,19 @@ import { existsSync, readFileSync, statSync } from 'node:fs'
 import * as z from 'zod'
 import { awsClients } from '../aws/clients.ts'
 import { callerIdentity, type Identity } from '../aws/identity.ts'
+import { findUseWithoutBudget } from '../aws/pull-request-use.ts'
+import { describeBudget, describeUpdate } from '../cluster/setup/budget-notes.ts'
 import {
   type Deployment,
   deployCommand,
   pullRequestWorkflow,
+  sweepWorkflow,
   terraformResource,
 } from '../cluster/setup/instructions.ts'
 import { setupNames } from '../cluster/setup/repository.ts'
 import { DEFAULT_BRANCH, setupTemplate, templateDescription } from '../cluster/setup/template.ts'
 import { trustedSubjects } from '../cluster/setup/trust.ts'
-import { UserError } from '../kit/errors.ts'
+import { firstLineOf, UserError } from '../kit/errors.ts'
 import { parseInputs } from '../kit/inputs.ts'
 import { writeTextFile } from '../kit/write-fault.ts'
 import type { Call } from './commands.ts'
@@ -48,6 +51,9 @@ export async function runSetup(call: Call): Promise<number> {
   const deployment = { ...repository, file, branch, backupBucket, region, account }
   // Not wrapped, because people paste it.
   if (call.output !== 'json') process.stdout.write(instructions(deployment))
+  // Last, where it is seen.
+  const update = account && region && (await checkUpdate(deployment, region))
+  if (update) process.stderr.write(`\nwarning: ${update}\n`)
   const spelling = findOtherSpelling(repository)
   if (spelling)
     process.stderr.write(
@@ -58,6 +64,8 @@ export async function runSetup(call: Call): Promise<number> {
     stack,
     command: deployCommand(deployment),
     workflow: pullRequestWorkflow(deployment).text,
+    'sweep-workflow': sweepWorkflow(deployment).text,
+    budget: describeBudget(),
     terraform: terraformResource(deployment),
   }
   printRecord(call, 'result', { exitCode: exitCodes.done, outputs })
@@ -73,12 +81,21 @@ const findAccount = (region: string): Promise<Identity | undefined> =>
     callerIdentity(awsClients(region).sts).then(resolve, () => resolve(undefined))
   })
 
+/** A warning if the stack exists without a budget, or if that can't be told. */
+const checkUpdate = (deployment: Deployment, region: string): Promise<string | undefined> =>
+  findUseWithoutBudget(awsClients(region), setupNames(deployment).pullRequestRole).then(
+    (use) => use && describeUpdate(use, region),
+    (error: unknown) =>
+      `if the stack exists, compare its clusters with the budget before you update it. setup could not: ${firstLineOf(error)}`,
+  )
+
 function instructions(deployment: Deployment): string {
   const { file, path, branch, account, region, gitlab } = deployment
   const { stack, mainRole } = setupNames(deployment)
   const workflow = pullRequestWorkflow(deployment)
+  const sweep = sweepWorkflow(deployment)
   const variables = [
-    `This file needs the variable RKE2_PR_ROLE${region ? '' : `, and ${gitlab ? 'RKE2_REGION' : 'AWS_REGION'}`}. With AWS credentials and --aws-region, setup fills in the values.`,
+    `Set the variables RKE2_PR_ROLE and RKE2_ROLE for this${region ? '' : `, and ${gitlab ? 'RKE2_REGION' : 'AWS_REGION'}`}. With AWS credentials and --aws-region, setup fills in the values.`,
     `To print the roles: aws cloudformation describe-stacks --stack-name ${stack}${region ? ` --region ${region}` : ''} --query 'Stacks[0].Outputs'`,
   ]
   const subjects = [...trustedSubjects(deployment, branch ?? DEFAULT_BRANCH), ...trustedSubjects(deployment)]
@@ -87,10 +104,13 @@ function instructions(deployment: Deployment): string {
     `Wrote ${file}, with the roles for ${path}. Nothing has changed in AWS yet.`,
     `The roles trust jobs whose OIDC token has one of these subjects. AWS is case-sensitive, so check that ${gitlab ? 'GitLab' : 'GitHub'} spells the name exactly like this:`,
     subjects.map((subject) => `  ${subject}`).join('\n'),
-    `1. Deploy it as an administrator${account ? ` of the account ${account.account}` : ''}. The same command updates the stack.`,
+    describeBudget(),
+    `1. Deploy the template as an administrator${account ? ` of the account ${account.account}` : ''}. The same command updates the stack.`,
     deployCommand(deployment),
     `2. Save this as ${workflow.path}, and open a ${gitlab ? 'merge' : 'pull'} request.${gitlab ? '' : ' Then replace the comments with your own build and tests.'}`,
     workflow.text,
+    `3. ${gitlab ? `Add this to the include of ${sweep.path}, and schedule an hourly pipeline for the default branch` : `Save this as ${sweep.path} on the default branch`}. The sweep deletes what has expired, and enforces PullRequestHours. Each region needs its own.`,
+    sweep.text,
     ...(account ? [] : [variables.join('\n')]),
     `Runs on ${branch ? `the branch ${branch}` : `the default branch (${DEFAULT_BRANCH}, unless you set --branch)`} use the role ${role}. Our workflows read its ARN from the variable RKE2_ROLE.`,
     'With Terraform, deploy it like this instead. If the account already has the OIDC provider, add the parameter ProviderOwner = "other".',

@@ -1,6 +1,7 @@
 import { deleteImage, deleteSnapshot, type ImageSnapshot } from '../aws/baked-images.ts'
 import type { AwsClients } from '../aws/clients.ts'
 import { deleteClusterBucket } from '../aws/cluster-bucket.ts'
+import { findOrigin } from '../aws/cluster-origin.ts'
 import { userArchives } from '../aws/image-lists.ts'
 import { findInstances, terminateInstances } from '../aws/instances.ts'
 import { deleteVolume } from '../aws/leftovers.ts'
@@ -13,6 +14,7 @@ import { isArchiveOf } from '../cluster/images/loaded-images.ts'
 import { type BakedImage, decideImage, orphans } from '../cluster/machines/baked-image.ts'
 import type { EtcdMember } from '../cluster/machines/join-plan.ts'
 import { decideSave, hasFailed, type Save } from '../cluster/saved/saved-cluster.ts'
+import { type AgeLimit, isPastLimit } from '../cluster/setup/age-limit.ts'
 import { latestTime, NEVER } from '../cluster/state/expiry.ts'
 import { isSameRun } from '../cluster/state/lease.ts'
 import { names } from '../cluster/state/names.ts'
@@ -39,6 +41,8 @@ export type Reason =
   /** By this very invocation. */
   | { readonly because: 'created' }
   | { readonly because: 'expired' }
+  /** A pull request's cluster, by the limit of its stack. It overrules the protection, which a pull request can set itself. */
+  | { readonly because: 'too old'; readonly limit: AgeLimit }
 
 /** The cluster stays, as it is protected, or has not expired after all. */
 export class ClusterKeptError extends UserError {}
@@ -50,7 +54,8 @@ export type Permit = ReturnType<typeof permitOf>
 
 const permitOf = (context: Reach, reason: Reason) => ({
   reason,
-  terminate: (ids: readonly string[]) => terminateInstances(context.aws.ec2, ids),
+  terminate: (ids: readonly string[]) =>
+    terminateInstances(context.aws.ec2, ids, reason.because === 'too old'),
   deleteVolume: (id: string) => deleteVolume(context.aws.ec2, id),
   deleteBucket: (cluster: string) => deleteClusterBucket(context, cluster),
   deleteUserArchives: (cluster: string) => deleteUserArchives(context, cluster),
@@ -72,6 +77,13 @@ export async function permitDeletion(
   },
 ): Promise<Permit> {
   const { cluster, reason, clock, protect } = context
+  if (reason.because === 'too old') {
+    const origin = await retryOutage(context, 'AWS to list the cluster', () =>
+      findOrigin(context.aws, cluster),
+    )
+    if (isPastLimit(origin, reason.limit, clock.now())) return permitOf(context, reason)
+    throw new ClusterKeptError('it was just created again')
+  }
   const expiresAt = await retryOutage(context, 'AWS to list the cluster', () => fetchExpiry(context, cluster))
   if (protect ?? expiresAt === NEVER) throw protectedCluster(cluster)
   if (reason.because === 'expired' && expiresAt > clock.now())

@@ -23,6 +23,7 @@ import { ensureProtection } from './lifetime/ensure-protection.ts'
 import { awaitReady } from './nodes/await-ready.ts'
 import { setUpNodes } from './nodes/set-up-nodes.ts'
 import { provisionOwnMachines } from './own-machines/provision-own.ts'
+import { checkBudget } from './plan/plan-budget.ts'
 import { ensureBalancer, ensureTargets } from './provision/ensure-balancer.ts'
 import { ensureEndpoints } from './provision/ensure-endpoints.ts'
 import { ensureMachines } from './provision/ensure-machines.ts'
@@ -41,7 +42,8 @@ export const provisionNodes: Phase = {
       reportCaller(context),
       assertNoConflicts(context, chosen),
       checkQuotas(context, chosen),
-      checkLaunches(context, chosen),
+      // EC2 would only repeat it, in less clear words.
+      checkBudget(context, chosen).then(() => checkLaunches(context, chosen)),
       checkQuorum(context, chosen.existing),
     ])
     const owner = await ownership(context)

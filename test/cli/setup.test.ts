@@ -5,12 +5,15 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals'
 import { parse } from 'yaml'
 import { runSetup } from '../../src/cli/run-setup.ts'
-import { deployCommand, pullRequestWorkflow } from '../../src/cluster/setup/instructions.ts'
+import { deployCommand, pullRequestWorkflow, sweepWorkflow } from '../../src/cluster/setup/instructions.ts'
 import { setupNames } from '../../src/cluster/setup/repository.ts'
 import { describeError } from '../../src/kit/errors.ts'
+import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { recordedCluster } from '../phases/recorded-cluster.ts'
+import { createRole, deployStack, earlierTemplate } from '../security/stack.ts'
 
-const { stack, pullRequestRole } = setupNames({ path: 'acme/shop' })
+const EARLIER = earlierTemplate()
+const { stack, mainRole, pullRequestRole } = setupNames({ path: 'acme/shop' })
 const FILE = `${stack}.json`
 const root = process.cwd()
 let directory: string
@@ -48,8 +51,49 @@ test('with credentials, the workflow needs no variable', async () => {
   await recordedCluster()
   const text = await setup({ 'aws-region': 'eu-west-1' })
   expect(text).toContain(`role-to-assume: arn:aws:iam::123456789012:role/${pullRequestRole}\n`)
+  expect(text).toMatch(new RegExp(`\n3\\. .*scheduled-teardown[^]*role/${mainRole}\n[^]*actions/sweep@v1`))
   expect(text).not.toContain('vars.')
 })
+
+test('before the command, it says what the budget limits, and how an update keeps what a stack allows', async () => {
+  expect(await setup()).toMatch(
+    /PullRequestHours=24[\s\S]*'PullRequestRegions=\*'[\s\S]*aws cloudformation deploy/,
+  )
+})
+
+test.each([
+  ['c687163b', EARLIER, ['Regions=eu-west-1,us-east-2', 'm*.large,m6i.2xlarge', 'VolumeSize=200', 'Hours=0']],
+  ['today', undefined, []],
+])(
+  'with the stack of %s, it warns about what the update takes from clusters',
+  async (_, template, overrides) => {
+    const PermissionsBoundary = 'arn:aws:iam::123456789012:policy/PullRequestBoundary'
+    const settings = {
+      servers: 1,
+      agents: 0,
+      ttl: 7 * 86_400,
+      'server-instance-type': ['m6i.2xlarge'],
+      'volume-size': 200,
+    }
+    const { world, handlers, context } = await recordedCluster({
+      ...settings,
+      'permissions-boundary': PermissionsBoundary,
+    })
+    const iam = async (operation, input) => handlers.iam[operation](input, { service: 'iam', operation })
+    await deployStack(iam, world, {}, template)
+    await provisionNodes.run(context)
+    const Tags = [{ Key: 'rke2-action:cluster', Value: 'pr-7' }]
+    await createRole(iam, 'rke2-pr-7-us-east-2', [], { Path: '/rke2-action/', PermissionsBoundary, Tags })
+    const write = jest.spyOn(process.stderr, 'write').mockImplementation(() => true)
+    await setup({ 'aws-region': 'eu-west-1' })
+    const warning = write.mock.calls.join('')
+    write.mockRestore()
+    expect(warning.match(/append '.*/g) ?? []).toEqual(
+      overrides.map((one) => expect.stringContaining(`${one}'`)),
+    )
+    expect(warning === '').toBe(!template)
+  },
+)
 
 test('it prints the subjects that the roles trust', async () => {
   expect(await setup({ branch: 'master' })).toMatch(
@@ -121,6 +165,8 @@ test.each([
 
 test('the pipeline for GitLab has only inputs of the component', () => {
   const { spec } = parse(readFileSync(join(root, 'templates/rke2-action.yml'), 'utf8').split('\n---\n')[0])
-  const { include } = parse(pullRequestWorkflow({ path: 'acme/shop', gitlab: 'gitlab.com', file: FILE }).text)
-  expect(Object.keys(spec.inputs)).toEqual(expect.arrayContaining(Object.keys(include[0].inputs)))
+  const deployment = { path: 'acme/shop', gitlab: 'gitlab.com', file: FILE }
+  const { include } = parse(`${pullRequestWorkflow(deployment).text}\n${sweepWorkflow(deployment).text}`)
+  for (const at of [0, 1])
+    expect(Object.keys(spec.inputs)).toEqual(expect.arrayContaining(Object.keys(include[at].inputs)))
 })

@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os'
 import { Readable } from 'node:stream'
 import { AuthorizeSecurityGroupIngressCommand } from '@aws-sdk/client-ec2'
-import { CreatePolicyCommand } from '@aws-sdk/client-iam'
+import { CreatePolicyCommand, PutRolePolicyCommand } from '@aws-sdk/client-iam'
 import * as z from 'zod'
 import { snapshotOf } from '../../local-cloud/src/world/image.ts'
 import type { World } from '../../local-cloud/src/world/world.ts'
@@ -344,6 +344,8 @@ export const flows: Readonly<Record<PolicyRole, Flow>> = {
     before: async (cluster) => {
       await withLeftovers(cluster)
       await holdByHand(cluster, 2)
+      const second = { RoleName: 'rke2-pr-42-eu-west-1', PolicyName: 'second', PolicyDocument: NO_LIMIT }
+      await cluster.context.aws.iam.send(new PutRolePolicyCommand(second))
       addImage(cluster.world, { left: -1 })
       const { images, tags } = cluster.world
       const saved = images.get(addImage(cluster.world, {}))

@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, test } from '@jest/globals'
 import { authorize, authorizeAction } from '../../local-cloud/src/services/authorize.ts'
+import { mayUseEbsKey } from '../../local-cloud/src/services/ec2/ebs-key.ts'
 import { AwsFault } from '../../local-cloud/src/wire/service.ts'
 import { ONE } from '../operations/running.ts'
 import { addImage } from '../phases/add-image.ts'
@@ -9,6 +10,7 @@ import { withStack } from './with-stack.ts'
 // The rows for jobs and colleagues of the table in SECURITY.md. The roles are those of the template, and the clusters were made with them.
 
 let world: Awaited<ReturnType<typeof withStack>>['world']
+let update: Awaited<ReturnType<typeof withStack>>['update']
 const images: Record<string, string> = {}
 
 const policyArn = (name: string) => `arn:aws:iam::123456789012:policy/${name}`
@@ -26,7 +28,7 @@ const machineOf = (cluster: string) =>
 beforeAll(async () => {
   const played = await withStack()
   const { actAs, ok, iam } = played
-  world = played.world
+  ;({ world, update } = played)
   await ok(`up pr-old ${ONE}`)
   actAs(MAIN)
   await ok(
@@ -49,6 +51,10 @@ beforeAll(async () => {
   // The most that each job can give a role of its own making.
   await createRole(iam, 'made-by-main', [allow('*')], { PermissionsBoundary: policyArn('Boundary') })
   await createRole(iam, 'made-by-pr', [allow('*')], { PermissionsBoundary: policyArn('PullRequestBoundary') })
+  for (const name of ['rke2-server', roleOf('theirs')]) {
+    await createRole(iam, name, [allow('*')])
+    await iam('CreateInstanceProfile', { InstanceProfileName: name })
+  }
   // What ReadOnlyAccess has of these services. test/peers/moto/setup.test.ts checks AWS's own text.
   await createRole(iam, 'colleague', [
     allow(
@@ -67,15 +73,15 @@ beforeAll(async () => {
   ])
 })
 
-type Request = () => [action: string, input: object | string]
+type Request = () => [action: string, input: object | string, more?: { region?: string; keys?: object }]
 
 function isAllowed(role: string, request: Request): boolean {
-  const [action, input] = request()
+  const [action, input, { region = world.region, keys = {} } = {}] = request()
   const [service, operation] = action.split(':')
-  const call = { service, operation, region: world.region, accessKeyId: sessionOf(world, role).accessKeyId }
+  const call = { service, operation, region, accessKeyId: sessionOf(world, role).accessKeyId }
   try {
     if (typeof input === 'string')
-      authorizeAction(world, call, action, input, { 's3:resourceaccount': [world.account] })
+      authorizeAction(world, call, action, input, { 's3:resourceaccount': [world.account], ...keys })
     else authorize(world, call, input)
     return true
   } catch (error) {
@@ -106,7 +112,14 @@ const newRole =
     },
   ]
 const launch =
-  ({ image = 'public', tag = 'pr-1', group = 'pr-1', profile = 'pr-1' }): Request =>
+  ({
+    image = 'public',
+    tag = 'pr-1',
+    group = 'pr-1',
+    profile = 'pr-1',
+    tags = tagsOf(tag),
+    ...more
+  }): Request =>
   () => [
     'ec2:RunInstances',
     {
@@ -115,10 +128,36 @@ const launch =
       IamInstanceProfile: { Name: roleOf(profile) },
       TagSpecifications: ['instance', 'volume', 'network-interface'].map((ResourceType) => ({
         ResourceType,
-        Tags: tagsOf(tag),
+        Tags: tags,
       })),
+      ...more,
     },
   ]
+
+const disk = (Ebs: object) => launch({ BlockDeviceMappings: [{ DeviceName: '/dev/sdf', Ebs }] })
+const inRegion =
+  (region: string, request: Request): Request =>
+  () => {
+    const [action, input, more] = request()
+    return [action, input, { ...more, region }]
+  }
+const createVolume =
+  (keys: object = {}): Request =>
+  () => [
+    'ec2:CreateVolume',
+    'arn:aws:ec2:eu-west-1:123456789012:volume/*',
+    {
+      keys: {
+        'aws:requesttag/rke2-action:cluster': ['pr-1'],
+        'aws:tagkeys': ['rke2-action:cluster'],
+        ...keys,
+      },
+    },
+  ]
+const pullImage: Request = () => [
+  'ecr:BatchGetImage',
+  'arn:aws:ecr:eu-west-1:123456789012:repository/payroll',
+]
 
 /** What a job does to a cluster. */
 const onCluster = (cluster: string): Record<string, Request> => ({
@@ -200,9 +239,42 @@ const RISE: Record<string, Request> = {
   'read a foreign bucket': s3('GetObject', 'payroll/2026'),
   'replace the key of backups': write('/rke2-action-backups/key'),
   'use the KMS key directly': () => ['kms:Decrypt', keyOf(world)],
+  'grant the KMS key directly': () => ['kms:CreateGrant', keyOf(world)],
+  'delete a foreign role': () => ['iam:DeleteRole', { RoleName: roleOf('theirs') }],
+  'delete the policy of a foreign role': () => ['iam:DeleteRolePolicy', { RoleName: roleOf('theirs') }],
+  'delete a foreign profile': () => ['iam:DeleteInstanceProfile', { InstanceProfileName: roleOf('theirs') }],
+  'empty a foreign profile': () => [
+    'iam:RemoveRoleFromInstanceProfile',
+    { InstanceProfileName: 'rke2-server' },
+  ],
+  ...Object.fromEntries(
+    ['RKE2-ACTION:CLUSTER', 'rke2-actioN:cluster', 'rke2-action:clusteR'].flatMap((Key) => {
+      const [own, expiry] = tagsOf('pr-1')
+      return [
+        [`hide a machine with ${Key}`, launch({ tags: [{ ...own, Key }, expiry] })],
+        [`hide a tag behind ${Key}`, launch({ tags: [...tagsOf('prod'), { ...own, Key }] })],
+        [`hide a volume with ${Key}`, createVolume({ 'aws:tagkeys': [Key] })],
+      ]
+    }),
+  ),
 }
 
 const MAIN_ONLY: Record<string, Request> = {
+  'launch in another region': inRegion('us-east-1', launch({})),
+  'write a parameter in another region': inRegion('us-east-1', write('/rke2-action/pr-1/kubeconfig')),
+  'launch a GPU': launch({ InstanceType: 'g4dn.xlarge' }),
+  'launch a large machine': launch({ InstanceType: 'm7i.48xlarge' }),
+  'launch on dedicated hardware': launch({ Placement: { Tenancy: 'dedicated' } }),
+  'launch with a large disk': disk({ VolumeSize: 101 }),
+  'launch with a fast disk': disk({ VolumeSize: 30, Iops: 3001 }),
+  'lift a stop protection': () => [
+    'ec2:ModifyInstanceAttribute',
+    { InstanceId: machineOf('pr-1'), Attribute: 'disableApiStop' },
+  ],
+  'take any name below a further path': () => [
+    'iam:CreateInstanceProfile',
+    { InstanceProfileName: roleOf('next'), Path: '/rke2-action/rke2-pr-1/', Tags: tagsOf('pr-1') },
+  ],
   'create a role with the wider boundary': newRole('pr-2', 'Boundary'),
   'create the role of another cluster': newRole('next', 'PullRequestBoundary'),
   'read a backup': s3('GetObject', 'acme/prod/snapshot'),
@@ -223,6 +295,22 @@ const MAIN_ONLY: Record<string, Request> = {
 }
 
 const BOTH: Record<string, Request> = {
+  // The default, and those in the docs.
+  ...Object.fromEntries(
+    ['t3.large', 'm6i.large', 'm7i.large', 'm7g.large', 'm7i-flex.large'].map((InstanceType) => [
+      `launch ${InstanceType}`,
+      launch({ InstanceType }),
+    ]),
+  ),
+  'launch with the largest disk': disk({ VolumeSize: 100, Iops: 3000 }),
+  'launch with capitals in a tag of the user': launch({
+    tags: [...tagsOf('pr-1'), { Key: 'Team:Owner', Value: 'A' }],
+  }),
+  'create a role, which IAM does in another region': inRegion(
+    'us-east-1',
+    newRole('pr-2', 'PullRequestBoundary'),
+  ),
+  'read prices in another region': inRegion('us-east-1', () => ['pricing:GetProducts', '*']),
   'create a role with the boundary for pull requests': newRole('pr-2', 'PullRequestBoundary'),
   'read a save for pull requests': read('/rke2-action/saved.pr-app/1/token'),
   'launch its image': launch({ image: 'savedForThem' }),
@@ -247,6 +335,14 @@ describe('a pull request’s job', () => {
   test('can’t get more through a role that it creates', () => {
     expectAll('made-by-pr', { ...onCluster('prod'), ...MAIN_ONLY, ...RISE }, false)
     expectAll('made-by-pr', { own: read('/rke2-action/pr-1/token') }, true)
+  })
+  test('can’t exceed the budget through such a role', () => {
+    const large = createVolume({ 'ec2:volumesize': ['101'] })
+    const fast = createVolume({ 'ec2:volumeiops': ['3001'] })
+    const beyond = { large, fast, far: inRegion('us-east-1', createVolume()), pullImage }
+    expectAll('made-by-pr', beyond, false)
+    expectAll('made-by-main', beyond, true)
+    expectAll('made-by-pr', { small: createVolume({ 'ec2:volumesize': ['100'] }) }, true)
   })
 })
 
@@ -279,4 +375,43 @@ describe('a read-only colleague', () => {
     expectAll('colleague', { readImages, backup: MAIN_ONLY['read a backup'] }, true))
   test('reads the secrets of a cluster without the key', () =>
     expectAll('colleague', { kubeconfig: read('/rke2-action/pr-old/kubeconfig') }, true))
+})
+
+test('both jobs, and the roles that they create, may use the account’s own key for disks', () => {
+  world.ebsKeys.set(world.region, keyOf(world))
+  const roles = [MAIN, PULL_REQUEST, 'made-by-main', 'made-by-pr', 'colleague']
+  const refused = roles.filter(
+    (role) => !mayUseEbsKey(world, { ...sessionOf(world, role), region: world.region }),
+  )
+  expect(refused).toEqual(['colleague'])
+})
+
+// Last, because it changes the stack.
+test('each parameter of the stack moves its limit', async () => {
+  const [subnet] = world.network.subnets.values()
+  const wider = {
+    region: MAIN_ONLY['launch in another region'],
+    gpu: MAIN_ONLY['launch a GPU'],
+    large: MAIN_ONLY['launch with a large disk'],
+    fast: MAIN_ONLY['launch with a fast disk'],
+  }
+  const inVpc = {
+    launch: launch({ SubnetId: subnet.id }),
+    group: () => [
+      'ec2:CreateSecurityGroup',
+      { VpcId: subnet.vpcId, TagSpecifications: [{ ResourceType: 'security-group', Tags: tagsOf('pr-1') }] },
+    ],
+  }
+  await update({
+    PullRequestRegions: 'eu-west-1,us-east-1',
+    PullRequestInstanceTypes: 't3.large,g4dn.*',
+    PullRequestVolumeSize: '101',
+    PullRequestVolumeIops: '3001',
+    PullRequestVpc: subnet.vpcId,
+    PullRequestEcr: 'true',
+  })
+  expectAll(PULL_REQUEST, { ...wider, ...inVpc }, true)
+  expectAll('made-by-pr', { pullImage }, true)
+  await update({ PullRequestVpc: 'vpc-0123' })
+  expectAll(PULL_REQUEST, inVpc, false)
 })

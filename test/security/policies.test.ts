@@ -60,9 +60,9 @@ async function runUnder(role: PolicyRole, rights: readonly Permission[], demands
 
 const only = (right: Permission, role: PolicyRole): Policy => policySchema.parse(filledIn([right], role))
 
-// The local cloud requires these, but calls to S3 are not written down.
-const isThroughS3 = ({ action, condition }: Permission) =>
-  action.startsWith('s3:') || JSON.stringify(condition ?? {}).includes('"s3.*"')
+// The local cloud requires these, but calls to S3, and those of EC2 to KMS, are not written down.
+const isUnrecorded = ({ action, condition }: Permission) =>
+  action.startsWith('s3:') || /"(s3\.\*"|ec2\.\*\.)/.test(JSON.stringify(condition ?? {}))
 
 const distinct = (demands: Question[]) => [
   ...new Map(demands.map((one) => [JSON.stringify(one), one])).values(),
@@ -138,7 +138,7 @@ test.each(POLICY_ROLES)(
     )
     expect(
       permissionsOf(role)
-        .filter((right) => !indispensable.has(right) && !isThroughS3(right))
+        .filter((right) => !indispensable.has(right) && !isUnrecorded(right))
         .map(message),
     ).toEqual(NOT_REACHED[role])
   },

@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs'
+import { gunzipSync } from 'node:zlib'
 import { openSession } from '../../local-cloud/src/world/role-session.ts'
 import type { World } from '../../local-cloud/src/world/world.ts'
 import { setupNames } from '../../src/cluster/setup/repository.ts'
@@ -10,18 +12,31 @@ type Place = { account: string; region: string; partition?: string }
 export const keyOf = ({ account, region, partition = 'aws' }: Place) =>
   `arn:${partition}:kms:${region}:${account}:key/11111111-2222-3333-4444-555555555555`
 
+const NO_VALUE = Symbol('AWS::NoValue')
+
+/** The template that `setup acme/shop` of c687163b wrote. It has no budget. */
+export const earlierTemplate = () =>
+  String(gunzipSync(readFileSync('test/fixtures/releases/c687163b-stack.json.gz')))
+
 /** The resources of the template, with what CloudFormation would fill in. */
-export function resolveStack(place: Place, parameters: Record<string, string> = {}, repository = SHOP) {
+export function resolveStack(
+  place: Place,
+  parameters: Record<string, string> = {},
+  repository = SHOP,
+  template = setupTemplate(repository),
+) {
   const { account, partition = 'aws' } = place
-  const { Parameters, Resources, Conditions } = JSON.parse(setupTemplate(repository))
+  const { Parameters, Resources, Conditions } = JSON.parse(template)
   const values = {
     ...Object.fromEntries(
       Object.keys(Resources).map((id) => [id, `arn:${partition}:iam::${account}:policy/${id}`]),
     ),
-    ...Object.fromEntries(Object.keys(Parameters).map((name) => [name, Parameters[name].Default])),
+    ...Object.fromEntries(Object.keys(Parameters).map((name) => [name, String(Parameters[name].Default)])),
     ...parameters,
+    'AWS::NoValue': NO_VALUE,
     'AWS::AccountId': account,
     'AWS::Partition': partition,
+    'AWS::Region': place.region,
     'AWS::StackName': setupNames(repository).stack,
     'Key.Arn': keyOf(place),
   }
@@ -29,12 +44,17 @@ export function resolveStack(place: Place, parameters: Record<string, string> = 
     Ref: (name) => values[name],
     'Fn::Sub': (text) =>
       text.replace(/\$\{(!?)(.*?)\}/g, (_, literal, name) => (literal ? `\${${name}}` : values[name])),
-    'Fn::If': ([name, yes, no]) => (resolve(Conditions[name]) ? yes : no),
+    'Fn::Not': ([one]) => !one,
+    'Fn::Split': ([delimiter, text]) => text.split(delimiter),
+    'Fn::Join': ([delimiter, all]) => all.join(delimiter),
     'Fn::Or': (all) => all.some(Boolean),
     'Fn::Equals': ([one, other]) => one === other,
   }
   function resolve(value) {
-    if (Array.isArray(value)) return value.map(resolve)
+    // Only the chosen branch is resolved.
+    const [condition, yes, no] = value?.['Fn::If'] ?? []
+    if (condition) return resolve(resolve(Conditions[condition]) ? yes : no)
+    if (Array.isArray(value)) return value.map(resolve).filter((one) => one !== NO_VALUE)
     if (typeof value !== 'object') return value
     const entries = Object.entries(value).map(([key, one]) => [key, resolve(one)])
     const [name, argument] = entries[0] ?? []
@@ -55,14 +75,20 @@ export async function deployStack(
   iam: CallIam,
   place: Place,
   parameters: Record<string, string> = {},
+  template?: string,
 ): Promise<void> {
-  const resources = Object.entries(resolveStack(place, parameters))
+  const resources = Object.entries(resolveStack(place, parameters, SHOP, template))
   const ofType = (type: string) => resources.filter(([, { Type }]) => Type === `AWS::IAM::${type}`)
   for (const [PolicyName, { Properties }] of ofType('ManagedPolicy'))
     await iam('CreatePolicy', { PolicyName, PolicyDocument: JSON.stringify(Properties.PolicyDocument) })
   for (const [, { Properties }] of ofType('Role')) {
-    const { RoleName, Tags, ManagedPolicyArns, Policies } = Properties
-    await iam('CreateRole', { RoleName, Tags, AssumeRolePolicyDocument: trustOf(place.account) })
+    const { RoleName, Tags, ManagedPolicyArns, Policies, MaxSessionDuration } = Properties
+    await iam('CreateRole', {
+      RoleName,
+      Tags,
+      MaxSessionDuration,
+      AssumeRolePolicyDocument: trustOf(place.account),
+    })
     for (const PolicyArn of ManagedPolicyArns) await iam('AttachRolePolicy', { RoleName, PolicyArn })
     for (const { PolicyName, PolicyDocument } of Policies)
       await iam('PutRolePolicy', { RoleName, PolicyName, PolicyDocument: JSON.stringify(PolicyDocument) })

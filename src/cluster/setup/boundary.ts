@@ -9,13 +9,15 @@ interface Scope {
   readonly bucket?: string
   /** A pattern of the parameters that `tailscale-key` may name. */
   readonly tailscaleKey?: string
+  /** Statements that deny. */
+  readonly limits: readonly object[]
 }
 
 /**
  * A permissions boundary: the policy of a server, which includes that of an agent, with patterns in the place of names. It lacks what
  * `cloud-provider: aws` needs, because that depends on a tag key with the cluster's name, where IAM supports no wildcard.
  */
-export function boundaryPolicy({ clusters, account, bucket, tailscaleKey }: Scope) {
+export function boundaryPolicy({ clusters, account, bucket, tailscaleKey, limits }: Scope) {
   const policy = nodePolicy(
     { cluster: clusters, region: '*', account, partition: '*' },
     {
@@ -28,9 +30,10 @@ export function boundaryPolicy({ clusters, account, bucket, tailscaleKey }: Scop
   const { Statement } = JSON.parse(policy) as { Statement: { Condition?: Condition }[] }
   return {
     Version: '2012-10-17',
-    Statement: Statement.map((one) =>
-      one.Condition ? { ...one, Condition: withPatterns(one.Condition) } : one,
-    ),
+    Statement: [
+      ...Statement.map((one) => (one.Condition ? { ...one, Condition: withPatterns(one.Condition) } : one)),
+      ...limits,
+    ],
   }
 }
 

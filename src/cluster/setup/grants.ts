@@ -1,6 +1,8 @@
 import { permissions } from '../permissions/all-permissions.ts'
-import type { Permission, PolicyRole } from '../permissions/permission.ts'
+import { ec2, on, type Permission, type PolicyRole, remove, sweep } from '../permissions/permission.ts'
 import { rolePolicy } from '../permissions/role-policy.ts'
+import { tagKeys } from '../state/tags.ts'
+import { PULL_REQUEST_PREFIX } from './repository.ts'
 
 // kubernetes.json is for a single cluster, so no role of a stack has it.
 const MAIN_ONLY: readonly PolicyRole[] = ['sweep', 'backup', 'own-machines', 'bake', 'save', 'protect']
@@ -9,13 +11,41 @@ const isCommon = (role: PolicyRole) => role !== 'kubernetes' && !MAIN_ONLY.inclu
 const keyOf = ({ action, resource, condition }: Permission) => JSON.stringify([action, resource, condition])
 const distinct = (rows: readonly Permission[]) => [...new Map(rows.map((row) => [keyOf(row), row])).values()]
 
-/** The rows of the table that both roles get. */
-export const commonPermissions = distinct(permissions.filter(({ roles }) => roles.some(isCommon)))
+/**
+ * A workflow may be pinned to an earlier release. That takes a role out of its instance profile even if there is no profile, as on own
+ * machines, and then IAM checks the name without a path. So this one action is allowed on names that end in a region, as ours do.
+ */
+const forEarlierReleases = ['east', 'west', 'north', 'south', 'central']
+  .flatMap((end) => [`rke2-*-*-*${end}-?`, `rke2-*-*${end}?-a`])
+  .flatMap((name) =>
+    on(`iam::*:instance-profile/${name}`, remove, 'for earlier releases', [
+      'iam:RemoveRoleFromInstanceProfile',
+    ]),
+  )
+
+/** The rows that both roles get. */
+export const commonPermissions = distinct([
+  ...permissions.filter(({ roles }) => roles.some(isCommon)),
+  ...forEarlierReleases,
+])
+
+// A launch can switch it on, for which IAM has no condition key. Only a stack gives the sweep an age limit, so sweep.json lacks this.
+const forAgeLimit = on(
+  ec2('instance'),
+  sweep,
+  'lift the stop protection of a pull request’s machine, which also prevents its termination',
+  ['ec2:ModifyInstanceAttribute'],
+  {
+    StringLike: { [`aws:ResourceTag/${tagKeys.cluster}`]: `${PULL_REQUEST_PREFIX}*` },
+    StringEqualsIgnoreCase: { 'ec2:Attribute': 'disableApiStop' },
+  },
+)
 
 /** The rows that only the role for the default branch gets. */
-export const mainPermissions = distinct(
-  permissions.filter(({ roles }) => roles.some((role) => MAIN_ONLY.includes(role))),
-).filter((row) => !commonPermissions.some((common) => keyOf(common) === keyOf(row)))
+export const mainPermissions = distinct([
+  ...permissions.filter(({ roles }) => roles.some((role) => MAIN_ONLY.includes(role))),
+  ...forAgeLimit,
+]).filter((row) => !commonPermissions.some((common) => keyOf(common) === keyOf(row)))
 
 // IAM allows 6,144 characters. CloudFormation still fills in the name of a bucket.
 const POLICY_SIZE = 5700

@@ -45,20 +45,66 @@ export function terraformResource(deployment: Deployment): string {
   ].join('\n')
 }
 
-/** The file that tests each pull request or merge request. It uses variables for what is not known. */
-export function pullRequestWorkflow(deployment: Deployment): { path: string; text: string } {
-  const { gitlab, account, region } = deployment
+/** The role and the region for a workflow, with variables for what is not known. */
+function loginOf(
+  { gitlab, account, region }: Deployment,
+  role: string,
+  roleVariable: string,
+): [string, string] {
   const variable = (name: string) => (gitlab ? `$${name}` : `\${{ vars.${name} }}`)
-  const role = account
-    ? `arn:${account.partition}:iam::${account.account}:role/${setupNames(deployment).pullRequestRole}`
-    : variable('RKE2_PR_ROLE')
-  return gitlab
-    ? { path: '.gitlab-ci.yml', text: gitlabPipeline(role, region ?? variable('RKE2_REGION')) }
-    : {
-        path: '.github/workflows/test-pull-request.yml',
-        text: githubWorkflow(role, region ?? variable('AWS_REGION')),
-      }
+  return [
+    account ? `arn:${account.partition}:iam::${account.account}:role/${role}` : variable(roleVariable),
+    region ?? variable(gitlab ? 'RKE2_REGION' : 'AWS_REGION'),
+  ]
 }
+
+/** The file that tests each pull request or merge request. */
+export function pullRequestWorkflow(deployment: Deployment): { path: string; text: string } {
+  const login = loginOf(deployment, setupNames(deployment).pullRequestRole, 'RKE2_PR_ROLE')
+  return deployment.gitlab
+    ? { path: '.gitlab-ci.yml', text: gitlabPipeline(...login) }
+    : { path: '.github/workflows/test-pull-request.yml', text: githubWorkflow(...login) }
+}
+
+/** The file that runs the sweep every hour. On GitLab it is one more entry of the pipeline's `include`. */
+export function sweepWorkflow(deployment: Deployment): { path: string; text: string } {
+  const login = loginOf(deployment, setupNames(deployment).mainRole, 'RKE2_ROLE')
+  return deployment.gitlab
+    ? { path: '.gitlab-ci.yml', text: gitlabSweep(...login) }
+    : { path: '.github/workflows/scheduled-teardown.yml', text: githubSweep(...login) }
+}
+
+const githubLogin = (
+  role: string,
+  region: string,
+) => `      - uses: aws-actions/configure-aws-credentials@e1253824e5c10ff9df46874f81ed3ec929e19cfd # v6.3.0
+        with:
+          role-to-assume: ${role}
+          aws-region: ${region}${region.startsWith('cn-') ? '\n          audience: sts.amazonaws.com.cn' : ''}`
+
+// The steps of workflows/scheduled-teardown.yml.
+const githubSweep = (role: string, region: string) => `name: scheduled-teardown
+on: { schedule: [{ cron: '17 * * * *' }] }
+permissions: {}
+jobs:
+  sweep:
+    runs-on: ubuntu-latest
+    timeout-minutes: 50
+    permissions: { id-token: write }
+    steps:
+${githubLogin(role, region)}
+      - uses: org/rke2-action/actions/sweep@v1`
+
+const gitlabSweep = (
+  role: string,
+  region: string,
+) => `  - remote: https://raw.githubusercontent.com/org/rke2-action/v1/templates/rke2-action.yml
+    rules: [{ if: '$CI_PIPELINE_SOURCE == "schedule"' }]
+    inputs:
+      job-name: sweep
+      command: sweep
+      role-to-assume: ${role}
+      aws-region: ${region}`
 
 // The steps of workflows/test-pull-request.yml. Those for the user's application are comments, so that the first run passes.
 const githubWorkflow = (role: string, region: string) => `name: test-pull-request
@@ -74,10 +120,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: { persist-credentials: false }
       # - run: docker build -t shop:pr .
-      - uses: aws-actions/configure-aws-credentials@e1253824e5c10ff9df46874f81ed3ec929e19cfd # v6.3.0
-        with:
-          role-to-assume: ${role}
-          aws-region: ${region}${region.startsWith('cn-') ? '\n          audience: sts.amazonaws.com.cn' : ''}
+${githubLogin(role, region)}
       - uses: org/rke2-action@v1
         # with: { images: 'shop:pr', logs-of: shop }
       # - run: helm install shop ./chart --namespace shop --create-namespace --set image.repository=shop,image.tag=pr --wait
@@ -86,6 +129,7 @@ jobs:
 
 const gitlabPipeline = (role: string, region: string) => `include:
   - remote: https://raw.githubusercontent.com/org/rke2-action/v1/templates/rke2-action.yml
+    rules: [{ if: '$CI_PIPELINE_SOURCE != "schedule"' }]
     inputs:
       command: up ${PULL_REQUEST_PREFIX}$CI_PIPELINE_ID --teardown always
       cleanup: down ${PULL_REQUEST_PREFIX}$CI_PIPELINE_ID

@@ -4,7 +4,8 @@ import { tagKeys } from '../state/tags.ts'
 import { commonPermissions } from './grants.ts'
 import { PULL_REQUEST_PREFIX } from './repository.ts'
 
-const deny = (Sid: string, Action: string | readonly string[], rest: object) => ({
+/** A statement that denies. */
+export const deny = (Sid: string, Action: string | readonly string[], rest: object) => ({
   Sid,
   Effect: 'Deny',
   Action,
@@ -19,6 +20,34 @@ export const withinBoundaries = (boundaries: readonly string[]): object[] => [
     { Resource: '*', Condition: { StringNotEquals: { 'iam:PermissionsBoundary': boundaries } } },
   ),
   deny('BoundariesStay', 'iam:DeleteRolePermissionsBoundary', { Resource: '*' }),
+]
+
+const PREFIX = 'rke2-action:'
+const LETTERS = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZ']
+
+/** Patterns for our tag keys with a capital letter: by the first one in the prefix, and by any after it. */
+const OTHER_SPELLINGS = [
+  ...[...PREFIX.matchAll(/[a-z]/g)].map(
+    ({ 0: letter, index }) =>
+      `${PREFIX.slice(0, index)}${letter.toUpperCase()}${PREFIX.slice(index + 1).replace(/[a-z]/g, '?')}*`,
+  ),
+  ...LETTERS.map((letter) => `${PREFIX}*${letter}*`),
+]
+
+/** IAM ignores the case of the tag key in a condition, but EC2 and the sweep don't. A request without aws:TagKeys meets neither statement. */
+export const inOurSpelling = (): object[] => [
+  deny('OtherSpellings', '*', {
+    Resource: '*',
+    Condition: { 'ForAnyValue:StringLike': { 'aws:TagKeys': OTHER_SPELLINGS } },
+  }),
+  // For letters beyond ASCII that IAM might take for ours.
+  deny('ClusterTagAsWeSpellIt', '*', {
+    Resource: '*',
+    Condition: {
+      Null: { [`aws:RequestTag/${tagKeys.cluster}`]: 'false', 'aws:TagKeys': 'false' },
+      'ForAllValues:StringNotEquals': { 'aws:TagKeys': [tagKeys.cluster] },
+    },
+  }),
 ]
 
 const OWN = `${PULL_REQUEST_PREFIX}*`
@@ -69,6 +98,10 @@ export const withinPrefix = (): object[] => [
   },
   deny('TagsOfOtherClusters', '*', ofOtherCluster(`aws:RequestTag/${tagKeys.cluster}`)),
   deny('OtherNames', actionsOnNames(), { NotResource: OWN_NAMES }),
+  // Below a further path, any name would match the patterns above.
+  deny('OtherPaths', ['iam:CreateRole', 'iam:CreateInstanceProfile'], {
+    Resource: ['role', 'instance-profile'].map((type) => `arn:*:iam::*:${type}${OWN_PATH}*/*`),
+  }),
   deny('OtherParameters', 'ssm:GetParameter', { NotResource: [...OWN_NAMES.slice(0, 3), ...READABLE] }),
   // A machine can read the disk of its image.
   deny('PrivateImages', 'ec2:RunInstances', {

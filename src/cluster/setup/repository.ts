@@ -11,17 +11,23 @@ export interface Repository {
 /** The role for pull requests only reaches clusters and saves whose name begins with this. */
 export const PULL_REQUEST_PREFIX = 'pr-'
 
-/** Tags of a CI role, by which a run finds the ARNs of its boundary and key; and the tag of a provider, with the stack that created it. */
+/** Tags of a CI role, by which a run finds its boundary, its key and the budget of pull requests; and the tag of a provider, with the stack that created it. */
 export const setupTags = {
   boundary: 'rke2-action:permissions-boundary',
   kmsKey: 'rke2-action:kms-key',
+  hours: 'rke2-action:pull-request-hours',
+  pullRequestBoundary: 'rke2-action:pull-request-boundary',
+  instanceTypes: 'rke2-action:instance-types',
+  volumeSize: 'rke2-action:volume-size',
+  vpc: 'rke2-action:vpc',
+  ecr: 'rke2-action:ecr',
   stack: 'rke2-action:stack',
 } as const
 
 /** The host name of the OIDC issuer. */
 export const issuerOf = ({ gitlab }: Repository): string => gitlab ?? 'token.actions.githubusercontent.com'
 
-/** The hash tells a-b/c from a/b-c. Names of roles must not begin with `rke2-`, because a teardown may delete such roles. */
+/** The hash tells a-b/c from a/b-c. Names of roles must not begin with `rke2-`, because earlier policies may delete such roles. */
 export function setupNames(repository: Repository) {
   const path = repository.path.toLowerCase()
   const hash = createHash('sha256')

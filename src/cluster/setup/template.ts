@@ -1,8 +1,17 @@
 import { boundaryPolicy } from './boundary.ts'
+import {
+  AGE_LIMIT_TAGS,
+  BUDGET_CONDITIONS,
+  BUDGET_PARAMETERS,
+  BUDGET_TAGS,
+  boundaryBudget,
+  withinBudget,
+} from './budget-template.ts'
 import { commonPermissions, mainPermissions, managedPolicies } from './grants.ts'
-import { withinBoundaries, withinPrefix } from './limits.ts'
+import { isSet, ref, withSubstitutions } from './intrinsics.ts'
+import { inOurSpelling, withinBoundaries, withinPrefix } from './limits.ts'
 import { issuerOf, PULL_REQUEST_PREFIX, type Repository, setupNames, setupTags } from './repository.ts'
-import { AUDIENCES, trustCondition } from './trust.ts'
+import { AUDIENCES, idKeyOf, trustCondition } from './trust.ts'
 
 export const DEFAULT_BRANCH = 'main'
 export const DEFAULT_BUCKET = 'rke2-backups-*'
@@ -10,8 +19,6 @@ export const DEFAULT_BUCKET = 'rke2-backups-*'
 export const BRANCH_PATTERN = '[A-Za-z0-9_][A-Za-z0-9_./+-]{0,199}'
 export const BUCKET_PATTERN = '[a-z0-9][a-z0-9.-]{2,62}[*]?'
 
-/** A parameter or resource inside a text. `withSubstitutions` has CloudFormation fill it in. */
-const ref = (name: string) => `\${${name}}`
 const ACCOUNT = ref('AWS::AccountId')
 const ROOT = `arn:${ref('AWS::Partition')}:iam::${ACCOUNT}`
 
@@ -35,7 +42,19 @@ const PARAMETERS = {
     Description:
       'Empty, or the name of this stack: the stack has the OIDC provider. Any other text: the account has one already.',
   },
+  ...BUDGET_PARAMETERS,
 }
+
+const REPOSITORY_ID = {
+  Type: 'String',
+  Default: '',
+  AllowedPattern: '[0-9]*',
+  Description:
+    'The id of the repository. With it, whoever takes over the name of the repository gets no role.',
+}
+
+// The longest job on GitHub's runners. A job gets one hour unless it asks for more.
+const SESSION_SECONDS = 6 * 3600
 
 /** By this a later run recognizes its file. */
 export const templateDescription = (repository: Repository): string =>
@@ -46,15 +65,15 @@ const managedPolicy = (PolicyDocument: object) => ({
   Properties: { PolicyDocument },
 })
 
-/** IAM keeps a boundary while a role has it. So the key, which is deleted after it, outlives the last cluster. */
-const boundary = (policy: object) => ({ ...managedPolicy(policy), DependsOn: 'Key' })
-
 const numbered = (name: string, policies: readonly object[]) =>
   Object.fromEntries(policies.map((policy, at) => [`${name}${at + 1}`, managedPolicy(policy)]))
 
 // It leaves the decision to IAM. AWS's read-only policies, and those for Systems Manager, don't allow kms:Decrypt.
 const KEY = {
   Type: 'AWS::KMS::Key',
+  // Backups and saves outlive the stack, and can't be read without it.
+  DeletionPolicy: 'RetainExceptOnCreate',
+  UpdateReplacePolicy: 'Retain',
   Properties: {
     Description: `Secrets of clusters (${ref('AWS::StackName')})`,
     EnableKeyRotation: true,
@@ -73,26 +92,32 @@ interface CiRole {
   /** The boundary of the roles that it creates. */
   readonly boundary: string
   readonly limits: readonly object[]
+  readonly tags: readonly object[]
 }
 
-function ciRole(repository: Repository, { name, branch, policies, boundary, limits }: CiRole) {
+function ciRole(repository: Repository, { name, branch, policies, boundary, limits, tags }: CiRole) {
   const existing = `${ROOT}:oidc-provider/${issuerOf(repository)}`
-  const trust = {
+  const trust = (id?: string) => ({
     Effect: 'Allow',
     Principal: { Federated: { 'Fn::If': ['HasProvider', { Ref: 'Provider' }, existing] } },
     Action: 'sts:AssumeRoleWithWebIdentity',
-    Condition: trustCondition(repository, branch),
-  }
+    Condition: trustCondition(repository, branch, id),
+  })
+  const trusted = idKeyOf(repository)
+    ? { 'Fn::If': ['HasRepositoryId', trust(ref('RepositoryId')), trust()] }
+    : trust()
   return {
     Type: 'AWS::IAM::Role',
     Properties: {
       RoleName: name,
-      AssumeRolePolicyDocument: { Version: '2012-10-17', Statement: [trust] },
+      AssumeRolePolicyDocument: { Version: '2012-10-17', Statement: [trusted] },
+      MaxSessionDuration: SESSION_SECONDS,
       ManagedPolicyArns: Object.keys(policies).map((Ref) => ({ Ref })),
       Policies: [{ PolicyName: 'limits', PolicyDocument: { Version: '2012-10-17', Statement: limits } }],
       Tags: [
         { Key: setupTags.boundary, Value: { Ref: boundary } },
         { Key: setupTags.kmsKey, Value: ref('Key.Arn') },
+        ...tags,
       ],
     },
   }
@@ -119,33 +144,40 @@ function resourcesOf(repository: Repository) {
       branch: ref('Branch'),
       policies: { ...common, ...more },
       boundary: 'Boundary',
-      limits: withinBoundaries([ref('Boundary'), ref('PullRequestBoundary')]),
+      limits: [...withinBoundaries([ref('Boundary'), ref('PullRequestBoundary')]), ...inOurSpelling()],
+      tags: AGE_LIMIT_TAGS,
     }),
     PullRequestRole: ciRole(repository, {
       name: pullRequestRole,
       policies: common,
       boundary: 'PullRequestBoundary',
-      limits: [...withinBoundaries([ref('PullRequestBoundary')]), ...withinPrefix()],
+      limits: [
+        ...withinBoundaries([ref('PullRequestBoundary')]),
+        ...inOurSpelling(),
+        ...withinPrefix(),
+        ...withinBudget(),
+      ],
+      tags: BUDGET_TAGS,
     }),
-    Boundary: boundary(
-      boundaryPolicy({ clusters: '*', account: ACCOUNT, bucket, tailscaleKey: '*tailscale-key' }),
+    Boundary: managedPolicy(
+      boundaryPolicy({
+        clusters: '*',
+        account: ACCOUNT,
+        bucket,
+        tailscaleKey: '*tailscale-key',
+        limits: inOurSpelling(),
+      }),
     ),
-    PullRequestBoundary: boundary(boundaryPolicy({ clusters: `${PULL_REQUEST_PREFIX}*`, account: ACCOUNT })),
+    PullRequestBoundary: managedPolicy(
+      boundaryPolicy({
+        clusters: `${PULL_REQUEST_PREFIX}*`,
+        account: ACCOUNT,
+        limits: [...inOurSpelling(), ...boundaryBudget()],
+      }),
+    ),
     ...common,
     ...more,
   }
-}
-
-/** Wraps each text with a `ref` in it. The variables of IAM begin with a small letter, and stay. */
-function withSubstitutions(value: unknown): unknown {
-  if (typeof value === 'string') {
-    if (!/\$\{[A-Z]/.test(value)) return value
-    const [, whole] = /^\$\{(\w+)\}$/.exec(value) ?? []
-    return whole ? { Ref: whole } : { 'Fn::Sub': value.replace(/\$\{(?=[a-z])/g, '$&!') }
-  }
-  if (Array.isArray(value)) return value.map(withSubstitutions)
-  if (typeof value !== 'object' || value === null) return value
-  return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, withSubstitutions(one)]))
 }
 
 /** JSON with one line for each statement of a policy. More indentation would exceed the 51,200 bytes of a template without S3. */
@@ -163,14 +195,17 @@ function format(value: unknown, indent = ''): string {
 /** The CloudFormation template for a repository, as text. It is the same in every account, region and partition. */
 export function setupTemplate(repository: Repository): string {
   const owner = { Ref: 'ProviderOwner' }
+  const hasId = idKeyOf(repository) !== undefined
   const template = {
     AWSTemplateFormatVersion: '2010-09-09',
     Description: templateDescription(repository),
-    Parameters: PARAMETERS,
+    Parameters: { ...PARAMETERS, ...(hasId && { RepositoryId: REPOSITORY_ID }) },
     Conditions: {
       HasProvider: {
         'Fn::Or': [{ 'Fn::Equals': [owner, ''] }, { 'Fn::Equals': [owner, { Ref: 'AWS::StackName' }] }],
       },
+      ...(hasId && { HasRepositoryId: isSet('RepositoryId') }),
+      ...BUDGET_CONDITIONS,
     },
     Resources: resourcesOf(repository),
     Outputs: {

@@ -3,14 +3,22 @@ import { issuerOf, type Repository } from './repository.ts'
 /** The second one is for China. */
 export const AUDIENCES = ['sts.amazonaws.com', 'sts.amazonaws.com.cn']
 
+/** The condition key with a repository's id. The Service Authorization Reference has none for a self-managed GitLab. */
+export function idKeyOf(repository: Repository): string | undefined {
+  if (!repository.gitlab) return `${issuerOf(repository)}:repository_id`
+  return repository.gitlab === 'gitlab.com' ? 'gitlab.com:project_id' : undefined
+}
+
 /**
  * The condition on the OIDC token of a job on `branch`, or without it of a pull request. GitLab's subject doesn't tell merge requests from
  * other pipelines, so there it is any branch of the project.
+ * @param id the repository's id, which nobody can take over with its name
  */
-export function trustCondition(repository: Repository, branch?: string): object {
+export function trustCondition(repository: Repository, branch?: string, id?: string): object {
   const { path, gitlab } = repository
   const subject = `${issuerOf(repository)}:sub`
-  const StringEquals = { [`${issuerOf(repository)}:aud`]: AUDIENCES }
+  const idKey = idKeyOf(repository)
+  const StringEquals = { [`${issuerOf(repository)}:aud`]: AUDIENCES, ...(id && idKey && { [idKey]: id }) }
   const subjects = trustedSubjects(repository, branch)
   if (gitlab) return { StringEquals, StringLike: { [subject]: subjects[0] } }
   const [, name] = path.split('/')

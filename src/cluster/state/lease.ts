@@ -34,6 +34,10 @@ export const WORKING_SECONDS = 5 * RENEW_SECONDS
 
 export const leaseExpiry = ({ writtenAt, text }: Lease) => writtenAt + text.seconds * 1000
 
+/** Whether no run would write this lease. */
+export const isForged = ({ number, text }: Lease): boolean =>
+  !Number.isSafeInteger(number) || (text.state === 'working' && text.seconds > WORKING_SECONDS)
+
 /** The run that wants the lease. */
 interface LeaseRequest {
   readonly run: string

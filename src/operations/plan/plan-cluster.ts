@@ -18,6 +18,7 @@ import { UserError } from '../../kit/errors.ts'
 import { chooseMachines } from '../../phases/choose/choose-machines.ts'
 import { findConflictingResources } from '../../phases/choose/conflicting-resources.ts'
 import { type Estimate, estimateCost } from '../../phases/plan/estimate-cost.ts'
+import { planBudget } from '../../phases/plan/plan-budget.ts'
 import { planPermissions, type TriedCall } from '../../phases/plan/plan-permissions.ts'
 import { planQuotas, type Quotas } from '../../phases/plan/plan-quotas.ts'
 import { planResources } from '../../phases/plan/plan-resources.ts'
@@ -48,6 +49,8 @@ export interface Plan {
   readonly rights: SimulatedRights
   /** Other people's resources that have a name which this cluster needs, a sentence each. */
   readonly strangers: readonly string[]
+  /** What the stack does not allow a pull request, a sentence each. */
+  readonly overBudget: readonly string[]
 }
 
 /**
@@ -70,10 +73,11 @@ export async function planCluster(context: Context): Promise<Plan> {
   const { launches, network } = choice
   const nodes = allNodes(choice.existing)
   const resources = [...others, ...existingMachines(nodes, machineRequests(spec)), ...newMachines(launches)]
-  const [simulated, quotas, calls] = await Promise.all([
+  const [simulated, quotas, calls, refusals] = await Promise.all([
     simulateRights(context),
     planQuotas(context, { launches, created: missingResources({ ...choice, spec }, resources) }),
     planPermissions(context, choice, resources),
+    planBudget(context, choice),
   ])
   return {
     version: 1,
@@ -102,5 +106,6 @@ export async function planCluster(context: Context): Promise<Plan> {
     quotas,
     calls,
     strangers,
+    overBudget: refusals.map(({ message, hint }) => `${message} → ${hint}`),
   }
 }

@@ -150,7 +150,8 @@ function rightsTable({ rights }: Plan): string {
   const heading = '### Permissions, checked with IAM’s simulator'
   if (!rights.denied.length) {
     const which = unclearNote.length ? 'other permission' : 'permission'
-    const all = `Every ${which} of ${files} that a run needs is granted. Permissions for teardown and sweep were not checked.`
+    const others = rights.policies.includes('teardown') ? 'sweep' : 'teardown and sweep'
+    const all = `Every ${which} of ${files} that a run needs is granted. Permissions for ${others} were not checked.`
     return [heading, ...unclearNote, all].join('\n\n')
   }
   return [
@@ -190,11 +191,14 @@ const describeCall = ({ allowed }: TriedCall) =>
     : 'allowed'
 
 /** What would make a run fail, as far as it could be checked: one sentence for each problem. */
-export function obstaclesOf(plan: Pick<Plan, 'quotas' | 'calls' | 'rights' | 'strangers'>): string[] {
-  const { quotas, calls, rights, strangers } = plan
+export function obstaclesOf(
+  plan: Pick<Plan, 'quotas' | 'calls' | 'rights' | 'strangers' | 'overBudget'>,
+): string[] {
+  const { quotas, calls, rights, strangers, overBudget } = plan
   const denied = 'denied' in rights ? rights.denied : []
   return [
     ...strangers,
+    ...overBudget,
     ...denied.map(
       ({ action, resource, byBoundary }) =>
         `${action} on ${resource} is not allowed${byBoundary ? ' by the permissions boundary' : ''}, according to IAM’s simulator`,

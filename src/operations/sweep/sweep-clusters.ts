@@ -1,5 +1,9 @@
+import { findOrigin } from '../../aws/cluster-origin.ts'
+import { findStackTags } from '../../aws/find-stack-tags.ts'
 import { findInstances } from '../../aws/instances.ts'
 import { type Spent, spentText } from '../../cluster/price/cost-so-far.ts'
+import { type AgeLimit, ageLimitOf, decideByAge } from '../../cluster/setup/age-limit.ts'
+import { PULL_REQUEST_PREFIX } from '../../cluster/setup/repository.ts'
 import {
   clustersIn,
   decideSweep,
@@ -9,11 +13,13 @@ import {
   type SweepDecision,
 } from '../../cluster/state/expiry.ts'
 import { tagKeys, timeTag } from '../../cluster/state/tags.ts'
-import { ClusterKeptError, permitDeletion, permitExpiry } from '../../context/destroy.ts'
+import { ClusterKeptError, permitDeletion, permitExpiry, type Reason } from '../../context/destroy.ts'
 import { ClusterBusyError, type LeaseContext } from '../../context/lease/acquire-lease.ts'
+import { deleteForgedLeases } from '../../context/lease/forged-leases.ts'
 import { deleteExpiredLeases, withLease } from '../../context/lease/with-lease.ts'
 import { reportCaller } from '../../context/open-context.ts'
 import { runPhase } from '../../context/phase.ts'
+import { firstLineOf } from '../../kit/errors.ts'
 import { OUTCOME } from '../../kit/events.ts'
 import { pluralize } from '../../kit/pluralize.ts'
 import { ssmRunner } from '../../nodes/ssm-runner.ts'
@@ -35,6 +41,8 @@ import { planRestore } from '../../phases/own-machines/restore-machines.ts'
 import { costSoFar } from '../../phases/plan/estimate-cost.ts'
 import { prepareDeletion, removeCluster } from '../../phases/teardown.ts'
 import { type ImageContext, type SweptImage, sweepImages } from './sweep-images.ts'
+import { isMisnamed, sweepMisnamed } from './sweep-misnamed.ts'
+import { sweepRoles } from './sweep-roles.ts'
 
 export type SweepContext = ImageContext & Pick<LeaseContext, 'run'>
 
@@ -54,12 +62,14 @@ export interface Sweep {
   readonly leases: readonly string[]
   /** Images of bake-image, saved clusters, and snapshots that have lost their image. */
   readonly images: readonly SweptImage[]
+  /** Roles and instance profiles without a cluster. These are deleted, except in a dry run. */
+  readonly roles: readonly string[]
   /** Failed searches, and errors of single clusters: the others were swept all the same. */
   readonly failures: readonly unknown[]
 }
 
 /**
- * Deletes every expired cluster of the region, and marks those that have no expiry.
+ * Deletes every expired cluster of the region and those of pull requests that are too old, and marks those that have no expiry.
  * @throws UserError when no AWS service answers
  */
 export async function sweep(context: SweepContext): Promise<Sweep> {
@@ -75,10 +85,19 @@ export async function sweep(context: SweepContext): Promise<Sweep> {
     leases: [],
     volumeClues: [],
   }
+  const limit = await findStackTags(context.aws, 'main').then(ageLimitOf, (error: unknown) => {
+    context.log.warning(
+      `only tags decide in this sweep, because its role could not be read: ${firstLineOf(error)}`,
+    )
+    return undefined
+  })
   for (const { name } of clustersIn(taggedOf(found))) {
     context.signal.throwIfAborted()
     try {
-      const result = await sweepOne(context, name, results)
+      const result =
+        limit && isMisnamed(name)
+          ? await sweepMisnamed(context, { cluster: name, limit, all: found })
+          : await sweepOne({ ...context, limit }, name, results)
       if (result) clusters.push(result)
     } catch (error) {
       results.failures.push(error)
@@ -88,8 +107,11 @@ export async function sweep(context: SweepContext): Promise<Sweep> {
     context.log.info(`no clusters were found in ${context.aws.region}`, OUTCOME)
   await warnAboutDetachedVolumes(context, results.volumeClues)
   const images = await sweepImages(context, results.failures)
-  return { clusters, leases: results.leases, images, failures: results.failures }
+  const roles = await sweepRoles({ ...context, limit }, results.failures)
+  return { clusters, leases: results.leases, images, roles, failures: results.failures }
 }
+
+type LimitedContext = SweepContext & { readonly limit: AgeLimit | undefined }
 
 /** Collected from cluster to cluster. */
 interface SweepResults {
@@ -105,7 +127,7 @@ const taggedOf = (found: readonly Found[]) =>
 
 /** Searches again: since the list was made, another run may have created or deleted a cluster of this name. */
 async function sweepOne(
-  context: SweepContext,
+  context: LimitedContext,
   name: string,
   results: SweepResults,
 ): Promise<SweptCluster | undefined> {
@@ -118,7 +140,7 @@ async function sweepOne(
     if (!failedSearches.length) await sweepLeases(context, name, results)
     return undefined
   }
-  const decided = decideSweep(cluster, clock.now())
+  const { reason, ...decided } = await decide(context, cluster)
   const spent =
     decided.decision === 'remove' || cluster.expiresAt === NEVER
       ? { spent: await costSoFar(context, name) }
@@ -127,13 +149,26 @@ async function sweepOne(
   // Whether it is deleted is known only with its lease.
   if (dryRun || decided.decision !== 'remove') reportDecision(context, result)
   if (dryRun && decided.decision === 'remove') await planRestore({ ...context, cluster: name })
-  if (!dryRun && isHeldLonger(cluster, clock.now())) await keepMachines(context, cluster)
+  if (!dryRun && decided.decision !== 'remove' && isHeldLonger(cluster, clock.now()))
+    await keepMachines(context, cluster)
   if (dryRun || decided.decision === 'keep') return result
   if (decided.decision === 'mark') {
     await tagFound(aws, found, { [tagKeys.markedAt]: timeTag(clock.now()) })
     return result
   }
-  return deleteCluster(context, result, results)
+  return deleteCluster({ ...context, reason }, result, results)
+}
+
+/** The age comes first, because only that reason lifts a protection which a pull request has set. */
+async function decide(
+  { aws, clock, limit }: LimitedContext,
+  cluster: FoundCluster,
+): Promise<SweepDecision & { reason: Reason }> {
+  if (limit && cluster.name.startsWith(PULL_REQUEST_PREFIX)) {
+    const byAge = decideByAge(cluster, await findOrigin(aws, cluster.name), { limit, now: clock.now() })
+    if (byAge) return { ...byAge, reason: { because: 'too old', limit } }
+  }
+  return { ...decideSweep(cluster, clock.now()), reason: { because: 'expired' } }
 }
 
 /** The tag holds the cluster back from sweeps only; each sweep also moves the shutdown timers of its machines. */
@@ -175,7 +210,7 @@ function assertNoHoldHidden(failedSearches: readonly FailedSearch[]): void {
 const LEASE = { onBusy: 'fail', timeout: 0, idleSeconds: 0, ignoreIdle: true } as const
 
 async function deleteCluster(
-  context: SweepContext,
+  context: SweepContext & { readonly reason: Reason },
   result: SweptCluster,
   results: SweepResults,
 ): Promise<SweptCluster> {
@@ -184,9 +219,9 @@ async function deleteCluster(
     const own = {
       ...context,
       cluster,
-      reason: { because: 'expired' } as const,
       log: context.log.scoped(`teardown ${cluster}`),
     }
+    if (own.reason.because === 'too old') await deleteForgedLeases(own)
     const { removed: resourceNames } = await withLease(own, LEASE, async (signal) => {
       const permitted = { ...own, signal, permit: await permitDeletion(own) }
       return runPhase(`teardown ${cluster}`, permitted, async (phase) => {

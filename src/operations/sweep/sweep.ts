@@ -66,7 +66,7 @@ const COLUMNS = ['cluster', 'result', 'reason', 'created by', { right: 'cost so 
 
 /** The job summary of a sweep. Anybody can write tags, so their text must not end a cell or become markup. */
 export function sweepMarkdown(
-  { clusters, leases, images }: Omit<Sweep, 'failures'>,
+  { clusters, leases, images, roles }: Omit<Sweep, 'failures'>,
   dryRun: boolean,
 ): string {
   const title = `## Sweep${dryRun ? ' (dry run: nothing was done)' : ''}`
@@ -77,7 +77,8 @@ export function sweepMarkdown(
     ? [`Only expired leases remain, which cost nothing: ${leases.map(plain).join(', ')}`]
     : []
   const baked = images.length ? [table(IMAGE_COLUMNS, images.map(imageRow))] : []
-  return [title, found, ...lapsed, ...baked].join('\n\n')
+  const strays = roles.length ? [`Expired, and not part of a cluster: ${roles.map(plain).join(', ')}`] : []
+  return [title, found, ...lapsed, ...strays, ...baked].join('\n\n')
 }
 
 const IMAGE_COLUMNS = [

@@ -51,7 +51,15 @@ export const roles: Kind = {
     )
     return here.map(({ name, tags }) => ({ id: name, name: `role ${name}`, tags }))
   },
-  remove: oneByOne(({ iam }, { id, tags }) => deleteOwnInstanceProfile(iam, id, tags[tagKeys.cluster] ?? '')),
+  remove: oneByOne(({ iam }, { id, tags }, { reason }) =>
+    // Nobody watches a sweep, and another inline policy must not let a role outlive its cluster.
+    deleteOwnInstanceProfile(
+      iam,
+      id,
+      tags[tagKeys.cluster] ?? '',
+      ['expired', 'too old'].includes(reason.because),
+    ),
+  ),
   async tag({ iam }, resources, tags) {
     for (const { id, tags: own } of resources)
       await tagOwnInstanceProfile(iam, id, { cluster: own[tagKeys.cluster] ?? '', tags })

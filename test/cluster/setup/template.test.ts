@@ -16,7 +16,14 @@ test.each(['aws', 'aws-cn', 'aws-us-gov'])(
   (partition) => {
     const repository = { path: `${'o'.repeat(39)}/${'r'.repeat(100)}` }
     expect(Buffer.byteLength(setupTemplate(repository))).toBeLessThan(51_200)
-    const parameters = { Branch: 'b'.repeat(200), BackupBucket: 'b'.repeat(63) }
+    const parameters = {
+      Branch: 'b'.repeat(200),
+      BackupBucket: 'b'.repeat(63),
+      PullRequestInstanceTypes: `${'m7i.xl,'.repeat(36)}t3.*`,
+      PullRequestRegions: `${'ap-southeast-1,'.repeat(39)}eu-west-1`,
+      PullRequestVpc: 'vpc-0123456789abcdef0',
+      RepositoryId: '1234567890',
+    }
     const resources = Object.values(resolveStack({ ...PLACE, partition }, parameters, repository))
     expect(JSON.stringify(resources)).not.toMatch(partition === 'aws' ? /undefined/ : /undefined|arn:aws:/)
     for (const { Type, Properties: of } of resources) {
@@ -24,6 +31,8 @@ test.each(['aws', 'aws-cn', 'aws-us-gov'])(
       if (Type !== 'AWS::IAM::Role') continue
       expect(of.RoleName).toMatch(/^(?!rke2-)[\w-]{1,64}$/)
       expect(of.ManagedPolicyArns.length).toBeLessThan(8)
+      for (const { Value } of of.Tags) expect(Value).toMatch(/^[\w .:/=+@-]{1,256}$/)
+      expect(of.MaxSessionDuration).toBe(6 * 3600)
       expect(sizeOf(of.Policies)).toBeLessThan(10_240)
       expect(sizeOf(of.AssumeRolePolicyDocument)).toBeLessThan(2048)
     }
@@ -44,7 +53,7 @@ test('similar repositories get different names, and capital letters the same', (
 /** The roles that a token with this subject may assume. */
 function rolesFor(
   sub: string,
-  { repository = SHOP, parameters = {}, aud = 'sts.amazonaws.com' } = {},
+  { repository = SHOP, parameters = {}, aud = 'sts.amazonaws.com', claims = {} } = {},
 ): string {
   const stack = resolveStack(PLACE, parameters, repository)
   const issuer = repository.gitlab ?? 'token.actions.githubusercontent.com'
@@ -54,7 +63,7 @@ function rolesFor(
       const lists = JSON.parse(JSON.stringify(Condition), (key, value) =>
         key.includes(':') ? [value].flat() : value,
       )
-      return holds(lists, { [`${issuer}:sub`]: [sub], [`${issuer}:aud`]: [aud] })
+      return holds(lists, { [`${issuer}:sub`]: [sub], [`${issuer}:aud`]: [aud], ...claims })
     })
     .join()
 }
@@ -98,6 +107,20 @@ test('another default branch, another audience, and GitLab', () => {
 })
 
 test.each([
+  [SHOP, 'repo:acme/shop:pull_request', 'token.actions.githubusercontent.com:repository_id'],
+  [SHOP, 'repo:acme/shop:ref:refs/heads/main', 'token.actions.githubusercontent.com:repository_id'],
+  [
+    { ...SHOP, gitlab: 'gitlab.com' },
+    'project_path:acme/shop:ref_type:branch:ref:fix',
+    'gitlab.com:project_id',
+  ],
+])('with RepositoryId, whoever takes over the name of %j gets no role for %s', (repository, sub, key) => {
+  const hasRole = (id: string) =>
+    rolesFor(sub, { repository, parameters: { RepositoryId: '42' }, claims: { [key]: [id] } }) !== ''
+  expect(['42', '43'].map(hasRole)).toEqual([true, false])
+})
+
+test.each([
   ['', true],
   [setupNames(SHOP).stack, true],
   ['None', false],
@@ -115,7 +138,10 @@ test('the main role has every action of the table, and every denied action exist
   )
   expect(new Set(granted)).toEqual(new Set(permissions.map(({ action }) => action)))
   for (const action of actionsOf(stack['PullRequestRole'].Properties.Policies[0].PolicyDocument))
-    expect([action, action === '*' || (await iamActionExists(...action.split(':')))]).toEqual([action, true])
+    expect([action, action.endsWith('*') || (await iamActionExists(...action.split(':')))]).toEqual([
+      action,
+      true,
+    ])
 })
 
 // A new row that appears here needs a denial in limits.ts, or a line in docs/aws-account.md.

@@ -33,10 +33,10 @@ test('moto creates and updates its stack', () => {
 })
 
 test.each(['in_empty_account', 'with_provider', 'with_cluster'])(
-  'deleting the stack leaves the account as it was, and the key pending deletion: %s',
+  'deleting the stack leaves the account as it was, except for the key: %s',
   (account) => {
     const { before, deleted } = result[account]
-    expect(deleted).toEqual({ ...before, keys: ['PendingDeletion'], left: [] })
+    expect(deleted).toEqual({ ...before, keys: ['Enabled'], left: [] })
   },
 )
 
@@ -44,7 +44,7 @@ test('while a cluster exists, the deletion stops at its boundary, and the key ke
   const { roles, ...rest } = result.with_cluster.refused
   expect(Object.keys(roles)).toEqual(['rke2-pr-1'])
   expect(rest).toEqual({
-    left: ['Key', 'PullRequestBoundary'],
+    left: ['PullRequestBoundary'],
     policies: 1,
     providers: [],
     keys: ['Enabled'],

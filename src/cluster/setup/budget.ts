@@ -1,0 +1,110 @@
+import * as z from 'zod'
+import type { Tags } from '../state/tags.ts'
+import type { BudgetParameter } from './budget-template.ts'
+import { setupRoleIn, setupTags } from './repository.ts'
+
+const amount = z.string().min(1).transform(Number).pipe(z.number().nonnegative())
+
+const budgetSchema = z.object({
+  /** 0 means no limit. */
+  hours: amount,
+  instanceTypes: z.string().transform((text) => text.replaceAll('+', '*').split(' ')),
+  volumeSize: amount,
+  vpc: z.string().transform((id) => (id === 'any' ? undefined : id)),
+  ecr: z.stringbool(),
+})
+
+/** What the stack allows a pull request. IAM enforces it; a run only reads it to refuse early. */
+export type Budget = z.output<typeof budgetSchema>
+
+/** The budget in the tags of a role; undefined for the main role, and for the roles of an earlier stack. */
+export const budgetOf = (tags: Tags): Budget | undefined =>
+  budgetSchema.safeParse(
+    Object.fromEntries(Object.entries(setupTags).map(([name, key]) => [name, tags[key]])),
+  ).data
+
+/** What machines use, or would use. */
+export interface Usage {
+  readonly instanceTypes: readonly string[]
+  /** Of the largest disk, in GiB. */
+  readonly volumeSize: number
+  /** Undefined for a VPC of the cluster's own. */
+  readonly vpc?: string | undefined
+  readonly ecr?: boolean
+}
+
+/** Something beyond the budget, and the value of a parameter that would allow it. */
+export interface Excess {
+  readonly what: string
+  readonly parameter: BudgetParameter
+  readonly value: string
+}
+
+const fits = (type: string, pattern: string) =>
+  new RegExp(`^${pattern.replace(/[^\w*]/g, '\\$&').replaceAll('*', '.*')}$`).test(type)
+
+/** Everything in the usage that the budget does not allow. */
+export function excessOf(usage: Usage, budget: Budget): Excess[] {
+  const { volumeSize, vpc, ecr } = usage
+  const types = [...new Set(usage.instanceTypes)].filter(
+    (type) => !budget.instanceTypes.some((pattern) => fits(type, pattern)),
+  )
+  const excess = (isBeyond: unknown, what: string, parameter: BudgetParameter, value: unknown): Excess[] =>
+    isBeyond ? [{ what, parameter, value: String(value) }] : []
+  return [
+    ...excess(types.length, types.join(', '), 'PullRequestInstanceTypes', [
+      ...budget.instanceTypes,
+      ...types,
+    ]),
+    ...excess(
+      volumeSize > budget.volumeSize,
+      `a disk of ${volumeSize} GiB`,
+      'PullRequestVolumeSize',
+      volumeSize,
+    ),
+    ...excess(
+      vpc && budget.vpc && vpc !== budget.vpc,
+      `${vpc}, but only ${budget.vpc}`,
+      'PullRequestVpc',
+      vpc,
+    ),
+    ...excess(ecr && !budget.ecr, 'ECR, for image-credential-provider-config', 'PullRequestEcr', true),
+  ]
+}
+
+/** As an argument of `--parameter-overrides`. */
+export const overrideOf = ({ parameter, value }: Pick<Excess, 'parameter' | 'value'>): string =>
+  `'${parameter}=${value}'`
+
+const SETTINGS: Partial<Record<BudgetParameter, string>> = {
+  PullRequestInstanceTypes: 'Choose other instance types',
+  PullRequestVolumeSize: 'Choose a smaller volume-size or image',
+  PullRequestVpc: 'Set vpc-id or create-vpc',
+  PullRequestEcr: 'Remove that setting',
+}
+
+/** Why a run is refused, and what to do about it. */
+export const describeExcess = (excess: Excess) => ({
+  message: `the stack’s ${excess.parameter} does not let pull requests use ${excess.what}`,
+  hint: `${SETTINGS[excess.parameter]}, or have an administrator deploy the stack of rke2-action setup with ${overrideOf(excess)} in --parameter-overrides.`,
+})
+
+const BY_RESOURCE: Readonly<Record<string, string>> = {
+  instance: 'the instance types in the stack’s parameter PullRequestInstanceTypes, and no dedicated hardware',
+  volume: 'disks within the stack’s parameters PullRequestVolumeSize and PullRequestVolumeIops',
+  subnet:
+    'subnets that no other cluster owns, in the VPC of the stack’s parameter PullRequestVpc if that is set',
+  vpc: 'a VPC without dedicated tenancy that no other cluster owns, and only that of the stack’s parameter PullRequestVpc if it is set',
+}
+
+/**
+ * The hint for an error of EC2 that denies the role for pull requests a launch or a security group; undefined for any other.
+ * @param types the kinds of resources that count
+ */
+export function budgetHint(message: string, types = Object.keys(BY_RESOURCE)): string | undefined {
+  const denial =
+    /ec2:(?:RunInstances|CreateSecurityGroup) on resource: \S+:([a-z-]+)\/.* explicit deny in an identity/
+  const [, type = ''] = denial.exec(message) ?? []
+  if (setupRoleIn(message) !== 'pull-request' || !types.includes(type)) return undefined
+  return `Pull requests may only use ${BY_RESOURCE[type]}. docs/aws-account.md says how to change a parameter.`
+}

@@ -1,0 +1,45 @@
+import { deleteProfile, deleteRole, removeFromProfile } from '../../aws/delete-roles.ts'
+import { ignoreErrors } from '../../aws/errors.ts'
+import { findOwnProfiles, findOwnRoles } from '../../aws/iam-entities.ts'
+import type { AgeLimit } from '../../cluster/setup/age-limit.ts'
+import { type IamEntity, whyStray } from '../../cluster/state/stray-roles.ts'
+import { OUTCOME } from '../../kit/events.ts'
+import type { ImageContext } from './sweep-images.ts'
+
+type RoleContext = Pick<ImageContext, 'aws' | 'clock' | 'log' | 'signal' | 'dryRun'> & {
+  readonly limit: AgeLimit | undefined
+}
+
+/**
+ * Deletes the expired roles and instance profiles below our path that belong to no cluster. Never throws: errors are added to `failures`.
+ * @returns what was deleted, or would be in a dry run
+ */
+export async function sweepRoles(context: RoleContext, failures: unknown[]): Promise<string[]> {
+  const { aws, clock, limit } = context
+  const fail = (error: unknown) => void failures.push(error)
+  const swept: string[] = []
+  // Roles first, which empties their profiles.
+  for (const find of [findOwnRoles, findOwnProfiles]) {
+    // The policy of an earlier release lists no profiles, and the search for clusters reports a role that lists no roles.
+    for (const entity of (await ignoreErrors(['AccessDenied'], find(aws.iam)).catch(fail)) ?? []) {
+      const why = whyStray(entity, { region: aws.region, now: clock.now(), limit })
+      if (why && !context.signal.aborted && (await sweepOne(context, entity, why).catch(fail)))
+        swept.push(`${entity.kind} ${entity.name}`)
+    }
+  }
+  return swept
+}
+
+async function sweepOne({ aws: { iam }, log, dryRun }: RoleContext, entity: IamEntity, why: string) {
+  const { kind, name, role } = entity
+  if (!dryRun && role) await removeFromProfile(iam, name, role)
+  const isDeleted =
+    dryRun || (await (kind === 'role' ? deleteRole(iam, name, true) : deleteProfile(iam, name)))
+  if (isDeleted)
+    log.info(`the ${kind} ${name} is deleted${dryRun ? ' (dry run: not done)' : ''}: ${why}`, OUTCOME)
+  else
+    log.warning(
+      `the ${kind} ${name} should be deleted (${why}), but IAM says that it is in use. If the next sweep says so too, check what is attached to it, and that this role has the current policies/sweep.json`,
+    )
+  return isDeleted
+}

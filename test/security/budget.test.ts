@@ -1,0 +1,90 @@
+import { readFileSync } from 'node:fs'
+import { expect, test } from '@jest/globals'
+import { mayUseEbsKey } from '../../local-cloud/src/services/ec2/ebs-key.ts'
+import { ONE } from '../operations/running.ts'
+import { addImage } from '../phases/add-image.ts'
+import { earlierTemplate, keyOf, MAIN, PULL_REQUEST, sessionOf } from './stack.ts'
+import { withStack } from './with-stack.ts'
+
+// What a run says about the limits of the stack. jobs.test.ts has IAM's own answers.
+
+const obstaclesOf = ({ outputs }) => JSON.parse(outputs['obstacles']).join('\n')
+
+test('a run and a plan name each parameter that refuses them, before anything is created', async () => {
+  const { actAs, ok, refused, world, update } = await withStack({}, { PullRequestVpc: 'vpc-0123' })
+  actAs(PULL_REQUEST)
+  const [vpc] = world.network.vpcs.keys()
+  // The second type is only tried if AWS lacks the first.
+  const settings = `pr-1 ${ONE} --agent-instance-type t3.large,m6i.2xlarge --volume-size 101 --rke2-config '{image-credential-provider-config: /etc/ecr.yaml}'`
+  const overrides = [
+    'PullRequestInstanceTypes=t*.small,t*.medium,t*.large,c*.large,m*.large,m6i.2xlarge',
+    'PullRequestVolumeSize=101',
+    `PullRequestVpc=${vpc}`,
+    'PullRequestEcr=true',
+  ]
+  for (const text of [await refused(`up ${settings}`), obstaclesOf(await ok(`plan ${settings} --json`))])
+    expect(overrides.filter((one) => !text.includes(`'${one}'`))).toEqual([])
+  expect([world.securityGroups.size, world.profiles.size, world.parameters.size]).toEqual([1, 0, 0])
+  // A VPC of its own reaches no other network.
+  expect(obstaclesOf(await ok('plan pr-2 --create-vpc --json'))).toBe('')
+  await ok(`up pr-2 ${ONE} --create-vpc`)
+  await update(Object.fromEntries(overrides.map((one) => one.split('='))))
+  actAs(PULL_REQUEST)
+  await ok(`up ${settings}`)
+})
+
+test('IAM’s refusals name their parameter too', async () => {
+  const { actAs, ok, refused, world, update } = await withStack({}, { PullRequestRegions: 'us-east-1' })
+  actAs(PULL_REQUEST)
+  for (const command of ['up', 'plan', 'down'])
+    expect(await refused(`${command} pr-1`)).toContain('PullRequestRegions')
+  await update({ PullRequestRegions: '' })
+  actAs(PULL_REQUEST)
+  const id = addImage(world, {})
+  const image = world.images.get(id)
+  world.images.set(id, { ...image, disks: image.disks.map((disk) => ({ ...disk, type: 'gp3', iops: 4000 })) })
+  const settings = `pr-1 ${ONE} --image ${id}`
+  expect(await refused(`up ${settings}`)).toContain('PullRequestVolumeIops')
+  expect(obstaclesOf(await ok(`plan ${settings} --json`))).toContain('PullRequestVolumeIops')
+})
+
+test('plan finds nothing missing or unclear under either role, with any teardown', async () => {
+  const { actAs, ok } = await withStack()
+  for (const role of [MAIN, PULL_REQUEST])
+    for (const teardown of ['never', 'on-failure', 'always']) {
+      actAs(role)
+      const { outputs } = await ok(`plan pr-1 --teardown ${teardown} --json`)
+      const { rights } = JSON.parse(readFileSync(outputs['plan-path'], 'utf8'))
+      const policies = teardown === 'never' ? ['deploy'] : ['deploy', 'teardown']
+      expect([role, outputs['obstacles'], rights]).toEqual([
+        role,
+        '[]',
+        { policies, denied: [], unclear: [] },
+      ])
+    }
+})
+
+test('the stack of c687163b runs what it ran, and only the update brings the budget and the key for disks', async () => {
+  const { actAs, ok, run, wait, names, world, update } = await withStack({}, {}, earlierTemplate())
+  actAs(PULL_REQUEST)
+  await ok(`up pr-1 ${ONE} --agent-instance-type m6i.2xlarge --volume-size 200 --ttl 7d`)
+  await ok(`up pr-2 ${ONE}`)
+  await ok('down pr-2')
+  actAs(MAIN)
+  expect(obstaclesOf(await ok('plan prod --teardown always --json'))).toBe('')
+  await ok(`up prod ${ONE} --storage ebs`)
+  await wait('2d')
+  await ok('sweep')
+  expect(names()).toEqual(['pr-1-agent-1', 'pr-1-server-1'])
+
+  world.ebsKeys.set(world.region, keyOf(world).replace(/\/.*/, '/company'))
+  expect((await run(`up prod ${ONE}`)).text).toMatch(/terminated at launch[\s\S]*kms:CreateGrant/)
+  await update()
+  actAs(PULL_REQUEST)
+  // It launches nothing.
+  await ok('up pr-1')
+  await ok(`up pr-2 ${ONE} --storage ebs`)
+  const mayUse = (role: string) => mayUseEbsKey(world, { ...sessionOf(world, role), region: world.region })
+  expect(['rke2-pr-2-eu-west-1', 'rke2-pr-2-euwest1-a'].map(mayUse)).toEqual([true, false])
+  await ok('down pr-1')
+})
