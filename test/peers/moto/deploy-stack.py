@@ -8,9 +8,9 @@ import sys
 from typing import Any
 
 import boto3
-from cfnlint.api import lint
+from cfnlint.api import ManualArgs, lint
 from moto import mock_aws
-from moto.cloudformation.parsing import ResourceMap
+from moto.cloudformation import parsing
 from moto.core.common_models import CloudFormationModel
 
 REGIONS = ['eu-west-1', 'us-gov-west-1', 'cn-north-1']
@@ -24,7 +24,20 @@ stacks, iam, kms = (boto3.client(name, region_name=REGIONS[0]) for name in ('clo
 
 # Moto's CloudFormation has no OIDC providers, deletes only roles, and ignores dependencies when it deletes. Our additions follow the
 # CloudFormation User Guide (DeletionPolicy, DependsOn, AWS::KMS::Key), and make the calls that each type's schema lists for deleting.
-ResourceMap.delete = lambda _: None
+parsing.ResourceMap.delete = lambda _: None
+clean_json = parsing.clean_json
+
+
+def resolve(value: Any, resource_map: Any) -> Any:
+    """Unlike moto, CloudFormation drops AWS::NoValue from lists, and gives a Number parameter as a string."""
+    resolved = clean_json(value, resource_map)
+    if isinstance(resolved, list):
+        return [one for one in resolved if one is not None]
+    is_reference = isinstance(value, dict) and 'Ref' in value
+    return str(resolved) if is_reference and isinstance(resolved, (int, float)) else resolved
+
+
+parsing.clean_json = resolve
 
 
 class Provider(CloudFormationModel):  # type: ignore[misc]
@@ -161,7 +174,7 @@ def with_cluster() -> dict[str, Any]:
 
 
 result: dict[str, Any] = {
-    'findings': [str(finding) for finding in lint(template, regions=REGIONS)],
+    'findings': [str(one) for one in lint(template, config=ManualArgs(regions=REGIONS, include_checks=['I']))],
     'readers': [managed_policy(name) for name in READERS],
 }
 for account in (in_empty_account, with_provider, with_cluster):

@@ -14,7 +14,7 @@ beforeAll(async () => {
   )
 }, 600_000)
 
-test('the template of setup passes cfn-lint, in three partitions', () => {
+test('the template of setup passes cfn-lint without remarks, in three partitions', () => {
   expect(result.findings).toEqual([])
 })
 
