@@ -235,6 +235,7 @@ test('leases of killed runs are deleted once nothing else exists and all have ex
     clusters: [],
     leases: [],
     images: [],
+    roles: [],
     failures: [],
   })
   const dry = await sweepOf(context, { later: HOUR, dryRun: true })
