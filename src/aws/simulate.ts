@@ -8,6 +8,7 @@ import {
   paginateSimulatePrincipalPolicy,
 } from '@aws-sdk/client-iam'
 import { requestValues, type SimulatedRequest } from '../cluster/permissions/simulation.ts'
+import { tagKeys } from '../cluster/state/tags.ts'
 import { ignoreErrors } from './errors.ts'
 import { allPages } from './pages.ts'
 
@@ -87,6 +88,9 @@ const TYPES: Readonly<Record<string, ContextKeyTypeEnum>> = {
   'aws:EpochTime': 'numeric',
 }
 
+// A simulated request lacks these only if the real one sets no tags. The stack's roles have conditions on them for every action.
+const OF_TAGGING = ['aws:tagkeys', `aws:requesttag/${tagKeys.cluster}`]
+
 /**
  * Summarizes the results of the simulator. If a statement has conditions on keys without a value, the simulator returns "implicitly
  * denied" with these keys, which only means that the result is unknown. So does an explicit denial with global keys: companies deny requests
@@ -95,7 +99,9 @@ const TYPES: Readonly<Record<string, ContextKeyTypeEnum>> = {
 export function evaluateResults(results: readonly EvaluationResult[]): Verdict {
   const refused = results.flatMap(decisionsOf).filter(({ decision }) => decision !== 'allowed')
   const isUnclear = ({ decision, keys }: Decision) =>
-    keys.some((key) => decision !== 'explicitDeny' || key.toLowerCase().startsWith('aws:'))
+    keys
+      .filter((key) => !OF_TAGGING.includes(key.toLowerCase()))
+      .some((key) => decision !== 'explicitDeny' || key.toLowerCase().startsWith('aws:'))
   return {
     denied: refused
       .filter((one) => !isUnclear(one))

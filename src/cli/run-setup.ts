@@ -113,7 +113,7 @@ function instructions(deployment: Deployment): string {
     sweep.text,
     ...(account ? [] : [variables.join('\n')]),
     `Runs on ${branch ? `the branch ${branch}` : `the default branch (${DEFAULT_BRANCH}, unless you set --branch)`} use the role ${role}. Our workflows read its ARN from the variable RKE2_ROLE.`,
-    'With Terraform, deploy it like this instead. If the account already has the OIDC provider, add the parameter ProviderOwner = "other".',
+    'With Terraform, deploy it like this instead, with any other limit in parameters. If the account already has the OIDC provider, add the parameter ProviderOwner = "other".',
     terraformResource(deployment),
   ].join('\n\n')}\n`
 }

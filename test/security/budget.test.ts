@@ -81,10 +81,21 @@ test('the stack of c687163b runs what it ran, and only the update brings the bud
   expect((await run(`up prod ${ONE}`)).text).toMatch(/terminated at launch[\s\S]*kms:CreateGrant/)
   await update()
   actAs(PULL_REQUEST)
-  // It launches nothing.
-  await ok('up pr-1')
-  await ok(`up pr-2 ${ONE} --storage ebs`)
+  // It launches nothing, but is too old already.
+  expect((await ok('up pr-1 --ttl 1h')).text).toMatch(/after 24 hours.*PullRequestHours/)
+  expect((await ok(`up pr-2 ${ONE} --storage ebs --ttl 24h`)).text).not.toContain('PullRequestHours')
   const mayUse = (role: string) => mayUseEbsKey(world, { ...sessionOf(world, role), region: world.region })
   expect(['rke2-pr-2-eu-west-1', 'rke2-pr-2-euwest1-a'].map(mayUse)).toEqual([true, false])
   await ok('down pr-1')
+})
+
+test('plan and up still tell what the stack denies', async () => {
+  const { actAs, ok, refused } = await withStack()
+  actAs(PULL_REQUEST)
+  const endpoints = await ok('plan pr-1 --create-endpoints --json')
+  expect(obstaclesOf(endpoints)).toMatch(/route53:AssociateVPCWithHostedZone .* is not allowed/)
+  actAs(MAIN)
+  const path = await ok('plan prod --iam-path /team/ --teardown always --json')
+  expect(obstaclesOf(path)).toMatch(/iam:DeleteRole .* is not allowed/)
+  expect(await refused('up prod --cloud-provider aws')).toContain('can’t allow cloud-provider: aws')
 })

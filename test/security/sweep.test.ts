@@ -18,7 +18,8 @@ test('it ends the clusters of pull requests by their age, and no cluster that so
     {},
     { PullRequestHours: '0' },
   )
-  const clusters = () => [...new Set(machines().map(({ cluster }) => cluster))].toSorted()
+  const clusters = () =>
+    [...new Set(machines().map(({ cluster }) => cluster))].toSorted((a, b) => a.localeCompare(b))
   await createRole(iam, 'nodes', [ANYTHING])
   await iam('CreateInstanceProfile', { InstanceProfileName: 'nodes' })
   await iam('AddRoleToInstanceProfile', { InstanceProfileName: 'nodes', RoleName: 'nodes' })

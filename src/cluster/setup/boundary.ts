@@ -1,5 +1,9 @@
 import { nodePolicy } from '../permissions/node-policy.ts'
 import type { Condition } from '../permissions/permission.ts'
+import { inOurSpelling } from './limits.ts'
+
+// Not all actions, because the simulator would then call every denial of the boundary unclear.
+const SET_TAGS = ['ec2:CreateVolume', 'ec2:CreateTags', 'ssm:PutParameter', 'ssm:AddTagsToResource']
 
 interface Scope {
   /** A pattern of cluster names. */
@@ -9,15 +13,15 @@ interface Scope {
   readonly bucket?: string
   /** A pattern of the parameters that `tailscale-key` may name. */
   readonly tailscaleKey?: string
-  /** Statements that deny. */
-  readonly limits: readonly object[]
+  /** More statements that deny. */
+  readonly limits?: readonly object[]
 }
 
 /**
  * A permissions boundary: the policy of a server, which includes that of an agent, with patterns in the place of names. It lacks what
  * `cloud-provider: aws` needs, because that depends on a tag key with the cluster's name, where IAM supports no wildcard.
  */
-export function boundaryPolicy({ clusters, account, bucket, tailscaleKey, limits }: Scope) {
+export function boundaryPolicy({ clusters, account, bucket, tailscaleKey, limits = [] }: Scope) {
   const policy = nodePolicy(
     { cluster: clusters, region: '*', account, partition: '*' },
     {
@@ -32,6 +36,7 @@ export function boundaryPolicy({ clusters, account, bucket, tailscaleKey, limits
     Version: '2012-10-17',
     Statement: [
       ...Statement.map((one) => (one.Condition ? { ...one, Condition: withPatterns(one.Condition) } : one)),
+      ...inOurSpelling(SET_TAGS),
       ...limits,
     ],
   }

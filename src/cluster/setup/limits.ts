@@ -35,13 +35,13 @@ const OTHER_SPELLINGS = [
 ]
 
 /** IAM ignores the case of the tag key in a condition, but EC2 and the sweep don't. A request without aws:TagKeys meets neither statement. */
-export const inOurSpelling = (): object[] => [
-  deny('OtherSpellings', '*', {
+export const inOurSpelling = (actions: string | readonly string[] = '*'): object[] => [
+  deny('OtherSpellings', actions, {
     Resource: '*',
     Condition: { 'ForAnyValue:StringLike': { 'aws:TagKeys': OTHER_SPELLINGS } },
   }),
   // For letters beyond ASCII that IAM might take for ours.
-  deny('ClusterTagAsWeSpellIt', '*', {
+  deny('ClusterTagAsWeSpellIt', actions, {
     Resource: '*',
     Condition: {
       Null: { [`aws:RequestTag/${tagKeys.cluster}`]: 'false', 'aws:TagKeys': 'false' },

@@ -165,14 +165,13 @@ function resourcesOf(repository: Repository) {
         account: ACCOUNT,
         bucket,
         tailscaleKey: '*tailscale-key',
-        limits: inOurSpelling(),
       }),
     ),
     PullRequestBoundary: managedPolicy(
       boundaryPolicy({
         clusters: `${PULL_REQUEST_PREFIX}*`,
         account: ACCOUNT,
-        limits: [...inOurSpelling(), ...boundaryBudget()],
+        limits: boundaryBudget(),
       }),
     ),
     ...common,

@@ -7,6 +7,8 @@ import {
   simulatedRequests,
   unboundedRoleRequest,
 } from '../../cluster/permissions/simulation.ts'
+import { setupRoleIn } from '../../cluster/setup/repository.ts'
+import { tagKeys } from '../../cluster/state/tags.ts'
 import type { Context } from '../../context/context.ts'
 import { clusterPlace } from '../../context/open-context.ts'
 import { ownerTags } from '../../context/ownership.ts'
@@ -35,11 +37,15 @@ export async function simulateRights(context: Context): Promise<SimulatedRights>
       ...(spec.createVpc || spec.createEndpoints ? (['network'] as const) : []),
       ...(spec.teardown === 'never' ? [] : (['teardown'] as const)),
     ]
+    // The role for pull requests has a condition on this tag for every action, which would make each denial unclear.
+    const ofOwnCluster = setupRoleIn(arn) === 'pull-request' && {
+      [`aws:ResourceTag/${tagKeys.cluster}`]: [spec.clusterName],
+    }
     const requests = simulatedRequests(policies, {
       ownRole: !spec.instanceProfile,
       endpoints: spec.createEndpoints,
       place,
-    })
+    }).map((request) => ({ ...request, context: { ...ofOwnCluster, ...request.context } }))
     const verdicts: Verdict[] = []
     for (const batch of batches(requests, CONCURRENCY))
       verdicts.push(

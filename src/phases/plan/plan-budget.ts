@@ -1,17 +1,21 @@
+import { findOrigin } from '../../aws/cluster-origin.ts'
 import { findStackTags } from '../../aws/find-stack-tags.ts'
 import { hasCredentialProvider } from '../../cluster/settings/credential-provider.ts'
 import { endOfLimit } from '../../cluster/setup/age-limit.ts'
-import { budgetOf, describeExcess, excessOf } from '../../cluster/setup/budget.ts'
+import { type Budget, budgetOf, describeExcess, excessOf } from '../../cluster/setup/budget.ts'
 import { timeFrom } from '../../cluster/state/expiry.ts'
+import { allNodes, type ClusterNodes } from '../../cluster/state/nodes.ts'
+import { timeTag } from '../../cluster/state/tags.ts'
 import type { Context } from '../../context/context.ts'
 import { firstLineOf, throwAll, UserError } from '../../kit/errors.ts'
 import type { Choice } from '../choose/choose-machines.ts'
 
 /** What the launches of a pull request would use beyond the budget of its stack. Warns if the sweep will end the cluster early. */
 export async function planBudget(
-  { aws, spec, clock, log, changes }: Context,
-  { launches, network }: Choice,
+  context: Context,
+  { launches, network, existing }: Choice,
 ): Promise<{ message: string; hint: string }[]> {
+  const { aws, spec, log } = context
   const tags = await findStackTags(aws, 'pull-request').catch((error: unknown) => {
     // IAM enforces it anyway.
     log.info(`the budget of pull requests could not be checked: ${firstLineOf(error)}`)
@@ -19,11 +23,7 @@ export async function planBudget(
   })
   const budget = budgetOf(tags)
   if (!budget) return []
-  const now = timeFrom(clock.now(), 0)
-  if (budget.hours && (changes?.expiresAt ?? timeFrom(now, spec.ttl)) > endOfLimit(now, budget))
-    log.warning(
-      `regardless of ttl and protect, the sweep deletes the cluster of a pull request after ${budget.hours} hours. The stack’s parameter PullRequestHours changes that`,
-    )
+  if (budget.hours) await warnAboutAge(context, budget, existing)
   if (!launches.length) return []
   const usage = {
     instanceTypes: launches.flatMap(({ instanceTypes }) => instanceTypes),
@@ -32,6 +32,24 @@ export async function planBudget(
     ecr: hasCredentialProvider(spec),
   }
   return excessOf(usage, budget).map(describeExcess)
+}
+
+async function warnAboutAge(
+  { aws, spec, clock, log, changes }: Context,
+  budget: Budget,
+  nodes: ClusterNodes,
+) {
+  const now = timeFrom(clock.now(), 0)
+  // A cluster that each push uses again gets a new ttl, but keeps its age.
+  const origin = allNodes(nodes).length
+    ? await findOrigin(aws, spec.clusterName).catch(() => undefined)
+    : undefined
+  const end = endOfLimit(origin?.createdAt || now, budget)
+  const expiresAt = changes?.expiresAt ?? changes?.formerExpiry ?? timeFrom(now, spec.ttl)
+  if (expiresAt > end)
+    log.warning(
+      `regardless of ttl and protect, the sweep deletes the cluster of a pull request after ${budget.hours} hours, in this case from ${timeTag(end)}. The stack’s parameter PullRequestHours changes that`,
+    )
 }
 
 /** @throws UserError with each parameter of the stack that would refuse a launch */
