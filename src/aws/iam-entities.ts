@@ -1,6 +1,6 @@
 import { type IAMClient, paginateListInstanceProfiles, paginateListRoles } from '@aws-sdk/client-iam'
+import type { IamEntity } from '../cluster/setup/stray-roles.ts'
 import { OWN_PATH } from '../cluster/state/names.ts'
-import type { IamEntity } from '../cluster/state/stray-roles.ts'
 import { allPages } from './pages.ts'
 import { findProfile, findRole } from './roles.ts'
 import { tagsOf } from './tag-list.ts'
@@ -8,7 +8,7 @@ import { tagsOf } from './tag-list.ts'
 const BELOW_OWN_PATH = { PathPrefix: OWN_PATH, MaxItems: 1000 }
 
 /** The names of all roles below our path, in all regions. */
-export const listOwnRoles = async (client: IAMClient): Promise<string[]> =>
+const listOwnRoles = async (client: IAMClient): Promise<string[]> =>
   (await allPages(paginateListRoles({ client }, BELOW_OWN_PATH), 'Roles')).flatMap(
     ({ RoleName }) => RoleName ?? [],
   )

@@ -58,7 +58,7 @@ test.each([
 
 test.each([
   [{ IpAddress: { 'aws:SourceIp': '10.0.0.0/8' } }, 'condition operator IpAddress'],
-  [{ StringEquals: { 'ec2:Tenancy': 'default' } }, 'condition key ec2:Tenancy'],
+  [{ StringEquals: { 'ec2:PlacementGroup': 'default' } }, 'condition key ec2:PlacementGroup'],
   [{ StringEquals: { 'aws:RequestTag/a': variable } }, `policy variables: ${variable}`],
 ])('an unsupported condition is named in the error: %j', (Condition, words) => {
   const read = policySchema.safeParse(JSON.stringify({ Statement: { ...allow('*', '*'), Condition } }))

@@ -2,7 +2,7 @@ import { deleteProfile, deleteRole, removeFromProfile } from '../../aws/delete-r
 import { ignoreErrors } from '../../aws/errors.ts'
 import { findOwnProfiles, findOwnRoles } from '../../aws/iam-entities.ts'
 import type { AgeLimit } from '../../cluster/setup/age-limit.ts'
-import { type IamEntity, whyStray } from '../../cluster/state/stray-roles.ts'
+import { type IamEntity, whyStray } from '../../cluster/setup/stray-roles.ts'
 import { OUTCOME } from '../../kit/events.ts'
 import type { ImageContext } from './sweep-images.ts'
 

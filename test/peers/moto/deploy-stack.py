@@ -174,7 +174,9 @@ def with_cluster() -> dict[str, Any]:
 
 
 result: dict[str, Any] = {
-    'findings': [str(one) for one in lint(template, config=ManualArgs(regions=REGIONS, include_checks=['I']))],
+    'findings': [
+        str(one) for one in lint(template, config=ManualArgs(regions=REGIONS, include_checks=['I']))
+    ],
     'readers': [managed_policy(name) for name in READERS],
 }
 for account in (in_empty_account, with_provider, with_cluster):

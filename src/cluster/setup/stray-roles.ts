@@ -1,7 +1,7 @@
-import { type AgeLimit, endOfLimit, PULL_REQUEST_ROLES } from '../setup/age-limit.ts'
-import { clustersIn, decideSweep, GRACE_MS } from './expiry.ts'
-import { roleNames } from './names.ts'
-import { type Tags, tagKeys, timeTag } from './tags.ts'
+import { clustersIn, decideSweep, GRACE_MS } from '../state/expiry.ts'
+import { roleNames } from '../state/names.ts'
+import { type Tags, tagKeys, timeTag } from '../state/tags.ts'
+import { type AgeLimit, endOfLimit, PULL_REQUEST_ROLES } from './age-limit.ts'
 
 /** A role or an instance profile below our path. */
 export interface IamEntity {
