@@ -22,7 +22,6 @@ const OPERATORS: Readonly<Record<string, { compare: Compare; negated: boolean }>
   ArnNotEquals: { compare: matches, negated: true },
   ArnNotLike: { compare: matches, negated: true },
   NumericGreaterThan: { compare: (wanted, found) => Number(found) > Number(wanted), negated: false },
-  NumericLessThanEquals: { compare: (wanted, found) => Number(found) <= Number(wanted), negated: false },
   Bool: { compare: sameInAnyCase, negated: false },
 }
 
