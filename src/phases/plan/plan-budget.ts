@@ -1,4 +1,5 @@
 import { findOrigin } from '../../aws/cluster-origin.ts'
+import { canFallBack, describeFailedCall, warnOfFallback } from '../../aws/fallback.ts'
 import { findStackTags } from '../../aws/find-stack-tags.ts'
 import { hasCredentialProvider } from '../../cluster/settings/credential-provider.ts'
 import { endOfLimit } from '../../cluster/setup/age-limit.ts'
@@ -7,7 +8,7 @@ import { timeFrom } from '../../cluster/state/expiry.ts'
 import { allNodes, type ClusterNodes } from '../../cluster/state/nodes.ts'
 import { timeTag } from '../../cluster/state/tags.ts'
 import type { Context } from '../../context/context.ts'
-import { firstLineOf, throwAll, UserError } from '../../kit/errors.ts'
+import { throwAll, UserError } from '../../kit/errors.ts'
 import type { Choice } from '../choose/choose-machines.ts'
 
 /** What the launches of a pull request would use beyond the budget of its stack. Warns if the sweep will end the cluster early. */
@@ -15,10 +16,14 @@ export async function planBudget(
   context: Context,
   { launches, network, existing }: Choice,
 ): Promise<{ message: string; hint: string }[]> {
-  const { aws, spec, log } = context
+  const { aws, spec } = context
   const tags = await findStackTags(aws, 'pull-request').catch((error: unknown) => {
-    // IAM enforces it anyway.
-    log.info(`the budget of pull requests could not be checked: ${firstLineOf(error)}`)
+    if (!canFallBack(error, context.signal)) throw error
+    warnOfFallback(
+      context,
+      'the budget is not checked in advance, but IAM enforces it',
+      describeFailedCall(error),
+    )
     return {}
   })
   const budget = budgetOf(tags)
