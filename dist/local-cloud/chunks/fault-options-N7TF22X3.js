@@ -1,2 +1,0 @@
-import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);
-import{ga as a,ha as b,ia as c}from"./chunk-3N6W35HE.js";import"./chunk-C366XMO4.js";import"./chunk-FXWHEKUK.js";import"./chunk-QUHNVFB3.js";import"./chunk-3RJSZXF4.js";import"./chunk-4GJEGBFL.js";import"./chunk-I6M5ZKP7.js";import"./chunk-XY7QUVLB.js";export{a as faultSchema,b as faultSettings,c as readFaultFlags};
