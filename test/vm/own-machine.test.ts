@@ -109,7 +109,9 @@ test('after a reboot all of them run, and RKE2 has waited for the tailnet', asyn
 })
 
 test('a teardown leaves no unit, and its timer ends the registration', async () => {
-  expect(await send(restoreMachine())).toEqual({ left: [], notes: [] })
+  // Docker's containerd has created that directory.
+  const notes = ['/etc/cni stays, because it was in use before the cluster']
+  expect(await send(restoreMachine())).toEqual({ left: [], notes })
   await eventually(
     'the timer',
     async () => (await guest.attempt('root', 'test -e /var/lib/rke2-action')).code === 1,
