@@ -12,7 +12,7 @@ remove_node() {
   rke2-killall.sh || true
   find "$RKE2_DATA/agent" -mindepth 1 -maxdepth 1 ! -name containerd ! -name images -exec rm -rf {} +
   rm -rf "$RKE2_DATA/server" "$RKE2_DATA/agent/containerd/containerd.log" /etc/rancher/rke2 /etc/rancher/node
-  rm -rf /etc/cni /opt/cni /var/lib/cni /var/lib/kubelet/* /var/log/pods /var/log/containers
+  rm -rf /etc/cni/* /opt/cni/* /var/lib/cni /var/lib/kubelet/* /var/log/pods /var/log/containers
   rm -f "$images"/0-rke2-images-*.txt
   : >"$images/.cache.json"
 }
