@@ -6,7 +6,6 @@ import { dockerFiles, imageOf, writeArchive } from '../test/images/make-archive.
 import {
   documentedCalls,
   LINES,
-  NEVER_SEEN,
   operationsOf,
   playUntil,
   refusalOf,
@@ -23,6 +22,8 @@ export interface Trial {
   readonly faults: readonly string[]
 }
 
+const MESSAGE = refusalOf('').message
+
 function report(name: string, checks: Readonly<Record<string, boolean>>, output: string): Trial {
   const faults = Object.keys(checks).filter((fault) => checks[fault])
   console.error(faults.length ? `✗ ${name}: ${faults.join(', ')}\n${output.slice(-1500)}` : `✓ ${name}`)
@@ -31,7 +32,7 @@ function report(name: string, checks: Readonly<Record<string, boolean>>, output:
 
 const namesCause = ({ text }: Result) => {
   const last = text.trim().split('\n').at(-1) ?? ''
-  return last.includes(NEVER_SEEN.message) && !CRASH.test(last)
+  return last.includes(MESSAGE) && !CRASH.test(last)
 }
 
 /** Refuses every request of one call after another, on recorded machines. */
@@ -41,7 +42,7 @@ export async function refuseEachCall(): Promise<Trial[]> {
     const { run, world, leftovers } = await playUntil(command)
     world.faults.inject(refusalOf(call))
     const result = await run(LINES[command])
-    const warnings = warningsOf(result).filter((one) => one.includes(NEVER_SEEN.message))
+    const warnings = warningsOf(result).filter((one) => one.includes(MESSAGE))
     const checks = isEssential
       ? { 'it has succeeded': result.exitCode === 0, 'no cause': !namesCause(result) }
       : {
@@ -68,10 +69,10 @@ export async function refuseEachRequest(): Promise<Trial[]> {
     let count = 0
     service[operation] = (input, call) => {
       // Machines have no key here.
-      if (call.accessKeyId && ++count === nth) throw new AwsFault(NEVER_SEEN.code, NEVER_SEEN.message)
+      if (call.accessKeyId && ++count === nth) throw new AwsFault('NeverSeenBefore', MESSAGE)
       return handle(input, call)
     }
-    // Recorded machines have no sessions.
+    // Recorded machines have no sessions. A pending fault also sends each request over the wire, and only once.
     account.world.faults.inject(refusalOf('StartSession'))
     const result = await run(LINES.up)
     service[operation] = handle

@@ -81,9 +81,10 @@ export function awsClients(
     return result
   }
   const plugin = {
-    // The first three wrap the SDK's own retries.
+    // The first four wrap the SDK's own retries.
     applyToStack(stack: { add(middleware: Middleware | RequestMiddleware, options: object): void }) {
       stack.add(explainFailures, { step: 'initialize', priority: 'high', name: 'explainFailures' })
+      stack.add(nameOperation, { step: 'initialize', name: 'nameOperation' })
       stack.add(renewExpired, { step: 'initialize', name: 'renewExpired' })
       stack.add(retrying, { step: 'initialize', name: 'retryRefusals' })
       stack.add(nameServer, { step: 'deserialize', name: 'nameServer' })
@@ -101,6 +102,15 @@ const explainFailures: Middleware =
   (input) =>
     next(input).catch((error: unknown) => {
       throw explainError(error, commandName.replace(/Command$/, ''))
+    })
+
+/** For messages. Callers tell errors by their class and fields, so the error stays the same object. */
+const nameOperation: Middleware =
+  (next, { commandName = '' }) =>
+  (input) =>
+    next(input).catch((error: unknown) => {
+      if (error instanceof Error) Object.assign(error, { operation: commandName.replace(/Command$/, '') })
+      throw error
     })
 
 // The renewal itself must not wait for a renewal.
@@ -123,10 +133,18 @@ const refuseWebPages: RequestMiddleware = (next) => async (call) => {
 // For calls that a run can do without: if the network blocks them, they must not delay it.
 const optionalClientConfig = (region: string) => ({ ...clientConfig(region, 10, 3), maxAttempts: 2 })
 
-/** Only a few regions have an endpoint for the price list. */
-export const priceListClient = (region: string) => new PricingClient(optionalClientConfig(region))
+function withOperationNames<Client extends PricingClient | ServiceQuotasClient>(client: Client): Client {
+  const stack = client.middlewareStack as { add(middleware: Middleware, options: object): void }
+  stack.add(nameOperation, { step: 'initialize', name: 'nameOperation' })
+  return client
+}
 
-export const quotasClient = (region: string) => new ServiceQuotasClient(optionalClientConfig(region))
+/** Only a few regions have an endpoint for the price list. */
+export const priceListClient = (region: string) =>
+  withOperationNames(new PricingClient(optionalClientConfig(region)))
+
+export const quotasClient = (region: string) =>
+  withOperationNames(new ServiceQuotasClient(optionalClientConfig(region)))
 
 /**
  * For IAM LimitExceeded means that a quota is used up, so a retry does not help. The SDK mistakes the name for throttling, and would

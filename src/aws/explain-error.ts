@@ -53,8 +53,6 @@ function optInHint(message: string): string {
 
 /** Explains a failed AWS call: certificate, credentials, permissions, network or outage. Returns any other error unchanged. */
 export function explainError(error: unknown, operation: string): unknown {
-  // For messages. Callers tell errors by their class and fields, so it stays the same object.
-  if (error instanceof Error && '$metadata' in error) Object.assign(error, { operation })
   const explained = explainTlsError(error)
   if (explained instanceof UserError) return explained
   const reason = reasonOf(error)

@@ -66,11 +66,9 @@ export async function playUntil(command: string) {
   return { ...played, leftovers }
 }
 
-/** An error that no code of ours knows. */
-export const NEVER_SEEN = { code: 'NeverSeenBefore', message: 'nobody has seen this error' }
-
+/** A fault with an error that no code of ours knows. */
 export const refusalOf = (operation: string) => ({
-  name: `refuse:${operation}/${NEVER_SEEN.code}`,
-  message: NEVER_SEEN.message,
+  name: `refuse:${operation}/NeverSeenBefore`,
+  message: 'nobody has seen this error',
   count: 1_000_000,
 })

@@ -33,7 +33,7 @@ test('a cluster comes up without all optional calls, with one warning for each p
   const warnings = warningsOf(result)
   expect(warnings).toHaveLength(refused.length)
   for (const warning of warnings)
-    expect(warning).toMatch(/\S+ failed with NeverSeenBefore \(HTTP 40\d.*: nobody has/)
+    expect(warning).toMatch(/: ([A-Z]\w+|GET \S+) failed with NeverSeenBefore \(HTTP 40\d.*: nobody has/)
   expect(await leftovers()).toEqual([])
 })
 

@@ -80,7 +80,7 @@ test('a run reports the same cost, or an empty one with the reason when prices c
   const second = await step()
   await provisionNodes.run(readInputs(provisionNodes.inputs, env), second.kit)
   expect(second.outputs['cost-estimate-usd']).toBe('')
-  expect(second.lines.join('\n')).toContain(
-    'no cost estimate: AWS’s price list cannot be read: Rate exceeded',
+  expect(second.lines.join('\n')).toMatch(
+    /no cost estimate: AWS’s price list cannot be read: GetProducts failed with Throttling.*: Rate exceeded/,
   )
 })

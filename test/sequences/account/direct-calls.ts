@@ -41,17 +41,11 @@ export const nameOfCall = (operation: string, comment?: string): string =>
 /** As the SDK throws it: with the name of its shape. */
 function sdkError({ shapes }: ServiceModel, { code, message, status = 400 }: AwsFault): Error {
   const name = Object.keys(shapes).find((one) => (shapes[one] as StructureShape).error?.code === code) ?? code
-  return Object.assign(new Error(message), {
-    name,
-    Code: code,
-    $fault: 'client',
-    $metadata: { httpStatusCode: status },
-  })
+  return Object.assign(new Error(message), { name, Code: code, $metadata: { httpStatusCode: status } })
 }
 
 const QUESTION = /^(Describe|Get|List|Simulate|SendCommand)/
-/** The SDK retries none of these. */
-const FINAL = /^(NeverSeenBefore|NoSuchEntity|(Parameter|LoadBalancer|TargetGroup)NotFound)$/
+const ABSENT = /^(NoSuchEntity|(Parameter|LoadBalancer|TargetGroup)NotFound)$/
 
 /** Passes a question or a script straight to its handler. Changes take the wire, and so does a second attempt after an unusual error. */
 export async function answerDirectly(
@@ -63,7 +57,7 @@ export async function answerDirectly(
   const handler = service && handlers[service]?.[operation]
   if (!service || !handler || !QUESTION.test(operation)) return undefined
   // The SDK's retries have to meet each fault.
-  if (world.faults.mayTrigger('throttle')) return undefined
+  if (world.faults.mayTrigger('throttle') || world.faults.pending().length) return undefined
   const model = models[service]
   const shapes = model.operations[operation]
   const call = {
@@ -79,7 +73,7 @@ export async function answerDirectly(
     onCall(nameOfCall(operation, given.Comment))
     return { ...copy(model, structureOf(model, shapes?.output), output), $metadata: {} }
   } catch (error) {
-    if (!(error instanceof AwsFault && FINAL.test(error.code))) return undefined
+    if (!(error instanceof AwsFault && ABSENT.test(error.code))) return undefined
     onCall(operation)
     throw sdkError(model, error)
   }
