@@ -45,7 +45,9 @@ export async function createParameter(
   } catch (error) {
     if (!hasStaleTags(error)) throw error
     const created = await create()
-    if (created) await tagParameter(ssm, name, tags)
+    // If the response was lost, the SDK's second attempt has found the parameter of its first.
+    const isUntagged = created || !Object.keys(await parameterTags(ssm, name)).length
+    if (isUntagged) await tagParameter(ssm, name, tags)
     return created
   }
 }

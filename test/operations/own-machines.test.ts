@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { expect, test } from '@jest/globals'
+import { listExistingResources } from '../../local-cloud/src/world/existing-resources.ts'
 import { commands } from '../../src/cli/commands.ts'
 import { dockerFiles, imageOf, writeArchive } from '../images/make-archive.ts'
 import { start } from './running.ts'
@@ -180,4 +181,19 @@ test('a size that counts on a machine which has begun to leave is refused', asyn
   for (const command of ['scale', 'up'])
     expect(await refused(`${command} site --agents 2`)).toMatch(/agent-2.*scale site --servers 1 --agents 1/s)
   await ok('scale site --servers 1 --agents 1')
+})
+
+test('a script that replaces another one gets its tags, also if AWS’s response is lost', async () => {
+  const { ok, account, world } = await invited('--machines own --servers 1 --agents 1', [])
+  const name = '/rke2-action/site/join-agent'
+  const { PutParameter } = account.handlers.ssm
+  account.handlers.ssm.PutParameter = (input, call) => {
+    if (input.Name === name && !input.Tags && !world.parameters.has(name))
+      world.faults.inject({ name: 'lose-answer:PutParameter', count: 1 })
+    return PutParameter(input, call)
+  }
+  await ok('invite site --machines own --servers 1 --agents 2')
+  expect(listExistingResources(world).find(({ id }) => id === name)?.tags).toMatchObject({
+    'rke2-action:cluster': 'site',
+  })
 })
