@@ -30,9 +30,10 @@ function report(name: string, checks: Readonly<Record<string, boolean>>, output:
   return { name, faults }
 }
 
-const namesCause = ({ text }: Result) => {
+const namesCause = ({ text, exitCode }: Result) => {
   const last = text.trim().split('\n').at(-1) ?? ''
-  return last.includes(MESSAGE) && !CRASH.test(last)
+  // A failed verification has its causes in the findings.
+  return (exitCode === 3 ? text : last).includes(MESSAGE) && !CRASH.test(last)
 }
 
 /** Refuses every request of one call after another, on recorded machines. */
