@@ -27,7 +27,10 @@ export const HELP = `The local cloud: AWS's APIs on loopback, with real sandboxe
       --artifacts        like --rke2, but only for a directory or a URL
       --servers, --agents  size of the genuine cluster, to check the memory and disk it needs, and to share the free disk
                          space among its machines; default: a check for 1 server, a warning if 3 do not fit, and disks of 20 GiB
-      --internet         machines and pods reach the internet, and resolve its names, through this host. Needs root
+      --image-bytes      size of the container images that will be loaded into that cluster, for the check of the disk
+      --preinstall       install a genuine RKE2 once for all machines, and keep the result for the next start. Needs zstd
+      --internet         machines and pods reach the internet, and resolve its names, through this host, and this host reaches
+                         the machines. Needs root
       --kubectl          with a genuine RKE2, download kubectl if none is on PATH
       --real-cluster     the advice for getting a real cluster, shown in the stand-in's errors; default: start the local cloud with --rke2
       --ssm-agent        directory with the genuine SSM agent's programs, to run it in every machine instead of the stand-in
@@ -72,6 +75,8 @@ const Flags = z.object({
   'artifact-url': z.url('must be a URL').optional(),
   servers: z.coerce.number().int().min(0).optional(),
   agents: z.coerce.number().int().min(0).default(0),
+  'image-bytes': z.coerce.number().int().min(0).default(0),
+  preinstall: z.boolean().default(false),
   internet: z.boolean().default(false),
   kubectl: z.boolean().default(false),
   'ssm-agent': z.string().optional(),
@@ -131,6 +136,8 @@ export function readFlags(args: string[]): Flags {
         fault: { type: 'string', multiple: true },
         'stop-with-stdin': { type: 'boolean' },
         kubelet: { type: 'boolean' },
+        'image-bytes': text,
+        preinstall: { type: 'boolean' },
         internet: { type: 'boolean' },
         kubectl: { type: 'boolean' },
       },

@@ -5,6 +5,8 @@ import { json } from 'node:stream/consumers'
 import * as z from 'zod'
 import { messageOf } from '../../src/kit/errors.ts'
 import { faultSchema } from './fault-options.ts'
+import type { PublishedPorts } from './host-access/publish-ports.ts'
+import type { HostRoutes } from './host-access/routes.ts'
 import { ENDPOINTS_FILE } from './launcher/balancer-relays.ts'
 import type { Cloud } from './machines/create-hypervisor.ts'
 import { siteMachine } from './machines/site.ts'
@@ -16,6 +18,9 @@ export interface HostApi {
   world: World
   cloud: Cloud
   state: string
+  ports: PublishedPorts
+  /** Undefined if the host can't reach the machines. */
+  hostRoutes: HostRoutes | undefined
   /** Releases in the mirror, newest first. */
   releases: Releases
   /** Adds a version or channel to the mirror, and returns the exact version. Undefined with the stand-in's releases. */
@@ -32,12 +37,13 @@ const siteRequest = z.strictObject({
     .optional(),
   script: z.string().optional(),
 })
+const portRequest = z.strictObject({ host: z.string(), port: z.int(), hostPort: z.int().min(1).max(65_535) })
 const endpoints = z.array(z.object({ addresses: z.array(z.string()), port: z.int(), endpoint: z.string() }))
 /**
  * Everything that the host can reach besides AWS's APIs: RKE2's release channels, and under `/_local-cloud/` the local cloud's own routes: `balancers`,
- * `machines`, `releases`, `site`, `resources`, `calls`, and `faults` (POST `{ "name": "throttle:RunInstances", "count": 2 }` injects, DELETE removes all).
+ * `machines`, `ports`, `service-ranges`, `releases`, `site`, `resources`, `calls`, and `faults` (POST `{ "name": "throttle:RunInstances", "count": 2 }` injects, DELETE removes all).
  */
-export function createHostApi({ world, cloud, state, aws, releases, addRelease }: HostApi) {
+export function createHostApi({ world, cloud, state, aws, releases, addRelease, ports, hostRoutes }: HostApi) {
   const balancers = async () => {
     const known = endpoints.parse(
       JSON.parse(await readFile(join(state, ENDPOINTS_FILE), 'utf8').catch(() => '[]')),
@@ -50,6 +56,16 @@ export function createHostApi({ world, cloud, state, aws, releases, addRelease }
   }
   const routes: Record<string, (request: IncomingMessage) => unknown> = {
     'GET /_local-cloud/balancers': balancers,
+    'POST /_local-cloud/ports': async (request) => {
+      const { host, port, hostPort } = portRequest.parse(await json(request))
+      const [address = ''] = cloud.names()[host] ?? []
+      await ports.publish(hostPort, (one) => one.port === port && one.addresses.includes(address))
+      return {}
+    },
+    'POST /_local-cloud/service-ranges': async (request) => {
+      const { cluster } = z.strictObject({ cluster: z.string() }).parse(await json(request))
+      return { range: await hostRoutes?.serviceRange(cluster) }
+    },
     'GET /_local-cloud/machines': () => cloud.machines(),
     'GET /_local-cloud/resources': () => listExistingResources(world),
     // The name in earlier releases, which keeps working.

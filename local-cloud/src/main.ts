@@ -6,15 +6,18 @@ import { surviveLostOutput } from '../../src/kit/lost-output.ts'
 import type { FaultSettings } from './fault-options.ts'
 import { type Flags, HELP, readFlags } from './flags.ts'
 import { assertLinux } from './launcher/assert-linux.ts'
-import { planDisks } from './launcher/check-disk.ts'
+import { type DiskContents, planDisks } from './launcher/check-disk.ts'
 import { checkMemory, type Nodes } from './launcher/check-memory.ts'
 import { cleanHost } from './launcher/clean-host.ts'
 import { planMachines } from './launcher/plan-machines.ts'
 import { prepareHost, setUpPackages } from './launcher/prepare-host.ts'
-import { type Artifacts, isGenuine, openArtifacts } from './launcher/releases/open-artifacts.ts'
+import { type Artifacts, defaultRelease, isGenuine, openArtifacts } from './launcher/releases/open-artifacts.ts'
 import { asRootHint, shellWords } from './launcher/root-hint.ts'
 import { type StartOptions, start } from './launcher/start.ts'
 import { defaultBase } from './launcher/state-directory.ts'
+import type { OnDownload } from './launcher/releases/fetch-release.ts'
+import { prepareRelease } from './preinstall/prepare-release.ts'
+import type { ReleaseDisk } from './preinstall/release-disk.ts'
 import { releasesFrom } from './releases.ts'
 import { ensureTools } from './tools/ensure-tools.ts'
 import { buildBinaries } from './tools/kubernetes/build-binaries.ts'
@@ -68,9 +71,13 @@ async function startWith(flags: Flags): Promise<void> {
   const genuine = downloads || (local !== undefined && isGenuine(local))
   const host = thisHost()
   const { root, access } = prepareHost({ genuine, hasUplink, base }, rootHint(flags), host, log)
-  const parts = await renewingTicket(root, host, async () =>
-    fetchParts(flags, downloads ? await openRelease(flags) : local),
-  )
+  const parts = await renewingTicket(root, host, async () => {
+    const preparation = flags.preinstall && genuine ? prepareRelease(log) : undefined
+    const artifacts = downloads ? await openRelease(flags, preparation?.onDownload) : local
+    const release = artifacts && defaultRelease(artifacts, normalizeVersion(flags['rke2-version']))
+    const releaseDisk = release && (await preparation?.finish(release))
+    return { ...(await fetchParts(flags, artifacts, releaseDisk)), releaseDisk }
+  })
   await start({
     ...parts,
     program,
@@ -93,7 +100,7 @@ async function startWith(flags: Flags): Promise<void> {
 type Parts = Pick<StartOptions, 'artifacts' | 'fetchRelease' | 'diskBytes' | 'kubectl' | 'tools' | 'setup'>
 
 /** Downloads the programs that machines need besides the release. */
-async function fetchParts(flags: Flags, artifacts: Artifacts | undefined): Promise<Parts> {
+async function fetchParts(flags: Flags, artifacts: Artifacts | undefined, releaseDisk: ReleaseDisk | undefined): Promise<Parts> {
   const choice = { choice: flags['control-plane'], named: flags.kubernetes }
   const genuine = artifacts !== undefined && isGenuine(artifacts)
   if (genuine && (choice.choice !== 'auto' || choice.named !== undefined))
@@ -109,7 +116,7 @@ async function fetchParts(flags: Flags, artifacts: Artifacts | undefined): Promi
   return {
     artifacts,
     fetchRelease: await releaseFetcher(flags, artifacts),
-    diskBytes: genuine ? await planMachines(flags, planRoom(artifacts), log) : undefined,
+    diskBytes: genuine ? await planMachines(flags, planRoom({ ...artifacts, releaseDisk, imageBytes: flags['image-bytes'] }), log) : undefined,
     kubectl:
       tools.kubectl ||
       (onPath('kubectl') ?? (flags.kubectl ? ensureKubernetesClients(log).kubectl : 'kubectl')),
@@ -140,9 +147,9 @@ function clean(flags: Flags): void {
   cleanHost(base, askForRoot(['remove what a killed local cloud has left'], rootHint(flags), host), print)
 }
 
-const planRoom = (artifacts: Artifacts) => async (nodes: Nodes) => {
+const planRoom = (contents: DiskContents) => async (nodes: Nodes) => {
   checkMemory(nodes)
-  return await planDisks(nodes, artifacts)
+  return await planDisks(nodes, contents)
 }
 
 const sourcesOf = (flags: Pick<Flags, 'channel-url' | 'artifact-url'>) => ({
@@ -175,10 +182,10 @@ async function downloadsRelease({ rke2, artifacts, ...flags }: Flags): Promise<b
   return rke2 !== undefined && !(await import('./launcher/releases/choose-release.ts')).isLocation(rke2)
 }
 
-async function openRelease({ rke2, artifacts, ...flags }: Flags): Promise<Artifacts | undefined> {
+async function openRelease({ rke2, artifacts, ...flags }: Flags, onDownload?: OnDownload): Promise<Artifacts | undefined> {
   if (rke2 === undefined) return artifacts === undefined ? undefined : openArtifacts(artifacts, log)
   const { chooseRelease } = await import('./launcher/releases/choose-release.ts')
-  return chooseRelease(rke2, sourcesOf(flags), log)
+  return chooseRelease(rke2, { ...sourcesOf(flags), onDownload }, log)
 }
 
 /** Loaded on demand, because it needs the list of all operations. @throws UserError */

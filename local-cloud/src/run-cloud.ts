@@ -6,6 +6,10 @@ import * as z from 'zod'
 import { systemClock } from '../../src/kit/clock.ts'
 import { describeError } from '../../src/kit/errors.ts'
 import { faultSettings } from './fault-options.ts'
+import { createPublishedPorts } from './host-access/publish-ports.ts'
+import { createHostRoutes, type Uplink } from './host-access/routes.ts'
+import { routedIpOf } from './machines/sandbox.ts'
+import { mountReleaseDisk, notPreinstalled, type ReleaseDisk, releaseDisk } from './preinstall/release-disk.ts'
 import { createHostApi } from './host-api.ts'
 import { type CloudEvent, PULLS } from './launcher/cloud-event.ts'
 import { askLauncher } from './launcher/host-services.ts'
@@ -50,9 +54,30 @@ const Settings = z.object({
   hasUplink: z.boolean(),
   diskBytes: z.int().optional(),
   realCluster: z.string().optional(),
+  releaseDisk: releaseDisk.optional(),
   mirror: userMirror.optional(),
   hostResources: hostResourcesSchema.optional(),
 })
+
+const report = (error: unknown) => console.error(describeError(error))
+
+/** @returns undefined if machines have to install the release themselves */
+const tryMount = async (disk: ReleaseDisk | undefined, store: string) =>
+  disk &&
+  mountReleaseDisk(disk, store, report).then(
+    () => disk,
+    (error: unknown) => void console.error(notPreinstalled(error)),
+  )
+
+/** Undefined if the host can't have routes to the machines. */
+function readUplink(): Uplink | undefined {
+  const [address, prefix] = process.env['LOCAL_CLOUD_UPLINK']?.split(' ') ?? []
+  if (address && !prefix)
+    console.error(
+      'warning: this machine has routes for all private ranges that the local cloud could use, so it reaches nodes and Services only through expose',
+    )
+  return address && prefix ? { address, prefix } : undefined
+}
 
 const emit = (event: CloudEvent) => console.log(JSON.stringify(event))
 
@@ -77,9 +102,12 @@ export async function runCloud(program: string, settings: string): Promise<void>
     genuineCilium,
     hasUplink: given.hasUplink,
     diskBytes: given.diskBytes,
+    preinstalled: await tryMount(given.releaseDisk, join(state, 'store')),
   }
   const launcher = join(state, PULLS)
-  const report = (error: unknown) => console.error(describeError(error))
+  const uplink = readUplink()
+  const routes = uplink && createHostRoutes(uplink)
+  const ports = createPublishedPorts()
   const cloud = await createHypervisor({
     store,
     speed,
@@ -96,10 +124,21 @@ export async function runCloud(program: string, settings: string): Promise<void>
       agent: { bundle: bundled('agent.js'), genuine: ssmAgent, region },
       kubernetes,
     },
-    onBalancerSockets: (sockets) => emit({ event: 'balancers', sockets }),
+    onBalancerSockets(sockets) {
+      ports.setListeners(sockets)
+      emit({ event: 'balancers', sockets })
+    },
+    onRunning(machines) {
+      const running = machines.map((spec) => ({
+        address: routedIpOf(spec),
+        cluster: world.tags.get(spec.instanceId)?.['rke2-action:cluster'],
+      }))
+      routes?.setMachines(running).catch(report)
+    },
   })
   const world = createWorld({
     clock: systemClock,
+    vpcPrefix: uplink?.prefix,
     speed,
     region,
     signal: new AbortController().signal,
@@ -135,7 +174,7 @@ export async function runCloud(program: string, settings: string): Promise<void>
   )
   const socket = join(state, 'api.sock')
   const hostServer = createServer(
-    requestListener(createHostApi({ world, cloud, state, aws, releases, addRelease: add }), report),
+    requestListener(createHostApi({ world, cloud, state, aws, releases, addRelease: add, ports, hostRoutes: routes }), report),
   )
   hostServer.on('upgrade', gateway.upgrade).on('connect', tunnelToMachine(cloud.names)).listen(socket)
   await once(hostServer, 'listening')

@@ -2,6 +2,8 @@ import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { pluralize } from '../../../src/kit/pluralize.ts'
 import { checkDiskSpace } from '../tools/check-disk-space.ts'
+import type { ReleaseDisk } from '../preinstall/release-disk.ts'
+import type { Release } from './releases/inspect-release.ts'
 import type { Nodes } from './check-memory.ts'
 import type { Artifacts } from './releases/open-artifacts.ts'
 
@@ -13,13 +15,37 @@ const DISKS = '/var/tmp'
  * and 4.6 GB for one of 0.64 GB.
  */
 const RELEASES_PER_DISK = 6
-/** For the user's images and logs, and the 5 % at which RKE2's kubelet evicts pods. */
+/** Measured: the archives of images extract to this many times the release's size, and grow by the second factor when their layers are unpacked. */
+const [EXTRACTED_RELEASES, UNPACKED_RELEASES] = [3.3, 0.5]
+/** Measured: what a server writes beside a preinstalled release, mostly etcd's log and Cilium's CNI plugin. */
+const PREINSTALLED_BYTES = 0.4e9
+/** A node has the user's images packed and unpacked. The host has what Docker has saved, and the copy that nodes download. */
+const COPIES_OF_IMAGES = 2
+/** For pulled images and logs, and the 5 % at which RKE2's kubelet evicts pods. */
 const WORKLOAD_BYTES = 1e9
 /** What stays free for the host: its own steps, the local cloud's S3, a second release. */
 const HOST_BYTES = 2e9
 /** The default of `volume-size`. */
 const LARGEST_BYTES = 30 * 1024 ** 3
 const MIB = 1024 ** 2
+
+const FREE_SPACE = 'On GitHub’s runners: sudo rm -rf /usr/local/lib/android /usr/share/dotnet'
+
+export interface DiskContents extends Artifacts {
+  /** Set if the machines share a release. Its archives are extracted by now. */
+  releaseDisk?: ReleaseDisk | undefined
+  /** Size of the user's images. */
+  imageBytes?: number
+}
+
+/** @param bytes size of the release @throws UserError with the space needed and the space free */
+export const checkSpaceToExtract = (bytes: number, directory: string): void =>
+  void checkDiskSpace({
+    what: 'unpacking RKE2',
+    directory,
+    bytes: (EXTRACTED_RELEASES + UNPACKED_RELEASES) * bytes,
+    hint: `Free some disk space, or set XDG_CACHE_HOME to a directory on a larger disk. ${FREE_SPACE}`,
+  })
 
 /**
  * Shares the free space among the machines of a genuine cluster, so that a kubelet sees only space that exists.
@@ -28,21 +54,26 @@ const MIB = 1024 ** 2
  */
 export async function planDisks(
   { servers, agents }: Nodes,
-  artifacts: Artifacts,
+  { releases, releaseDisk, imageBytes = 0 }: DiskContents,
   directory: string = DISKS,
 ): Promise<number> {
   const machines = Math.max(servers + agents, 1)
-  const sizes = await Promise.all(artifacts.releases.map((release) => bytesOf(release.directory)))
+  const rke2 = releaseDisk
+    ? PREINSTALLED_BYTES
+    : RELEASES_PER_DISK * Math.min(...(await Promise.all(releases.map(releaseBytes))))
+  const images = COPIES_OF_IMAGES * imageBytes
+  const host = HOST_BYTES + images + (releaseDisk?.parts ? UNPACKED_RELEASES * releaseDisk.bytes : 0)
   const free = checkDiskSpace({
-    what: `a genuine RKE2 on ${pluralize(machines, 'machine')}`,
+    what: `a genuine RKE2 on ${pluralize(machines, 'machine')}${imageBytes ? `, with ${Math.ceil(imageBytes / 1e6)} MB of your images,` : ''}`,
     directory,
-    bytes: machines * (RELEASES_PER_DISK * Math.min(...sizes) + WORKLOAD_BYTES) + HOST_BYTES,
-    hint: 'Use fewer nodes, or free some disk space. On GitHub’s runners: sudo rm -rf /usr/local/lib/android /usr/share/dotnet',
+    bytes: machines * (rke2 + images + WORKLOAD_BYTES) + host,
+    hint: `Use fewer nodes, or free some disk space. ${FREE_SPACE}`,
   })
-  return Math.min(LARGEST_BYTES, Math.floor((free - HOST_BYTES) / machines / MIB) * MIB)
+  return Math.min(LARGEST_BYTES, Math.floor((free - host) / machines / MIB) * MIB)
 }
 
-async function bytesOf(directory: string): Promise<number> {
+/** The size of a release's files, in bytes. */
+export async function releaseBytes({ directory }: Release): Promise<number> {
   const files = await readdir(directory)
   const sizes = await Promise.all(files.map(async (file) => (await stat(join(directory, file))).size))
   return sizes.reduce((total, size) => total + size, 0)

@@ -3,6 +3,8 @@ import { basename, join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { UserError } from '../../../src/kit/errors.ts'
 import type { FaultSettings } from '../fault-options.ts'
+import { KEEP_HOST_NETWORK } from '../host-access/host-network.ts'
+import type { ReleaseDisk } from '../preinstall/release-disk.ts'
 import { MIRROR_NAME } from '../machines/mirror.ts'
 import type { Tools } from '../tools/ensure-tools.ts'
 import type { ControlPlaneSetup } from '../tools/kubernetes/ensure-control-plane.ts'
@@ -40,6 +42,7 @@ export interface StartOptions {
   /** Whether machines and their pods reach the internet. */
   hasUplink: boolean
   diskBytes: number | undefined
+  releaseDisk: ReleaseDisk | undefined
   /** What the ready line names as kubectl. */
   kubectl: string
   /** Directory of the genuine SSM agent's programs; empty for the stand-in. */
@@ -128,10 +131,11 @@ function launch(options: StartOptions, access: NamespaceAccess, state: string): 
     isNewAccount: options.isNewAccount,
     hasUplink: options.hasUplink,
     diskBytes: options.diskBytes,
+    releaseDisk: options.releaseDisk,
     realCluster: options.realCluster,
   }
   const cloud = ['bash', init, state, process.execPath, program, 'run-cloud', JSON.stringify(settings)]
-  return spawnCloud(root, [...command, ...cloud], state)
+  return spawnCloud(root, [...(root ? KEEP_HOST_NETWORK : []), ...command, ...cloud], state)
 }
 
 function follow(

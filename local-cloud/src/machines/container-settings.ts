@@ -19,6 +19,10 @@ const PROXY = `CONTAINERD_HTTPS_PROXY=http://${INTERNET_ADDRESS}
 CONTAINERD_NO_PROXY=127.0.0.0/8,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
 `
 
+/** RKE2's own requests add up to 850m, so two pods of 500m would not fit two cores. `control-plane-resource-requests` takes precedence. */
+const REQUESTS =
+  'RKE2_CONTROL_PLANE_RESOURCE_REQUESTS=kube-apiserver-cpu=150m,etcd-cpu=100m,kube-controller-manager-cpu=50m,kube-scheduler-cpu=25m,cloud-controller-manager-cpu=25m\n'
+
 /**
  * Drop-in settings for RKE2's kubelet and containerd that are necessary on this host. RKE2 reads them from
  * separate files, so the user's configuration is not changed.
@@ -55,7 +59,8 @@ export async function writeContainerSettings(
   const settings = containerSettings(cgroups, canRaiseLimits(await readFile('/proc/self/status', 'utf8')))
   const files = [
     ...Object.entries(settings).map(([path, text]) => [join(disk, 'root', path), text] as const),
-    ...['server', 'agent'].map((role) => [join(disk, 'etc/default', `rke2-${role}`), PROXY] as const),
+    [join(disk, 'etc/default/rke2-server'), `${PROXY}${REQUESTS}`] as const,
+    [join(disk, 'etc/default/rke2-agent'), PROXY] as const,
   ]
   for (const [file, text] of files) {
     await mkdir(dirname(file), { recursive: true })

@@ -5,7 +5,7 @@ import { movePrefix, prefixOf } from './address-prefix.ts'
 import { type BalancerSocket, createBalancers } from './balancer.ts'
 import { deleteSavedDisk } from './disk.ts'
 import { API_ADDRESS, INTERNET_ADDRESS, METADATA_ADDRESS, RESOLVER_ADDRESS, S3_ADDRESS } from './firewall.ts'
-import type { Hypervisor } from './hypervisor.ts'
+import type { Hypervisor, MachineSpec } from './hypervisor.ts'
 import { createMachine, type Machine } from './machine.ts'
 import { createMetadataService } from './metadata-service.ts'
 import { bucketName, MIRROR_NAME } from './mirror.ts'
@@ -31,6 +31,8 @@ export interface HypervisorOptions {
   /** Directory for the load balancers' Unix sockets, which the launcher connects to. */
   balancerDirectory: string
   onBalancerSockets: (sockets: BalancerSocket[]) => void
+  /** Gets the running machines whenever they change, in the order in which they were powered on. */
+  onRunning?: ((machines: MachineSpec[]) => void) | undefined
   /** Resolves the names that the VPC doesn't have. */
   forwardDns?: Forward | undefined
   /** Called for errors that happen after the response was sent. */
@@ -71,6 +73,7 @@ export async function createHypervisor(options: HypervisorOptions): Promise<Clou
   const balancers = createBalancers({ ...router, directory: balancerDirectory, onBalancerSockets })
   const notifySockets = createNotifySockets(report)
   const machines = new Map<string, Machine>()
+  const running = new Set<MachineSpec>()
   const powerOffListeners: ((instanceId: string) => void)[] = []
   const inOrder = createQueue()
   let names: Names = {}
@@ -107,6 +110,10 @@ export async function createHypervisor(options: HypervisorOptions): Promise<Clou
           report,
           notifySockets,
           nextLink: () => `vm${++links}`,
+          onPower: (isOn) => {
+            running[isOn ? 'add' : 'delete'](spec)
+            options.onRunning?.([...running])
+          },
           onPowerOff: () => {
             for (const listener of powerOffListeners) listener(spec.instanceId)
           },

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { lstat, mkdir, readlink, rm, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { linkRelease } from '../preinstall/release-disk.ts'
 import { prefixOf } from './address-prefix.ts'
 import { writeContainerSettings } from './container-settings.ts'
 import type { MachineSpec } from './hypervisor.ts'
@@ -52,7 +53,7 @@ const CONTAINER_DISK_GIB = 20
 export async function createDisk(
   disk: string,
   spec: MachineSpec,
-  store: Pick<Store, 'path' | 'hostResources' | 'hasUplink' | 'diskBytes'>,
+  store: Pick<Store, 'path' | 'hostResources' | 'hasUplink' | 'diskBytes' | 'preinstalled'>,
 ): Promise<void> {
   const { hostResources, diskBytes = CONTAINER_DISK_GIB * 1024 ** 3 } = store
   await mkdir(disk, { recursive: true })
@@ -66,6 +67,7 @@ export async function createDisk(
   for (const directory of [...MACHINE_DIRECTORIES, ...LAYERS, ...USR_LOCAL])
     await mkdir(join(disk, directory), { recursive: true })
   if (spec.imageId === undefined) await linkDirectories(join(disk, 'root'))
+  await preinstall(disk, spec, store)
   await writeIdentity(join(disk, 'etc'), spec, store)
   if (hostResources) await writeContainerSettings(disk, hostResources.cgroups)
   const userData = join(disk, 'root/var/lib/cloud/instance/user-data.txt')
@@ -80,6 +82,16 @@ export async function createDisk(
         join(disk, 'etc/systemd/system/multi-user.target.wants', unit),
       ],
     })
+}
+
+/** Only for a machine whose user data would install this very release. */
+async function preinstall(
+  disk: string,
+  { imageId, userData }: MachineSpec,
+  { path, preinstalled }: Pick<Store, 'path' | 'preinstalled'>,
+): Promise<void> {
+  if (preinstalled && imageId === undefined && userData?.includes(`RKE2_VERSION='${preinstalled.version}'`))
+    await linkRelease(preinstalled, path, disk)
 }
 
 async function linkDirectories(root: string): Promise<void> {
@@ -107,8 +119,9 @@ async function mountImage(disk: string, image: string, bytes: number): Promise<v
   await runCommand({ argv: ['truncate', `--size=${bytes}`, image] })
   try {
     await runCommand({ argv: ['mkfs.ext4', '-q', '-O', '^has_journal', '-m', '0', image] })
-    // With discard, the host gets back the space of deleted files.
-    await runCommand({ argv: ['mount', '-o', 'loop,discard', image, disk] })
+    // With discard, the host gets back the space of deleted files. With barriers, each flush by etcd would wait for all data of this
+    // disk, which does not outlive the host anyway.
+    await runCommand({ argv: ['mount', '-o', 'loop,discard,nobarrier,noinit_itable', image, disk] })
   } finally {
     await rm(image)
   }

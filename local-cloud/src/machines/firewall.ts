@@ -112,6 +112,8 @@ export function firewallRuleset(rules: readonly FirewallRule[], limits: readonly
       known,
       ...leave,
       `${TO_UPLINK} accept`,
+      // The host itself, which forwards nobody else's connections.
+      'iifname "uplink" accept',
       'jump admit',
     ]),
     chain('input', [

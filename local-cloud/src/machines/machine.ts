@@ -43,6 +43,8 @@ export interface MachineOptions {
   nextLink: () => string
   /** Called when the guest shut itself down, but not for a reboot. */
   onPowerOff: () => void
+  /** Called whenever the machine has booted or is off. */
+  onPower: (isOn: boolean) => void
 }
 
 /** EC2 keeps the last 64 KB of console output. */
@@ -65,6 +67,7 @@ export async function createMachine({
   notifySockets,
   nextLink,
   onPowerOff,
+  onPower,
 }: MachineOptions): Promise<Machine> {
   const disk = join(store.path, 'machines', spec.instanceId)
   const journal = createJournal(Date.now)
@@ -108,6 +111,7 @@ export async function createMachine({
     })
     const mine: Running = { sandbox, manager, control }
     running = mine
+    onPower(true)
     await listenAt(control, join(disk, 'control/manager.sock'))
     void sandbox.ended.catch(report).then(() => {
       if (running !== mine) return
@@ -118,6 +122,7 @@ export async function createMachine({
   }
   const forget = ({ manager, control }: Running) => {
     running = undefined
+    onPower(false)
     notifySockets.close(notifyPath)
     manager.abandonAll()
     control.close()

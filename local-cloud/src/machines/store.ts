@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { lstat, mkdir, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import type { ReleaseDisk } from '../preinstall/release-disk.ts'
 import { type AgentPrograms, installAgent } from './agent/install-agent.ts'
 import type { HostResources } from './cgroups.ts'
 import { runCommand } from './run-command.ts'
@@ -43,6 +44,8 @@ export interface Store {
   hasUplink?: boolean
   /** Size of each disk of machines that run containers, if it is limited by the host's free space. */
   diskBytes?: number | undefined
+  /** The mounted release that new machines get. */
+  preinstalled?: ReleaseDisk | undefined
 }
 
 const SHIMS_IN_BIN = [

@@ -81,17 +81,16 @@ export interface Network {
   endpoints: Map<string, Endpoint>
 }
 
-const DEFAULT_CIDR = '172.31.0.0/16'
 const ZONE_LETTERS = ['a', 'b', 'c']
 
 /** The network of every new account: a default VPC with a /20 in each zone, one route table, one internet gateway. */
-export function defaultNetwork(account: string, region: string): Network {
+export function defaultNetwork(account: string, region: string, vpcPrefix = '172.31'): Network {
   const id = (prefix: string, name: string) => `${prefix}-0${shortHash(`${account}/${region}/${name}`, 16)}`
   const zones = ZONE_LETTERS.map((letter, index) => ({
     name: `${region}${letter}`,
     id: `${shortRegion(region)}-az${index + 1}`,
   }))
-  const vpc = newVpc(id('vpc', 'default'), DEFAULT_CIDR, id('sg', 'default'))
+  const vpc = newVpc(id('vpc', 'default'), `${vpcPrefix}.0.0/16`, id('sg', 'default'))
   const gateway = { id: id('igw', 'main'), vpcId: vpc.id }
   const table = mainTable(id('rtb', 'main'), vpc)
   const subnets = zones.map(
@@ -100,7 +99,7 @@ export function defaultNetwork(account: string, region: string): Network {
       vpcId: vpc.id,
       zone: zone.name,
       zoneId: zone.id,
-      cidr: `172.31.${index * 16}.0/20`,
+      cidr: `${vpcPrefix}.${index * 16}.0/20`,
       isDefault: true,
       publicAddresses: true,
     }),

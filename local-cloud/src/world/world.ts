@@ -107,6 +107,8 @@ export interface World {
 }
 
 export interface WorldOptions {
+  /** The first two numbers of the default VPC's range; default as on AWS. */
+  vpcPrefix?: string | undefined
   clock: Clock
   /** 1 is AWS's own pace. */
   speed: number
@@ -136,8 +138,9 @@ export function createWorld({
   isNewAccount = false,
   userPolicy,
   onFault,
+  vpcPrefix,
 }: WorldOptions): World {
-  const network = defaultNetwork(account, region)
+  const network = defaultNetwork(account, region, vpcPrefix)
   return {
     account,
     region,

@@ -11,7 +11,7 @@ import { resolveVersion } from '../../../../src/context/resolve-version.ts'
 import { UserError } from '../../../../src/kit/errors.ts'
 import { createLog } from '../../../../src/kit/log.ts'
 import { hostArchitecture } from './architecture.ts'
-import { fetchRelease, releaseCache } from './fetch-release.ts'
+import { fetchRelease, type OnDownload, releaseCache } from './fetch-release.ts'
 import { inspectRelease, type Release } from './inspect-release.ts'
 import { type Artifacts, openArtifacts } from './open-artifacts.ts'
 import { RELEASE_VERSION } from './release-files.ts'
@@ -20,6 +20,7 @@ import { RELEASE_VERSION } from './release-files.ts'
 export interface Sources {
   channelUrl?: string | undefined
   artifactUrl?: string | undefined
+  onDownload?: OnDownload | undefined
 }
 
 /** RKE2's release channels. */
@@ -32,7 +33,7 @@ export const CHANNELS = 'https://update.rke2.io/v1-release/channels'
  */
 export async function chooseRelease(
   requested: string,
-  { channelUrl, artifactUrl }: Sources,
+  { channelUrl, artifactUrl, onDownload }: Sources,
   log: (line: string) => void,
 ): Promise<Artifacts> {
   if (isLocation(requested)) {
@@ -44,14 +45,14 @@ export async function chooseRelease(
   }
   return {
     directory: releaseCache(),
-    releases: [await chooseVersion(requested, { channelUrl, artifactUrl }, log)],
+    releases: [await chooseVersion(requested, { channelUrl, artifactUrl, onDownload }, log)],
   }
 }
 
 /** Resolves a version or a channel, and downloads it into the cache. @throws UserError */
 export async function chooseVersion(
   typed: string,
-  { channelUrl, artifactUrl }: Sources,
+  { channelUrl, artifactUrl, onDownload }: Sources,
   log: (line: string) => void,
 ): Promise<Release> {
   const requested = normalizeVersion(typed)
@@ -70,7 +71,7 @@ export async function chooseVersion(
     eventLog,
   ).catch(renameFlag)
   if (version !== requested) log(`${requested} resolves to RKE2 ${version}`)
-  const { directory } = await fetchRelease(artifactsUrl(mirror, version), hostArchitecture(), log)
+  const { directory } = await fetchRelease(artifactsUrl(mirror, version), hostArchitecture(), log, { onDownload })
   return inspectRelease(version, join(directory, version), hostArchitecture(), { isVerified: true })
 }
 

@@ -30,14 +30,13 @@ export const releaseCache = () => cacheDirectory('releases')
 /**
  * Downloads a release into the cache, except files that are already there. A file gets its final name once its checksum matches.
  * @param url of the release, e.g. https://github.com/rancher/rke2/releases/download/v1.35.4%2Brke2r1
- * @param only chooses other files than those that a cluster needs
  * @throws UserError when the URL does not end in a version or can't be read, a checksum doesn't match, or the disk is too small.
  */
 export async function fetchRelease(
   url: string,
   arch: Architecture,
   log: (line: string) => void,
-  only?: (file: string) => boolean,
+  options: Pick<FetchOptions, 'only' | 'onDownload'> = {},
 ): Promise<FetchedRelease> {
   const base = url.replace(/\/+$/, '')
   const version = decodeURIComponent(base.slice(base.lastIndexOf('/') + 1))
@@ -48,17 +47,22 @@ export async function fetchRelease(
   const directory = releaseCache()
   const place = join(directory, version)
   const onWait = () => log(`another process is downloading RKE2 ${version}: waiting for it`)
-  await withLock(`${place}.lock`, onWait, () => fetchInto(place, base, { arch, log, only }))
+  await withLock(`${place}.lock`, onWait, () => fetchInto(place, base, { ...options, arch, log }))
   return { version, directory }
 }
+
+/** Wraps the download of a file. @param part where the file grows until it is complete */
+export type OnDownload = (part: string, download: () => Promise<void>) => Promise<void>
 
 interface FetchOptions {
   arch: Architecture
   log: (line: string) => void
-  only: ((file: string) => boolean) | undefined
+  /** Chooses other files than those that a cluster needs. */
+  only?: (file: string) => boolean
+  onDownload?: OnDownload | undefined
 }
 
-async function fetchInto(place: string, base: string, { arch, log, only }: FetchOptions): Promise<void> {
+async function fetchInto(place: string, base: string, { arch, log, only, onDownload = (_, start) => start() }: FetchOptions): Promise<void> {
   await mkdir(place, { recursive: true })
   const list = join(place, checksumList(arch))
   const text = await downloadText(`${base}/${checksumList(arch)}`, log)
@@ -80,7 +84,7 @@ async function fetchInto(place: string, base: string, { arch, log, only }: Fetch
     bytes: await missingBytes(wanted, log),
     hint: 'Free some disk space, or set XDG_CACHE_HOME to a directory on a larger disk.',
   })
-  await allOf(wanted.map((each) => download({ ...each, log })))
+  await allOf(wanted.map((each) => onDownload(`${each.file}.part`, () => download({ ...each, log }))))
 }
 
 async function filesForCluster(

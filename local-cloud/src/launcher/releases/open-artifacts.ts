@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { UserError } from '../../../../src/kit/errors.ts'
+import { releaseOf } from '../../releases.ts'
 import { hostArchitecture } from './architecture.ts'
 import { fetchRelease } from './fetch-release.ts'
 import { inspectRelease, needsOwnCilium, type Release } from './inspect-release.ts'
@@ -42,6 +43,13 @@ export async function openArtifacts(place: string, log: (line: string) => void):
 }
 
 const byVersion = (a: string, b: string) => a.localeCompare(b, 'en', { numeric: true })
+
+/** The release that a cluster of this version or channel gets; the newest if the mirror has no such release. */
+export function defaultRelease({ releases }: Artifacts, requested: string): Release | undefined {
+  const [first = '', ...others] = releases.map(({ version }) => version)
+  const exact = releaseOf(requested, [first, ...others]) ?? requested
+  return releases.find(({ version }) => version === exact) ?? releases[0]
+}
 
 /** Whether RKE2 is genuine, so that machines run containers. */
 export const isGenuine = ({ releases }: Artifacts): boolean => releases.some(({ rke2 }) => rke2 === 'genuine')

@@ -53,7 +53,7 @@ async function directoryOf(place: string, arch: Architecture, log: (line: string
   const only = (file: string) =>
     neededArchives(arch).includes(file) ||
     (file.startsWith('rke2-images-') && file.endsWith(`.linux-${arch}.txt`))
-  const { version, directory } = await fetchRelease(url, arch, log, only)
+  const { version, directory } = await fetchRelease(url, arch, log, { only })
   return join(directory, version)
 }
 

@@ -2,6 +2,7 @@ import type { Architecture } from './architecture.ts'
 
 /** Name of the program archive, as on RKE2's release page. */
 export const programArchive = (arch: Architecture) => `rke2.linux-${arch}.tar.gz`
+export const coreImages = (arch: Architecture) => `rke2-images-core.linux-${arch}.tar.zst`
 export const ciliumImages = (arch: Architecture) => `rke2-images-cilium.linux-${arch}.tar.zst`
 /** List of Cilium's images, one per line. */
 export const ciliumList = (arch: Architecture) => `rke2-images-cilium.linux-${arch}.txt`
@@ -9,7 +10,7 @@ export const checksumList = (arch: Architecture) => `sha256sum-${arch}.txt`
 /** Archives that every release must have. */
 export const neededArchives = (arch: Architecture): string[] => [
   programArchive(arch),
-  `rke2-images-core.linux-${arch}.tar.zst`,
+  coreImages(arch),
 ]
 
 /** `v1.35.4+rke2r1` */

@@ -8,7 +8,7 @@ mount -t tmpfs -o mode=0755 store "$state/store" || exit 1
 export TMPDIR=$state/store
 exec 3<&0
 cat <&3 >/dev/null &
-"$@" </dev/null 3<&- &
+"$@" </dev/null 3<&- 7<&- &
 wait -n
 code=$?
 umount --lazy "$state/store"

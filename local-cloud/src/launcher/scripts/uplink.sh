@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Connects a cloud's router to the internet, through this host. Runs as root and outlives the cloud, so that the host's network is
 # restored however the cloud ends. If this script is killed too, the next `run` or `sweep` restores it.
-#   uplink.sh run COMMAND...    runs the command in a new network namespace, whose default route is the link `uplink`
+#   uplink.sh run COMMAND...    runs the command in a new network namespace, whose default route is the link `uplink`.
+#                               LOCAL_CLOUD_UPLINK has its address there, and the first two numbers of a /16 that is free on the host, if any
 #   uplink.sh sweep
 set -euo pipefail
 umask 022
@@ -76,6 +77,7 @@ delete table ip $table
 table ip $table {
   chain input {
     type filter hook input priority filter - 10
+    iifname "$prefix*" ct direction reply accept
     iifname "$prefix*" drop
   }
   chain forward {
@@ -91,7 +93,7 @@ table ip $table {
   }
   chain postrouting {
     type nat hook postrouting priority srcnat
-    ip saddr $range.0/24 masquerade
+    ip saddr $range.0/24 oifname != "$prefix*" masquerade
   }
 }
 RULES
@@ -110,9 +112,23 @@ pass_iptables() {
   done
 }
 
-# connect LINK PID: links the host to the network namespace of a process.
+# The first two numbers of a /16 in which the host has no address, route or name server, and no other cloud has its machines. AWS's default
+# comes first. Routes for more than a /8 only stand for the default route, as those of a VPN do.
+find_free_network() {
+  local network known
+  known=$(ip -o link; cat /etc/resolv.conf /run/systemd/resolve/resolv.conf 2>/dev/null || true)
+  for network in 172.{31..24} 10.{231..239}; do
+    if [[ $known == *[[:space:]]"$network."* || $(ip -4 route show table all root "$network.0.0/16") ]]; then continue; fi
+    if [[ ! $(ip -4 route show table all match "$network.0.0/16") =~ /([89]|1[0-6])\  ]]; then
+      echo "$network"
+      return
+    fi
+  done
+}
+
+# connect LINK PID: links the host to the network namespace of a process. Prints the value of LOCAL_CLOUD_UPLINK.
 connect() {
-  local link=$1 pid=$2 taken first
+  local link=$1 pid=$2 taken first network
   sweep
   enable_forwarding
   pass_iptables
@@ -128,6 +144,10 @@ address add $range.$((first + 1))/30 dev uplink
 link set uplink up
 route add default via $range.$first
 ROUTER
+  network=$(find_free_network)
+  # The alias reserves the network as long as the link exists.
+  [ -z "$network" ] || ip link set "$link" alias "$network.0.0/16"
+  echo "$range.$((first + 1)) $network"
 }
 
 # Restores the host's network once no cloud has a link.
@@ -170,7 +190,8 @@ case $1 in
     unshare --net bash "$0" enter $$ "${@:2}"
     ;;
   enter)
-    nsenter --target "$2" --net bash "$0" connect "$prefix$2" $$
+    LOCAL_CLOUD_UPLINK=$(nsenter --target "$2" --net bash "$0" connect "$prefix$2" $$)
+    export LOCAL_CLOUD_UPLINK
     exec "${@:3}"
     ;;
   connect) locked connect "${@:2}" ;;
