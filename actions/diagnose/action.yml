@@ -12,7 +12,7 @@ inputs:
     description: AWS region. Defaults to AWS_REGION.
     default: ''
   logs-of:
-    description: Namespaces whose pod logs, current and previous, are included. Only obvious secrets are masked.
+    description: Namespaces whose pod logs, current and previous, are included. "*", in quotes, means all. Only obvious secrets are masked.
     default: ''
 outputs:
   directory:

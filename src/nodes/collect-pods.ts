@@ -18,6 +18,23 @@ const name = z.string().regex(/^[a-z0-9][a-z0-9.-]{0,252}$/)
 const text = z.string().transform((all) => stripVTControlCharacters(all).replaceAll(/[^\P{Cc}\t\n]/gu, ''))
 const line = text.transform((all) => all.replaceAll('\n', ' '))
 
+// Python's limit is 2,000 characters, and some count twice here.
+const short = z.string().max(4_000).pipe(line)
+
+const obstacle = z.object({
+  kind: short,
+  namespace: short,
+  name: short,
+  /** Of an owner of pods: `refused` while it lacks them, `overcome` if it has created one since, else `earlier`. Of others, their phase or condition. */
+  state: short,
+  message: short,
+  className: short.default(''),
+  /** Those that exist, if they could be read. */
+  classes: z.array(short).max(20).optional(),
+})
+/** What keeps an application from working, but shows in no pod's status. */
+export type Obstacle = z.output<typeof obstacle>
+
 const podReport = z.object({
   /** How many pods are not ready. `pods` has the first of them. */
   unready: z.number(),
@@ -30,9 +47,16 @@ const podReport = z.object({
       count: z.number(),
       reason: line,
       detail: line,
+      requests: short.optional(),
       events: z.array(line),
     }),
   ),
+  obstacles: z.array(obstacle).max(20).default([]),
+  omittedObstacles: z.number().default(0),
+  unread: z
+    .array(z.object({ what: name, fault: short }))
+    .max(20)
+    .default([]),
   missingNamespaces: z.array(name),
   logs: z.array(
     z.object({
@@ -52,7 +76,7 @@ export type PodReport = z.output<typeof podReport>
 export type PodLog = PodReport['logs'][number]
 
 export interface PodQuery {
-  /** Namespaces whose logs are read. */
+  /** Namespaces whose logs are read; `*` stands for all. */
   readonly logsOf: readonly string[]
   /** Of each log. */
   readonly maxLines: number

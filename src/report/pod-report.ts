@@ -1,29 +1,67 @@
+import { schedulingAdvice } from '../cluster/failures/scheduling.ts'
 import { settingOf } from '../kit/next-step.ts'
 import { isOrAre, pluralize } from '../kit/pluralize.ts'
 import type { PodLog, PodReport } from '../nodes/collect-pods.ts'
+import { explainObstacles } from './obstacles.ts'
 
 const NAMED_IN_HEADLINE = 3
 
+const causesOf = ({ obstacles }: PodReport) =>
+  explainObstacles(obstacles).filter(({ mayBeFine }) => !mayBeFine)
+
+/** Whether the headline names something that is wrong. */
+export const hasCause = (report: PodReport): boolean => report.unready > 0 || causesOf(report).length > 0
+
+/** What is wrong, in one line. */
+export function podHeadline(report: PodReport): string {
+  const titles = causesOf(report).map(({ title }) => title)
+  const parts = [
+    ...(report.unready ? [unreadyHeadline(report)] : []),
+    ...titles.slice(0, NAMED_IN_HEADLINE),
+    ...(titles.length > NAMED_IN_HEADLINE ? ['and more'] : []),
+  ]
+  if (parts.length) return parts.join('; ')
+  if (report.unread.length)
+    return `No cause was found, but ${report.unread.map(({ what }) => what).join(', ')} could not be read.`
+  return report.omittedObstacles
+    ? 'No cause was found, but not all objects are listed.'
+    : 'All pods are ready or have completed.'
+}
+
+const indent = (line: string) => `  ${line}`
+
+const obstacleLines = ({ obstacles, omittedObstacles, unread }: PodReport) => [
+  ...explainObstacles(obstacles).flatMap(({ title, details }) => [title, ...details.map(indent)]),
+  ...(omittedObstacles
+    ? [`${pluralize(omittedObstacles, 'more object')} ${isOrAre(omittedObstacles)} not listed.`]
+    : []),
+  ...unread.map(({ what, fault }) => `The ${what} could not be read: ${fault}`),
+]
+
 /** `2 pods are not ready: shop/web-5d (ImagePullBackOff), shop/db-0 (CrashLoopBackOff)` */
-export function podHeadline({ unready, pods }: PodReport): string {
-  if (!unready) return 'All pods are ready or have completed.'
+function unreadyHeadline({ unready, pods }: PodReport): string {
   const named = pods.slice(0, NAMED_IN_HEADLINE)
   const names = named.map(({ namespace, name, reason }) => `${namespace}/${name} (${reason})`)
   const more = unready > named.length ? ` and ${unready - named.length} more` : ''
   return `${pluralize(unready, 'pod')} ${isOrAre(unready)} not ready: ${names.join(', ')}${more}`
 }
 
-/** Each pod that is not ready with its reason and events, and which logs are missing. */
+/** Each obstacle, each pod that is not ready with its reason and events, and which logs are missing. */
 export function podLines(report: PodReport, logsOf: readonly string[]): string[] {
   const { unready, pods, missingNamespaces, logs, omittedLogs } = report
   const unlisted = unready - pods.reduce((sum, { count }) => sum + count, 0)
-  const withoutLogs = logsOf.filter((name) => !logs.some(({ namespace }) => namespace === name))
+  const withoutLogs = logsOf.filter(
+    (name) => name !== '*' && !logs.some(({ namespace }) => namespace === name),
+  )
   const example = pods.find(({ namespace }) => namespace !== 'kube-system')?.namespace ?? 'default'
   return [
-    ...pods.flatMap(({ namespace, name, node, count, reason, detail, events }) => [
+    ...obstacleLines(report),
+    ...pods.flatMap(({ namespace, name, node, count, reason, detail, requests, events }) => [
       `${namespace}/${name}${node && ` on ${node}`}${count > 1 ? `, and ${count - 1} more like it` : ''}: ${reason}`,
       ...(detail ? [`  ${detail}`] : []),
       ...events.map((event) => `  event ${event}`),
+      ...(requests ? [indent(requests)] : []),
+      ...(reason === 'Unschedulable' ? schedulingAdvice(detail).map(indent) : []),
     ]),
     ...(unlisted
       ? [`${pluralize(unlisted, 'more pod')} ${isOrAre(unlisted)} not ready, and not listed.`]

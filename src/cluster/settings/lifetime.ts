@@ -34,12 +34,14 @@ export const lifetimeSettings = {
   },
   'logs-of': {
     schema: list((name) =>
-      /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/.test(name) ? undefined : `${name} is not a valid namespace name`,
+      name === '*' || /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/.test(name)
+        ? undefined
+        : `${name} is not a valid namespace name`,
     )
       .refine((names) => names.length <= 20, 'must have at most 20 namespaces')
       .prefault(''),
     description:
-      'Namespaces whose pod logs, current and previous, are printed after a failure, or saved by logs and diagnose. Only obvious secrets are masked, and anyone who can see the run can read them.',
+      'Namespaces whose pod logs, current and previous, are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Only obvious secrets are masked, and anyone who can see the run can read them.',
     onChange: 'not-kept',
     actions: ['provision-nodes', 'node-logs'],
   },

@@ -11,7 +11,9 @@ import kubeShell from './kube.sh'
 import names from './names.py'
 import node from './node.py'
 import objects from './objects.py'
+import obstacles from './obstacles.py'
 import ownershipShell from './ownership.sh'
+import pages from './pages.py'
 import pods from './pods.py'
 import presigned from './presigned.py'
 import pythonShell from './python.sh'
@@ -36,6 +38,8 @@ export const PYTHON_MODULES: Readonly<Record<string, string>> = {
   names,
   node,
   objects,
+  obstacles,
+  pages,
   pods,
   presigned,
   removal,

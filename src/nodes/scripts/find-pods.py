@@ -1,4 +1,4 @@
-"""Writes which pods are not ready and why, and the logs of the pods in LOGS_OF, as gzipped JSON to the file in its argument."""
+"""Writes which pods are not ready and why, other obstacles, and the logs of LOGS_OF, as gzipped JSON to the file in its argument."""
 
 from __future__ import annotations
 
@@ -9,11 +9,13 @@ import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
-from urllib.parse import quote
 
-from lib import kube, node
+from lib import kube, node, obstacles, pages
 
 MAX_PODS = 20
+MAX_OBSTACLES = 20
+# PodSecurity names each rule with its containers in one message.
+MAX_MESSAGE = 2000
 MAX_EVENTS = 5
 MAX_LOGS = 60
 MAX_READ = 20000000
@@ -33,8 +35,8 @@ def redact(text: str) -> str:
     return text
 
 
-def one_line(text: str) -> str:
-    return ' '.join(redact(text).split())[:400]
+def one_line(text: str, longest: int = 400) -> str:
+    return ' '.join(redact(text).split())[:longest]
 
 
 def seconds_left() -> int:
@@ -45,20 +47,28 @@ def seconds_left() -> int:
     return min(left, 8)
 
 
-def list_pods() -> list[kube.Object]:
-    """In pages, and only those that are reported, so that a large cluster does not fill the server's memory."""
-    pods: list[kube.Object] = []
-    after = ''
-    while True:
-        page = kube.get('/api/v1/pods?limit=500' + (after and f'&continue={quote(after)}'), seconds_left())
-        pods += [
-            pod
-            for pod in page.get('items') or []
-            if is_unready(pod) or pod['metadata']['namespace'] in NAMESPACES
-        ]
-        after = page.get('metadata', {}).get('continue')
-        if not after:
-            return pods
+def list_pods() -> tuple[list[kube.Object], set[str]]:
+    """The pods that are reported, and the uids of all."""
+    pods, uids = [], set()
+    for pod in pages.items('/api/v1/pods', seconds_left):
+        uids.add(pod['metadata']['uid'])
+        if is_unready(pod):
+            pods.append(pod)
+        elif is_asked(pod):
+            # These may be all pods of a large cluster, so only what finds their logs is kept.
+            names = {key: pod['metadata'][key] for key in ('namespace', 'name')}
+            pods.append({'metadata': names, 'status': pod['status']})
+    return pods, uids
+
+
+def is_asked(pod: kube.Object) -> bool:
+    return '*' in NAMESPACES or pod['metadata']['namespace'] in NAMESPACES
+
+
+def log_order(pod: kube.Object) -> tuple[bool, bool, bool]:
+    """With *, RKE2's own pods must not use up the limit before the user's."""
+    namespace = pod['metadata']['namespace']
+    return not is_unready(pod), namespace not in NAMESPACES, namespace == 'kube-system'
 
 
 def is_unready(pod: kube.Object) -> bool:
@@ -131,6 +141,29 @@ def group_unready(pods: list[kube.Object]) -> list[list[kube.Object]]:
     return sorted(groups.values(), key=lambda group: trouble_of(group[0])[0] == 'Terminating')
 
 
+def requests_of(pod: kube.Object) -> str:
+    """The scheduler says what is short, but not how much was asked for."""
+    return ', '.join(
+        f'{one["name"]} requests {resource}={amount}'
+        for one in [*pod['spec'].get('initContainers', []), *pod['spec'].get('containers', [])]
+        for resource, amount in one.get('resources', {}).get('requests', {}).items()
+    )
+
+
+def find_obstacles(pod_uids: set[str]) -> kube.Object:
+    search = obstacles.Search(seconds_left)
+    found = search.find(pod_uids)
+    return {
+        'obstacles': [
+            {**one, 'message': one_line(one['message'], MAX_MESSAGE)} for one in found[:MAX_OBSTACLES]
+        ],
+        'omittedObstacles': len(found[MAX_OBSTACLES:]),
+        'unread': [
+            {'what': path.split('/')[-1], 'fault': one_line(fault)} for path, fault in search.unread.items()
+        ],
+    }
+
+
 def describe(group: list[kube.Object]) -> kube.Object:
     pod = group[0]
     reason, detail = trouble_of(pod)
@@ -141,6 +174,7 @@ def describe(group: list[kube.Object]) -> kube.Object:
         'count': len(group),
         'reason': one_line(reason),
         'detail': one_line(detail),
+        'requests': one_line(requests_of(pod)) if reason == 'Unschedulable' else '',
         'events': events_of(pod),
     }
 
@@ -198,22 +232,28 @@ def pack(report: kube.Object) -> bytes:
 
 def main() -> None:
     try:
-        pods = list_pods()
+        pods, uids = list_pods()
     except kube.KubeError as error:
         node.fail(str(error))
     groups = group_unready(pods)
-    asked = [pod for pod in pods if pod['metadata']['namespace'] in NAMESPACES]
-    logs = [log for pod in sorted(asked, key=lambda pod: not is_unready(pod)) for log in logs_in(pod)]
-    empty = [name for name in NAMESPACES if all(pod['metadata']['namespace'] != name for pod in asked)]
+    asked = [pod for pod in pods if is_asked(pod)]
+    logs = [log for pod in sorted(asked, key=log_order) for log in logs_in(pod)]
+    empty = [
+        name
+        for name in NAMESPACES
+        if name != '*' and all(pod['metadata']['namespace'] != name for pod in asked)
+    ]
     # Searching for secrets takes about a second for each megabyte, and more text would not fit anyway.
     longest = MAX_PACKED * 10 // max(1, len(logs[:MAX_LOGS]))
     with ThreadPoolExecutor(4) as pool:
+        found = pool.submit(find_obstacles, uids)
         report = {
             'unready': sum(len(group) for group in groups),
             'pods': list(pool.map(describe, groups[:MAX_PODS])),
             'missingNamespaces': [name for name in empty if is_missing(name)],
             'logs': list(pool.map(lambda log: read_log(log, longest), logs[:MAX_LOGS])),
             'omittedLogs': len(logs[MAX_LOGS:]),
+            **found.result(),
         }
     Path(sys.argv[1]).write_bytes(pack(report))
 

@@ -33,7 +33,9 @@ export async function diagnosePods(
         podHeadline(report),
         ...podLines(report, logsOf),
         ...(files.length
-          ? [`${CLUSTER_FOLDER}/logs has ${pluralize(files.length, 'log')} of ${logsOf.join(', ')}.`]
+          ? [
+              `${CLUSTER_FOLDER}/logs has ${pluralize(files.length, 'log')} of ${logsOf.includes('*') ? 'all namespaces' : logsOf.join(', ')}.`,
+            ]
           : []),
         ...report.logs.filter(({ cut, fault }) => cut || fault).map((log) => `  ${logTitle(log)}`),
       ],

@@ -3,6 +3,7 @@ import { expect, test } from '@jest/globals'
 import { collectPods, findPodsScript } from '../../../src/nodes/collect-pods.ts'
 import type { NodeRunner } from '../../../src/nodes/node-runner.ts'
 import { outcomeOf } from '../../../src/nodes/outcome.ts'
+import { commandLine } from '../../../src/nodes/script.ts'
 import { logText, podHeadline, podLines, podSummary } from '../../../src/report/pod-report.ts'
 import { createMachine } from './machine.ts'
 
@@ -12,7 +13,7 @@ case "$*" in
   */api/v1/pods*continue=next) cat "$FAKE/page-2" ;;
   */api/v1/pods?limit=500) cat "$FAKE/page-1" ;;
   *events*uid%3Dweb-1) cat "$FAKE/events" ;;
-  *events*) echo '{"items":[]}' ;;
+  *events* | *limit=500) echo '{"items":[]}' ;;
   */namespaces/shpo) echo 'Error from server (NotFound): namespaces "shpo" not found' >&2; exit 1 ;;
   */namespaces/*) echo '{}' ;;
   *' logs '*--previous) cat "$FAKE/previous" ;;
@@ -114,6 +115,11 @@ test('many pods and long logs are cut, keep their ends, and say so', async () =>
   ])
   expect(logText(report.logs[0])).toMatch(/\(only the last \d+ lines\)\n[\s\S]* 200$/)
   expect(podSummary('c', report, ['shop']).length).toBeLessThan(300_000)
+})
+
+test('the script and its modules fit into one command', () => {
+  const query = { logsOf: ['*'], maxLines: 200, maxPacked: 30_000, withinSeconds: 300 }
+  expect(() => commandLine(findPodsScript(query, 'id', 0))).not.toThrow()
 })
 
 test('says why the API does not answer', () => {
