@@ -8,6 +8,7 @@ import {
   readHostSettings,
 } from '../../local-cloud/client.ts'
 import { useAccount } from '../aws/account.ts'
+import { hasClusterFailed } from '../github/cluster-failure.ts'
 import { jobCloud } from '../github/job-cloud.ts'
 import {
   type BackgroundProcess,
@@ -45,7 +46,8 @@ export async function endOnCloud(
       throw new JobFailure('the local cloud ended before the job did, and the cluster with it')
     useAccount(cloud.account)
     await post(kit, step)
-    hasFailed = !kit.state.get(SUCCEEDED) || kit.env['INPUT_JOB-STATUS'] === 'failure'
+    // After a failed test on a healthy cluster, facts about the runner would only bury the cause.
+    hasFailed = !kit.state.get(SUCCEEDED) || hasClusterFailed(kit.env)
   } finally {
     if (started) {
       const launcher = backgroundProcess.parse(JSON.parse(started))

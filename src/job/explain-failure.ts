@@ -1,10 +1,11 @@
 import { openContext } from '../context/open-context.ts'
+import { noteClusterFailure } from '../github/cluster-failure.ts'
 import { anySignal } from '../kit/any-signal.ts'
 import type { Kit } from '../kit/define-action.ts'
 import { firstLineOf, UserError } from '../kit/errors.ts'
 import { OUTCOME } from '../kit/events.ts'
 import { collectPods, type PodReport } from '../nodes/collect-pods.ts'
-import { logText, podHeadline, podLines, podSummary } from '../report/pod-report.ts'
+import { hasCause, logText, podHeadline, podLines, podSummary } from '../report/pod-report.ts'
 import type { JobRecord } from './job-record.ts'
 
 // The deletion waits for it.
@@ -12,9 +13,10 @@ const MAX_SECONDS = 45
 // Five parts of Run Command's output, which are read in two rounds.
 const QUERY = { maxLines: 200, maxPacked: 85_000, withinSeconds: 20 }
 
-/** After a failed job: names the pods that are not ready, and prints the logs of `logs-of`. Takes at most 45 seconds, and never throws. */
+/** After a failed job: names what is refused, pending or not ready, and prints the logs of `logs-of`. Takes at most 45 seconds, and never throws. */
 export async function explainFailure(record: JobRecord, kit: Kit): Promise<void> {
   const { clusterName: cluster, logsOf } = record
+  if (record.failed) noteClusterFailure(kit.env)
   if (!logsOf) return
   const log = kit.log.scoped('pods')
   const ended = new AbortController()
@@ -27,10 +29,12 @@ export async function explainFailure(record: JobRecord, kit: Kit): Promise<void>
   try {
     const report = await Promise.race([readPods(record, logsOf, { ...kit, signal }), deadline()])
     if (!report) return
-    log[report.unready ? 'warning' : 'info'](podHeadline(report), OUTCOME)
+    if (report.obstacles.some(({ kind }) => kind === 'Node')) noteClusterFailure(kit.env)
+    log[hasCause(report) ? 'warning' : 'info'](podHeadline(report), OUTCOME)
     for (const line of [...podLines(report, logsOf), ...report.logs.map(logText)]) log.info(line, OUTCOME)
     await kit.summary(podSummary(cluster, report, logsOf))
   } catch (error) {
+    noteClusterFailure(kit.env)
     log.info(`the pods of ${cluster} could not be listed: ${firstLineOf(error)}`, OUTCOME)
   } finally {
     ended.abort()
