@@ -43,7 +43,16 @@ const endpoints = z.array(z.object({ addresses: z.array(z.string()), port: z.int
  * Everything that the host can reach besides AWS's APIs: RKE2's release channels, and under `/_local-cloud/` the local cloud's own routes: `balancers`,
  * `machines`, `ports`, `service-ranges`, `releases`, `site`, `resources`, `calls`, and `faults` (POST `{ "name": "throttle:RunInstances", "count": 2 }` injects, DELETE removes all).
  */
-export function createHostApi({ world, cloud, state, aws, releases, addRelease, ports, hostRoutes }: HostApi) {
+export function createHostApi({
+  world,
+  cloud,
+  state,
+  aws,
+  releases,
+  addRelease,
+  ports,
+  hostRoutes,
+}: HostApi) {
   const balancers = async () => {
     const known = endpoints.parse(
       JSON.parse(await readFile(join(state, ENDPOINTS_FILE), 'utf8').catch(() => '[]')),
@@ -52,14 +61,17 @@ export function createHostApi({ world, cloud, state, aws, releases, addRelease, 
       Object.entries(cloud.names())
         .filter(([, of]) => of.length > 0 && of.every((address) => addresses.includes(address)))
         .map(([name]) => name)
-    return known.map((one) => ({ names: namesOf(one.addresses), ...one }))
+    return known.map((one) => ({
+      names: namesOf(one.addresses),
+      ...one,
+      endpoint: ports.endpointOf(one) ?? one.endpoint,
+    }))
   }
   const routes: Record<string, (request: IncomingMessage) => unknown> = {
     'GET /_local-cloud/balancers': balancers,
     'POST /_local-cloud/ports': async (request) => {
       const { host, port, hostPort } = portRequest.parse(await json(request))
-      const [address = ''] = cloud.names()[host] ?? []
-      await ports.publish(hostPort, (one) => one.port === port && one.addresses.includes(address))
+      await ports.publish(hostPort, { addresses: cloud.names()[host] ?? [], port })
       return {}
     },
     'POST /_local-cloud/service-ranges': async (request) => {

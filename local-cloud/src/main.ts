@@ -11,11 +11,16 @@ import { checkMemory, type Nodes } from './launcher/check-memory.ts'
 import { cleanHost } from './launcher/clean-host.ts'
 import { planMachines } from './launcher/plan-machines.ts'
 import { prepareHost, setUpPackages } from './launcher/prepare-host.ts'
-import { type Artifacts, defaultRelease, isGenuine, openArtifacts } from './launcher/releases/open-artifacts.ts'
+import type { OnDownload } from './launcher/releases/fetch-release.ts'
+import {
+  type Artifacts,
+  defaultRelease,
+  isGenuine,
+  openArtifacts,
+} from './launcher/releases/open-artifacts.ts'
 import { asRootHint, shellWords } from './launcher/root-hint.ts'
 import { type StartOptions, start } from './launcher/start.ts'
 import { defaultBase } from './launcher/state-directory.ts'
-import type { OnDownload } from './launcher/releases/fetch-release.ts'
 import { prepareRelease } from './preinstall/prepare-release.ts'
 import type { ReleaseDisk } from './preinstall/release-disk.ts'
 import { releasesFrom } from './releases.ts'
@@ -100,7 +105,11 @@ async function startWith(flags: Flags): Promise<void> {
 type Parts = Pick<StartOptions, 'artifacts' | 'fetchRelease' | 'diskBytes' | 'kubectl' | 'tools' | 'setup'>
 
 /** Downloads the programs that machines need besides the release. */
-async function fetchParts(flags: Flags, artifacts: Artifacts | undefined, releaseDisk: ReleaseDisk | undefined): Promise<Parts> {
+async function fetchParts(
+  flags: Flags,
+  artifacts: Artifacts | undefined,
+  releaseDisk: ReleaseDisk | undefined,
+): Promise<Parts> {
   const choice = { choice: flags['control-plane'], named: flags.kubernetes }
   const genuine = artifacts !== undefined && isGenuine(artifacts)
   if (genuine && (choice.choice !== 'auto' || choice.named !== undefined))
@@ -116,7 +125,13 @@ async function fetchParts(flags: Flags, artifacts: Artifacts | undefined, releas
   return {
     artifacts,
     fetchRelease: await releaseFetcher(flags, artifacts),
-    diskBytes: genuine ? await planMachines(flags, planRoom({ ...artifacts, releaseDisk, imageBytes: flags['image-bytes'] }), log) : undefined,
+    diskBytes: genuine
+      ? await planMachines(
+          flags,
+          planRoom({ ...artifacts, releaseDisk, imageBytes: flags['image-bytes'] }),
+          log,
+        )
+      : undefined,
     kubectl:
       tools.kubectl ||
       (onPath('kubectl') ?? (flags.kubectl ? ensureKubernetesClients(log).kubectl : 'kubectl')),
@@ -182,7 +197,10 @@ async function downloadsRelease({ rke2, artifacts, ...flags }: Flags): Promise<b
   return rke2 !== undefined && !(await import('./launcher/releases/choose-release.ts')).isLocation(rke2)
 }
 
-async function openRelease({ rke2, artifacts, ...flags }: Flags, onDownload?: OnDownload): Promise<Artifacts | undefined> {
+async function openRelease(
+  { rke2, artifacts, ...flags }: Flags,
+  onDownload?: OnDownload,
+): Promise<Artifacts | undefined> {
   if (rke2 === undefined) return artifacts === undefined ? undefined : openArtifacts(artifacts, log)
   const { chooseRelease } = await import('./launcher/releases/choose-release.ts')
   return chooseRelease(rke2, { ...sourcesOf(flags), onDownload }, log)

@@ -8,8 +8,6 @@ import { describeError } from '../../src/kit/errors.ts'
 import { faultSettings } from './fault-options.ts'
 import { createPublishedPorts } from './host-access/publish-ports.ts'
 import { createHostRoutes, type Uplink } from './host-access/routes.ts'
-import { routedIpOf } from './machines/sandbox.ts'
-import { mountReleaseDisk, notPreinstalled, type ReleaseDisk, releaseDisk } from './preinstall/release-disk.ts'
 import { createHostApi } from './host-api.ts'
 import { type CloudEvent, PULLS } from './launcher/cloud-event.ts'
 import { askLauncher } from './launcher/host-services.ts'
@@ -18,7 +16,14 @@ import { hostResourcesSchema } from './machines/cgroups.ts'
 import { createHypervisor } from './machines/create-hypervisor.ts'
 import { bucketName, createMirror, MIRROR_NAME } from './machines/mirror.ts'
 import { requestListener } from './machines/request-listener.ts'
+import { routedIpOf } from './machines/sandbox.ts'
 import { nameStandIns } from './name-stand-ins.ts'
+import {
+  mountReleaseDisk,
+  notPreinstalled,
+  type ReleaseDisk,
+  releaseDisk,
+} from './preinstall/release-disk.ts'
 import { RELEASES, type Releases } from './releases.ts'
 import { addRelease, standInReleases, userMirror, userReleases } from './serve-releases.ts'
 import { authorityOf } from './services/authority.ts'
@@ -174,7 +179,10 @@ export async function runCloud(program: string, settings: string): Promise<void>
   )
   const socket = join(state, 'api.sock')
   const hostServer = createServer(
-    requestListener(createHostApi({ world, cloud, state, aws, releases, addRelease: add, ports, hostRoutes: routes }), report),
+    requestListener(
+      createHostApi({ world, cloud, state, aws, releases, addRelease: add, ports, hostRoutes: routes }),
+      report,
+    ),
   )
   hostServer.on('upgrade', gateway.upgrade).on('connect', tunnelToMachine(cloud.names)).listen(socket)
   await once(hostServer, 'listening')

@@ -8,6 +8,7 @@ import { enterJobCloud, type JobCloud, readJobCloud, writeJobCloud } from '../gi
 import { readJobClusters, updateJobCluster } from '../github/job-clusters.ts'
 import type { Kit } from '../kit/define-action.ts'
 import { UserError } from '../kit/errors.ts'
+import { DETAIL } from '../kit/events.ts'
 import { NOT_GIVEN, type Parsed, parseInputs } from '../kit/inputs.ts'
 import { accountOf, programOfCloud, startDetachedCloud } from './detached-cloud.ts'
 import type { SelectedCluster } from './job-cluster.ts'
@@ -87,7 +88,9 @@ export async function startJobCloud<Inputs extends Parsed>(
   for (const warning of unreachableMirrors(spec)) kit.log.warning(warning)
   const chosen = (input: 'channel-url' | 'artifact-url') => requested.chosen[input] as string | undefined
   const sources = { 'channel-url': chosen('channel-url'), 'artifact-url': chosen('artifact-url') }
-  const { servers, agents, awsRegion: region, rke2Version: rke2 } = spec
+  const { awsRegion: region, rke2Version: rke2 } = spec
+  const planned = await (await import('./plan-local-cloud.ts')).planLocalCloud(spec, kit.signal)
+  kit.log.scoped('local-cloud').info(`preparing RKE2 ${rke2} on this runner`)
   kit.state.save(HOST_BEFORE, JSON.stringify(readHostSettings()))
   const { ready, process: started } = await startDetachedCloud(
     {
@@ -95,8 +98,7 @@ export async function startJobCloud<Inputs extends Parsed>(
       flags: startFlags({
         rke2,
         ...sources,
-        servers,
-        agents,
+        ...planned,
         region,
         speed: SPEED,
         state: DISK_BASE,
@@ -114,7 +116,7 @@ export async function startJobCloud<Inputs extends Parsed>(
   writeJobCloud(kit.env, cloud)
   updateJobCluster(kit.env, spec.clusterName, { region: ready.region })
   useAccount(cloud.account)
-  kit.log.scoped('local-cloud').info(ready.parts)
+  kit.log.scoped('local-cloud').info(ready.parts, ready.runsWorkloads && ready.hasHubble ? DETAIL : undefined)
   // The local cloud's own Cilium has no Hubble, whose pods would crash for ever.
   const hubble =
     ready.hasHubble || 'hubble' in requested.chosen ? (inputs.given['hubble'] ?? NOT_GIVEN) : false

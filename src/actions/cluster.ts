@@ -12,7 +12,7 @@ export const cluster = defineAction({
   id: '.',
   name: 'Highly available RKE2 cluster',
   description:
-    'Creates a highly available RKE2 cluster with Cilium in your own AWS account, without SSH, and tests it.',
+    'Creates and tests an RKE2 cluster with Cilium: on the runner without an account, or highly available on AWS without SSH.',
   icon: 'layers',
   inputs: inputsOf({ ...cloudInput, ...inputs, ...waitForInput, ...verifyInputs, ...jobStatusInput }),
   withoutName: 'create',

@@ -49,7 +49,10 @@ export async function startDetachedCloud(
     const hasEnded = (child.exitCode ?? child.signalCode) !== null
     const lines = (await readFile(file, 'utf8')).trimEnd().split('\n')
     const ready = lines.map(parseReady).find((line) => line !== undefined)
-    if (ready) return { ready, process: started }
+    if (ready) {
+      for (const warning of warningsIn(lines)) log.warning(warning)
+      return { ready, process: started }
+    }
     if (hasEnded || clock.now() > deadline)
       throw new UserError(
         `the local cloud did not start${hasEnded ? '' : ` within ${withinSeconds} s`}:\n${lines.slice(-12).join('\n')}`,
@@ -58,6 +61,9 @@ export async function startDetachedCloud(
     log.waiting('the local cloud', lines.at(-1) || 'starting')
   }
 }
+
+const warningsIn = (lines: readonly string[]) =>
+  lines.flatMap((line) => /^warning: (.*)/.exec(line)?.[1] ?? [])
 
 type Local = NonNullable<Account['local']>
 

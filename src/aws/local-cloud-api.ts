@@ -19,6 +19,37 @@ export async function findRelays(endpoint: string, host: string): Promise<Record
   return Object.fromEntries(own.map((listener) => [listener.port, listener.endpoint]))
 }
 
+async function post(
+  url: string,
+  request: object,
+  more: { timeoutMs?: number; signal?: AbortSignal } = {},
+): Promise<unknown> {
+  const { text } = await httpRequest(url, {
+    method: 'POST',
+    timeoutMs: 30_000,
+    body: JSON.stringify(request),
+    ...more,
+  })
+  return JSON.parse(text)
+}
+
+/**
+ * Forwards `hostPort` of this machine's loopback to a listener of the load balancer `host`. `findRelays` names it from then on.
+ * @returns why that failed, such as EADDRINUSE
+ */
+export const publishPort = async (
+  endpoint: string,
+  request: { host: string; port: number; hostPort: number },
+): Promise<string | undefined> =>
+  z.object({ error: z.string().optional() }).parse(await post(`${endpoint}/_local-cloud/ports`, request))
+    .error
+
+/** A CIDR that this machine routes to the cluster's nodes; undefined if it has no route to them. */
+export const findServiceRange = async (endpoint: string, cluster: string): Promise<string | undefined> =>
+  z
+    .object({ range: z.cidrv4().optional() })
+    .parse(await post(`${endpoint}/_local-cloud/service-ranges`, { cluster })).range
+
 const added = z.union([z.object({ version: z.string() }), z.object({ error: z.string() })])
 
 /** As long as the local cloud waits for the three files of a release. */
@@ -31,10 +62,12 @@ const DOWNLOAD_MS = 90 * 60_000
  * @throws UserError when there is no such release, or the download fails
  */
 export async function addRelease(endpoint: string, requested: string, signal: AbortSignal): Promise<string> {
-  const body = JSON.stringify({ version: requested })
-  const options = { method: 'POST', timeoutMs: DOWNLOAD_MS, body, signal }
   const answer = added.parse(
-    JSON.parse((await httpRequest(`${endpoint}/_local-cloud/releases`, options)).text),
+    await post(
+      `${endpoint}/_local-cloud/releases`,
+      { version: requested },
+      { timeoutMs: DOWNLOAD_MS, signal },
+    ),
   )
   if ('version' in answer) return answer.version
   throw new UserError(`rke2-version: ${answer.error.replace(/^--rke2: /, '')}`)

@@ -20,6 +20,7 @@ import { cluster } from '../actions/cluster.ts'
 import { accountOf, programOfCloud } from '../actions/detached-cloud.ts'
 import { selectCluster } from '../actions/job-cluster.ts'
 import { localCloud } from '../actions/local-cloud.ts'
+import { planLocalCloud } from '../actions/plan-local-cloud.ts'
 import { teardown } from '../actions/teardown.ts'
 import { useAccount } from '../aws/account.ts'
 import { localDefaults, unreachableMirrors } from '../cluster/settings/on-local-cloud.ts'
@@ -73,7 +74,11 @@ export async function runLocal(typed: Call): Promise<number> {
   let pid = 0
   let result: Result
   try {
-    const cloud = await startLocalCloud(programOfCloud(), cloudFlags(call, options, hasUplink), say)
+    const cloud = await startLocalCloud(
+      programOfCloud(),
+      await cloudFlags(call, options, hasUplink, signal),
+      say,
+    )
     pid = cloud.ready.pid
     try {
       result = await onCloud({ call, options, cloud, signal, directory })
@@ -115,16 +120,15 @@ const heading = (text: string) => `\n${styleText('bold', text)}\n`
 const specOf = ({ given, name }: Parsed<{ name: string }>) =>
   readRequest({ ...given, 'cluster-name': name }).spec
 
-/** The numbers of machines, which `config` and `node-groups` may set too. */
-function sizeOf(options: Parsed<{ name: string }>) {
-  const { servers, agents } = specOf(options)
-  return { servers, agents }
-}
-
 /** `npm start` has no word `local` before them. */
 const typedOptions = () => process.argv.slice(process.argv[2] === 'local' ? 3 : 2)
 
-const cloudFlags = (call: Call, options: Parsed<Stage['options']>, internet: boolean): string[] => {
+const cloudFlags = async (
+  call: Call,
+  options: Parsed<Stage['options']>,
+  internet: boolean,
+  signal: AbortSignal,
+): Promise<string[]> => {
   const { values } = call
   const names = [...Object.keys(localCloud.inputs.shape), 'kubernetes', 'rke2-version', 'fault-seed']
   return startFlags({
@@ -136,7 +140,9 @@ const cloudFlags = (call: Call, options: Parsed<Stage['options']>, internet: boo
     internet,
     kubectl: options.keep,
     state: needsDisk(call) ? DISK_BASE : undefined,
-    ...(isForWorkloads(call) && options.topology === 'cloud' && sizeOf(options)),
+    ...(isForWorkloads(call) &&
+      options.topology === 'cloud' &&
+      (await planLocalCloud(specOf(options), signal))),
   })
 }
 

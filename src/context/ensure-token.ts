@@ -3,6 +3,7 @@ import { ensureSecret, listParameters, readSecret, replaceSecret } from '../aws/
 import { names } from '../cluster/state/names.ts'
 import type { ClusterNodes } from '../cluster/state/nodes.ts'
 import type { Tags } from '../cluster/state/tags.ts'
+import { DETAIL } from '../kit/events.ts'
 import type { Context } from './context.ts'
 import { beginCopy } from './copy-source.ts'
 import { storeSettings } from './keep-settings.ts'
@@ -23,7 +24,7 @@ export async function ensureToken(context: Context, tags: Tags, existing: Cluste
     if (found && (!isNew || found.kmsKey === spec.kmsKey)) continue
     const secret = tokenSecret(context, { name, value: randomBytes(24).toString('hex'), tags })
     if (found) await replaceSecret(aws.ssm, secret)
-    else if (await ensureSecret(aws.ssm, secret)) log.info(`join token stored in ${name}`)
+    else if (await ensureSecret(aws.ssm, secret)) log.info(`join token stored in ${name}`, DETAIL)
   }
 }
 

@@ -8,6 +8,7 @@ import { clusterNodes } from '../cluster/state/nodes.ts'
 import { runIdentity } from '../github/run-identity.ts'
 import type { Kit } from '../kit/define-action.ts'
 import { UserError } from '../kit/errors.ts'
+import { DETAIL } from '../kit/events.ts'
 import { findMachines } from '../machines/find-machines.ts'
 import { ssmRunner } from '../nodes/ssm-runner.ts'
 import type { ClusterRef, Context } from './context.ts'
@@ -79,7 +80,7 @@ export async function clusterPlace({ aws, spec }: Pick<Context, 'aws' | 'spec'>)
 export async function reportCaller({ aws, log }: Pick<Context, 'aws' | 'log'>): Promise<void> {
   const identity = await callerIdentity(aws.sts)
   const instance = instanceOf(identity)
-  if (instance === undefined) log.info(`AWS account ${identity.account}, as ${identity.arn}`)
+  if (instance === undefined) log.info(`AWS account ${identity.account}, as ${identity.arn}`, DETAIL)
   else
     log.warning(
       `no AWS credentials are set, so this run uses the role of this machine, ${instance}: ${identity.arn}. To use another role: ${credentialHint('missing', process.env)}`,

@@ -1,4 +1,5 @@
 import { allowRenewalOfCaller, hasIdentityToken } from '../github/renew-credentials.ts'
+import { DETAIL } from '../kit/events.ts'
 import { step } from '../kit/next-step.ts'
 import type { Context } from './context.ts'
 
@@ -16,6 +17,7 @@ export async function withRenewedCredentials<Result>(
   if (env['AWS_SESSION_TOKEN'] && !hasIdentityToken(env))
     log.notice(
       `${env['GITHUB_ACTIONS'] ? 'without the permission id-token: write, ' : ''}this run can’t renew its credentials. ${consequence}`,
+      DETAIL,
     )
   await allowRenewalOfCaller(aws, { env, log, consequence })
   return work()

@@ -74,6 +74,7 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
             (work.beside ?? ((rest) => rest()))(() =>
               changeAndVerify(context, work, { kit, startedAt, outputs }),
             ),
+          async () => work.onSuccess?.(context),
           ...('hold-on-failure' in inputs.given ? holdOnFailure(context) : []),
         ]),
       )

@@ -1,4 +1,7 @@
+import { currentAccount } from '../aws/account.ts'
 import { describeUnapplied } from '../cluster/settings/desired-settings.ts'
+import { hostPortFaults } from '../cluster/settings/exposed-ports.ts'
+import { settingsError } from '../cluster/settings/settings.ts'
 import { defaults } from '../cluster/settings/spec.ts'
 import { NEVER } from '../cluster/state/expiry.ts'
 import { timeTag } from '../cluster/state/tags.ts'
@@ -38,6 +41,8 @@ export interface Planner<Options, Planned extends Plan> {
 
 /** How a plan is carried out. */
 export interface Work {
+  /** Runs last, if the phases and the verification have passed. */
+  readonly onSuccess?: (context: Context) => Promise<void>
   readonly phases: Phases
   /** Runs at the same time as `phases`. */
   readonly alongside?: ((context: Context) => Promise<void>) | undefined
@@ -73,6 +78,8 @@ export async function planOperation<Options, Planned extends Plan>(
   opened: Context,
   { options, requested: given }: { options: Options; requested: Requested },
 ): Promise<{ context: Context; plan: Planned }> {
+  const faults = currentAccount().local ? [] : hostPortFaults(opened.spec)
+  if (faults.length) throw settingsError(faults)
   if (!planner.mayBeMissing) await assertClusterExists(opened)
   const requested = (await planner.prepare?.(opened, given)) ?? given
   const context = await keepSettings(opened, requested, planner.restarts)

@@ -7,6 +7,8 @@ export function useLocalAdvice(next: boolean): void {
   isLocal = next
 }
 
+export const isLocalJob = (): boolean => isLocal
+
 /** The advice for the cloud that this step uses. */
 export const advice = ({ aws, local }: { aws: string; local: string }): string => (isLocal ? local : aws)
 

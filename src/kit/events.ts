@@ -23,6 +23,8 @@ export type RunEvent =
   | { readonly type: 'plan' }
   /** What the reader needs after the run, such as the address of a backup. */
   | { readonly type: 'outcome' }
+  /** Left out of the log of a job with `cloud: local`, unless debug logging is on. */
+  | { readonly type: 'detail' }
   /** The nodes from `first` to `last`, counted from 1, are next. */
   | { readonly type: 'progress'; readonly first: number; readonly last: number; readonly total: number }
   | { readonly type: 'finding'; readonly name: string; readonly status: 'pass' | 'warn' | 'fail' | 'skip' }
@@ -42,6 +44,7 @@ export type RunEvent =
     }
 
 export const OUTCOME: RunEvent = { type: 'outcome' }
+export const DETAIL: RunEvent = { type: 'detail' }
 
 /** The event for nodes that reached a state: `log.info(message, nodesAre('joined', [node]))`. */
 export const nodesAre = (state: NodeState, nodes: readonly { readonly name: string }[]): RunEvent => ({

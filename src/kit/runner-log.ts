@@ -1,4 +1,6 @@
 import * as core from '@actions/core'
+import { isLocalJob } from './advice.ts'
+import { createBriefFilter } from './brief-log.ts'
 import { formatEntry, type Sink } from './log.ts'
 import { withoutWorkflowCommands } from './printable-text.ts'
 import type { Secrets } from './secrets.ts'
@@ -24,6 +26,7 @@ export interface RunnerLog extends Sink {
 /** The log of a step. When an annotation is truncated, the full text is logged before it. */
 export function createRunnerLog(secrets: Secrets): RunnerLog {
   let errors = 0
+  const isInBrief = createBriefFilter()
   const print = (text: string) => core.info(withoutWorkflowCommands(secrets.redact(text)))
   const show = (level: Annotation, full: string, short = full) => {
     if (short !== full || short.length > MAX_ANNOTATION) print(full)
@@ -33,6 +36,7 @@ export function createRunnerLog(secrets: Secrets): RunnerLog {
     print,
     write(entry) {
       const { level, phase } = entry
+      if (isLocalJob() && !core.isDebug() && !isInBrief(entry)) return
       if (level === 'info') return print(formatEntry(entry))
       // An annotation is shown outside of the log, where the time means nothing.
       const message = phase ? `${phase}: ${entry.message}` : entry.message

@@ -26,6 +26,7 @@ import nodeLogsBody from './scripts/node-logs.sh'
 import otherData from './scripts/other-data.sh'
 import parameterStore from './scripts/parameter-store.py'
 import prepareMachine from './scripts/prepare-machine.sh'
+import probeSooner from './scripts/probe-sooner.py'
 import publishKubeconfigBody from './scripts/publish-kubeconfig.sh'
 import readyBody from './scripts/ready.sh'
 import removeMemberBody from './scripts/remove-member.py'
@@ -192,7 +193,7 @@ interface FirstServer extends Configured {
 export const startFirstServer = (options: FirstServer) =>
   defineScript({
     name: 'start-first-server',
-    body: `${CONFIGURED_START}\n${startFirstServerBody}`,
+    body: `${CONFIGURED_START}\n${pythonFunction('probe_sooner', probeSooner)}${startFirstServerBody}`,
     answer: started,
     settings: {
       ...configuredSettings([options.node], options),

@@ -11,7 +11,7 @@ import type { Phase } from '../context/phase.ts'
 import { lostCluster } from '../context/progress.ts'
 import { allOf } from '../kit/all-of.ts'
 import { UserError } from '../kit/errors.ts'
-import { nodesAre } from '../kit/events.ts'
+import { DETAIL, nodesAre } from '../kit/events.ts'
 import { step } from '../kit/next-step.ts'
 import { answersOf } from '../nodes/node-failure.ts'
 import { runTogether } from '../nodes/run-together.ts'
@@ -155,7 +155,7 @@ export async function startFirst(
     storageManifest: storageManifest(spec, { region: context.aws.region, tags }, policy),
   })
   answersOf(await runStartScript(context, script, [first]))
-  log.info(`${first.name} is starting, with the Cilium values in place`)
+  log.info(`${first.name} is starting, with the Cilium values in place`, DETAIL)
 }
 
 /** Publishes the address of the API and the kubeconfig. */

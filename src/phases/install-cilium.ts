@@ -6,6 +6,7 @@ import type { Context } from '../context/context.ts'
 import type { Phase } from '../context/phase.ts'
 import { awaitWithinTimeout } from '../context/retry-until-visible.ts'
 import { UserError } from '../kit/errors.ts'
+import { DETAIL } from '../kit/events.ts'
 import { step } from '../kit/next-step.ts'
 import { pluralizeAll } from '../kit/pluralize.ts'
 import { type CiliumRollout, chartPolicy, ciliumConfig, ciliumRollout } from '../nodes/cilium-scripts.ts'
@@ -66,7 +67,7 @@ async function applyValues(
     policy,
   })
   const [config] = answersOf(await runner.run(script, [server]))
-  if (!config?.changed) log.info('Cilium values are up to date')
+  if (!config?.changed) log.info('Cilium values are up to date', DETAIL)
   else if (changes?.cilium.length) log.info(`new Cilium values applied: ${changes.cilium.join(', ')}`)
   else log.info('Cilium values applied')
 }

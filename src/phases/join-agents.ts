@@ -4,7 +4,7 @@ import { blocksPods } from '../cluster/values/labels.ts'
 import type { Context } from '../context/context.ts'
 import type { Phase } from '../context/phase.ts'
 import { UserError } from '../kit/errors.ts'
-import { nodesAre } from '../kit/events.ts'
+import { DETAIL, nodesAre } from '../kit/events.ts'
 import { step } from '../kit/next-step.ts'
 import { isOrAre, pluralize, pluralizeAll } from '../kit/pluralize.ts'
 import { runTogether } from '../nodes/run-together.ts'
@@ -20,7 +20,7 @@ export const joinAgents: Phase = {
   name: 'join-agents',
   async run(context) {
     const { servers, agents } = await settledNodes(context, ['server', 'agent'])
-    if (!agents.length) return context.log.info('the cluster has no agents')
+    if (!agents.length) return context.log.info('the cluster has no agents', DETAIL)
     if (!servers.length) throw noMachines(context.spec.clusterName)
     warnAboutTaints(context)
     const seed = await findSeed(context, servers)

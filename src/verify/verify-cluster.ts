@@ -22,6 +22,7 @@ import { evaluateTraffic } from '../drills/evaluate-traffic.ts'
 import { healKilledDrill } from '../drills/heal-killed-drill.ts'
 import { awaitOtherDrill } from '../drills/other-drill.ts'
 import { firstLineOf, hintOf } from '../kit/errors.ts'
+import { DETAIL } from '../kit/events.ts'
 import { redactSecrets } from '../nodes/redact-secrets.ts'
 import { type Finding, NOT_CHOSEN, type Report, verdictOf } from '../report/report.ts'
 import { withStandIns } from '../report/simulation.ts'
@@ -83,7 +84,7 @@ export async function verifyWith(
   await healKilledDrill(context)
   const nodes = await context.nodes()
   const { selected, left } = selectChecks(options, checks, startedAt)
-  context.log.info(`running checks: ${selected.map(({ name }) => name).join(', ') || 'none'}`)
+  context.log.info(`running checks: ${selected.map(({ name }) => name).join(', ') || 'none'}`, DETAIL)
   const results = followCauses(await runUndisturbed(context, selected, options.settleTime))
   for (const note of results.flatMap(({ verdict }) => verdict.notes ?? [])) context.log.warning(note)
   const findings = [

@@ -114,6 +114,8 @@ export function nodeAnswer(machines: Machines, command: RecordedCommand): Record
       return json({ packed: gzipSync('').toString('base64') })
     case 'chart-policy':
       return json({})
+    case 'await-system':
+      return json({ missing: [], causes: [] })
     case 'retire-manifests':
       return json({ retired: 0 })
     case 'cilium-config':

@@ -10,29 +10,42 @@ const LISTEN = `const server = require('net').createServer()
 server.on('error', ({ code }) => process.send(code, () => process.exit()))
 server.listen(Number(process.argv[1]), '127.0.0.1', () => process.send('', server))`
 
+type Listener = Pick<BalancerSocket, 'addresses' | 'port'>
+
 export interface PublishedPorts {
   /** Forwards a port of the host's loopback to a listener of a load balancer. @throws Error with the reason, such as EADDRINUSE */
-  publish(port: number, listener: (socket: BalancerSocket) => boolean): Promise<void>
+  publish(port: number, listener: Listener): Promise<void>
+  /** `127.0.0.1:80`, if the listener is published. */
+  endpointOf(listener: Listener): string | undefined
   /** Takes the listeners that exist now, and closes the ports of all others. */
   setListeners(sockets: readonly BalancerSocket[]): void
 }
 
 export function createPublishedPorts(): PublishedPorts {
-  const published = new Map<number, { socket: string; server: Server }>()
+  /** By the path of the listener's socket. */
+  const published = new Map<string, { port: number; server: Server }>()
   let listeners: readonly BalancerSocket[] = []
+  const socketOf = ({ addresses: [address = ''], port }: Listener) =>
+    listeners.find((one) => one.port === port && one.addresses.includes(address))?.socket ?? ''
   return {
     async publish(port, listener) {
-      const socket = listeners.find(listener)?.socket
+      const socket = socketOf(listener)
       if (!socket) throw new Error('the load balancer has no such listener')
-      if (published.get(port)?.socket === socket) return
-      published.set(port, { socket, server: createRelayServer(socket).listen(await listenOnHost(port)) })
+      if (published.get(socket)?.port === port) return
+      const server = createRelayServer(socket).listen(await listenOnHost(port))
+      published.get(socket)?.server.close()
+      published.set(socket, { port, server })
+    },
+    endpointOf(listener) {
+      const found = published.get(socketOf(listener))
+      return found && `127.0.0.1:${found.port}`
     },
     setListeners(sockets) {
       listeners = sockets
-      for (const [port, { socket, server }] of published) {
+      for (const [socket, { server }] of published) {
         if (sockets.some((one) => one.socket === socket)) continue
         server.close()
-        published.delete(port)
+        published.delete(socket)
       }
     },
   }

@@ -1,10 +1,10 @@
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { pluralize } from '../../../src/kit/pluralize.ts'
-import { checkDiskSpace } from '../tools/check-disk-space.ts'
 import type { ReleaseDisk } from '../preinstall/release-disk.ts'
-import type { Release } from './releases/inspect-release.ts'
+import { checkDiskSpace } from '../tools/check-disk-space.ts'
 import type { Nodes } from './check-memory.ts'
+import type { Release } from './releases/inspect-release.ts'
 import type { Artifacts } from './releases/open-artifacts.ts'
 
 /** Directory for the disk images of machines that run containers (machines/disk.ts). */

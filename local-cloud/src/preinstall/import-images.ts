@@ -27,10 +27,16 @@ type Ctr = (args: readonly string[], input?: string) => Promise<unknown>
  * @param bin has the release's own containerd and ctr
  * @throws Error with the output of the program that failed
  */
-export async function importImages(images: readonly ReleaseImage[], bin: string, root: string): Promise<void> {
+export async function importImages(
+  images: readonly ReleaseImage[],
+  bin: string,
+  root: string,
+): Promise<void> {
   const blobs = join(root, 'io.containerd.content.v1.content/blobs/sha256')
   const blobOf = ({ sha256 }: Layer) => join(blobs, sha256)
-  const layers = [...new Map(images.flatMap((image) => image.layers).map((one) => [one.sha256, one])).values()]
+  const layers = [
+    ...new Map(images.flatMap((image) => image.layers).map((one) => [one.sha256, one])).values(),
+  ]
   const packed = new Set(images)
   const isNeeded = ({ sha256 }: Layer) =>
     [...packed].some((image) => image.layers.some((one) => one.sha256 === sha256))
@@ -87,7 +93,8 @@ async function withContainerd(bin: string, root: string, work: (ctr: Ctr, state:
         throw new Error(`containerd did not start: ${log}`)
     const ctr = [join(bin, 'ctr'), '--address', address, '--namespace', 'k8s.io', '--timeout', '10m']
     await work(
-      (args, input = '/dev/null') => runCommand({ argv: ['sh', '-c', 'exec "$@" <"$0"', input, ...ctr, ...args] }),
+      (args, input = '/dev/null') =>
+        runCommand({ argv: ['sh', '-c', 'exec "$@" <"$0"', input, ...ctr, ...args] }),
       state,
     )
   } finally {

@@ -40,7 +40,8 @@ export function prepareRelease(log: (line: string) => void): ReleasePreparation 
   const archives = [coreImages(arch), ciliumImages(arch)]
   const started = new Map<string, Promise<void>>()
   const extract = async (name: string, { directory }: Release) =>
-    started.get(name) ?? extractArchive(await open(join(directory, name)), Promise.resolve(), join(work, name))
+    started.get(name) ??
+    extractArchive(await open(join(directory, name)), Promise.resolve(), join(work, name))
   const discard = () => Promise.allSettled(started.values()).then(() => void remove(work))
   return {
     async onDownload(part, download) {

@@ -86,7 +86,11 @@ async function extract(archives: readonly string[], directory: string): Promise<
 }
 
 /** Gives a new machine the release, as an image from `bake-image --import` would. @param disk the machine's */
-export async function linkRelease({ version, bytes }: ReleaseDisk, store: string, disk: string): Promise<void> {
+export async function linkRelease(
+  { version, bytes }: ReleaseDisk,
+  store: string,
+  disk: string,
+): Promise<void> {
   const env = { RELEASE: mountPointIn(store), DISK: disk, VERSION: version, BYTES: String(bytes) }
   await runCommand({ argv: ['bash', '-s'], input: linkScript, env })
 }

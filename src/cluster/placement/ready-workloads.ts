@@ -33,14 +33,3 @@ export function missingWorkloads(before: ReadyWorkloads, placement: Placement): 
     return [`${workload} has ${ready} of ${needed} pods ready${failure ? ` (${failure})` : ''}`]
   })
 }
-
-/** The workloads of kube-system that have a pod which is not ready, and the jobs that still install one of RKE2's charts. */
-export function startingSystemWorkloads({ pods }: Placement): string[] {
-  const starting = pods.filter(
-    ({ namespace, workload, ready, ends }) =>
-      namespace === 'kube-system' && (ends ? workload.includes('/helm-install-rke2-') : !ready),
-  )
-  return [
-    ...new Set(starting.map(({ workload, failure }) => (failure ? `${workload} (${failure})` : workload))),
-  ]
-}

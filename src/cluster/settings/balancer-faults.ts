@@ -1,5 +1,6 @@
 import { names } from '../state/names.ts'
 import { contains } from '../values/cidr.ts'
+import { nodePortOf } from './exposed-ports.ts'
 import { allSettings, type Fault, type Settings } from './settings.ts'
 import { chosenMachines } from './topology.ts'
 
@@ -78,6 +79,7 @@ export function exposeFaults(settings: Partial<Settings>): Fault[] {
   const { balancer } = chosenMachines(settings)
   if (balancer !== 'nlb') return [{ input: 'expose', message: WITHOUT_NLB[balancer] }]
   return expose
+    .map(nodePortOf)
     .filter((port) => names.targetGroup(name, port).length > LONGEST_NAME)
     .map((port) => ({
       input: 'expose',

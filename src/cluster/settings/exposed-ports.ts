@@ -22,13 +22,45 @@ function userOf(port: number): string | undefined {
   return rule?.why
 }
 
+const isPort = (text: string) => /^\d{1,5}$/.test(text) && Number(text) >= 1 && Number(text) <= 65_535
+
+/** A port of the nodes, or as in Docker `8080:80`, with a port of this machine first. */
+type Exposed = number | string
+
+export const nodePortOf = (exposed: Exposed): number => Number(String(exposed).split(':').at(-1))
+const hostPortOf = (exposed: Exposed) => Number.parseInt(String(exposed), 10)
+
 function portFault(text: string): string | undefined {
-  const port = Number(text)
-  if (!/^\d{1,5}$/.test(text) || port < 1 || port > 65_535)
-    return `"${text}" is not a port. Use numbers from 1 to 65535, such as 80, 443`
-  const user = userOf(port)
-  return user && `${port} can’t be exposed, because nodes use it for ${user}`
+  const parts = text.split(':')
+  if (parts.length > 2 || !parts.every(isPort))
+    return `"${text}" is not a port. Use numbers from 1 to 65535, such as 80, 443${parts.length > 1 ? ', or with cloud: local 8080:80' : ''}`
+  const user = userOf(nodePortOf(text))
+  return user && `${nodePortOf(text)} can’t be exposed, because nodes use it for ${user}`
 }
+
+const toExposed = (text: string): Exposed =>
+  text.includes(':') ? `${hostPortOf(text)}:${nodePortOf(text)}` : Number(text)
+
+const conflictsIn = (all: readonly Exposed[]): string[] =>
+  all.flatMap((one, at) =>
+    all
+      .slice(0, at)
+      .filter((other) => nodePortOf(other) === nodePortOf(one) || hostPortOf(other) === hostPortOf(one))
+      .map((other) => `${other} and ${one} use the same port. Remove one of them`),
+  )
+
+/** The ports that the user has chosen on this machine, by the nodes' ports. */
+export const hostPortsOf = (all: readonly Exposed[]): Record<number, number> =>
+  Object.fromEntries(
+    all.flatMap((one) => (typeof one === 'string' ? [[nodePortOf(one), hostPortOf(one)]] : [])),
+  )
+
+/** For a cluster that does not run its workloads on this machine. */
+export const hostPortFaults = ({ hostPorts }: Pick<ClusterSpec, 'hostPorts'>) =>
+  Object.entries(hostPorts).map(([port, hostPort]) => ({
+    input: 'expose',
+    message: `${hostPort}:${port} only works with cloud: local, or local --keep --rke2. A load balancer keeps the port’s number, so use ${port}`,
+  }))
 
 const item = z.union([z.number(), z.string()]).transform((port) => String(port).trim())
 
@@ -43,8 +75,9 @@ export const exposedPorts = z
       if (fault) context.addIssue(fault)
     }
     if (new Set(ports).size > MAX_PORTS) context.addIssue(`at most ${MAX_PORTS} ports can be exposed`)
+    else for (const conflict of conflictsIn([...new Set(ports.map(toExposed))])) context.addIssue(conflict)
   })
-  .transform((ports) => [...new Set(ports.map(Number))].toSorted((a, b) => a - b))
+  .transform((ports) => [...new Set(ports.map(toExposed))].toSorted((a, b) => nodePortOf(a) - nodePortOf(b)))
 
 /** Lets the load balancer reach exposed ports of the nodes. */
 export const exposingRules = (ports: readonly number[]): IngressRule[] =>

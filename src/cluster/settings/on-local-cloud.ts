@@ -33,6 +33,13 @@ export function localDefaults(isSet: (input: string) => boolean): Record<string,
   )
 }
 
+/** With these, a node can't use the layers that the release's own containerd has unpacked for overlayfs, or needs them packed. */
+const NEEDS_ARCHIVES = ['snapshotter', 'runtime-image', 'container-runtime-endpoint', 'embedded-registry']
+
+/** Whether all nodes can share one installation of RKE2. */
+export const canPreinstall = ({ rke2Config, rke2ServerConfig, rke2AgentConfig }: ClusterSpec): boolean =>
+  !NEEDS_ARCHIVES.some((key) => key in { ...rke2Config, ...rke2ServerConfig, ...rke2AgentConfig })
+
 /** Why inputs can't apply, and those inputs. `name=value` refuses only that value. */
 type Refusals = Readonly<Record<string, readonly (keyof Settings | `${keyof Settings}=${string}`)[]>>
 

@@ -4,6 +4,7 @@ import { didYouMean } from '../values/did-you-mean.ts'
 import { expressionFault } from '../values/unevaluated-expression.ts'
 import { yamlObject } from '../values/yaml-object.ts'
 import { agentsIn } from './agent-groups.ts'
+import { hostPortsOf, nodePortOf } from './exposed-ports.ts'
 import { foreignConfigFault } from './foreign-config.ts'
 import { moveRke2Settings } from './move-rke2-settings.ts'
 import { validateCombinations } from './setting-combinations.ts'
@@ -14,11 +15,13 @@ type CamelCase<Name extends string> = Name extends `${infer Head}-${infer Tail}`
   ? `${Head}${Capitalize<CamelCase<Tail>>}`
   : Name
 
-/** Settings whose defaults depend on the topology. */
+/** Settings whose defaults depend on the topology, and the two halves of `expose`. */
 interface Chosen extends ChosenMachines {
   readonly servers: number
   readonly agents: number
   readonly wireguard: boolean
+  readonly expose: readonly number[]
+  readonly 'host-ports': Readonly<Record<number, number>>
 }
 type Complete = Omit<Settings, keyof Chosen> & Chosen
 
@@ -91,6 +94,8 @@ function withChoices(whole: Settings): Complete {
   return {
     ...whole,
     ...chosen,
+    expose: whole.expose.map(nodePortOf),
+    'host-ports': hostPortsOf(whole.expose),
     servers: whole.servers ?? servers,
     agents: whole.agents ?? agents,
     wireguard: whole.wireguard ?? chosen.mesh === 'none',

@@ -69,12 +69,13 @@ def fetch(
     seconds: float,
     body: str | None = None,
     headers: Mapping[str, str] | None = None,
+    method: str = 'POST',
 ) -> Response:
-    """Sends a GET to this machine, or a POST if there is a body. `seconds` limits each silence. Never raises."""
+    """Sends a GET to this machine, or `method` if there is a body. `seconds` limits each silence. Never raises."""
     try:
         connection = connect('127.0.0.1', port, identity, seconds)
         try:
-            connection.request('GET' if body is None else 'POST', path, body, dict(headers or {}))
+            connection.request('GET' if body is None else method, path, body, dict(headers or {}))
             response = connection.getresponse()
             return Response(response.status, response.read().decode(errors='replace'))
         finally:
@@ -86,3 +87,9 @@ def fetch(
 def fetch_api(path: str, seconds: float, accept: str = 'application/json, */*') -> Response:
     """Reads from this server's own API server, as the administrator: anonymous requests always get 401."""
     return fetch(6443, path, ADMINISTRATOR, seconds=seconds, headers={'Accept': accept})
+
+
+def patch_api(path: str, patch: object, kind: str) -> Response:
+    """Changes an object through this server's own API server. `kind` ends the content type, such as merge-patch+json."""
+    headers = {'Content-Type': f'application/{kind}'}
+    return fetch(6443, path, ADMINISTRATOR, seconds=20, body=json.dumps(patch), headers=headers, method='PATCH')

@@ -35,6 +35,8 @@ def disks() -> list[dict[str, object]]:
 
 
 archives = (node.DATA / 'agent/images').glob('*rke2-images-*.tar.zst')
-release = sum(file.stat().st_size for file in archives)
+# A machine with a preinstalled release has no archives.
+noted = node.OWN_DATA / 'release-bytes'
+release = sum(file.stat().st_size for file in archives) or (int(noted.read_text()) if noted.exists() else 0)
 is_downloaded = (DOWNLOADS / node.setting('VERSION') / 'complete').exists()
 node.answer({'release': release, 'disks': [] if is_downloaded else disks()})

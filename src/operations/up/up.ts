@@ -1,6 +1,7 @@
 import { currentAccount } from '../../aws/account.ts'
 import { findInstances } from '../../aws/instances.ts'
 import type { Restore } from '../../cluster/backup/restore-faults.ts'
+import { isIsolated } from '../../cluster/settings/backup-settings.ts'
 import type { KnownSettings } from '../../cluster/settings/kept-settings.ts'
 import { clustersIn, NEVER } from '../../cluster/state/expiry.ts'
 import { names } from '../../cluster/state/names.ts'
@@ -24,7 +25,6 @@ import { proveBackups } from '../../phases/backup/take-backup.ts'
 import { clusterPhases, joinAll } from '../../phases/cluster.ts'
 import { withImagesLoaded } from '../../phases/images/with-images.ts'
 import { readSurvivingNodes } from '../../phases/known-clusters.ts'
-import { awaitSystemPods } from '../../phases/nodes/await-workloads.ts'
 import { assertGroupsDefined } from '../../phases/nodes/start-joining.ts'
 import { assertEnoughStay } from '../../phases/own-machines/registered-machines.ts'
 import { provisionNodes } from '../../phases/provision-nodes.ts'
@@ -34,6 +34,8 @@ import { outlivesCredentials, verifyOptions } from '../../verify/verify-inputs.t
 import type { Verification } from '../../verify/verify-run.ts'
 import { prepareRestore } from '../restore/prepare-restore.ts'
 import { restoreFirstServer } from '../restore/restore-first-server.ts'
+import { awaitSystemPods } from './await-system.ts'
+import { createServicePool, publishPorts, reportReady } from './on-runner.ts'
 import { startCopy } from './start-copy.ts'
 
 interface UpPlan extends Plan {
@@ -93,17 +95,27 @@ async function assertMachinesFit(context: Context, nodes: ClusterNodes): Promise
 export const up: Operation<Parsed<Verification>, UpPlan, CostOutput | 'kubeconfig-path'> = {
   ...upPlanner,
   isShort: (inputs, kit) => !outlivesCredentials(verifyOptions(inputs, kit)),
-  work: ({ phases, restored, mayDelete }, inputs, kit) => ({
-    phases: [
-      ...phases,
-      // With `cloud: local`, the quick checks end before DNS answers, and the user's next step needs DNS.
-      ...(currentAccount().local && !restored && inputs['wait-for'] !== 'nodes' ? [awaitSystemPods] : []),
-      (context) => openApiAccess(context, kit),
-    ],
-    alongside: (context) => estimateAndReportCost(context, kit),
-    verify: { ...inputs, restored },
-    mayDelete,
-  }),
+  work({ phases, restored, mayDelete }, inputs, kit) {
+    const { local } = currentAccount()
+    let missing: string[] | undefined
+    const prepareWorkloads = async (context: Context) => {
+      if (isIsolated(context.spec)) return
+      if (local) await createServicePool(context)
+      if (inputs['wait-for'] !== 'nodes') missing = await awaitSystemPods(context, local ? 'all' : 'dns')
+    }
+    return {
+      phases: [
+        ...phases,
+        ...(local ? [publishPorts] : []),
+        prepareWorkloads,
+        (context) => openApiAccess(context, kit),
+      ],
+      alongside: (context) => estimateAndReportCost(context, kit),
+      verify: { ...inputs, restored },
+      ...(local?.endsWithJob && !kit.isWholeJob && { onSuccess: (context) => reportReady(context, missing) }),
+      mayDelete,
+    }
+  },
 }
 
 /** Everything up to a working cluster with the data of a snapshot. */

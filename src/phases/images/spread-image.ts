@@ -3,6 +3,7 @@ import { nodeNamesOf } from '../../cluster/state/nodes.ts'
 import type { S3Location } from '../../cluster/values/s3-url.ts'
 import type { Context } from '../../context/context.ts'
 import type { LocalImage } from '../../images/image-sources.ts'
+import { DETAIL } from '../../kit/events.ts'
 import { formatNames } from '../../kit/name-ranges.ts'
 import { pluralize } from '../../kit/pluralize.ts'
 import type { NodeAddress } from '../../nodes/node-runner.ts'
@@ -51,7 +52,7 @@ export async function spreadImage(
     failures = [...failures.filter(({ fault }) => fault !== 'transfer'), ...left]
   }
   const download = (sized: NamedImage, archive: S3Location, nodes: NodeAddress[]) => {
-    log.info(`importing ${describeImage(image)} on ${formatNames(nodeNamesOf(nodes))}`)
+    log.info(`importing ${describeImage(image)} on ${formatNames(nodeNamesOf(nodes))}`, DETAIL)
     return downloadImage(context, sized, { archive, nodes })
   }
 

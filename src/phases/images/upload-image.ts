@@ -10,6 +10,7 @@ import { parseS3Url, type S3Location, s3Url } from '../../cluster/values/s3-url.
 import type { Context } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import type { LocalImage } from '../../images/image-sources.ts'
+import { DETAIL } from '../../kit/events.ts'
 import { settingOf } from '../../kit/next-step.ts'
 import { reportProgress } from './report-progress.ts'
 
@@ -91,7 +92,7 @@ async function uploadImage(
 ): Promise<Upload> {
   const { log } = context
   const what = `uploading ${shortImageName(image.name)}`
-  log.info(`${what} (${formatMegabytes(image.bytes)}) to ${s3Url(folder)}`)
+  log.info(`${what} (${formatMegabytes(image.bytes)}) to ${s3Url(folder)}`, DETAIL)
   let isUnreadable = false
   async function* read() {
     try {

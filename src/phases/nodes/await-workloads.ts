@@ -3,7 +3,6 @@ import {
   missingWorkloads,
   type ReadyWorkloads,
   readyWorkloads,
-  startingSystemWorkloads,
 } from '../../cluster/placement/ready-workloads.ts'
 import type { ClusterNode } from '../../cluster/state/nodes.ts'
 import type { Context } from '../../context/context.ts'
@@ -11,7 +10,6 @@ import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
 import { UserError } from '../../kit/errors.ts'
 import { shorten } from '../../kit/name-ranges.ts'
 import { thisStep } from '../../kit/next-step.ts'
-import { waitFor } from '../../kit/wait-for.ts'
 import { probePlacement, readPlacement } from './read-placement.ts'
 
 /** The workloads that are ready now, for `awaitWorkloads`. @param seed a server whose API is ready */
@@ -40,27 +38,5 @@ export function awaitWorkloads(
       new UserError(`workloads are still not ready ${context.spec.timeout} s after ${after}: ${missing}`, {
         hint: `kubectl describe pod shows why a pod is not ready. Fix these workloads, then run ${thisStep()} again.${advice && ` ${advice}`}`,
       }),
-  })
-}
-
-// CoreDNS's first readiness probe comes after 30 s (rancher/rke2-charts, rke2-coredns/values.yaml).
-const SYSTEM_SECONDS = 180
-
-/** Waits for DNS, the ingress controller and the rest of kube-system. Only warns at the deadline, because the checks give the verdict. */
-export async function awaitSystemPods(context: Context): Promise<void> {
-  const [seed] = (await context.nodes()).servers
-  if (!seed) return
-  await waitFor({
-    ...context,
-    what: 'the pods of kube-system',
-    withinSeconds: SYSTEM_SECONDS,
-    next: `Run ${thisStep()} again.`,
-    probe: async (secondsLeft) => {
-      const read = await probePlacement(context, seed)
-      const missing = 'done' in read ? shorten(startingSystemWorkloads(read.done), 10) : read.notYet
-      if (missing && secondsLeft) return { notYet: missing }
-      if (missing) context.log.warning(`not ready after ${SYSTEM_SECONDS} s: ${missing}`)
-      return { done: undefined }
-    },
   })
 }

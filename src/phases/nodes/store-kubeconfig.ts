@@ -5,6 +5,7 @@ import type { ClusterNode } from '../../cluster/state/nodes.ts'
 import type { Context } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import { readKubeconfig } from '../../context/progress.ts'
+import { DETAIL } from '../../kit/events.ts'
 import { answersOf } from '../../nodes/node-failure.ts'
 import { publishKubeconfig } from '../../nodes/scripts.ts'
 
@@ -40,5 +41,5 @@ export async function storeKubeconfig(
   if (!published?.fresh) return
   // A server may not set the expiry.
   await tagParameter(aws.ssm, parameter, tags)
-  log.info(`kubeconfig stored in ${parameter}`)
+  log.info(`kubeconfig stored in ${parameter}`, DETAIL)
 }

@@ -137,6 +137,7 @@ export const startScripts: Scripts = {
     return { changed }
   }),
   'chart-policy': () => ({}),
+  'await-system': () => ({ missing: [], causes: [] }),
   'retire-manifests': () => ({ retired: 0 }),
   'cilium-rollout': withApi((datastore, { fleet, settings }) => {
     const [desired, available] = [Object.keys(datastore.nodes).length, readyNodesOf(fleet, datastore).length]

@@ -71,7 +71,9 @@ export async function chooseVersion(
     eventLog,
   ).catch(renameFlag)
   if (version !== requested) log(`${requested} resolves to RKE2 ${version}`)
-  const { directory } = await fetchRelease(artifactsUrl(mirror, version), hostArchitecture(), log, { onDownload })
+  const { directory } = await fetchRelease(artifactsUrl(mirror, version), hostArchitecture(), log, {
+    onDownload,
+  })
   return inspectRelease(version, join(directory, version), hostArchitecture(), { isVerified: true })
 }
 

@@ -62,7 +62,11 @@ interface FetchOptions {
   onDownload?: OnDownload | undefined
 }
 
-async function fetchInto(place: string, base: string, { arch, log, only, onDownload = (_, start) => start() }: FetchOptions): Promise<void> {
+async function fetchInto(
+  place: string,
+  base: string,
+  { arch, log, only, onDownload = (_, start) => start() }: FetchOptions,
+): Promise<void> {
   await mkdir(place, { recursive: true })
   const list = join(place, checksumList(arch))
   const text = await downloadText(`${base}/${checksumList(arch)}`, log)

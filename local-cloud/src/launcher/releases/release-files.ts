@@ -8,10 +8,7 @@ export const ciliumImages = (arch: Architecture) => `rke2-images-cilium.linux-${
 export const ciliumList = (arch: Architecture) => `rke2-images-cilium.linux-${arch}.txt`
 export const checksumList = (arch: Architecture) => `sha256sum-${arch}.txt`
 /** Archives that every release must have. */
-export const neededArchives = (arch: Architecture): string[] => [
-  programArchive(arch),
-  coreImages(arch),
-]
+export const neededArchives = (arch: Architecture): string[] => [programArchive(arch), coreImages(arch)]
 
 /** `v1.35.4+rke2r1` */
 export const RELEASE_VERSION = /^v\d+\.\d+\.\d+(?:-rc\d+)?\+rke2r\d+$/

@@ -1,0 +1,89 @@
+"""Waits at most WITHIN seconds until the cluster's DNS answers, and with SCOPE=all for the rest of kube-system. Answers with what is missing."""
+
+from __future__ import annotations
+
+import socket
+import time
+
+from lib import kube, node, pods, web
+
+SYSTEM = 'namespaces/kube-system'
+IS_ALL = node.setting('SCOPE') == 'all'
+
+
+def get(path: str) -> kube.Object:
+    """Empty if there is no such object. Raises KubeError."""
+    response = web.fetch_api(path, 10)
+    if response.status not in (200, 404):
+        raise kube.KubeError(str(response.error or f'status {response.status}'))
+    return response.json() if response.status == 200 else {}
+
+
+def by_name(path: str) -> dict[str, kube.Object]:
+    return {item['metadata']['name']: item for item in get(path).get('items') or []}
+
+
+def is_ready(workload: kube.Object) -> bool:
+    """For a Deployment or a DaemonSet. For DNS alone, one pod is enough."""
+    status = workload.get('status', {})
+    wanted = workload['spec'].get('replicas', status.get('desiredNumberScheduled', 0))
+    ready = status.get('readyReplicas', status.get('numberReady', 0))
+    is_current = status.get('observedGeneration', 0) >= workload['metadata'].get('generation', 0)
+    return bool(is_current and ready >= (wanted if IS_ALL else min(wanted, 1)))
+
+
+def find_starting() -> list[str]:
+    """Jobs are read first: the workloads of one that has ended exist."""
+    names = [
+        name
+        for name, job in by_name(f'/apis/batch/v1/{SYSTEM}/jobs').items()
+        if name.startswith('helm-install-rke2-') and not job.get('status', {}).get('succeeded')
+    ]
+    for kind in 'deployments', 'daemonsets':
+        names += [name for name, one in by_name(f'/apis/apps/v1/{SYSTEM}/{kind}').items() if not is_ready(one)]
+    return [name for name in names if IS_ALL or name.endswith('rke2-coredns')]
+
+
+def answers_dns(address: str) -> bool:
+    """Asks a DNS server for its own name (RFC 1035, 4.1), which needs neither the cluster's domain nor the internet."""
+    labels = [*reversed(address.split('.')), 'in-addr', 'arpa', '']
+    name = b''.join(bytes([len(label)]) + label.encode() for label in labels)
+    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as connection:
+        connection.settimeout(1)
+        try:
+            connection.connect((address, 53))
+            connection.send(bytes.fromhex('000101000001000000000000') + name + bytes.fromhex('000c0001'))
+            return bool(connection.recv(512))
+        except OSError:
+            return False
+
+
+def find_silent() -> list[str]:
+    """The Services that don't answer yet, although their pods are ready."""
+    address = get(f'/api/v1/{SYSTEM}/services/rke2-coredns-rke2-coredns').get('spec', {}).get('clusterIP')
+    if address and not answers_dns(address):
+        return [f'DNS at {address}']
+    # Until then, kubectl and Helm fail to list the API's resources.
+    metrics = get('/apis/apiregistration.k8s.io/v1/apiservices/v1beta1.metrics.k8s.io') if IS_ALL else {}
+    return ['the metrics API'] if metrics and kube.condition(metrics, 'Available').get('status') != 'True' else []
+
+
+def find_missing() -> list[str]:
+    try:
+        return find_starting() or find_silent()
+    except kube.KubeError as error:
+        return [f'the API ({error})']
+
+
+def find_causes(missing: list[str]) -> list[str]:
+    found = web.fetch_api(f'/api/v1/{SYSTEM}/pods', 10).json().get('items') or []
+    return pods.troubles([pod for pod in found if pod['metadata']['name'].startswith(tuple(missing))])
+
+
+deadline = time.monotonic() + int(node.setting('WITHIN'))
+missing = find_missing()
+while missing and time.monotonic() < deadline:
+    time.sleep(0.5)
+    missing = find_missing()
+causes = find_causes(missing) if missing and node.setting('EXPLAINS') == 'true' else []
+node.answer({'missing': [name[:70] for name in missing[:15]], 'causes': [line[:400] for line in causes[:3]]})

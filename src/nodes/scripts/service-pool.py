@@ -1,0 +1,27 @@
+"""Lets Cilium give Services of type LoadBalancer an address from RANGE. Answers whether this Cilium can."""
+
+from __future__ import annotations
+
+from lib import node, web
+
+NAME = 'rke2-action'
+
+
+def apply_pool(version: str) -> bool:
+    pools = f'/apis/cilium.io/{version}/ciliumloadbalancerippools'
+    if web.fetch_api(pools, 20).status == 404:
+        return False
+    pool = {
+        'apiVersion': f'cilium.io/{version}',
+        'kind': 'CiliumLoadBalancerIPPool',
+        'metadata': {'name': NAME},
+        'spec': {'blocks': [{'cidr': node.setting('RANGE')}], 'allowFirstLastIPs': 'No'},
+    }
+    response = web.patch_api(f'{pools}/{NAME}?fieldManager={NAME}&force=true', pool, 'apply-patch+yaml')
+    if response.status not in (200, 201):
+        node.fail(str(response.error or response.json().get('message')))
+    return True
+
+
+# Cilium has v2 since 1.18.
+node.answer({'applied': apply_pool('v2') or apply_pool('v2alpha1')})
