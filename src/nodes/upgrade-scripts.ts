@@ -131,13 +131,25 @@ export const awaitRestarted = (options: {
   })
 
 /**
- * Waits until a restart would interrupt no chart of RKE2, and Cilium is rolled out, for at most `withinSeconds`. Runs on a server with the newest version.
+ * Waits until a restart would interrupt no chart of RKE2, and Cilium is rolled out, for at most `withinSeconds`. Runs on a server.
  * @param retries whether jobs that wait for their next attempt begin it now
+ * @param isNewest false if the server may have an older version, whose charts the cluster no longer has
  */
-export const awaitSettled = (options: { retries: boolean; withinSeconds: number }) =>
+export const awaitSettled = ({
+  isNewest = true,
+  ...options
+}: {
+  retries: boolean
+  isNewest?: boolean
+  withinSeconds: number
+}) =>
   defineScript({
     name: 'await-settled',
     body: pythonProgram(awaitSettledBody),
-    settings: { RETRY: String(options.retries), WITHIN: String(options.withinSeconds) },
+    settings: {
+      RETRY: String(options.retries),
+      IS_NEWEST: String(isNewest),
+      WITHIN: String(options.withinSeconds),
+    },
     answer: settledAnswer,
   })

@@ -33,6 +33,8 @@ def find(kind: str, name: str) -> kube.Object:
 
 def missing_chart() -> list[str]:
     """RKE2 applies its charts after it is ready. Two releases may have one chart, with other stamps."""
+    if node.setting('IS_NEWEST') != 'true':
+        return []
     bundled = (node.DATA / 'bin').resolve().parent / 'charts/rke2-cilium.yaml'
     content = re.search(r'chartContent: *"?([^"\s]+)', bundled.read_text()) if bundled.exists() else None
     if not content:
@@ -63,7 +65,7 @@ def undeployed_releases() -> dict[str, str]:
 def pending_releases() -> list[str]:
     """A job that loses its API server leaves a failed release, which RKE2 may answer by uninstalling it."""
     return [
-        f'Helm is installing {name}'
+        with_failure(f'Helm is installing {name}', f'helm-install-{name}')
         for name, status in undeployed_releases().items()
         if status.startswith('pending') or status == 'uninstalling'
     ]
@@ -99,10 +101,22 @@ def failure_of(job: str) -> str:
     return ''
 
 
+def with_failure(text: str, job: str) -> str:
+    return ': '.join(filter(None, [text, failure_of(job)]))
+
+
 def missing_jobs() -> list[str]:
-    return [
-        ': '.join(filter(None, [f'{job} has not finished', failure_of(job)])) for job in unfinished_jobs()
+    return [with_failure(f'{job} has not finished', job) for job in unfinished_jobs()]
+
+
+def running_jobs() -> list[str]:
+    """A job runs for a while before its release becomes pending."""
+    jobs = [
+        pod['metadata']['labels']['job-name']
+        for pod in kube.items(f'/api/v1/{SYSTEM}/pods?labelSelector=job-name', 8)
+        if any('running' in one['state'] for one in pod.get('status', {}).get('containerStatuses') or [])
     ]
+    return [f'{job} is running' for job in jobs if RKE2_JOB.match(job)]
 
 
 def retry_jobs() -> None:
@@ -129,7 +143,9 @@ def missing_cilium() -> list[str]:
 
 
 def missing_releases() -> list[str]:
-    return pending_releases() if servers_differ() else missing_jobs() or failed_releases()
+    if servers_differ():
+        return pending_releases() or running_jobs()
+    return missing_jobs() or failed_releases()
 
 
 if node.setting('RETRY') == 'true':

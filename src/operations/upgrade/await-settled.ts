@@ -59,6 +59,22 @@ export async function awaitCalm(context: Context, seed: ClusterNode): Promise<vo
   await awaitTargets(context)
 }
 
+/**
+ * Looks at charts and Cilium again, on a server that is about to restart: leaving the load balancer can take minutes, in which a job may begin.
+ * @throws UserError that names what is missing after `timeout`
+ */
+export async function awaitStillCalm(context: Context, server: ClusterNode): Promise<void> {
+  await runOnServer(
+    context,
+    (withinSeconds) => awaitSettled({ retries: false, isNewest: false, withinSeconds }),
+    {
+      what: 'charts and Cilium',
+      seed: server,
+      timeoutError: timeoutError(context),
+    },
+  )
+}
+
 // RKE2 v1.35.0 needed 67 s.
 const RESTART_SECONDS = 180
 

@@ -6,9 +6,10 @@ import { nodesAre } from '../../kit/events.ts'
 import { answersOf } from '../../nodes/node-failure.ts'
 import { upgradeRke2 } from '../../nodes/upgrade-scripts.ts'
 import { summarizeNames } from '../../phases/nodes/await-ready.ts'
+import { handOverLeadership } from '../../phases/nodes/drain-node.ts'
 import { withoutTraffic } from '../../phases/nodes/out-of-balancer.ts'
 import { protectCharts } from '../../phases/nodes/protect-charts.ts'
-import { awaitBack, awaitCalm } from './await-settled.ts'
+import { awaitBack, awaitCalm, awaitStillCalm } from './await-settled.ts'
 import { withWayBack } from './take-back.ts'
 
 export interface StepOptions {
@@ -39,6 +40,11 @@ export async function restartNodes(
   const role = server ? 'server' : 'agent'
   const { servers } = await context.nodes()
   const restart = async () => {
+    if (server && servers.length > 1) {
+      await awaitStillCalm(context, server)
+      // Only now: a handover can fail Helm's writes, and any server may have become the leader meanwhile.
+      await handOverLeadership(context, server, servers)
+    }
     log.info(`${summarizeNames(nodeNamesOf(nodes))}: restarting`, nodesAre('joining', nodes))
     const script = upgradeRke2(`rke2-${role}`, {
       version,

@@ -4,7 +4,6 @@ import type { Context } from '../../context/context.ts'
 import { nodesAre } from '../../kit/events.ts'
 import { summarizeNames } from '../../phases/nodes/await-ready.ts'
 import { awaitWorkloads, readWorkloads } from '../../phases/nodes/await-workloads.ts'
-import { handOverLeadership } from '../../phases/nodes/drain-node.ts'
 import { storePolicies } from '../../phases/nodes/install-on.ts'
 import { restartNodes, type StepOptions } from './restart-nodes.ts'
 import { upgradeAgents } from './upgrade-agents.ts'
@@ -22,10 +21,7 @@ export async function upgradeStep(context: Context, step: UpgradeStep, options: 
 }
 
 async function upgradeServer(context: Context, server: ClusterNode, options: StepOptions): Promise<void> {
-  const { servers } = await context.nodes()
   const workloads = await readWorkloads(context, server)
-  // The leader may be another one than when the upgrade was planned.
-  if (servers.length > 1) await handOverLeadership(context, server, servers)
   // Somebody may have changed the file by hand.
   if (context.changes?.pending.includes('audit-policy')) await storePolicies(context, [server])
   await restartNodes(context, [server], { ...options, seed: server })

@@ -94,6 +94,10 @@ const calm = {
   content: { data: { 'rke2-cilium.tgz.base64': 'bmV3' } },
 }
 const mixed = { [SERVERS]: { items: [node('a-server-1', NEW), node('a-server-2', OLD)] } }
+const runningPod = (job) => ({
+  metadata: { labels: { 'job-name': job } },
+  status: { containerStatuses: [{ state: { running: {} } }] },
+})
 const failingJob = (restarts) => ({
   [JOBS]: { items: [{ metadata: { name: 'helm-install-rke2-cilium' }, status: { active: 1 } }] },
   [`${PODS}job-name%3Dhelm-install-rke2-cilium`]: {
@@ -113,6 +117,19 @@ test.each([
     'Helm is at work between two servers',
     { ...mixed, secrets: '1 shop pending-install,10 rke2-coredns pending-upgrade,9 rke2-coredns deployed,' },
     /^Helm is installing rke2-coredns$/,
+  ],
+  [
+    'a job runs between two servers, and has not written its release yet',
+    {
+      ...mixed,
+      [`${PODS}job-name`]: { items: ['helm-install-shop', 'helm-install-rke2-cilium'].map(runningPod) },
+    },
+    /^helm-install-rke2-cilium is running$/,
+  ],
+  [
+    'a job fails on a pending release between two servers',
+    { ...mixed, ...failingJob(2), secrets: '2 rke2-cilium pending-upgrade,' },
+    /^Helm is installing rke2-cilium: .*UPGRADE FAILED/,
   ],
   [
     'a job fails after the last server',
@@ -147,4 +164,11 @@ test.each([
   const machine = apiWith({ ...calm, ...state })
   machine.run(awaitSettled({ retries: true, withinSeconds: 0 }))
   expect(machine.calls().includes('delete pod helm-install-rke2-cilium-x')).toBe(isRetried)
+})
+
+test('a server that is not upgraded yet does not wait for its own, older chart', () => {
+  const { run } = apiWith({ ...calm, ...mixed, chart: { spec: { chartContent: 'bmV3ZXI=' } } })
+  expect(run(awaitSettled({ retries: false, isNewest: false, withinSeconds: 0 })).answer).toEqual({
+    missing: '',
+  })
 })
