@@ -10,6 +10,7 @@ import { type Given, inputValues, NOT_GIVEN, type Parsed, parseInputs } from '..
 import { chooseCloud, parseLocalInputs, STARTED, SUCCEEDED, startJobCloud, USED } from './cloud-of-step.ts'
 import { endOnCloud } from './end-on-cloud.ts'
 import { type SelectedCluster, selectCluster } from './job-cluster.ts'
+import { withLocalProfile } from './with-local-profile.ts'
 
 /** An action as a step of a GitHub job: it reads its own inputs, with the job's cluster for a missing name. */
 export const asStep = (action: ActionDefinition, env: NodeJS.ProcessEnv = process.env): ActionDefinition => ({
@@ -40,7 +41,7 @@ async function runStep(action: ActionDefinition, kit: Kit<string>, env: NodeJS.P
       ? parseLocalInputs(schema, selected, { env, isFirst: cloud === 'start' })
       : parseInputs(
           mayProtectUnnamed(action, values) ? refusingProtect(schema, selected) : schema,
-          selected.values,
+          cloud === 'aws' ? selected.values : withLocalProfile(schema.shape, selected),
         )
   const name = parsed['cluster-name']
   if (withoutName !== 'create' || typeof name !== 'string') return action.run(parsed, kit)

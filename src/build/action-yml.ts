@@ -30,8 +30,9 @@ export function inputRows(inputs: z.ZodObject): InputRow[] {
   })
 }
 
-/** `cloud: local` has other defaults for these. */
-const BY_CLOUD = ['api-access', 'profile']
+/** `cloud: local` has other defaults for these; for `profile` in the later steps of its job too. */
+const dependsOnCloud = (name: string, inputs: z.ZodRawShape) =>
+  name === 'profile' || (name === 'api-access' && 'cloud' in inputs)
 
 /**
  * GitHub passes a default like a value that the user has written, which overrides `config` and what an existing cluster has. So the defaults
@@ -40,7 +41,7 @@ const BY_CLOUD = ['api-access', 'profile']
 function toInput({ name, description, required, default: fallback }: InputRow, inputs: z.ZodRawShape) {
   if (name === 'teardown') return { description, required }
   const overrides = keptNames.includes(name) || ('config' in inputs && name in settings)
-  if (overrides || ('cloud' in inputs && BY_CLOUD.includes(name)))
+  if (overrides || dependsOnCloud(name, inputs))
     return { description: fallback ? `${description} Default: ${fallback}.` : description, required }
   return { description, required, ...(fallback !== undefined && { default: fallback }) }
 }

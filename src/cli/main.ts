@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import * as z from 'zod'
 import { selectCluster } from '../actions/job-cluster.ts'
+import { withLocalProfile } from '../actions/with-local-profile.ts'
 import { didYouMean } from '../cluster/values/did-you-mean.ts'
 import { enterJobCloud } from '../github/job-cloud.ts'
 import { UserError } from '../kit/errors.ts'
@@ -92,8 +93,9 @@ async function runCommand(command: Command, args: readonly string[]): Promise<nu
   if (topic !== undefined) return print(helpOf(command.name, topic))
   const { values, command: words } = withHelpHint(command, () => parseCommandLine(args, syntax))
   const { json, plain, help: _, ...typed } = values
-  if ('aws-region' in command.inputs) enterJobCloud(process.env)
-  const given = selectCluster(command, typed, process.env).values
+  const localCloud = 'aws-region' in command.inputs && enterJobCloud(process.env)
+  const selected = selectCluster(command, typed, process.env)
+  const given = localCloud ? withLocalProfile(command.inputs, selected) : selected.values
   useWording(
     commandWording(command.name, command.word === 'cluster-name' ? given['cluster-name'] : undefined),
   )

@@ -10,10 +10,14 @@ import { inputRows } from '../../src/build/action-yml.ts'
 import { commands } from '../../src/cli/commands.ts'
 import { readRequest } from '../../src/context/read-spec.ts'
 import { addProgramToPath } from '../../src/github/add-program-to-path.ts'
+import { writeJobCloud } from '../../src/github/job-cloud.ts'
 import { newClusterName } from '../../src/github/new-cluster-name.ts'
+import { useLocalAdvice } from '../../src/kit/advice.ts'
+import { processMark } from '../../src/kit/process-mark.ts'
 import { stepKit } from '../runs/step-kit.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'run-step-'))
+afterAll(() => useLocalAdvice(false))
 afterAll(() => rmSync(root, { recursive: true }))
 
 /** A job whose steps only note their inputs and environment. */
@@ -147,3 +151,19 @@ test('later steps run rke2-action without a Node.js of their own', () => {
     '["load","a b"]\n',
   )
 })
+
+test.each(['upgrade', 'verify-ha', 'recover'])(
+  '%s defaults to the profile quick on the local cloud',
+  async (id) => {
+    const { env, step } = job()
+    const profileOf = async (inputs = {}) =>
+      (await step(id, { 'cluster-name': 'g', ...inputs })).inputs.profile
+    expect(await profileOf()).toBe('standard')
+    writeJobCloud(env, {
+      process: { pid: process.pid, mark: processMark(process.pid), log: '' },
+      account: {},
+    })
+    expect(await profileOf()).toBe('quick')
+    expect(await profileOf({ profile: 'standard' })).toBe('standard')
+  },
+)

@@ -96,7 +96,7 @@ const hostState = () =>
 
   test('upgrade fetches the second release', async () => {
     const next = runner.versions[1] ?? ''
-    expect(await job.uses('upgrade', { 'rke2-version': next, profile: 'quick' })).toMatchObject({
+    expect(await job.uses('upgrade', { 'rke2-version': next })).toMatchObject({
       exitCode: 0,
     })
     expect(await kubectl('get', 'nodes')).toContain(next)
