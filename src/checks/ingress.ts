@@ -33,9 +33,13 @@ export function evaluateIngress(targets: readonly TargetHealth[], nodes: readonl
     const ofPort = current.filter((target) => target.port === port)
     return { port, all: ofPort.length, healthy: ofPort.filter(({ state }) => state === 'healthy').length }
   })
-  const evidence = ports.map(
-    ({ port, all, healthy }) => `${port}: ${healthy} of ${pluralize(all, 'node')} respond`,
+  const evidence = ports.map(({ port, all, healthy }) =>
+    healthy || INGRESS_PORTS.includes(port)
+      ? `${port}: ${healthy} of ${pluralize(all, 'node')} ${all === 1 ? 'responds' : 'respond'}`
+      : `${port}: no Service yet`,
   )
+  if (!targets.some(({ port }) => INGRESS_PORTS.includes(port)))
+    return skip(`neither 80 nor 443 is exposed (${evidence.join(', ')})`)
   const silent = ports.filter(({ port, healthy }) => !healthy && INGRESS_PORTS.includes(port))
   if (!silent.length) return pass(evidence.join(', '), { evidence })
   return warn(

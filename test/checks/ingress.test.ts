@@ -40,7 +40,13 @@ cases('ingress', [
         servers,
       ),
     'pass',
-    /^80: 1 of 2 nodes respond, 30080: 0 of 2 nodes respond$/,
+    /^80: 1 of 2 nodes respond, 30080: no Service yet$/,
+  ],
+  [
+    'only a NodePort is exposed',
+    () => evaluateIngress(exposedTo(30_080, 'unhealthy'), servers),
+    'skip',
+    /^neither 80 nor 443 is exposed \(30080: no Service yet\)$/,
   ],
   [
     'no ingress controller',
