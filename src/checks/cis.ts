@@ -14,7 +14,10 @@ export const cis: Check = {
   ifHardened: true,
   async run({ context, nodes }) {
     const { servers, agents } = await nodes()
-    if (!servers.length) return fail('could not run: the cluster has no servers', 'Create the cluster first.')
+    if (!servers.length)
+      return fail('could not run: the cluster has no servers', 'Create the cluster first.', {
+        undecided: true,
+      })
     const image = context.cisImage ?? KUBE_BENCH
     const roles = agents.length ? (['server', 'agent'] as const) : (['server'] as const)
     const verdicts = roles.map((role) => {
@@ -134,6 +137,7 @@ export function evaluateCis(
     const because = reason ? `, ${reason}` : phase === 'Succeeded' ? ', but no control was tested' : ''
     return fail(`could not run: pod ${phase}${because}`, remedyFor(reason, namespace, image), {
       evidence: [`pod ${phase}${node && ` on ${node}`}`, ...lines],
+      undecided: true,
     })
   }
   const figures = [{ name: `controls passed on ${node}`, value: passed, unit: 'count' as const }]
@@ -178,5 +182,6 @@ function combine(verdicts: readonly Verdict[]): Verdict {
   return fail(describe(failed), [...new Set(failed.map(({ remedy }) => remedy))].join(' '), {
     ...more,
     ...(areAllListed ? { failures: [...new Set(failures)] } : {}),
+    ...(failed.every((one) => one.undecided) ? { undecided: true } : {}),
   })
 }

@@ -12,7 +12,10 @@ export const conformance: Check = {
   async run({ context, nodes, clusterAtOnce }) {
     const { servers } = await nodes()
     const version = kubernetesVersion(servers[0]?.rke2Version ?? '')
-    if (!version) return fail('could not run: the cluster has no servers', 'Create the cluster first.')
+    if (!version)
+      return fail('could not run: the cluster has no servers', 'Create the cluster first.', {
+        undecided: true,
+      })
     const taints = permanentTaints((await clusterAtOnce()).taints)
     if (taints.everywhere) return skip(describeUntolerated(taints.keys))
     const run = CONFORMANCE_RUNS[context.conformance?.mode ?? 'smoke']

@@ -15,7 +15,10 @@ export const connectivityTest: Check = {
   onRequest: true,
   async run({ context, nodes, clusterAtOnce }) {
     const { servers } = await nodes()
-    if (!servers.length) return fail('could not run: the cluster has no servers', 'Create the cluster first.')
+    if (!servers.length)
+      return fail('could not run: the cluster has no servers', 'Create the cluster first.', {
+        undecided: true,
+      })
     const probe = await clusterAtOnce()
     const taints = permanentTaints(probe.taints)
     if (taints.everywhere) return skip(describeUntolerated(taints.keys))

@@ -140,6 +140,7 @@ test('without its image it could not run, and says how to provide one', async ()
   expect(await checkWith({ server: [], agent: [] }, missing)).toMatchObject({
     status: 'fail',
     detail: 'could not run: pod Missing, ErrImagePull',
+    undecided: true,
     remedy: expect.stringMatching(
       /^Nodes can’t pull docker\.io\/aquasec\/kube-bench:\S+\. Set cis-image to a copy/,
     ),

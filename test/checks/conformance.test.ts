@@ -104,6 +104,7 @@ test('without its image the run fails, and is deleted', async () => {
   expect(await run()).toMatchObject({
     status: 'fail',
     detail: 'could not run: pod Pending, ImagePullBackOff',
+    undecided: true,
   })
   expect(context.scripts.at(-1)).toBe('check-conformance-stop')
 })

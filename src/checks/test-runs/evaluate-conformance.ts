@@ -25,6 +25,7 @@ export function evaluateConformance(
   if (!summary)
     return fail(`could not run: pod ${phase}${because.replace(':', ',')}`, remedyFor(reason, namespace), {
       evidence,
+      undecided: true,
     })
   const { passed, failed, seconds } = summary
   const figures = [
@@ -39,7 +40,7 @@ export function evaluateConformance(
     return fail(
       `could not run: ${passed ? `only ${passed} of the ${leastTests} named tests` : 'no test'} ran`,
       'These tests have different names in this Kubernetes version. Please open an issue and include the version.',
-      { evidence, figures },
+      { evidence, figures, undecided: true },
     )
   return pass(`${passed} tests passed in ${seconds.toFixed(1)} s`, { evidence, figures })
 }

@@ -25,14 +25,14 @@ export function evaluateConnectivityTest(
     return fail(
       `could not run: pod ${phase}${because.replace(':', ',')}`,
       remedyFor(`${reason}\n${lines.join('\n')}`, namespace),
-      { evidence },
+      { evidence, undecided: true },
     )
   const [tests = 0, skipped] = passed.slice(1).map(Number)
   if (!tests)
     return fail(
       'could not run: no test ran',
       'cilium-cli skipped every test. Please open an issue and include the Cilium version.',
-      { evidence },
+      { evidence, undecided: true },
     )
   return pass(`${tests} tests passed, ${skipped} skipped`, {
     evidence,

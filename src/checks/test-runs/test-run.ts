@@ -82,6 +82,7 @@ export async function runTests(options: Options): Promise<Verdict> {
       return fail(
         `could not wait for the end of the tests: ${last.reason}`,
         `They continue in the cluster. Run ${step('verify-ha')} again with the same value of ${name}: it waits for their result.`,
+        { undecided: true },
       )
     const verdict = evaluate(last)
     if (!run.lasting || !['Succeeded', 'Failed'].includes(last.phase)) return verdict
