@@ -16,16 +16,24 @@ interface Policies {
 const policySettings = ({ objects, policy }: Policies) => ({ OBJECTS: objects.join(' '), POLICY: policy })
 
 /** Applies Cilium's HelmChartConfig to a running cluster, and does what `chartPolicy` does. Runs on one server. */
-export const ciliumConfig = (options: Policies & { manifest: string; valuesHash: string }) =>
+export const ciliumConfig = (
+  options: Policies & {
+    manifest: string
+    valuesHash: string
+    otherSize?: { replicas: number; hash: string } | undefined
+  },
+) =>
   defineScript({
     name: 'cilium-config',
     body: `${policyBody}\n${configBody}`,
     settings: {
       ...policySettings(options),
       CILIUM_MANIFEST: options.manifest,
+      OTHER_HASH: options.otherSize?.hash ?? '',
+      OTHER_REPLICAS: String(options.otherSize?.replicas ?? ''),
       VALUES_HASH: options.valuesHash,
     },
-    answer: z.object({ changed: z.boolean() }),
+    answer: z.object({ changed: z.boolean(), scaled: z.boolean().optional() }),
   })
 
 /** Sets what happens after a chart has failed, and lets a chart that `abort` has stopped be tried again. Runs on one server. */
@@ -53,6 +61,8 @@ const rolloutAnswer = z.object({
   done: z.boolean(),
   /** Whether agents and operator run with the requested values. */
   applied: z.boolean(),
+  /** Why the API did not show them. Then nothing is known about them. */
+  apiError: z.string().optional(),
   desired: z.number(),
   updated: z.number(),
   available: z.number(),
@@ -66,13 +76,23 @@ const rolloutAnswer = z.object({
 export type CiliumRollout = z.output<typeof rolloutAnswer>
 
 /** Waits for Cilium's rollout on `nodeCount` nodes, for at most `withinSeconds`. Runs on a server. */
-export const ciliumRollout = (options: { withinSeconds: number; nodeCount: number; valuesHash: string }) =>
+export const ciliumRollout = (options: {
+  withinSeconds: number
+  nodeCount: number
+  valuesHash: string
+  /** Is as good as `valuesHash`. */
+  otherHash?: string | undefined
+  /** The values are not applied while the operator has so many replicas. */
+  formerReplicas?: number | undefined
+}) =>
   defineScript({
     name: 'cilium-rollout',
     body: pythonProgram(rollout),
     settings: {
       WITHIN: String(options.withinSeconds),
       NODE_COUNT: String(options.nodeCount),
+      OTHER_HASH: options.otherHash ?? options.valuesHash,
+      FORMER_REPLICAS: String(options.formerReplicas ?? ''),
       VALUES_HASH: options.valuesHash,
     },
     answer: rolloutAnswer,

@@ -1,4 +1,9 @@
-import { ciliumValues, ciliumValuesHash, helmChartConfig } from '../cluster/cilium/cilium-values.ts'
+import {
+  ciliumAtOtherSize,
+  ciliumValues,
+  ciliumValuesHash,
+  helmChartConfig,
+} from '../cluster/cilium/cilium-values.ts'
 import { parseFailedManifests } from '../cluster/failures/failed-manifests.ts'
 import { chartsWithPolicy, failurePolicy } from '../cluster/rke2/failure-policy.ts'
 import type { ClusterNode } from '../cluster/state/nodes.ts'
@@ -30,11 +35,14 @@ export const installCilium: Phase = {
     // The mesh in the machines' tags counts, not the inputs of this step.
     const options = { ...context.spec, ...(member.mesh ? { mesh: member.mesh } : {}) }
     const versions = servers.map(({ rke2Version }) => rke2Version)
+    const machines = servers.length + agents.length
     // The rollout is over only when it has the values of this run, so it can be asked for at the same time.
-    const [, nodes] = await runTogether({ ...context, spec: options }, [
+    const [isScaled, nodes] = await runTogether({ ...context, spec: options }, [
       (own) => applyValues(own, member, versions),
-      (own) => awaitRollout(own, member, versions, servers.length + agents.length),
+      (own) => awaitRollout(own, member, versions, { machines }),
     ])
+    // The hash does not show whether Helm has scaled the operator yet.
+    if (isScaled) await awaitRollout({ ...context, spec: options }, member, versions, { machines, isScaled })
     context.log.info(`Cilium runs on ${pluralizeAll(nodes, 'node')}`)
     // By now RKE2 has tried each of them several times.
     await warnOfManifests(context)
@@ -54,15 +62,17 @@ async function findVoter(context: Context, servers: readonly ClusterNode[]): Pro
   return only.node
 }
 
+/** @returns whether the operator gets another number of replicas */
 async function applyValues(
   { spec, runner, log, changes }: Context,
   server: ClusterNode,
   versions: readonly string[],
-): Promise<void> {
+): Promise<boolean> {
   const policy = failurePolicy(versions)
   const script = ciliumConfig({
     manifest: helmChartConfig(ciliumValues(spec), policy),
     valuesHash: ciliumValuesHash(spec),
+    otherSize: ciliumAtOtherSize(spec),
     objects: chartsWithPolicy(spec),
     policy,
   })
@@ -70,23 +80,29 @@ async function applyValues(
   if (!config?.changed) log.info('Cilium values are up to date', DETAIL)
   else if (changes?.cilium.length) log.info(`new Cilium values applied: ${changes.cilium.join(', ')}`)
   else log.info('Cilium values applied')
+  return config?.scaled === true
 }
 
 async function awaitRollout(
   context: Context,
   server: ClusterNode,
   versions: readonly string[],
-  machines: number,
+  { machines, isScaled }: { machines: number; isScaled?: boolean },
 ): Promise<number> {
   const { spec, runner } = context
-  const valuesHash = ciliumValuesHash(spec)
+  const other = ciliumAtOtherSize(spec)
+  const values = {
+    valuesHash: ciliumValuesHash(spec),
+    otherHash: other?.hash,
+    formerReplicas: isScaled ? other?.replicas : undefined,
+  }
   let last: CiliumRollout | undefined
   let nodeCount = machines
   return await awaitWithinTimeout(context, {
     what: 'Cilium’s rollout',
     probe: async (secondsLeft) => {
       const withinSeconds = secondsToProbe(secondsLeft)
-      const script = ciliumRollout({ withinSeconds, nodeCount, valuesHash })
+      const script = ciliumRollout({ withinSeconds, nodeCount, ...values })
       const [status] = answersOf(await runner.run(script, [server]))
       last = status
       if (status?.done) return { done: status.desired }
@@ -113,8 +129,12 @@ const CRASH = / crashed \(|ErrImage|ImagePullBackOff/
 
 function progressOf(status: CiliumRollout | undefined, nodeCount: number): string {
   if (!status) return 'no answer'
+  if (status.apiError) return `the API does not answer: ${status.apiError}`
   if (!status.applied) return 'the new values are not applied yet'
   const { available, updated, operators, operatorsWanted } = status
+  // After a restore the DaemonSet has the status of the snapshot.
+  const counted = Math.max(available, updated)
+  if (counted > nodeCount) return `its status still counts ${counted} nodes instead of ${nodeCount}`
   return `agents: ${available} of ${nodeCount} available, ${updated} up to date; operators: ${operators} of ${operatorsWanted}`
 }
 
@@ -122,7 +142,7 @@ function progressOf(status: CiliumRollout | undefined, nodeCount: number): strin
 const rolloutFailure = (what: string, status: CiliumRollout | undefined) =>
   nodeFailure({
     node: 'Cilium',
-    what: status?.applied ? what : `${what}. Last lines of its Helm Job’s log`,
+    what: status?.applied || status?.apiError ? what : `${what}. Last lines of its Helm Job’s log`,
     log: status?.applied ? status.unready.join('\n') : (status?.tail ?? ''),
   })
 

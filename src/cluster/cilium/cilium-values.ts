@@ -42,7 +42,19 @@ export function ciliumValuesHash(options: CiliumOptions): string {
   return `sha256-${createHash('sha256').update(text).digest('hex').slice(0, 16)}`
 }
 
-/** Values of the rke2-cilium chart. Any change restarts the agents and the operator. */
+/**
+ * The operator's replicas and the hash of the same cluster with one node instead of several, or the reverse. Pods keep that hash when the size
+ * changes, as a Deployment scales without a restart. Leaving the replicas out of the hash would restart Cilium in clusters of earlier releases.
+ */
+export function ciliumAtOtherSize(options: CiliumOptions): { replicas: number; hash: string } | undefined {
+  const wanted = at(baseValues(options), 'operator.replicas')
+  if (wanted !== 1 && wanted !== 2) return undefined
+  const replicas = wanted === 1 ? 2 : 1
+  const own = merge(options.ciliumValues, { operator: { replicas } })
+  return { replicas, hash: ciliumValuesHash({ ...options, ciliumValues: own }) }
+}
+
+/** Values of the rke2-cilium chart. A new hash restarts the agents and the operator. */
 export function ciliumValues(options: CiliumOptions): YamlObject {
   const podAnnotations = { [ANNOTATION]: ciliumValuesHash(options) }
   return merge(baseValues(options), { podAnnotations, operator: { podAnnotations } })

@@ -1,14 +1,23 @@
 # shellcheck shell=bash
 # Applies the requested Cilium values to a running cluster, unless its HelmChartConfig has VALUES_HASH already. They go to the API and into no file,
 # because each server would apply its own copy at each start. Needs chart-policy.sh.
-: "${CILIUM_MANIFEST:?}" "${VALUES_HASH:?}"
+: "${CILIUM_MANIFEST:?}" "${VALUES_HASH:?}" "${OTHER_HASH?}" "${OTHER_REPLICAS?}"
 file=$RKE2_DATA/server/manifests/rke2-cilium-config.yaml
 # A server that has just started may not have the CRD yet.
 values=$(in_system get helmchartconfigs.helm.cattle.io/rke2-cilium --ignore-not-found -o 'jsonpath={.spec.valuesContent}') || values=
 
+# The values of OTHER_HASH differ only in the operator's replicas, which are no reason to restart Cilium. So the pods keep that hash.
+if [[ $OTHER_HASH && $values = *"$OTHER_HASH"* ]]; then
+  CILIUM_MANIFEST=${CILIUM_MANIFEST//"$VALUES_HASH"/$OTHER_HASH}
+  VALUES_HASH=$OTHER_HASH
+fi
+replicas=$(sed -n '/^operator:/,/^[^ ]/s/^  replicas: //p' <<<"$values")
+scaled=
+if [[ $replicas && $replicas = "$OTHER_REPLICAS" ]]; then scaled=',"scaled":true'; fi
+
 # Neither branch runs in a new cluster whose file RKE2 is about to apply.
 changed=false
-if [[ $values = *"$VALUES_HASH"* ]]; then
+if [[ $values = *"$VALUES_HASH"* && ! $scaled ]]; then
   set_policies
 elif [ "$values" ] || ! printf '%s' "$CILIUM_MANIFEST" | cmp -s - "$file"; then
   if [ "$values" ]; then rm -f "$file"; fi
@@ -17,4 +26,4 @@ elif [ "$values" ] || ! printf '%s' "$CILIUM_MANIFEST" | cmp -s - "$file"; then
   set_policies
   changed=true
 fi
-answer "{\"changed\":$changed}"
+answer "{\"changed\":$changed$scaled}"

@@ -32,16 +32,21 @@ def is_current(workload: kube.Object) -> bool:
 
 def has_values(workload: kube.Object) -> bool:
     annotations = workload.get('spec', {}).get('template', {}).get('metadata', {}).get('annotations') or {}
-    return annotations.get('rke2-action/values') == node.setting('VALUES_HASH')
+    return annotations.get('rke2-action/values') in (node.setting('VALUES_HASH'), node.setting('OTHER_HASH'))
 
 
 def probe() -> dict[str, Any]:
-    daemons = get('/apis/apps/v1/namespaces/kube-system/daemonsets/cilium')
-    operator = get('/apis/apps/v1/namespaces/kube-system/deployments/cilium-operator')
+    responses = [
+        web.fetch_api(f'/apis/apps/v1/namespaces/kube-system/{path}', 4)
+        for path in ('daemonsets/cilium', 'deployments/cilium-operator')
+    ]
+    daemons, operator = (one.json() if one.status == 200 else {} for one in responses)
+    errors = [str(one.error or f'status {one.status}') for one in responses if one.status not in (200, 404)]
     desired = number(daemons, 'desiredNumberScheduled')
     updated, available = number(daemons, 'updatedNumberScheduled'), number(daemons, 'numberAvailable')
     replicas, operators = operator.get('spec', {}).get('replicas', 1), number(operator, 'availableReplicas')
-    applied = has_values(daemons) and has_values(operator)
+    is_scaled = str(replicas) != node.setting('FORMER_REPLICAS')
+    applied = has_values(daemons) and has_values(operator) and is_scaled
     # Old operators count as available until they are deleted.
     rolled = number(operator, 'updatedReplicas') == number(operator, 'replicas') == replicas <= operators
     done = applied and rolled and is_current(daemons) and is_current(operator)
@@ -58,6 +63,7 @@ def probe() -> dict[str, Any]:
         'available': available,
         'operators': operators,
         'operatorsWanted': replicas,
+        **({'apiError': errors[0][:200]} if errors else {}),
     }
 
 
@@ -79,4 +85,5 @@ while not state['done'] and not state['more'] and time.monotonic() < deadline:
     time.sleep(0.5)
     state = probe()
 unready = list_troubles() if state['applied'] and not state['done'] else []
-node.answer({**state, 'unready': unready, 'tail': '' if state['applied'] else read_helm_log()})
+tail = '' if state['applied'] or 'apiError' in state else read_helm_log()
+node.answer({**state, 'unready': unready, 'tail': tail})

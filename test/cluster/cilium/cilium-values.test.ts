@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { expect, jest, test } from '@jest/globals'
 import { parse } from 'yaml'
 import {
+  ciliumAtOtherSize,
   ciliumFaults,
   ciliumValues,
   ciliumValuesHash,
@@ -220,4 +221,14 @@ test('the values may be in a file', () => {
   } finally {
     rmSync(directory, { recursive: true })
   }
+})
+
+test('a cluster knows the hash that it had with one node, or with several', () => {
+  const one = { ...options, servers: 1, agents: 0 }
+  expect(ciliumAtOtherSize(options)).toEqual({ replicas: 1, hash: ciliumValuesHash(one) })
+  expect(ciliumAtOtherSize(one)).toEqual({ replicas: 2, hash: ciliumValuesHash(options) })
+  // cilium-config.sh looks for this line.
+  expect(parse(helmChartConfig(ciliumValues(one))).spec.valuesContent).toMatch(
+    /^operator:\n( .*\n)* {2}replicas: 1$/m,
+  )
 })

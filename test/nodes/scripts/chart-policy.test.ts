@@ -68,3 +68,22 @@ test('a new cluster without the CRD keeps the file that RKE2 is about to apply',
   expect(run(config).answer).toEqual({ changed: false })
   expect(read(FILE)).toBe(manifest)
 })
+
+test.each([
+  ['grows', 'sha256-1', 1, 2],
+  ['has grown', 'sha256-1', 2, 2],
+  ['shrinks again', 'sha256-1', 2, 1],
+  ['keeps its one node', 'sha256-1', 1, 1],
+  ['shrinks', 'sha256-2', 2, 1],
+])('a cluster that %s keeps the hash on its pods', (_, hash, before, wanted) => {
+  const valuesOf = (mark: string, replicas: number) =>
+    `operator:\n  replicas: ${replicas}\n  hash: ${mark}\nother:\n  replicas: 1\nhash: ${mark}\n`
+  const { run, calls } = server({ policy: 'retry', values: valuesOf(hash, before) })
+  const valuesHash = `sha256-${wanted}`
+  const otherSize = { replicas: 3 - wanted, hash: `sha256-${3 - wanted}` }
+  const { answer } = run(
+    ciliumConfig({ manifest: valuesOf(valuesHash, wanted), valuesHash, otherSize, objects, policy: 'retry' }),
+  )
+  expect(answer).toEqual(before === wanted ? { changed: false } : { changed: true, scaled: true })
+  expect(calls().includes(`apply -f -\n${valuesOf(hash, wanted)}`)).toBe(before !== wanted)
+})

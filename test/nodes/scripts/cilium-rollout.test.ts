@@ -32,7 +32,11 @@ const operatorIs = (status: object = operators, annotations = operator.podAnnota
   workload(status, annotations, { replicas: 2 })
 
 /** A server whose API has these objects. */
-function look(agents: object, cilium: object, { nodeCount = 6, nodes = 6, pods = [] as object[] } = {}) {
+function look(
+  agents: object,
+  cilium: object,
+  { nodeCount = 6, nodes = 6, pods = [] as object[], more = {} } = {},
+) {
   const { run, writeState } = createServingMachine([6443], {
     serve: 'echo 200 "$(cat "$FAKE/$(basename "$1")")"',
     kubectl: `case "$*" in
@@ -44,7 +48,7 @@ esac`,
   writeState('cilium', JSON.stringify(agents))
   writeState('cilium-operator', JSON.stringify(cilium))
   writeState('pods?labelSelector=k8s-app%3Dcilium', JSON.stringify({ items: pods }))
-  return run(ciliumRollout({ withinSeconds: 0, nodeCount, valuesHash })).answer
+  return run(ciliumRollout({ withinSeconds: 0, nodeCount, valuesHash, ...more })).answer
 }
 
 // The last lines of an agent of Cilium 1.20 on a kernel without WireGuard (daemon/cmd/root.go, pkg/wireguard/agent).
@@ -228,4 +232,32 @@ test('the phase fails at once if the kernel is too new for this Cilium', async (
     stdout: JSON.stringify({ ...seen, desired: 2 }),
   })
   await expect(installCilium.run(context)).rejects.toThrow(/^Cilium cannot run on these machines/)
+})
+
+test('pods may have the hash of the other size, and an operator that was scaled is waited for', () => {
+  const more = { valuesHash: 'sha256-of-one-node', otherHash: valuesHash }
+  expect(look(agentsAre(), operatorIs(), { more })).toMatchObject({ done: true })
+  expect(look(agentsAre(), operatorIs(), { more: { ...more, formerReplicas: 2 } })).toMatchObject({
+    done: false,
+  })
+})
+
+test.each([
+  [503, 'status 503'],
+  [404, undefined],
+])('status %i of the API is the error %s', (status, error) => {
+  const { run } = createServingMachine([6443], { serve: `echo ${status} {}`, kubectl: 'true' })
+  expect(run(ciliumRollout({ withinSeconds: 0, nodeCount: 1, valuesHash })).answer.apiError).toBe(error)
+})
+
+test.each([
+  [{ applied: false, apiError: 'timed out' }, '(the API does not answer: timed out)'],
+  [{ applied: true, available: 4, updated: 4 }, '(its status still counts 4 nodes instead of 2)'],
+])('the progress of %j is %s', async (status, text) => {
+  const { context, machines } = await recordedCluster({ servers: 1, agents: 1, timeout: 3 })
+  await runPhases(clusterPhases, context)
+  const seen = { done: false, desired: 2, updated: 0, available: 0, operators: 0, operatorsWanted: 2 }
+  const stdout = JSON.stringify({ ...seen, unready: [], tail: '', ...status })
+  machines.answers['cilium-rollout'] = () => ({ exitCode: 0, stdout })
+  await expect(installCilium.run(context)).rejects.toThrow(text)
 })
