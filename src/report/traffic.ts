@@ -15,7 +15,7 @@ const request = z.object({
   /** `lost` is a second entry for a write that was accepted, and then missing. */
   outcome: z.enum(['ok', 'no', 'lost']),
   ms: whole,
-  /** The number and address of a write; the status or error of a probe. */
+  /** The number and address of a write, and why it failed; the status or error of a probe. */
   detail: z.string(),
 })
 export type Request = z.output<typeof request>

@@ -340,3 +340,42 @@ test('a server logs when its own API hangs and when its etcd refuses, and is not
   }
   expect(existsSync(join(home, 'own/watch'))).toBe(false)
 })
+
+test('writes of a change that overlap go to different ConfigMaps, and a failed one has its cause', async () => {
+  const patched = new Map<number, string>()
+  const owners = new Set<string>()
+  const api = createServer(createCredentials(), async (request, response) => {
+    const body = request.method === 'GET' ? {} : await json(request)
+    if (request.method === 'POST') owners.add(body.metadata.ownerReferences[0].uid)
+    if (request.method !== 'PATCH')
+      return response.writeHead(request.method === 'POST' ? 201 : 200).end('{"metadata":{"uid":"own"}}')
+    patched.set(Number(Object.keys(body.data)[0]), request.url)
+    if ('2' in body.data) response.writeHead(500).end('{"message":"etcdserver:\\nleader changed"}')
+    else if (!('3' in body.data)) response.end(JSON.stringify(body))
+  })
+  await listen(api, 6443, '127.0.0.78')
+  const balancer = { dnsName: '', addresses: ['127.0.0.78'] }
+  const script = startWriter({
+    run: 'one',
+    holder: { ...holder, change: 'upgrade' },
+    address: '127.0.0.78',
+    balancer,
+  })
+  try {
+    await runScript(patient(script), { kubectl: kubectl() }, home)
+    const log = await eventually(
+      async () => readFileSync(join(home, 'own/drill/requests'), 'utf8'),
+      (text) => text.includes(' 3 to ') && text.includes(' 20 to '),
+    )
+    const first = [...patched].filter(([number]) => number <= 15).map(([, url]) => url)
+    expect(new Set(first).size).toBe(first.length)
+    expect([...owners]).toEqual(['own'])
+    expect(log).toContain(' 2 to 127.0.0.78 status 500: etcdserver: leader changed\n')
+    expect(log).toMatch(/ 3 to 127.0.0.78 response: .*timed out/)
+    // This API forgets every write.
+    expect(log).toContain('write lost 0 1\n')
+  } finally {
+    await runScript(stopWriter('one', 0), { kubectl: kubectl() }, home)
+    api.close()
+  }
+})

@@ -8,11 +8,13 @@ import ssl
 import time
 from http import HTTPStatus
 from http.client import HTTPConnection, HTTPException
-from typing import Any, NamedTuple
+from typing import Any, Dict, NamedTuple, Optional
 
 from lib import web
 
 PORT = 6443
+
+Found = Optional[Dict[str, Any]]
 
 
 class Route(NamedTuple):
@@ -29,34 +31,45 @@ def admin_identity() -> ssl.SSLContext:
     return web.tls_context(web.ADMINISTRATOR)
 
 
-def request(
-    identity: ssl.SSLContext, route: Route, method: str, path: str, patch: object = None
-) -> dict[str, Any] | None:
-    """The object; empty if it does not exist; None if the request has failed or took too long.
+class Result(NamedTuple):
+    """`found` is empty if the object does not exist, and None if the request has failed or took too long."""
 
-    Each request has a connection of its own, as those of new clients have.
-    """
+    found: Found
+    # Why there is no object.
+    cause: str = ''
+
+
+def send(identity: ssl.SSLContext, route: Route, method: str, path: str, body: object = None) -> Result:
+    """Each request has a connection of its own, as those of new clients have."""
     started = time.monotonic()
     name = route.name or route.address
     connection = HTTPConnection(name, PORT)
+    stage = 'connect'
     try:
         connection.sock = socket.create_connection((route.address, PORT), route.seconds)
+        stage = 'handshake'
         connection.sock = identity.wrap_socket(connection.sock, server_hostname=name)
-        if patch is None:
+        stage = 'response'
+        if body is None:
             connection.request(method, path)
         else:
-            connection.request(
-                method, path, json.dumps(patch), {'Content-Type': 'application/merge-patch+json'}
-            )
+            kind = 'application/merge-patch+json' if method == 'PATCH' else 'application/json'
+            connection.request(method, path, json.dumps(body), {'Content-Type': kind})
         response = connection.getresponse()
-        body = response.read()
-        if response.status == HTTPStatus.NOT_FOUND:
-            return {}
-        if response.status != HTTPStatus.OK or time.monotonic() - started >= route.seconds:
-            return None
-        found: dict[str, Any] = json.loads(body)
-    except (OSError, ValueError, HTTPException):
-        return None
+        text = response.read().decode(errors='replace')
+        if response.status not in (HTTPStatus.OK, HTTPStatus.CREATED):
+            message = web.Response(response.status, text).json().get('message', response.reason)
+            is_missing = response.status == HTTPStatus.NOT_FOUND
+            return Result({} if is_missing else None, f'status {response.status}: {message}')
+        if time.monotonic() - started >= route.seconds:
+            return Result(None, 'answered too late')
+        return Result(json.loads(text))
+    except (OSError, ValueError, HTTPException) as error:
+        return Result(None, f'{stage}: {error}')
     finally:
         connection.close()
-    return found
+
+
+def request(identity: ssl.SSLContext, route: Route, method: str, path: str) -> Found:
+    """As `send`, without the cause of a failure."""
+    return send(identity, route, method, path).found

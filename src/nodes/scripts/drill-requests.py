@@ -12,23 +12,29 @@ from typing import Any
 
 from lib import api, background, etcd, node
 
-CONFIG_MAP = '/api/v1/namespaces/kube-system/configmaps/' + node.setting('CONFIG_MAP')
+NAME = node.setting('CONFIG_MAP')
+CONFIG_MAPS = '/api/v1/namespaces/kube-system/configmaps'
+CONFIG_MAP = f'{CONFIG_MAPS}/{NAME}'
 LEASES = '/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/'
 DIRECT = api.Route(node.setting('ADDRESS'), float(node.setting('REQUEST_TIMEOUT')))
 BALANCER = node.setting('BALANCER')
 BALANCER_SECONDS = 3
 # The ConfigMap keeps only so many numbers, as etcd stores all of it again for each write.
 KEPT = 50
+# More than the writes that a change starts in BALANCER_SECONDS. A prime, so that each writer gets every address in turn.
+CHANGE_WRITERS = 17
 
 log = background.Log('drill')
-request = partial(api.request, api.admin_identity())
+identity = api.admin_identity()
+request = partial(api.request, identity)
+numbers = itertools.count(1)
 
 
 class Writer:
-    """Adds numbered keys to the ConfigMap. Each answer has all keys, so it shows whether earlier writes are still there."""
+    """Adds numbered keys to a ConfigMap. Each answer has all keys, so it shows whether earlier writes are still there."""
 
-    def __init__(self) -> None:
-        self.numbers = itertools.count(1)
+    def __init__(self, path: str = CONFIG_MAP) -> None:
+        self.path = path
         self.lock = threading.Lock()
         # Accepted writes that the ConfigMap must have.
         self.kept: set[int] = set()
@@ -38,11 +44,11 @@ class Writer:
 
     def write(self, route: api.Route) -> None:
         with self.lock:
-            number, expected = next(self.numbers), set(self.kept)
+            number, expected = next(numbers), set(self.kept)
             data = {'at': str(round(time.time())), str(number): '', **{str(one): None for one in self.spent}}
         started = time.monotonic()
-        answer = request(route, 'PATCH', CONFIG_MAP, {'data': data})
-        log.note_request('write', bool(answer), started, number, 'to', route.address)
+        answer, cause = api.send(identity, route, 'PATCH', self.path, {'data': data})
+        log.note_request('write', bool(answer), started, number, 'to', route.address, *cause[:200].split())
         if answer is None:
             return
         present = {int(key) for key in answer.get('data', {}) if key.isdigit()}
@@ -117,12 +123,32 @@ def watch_drill(writer: Writer) -> None:
         through_balancer(0.5, writer.write)
 
 
+def create_writers(owner: object) -> list[Writer]:
+    """Writers with a ConfigMap each, which is deleted with the first one. Fewer if the API refuses one.
+
+    Of overlapping writes to one object, one wins, and the API server starts the others again (GuaranteedUpdate in k8s.io/apiserver).
+    On a slow cluster they would pile up and time out because of each other.
+    """
+    writers = [Writer()]
+    owners = [{'apiVersion': 'v1', 'kind': 'ConfigMap', 'name': NAME, 'uid': owner}]
+    while owner and len(writers) < CHANGE_WRITERS:
+        # Those of the run before may still exist.
+        name = f'{NAME}-{owner}-{len(writers)}'
+        metadata = {'name': name, 'ownerReferences': owners}
+        body = {'apiVersion': 'v1', 'kind': 'ConfigMap', 'metadata': metadata}
+        if not api.send(identity, DIRECT, 'POST', CONFIG_MAPS, body).found:
+            break
+        writers.append(Writer(f'{CONFIG_MAPS}/{name}'))
+    return writers
+
+
 def main() -> None:
     background.detach(log)
     own = fetch_uid()
     # A change may take hours, and restarts this server too.
     if node.setting('CHANGE'):
-        through_balancer(0.2, Writer().write)
+        writers = itertools.cycle(create_writers(own))
+        through_balancer(0.2, lambda route: next(writers).write(route))
     else:
         watch_drill(Writer())
     log.wait_until_over()
