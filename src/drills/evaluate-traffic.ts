@@ -23,7 +23,7 @@ interface Measurement extends Figure {
 }
 
 const LOST =
-  'etcd went back to an earlier state, or somebody changed the ConfigMap rke2-action-drill in kube-system. Check your own recent changes, and read the etcd log of each server.'
+  'etcd went back to an earlier state, or somebody changed a ConfigMap rke2-action-drill… in kube-system. Check your own recent changes, and read the etcd log of each server.'
 const API = 'Compare the times in the request log with this run’s log, and check the servers’ disks and load.'
 const REFUSED =
   'The chart shows which server was down while writes failed. Check that the load balancer stops sending requests to that server. If no server was down, the servers were too busy to respond within 3 s. To allow more failures, set max-failed-writes.'
@@ -57,6 +57,15 @@ export function evaluateTraffic(verdict: Verdict, traffic: Traffic, limits: Traf
   const remedy =
     'Check that these nodes are running and have free disk space, and that this run was not suspended.'
   return { ...all, ...fail(`could not measure: ${unknown.join('; ')}`, remedy, { undecided: true }) }
+}
+
+/** `31 of 2074 writes failed (1.5 %), longest gap 1.3 s`; empty without writes. */
+export function describeWrites(traffic: Traffic): string {
+  const { ok, no, gap } = summarize(traffic, 'write')
+  if (!ok && !no) return ''
+  const percent = ((no / (ok + no)) * 100).toFixed(1)
+  const longest = formatFigure({ name: 'gap', value: gap, unit: 'ms' })
+  return `${no} of ${pluralize(ok + no, 'write')} failed (${percent} %), longest gap ${longest}`
 }
 
 const describeExcess = ({ limit = 0, ...figure }: Measurement) =>

@@ -34,10 +34,14 @@ export type ChangeLimitInputs = z.output<z.ZodObject<typeof changeLimitInputs>> 
  */
 export function limitsOfChange(
   given: ChangeLimitInputs,
-  { servers, hasBalancer }: { servers: number; hasBalancer: boolean },
+  {
+    servers,
+    hasBalancer,
+    restartsServer,
+  }: { servers: number; hasBalancer: boolean; restartsServer: boolean },
 ): TrafficLimits {
   const isSingle = servers < 2
-  const gap = given['longest-write-gap'] ?? (isSingle ? RESTART_SECONDS : WRITE_GAP_SECONDS)
+  const gap = given['longest-write-gap'] ?? (isSingle && restartsServer ? RESTART_SECONDS : WRITE_GAP_SECONDS)
   const outage = given['longest-server-outage'] ?? (isSingle ? undefined : Math.max(gap, RESTART_SECONDS))
   const share = given['max-failed-writes']
   // In a short run, one gap that is within its limit is a large share.

@@ -3,6 +3,7 @@ import { fail, pass, type Verdict } from '../checks/verdict/check.ts'
 import type { ClusterNode } from '../cluster/state/nodes.ts'
 import { compareVersions } from '../cluster/values/compare-versions.ts'
 import type { Context } from '../context/context.ts'
+import { describeWrites } from '../drills/evaluate-traffic.ts'
 import { type Course, whileWriting } from '../drills/while-writing.ts'
 import type { Kit } from '../kit/define-action.ts'
 import { firstLineOf } from '../kit/errors.ts'
@@ -28,6 +29,7 @@ export interface Change {
   readonly writer: ClusterNode
   readonly leaving?: readonly ClusterNode[]
   readonly inputs: TrafficInputs & ChangeLimitInputs & ReportPaths
+  readonly restartsServer?: boolean
   /** Of an upgrade. */
   readonly versions?: Versions
   /** Where the report goes if the change fails. */
@@ -41,7 +43,7 @@ export interface Change {
  */
 export async function measureChange(
   context: Context,
-  { name, writer, leaving = [], inputs, paths, versions }: Change,
+  { name, writer, leaving = [], inputs, paths, versions, restartsServer = false }: Change,
   kit: Kit<ReportOutput>,
   work: (context: Context) => Promise<void>,
 ): Promise<Report> {
@@ -54,7 +56,7 @@ export async function measureChange(
   const balancer = found ?? { dnsName: '', addresses: staying.map((one) => one.privateIp) }
   const limits = {
     ...options.limits,
-    ...limitsOfChange(inputs, { servers: staying.length, hasBalancer: found !== undefined }),
+    ...limitsOfChange(inputs, { servers: staying.length, hasBalancer: found !== undefined, restartsServer }),
   }
   const measured = options.probe ? 'the API and the application' : 'the API'
   const claim = `No accepted write is lost, and ${measured} ${options.probe ? 'stay' : 'stays'} within the limits.`
@@ -65,8 +67,11 @@ export async function measureChange(
   async function report(result: Verdict, isComplete: boolean): Promise<Report> {
     const verdict = { ...result, ...course, events: marksOf(nodeEvents, versions ? 'restart' : 'join') }
     const finding = await measuredFinding(checks, { name, claim, verdict, startedAt }, { ...options, limits })
+    const detail = [finding.detail, course.traffic && describeWrites(course.traffic)]
+      .filter(Boolean)
+      .join('; ')
     return {
-      ...reportOf(checks, await context.nodes(), [{ ...finding, change: true }], startedAt),
+      ...reportOf(checks, await context.nodes(), [{ ...finding, detail, change: true }], startedAt),
       ...(versions && { upgrade: upgradeOf(versions, isComplete ? undefined : nodeEvents) }),
     }
   }

@@ -24,7 +24,12 @@ type ReportKit = Pick<Kit<ReportOutput>, 'log' | 'output' | 'summary' | 'tempDir
  * Writes a report to its files, the outputs, the job summary and the log, before it fails the step.
  * @throws UserError when the verdict is fail, or a file can't be written
  */
-export async function publishReport(found: Report, kit: ReportKit, paths: ReportPaths = {}): Promise<void> {
+export async function publishReport(
+  found: Report,
+  kit: ReportKit,
+  paths: ReportPaths = {},
+  errorOf = failedVerdict,
+): Promise<void> {
   const report = compare(found, paths['compare-with'])
   kit.output('verdict', report.verdict)
   const { path, fault, faults } = await publishFiles(report, kit, paths)
@@ -38,10 +43,11 @@ export async function publishReport(found: Report, kit: ReportKit, paths: Report
     throw new UserError(unwritten.join('\n'), {
       hint: 'The cluster passed. Set report-path, html-path and junit-path to files in a directory that this run may write to.',
     })
-  throw new UserError(headlineOf(report), {
-    hint: 'The findings above give the cause and what to do.',
-  })
+  throw errorOf(report)
 }
+
+const failedVerdict = (report: Report) =>
+  new UserError(headlineOf(report), { hint: 'The findings above give the cause and what to do.' })
 
 /** Writes the files of a report and the job summary, and sets the outputs with their paths. */
 export async function publishFiles(report: Report, kit: ReportKit, paths: ReportPaths) {

@@ -37,7 +37,7 @@ export const trafficInputs = {
     // Not in action.yml: GitHub passes a default as if the user had set it.
     .optional()
     .describe(
-      `How long API writes may fail during a drill, upgrade or scale. Default: ${WRITE_GAP_SECONDS}s, or ${RESTART_SECONDS}s to upgrade or scale a single server.`,
+      `How long API writes may fail during a drill, upgrade or scale. Default: ${WRITE_GAP_SECONDS}s, or ${RESTART_SECONDS}s if an upgrade restarts the only server.`,
     ),
   'max-write-latency': milliseconds
     .optional()

@@ -35,8 +35,8 @@ const defaults = Object.entries(actionOf('actions/scale/action.yml').inputs).map
   name,
   String(input.default ?? ''),
 ])
-const THREE = { servers: 3, hasBalancer: true }
-const ONE = { servers: 1, hasBalancer: false }
+const THREE = { servers: 3, hasBalancer: true, restartsServer: true }
+const ONE = { servers: 1, hasBalancer: false, restartsServer: true }
 
 /** With the inputs as GitHub passes them. */
 function evaluate(logs: Traffic['logs'], cluster = THREE, inputs = {}) {
@@ -119,4 +119,9 @@ test('a server that is still away at the end has an outage until then', () => {
 
 test.each(['5', '101%', '-1%'])('max-failed-writes: %s is refused', (share) => {
   expect(() => evaluate([], THREE, { 'max-failed-writes': share })).toThrow(/must be a percentage/)
+})
+
+test('a single server that does not restart gets no time for a restart', () => {
+  const logs = [writer(1000, (_, second) => within(second, [10, 97]))]
+  expect(evaluate(logs, { ...ONE, restartsServer: false }).detail).toMatch(/above the limit of 20.0 s$/)
 })

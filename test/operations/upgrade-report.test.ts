@@ -22,6 +22,8 @@ test('an upgrade counts its nodes, names both versions, marks each restart, and 
     'node 1 of 2: shop-server-1',
     'node 2 of 2: shop-agent-1',
   ])
+  expect(text).toMatch(/within the limits; \d+ of \d+ writes? failed \([\d.]+ %\), longest gap \d/)
+  expect(text).toContain('and importing its images')
   const { from = '', to = '' } = report().upgrade ?? {}
   expect([from.slice(0, 5), to.slice(0, 5)]).toEqual(['v1.35', 'v1.36'])
   for (const view of [text, read('report.html')]) {

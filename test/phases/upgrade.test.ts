@@ -8,6 +8,7 @@ import { deferAbort } from '../../src/kit/defer-abort.ts'
 import { describeError, UserError } from '../../src/kit/errors.ts'
 import { silentLog } from '../../src/kit/log.ts'
 import type { NodeAddress, NodeRunner, Script } from '../../src/nodes/node-runner.ts'
+import { stoppedBefore } from '../../src/operations/upgrade/describe-stop.ts'
 import { prepareUpgrade, type Upgrade, upgradeNodes } from '../../src/operations/upgrade/upgrade-nodes.ts'
 import { packedPlacement } from './recorded-machines.ts'
 
@@ -243,4 +244,30 @@ test('a machine that joins again gets the version of the servers, not the one th
   })
   const found = await context.nodes()
   expect([found.servers[0]?.rke2Version, found.agents[0]?.rke2Version]).toEqual([NEW, NEW])
+})
+
+test('a Helm job that starts late holds back the handover and the restart', async () => {
+  const missing = 'helm-install-rke2-cilium is running'
+  const { restarted, calls, error } = await upgrade({
+    'await-settled': only('a-server-3', { missing }, { missing: '' }),
+  })
+  expect(restarted).toEqual(['a-server-2'])
+  expect(calls).not.toContain('hand-over-leadership a-server-3')
+  expect(error).toContain(missing)
+})
+
+test('failed checks say that nothing was upgraded, and name the profile quick only if that helps', () => {
+  const errorOf = (name: string) =>
+    describeError(
+      stoppedBefore({
+        cluster: 'a',
+        verdict: 'fail',
+        topology: [],
+        findings: [{ name, status: 'fail', undecided: true }],
+      }),
+    )
+  expect(errorOf('conformance')).toMatch(
+    /could not be verified: conformance. Nothing was upgraded.*profile.*quick/s,
+  )
+  expect(errorOf('etcd')).not.toContain('quick')
 })

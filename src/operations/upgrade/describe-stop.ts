@@ -2,7 +2,9 @@ import { describeVersions, type RunningNode } from '../../cluster/machines/upgra
 import { compareVersions } from '../../cluster/values/compare-versions.ts'
 import { messageOf, UserError } from '../../kit/errors.ts'
 import { formatNames } from '../../kit/name-ranges.ts'
-import { step, thisStep } from '../../kit/next-step.ts'
+import { settingOf, step, thisStep } from '../../kit/next-step.ts'
+import { headlineOf } from '../../report/conclusion.ts'
+import type { Report } from '../../report/report.ts'
 
 /** How far an upgrade has come. */
 export interface Stop {
@@ -68,3 +70,16 @@ export const takenBackAt = (names: readonly string[], stop: Stop, isPending: boo
         : `No node has the new settings, and they are not stored. Correct them, and run ${thisStep()} again.`,
     },
   )
+
+const NOT_IN_QUICK = ['policies', 'conformance']
+
+/** The checks before the upgrade have failed. */
+export function stoppedBefore(report: Report): UserError {
+  const avoidable = report.findings.filter(({ name, undecided }) => undecided && NOT_IN_QUICK.includes(name))
+  const without = avoidable.length
+    ? ` To upgrade without the checks that start pods, run ${thisStep()} again with ${settingOf('profile', 'quick')}.`
+    : ''
+  return new UserError(`${headlineOf(report)}. Nothing was upgraded.`, {
+    hint: `The findings above give the cause and what to do.${without}`,
+  })
+}

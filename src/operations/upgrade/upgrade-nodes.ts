@@ -50,7 +50,9 @@ export async function prepareUpgrade(
   if (newest.version !== version || !isUnfinished) await saveSnapshots(context, newest.version)
   const restarting = steps.flatMap(nodesOf)
   if (running.some((one) => one.version !== version))
-    context.log.info(`downloading RKE2 ${version} on ${pluralize(restarting.length, 'node')}`)
+    context.log.info(
+      `downloading RKE2 ${version} on ${pluralize(restarting.length, 'node')} and importing its images, which can take minutes`,
+    )
   await download(context, restarting, { version, withNginx })
   await keepFormerSettings(context, restarting)
   await awaitCalm(context, newest.node)

@@ -18,6 +18,7 @@ import { publishReport, type ReportOutput } from '../../verify/publish-report.ts
 import { verifyCluster } from '../../verify/verify-cluster.ts'
 import { type VerifyInputs, verifyOptions } from '../../verify/verify-inputs.ts'
 import { awaitRestarts, readRunning } from './await-settled.ts'
+import { stoppedBefore } from './describe-stop.ts'
 import { runBeside } from './run-beside.ts'
 import { prepareUpgrade, type Upgrade, upgradeNodes } from './upgrade-nodes.ts'
 
@@ -97,6 +98,7 @@ export const upgrade: Operation<
         writer,
         inputs,
         paths: inputs,
+        restartsServer: plan.steps.some((step) => 'server' in step),
         versions: { running: plan.running, to: plan.version, restarts: plan.steps.flatMap(nodesOf).length },
         phases: [
           { name: 'upgrade', run: (context) => upgradeNodes(context, plan, kit.deferred) },
@@ -128,7 +130,7 @@ async function assertHealthy(context: Context, inputs: Inputs, kit: Kit<ReportOu
   const profile = inputs.profile === 'full' ? 'standard' : inputs.profile
   const options = verifyOptions({ ...inputs, drills: [], profile }, kit)
   const report = await verifyCluster(context, options, context.spec)
-  if (report.verdict !== 'pass') await publishReport(report, kit, inputs)
+  if (report.verdict !== 'pass') await publishReport(report, kit, inputs, stoppedBefore)
 }
 
 import { describeSteps, nodesOf, upgradePlan } from '../../cluster/machines/upgrade-plan.ts'
