@@ -1,6 +1,6 @@
 # Generated from src/ by `npm run bundle`. Edit the zod schema of the action instead.
 name: Highly available RKE2 cluster
-description: Creates a highly available RKE2 cluster with Cilium in your own AWS account, without SSH, and tests it.
+description: "Creates and tests an RKE2 cluster with Cilium: on the runner without an account, or highly available on AWS without SSH."
 author: rke2-action
 branding:
   icon: layers
@@ -91,7 +91,7 @@ inputs:
     description: If the step fails, keep the cluster at least this long for debugging, and print how to open a shell. With teardown, later steps count too. A cancelled job keeps nothing.
     required: false
   logs-of:
-    description: Namespaces whose pod logs, current and previous, are printed after a failure, or saved by logs and diagnose. Only obvious secrets are masked, and anyone who can see the run can read them.
+    description: Namespaces whose pod logs, current and previous, are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Only obvious secrets are masked, and anyone who can see the run can read them.
     required: false
   on-busy:
     description: "If another run is using the cluster: fail, or wait up to timeout. Default: fail."
@@ -118,7 +118,7 @@ inputs:
     description: 'Ranges outside the VPC that may reach the load balancer on 6443 and 9345 (with balancer: none, the servers on 6443). "runner" means this machine’s public address.'
     required: false
   expose:
-    description: Application ports that the load balancer forwards to the agents. 80 and 443 go to the ingress controller, others to a hostPort, or from 30000 to 32767 also to a NodePort.
+    description: "Application ports that the load balancer forwards to the agents. 80 and 443 go to the ingress controller, others to a hostPort, or from 30000 to 32767 also to a NodePort. With cloud: local they answer on localhost, and 8080:80 chooses the port there."
     required: false
   expose-cidrs:
     description: "Ranges outside the VPC that may reach the exposed ports. Default: allowed-cidrs."
@@ -301,7 +301,7 @@ inputs:
     required: false
     default: 60s
   longest-write-gap:
-    description: "How long API writes may fail during a drill, upgrade or scale. Default: 20s, or 120s to upgrade or scale a single server."
+    description: "How long API writes may fail during a drill, upgrade or scale. Default: 20s, or 120s if an upgrade restarts the only server."
     required: false
   max-write-latency:
     description: Limit for the p99 latency of API writes, such as 500ms.

@@ -1,38 +1,71 @@
-import { loadavg } from 'node:os'
 import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { loadTypeScript } from '../bin/load-typescript.mjs'
 
-export const title =
-  'cloud: local with a genuine RKE2 until its node is ready, beside the same RKE2 started by hand'
+const BASELINE = 'c687163b'
 
-/** `--rke2 DIR` with a directory for each release, of which the oldest is used. `--runs N`, default 3. `--log` prints the step's log. */
+export const title = `time and disk of the whole step with cloud: local and a genuine RKE2, beside ${BASELINE}`
+
+/** As ratios to the baseline. */
+const TARGETS = {
+  default: { seconds: 0.65, second: 0.5, gigabytes: 0.6, lines: 25 },
+  slim: { seconds: 0.6 },
+  three: { seconds: 0.6, gigabytes: 0.35 },
+}
+
+/**
+ * `--rke2 DIR` with a directory for each release, of which the oldest is used. `--images FILE` is loaded by each step. `--runs N`, default 1.
+ * `--only default,slim,three` chooses clusters. `--log` prints the steps' logs.
+ */
 export async function measure(args) {
   const { values } = parseArgs({
     args,
     options: {
       rke2: { type: 'string' },
-      runs: { type: 'string', default: '3' },
-      log: { type: 'boolean' },
+      images: { type: 'string', default: '' },
+      runs: { type: 'string', default: '1' },
+      only: { type: 'string', default: Object.keys(TARGETS).join() },
+      log: { type: 'boolean', default: false },
       json: { type: 'boolean' },
     },
   })
   if (!values.rke2) throw new Error('--rke2 DIR is required: a directory with <version>/ of a genuine RKE2')
+  const clusters = values.only.split(',')
+  if (!clusters.every((one) => one in TARGETS)) throw new Error(`--only takes ${Object.keys(TARGETS)}`)
   const { measureOneStep } = await loadTypeScript('bench/one-step.ts')
-  const runs = await measureOneStep(resolve(values.rke2), Number(values.runs), values.log)
-  const seconds = (name, key) => ({ name, unit: 's', values: runs.map((run) => run[key]) })
+  const options = {
+    releases: resolve(values.rke2),
+    baseline: BASELINE,
+    images: values.images,
+    showsLog: values.log,
+  }
+  const figures = []
+  for (const cluster of clusters) {
+    const runs = []
+    while (runs.length < Number(values.runs)) runs.push(await measureOneStep({ ...options, cluster }))
+    figures.push(...figuresOf(cluster, runs))
+  }
+  return figures
+}
+
+function figuresOf(cluster, runs) {
+  const targets = TARGETS[cluster]
+  const figure = (name, unit, read, target) => ({
+    name: `${cluster}: ${name}`,
+    unit,
+    values: runs.map(read),
+    target,
+  })
+  const compare = (name, unit, key, which, target) => [
+    figure(name, unit, (run) => run[which][key]),
+    figure(name, 'times', (run) => run[which][key] / run.before[key], target),
+  ]
   return [
-    seconds('by hand, until Ready', 'byHand'),
-    seconds('  until RKE2 starts', 'installedByHand'),
-    seconds('the step, until Ready', 'ready'),
-    seconds('  until RKE2 starts', 'installed'),
-    seconds('  until it ends, wait-for: nodes', 'ended'),
-    {
-      name: 'the step by that, until Ready',
-      unit: 'times',
-      values: runs.map((run) => run.ready / run.byHand),
-      target: 1.1,
-    },
-    { name: 'load average', unit: '5 min', values: [loadavg()[1]] },
+    figure(`step of ${BASELINE}`, 's', ({ before }) => before.seconds),
+    ...compare('step', 's', 'seconds', 'first', targets.seconds),
+    ...(targets.second ? compare('second start', 's', 'seconds', 'second', targets.second) : []),
+    figure(`disk of ${BASELINE}`, 'GB', ({ before }) => before.gigabytes),
+    ...compare('disk', 'GB', 'gigabytes', 'first', targets.gigabytes),
+    figure('log', 'lines', ({ first }) => first.lines, targets.lines),
   ]
 }

@@ -2,7 +2,7 @@
 # fork, is tested on a real RKE2 on the runner. It needs no AWS account and no secret.
 #
 # To test in your AWS account instead: run `rke2-action setup`, set the repository variables RKE2_PR_ROLE and AWS_REGION, remove
-# "#aws " from the lines below, and delete the line "cloud: local". Also copy scheduled-teardown.yml.
+# "#aws " from the lines below, and delete the line "cloud: local" and the step that frees disk space. Also copy scheduled-teardown.yml.
 name: test-pull-request
 
 on: pull_request
@@ -22,6 +22,9 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+      - name: Free disk space on the smaller runner of a private repository
+        if: github.event.repository.private && runner.environment == 'github-hosted'
+        run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
       - run: docker build -t shop:pr .
       #aws - uses: aws-actions/configure-aws-credentials@e1253824e5c10ff9df46874f81ed3ec929e19cfd # v6.3.0
       #aws   with:

@@ -13,7 +13,7 @@ inputs:
     description: "AWS region. Default: AWS_REGION."
     required: false
   logs-of:
-    description: Namespaces whose pod logs, current and previous, are printed after a failure, or saved by logs and diagnose. Only obvious secrets are masked, and anyone who can see the run can read them.
+    description: Namespaces whose pod logs, current and previous, are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Only obvious secrets are masked, and anyone who can see the run can read them.
     required: false
     default: ""
 outputs:

@@ -76,7 +76,7 @@ inputs:
     description: If the step fails, keep the cluster at least this long for debugging, and print how to open a shell. With teardown, later steps count too. A cancelled job keeps nothing.
     required: false
   logs-of:
-    description: Namespaces whose pod logs, current and previous, are printed after a failure, or saved by logs and diagnose. Only obvious secrets are masked, and anyone who can see the run can read them.
+    description: Namespaces whose pod logs, current and previous, are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Only obvious secrets are masked, and anyone who can see the run can read them.
     required: false
   on-busy:
     description: "If another run is using the cluster: fail, or wait up to timeout. Default: fail."
@@ -100,7 +100,7 @@ inputs:
     description: 'Ranges outside the VPC that may reach the load balancer on 6443 and 9345 (with balancer: none, the servers on 6443). "runner" means this machine’s public address.'
     required: false
   expose:
-    description: Application ports that the load balancer forwards to the agents. 80 and 443 go to the ingress controller, others to a hostPort, or from 30000 to 32767 also to a NodePort.
+    description: "Application ports that the load balancer forwards to the agents. 80 and 443 go to the ingress controller, others to a hostPort, or from 30000 to 32767 also to a NodePort. With cloud: local they answer on localhost, and 8080:80 chooses the port there."
     required: false
   expose-cidrs:
     description: "Ranges outside the VPC that may reach the exposed ports. Default: allowed-cidrs."

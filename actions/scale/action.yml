@@ -44,7 +44,7 @@ inputs:
     required: false
     default: "false"
   longest-write-gap:
-    description: "How long API writes may fail during a drill, upgrade or scale. Default: 20s, or 120s to upgrade or scale a single server."
+    description: "How long API writes may fail during a drill, upgrade or scale. Default: 20s, or 120s if an upgrade restarts the only server."
     required: false
   max-write-latency:
     description: Limit for the p99 latency of API writes, such as 500ms.

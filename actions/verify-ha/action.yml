@@ -52,9 +52,8 @@ inputs:
     required: false
     default: all
   profile:
-    description: "What checks: all includes. standard: everything except cis and connectivity-test. quick: also omits policies and conformance, which start pods. full: standard, every drill except lose-quorum, and cis if RKE2 uses that profile. Named checks and drills always run."
+    description: "What checks: all includes. standard: everything except cis and connectivity-test. quick: also omits policies and conformance, which start pods. full: standard, every drill except lose-quorum, and cis if RKE2 uses that profile. Named checks and drills always run. Default: standard."
     required: false
-    default: standard
   conformance:
     description: "Which conformance tests to run, in any profile. smoke: five (minutes). quick: all parallel tests (half an hour). certified: all, serially, as the CNCF requires (hours; evicts pods). Default: smoke, if the profile includes it."
     required: false
@@ -81,7 +80,7 @@ inputs:
     required: false
     default: 60s
   longest-write-gap:
-    description: "How long API writes may fail during a drill, upgrade or scale. Default: 20s, or 120s to upgrade or scale a single server."
+    description: "How long API writes may fail during a drill, upgrade or scale. Default: 20s, or 120s if an upgrade restarts the only server."
     required: false
   max-write-latency:
     description: Limit for the p99 latency of API writes, such as 500ms.

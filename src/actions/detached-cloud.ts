@@ -50,7 +50,7 @@ export async function startDetachedCloud(
     const lines = (await readFile(file, 'utf8')).trimEnd().split('\n')
     const ready = lines.map(parseReady).find((line) => line !== undefined)
     if (ready) {
-      for (const warning of warningsIn(lines)) log.warning(warning)
+      reportWarnings(lines, log)
       return { ready, process: started }
     }
     if (hasEnded || clock.now() > deadline)
@@ -62,8 +62,9 @@ export async function startDetachedCloud(
   }
 }
 
-const warningsIn = (lines: readonly string[]) =>
-  lines.flatMap((line) => /^warning: (.*)/.exec(line)?.[1] ?? [])
+function reportWarnings(lines: readonly string[], log: Kit['log']): void {
+  for (const line of lines) if (line.startsWith('warning: ')) log.warning(line.slice('warning: '.length))
+}
 
 type Local = NonNullable<Account['local']>
 

@@ -14,6 +14,8 @@ export interface Wait<T> {
   probe: (secondsLeft: number) => Promise<Probe<T>>
   /** Creates the error at the deadline; default is one with `what`, `missing` and `next`. */
   timeoutError?: (missing: string) => Error
+  /** The longest pause between two probes; default 5 s. */
+  maxPauseMs?: number
   clock: Clock
   log: Log
   signal?: AbortSignal | undefined
@@ -38,12 +40,13 @@ export async function waitFor<T>({
     new UserError(`timed out after ${withinSeconds} s waiting for ${what}, still missing: ${missing}`, {
       hint: next,
     }),
+  maxPauseMs = MAX_PAUSE_MS,
   clock,
   log,
   signal,
 }: Wait<T>): Promise<T> {
   const deadline = clock.now() + withinSeconds * 1000
-  for (let pause = FIRST_PAUSE_MS; ; pause = Math.min(pause * GROWTH, MAX_PAUSE_MS)) {
+  for (let pause = FIRST_PAUSE_MS; ; pause = Math.min(pause * GROWTH, maxPauseMs)) {
     signal?.throwIfAborted()
     const secondsLeft = Math.max(0, deadline - clock.now()) / 1000
     const result = await probe(secondsLeft)

@@ -6,6 +6,7 @@ import {
   SendCommandCommand,
   type SSMClient,
 } from '@aws-sdk/client-ssm'
+import { currentAccount } from '../aws/account.ts'
 import { awsCode, isRetryable } from '../aws/errors.ts'
 import { errorHint } from '../aws/explain-error.ts'
 import { retryOutage } from '../aws/retry.ts'
@@ -180,6 +181,8 @@ async function waitForEnd(
     clock,
     log: silentLog,
     signal,
+    // The local cloud throttles nobody.
+    ...(currentAccount().local && { maxPauseMs: 2 * FIRST_PAUSE_MS }),
     probe: async () => {
       const ended = await endedInvocations(ssm, commandId, abortSignal)
       if (ended.size >= nodes.length || clock.now() >= deadline) return { done: ended }

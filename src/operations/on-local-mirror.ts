@@ -34,7 +34,7 @@ async function withLocalMirror<Inputs extends Parsed>(
   const changed = Object.entries(local.mirror).filter(([input]) => input in inputs.given)
   const requested = chosen['rke2-version']
   if (typeof requested === 'string') {
-    log.waiting(`RKE2 ${requested}`, 'the local cloud is downloading missing files')
+    log.waiting(`RKE2 ${requested}`, 'its download, unless it is in the cache')
     changed.push(['rke2-version', await addRelease(endpoint, requested, signal)])
   }
   const values = Object.fromEntries(changed)

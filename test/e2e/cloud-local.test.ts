@@ -30,17 +30,29 @@ const command = (...args: string[]) => job.run(process.execPath, join(dist, 'cli
 
 test('a job gets one server, uses and upgrades it, and its own AWS account is left alone', async () => {
   job = startJob(runner.env, runner.enter)
-  const up = await job.uses('cluster', { ...inputs, expose: '30080', checks: 'nodes' })
+  const up = await job.uses('cluster', { ...inputs, expose: '80, 8443:443, 8000', checks: 'nodes' })
   expect(up).toMatchObject({ exitCode: 0, outputs: { verdict: 'pass' } })
   const cluster = JSON.parse(up.outputs['cluster'] ?? '')
   expect(cluster).toMatchObject({
     servers: [{}],
     agents: [],
-    exposed: { 30080: expect.stringMatching(/^127\.0\.0\.1:\d+$/) },
+    // The mirror has port 8000.
+    exposed: {
+      80: '127.0.0.1:80',
+      443: '127.0.0.1:8443',
+      8000: expect.stringMatching(/^127\.0\.0\.1:\d{5}$/),
+    },
   })
   expect(job.env).toEqual({ ...runner.env, KUBECONFIG: up.outputs['kubeconfig-path'] })
   expect(await job.run(kubectl, 'get', 'nodes')).toMatch(/-server-1 +Ready/)
-  expect(up.log).not.toMatch(/USD|session/)
+  expect(up.log).not.toMatch(/USD|session|AWS|EC2|t3\.|eu-west|s3:/)
+  expect(up.log).toContain('localhost:8000 is in use')
+  expect(up.log.split('\n').length).toBeLessThanOrEqual(25)
+  expect(up.log).toMatch(/ is ready: .*port 80 at 127\.0\.0\.1:80,.*$/)
+  expect(await runner.run("ss -Hltn | grep -vc ' 127\\.' || true")).toBe('0')
+  expect(await runner.run(`curl -sk --noproxy '*' https://${cluster.servers[0].address}:9345/ping`)).toBe(
+    'pong',
+  )
 
   expect(await command('list')).toContain(cluster.name)
   expect(await command('kubeconfig', '--', 'printenv', 'AWS_ACCESS_KEY_ID')).toContain('AKIAOFTHEJOB')
@@ -59,7 +71,7 @@ test('a job gets one server, uses and upgrades it, and its own AWS account is le
 })
 
 test('after the local cloud was killed, later steps fail instead of using AWS, and the post step explains', async () => {
-  job = startJob(runner.env, runner.enter)
+  job = startJob({ ...runner.env, RUNNER_DEBUG: '1' }, runner.enter)
   const up = await job.uses('cluster', { ...inputs, 'cluster-name': 'shop' }, /provision-nodes/)
   expect(up.log).toContain('cancelled')
   const { cloud } = JSON.parse(readFileSync(join(job.directory, 'rke2-action/local-cloud.json'), 'utf8'))
@@ -89,4 +101,11 @@ test('inputs without a meaning there are refused together, and later steps still
   const up = await job.uses('cluster', { ...inputs, ...refused })
   for (const input of ['vpc-id', 'storage', 'teardown', 'drills']) expect(up.log).toContain(`  ${input}: `)
   expect((await job.uses('sweep', {})).log).toContain('the local cloud of this job did not start')
+})
+
+test('a chosen port that is in use is refused before the local cloud starts', async () => {
+  job = startJob(runner.env, runner.enter)
+  const { exitCode, log } = await job.uses('cluster', { ...inputs, expose: '8000:80' })
+  expect([exitCode, log]).toEqual([1, expect.stringContaining('expose: localhost:8000 is in use')])
+  expect(log).not.toContain('preparing RKE2')
 })

@@ -29,7 +29,7 @@ export interface Job {
 const run = promisify(execFile)
 
 /** A job like on GitHub's runner: steps share variables and state through files. @param enter command prefix that runs a step on another host */
-export function startJob(env: Record<string, string>, enter: readonly string[] = []): Job {
+export function startJob(env: Record<string, string>, enter: readonly string[] = [], bundles = dist): Job {
   const directory = mkdtempSync(join(tmpdir(), 'rke2-action-job-'))
   const exported = join(directory, 'env')
   const ended: { action: string; inputs: Record<string, string>; state: Record<string, string> }[] = []
@@ -43,7 +43,7 @@ export function startJob(env: Record<string, string>, enter: readonly string[] =
     const lines: string[] = []
     writeFileSync(exported, '')
     const result = await runAction({
-      file: join(dist, file),
+      file: join(bundles, file),
       inputs,
       directory,
       enter,
@@ -63,7 +63,7 @@ export function startJob(env: Record<string, string>, enter: readonly string[] =
     directory,
     async uses(action, inputs, cancelAt) {
       const step = await start(`${action}/index.js`, inputs, {}, cancelAt)
-      if (existsSync(join(dist, action, 'post.js')))
+      if (existsSync(join(bundles, action, 'post.js')))
         ended.unshift({ action, inputs, state: readOutputs(readFileSync(join(directory, 'state'), 'utf8')) })
       return step
     },

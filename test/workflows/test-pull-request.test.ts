@@ -63,7 +63,10 @@ test.each([
 
 test('with its comments as steps, the workflow of setup is test-pull-request.yml for AWS', () => {
   const ours = textOf('workflows/test-pull-request.yml')
-  const forAws = ours.replace(/^( +)#aws /gm, '$1').replace(/^ +cloud: local\n/m, '')
+  const forAws = ours
+    .replace(/^ +- name: Free disk space.*\n.*\n.*\n/m, '')
+    .replace(/^( +)#aws /gm, '$1')
+    .replace(/^ +cloud: local\n/m, '')
   expect(parse(pullRequestWorkflow({ ...SHOP, file: '' }).text.replace(/^( +)# /gm, '$1'))).toEqual(
     parse(forAws),
   )

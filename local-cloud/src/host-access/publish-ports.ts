@@ -10,7 +10,10 @@ const LISTEN = `const server = require('net').createServer()
 server.on('error', ({ code }) => process.send(code, () => process.exit()))
 server.listen(Number(process.argv[1]), '127.0.0.1', () => process.send('', server))`
 
-type Listener = Pick<BalancerSocket, 'addresses' | 'port'>
+interface Listener {
+  readonly addresses: readonly string[]
+  readonly port: number
+}
 
 export interface PublishedPorts {
   /** Forwards a port of the host's loopback to a listener of a load balancer. @throws Error with the reason, such as EADDRINUSE */

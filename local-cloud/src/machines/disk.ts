@@ -67,7 +67,8 @@ export async function createDisk(
   for (const directory of [...MACHINE_DIRECTORIES, ...LAYERS, ...USR_LOCAL])
     await mkdir(join(disk, directory), { recursive: true })
   if (spec.imageId === undefined) await linkDirectories(join(disk, 'root'))
-  await preinstall(disk, spec, store)
+  const release = preinstalledOn(spec, store)
+  if (release) await linkRelease(release, store.path, disk)
   await writeIdentity(join(disk, 'etc'), spec, store)
   if (hostResources) await writeContainerSettings(disk, hostResources.cgroups)
   const userData = join(disk, 'root/var/lib/cloud/instance/user-data.txt')
@@ -84,15 +85,14 @@ export async function createDisk(
     })
 }
 
-/** Only for a machine whose user data would install this very release. */
-async function preinstall(
-  disk: string,
+/** The preinstalled release, if the machine is new and its user data would install this very release. */
+export const preinstalledOn = (
   { imageId, userData }: MachineSpec,
-  { path, preinstalled }: Pick<Store, 'path' | 'preinstalled'>,
-): Promise<void> {
-  if (preinstalled && imageId === undefined && userData?.includes(`RKE2_VERSION='${preinstalled.version}'`))
-    await linkRelease(preinstalled, path, disk)
-}
+  { preinstalled }: Pick<Store, 'preinstalled'>,
+) =>
+  imageId === undefined && userData?.includes(`RKE2_VERSION='${preinstalled?.version}'`)
+    ? preinstalled
+    : undefined
 
 async function linkDirectories(root: string): Promise<void> {
   for (const name of ROOT_LINKS) await copyLink(join('/', name), join(root, name))

@@ -1,5 +1,6 @@
 import { mkdir, rename, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { setTimeout } from 'node:timers/promises'
 import * as z from 'zod'
 import { allOf } from '../../../src/kit/all-of.ts'
 import { messageOf } from '../../../src/kit/errors.ts'
@@ -52,11 +53,17 @@ export async function mountReleaseDisk(
   } finally {
     for (const directory of parts?.images ?? []) await rm(directory, { recursive: true, force: true })
   }
-  // Only a disk that would survive a power loss gets its name. The cluster does not wait for that.
-  if (parts)
-    run('sync', parts.file)
-      .then(() => rename(parts.file, file))
-      .catch(report)
+  if (parts) keep(parts.file, file, target).catch(report)
+}
+
+/** Only a disk that would survive a power loss gets its name in the cache. The cluster does not wait for that. */
+async function keep(built: string, file: string, target: string): Promise<void> {
+  // By then the first server waits for etcd's election, and the cores are idle.
+  await setTimeout(6_000)
+  await run('sync', '--file-system', target)
+  await run('mount', '-o', 'remount,ro', target)
+  await run('sync', built)
+  await rename(built, file)
 }
 
 async function build(parts: NonNullable<ReleaseDisk['parts']>, target: string): Promise<void> {
@@ -77,7 +84,7 @@ async function build(parts: NonNullable<ReleaseDisk['parts']>, target: string): 
   ])
   await writeFile(join(data, '.extracted'), runtime.name)
   await writeFile(join(target, 'images.txt'), images.map(({ name }) => `${name}\n`).join(''))
-  await run('mount', '-o', 'remount,ro', target)
+  await run('mount', '-o', 'remount,bind,ro', target)
 }
 
 async function extract(archives: readonly string[], directory: string): Promise<void> {

@@ -17,3 +17,11 @@ const nodes = { servers: 3, agents: 99_997 }
 test('a machine needs 8.2 GB and the host 2 GB', async () => {
   await expect(planDisks(nodes, artifacts, directory)).rejects.toThrow('needs 820002.0 GB of disk space')
 })
+
+test('machines that share the release need 1.4 GB each, and twice the user’s images', async () => {
+  const shared = { ...artifacts, releaseDisk: { bytes: 1.2e9 } }
+  await expect(planDisks(nodes, shared, directory)).rejects.toThrow('needs 140002.0 GB')
+  await expect(planDisks(nodes, { ...shared, imageBytes: 1e9 }, directory)).rejects.toThrow(
+    'with 1000 MB of your images, needs 340004.0 GB',
+  )
+})

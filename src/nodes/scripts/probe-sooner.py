@@ -8,8 +8,9 @@ from __future__ import annotations
 
 import json
 import time
+from pathlib import Path
 
-from lib import web
+from lib import node, web
 
 CHARTS = '/apis/helm.cattle.io/v1/namespaces/kube-system/helmcharts'
 # For the first server's start, and then for RKE2 to apply its manifests. Disabled charts never appear.
@@ -48,7 +49,8 @@ def set_values(name: str) -> bool:
 
 deadline = time.monotonic() + START_SECONDS
 left = list(VALUES)
-while left and time.monotonic() < deadline:
+# RKE2 may be uninstalled meanwhile.
+while left and time.monotonic() < deadline and Path(node.setting('CONFIG_FILE')).exists():
     time.sleep(0.25 if len(left) == len(VALUES) else 1)
     left = [name for name in left if not set_values(name)]
     if len(left) < len(VALUES):

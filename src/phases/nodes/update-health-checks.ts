@@ -1,3 +1,4 @@
+import { currentAccount } from '../../aws/account.ts'
 import { awsCode } from '../../aws/errors.ts'
 import { canFallBack, describeFailedCall, warnOfFallback } from '../../aws/fallback.ts'
 import { readSecret } from '../../aws/parameters.ts'
@@ -8,6 +9,7 @@ import { isBalanced } from '../../cluster/network/port-matrix.ts'
 import { names } from '../../cluster/state/names.ts'
 import type { Context } from '../../context/context.ts'
 import { messageOf } from '../../kit/errors.ts'
+import { DETAIL } from '../../kit/events.ts'
 import { noteSwitch, TCP_ONLY } from './watch-health-checks.ts'
 
 const DECIDING = ['health-check', 'rke2-config', 'rke2-server-config']
@@ -35,6 +37,7 @@ export async function updateHealthChecks(context: Context, balancer: Balancer): 
     if (awsCode(error) !== 'AccessDenied') return warnOfFallback(context, keeps, describeFailedCall(error))
     return log.notice(`${keeps}. HTTPS checks need this release’s policies/deploy.json: ${messageOf(error)}`)
   }
-  log.info(`the load balancer checks the API servers with ${protocol}`)
-  if (protocol === 'HTTPS') await noteSwitch(context, balancer)
+  log.info(`the load balancer checks the API servers with ${protocol}`, DETAIL)
+  // Only AWS's checker is on trial, which would hold a local cluster for 35 s.
+  if (protocol === 'HTTPS' && !currentAccount().local) await noteSwitch(context, balancer)
 }

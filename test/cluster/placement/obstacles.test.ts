@@ -3,11 +3,7 @@ import { agentSteps } from '../../../src/cluster/machines/agent-steps.ts'
 import { volumeName, volumesOn } from '../../../src/cluster/placement/local-volumes.ts'
 import { findObstacles } from '../../../src/cluster/placement/obstacles.ts'
 import { placementSchema } from '../../../src/cluster/placement/placement.ts'
-import {
-  missingWorkloads,
-  readyWorkloads,
-  startingSystemWorkloads,
-} from '../../../src/cluster/placement/ready-workloads.ts'
+import { missingWorkloads, readyWorkloads } from '../../../src/cluster/placement/ready-workloads.ts'
 import { removalRisks } from '../../../src/cluster/placement/removal-risks.ts'
 
 const HOSTNAME = 'kubernetes.io/hostname'
@@ -228,21 +224,4 @@ test('50 agents with 5,000 pods are upgraded five at a time', () => {
     return pod(app, `n${at % 50}`, { antiAffinity: near(app), requests: { cpu: 0.01 } })
   })
   expect(order(nodes, pods).slice(0, 2)).toEqual(['n0', 'n1+n2+n3+n4+n5'])
-})
-
-test('the system is starting while one of its pods is not ready, or a chart of RKE2 is being installed', () => {
-  const system = (workload: string, more: object) =>
-    pod('', 'a', { workload, namespace: 'kube-system', ...more })
-  const pods = [
-    system('Deployment kube-system/coredns', { ready: false }),
-    system('Deployment kube-system/coredns', { ready: false }),
-    system('DaemonSet kube-system/cilium', {}),
-    system('Job kube-system/helm-install-rke2-ingress-nginx', { ends: true }),
-    system('Job kube-system/of-the-user', { ends: true, ready: false }),
-    pod('web', 'a', { ready: false }),
-  ]
-  expect(startingSystemWorkloads(cluster({ pods }))).toEqual([
-    'Deployment kube-system/coredns',
-    'Job kube-system/helm-install-rke2-ingress-nginx',
-  ])
 })

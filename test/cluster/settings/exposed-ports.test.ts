@@ -36,6 +36,10 @@ test.each([
   [{ expose: 'http' }, /expose: "http" is not a port/],
   [{ expose: '80, 70000' }, /expose: "70000" is not a port/],
   [{ expose: '10250' }, /10250 can’t be exposed, because nodes use it for kubelet/],
+  [{ expose: '2222:22' }, /22 can’t be exposed/],
+  [{ expose: '0.0.0.0:8080:80' }, /is not a port/],
+  [{ expose: '80, 8080:80' }, /80 and 8080:80 use the same port/],
+  [{ expose: '8080, 8080:80' }, /use the same port/],
   [{ expose: '22' }, /22 can’t be exposed/],
   [{ expose: '1,2,3,4,5,6,7,8,9' }, /at most 8 ports/],
   [{ 'expose-cidrs': '203.0.113.0/24' }, /expose-cidrs: has no effect without expose/],
@@ -70,4 +74,8 @@ test('application traffic goes to agents without taints, or else to every node',
   expect(exposedIn({ agents: 3, 'agent-taints': 'gpu=true:NoSchedule' })).toHaveLength(4)
   // The load balancer has room for a limited number of targets.
   expect(exposedIn({ agents: 200 }, aCluster(1, 200))).toHaveLength(50)
+})
+
+test('8080:80 exposes port 80, and chooses the port on this machine', () => {
+  expect(specOf({ expose: '443, 8080:80' })).toMatchObject({ expose: [80, 443], hostPorts: { 80: 8080 } })
 })

@@ -29,6 +29,7 @@ class Handler(BaseHTTPRequestHandler):
             self.wfile.write(text)
 
     do_POST = do_GET
+    do_PATCH = do_GET
 
     def log_message(self, format: str, *args: object) -> None:
         pass

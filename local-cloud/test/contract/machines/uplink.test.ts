@@ -70,6 +70,10 @@ async function launch({ ready, client }: Awaited<ReturnType<typeof start>>) {
 }
 
 const fetchFrom = (host: string) => `curl -s --noproxy '*' --connect-timeout 1 http://${host} || echo closed`
+const ADDRESS = "ip -4 -o address show eth0 | grep -oP 'inet \\K[\\d.]+'"
+/** Prints curl's code for a port on which nothing listens: only a machine that is reached can refuse. */
+const knock = (address: string) => `curl -s --noproxy '*' -m 2 http://${address}:30080; echo $?`
+const REFUSED = '7'
 const HELLO = `hello ${RUNNER_ADDRESS}`
 
 describe('with --internet', () => {
@@ -101,6 +105,26 @@ describe('with --internet', () => {
     expect((await onMachine(`${all}\nwait`)).split('\n')).toEqual(CLOSED_ADDRESSES.map(() => 'closed'))
     // An open host would refuse the connection, which is curl's code 7.
     expect(await onMachine(`curl -s --noproxy '*' -m 1 http://${RUNNER_ADDRESS}; echo $?`)).toBe('28')
+  })
+
+  test('the host reaches the machine, by a route for it alone', async () => {
+    const address = await onMachine(ADDRESS)
+    expect(await runner.run("ip route show root 172.16.0.0/12 | cut -d' ' -f1")).toBe(address)
+    expect(await runner.run(knock(address))).toBe(REFUSED)
+  })
+
+  test('another cloud avoids the networks of the host and of the first cloud', async () => {
+    const routes = (verb: string) =>
+      `ip route ${verb} 172.30.64.0/20 dev eth0; ip route ${verb} 172.28.0.0/15 dev eth0 table 52`
+    await runner.run(routes('add'))
+    const other = await start('--internet')
+    const onOther = await launch(other)
+    const address = await onOther(ADDRESS)
+    expect(address).toMatch(/^172\.27\./)
+    expect(await runner.run(knock(address))).toBe(REFUSED)
+    expect(await onMachine(knock(address))).toBe('28')
+    await stop(other.launcher)
+    await runner.run(routes('delete'))
   })
 
   test('outbound rules of security groups close it, and open single ports', async () => {
