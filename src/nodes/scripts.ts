@@ -26,7 +26,7 @@ import nodeLogsBody from './scripts/node-logs.sh'
 import otherData from './scripts/other-data.sh'
 import parameterStore from './scripts/parameter-store.py'
 import prepareMachine from './scripts/prepare-machine.sh'
-import probeSooner from './scripts/probe-sooner.py'
+import presetCharts from './scripts/preset-charts.py'
 import publishKubeconfigBody from './scripts/publish-kubeconfig.sh'
 import readyBody from './scripts/ready.sh'
 import removeMemberBody from './scripts/remove-member.py'
@@ -187,17 +187,20 @@ interface FirstServer extends Configured {
   ciliumManifest: string
   /** The StorageClass of a new cluster; empty without one. */
   storageManifest?: string
+  /** For RKE2's own charts, by their names. */
+  chartValues?: Readonly<Record<string, object>>
 }
 
 /** Starts the first server, which creates the cluster. */
 export const startFirstServer = (options: FirstServer) =>
   defineScript({
     name: 'start-first-server',
-    body: `${CONFIGURED_START}\n${pythonFunction('probe_sooner', probeSooner)}${startFirstServerBody}`,
+    body: `${CONFIGURED_START}\n${pythonFunction('preset_charts', presetCharts)}${startFirstServerBody}`,
     answer: started,
     settings: {
       ...configuredSettings([options.node], options),
       CILIUM_MANIFEST: options.ciliumManifest,
+      CHART_VALUES: JSON.stringify(options.chartValues ?? {}),
       STORAGE_MANIFEST: options.storageManifest ?? '',
     },
     timeoutSeconds: START_SECONDS,

@@ -1,6 +1,8 @@
 import { ciliumValues, encryptsWithWireguard, helmChartConfig } from '../cluster/cilium/cilium-values.ts'
 import { type FirstServerState, firstServerPlan } from '../cluster/machines/join-plan.ts'
+import { chartValues } from '../cluster/node-config/chart-values.ts'
 import { cloudProviderManifest } from '../cluster/node-config/cloud-provider.ts'
+import { serverConfig } from '../cluster/node-config/rke2-config.ts'
 import { ownStorageClass, storageManifest } from '../cluster/node-config/storage.ts'
 import { failurePolicy } from '../cluster/rke2/failure-policy.ts'
 import { manifestBatches } from '../cluster/settings/manifests.ts'
@@ -152,6 +154,7 @@ export async function startFirst(
     config,
     ...(await secretParameters(context, 'server')),
     ciliumManifest: helmChartConfig(ciliumValues(cilium), policy),
+    chartValues: chartValues(serverConfig(spec), first.rke2Version),
     storageManifest: storageManifest(spec, { region: context.aws.region, tags }, policy),
   })
   answersOf(await runStartScript(context, script, [first]))

@@ -57,9 +57,7 @@ export function ciliumAtOtherSize(options: CiliumOptions): { replicas: number; h
 /** Values of the rke2-cilium chart. A new hash restarts the agents and the operator. */
 export function ciliumValues(options: CiliumOptions): YamlObject {
   const podAnnotations = { [ANNOTATION]: ciliumValuesHash(options) }
-  // A relay that starts before DNS would wait 30 s for its next try. This is not in the hash, so clusters of earlier releases don't restart.
-  const sooner = options.hubble ? { hubble: { relay: { retryTimeout: '2s' } } } : {}
-  return merge(merge(sooner, baseValues(options)), { podAnnotations, operator: { podAnnotations } })
+  return merge(baseValues(options), { podAnnotations, operator: { podAnnotations } })
 }
 
 /**

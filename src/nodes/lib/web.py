@@ -89,7 +89,7 @@ def fetch_api(path: str, seconds: float, accept: str = 'application/json, */*') 
     return fetch(6443, path, ADMINISTRATOR, seconds=seconds, headers={'Accept': accept})
 
 
-def patch_api(path: str, patch: object, kind: str) -> Response:
-    """Changes an object through this server's own API server. `kind` ends the content type, such as merge-patch+json."""
+def send_api(method: str, path: str, body: object, kind: str = 'json') -> Response:
+    """Writes through this server's own API server. `kind` ends the content type, such as merge-patch+json."""
     headers = {'Content-Type': f'application/{kind}'}
-    return fetch(6443, path, ADMINISTRATOR, seconds=20, body=json.dumps(patch), headers=headers, method='PATCH')
+    return fetch(6443, path, ADMINISTRATOR, seconds=20, body=json.dumps(body), headers=headers, method=method)

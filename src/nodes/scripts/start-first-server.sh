@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Starts the first server, which creates the cluster. Cilium's values must exist before its first start, so that the chart is installed with them.
-# Needs start-configured.sh and probe-sooner.py.
+# Needs start-configured.sh and preset-charts.py.
 : "${CILIUM_MANIFEST:?}"
 is_new=true
 [ ! -d "$RKE2_DATA/server/db/etcd/member" ] || is_new=false
@@ -19,6 +19,6 @@ if ! is_up rke2-server; then
   printf '%s' "$CILIUM_MANIFEST" >"$RKE2_DATA/server/manifests/rke2-cilium-config.yaml"
   write_storage
   start_configured rke2-server
-  if [ "$started" = true ] && [ "$is_new" = true ]; then probe_sooner </dev/null 3>&- & fi
+  if [ "$started" = true ] && [ "$is_new" = true ]; then preset_charts </dev/null 3>&- & fi
 fi
 answer "{\"started\":$started}"

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
 import { defineScript, pythonProgram } from '../../../src/nodes/define-script.ts'
-import probeSooner from '../../../src/nodes/scripts/probe-sooner.py'
+import presetCharts from '../../../src/nodes/scripts/preset-charts.py'
 import { awaitSystem, servicePool } from '../../../src/nodes/system-scripts.ts'
 import { createServingMachine } from './serving-machine.ts'
 
@@ -61,16 +61,20 @@ esac`,
   expect(run(servicePool('172.31.255.0/24')).answer).toEqual({ applied: true })
 })
 
-test('a chart gets a probe without a delay once it exists, unless it has values of its own', () => {
+test.each([201, 409])('a chart is created once, as soon as it has a CRD, and never changed: %i', (status) => {
   const { run, disk, calls } = createServingMachine([6443], {
-    serve: `if [ "$2" ]; then echo "$(basename "$1") $2" >>"$FAKE/calls"; echo 200 {}
-elif [[ $1 != *coredns ]]; then echo 200 '{"spec":{"valuesContent":"own: true"}}'
+    serve: `if [ "$2" ]; then echo "$2" >>"$FAKE/calls"; echo ${status} {}
 elif mkdir "$FAKE/asked"; then echo 404 {}
 else echo 200 {}; fi`,
   })
   mkdirSync(disk('/etc/rancher/rke2'), { recursive: true })
   writeFileSync(disk('/etc/rancher/rke2/config.yaml'), '')
-  expect(run(defineScript({ name: 'probe-sooner', body: pythonProgram(probeSooner) })).code).toBe(0)
-  const { spec } = JSON.parse(calls().replace('rke2-coredns ', ''))
-  expect(JSON.parse(spec.valuesContent)).toMatchObject({ readinessProbe: { initialDelaySeconds: 0 } })
+  const settings = { CHART_VALUES: '{"rke2-coredns": {"a": 1}}' }
+  expect(run(defineScript({ name: 'preset-charts', body: pythonProgram(presetCharts), settings })).code).toBe(
+    0,
+  )
+  expect(JSON.parse(calls())).toMatchObject({
+    metadata: { name: 'rke2-coredns' },
+    spec: { valuesContent: '{"a": 1}' },
+  })
 })

@@ -55,6 +55,8 @@ async function reconcile(
     'values-10_HelmChartConfig.yaml': specOf(config).valuesContent ?? '',
   }
   const { chartContent = '' } = specOf(chart)
+  // k3s-io/helm-controller, shouldManage.
+  if (!chartContent && !specOf(chart).chart) return
   const policy = effectivePolicy(specOf(chart), config && specOf(config))
   const inputs = JSON.stringify([documents, chartContent, policy])
   const hash = `SHA256=${createHash('sha256').update(inputs).digest('hex').toUpperCase()}`
@@ -100,6 +102,7 @@ function installAccount(chart: string): KubernetesObject[] {
 
 interface ChartSpec {
   bootstrap?: boolean
+  chart?: string
   chartContent?: string
   failurePolicy?: string
   valuesContent?: string

@@ -52,7 +52,13 @@ export async function apply(api: ApiClient, object: KubernetesObject): Promise<K
   } catch (error) {
     if (!isStatus(error, 404)) throw error
   }
-  return createIfMissing(api, objectCollection(object), object)
+  try {
+    return await api.request('POST', objectCollection(object), object)
+  } catch (error) {
+    if (!isStatus(error, 409)) throw error
+  }
+  // Somebody has created it meanwhile, perhaps with other fields.
+  return api.request('PATCH', objectPath(object), object)
 }
 
 /** Creates an object unless it exists. Two servers may do this at the same time. */

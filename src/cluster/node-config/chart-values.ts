@@ -1,0 +1,31 @@
+import { ingressControllers } from '../rke2/ingress-controllers.ts'
+import type { Rke2Settings } from '../rke2/rke2-settings.ts'
+
+/** Asks every second, and tolerates failures about as long as the chart's own probe does (rancher/rke2-charts, values.yaml). */
+const probe = (toleratedSeconds: number) => ({
+  readinessProbe: { initialDelaySeconds: 0, periodSeconds: 1, failureThreshold: toleratedSeconds },
+})
+
+/** By default, CoreDNS idles for 30 s before its first probe, metrics-server for 20 s, and an ingress controller for about 10 s. */
+const VALUES = {
+  // An agent that misses its first probe, and a relay that starts before DNS, would each wait 30 s for the next try.
+  'rke2-cilium': {
+    readinessProbe: { periodSeconds: 2, failureThreshold: 45 },
+    hubble: { relay: { retryTimeout: '2s' } },
+  },
+  'rke2-coredns': probe(5),
+  'rke2-metrics-server': probe(30),
+  'rke2-ingress-nginx': { controller: probe(30) },
+  'rke2-traefik': probe(5),
+}
+
+/** Values for the charts that RKE2 installs in a new cluster, by their names. The user's HelmChartConfigs take precedence. */
+export function chartValues(servers: Rke2Settings, version: string): Record<string, object> {
+  const disabled = String(servers['disable']).split(/\s*,\s*/)
+  const installed = ['cilium', 'coredns', 'metrics-server', ...ingressControllers(servers, version)].map(
+    (name) => `rke2-${name}`,
+  )
+  return Object.fromEntries(
+    Object.entries(VALUES).filter(([name]) => installed.includes(name) && !disabled.includes(name)),
+  )
+}
