@@ -40,7 +40,9 @@ def find_starting() -> list[str]:
         if name.startswith('helm-install-rke2-') and not job.get('status', {}).get('succeeded')
     ]
     for kind in 'deployments', 'daemonsets':
-        names += [name for name, one in by_name(f'/apis/apps/v1/{SYSTEM}/{kind}').items() if not is_ready(one)]
+        names += [
+            name for name, one in by_name(f'/apis/apps/v1/{SYSTEM}/{kind}').items() if not is_ready(one)
+        ]
     return [name for name in names if IS_ALL or name.endswith('rke2-coredns')]
 
 
@@ -65,7 +67,11 @@ def find_silent() -> list[str]:
         return [f'DNS at {address}']
     # Until then, kubectl and Helm fail to list the API's resources.
     metrics = get('/apis/apiregistration.k8s.io/v1/apiservices/v1beta1.metrics.k8s.io') if IS_ALL else {}
-    return ['the metrics API'] if metrics and kube.condition(metrics, 'Available').get('status') != 'True' else []
+    return (
+        ['the metrics API']
+        if metrics and kube.condition(metrics, 'Available').get('status') != 'True'
+        else []
+    )
 
 
 def find_missing() -> list[str]:

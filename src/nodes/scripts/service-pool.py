@@ -17,7 +17,9 @@ def apply_pool(version: str) -> bool:
         'metadata': {'name': NAME},
         'spec': {'blocks': [{'cidr': node.setting('RANGE')}], 'allowFirstLastIPs': 'No'},
     }
-    response = web.send_api('PATCH', f'{pools}/{NAME}?fieldManager={NAME}&force=true', pool, 'apply-patch+yaml')
+    response = web.send_api(
+        'PATCH', f'{pools}/{NAME}?fieldManager={NAME}&force=true', pool, 'apply-patch+yaml'
+    )
     if response.status not in (200, 201):
         node.fail(str(response.error or response.json().get('message')))
     return True
