@@ -56,10 +56,7 @@ export const joinServers: Phase = {
     }
     await passToJoined(context)
     if (!plan.waves.length)
-      return context.log.info(
-        servers.length === 1 ? 'there are no other servers' : 'every server has already joined',
-        nodesAre('joined', servers),
-      )
+      return context.log.info('every server has already joined', nodesAre('joined', servers))
     const { voters, needed, tolerated } = quorumOf(servers.length)
     context.log.info(
       `${voters} voters: quorum is ${needed}, so the cluster tolerates the loss of ${tolerated}`,
