@@ -15,9 +15,9 @@ const DISKS = '/var/tmp'
  * and 4.6 GB for one of 0.64 GB.
  */
 const RELEASES_PER_DISK = 6
-/** Measured: the archives of images extract to this many times the release's size, and grow by the second factor when their layers are unpacked. */
+/** A release of 0.64 GB extracted to 2.2 GB. The second factor is an estimate of what compressed layers add when they are unpacked. */
 const [EXTRACTED_RELEASES, UNPACKED_RELEASES] = [3.3, 0.5]
-/** Measured: what a server writes beside a preinstalled release, mostly etcd's log and Cilium's CNI plugin. */
+/** What a node writes beside a preinstalled release, with reserve: a new server had 0.23 GB. */
 const PREINSTALLED_BYTES = 0.4e9
 /** A node has the user's images packed and unpacked. The host has what Docker has saved, and the copy that nodes download. */
 const COPIES_OF_IMAGES = 2

@@ -6,7 +6,7 @@ import { createMachine, FAKE_SYSTEMCTL } from './machine.ts'
 
 const SECRET = '5ecre7-value'
 // Replaces the program that reads Parameter Store, which has its own test.
-const FAKE_PYTHON = `printf '%s' '${SECRET}'; echo "python3 get \${@: -1}" >>"$FAKE/calls"`
+const FAKE_PYTHON = `[[ $* = *' get '* ]] || exit 0; printf '%s' '${SECRET}'; echo "python3 get \${@: -1}" >>"$FAKE/calls"`
 
 const node = { instanceId: 'i-0aaaaaaaaaaaaaaaa', name: 'pr-42-server-1', privateIp: '172.31.0.11' }
 const other = { instanceId: 'i-0bbbbbbbbbbbbbbbb', name: 'pr-42-server-2', privateIp: '172.31.16.11' }
