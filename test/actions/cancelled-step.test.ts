@@ -9,6 +9,7 @@ const ignore = () => {}
 jest.unstable_mockModule('@actions/core', () => ({
   ...{ info: ignore, notice: ignore, warning: ignore, setSecret: ignore, setOutput: ignore },
   ...{ exportVariable: ignore, saveState: ignore, getState: () => '', ExitCode: { Failure: 1 } },
+  isDebug: () => false,
   error: (message: string) => errors.push(message),
 }))
 const { main } = await import('../../src/kit/main.ts')

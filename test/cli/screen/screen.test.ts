@@ -6,7 +6,7 @@ import { createLog } from '../../../src/kit/log.ts'
 import { logReport } from '../../../src/report/log-report.ts'
 import type { Report } from '../../../src/report/report.ts'
 
-const finding = { name: 'etcd', detail: 'no quorum', remedy: 'Look.', status: 'fail' } as const
+const finding = { name: 'etcd', detail: 'no quorum', figures: [], remedy: 'Look.', status: 'fail' } as const
 const report = { cluster: 'demo', verdict: 'fail', findings: [finding] } as unknown as Report
 
 test.each([
