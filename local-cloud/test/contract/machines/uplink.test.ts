@@ -158,7 +158,8 @@ test('clean restores the host after the cloud was killed with its cleanup proces
 
 describe('forwarding, which the host had off', () => {
   const forwarding = () => runner.run('cat /proc/sys/net/ipv4/conf/eth0/forwarding')
-  const dropsRouted = () => runner.run("nft list table ip rke2-local-cloud | grep -c 'oifname != ' || true")
+  const dropsRouted = () =>
+    runner.run("nft list table ip rke2-local-cloud | grep -c 'oifname !=.* drop' || true")
 
   test.each([
     ['all interfaces, as Docker does', 'echo 1 >/proc/sys/net/ipv4/ip_forward'],
