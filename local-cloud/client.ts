@@ -24,6 +24,8 @@ const readyLine = z.object({
   runsWorkloads: z.boolean(),
   /** Whether clusters can run Hubble's relay and UI: the local cloud's own Cilium in real containers has neither. */
   hasHubble: z.boolean(),
+  /** Whether new machines share one installation of RKE2. */
+  isPreinstalled: z.boolean(),
   accessKeyId: z.string(),
   secretAccessKey: z.string(),
   /** Which control plane runs, and how to switch to the other one. */

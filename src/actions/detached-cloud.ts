@@ -75,6 +75,7 @@ export const accountOf = (ready: Ready, more: Pick<Local, 'sources' | 'endsWithJ
   local: {
     region: ready.region,
     mirror: { 'channel-url': ready.channelUrl, 'artifact-url': ready.artifactUrl },
+    isPreinstalled: ready.isPreinstalled,
     ...more,
   },
 })

@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { connect } from 'node:net'
-import { canPreinstall } from '../cluster/settings/on-local-cloud.ts'
+import { preinstallFaults } from '../cluster/settings/on-local-cloud.ts'
 import { settingsError } from '../cluster/settings/settings.ts'
 import type { ClusterSpec } from '../cluster/settings/spec.ts'
 import { measureImages } from '../images/measure-images.ts'
@@ -19,7 +19,7 @@ export async function planLocalCloud(spec: ClusterSpec, signal: AbortSignal) {
   return {
     servers,
     agents,
-    preinstall: canPreinstall(spec),
+    preinstall: !preinstallFaults(spec).length,
     'image-bytes': await measureImages(images, signal),
   }
 }

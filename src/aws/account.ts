@@ -21,6 +21,8 @@ export const account = z.object({
       sources: z.record(z.string(), z.string().optional()),
       /** Whether a post step stops it, so that clusters need no teardown. */
       endsWithJob: z.boolean(),
+      /** Whether its machines share one installation of RKE2. A cloud of an earlier release does not say. */
+      isPreinstalled: z.boolean().optional(),
     })
     .optional(),
 })

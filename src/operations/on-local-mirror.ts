@@ -1,5 +1,6 @@
 import { currentAccount } from '../aws/account.ts'
 import { addRelease } from '../aws/local-cloud-api.ts'
+import { preinstallFaults } from '../cluster/settings/on-local-cloud.ts'
 import { settingsError } from '../cluster/settings/settings.ts'
 import { readRequest } from '../context/read-spec.ts'
 import { operate as operateOnAws } from '../job/operate.ts'
@@ -12,25 +13,29 @@ const SOURCES = ['channel-url', 'artifact-url'] as const
 export const operate: typeof operateOnAws = async (operation, inputs, kit) =>
   operateOnAws(operation, await withLocalMirror(inputs, kit), kit)
 
-/** @throws UserError if the release can't be had, or the inputs name another source than that of the local cloud */
+/** @throws UserError if the release can't be had, or the inputs don't fit the way in which the local cloud was started */
 async function withLocalMirror<Inputs extends Parsed>(
   inputs: Inputs,
   { log, signal }: Pick<Kit, 'log' | 'signal'>,
 ): Promise<Inputs> {
   const { endpoint, local } = currentAccount()
   if (!endpoint || !local) return inputs
-  const { chosen } = readRequest(inputs.given).requested
+  const {
+    spec,
+    requested: { chosen },
+  } = readRequest(inputs.given)
   const others = SOURCES.filter(
     (input) => ![undefined, local.sources[input], local.mirror[input]].includes(chosen[input] as string),
   )
-  if (others.length)
-    throw settingsError(
-      others.map((input) => ({
-        input,
-        message:
-          'the local cloud downloads all releases from the same source. Set this value when you start the local cloud',
-      })),
-    )
+  const faults = [
+    ...others.map((input) => ({
+      input,
+      message:
+        'the local cloud downloads all releases from the same source. Set this value when you start the local cloud',
+    })),
+    ...(local.isPreinstalled ? preinstallFaults(spec) : []),
+  ]
+  if (faults.length) throw settingsError(faults)
   const changed = Object.entries(local.mirror).filter(([input]) => input in inputs.given)
   const requested = chosen['rke2-version']
   if (typeof requested === 'string') {

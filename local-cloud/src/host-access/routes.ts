@@ -1,4 +1,5 @@
 import { prefixOf } from '../machines/address-prefix.ts'
+import { createQueue } from '../machines/queue.ts'
 import { runCommand } from '../machines/run-command.ts'
 import { IN_HOST_NETWORK } from './host-network.ts'
 
@@ -53,7 +54,7 @@ export interface HostRoutes {
 export function createHostRoutes(uplink: Uplink): HostRoutes {
   const clusters: string[] = []
   let machines: readonly RunningMachine[] = []
-  let last: Promise<unknown> = Promise.resolve()
+  const enqueue = createQueue()
   const toBatch = (routes: Routes) =>
     Object.entries(routes)
       .map(([to, gateway]) => `route replace ${to} via ${gateway}\n`)
@@ -63,10 +64,7 @@ export function createHostRoutes(uplink: Uplink): HostRoutes {
     await runCommand({ argv: [...IN_HOST_NETWORK, 'ip', '-batch', '-'], input: toBatch(host) })
     await runCommand({ argv: ['ip', '-batch', '-'], input: toBatch(router) })
   }
-  const update = async () => {
-    last = last.then(apply, apply)
-    await last
-  }
+  const update = () => enqueue('routes', apply)
   return {
     setMachines(running) {
       machines = running

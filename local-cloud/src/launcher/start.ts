@@ -151,7 +151,7 @@ function follow(
   })
 }
 
-const readyOf = (port: number, { region, artifacts, setup, kubectl }: StartOptions) => ({
+const readyOf = (port: number, { region, artifacts, setup, kubectl, releaseDisk }: StartOptions) => ({
   endpoint: `http://127.0.0.1:${port}`,
   region,
   channelUrl: `http://127.0.0.1:${port}/v1-release/channels`,
@@ -159,6 +159,7 @@ const readyOf = (port: number, { region, artifacts, setup, kubectl }: StartOptio
   parts: describeParts(artifacts),
   runsWorkloads: artifacts !== undefined && isGenuine(artifacts),
   hasHubble: !artifacts?.releases.some(needsOwnCilium),
+  isPreinstalled: releaseDisk !== undefined,
   controlPlane: setup.description,
   kubectl,
   pid: process.pid,

@@ -36,9 +36,18 @@ export function localDefaults(isSet: (input: string) => boolean): Record<string,
 /** With these, a node can't use the layers that the release's own containerd has unpacked for overlayfs, or needs them packed. */
 const NEEDS_ARCHIVES = ['snapshotter', 'runtime-image', 'container-runtime-endpoint', 'embedded-registry']
 
-/** Whether all nodes can share one installation of RKE2. */
-export const canPreinstall = ({ rke2Config, rke2ServerConfig, rke2AgentConfig }: ClusterSpec): boolean =>
-  !NEEDS_ARCHIVES.some((key) => key in { ...rke2Config, ...rke2ServerConfig, ...rke2AgentConfig })
+/** The settings with which nodes can't share one installation of RKE2. */
+export const preinstallFaults = (spec: ClusterSpec): Fault[] =>
+  Object.entries({
+    'rke2-config': spec.rke2Config,
+    'rke2-server-config': spec.rke2ServerConfig,
+    'rke2-agent-config': spec.rke2AgentConfig,
+  }).flatMap(([input, config]) =>
+    NEEDS_ARCHIVES.filter((key) => config[key]).map((key) => ({
+      input,
+      message: `${key} can’t be set now, because the nodes of this local cloud share one installation of RKE2. Set it when you start the local cloud`,
+    })),
+  )
 
 /** Why inputs can't apply, and those inputs. `name=value` refuses only that value. */
 type Refusals = Readonly<Record<string, readonly (keyof Settings | `${keyof Settings}=${string}`)[]>>
@@ -132,16 +141,13 @@ const packageFaults = (given: Values): Fault[] =>
     },
   )
 
-/** The local cloud's default VPC. */
-const VPC = '172.31.0.0/16'
-
 /** A line for each mirror on the runner or its networks. It is no fault, because containerd then tries the registry itself. */
 export function unreachableMirrors(
   spec: Pick<ClusterSpec, 'registries' | 'clusterCidr' | 'serviceCidr'>,
 ): string[] {
   const isInside = (host: string) =>
     /^[\d.]+$/.test(host)
-      ? [VPC, spec.clusterCidr, spec.serviceCidr].some((range) => contains(range, `${host}/32`))
+      ? [spec.clusterCidr, spec.serviceCidr].some((range) => contains(range, `${host}/32`))
       : host.endsWith('.local-cloud.internal')
   const endpoints = Object.values(readRegistries(spec.registries).mirrors ?? {}).flatMap(
     (mirror) => mirror?.endpoint ?? [],

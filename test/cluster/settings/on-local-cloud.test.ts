@@ -52,6 +52,8 @@ test.each(['action.yml', 'actions/cluster/action.yml'])(
 
 test.each([
   ['http://172.17.0.1:5000', 1],
+  // Where the runner's own VPC has the range of the default VPC, the nodes get another.
+  ['http://172.31.8.20:5000', 1],
   ['http://host.docker.internal:5000', 1],
   ['http://kind-registry:5000', 1],
   ['http://localhost:31999', 0],
