@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
-import { copyFile, mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises'
+import { copyFile, mkdir, mkdtemp, rm, rmdir, symlink, writeFile } from 'node:fs/promises'
 import { availableParallelism, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
@@ -18,6 +18,8 @@ mutation_threshold = 1000000
 startup_delay = "24h"
 `
 const START_MS = 60_000
+/** containerd creates it whatever its configuration says (cmd/containerd/server/server.go, CreateTopLevelDirectories). Docker's has it too. */
+const DEFAULT_STATE = '/run/containerd'
 
 /** Runs ctr. @param input path of a file for its standard input */
 type Ctr = (args: readonly string[], input?: string) => Promise<unknown>
@@ -82,6 +84,7 @@ async function withContainerd(bin: string, root: string, work: (ctr: Ctr, state:
   const [config, address] = [join(state, 'config.toml'), join(state, 'sock')]
   await writeFile(config, CONFIG)
   const flags = ['--config', config, '--root', root, '--state', state, '--address', address]
+  const hadDefaultState = existsSync(DEFAULT_STATE)
   const containerd = spawn(join(bin, 'containerd'), flags, { stdio: ['ignore', 'ignore', 'pipe'] })
   let log = ''
   containerd.stderr.on('data', (text) => (log = `${log}${text}`.slice(-500)))
@@ -101,5 +104,7 @@ async function withContainerd(bin: string, root: string, work: (ctr: Ctr, state:
     containerd.kill()
     await ended
     await rm(state, { recursive: true, force: true })
+    // It is not empty if another containerd has started meanwhile.
+    if (!hadDefaultState) await rmdir(DEFAULT_STATE).catch(() => undefined)
   }
 }
