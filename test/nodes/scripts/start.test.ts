@@ -120,6 +120,15 @@ test('without a profile the machine’s users and kernel settings stay', () => {
   expect(calls()).not.toMatch(/sysctl|useradd/)
 })
 
+test('an agent’s kubelet waits for Cilium’s images, and a server’s does not', () => {
+  const waits = (script) => {
+    const { run, has } = machine()
+    run(script)
+    return has('/var/lib/rancher/rke2/agent/images/9-start-kubelet')
+  }
+  expect([waits(joinAgent(joining)), waits(join)]).toEqual([true, false])
+})
+
 test('a server gets the directory for snapshots that its settings name', () => {
   const { run, has } = machine()
   run(joinServer({ ...joining, config: `${config}etcd-snapshot-dir: "/var/lib/backups/etcd #1"\n` }))
