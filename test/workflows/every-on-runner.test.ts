@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { expect, test } from '@jest/globals'
+import { describe, expect, test } from '@jest/globals'
 import { startLocalRunner } from '../e2e/local-runner.ts'
 import { pullRequest } from './pull-request.ts'
 import { asInputs, startReal } from './real.ts'
@@ -9,17 +9,26 @@ import { asInputs, startReal } from './real.ts'
 
 const releases = process.env['GENUINE_RKE2']
 
+const PAGE = 'built by this job'
+
+/** Prints page.txt, and answers every request with 200. */
+const SERVER = String.raw`$| = 1; $SIG{PIPE} = "IGNORE"; open PAGE, "/page.txt"; print <PAGE>, "\n";
+socket S, 2, 1, 0; bind S, pack("Snx12", 2, 8080); listen S, 64;
+while (accept C, S) { recv C, $_, 4096, 0; send C, "HTTP/1.0 200 OK\r\n\r\n", 0; close C }`
+
 /** The user's repository. Its test passes if the pod runs the image that the job has built. */
 const SHOP = {
-  'page.txt': 'built by this job',
+  'page.txt': PAGE,
   '.npmrc': 'audit=false\nupdate-notifier=false',
   'package.json': JSON.stringify({ scripts: { test: 'kubectl --namespace shop logs deployment/shop' } }),
   'package-lock.json': JSON.stringify({ lockfileVersion: 3, packages: { '': {} } }),
   'chart/Chart.yaml': '{ apiVersion: v2, name: shop, version: 1.0.0 }',
+  'chart/values.yaml': '{ replicaCount: 1, securityContext: {} }',
   'chart/templates/shop.yaml': `apiVersion: apps/v1
 kind: Deployment
 metadata: { name: shop }
 spec:
+  replicas: {{ .Values.replicaCount }}
   selector: { matchLabels: { app: shop } }
   template:
     metadata: { labels: { app: shop } }
@@ -27,38 +36,98 @@ spec:
       containers:
         - name: shop
           image: '{{ .Values.image.repository }}:{{ .Values.image.tag }}'
-          command: [/bin/bash, -c, 'echo "$(</page.txt)"; exec /bin/sleep infinity']`,
+          command: [/usr/bin/perl, -e, ${JSON.stringify(SERVER)}]
+          securityContext: {{ toJson .Values.securityContext }}
+---
+apiVersion: v1
+kind: Service
+metadata: { name: shop }
+spec:
+  selector: { app: shop }
+  ports: [{ port: 80, targetPort: 8080 }]`,
 }
 
-;(releases ? test : test.skip)(
-  'test-pull-request installs and tests the image of a fork, and leaves the runner as it was',
-  async () => {
-    const real = startReal()
-    const runner = await startLocalRunner(releases)
-    try {
-      for (const [name, text] of Object.entries(SHOP)) {
-        mkdirSync(dirname(join(real.caller, name)), { recursive: true })
-        writeFileSync(join(real.caller, name), text)
-      }
-      const before = await runner.state()
-      const { exitCode, log } = await real.run({
-        workflow: 'test-pull-request',
-        event: 'pull_request',
-        payload: pullRequest({ repository: 'stranger/caller' }),
-        enter: runner.enter,
-        env: {
-          AWS_EC2_METADATA_DISABLED: 'true',
-          ...asInputs({ 'artifact-url': runner.mirror, 'rke2-version': runner.versions[0] ?? '' }),
-        },
-      })
+const HARDENED = {
+  'chart/values.yaml': `replicaCount: 1
+securityContext:
+  allowPrivilegeEscalation: false
+  capabilities: { drop: [ALL] }
+  runAsNonRoot: true
+  runAsUser: 1000
+  seccompProfile: { type: RuntimeDefault }`,
+}
+
+/** Runs a workflow for a fork's pull request, and checks that it leaves the runner as it was. */
+async function runForFork(workflow: string, files = {}) {
+  const real = startReal()
+  const runner = await startLocalRunner(releases)
+  try {
+    for (const [name, text] of Object.entries({ ...SHOP, ...files })) {
+      mkdirSync(dirname(join(real.caller, name)), { recursive: true })
+      writeFileSync(join(real.caller, name), text)
+    }
+    const before = await runner.state()
+    const run = await real.run({
+      workflow,
+      event: 'pull_request',
+      payload: pullRequest({ repository: 'stranger/caller' }),
+      enter: runner.enter,
+      env: {
+        AWS_EC2_METADATA_DISABLED: 'true',
+        ...asInputs({ 'artifact-url': runner.mirror, 'rke2-version': runner.versions[0] ?? '' }),
+      },
+    })
+    expect(await runner.state()).toBe(before)
+    return run
+  } finally {
+    runner.stop()
+    real.close()
+  }
+}
+
+const LONGEST_MS = 900_000
+
+;(releases ? describe : describe.skip)('workflows on a genuine RKE2', () => {
+  test(
+    'test-pull-request installs and tests the image of a fork',
+    async () => {
+      const { exitCode, log } = await runForFork('test-pull-request')
       if (exitCode) throw new Error(log)
       expect(log).toContain('::set-output:: verdict=pass')
-      expect(log).toContain(SHOP['page.txt'])
-      expect(await runner.state()).toBe(before)
-    } finally {
-      runner.stop()
-      real.close()
-    }
-  },
-  900_000,
-)
+      expect(log).toContain(PAGE)
+    },
+    LONGEST_MS,
+  )
+
+  test(
+    'test-hardened names the rule and the fields for a chart that RKE2 refuses',
+    async () => {
+      const { exitCode, log } = await runForFork('test-hardened')
+      expect(exitCode).toBe(1)
+      expect(log).toMatch(/PodSecurity.*restricted/)
+      expect(log).toContain('securityContext.allowPrivilegeEscalation')
+      expect(log).not.toMatch(/All pods are ready|kernel log/)
+    },
+    LONGEST_MS,
+  )
+
+  test(
+    'test-hardened passes once those fields are set',
+    async () => {
+      const { exitCode, log } = await runForFork('test-hardened', HARDENED)
+      if (exitCode) throw new Error(log)
+      expect(log).toContain('STATUS: deployed')
+    },
+    LONGEST_MS,
+  )
+
+  test(
+    'test-failover powers off a server, and counts the failed requests',
+    async () => {
+      const { exitCode, log } = await runForFork('test-failover')
+      if (exitCode) throw new Error(log)
+      expect(log).toMatch(/lose-one-server: .*failed requests to your application: \d+/)
+    },
+    LONGEST_MS,
+  )
+})

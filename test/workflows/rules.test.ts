@@ -29,7 +29,7 @@ const written = (permissions: Job['permissions'] = {}) =>
     .join()
 
 test('every reusable workflow and every caller is tested', () => {
-  expect({ reusable: reusable.length, callers: callers.length }).toEqual({ reusable: 8, callers: 12 })
+  expect({ reusable: reusable.length, callers: callers.length }).toEqual({ reusable: 8, callers: 14 })
 })
 
 describe('every workflow', () => {

@@ -70,6 +70,8 @@ test('covers every trigger of the workflows to copy', () => {
     ['workflows/scale-cluster.yml', 'workflow_dispatch'],
     ['workflows/scheduled-teardown.yml', 'schedule'],
     ['workflows/scheduled-teardown.yml', 'workflow_dispatch'],
+    ['workflows/test-failover.yml', 'pull_request'],
+    ['workflows/test-hardened.yml', 'pull_request'],
     ['workflows/test-pull-request.yml', 'pull_request'],
     ['workflows/upgrade-cluster.yml', 'workflow_dispatch'],
   ])

@@ -1,0 +1,28 @@
+# Does your chart install on a CIS-hardened RKE2? Copy to .github/workflows/ of your repository, and replace "shop" and the chart with your own.
+# It needs no AWS account and no secret. If RKE2 refuses a pod, the post step names the rule and the field to set.
+name: test-hardened
+
+on: pull_request
+
+permissions: {}
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - name: Free disk space on the smaller runner of a private repository
+        if: github.event.repository.private && runner.environment == 'github-hosted'
+        run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
+      - run: docker build -t shop:pr .
+      - uses: org/rke2-action@v1
+        with:
+          cloud: local
+          images: shop:pr
+          rke2-config: 'profile: cis'
+      - run: helm install shop ./chart --namespace shop --create-namespace --set image.repository=shop,image.tag=pr --wait --timeout 2m
