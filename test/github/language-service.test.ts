@@ -109,8 +109,8 @@ describe('GitHub’s language service finds nothing wrong', () => {
 
 test('examples name the versions that our workflows pin', () => {
   const pinned = workflows.flatMap((file) =>
-    [...textOf(file).matchAll(/uses: (\S+)@[0-9a-f]{40} # (v\d+)/g)].map(
-      ([, name, major]) => `${name}@${major}`,
+    [...textOf(file).matchAll(/uses: ([\w-]+\/[\w-]+)\S*@[0-9a-f]{40} # (v\d+)/g)].map(
+      ([, repository, major]) => `${repository}@${major}`,
     ),
   )
   const named = examples().flatMap(({ text }) => [

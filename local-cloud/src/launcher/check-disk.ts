@@ -15,7 +15,7 @@ const DISKS = '/var/tmp'
  * and 4.6 GB for one of 0.64 GB.
  */
 const RELEASES_PER_DISK = 6
-/** A release of 0.64 GB extracted to 2.2 GB. The second factor is an estimate of what compressed layers add when they are unpacked. */
+/** Releases of 0.64 and 1.3 GB extracted to 2.2 and 4.3 GB. The second factor is an estimate of what compressed layers add when they are unpacked. */
 const [EXTRACTED_RELEASES, UNPACKED_RELEASES] = [3.3, 0.5]
 /** What a node writes beside a preinstalled release, with reserve: a new server had 0.23 GB. */
 const PREINSTALLED_BYTES = 0.4e9
