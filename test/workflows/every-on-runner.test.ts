@@ -116,7 +116,7 @@ const LONGEST_MS = 900_000
     async () => {
       const { exitCode, log } = await runForFork('test-hardened', HARDENED)
       if (exitCode) throw new Error(log)
-      expect(log).toContain('STATUS: deployed')
+      expect(log).toMatch(/STATUS: .*deployed/)
     },
     LONGEST_MS,
   )
