@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { dockerFiles, imageOf, writeArchive } from '../test/images/make-archive.ts'
+import { dockerFiles, imageOf, writeArchive } from '../test/features/container-images/make-archive.ts'
 import { type Interrupt, play } from '../test/sequences/play.ts'
 
 const UP = 'up shop --servers 1 --agents 0 --balancer none --ttl 2h --wait-for nodes'

@@ -8,8 +8,8 @@ import { listExistingResources } from '../local-cloud/src/world/existing-resourc
 import type { TriggeredFault } from '../local-cloud/src/world/faults.ts'
 import { createWorld, type World } from '../local-cloud/src/world/world.ts'
 import { startWireServer } from '../local-cloud/test/wire/wire-server.ts'
-import { systemClock } from '../src/kit/clock.ts'
-import { storedKubeconfig } from '../test/cluster/state/stored-kubeconfig.ts'
+import { systemClock } from '../src/runtime/clock.ts'
+import { storedKubeconfig } from '../test/decisions/state/stored-kubeconfig.ts'
 import { countCalls, type Machines, nodeAnswer } from '../test/phases/recorded-machines.ts'
 import type { BenchCloud } from './bench-cloud.ts'
 

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { AwsFault } from '../local-cloud/src/wire/service.ts'
-import { dockerFiles, imageOf, writeArchive } from '../test/images/make-archive.ts'
+import { dockerFiles, imageOf, writeArchive } from '../test/features/container-images/make-archive.ts'
 import {
   documentedCalls,
   LINES,

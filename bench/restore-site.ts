@@ -1,6 +1,6 @@
 import { join } from 'node:path'
-import { createBucket } from '../test/backup/test-bucket.ts'
 import { onNode } from '../test/e2e/run-command.ts'
+import { createBucket } from '../test/features/backups/test-bucket.ts'
 import type { BenchCloud } from './bench-cloud.ts'
 import { type Inputs, runAction, startAction } from './run-action.ts'
 

@@ -1,4 +1,4 @@
-import { rke2Snapshot } from '../test/backup/made-snapshot.ts'
+import { rke2Snapshot } from '../test/features/backups/made-snapshot.ts'
 import { startRealCloud } from './bench-cloud.ts'
 import { KILLS, killAndRepeat } from './restore-kills.ts'
 import { BACKUPS, createSite, type Site } from './restore-site.ts'

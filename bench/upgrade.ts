@@ -1,4 +1,4 @@
-import type { Finding } from '../src/report/report.ts'
+import type { Finding } from '../src/verify/report/report.ts'
 import { type LiveCluster, withLiveCluster } from './live-cluster.ts'
 import { lastLines } from './run-action.ts'
 import { deployShop, SHOP_URL } from './shop.ts'

@@ -1,94 +1,35 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { basename, dirname, join, relative } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { root } from './set-up.mjs'
 
-/** The folders of `src`, the lowest first. A file imports from its own folder and from those before it, also types. */
-const FOLDERS = [
-  'kit',
-  'cluster/values',
-  'cluster/state',
-  'cluster/rke2',
-  'cluster/cilium',
-  'cluster/network',
-  'cluster/settings',
-  'cluster/images',
-  'cluster/backup',
-  'cluster/saved',
-  'cluster/placement',
-  'cluster/machines',
-  'cluster/node-config',
-  'cluster/permissions',
-  'cluster/setup',
-  'cluster/price',
-  'cluster/failures',
-  'cluster/recovery',
-  'aws',
-  'github',
-  'images',
-  'nodes/lib',
-  'nodes',
-  'nodes/session',
-  'machines',
-  'balancers',
-  'context',
-  'context/lease',
-  'phases/choose',
-  'phases/leftovers',
-  'phases/plan',
-  'phases/nodes',
-  'phases/lifetime',
-  'phases/own-machines',
-  'phases/provision',
-  'phases/backup',
-  'phases/save',
-  'phases/images',
-  'phases',
-  'report',
-  'checks/probes',
-  'checks/verdict',
-  'checks/test-runs',
-  'checks/connections',
-  'checks/etcd',
-  'checks',
-  'drills',
-  'verify',
-  'job',
-  'operations/backup',
-  'operations/bake-image',
-  'operations/down',
-  'operations/exec',
-  'operations/kubeconfig',
-  'operations/list',
-  'operations/load',
-  'operations/logs',
-  'operations/recover',
-  'operations/restore',
-  'operations/save',
-  'operations/scale',
-  'operations/sweep',
-  'operations/upgrade',
-  'operations/verify',
-  'operations/up',
-  'operations/plan',
-  'operations',
-  'actions',
-  'cli/screen',
-  'cli',
-  '',
-  'build',
-  'build/upstream',
-]
+/** The layers of `src`, the lowest first. A file imports from its own layer and from those before it, also types. */
+const LAYERS = ['runtime', 'decisions', 'platform', 'context', 'phases', 'verify', 'operations', 'entry']
+
+/**
+ * The layer of a file of `src`, or undefined if it is in an unknown folder. A feature and `compat` have folders that are named after the layers.
+ * Files directly in a feature are its operation, and an operation's `definition.ts` is an entry point.
+ */
+function layerOf(file) {
+  if (file.endsWith('/definition.ts') || !file.includes('/')) return 'entry'
+  const [first, ...rest] = file.replace(/^(features\/[^/]+|compat)\//, '').split('/')
+  return rest.length ? LAYERS.find((layer) => layer === first) : 'operations'
+}
 
 const DOOR = 'context/destroy.ts'
 /** What destroys a user's data, by the file that has it. Besides those files, only the door may name it. */
 const DESTRUCTIVE = {
-  'aws/instances.ts': ['terminateInstances', 'TerminateInstancesCommand'],
-  'aws/leftovers.ts': ['deleteVolume', 'DeleteVolumeCommand'],
-  'aws/baked-images.ts': ['deleteImage', 'deleteSnapshot', 'DeregisterImageCommand', 'DeleteSnapshotCommand'],
-  'aws/saves.ts': ['deleteSave', 'deleteImage'],
+  'platform/aws/instances.ts': ['terminateInstances', 'TerminateInstancesCommand'],
+  'platform/aws/leftovers.ts': ['deleteVolume', 'DeleteVolumeCommand'],
+  'features/machine-images/platform/baked-images.ts': [
+    'deleteImage',
+    'deleteSnapshot',
+    'DeregisterImageCommand',
+    'DeleteSnapshotCommand',
+  ],
+  'features/saves/platform/saves.ts': ['deleteSave', 'deleteImage'],
   'aws/s3.ts': ['deleteObject'],
-  'aws/cluster-bucket.ts': ['deleteClusterBucket', 'deleteObject'],
-  'nodes/scripts.ts': [
+  'platform/aws/cluster-bucket.ts': ['deleteClusterBucket', 'deleteObject'],
+  'platform/nodes/scripts.ts': [
     'removeMember',
     'moveExpiry',
     'remove-member.py',
@@ -98,17 +39,17 @@ const DESTRUCTIVE = {
     'forgetMachine',
     'forget-machine.sh',
   ],
-  'nodes/restore-scripts.ts': ['restoreSnapshot', 'restore-snapshot.sh'],
-  'nodes/drain-scripts.ts': ['leaveEtcd', 'leave-etcd.py'],
-  'nodes/recovery-scripts.ts': ['resetMembers', 'dropData', 'reset-members.sh', 'drop-data.sh'],
-  'nodes/machine-scripts.ts': [
+  'features/backups/platform/restore-scripts.ts': ['restoreSnapshot', 'restore-snapshot.sh'],
+  'platform/nodes/drain-scripts.ts': ['leaveEtcd', 'leave-etcd.py'],
+  'platform/nodes/recovery-scripts.ts': ['resetMembers', 'dropData', 'reset-members.sh', 'drop-data.sh'],
+  'features/own-machines/platform/machine-scripts.ts': [
     'restoreMachine',
     'restore-machine.sh',
     'uninstall-rke2.sh',
     'remove-cilium.sh',
   ],
-  'nodes/backup-scripts.ts': ['installBackup', 'install-backup.sh', 'take-backup.py'],
-  'nodes/snapshot-script.ts': ['saveSnapshotScript', 'save-snapshot.sh'],
+  'features/backups/platform/backup-scripts.ts': ['installBackup', 'install-backup.sh', 'take-backup.py'],
+  'features/backups/platform/snapshot-script.ts': ['saveSnapshotScript', 'save-snapshot.sh'],
 }
 /** Scripts of nodes that delete whole directories, but only those that our scripts have filled, and that hold no data of the cluster. */
 const TIDY_UP = [
@@ -149,11 +90,11 @@ export function scriptFaults(file, text) {
 
 /** They set the expiry of what is being created. */
 const SET_EXPIRY = [
-  'aws/cluster-bucket.ts',
-  'cluster/state/tags.ts',
-  'cluster/machines/baked-image.ts',
+  'platform/aws/cluster-bucket.ts',
+  'decisions/state/tags.ts',
+  'features/machine-images/decisions/baked-image.ts',
   'context/lease/acquire-lease.ts',
-  'operations/save/save-cluster.ts',
+  'features/saves/save-cluster.ts',
 ]
 
 /** How a file of `src` gets around the door, a line for each way. */
@@ -167,8 +108,8 @@ export function doorFaults(file, text) {
         .flat()
         .filter((name) => words.includes(name) && !DESTRUCTIVE[file]?.includes(name)),
     ),
-    ...Object.keys(DESTRUCTIVE).filter((home) =>
-      new RegExp(`(\\* (as \\w+ )?from |import\\()'.*/${home}'`).test(text),
+    ...targetsOf(file, text, /(?:\* (?:as \w+ )?from |import\()'(\.[^']+)'/g).filter(
+      (target) => target in DESTRUCTIVE,
     ),
     ...(text.includes('[tagKeys.expiresAt]:') && !SET_EXPIRY.includes(file) ? ['the tag expires-at'] : []),
   ]
@@ -177,25 +118,30 @@ export function doorFaults(file, text) {
   )
 }
 
-/** What is wrong with the imports of `src`, a line for each. */
+/** The files of `src` that a file imports in the way that `pattern` matches. */
+const targetsOf = (file, text, pattern) =>
+  [...text.matchAll(pattern)].map(([, path]) => join(dirname(file), path))
+
+/** The imports of a file of `src` that point up, a line for each. */
+export function directionFaults(file, text) {
+  const rank = (one) => LAYERS.indexOf(layerOf(one))
+  if (rank(file) < 0) return [`src/${file} is in none of the layers ${LAYERS.join(', ')}`]
+  return targetsOf(file, text, /(?:from|import\(?) ?'(\.[^']+)'/g)
+    .filter((target) => rank(target) > rank(file))
+    .map(
+      (target) =>
+        `src/${file} (${layerOf(file)}) imports src/${target} (${layerOf(target)}), which is above it`,
+    )
+}
+
+/** What is wrong with the imports of `src`, a line for each. Biome finds cycles. */
 export function importFaults() {
   const source = join(root, 'src')
   const files = readdirSync(source, { recursive: true }).filter((name) => /\.(ts|sh|py)$/.test(name))
   return files.flatMap((file) => {
     const text = readFileSync(join(source, file), 'utf8')
-    if (!file.endsWith('.ts')) return /^(nodes|machines)\//.test(file) ? scriptFaults(file, text) : []
-    const from = folderOf(file)
-    if (!FOLDERS.includes(from))
-      return [`src/${file}: its folder is missing in FOLDERS of bin/lint-imports.mjs`]
-    return [...text.matchAll(/(?:from|import\() ?'(\.[^']+)'/g)]
-      .map(([, path]) => relative(source, join(source, dirname(file), path)))
-      .filter((target) => FOLDERS.indexOf(folderOf(target)) > FOLDERS.indexOf(from))
-      .map(
-        (target) =>
-          `src/${file} imports src/${target}, which is above it (bin/lint-imports.mjs has the order)`,
-      )
-      .concat(doorFaults(file, text))
+    return file.endsWith('.ts')
+      ? [...directionFaults(file, text), ...doorFaults(file, text)]
+      : scriptFaults(file, text)
   })
 }
-
-const folderOf = (file) => dirname(file).replace(/^\.$/, '')

@@ -43,7 +43,7 @@ export const checkedPython = () =>
 /** The files that run on nodes, with or without an exemption. */
 export const nodePython = () => allPython().filter((path) => path.startsWith('src/'))
 
-/** What these files use that the oldest Python of a node lacks. src/nodes/lib/link.ts takes care of annotations. */
+/** What these files use that the oldest Python of a node lacks. src/platform/nodes/lib/link.ts takes care of annotations. */
 export function versionFaults(files) {
   const words = [
     `--target=${NODE_PYTHON}-`,

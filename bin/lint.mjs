@@ -33,7 +33,7 @@ const linters = {
     run(ensureShellcheck(), [
       '--severity=style',
       '--external-sources',
-      '--source-path=src/nodes',
+      '--source-path=src/platform/nodes',
       ...scripts,
     ]),
   python: () => {

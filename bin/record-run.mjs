@@ -8,7 +8,7 @@ import { root } from './set-up.mjs'
 // Records `npm start` in a terminal, and redraws the README's picture from it. Needs a current `dist`, and `script` of util-linux.
 
 const { COLUMNS, PICTURE, RECORDING, finalScreen, runPicture } =
-  await loadTypeScript('src/build/run-picture.ts')
+  await loadTypeScript('bin/build/run-picture.ts')
 const output = execFileSync(
   'script',
   ['--quiet', '--return', '--command', `stty cols ${COLUMNS} rows 200; npm start --silent`, '/dev/null'],

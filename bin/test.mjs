@@ -66,7 +66,7 @@ async function peers() {
 /** dist/, action.yml, READMEs and the schema must be what the sources make. */
 async function builtFilesAreFresh() {
   const before = fingerprint()
-  await node('src/build/build.mjs')
+  await node('bin/build/build.mjs')
   const stale = changed(before, fingerprint())
   if (stale.length)
     throw new Error(`stale until now, freshly built: commit them\n  ${stale.slice(0, 20).join('\n  ')}`)
@@ -77,7 +77,7 @@ const COLUMNS = 'e2e/columns/'
 const UPSTREAM_CONTRACTS = 'rke2/(genuine-)?upstream.test|machines/our-cilium.test'
 const MACHINES = 'contract/machines'
 /** These run the scripts of nodes in real bash and Python, in namespaces, or pack the npm package. */
-const SCRIPTS = 'test/(nodes/scripts/|checks/check-|drills/writer-scripts|build/package)'
+const SCRIPTS = 'test/(.*/scripts/|build/package)'
 /** These run whole flows under each role and policy. */
 const SECURITY = 'test/security/'
 const EVERY_WORKFLOW = 'workflows/every-'

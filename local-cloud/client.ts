@@ -1,6 +1,6 @@
 import type { ChildProcess, ChildProcessWithoutNullStreams } from 'node:child_process'
 import * as z from 'zod'
-import { UserError } from '../src/kit/errors.ts'
+import { UserError } from '../src/runtime/errors.ts'
 import headscaleScript from './src/tools/tailnet/start-headscale.sh'
 import { terminalOfProcess } from './src/tools/terminal.ts'
 

@@ -1,5 +1,5 @@
 import { afterEach } from '@jest/globals'
-import { systemClock } from '../src/kit/clock.ts'
+import { systemClock } from '../src/runtime/clock.ts'
 
 let restore: (() => void) | undefined
 afterEach(() => restore?.())

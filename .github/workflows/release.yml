@@ -106,7 +106,7 @@ jobs:
         run: |
           mkdir release
           npm pack --pack-destination release
-          node src/build/sbom.mjs >release/sbom.cdx.json
+          node bin/build/sbom.mjs >release/sbom.cdx.json
       - uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
         continue-on-error: ${{ github.event.repository.private }} # there it takes GitHub Enterprise Cloud
         with:

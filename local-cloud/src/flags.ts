@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util'
 import * as z from 'zod'
-import { UserError } from '../../src/kit/errors.ts'
+import { UserError } from '../../src/runtime/errors.ts'
 import { TOPOLOGIES } from './tools/ensure-tools.ts'
 import { BUILT } from './tools/kubernetes/build-binaries.ts'
 import { controlPlaneChoice } from './tools/kubernetes/control-plane-choice.ts'

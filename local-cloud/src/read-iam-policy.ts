@@ -1,6 +1,6 @@
 import * as z from 'zod'
-import { UserError } from '../../src/kit/errors.ts'
-import { readTextFile } from '../../src/kit/read-text-file.ts'
+import { UserError } from '../../src/runtime/errors.ts'
+import { readTextFile } from '../../src/runtime/read-text-file.ts'
 import { policySchema } from './world/policy.ts'
 
 /**

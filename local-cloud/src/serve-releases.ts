@@ -1,7 +1,7 @@
 import { mkdir, symlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as z from 'zod'
-import { UserError } from '../../src/kit/errors.ts'
+import { UserError } from '../../src/runtime/errors.ts'
 import type { Architecture } from './launcher/releases/architecture.ts'
 import type { MirrorOptions } from './machines/mirror.ts'
 import { createQueue } from './machines/queue.ts'

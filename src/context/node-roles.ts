@@ -1,6 +1,6 @@
-import { findRole } from '../aws/roles.ts'
-import { roleNames } from '../cluster/state/names.ts'
-import type { Role } from '../cluster/state/nodes.ts'
+import { roleNames } from '../decisions/state/names.ts'
+import type { Role } from '../decisions/state/nodes.ts'
+import { findRole } from '../platform/aws/roles.ts'
 import type { Context } from './context.ts'
 
 /**

@@ -1,7 +1,7 @@
-import { readSecret, replaceSecret } from '../aws/parameters.ts'
-import { names } from '../cluster/state/names.ts'
-import { UserError } from '../kit/errors.ts'
-import { step } from '../kit/next-step.ts'
+import { names } from '../decisions/state/names.ts'
+import { readSecret, replaceSecret } from '../platform/aws/parameters.ts'
+import { UserError } from '../runtime/errors.ts'
+import { step } from '../runtime/next-step.ts'
 import type { ClusterRef, Context } from './context.ts'
 
 /** How far a cluster has come. `replaced`: it had started and was lost, and the restore that takes its place is not finished. */

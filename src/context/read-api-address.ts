@@ -1,8 +1,8 @@
-import { type ApiAddress, parseKubeconfig, toBase64 } from '../cluster/state/kubeconfig.ts'
-import { names } from '../cluster/state/names.ts'
-import { messageOf, UserError } from '../kit/errors.ts'
-import type { Log } from '../kit/log.ts'
-import { step } from '../kit/next-step.ts'
+import { type ApiAddress, parseKubeconfig, toBase64 } from '../decisions/state/kubeconfig.ts'
+import { names } from '../decisions/state/names.ts'
+import { messageOf, UserError } from '../runtime/errors.ts'
+import type { Log } from '../runtime/log.ts'
+import { step } from '../runtime/next-step.ts'
 import { readKubeconfig } from './progress.ts'
 
 /**

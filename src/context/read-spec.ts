@@ -1,11 +1,11 @@
-import type { Restore } from '../cluster/backup/restore-faults.ts'
-import type { KnownSettings } from '../cluster/settings/kept-settings.ts'
-import { settingsError } from '../cluster/settings/settings.ts'
-import { type ClusterSpec, clusterSpec, specOf, validateSettings } from '../cluster/settings/spec.ts'
-import { type Given, NOT_GIVEN } from '../kit/inputs.ts'
-import type { Log } from '../kit/log.ts'
-import { inputNoun } from '../kit/next-step.ts'
-import { textOrFile } from '../kit/read-text-file.ts'
+import type { KnownSettings } from '../decisions/settings/kept-settings.ts'
+import { settingsError } from '../decisions/settings/settings.ts'
+import { type ClusterSpec, clusterSpec, specOf, validateSettings } from '../decisions/settings/spec.ts'
+import type { Restore } from '../features/backups/decisions/restore-faults.ts'
+import { type Given, NOT_GIVEN } from '../runtime/inputs.ts'
+import type { Log } from '../runtime/log.ts'
+import { inputNoun } from '../runtime/next-step.ts'
+import { textOrFile } from '../runtime/read-text-file.ts'
 
 /** What the user has set in a run. */
 export interface Requested {

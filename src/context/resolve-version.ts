@@ -1,16 +1,16 @@
-import type { ClusterSpec } from '../cluster/settings/spec.ts'
-import { isPrivateHost } from '../cluster/values/private-host.ts'
+import type { ClusterSpec } from '../decisions/settings/spec.ts'
+import { isPrivateHost } from '../decisions/values/private-host.ts'
 import {
   artifactsUrl,
   parseVersion,
   plainHttpWarning,
   RELEASES,
   versionInRedirect,
-} from '../cluster/values/version.ts'
-import { hintOf, messageOf, UserError } from '../kit/errors.ts'
-import { fetchWithRetry, type HttpAnswer, httpRequest } from '../kit/http-request.ts'
-import type { Log } from '../kit/log.ts'
-import { describeCause, type RetryOptions } from '../kit/retry-request.ts'
+} from '../decisions/values/version.ts'
+import { hintOf, messageOf, UserError } from '../runtime/errors.ts'
+import { fetchWithRetry, type HttpAnswer, httpRequest } from '../runtime/http-request.ts'
+import type { Log } from '../runtime/log.ts'
+import { describeCause, type RetryOptions } from '../runtime/retry-request.ts'
 
 const TIMEOUT_MS = 15_000
 // Some mirrors are reachable from the nodes only. Don't wait long for them.

@@ -1,10 +1,10 @@
-import { isNotFound } from '../aws/errors.ts'
-import { retry } from '../aws/retry.ts'
-import type { ClusterSpec } from '../cluster/settings/spec.ts'
-import { thisStep } from '../kit/next-step.ts'
-import type { Probe, Wait } from '../kit/wait-for.ts'
-import { waitFor } from '../kit/wait-for.ts'
-import { DeadlineError, type NodeRunner } from '../nodes/node-runner.ts'
+import type { ClusterSpec } from '../decisions/settings/spec.ts'
+import { isNotFound } from '../platform/aws/errors.ts'
+import { retry } from '../platform/aws/retry.ts'
+import { DeadlineError, type NodeRunner } from '../platform/nodes/node-runner.ts'
+import { thisStep } from '../runtime/next-step.ts'
+import type { Probe, Wait } from '../runtime/wait-for.ts'
+import { waitFor } from '../runtime/wait-for.ts'
 import type { Context } from './context.ts'
 
 // AWS recommends retries for up to a minute (EC2 API, eventual consistency); half as much again to be safe.

@@ -1,11 +1,11 @@
 import * as z from 'zod'
-import type { ClusterNode, ClusterNodes } from '../cluster/state/nodes.ts'
-import { compareVersions } from '../cluster/values/compare-versions.ts'
-import { reportedVersion } from '../cluster/values/version.ts'
-import { defineScript } from '../nodes/define-script.ts'
-import type { Script } from '../nodes/node-runner.ts'
-import body from '../nodes/scripts/server-versions.sh'
+import type { ClusterNode, ClusterNodes } from '../decisions/state/nodes.ts'
+import { compareVersions } from '../decisions/values/compare-versions.ts'
+import { reportedVersion } from '../decisions/values/version.ts'
+import { defineScript } from '../platform/nodes/define-script.ts'
+import type { Script } from '../platform/nodes/node-runner.ts'
 import type { Context } from './context.ts'
+import body from './scripts/server-versions.sh'
 
 const answer = z.record(z.string(), reportedVersion)
 

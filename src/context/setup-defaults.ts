@@ -1,5 +1,5 @@
-import { findSetup } from '../aws/find-setup.ts'
-import type { KnownSettings, StoredSettings } from '../cluster/settings/kept-settings.ts'
+import type { KnownSettings, StoredSettings } from '../decisions/settings/kept-settings.ts'
+import { findSetup } from '../platform/aws/find-setup.ts'
 import type { Context } from './context.ts'
 
 /**

@@ -1,6 +1,6 @@
-import type { AwsClients } from '../aws/clients.ts'
-import type { Clock } from '../kit/clock.ts'
-import type { Log } from '../kit/log.ts'
+import type { AwsClients } from '../platform/aws/clients.ts'
+import type { Clock } from '../runtime/clock.ts'
+import type { Log } from '../runtime/log.ts'
 import type { Permit, Reason } from './destroy.ts'
 
 /** Deleting a cluster needs its name and nothing else: no spec, no runner, no output of an earlier step. */

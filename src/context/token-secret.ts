@@ -1,6 +1,6 @@
-import { readSecret, writeSecret } from '../aws/parameters.ts'
-import type { Tags } from '../cluster/state/tags.ts'
-import { UserError } from '../kit/errors.ts'
+import type { Tags } from '../decisions/state/tags.ts'
+import { readSecret, writeSecret } from '../platform/aws/parameters.ts'
+import { UserError } from '../runtime/errors.ts'
 import type { Context } from './context.ts'
 
 /** A join token as Parameter Store takes it. Masks its value. */

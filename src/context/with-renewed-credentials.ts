@@ -1,6 +1,6 @@
-import { allowRenewalOfCaller, hasIdentityToken } from '../github/renew-credentials.ts'
-import { DETAIL } from '../kit/events.ts'
-import { step } from '../kit/next-step.ts'
+import { allowRenewalOfCaller, hasIdentityToken } from '../platform/github/renew-credentials.ts'
+import { DETAIL } from '../runtime/events.ts'
+import { step } from '../runtime/next-step.ts'
 import type { Context } from './context.ts'
 
 const testsContinue = () =>

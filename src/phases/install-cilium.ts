@@ -1,23 +1,28 @@
+import type { Context } from '../context/context.ts'
+import type { Phase } from '../context/phase.ts'
+import { awaitWithinTimeout } from '../context/retry-until-visible.ts'
 import {
   ciliumAtOtherSize,
   ciliumValues,
   ciliumValuesHash,
   helmChartConfig,
-} from '../cluster/cilium/cilium-values.ts'
-import { parseFailedManifests } from '../cluster/failures/failed-manifests.ts'
-import { chartsWithPolicy, failurePolicy } from '../cluster/rke2/failure-policy.ts'
-import type { ClusterNode } from '../cluster/state/nodes.ts'
-import type { Context } from '../context/context.ts'
-import type { Phase } from '../context/phase.ts'
-import { awaitWithinTimeout } from '../context/retry-until-visible.ts'
-import { UserError } from '../kit/errors.ts'
-import { DETAIL } from '../kit/events.ts'
-import { step } from '../kit/next-step.ts'
-import { pluralizeAll } from '../kit/pluralize.ts'
-import { type CiliumRollout, chartPolicy, ciliumConfig, ciliumRollout } from '../nodes/cilium-scripts.ts'
-import { answersOf, nodeFailure } from '../nodes/node-failure.ts'
-import { runTogether } from '../nodes/run-together.ts'
-import { failedManifests } from '../nodes/scripts.ts'
+} from '../decisions/cilium/cilium-values.ts'
+import { parseFailedManifests } from '../decisions/failures/failed-manifests.ts'
+import { chartsWithPolicy, failurePolicy } from '../decisions/rke2/failure-policy.ts'
+import type { ClusterNode } from '../decisions/state/nodes.ts'
+import {
+  type CiliumRollout,
+  chartPolicy,
+  ciliumConfig,
+  ciliumRollout,
+} from '../platform/nodes/cilium-scripts.ts'
+import { answersOf, nodeFailure } from '../platform/nodes/node-failure.ts'
+import { runTogether } from '../platform/nodes/run-together.ts'
+import { failedManifests } from '../platform/nodes/scripts.ts'
+import { UserError } from '../runtime/errors.ts'
+import { DETAIL } from '../runtime/events.ts'
+import { step } from '../runtime/next-step.ts'
+import { pluralizeAll } from '../runtime/pluralize.ts'
 import { awaitJoined, probeServers, secondsToProbe } from './nodes/await-nodes.ts'
 import { settledNodes } from './nodes/await-ready.ts'
 import { deleteGoneNodes } from './nodes/gone-machines.ts'

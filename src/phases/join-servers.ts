@@ -1,22 +1,22 @@
+import type { Context } from '../context/context.ts'
+import { type LostMember, removeLostMember } from '../context/destroy.ts'
+import type { Phase } from '../context/phase.ts'
 import {
   type EtcdMember,
   formerMembers,
   type JoinPlan,
   joinPlan,
   type ServerState,
-} from '../cluster/machines/join-plan.ts'
-import { type ClusterNode, nodeNamesOf, nodeOfMember } from '../cluster/state/nodes.ts'
-import { quorumOf } from '../cluster/state/quorum.ts'
-import type { Context } from '../context/context.ts'
-import { type LostMember, removeLostMember } from '../context/destroy.ts'
-import type { Phase } from '../context/phase.ts'
-import { allOf } from '../kit/all-of.ts'
-import { UserError } from '../kit/errors.ts'
-import { nodesAre, progressOf } from '../kit/events.ts'
-import { setAsideMember } from '../nodes/drain-scripts.ts'
-import { answersOf } from '../nodes/node-failure.ts'
-import { runTogether } from '../nodes/run-together.ts'
-import { startServer } from '../nodes/scripts.ts'
+} from '../decisions/machines/join-plan.ts'
+import { type ClusterNode, nodeNamesOf, nodeOfMember } from '../decisions/state/nodes.ts'
+import { quorumOf } from '../decisions/state/quorum.ts'
+import { setAsideMember } from '../platform/nodes/drain-scripts.ts'
+import { answersOf } from '../platform/nodes/node-failure.ts'
+import { runTogether } from '../platform/nodes/run-together.ts'
+import { startServer } from '../platform/nodes/scripts.ts'
+import { allOf } from '../runtime/all-of.ts'
+import { UserError } from '../runtime/errors.ts'
+import { nodesAre, progressOf } from '../runtime/events.ts'
 import { assertNoForeignData, awaitJoined, isDown, isUp, probeServers } from './nodes/await-nodes.ts'
 import { noMachines, settledNodes } from './nodes/await-ready.ts'
 import { goneMembers } from './nodes/gone-machines.ts'

@@ -1,10 +1,13 @@
-import { NEVER } from '../cluster/state/expiry.ts'
-import { timeTag } from '../cluster/state/tags.ts'
 import { permitDeletion, permitExpiry } from '../context/destroy.ts'
 import type { LeaseContext } from '../context/lease/acquire-lease.ts'
 import type { Permitted, TeardownContext } from '../context/teardown-context.ts'
-import { isByHand } from '../github/run-identity.ts'
-import { firstLineOf, throwAll } from '../kit/errors.ts'
+import { timeTag } from '../decisions/state/tags.ts'
+import { NEVER } from '../features/expiry/decisions/expiry.ts'
+import { latestIn } from '../features/expiry/phases/ensure-expiry.ts'
+import { keptByRun } from '../features/expiry/phases/hold.ts'
+import { planRestore } from '../features/own-machines/phases/restore-machines.ts'
+import { isByHand } from '../platform/github/run-identity.ts'
+import { firstLineOf, throwAll } from '../runtime/errors.ts'
 import { parameters } from './leftovers/access.ts'
 import { otherRuns, workedBefore } from './leftovers/cluster-owner.ts'
 import {
@@ -15,9 +18,6 @@ import {
   tagFound,
   tryFindAll,
 } from './leftovers/find-resources.ts'
-import { latestIn } from './lifetime/ensure-expiry.ts'
-import { keptByRun } from './lifetime/hold.ts'
-import { planRestore } from './own-machines/restore-machines.ts'
 import { planTeardown, type Teardown, teardown } from './teardown.ts'
 
 type RunTeardown = TeardownContext &

@@ -1,9 +1,3 @@
-import { isRetryable } from '../aws/errors.ts'
-import { findConflictingInstances } from '../aws/instances.ts'
-import type { Search } from '../aws/leftover.ts'
-import { retryOutage } from '../aws/retry.ts'
-import type { Dependent } from '../cluster/state/dependents.ts'
-import { kubernetesTag } from '../cluster/state/tags.ts'
 import { permitDeletion } from '../context/destroy.ts'
 import { reportCaller } from '../context/open-context.ts'
 import {
@@ -13,14 +7,24 @@ import {
   type TeardownContext,
   withDeadline,
 } from '../context/teardown-context.ts'
-import { throwAll, UserError } from '../kit/errors.ts'
-import { OUTCOME } from '../kit/events.ts'
-import { step } from '../kit/next-step.ts'
+import type { Dependent } from '../decisions/state/dependents.ts'
+import { kubernetesTag } from '../decisions/state/tags.ts'
+import {
+  findForeignBalancers,
+  warnAboutForeignBalancers,
+} from '../features/load-balancer/phases/foreign-balancers.ts'
+import { restoreMachines } from '../features/own-machines/phases/restore-machines.ts'
+import { isRetryable } from '../platform/aws/errors.ts'
+import { findConflictingInstances } from '../platform/aws/instances.ts'
+import type { Search } from '../platform/aws/leftover.ts'
+import { retryOutage } from '../platform/aws/retry.ts'
+import { throwAll, UserError } from '../runtime/errors.ts'
+import { OUTCOME } from '../runtime/events.ts'
+import { step } from '../runtime/next-step.ts'
 import { allKinds } from './leftovers/all-kinds.ts'
 import { buckets, describeUnknownBucket } from './leftovers/buckets.ts'
 import { commandsIn, findDependents } from './leftovers/dependents.ts'
 import { type Found, findAll, listNames, type NamesByKind, namesByKind } from './leftovers/find-resources.ts'
-import { findForeignBalancers, warnAboutForeignBalancers } from './leftovers/foreign-balancers.ts'
 import {
   findClusterStart,
   untaggedVolumes,
@@ -31,7 +35,6 @@ import {
 } from './leftovers/kept-volumes.ts'
 import { unlockMachines } from './leftovers/machines.ts'
 import { findLeftovers, hasLateMachine, type Removed, removeAll } from './leftovers/remove-all.ts'
-import { restoreMachines } from './own-machines/restore-machines.ts'
 
 // Kubernetes may create resources while its last machine shuts down, EC2 may list a machine late, or AWS may have an outage.
 const ROUNDS = 3

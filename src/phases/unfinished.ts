@@ -1,10 +1,10 @@
-import { PHASES } from '../cluster/settings/setting.ts'
-import type { ClusterNode } from '../cluster/state/nodes.ts'
 import type { Context } from '../context/context.ts'
 import type { Requested } from '../context/read-spec.ts'
-import { UserError } from '../kit/errors.ts'
-import { formatNames } from '../kit/name-ranges.ts'
-import { type StepName, step } from '../kit/next-step.ts'
+import { PHASES } from '../decisions/settings/setting.ts'
+import type { ClusterNode } from '../decisions/state/nodes.ts'
+import { UserError } from '../runtime/errors.ts'
+import { formatNames } from '../runtime/name-ranges.ts'
+import { type StepName, step } from '../runtime/next-step.ts'
 
 interface State {
   readonly context: Context

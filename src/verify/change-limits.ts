@@ -1,6 +1,6 @@
 import type * as z from 'zod'
-import { duration, text } from '../cluster/values/values.ts'
-import type { TrafficLimits } from '../drills/evaluate-traffic.ts'
+import { duration, text } from '../decisions/values/values.ts'
+import type { TrafficLimits } from './drills/evaluate-traffic.ts'
 import { RESTART_SECONDS, type TrafficInputs, WRITE_GAP_SECONDS } from './traffic-inputs.ts'
 
 const FAILED_PERCENT = 1

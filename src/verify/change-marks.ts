@@ -1,7 +1,7 @@
-import type { NodeState, RunEvent } from '../kit/events.ts'
-import type { Log } from '../kit/log.ts'
-import { formatNames } from '../kit/name-ranges.ts'
-import type { Finding } from '../report/report.ts'
+import type { NodeState, RunEvent } from '../runtime/events.ts'
+import type { Log } from '../runtime/log.ts'
+import { formatNames } from '../runtime/name-ranges.ts'
+import type { Finding } from './report/report.ts'
 
 /** A log that also passes each event to `listen`, in all its scopes. */
 export const withListener = (log: Log, listen: (event: RunEvent) => void): Log => ({

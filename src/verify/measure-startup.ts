@@ -1,11 +1,11 @@
-import { instancesById } from '../aws/instances.ts'
-import { allNodes, isOwnMachine } from '../cluster/state/nodes.ts'
 import type { Context } from '../context/context.ts'
-import { firstLineOf } from '../kit/errors.ts'
-import { BATCH } from '../nodes/node-runner.ts'
-import { readStartTimes, type StartTimes } from '../nodes/start-times.ts'
-import type { Report } from '../report/report.ts'
-import type { Startup } from '../report/startup.ts'
+import { allNodes, isOwnMachine } from '../decisions/state/nodes.ts'
+import { instancesById } from '../platform/aws/instances.ts'
+import { BATCH } from '../platform/nodes/node-runner.ts'
+import { readStartTimes, type StartTimes } from '../platform/nodes/start-times.ts'
+import { firstLineOf } from '../runtime/errors.ts'
+import type { Report } from './report/report.ts'
+import type { Startup } from './report/startup.ts'
 
 /**
  * How long the machines took that this run has started, by what they know themselves. Call it when `kubectl` works; it takes a command, and can run

@@ -1,13 +1,13 @@
 import { stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import type { Kit } from '../kit/define-action.ts'
-import { UserError } from '../kit/errors.ts'
-import { compare } from '../report/changes.ts'
-import { headlineOf } from '../report/conclusion.ts'
-import { logReport } from '../report/log-report.ts'
-import { reportMarkdown } from '../report/markdown.ts'
-import type { Report } from '../report/report.ts'
-import { type ViewPaths, writeText, writeViews } from '../report/write-views.ts'
+import type { Kit } from '../runtime/define-action.ts'
+import { UserError } from '../runtime/errors.ts'
+import { compare } from './report/changes.ts'
+import { headlineOf } from './report/conclusion.ts'
+import { logReport } from './report/log-report.ts'
+import { reportMarkdown } from './report/markdown.ts'
+import type { Report } from './report/report.ts'
+import { type ViewPaths, writeText, writeViews } from './report/write-views.ts'
 
 export interface ReportPaths extends ViewPaths {
   /** Default is ha-report.json in the temporary directory of the job. */

@@ -1,8 +1,8 @@
-import type { CheckContext } from '../checks/probes/check-context.ts'
-import type { Check } from '../checks/verdict/check.ts'
-import { type CheckResult, runChecks } from '../checks/verdict/run-checks.ts'
-import { awaitOtherDrill } from '../drills/other-drill.ts'
-import { firstLineOf } from '../kit/errors.ts'
+import { firstLineOf } from '../runtime/errors.ts'
+import type { CheckContext } from './checks/probes/check-context.ts'
+import type { Check } from './checks/verdict/check.ts'
+import { type CheckResult, runChecks } from './checks/verdict/run-checks.ts'
+import { awaitOtherDrill } from './drills/other-drill.ts'
 
 /**
  * Runs checks like `runChecks`. The drill of another run makes some of them fail: with `on-busy: wait` these run again after it, and otherwise

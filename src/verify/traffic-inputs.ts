@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import * as z from 'zod'
-import type { Fault } from '../cluster/settings/settings.ts'
-import { count, duration, text } from '../cluster/values/values.ts'
-import type { TrafficLimits } from '../drills/evaluate-traffic.ts'
+import type { Fault } from '../decisions/settings/settings.ts'
+import { count, duration, text } from '../decisions/values/values.ts'
+import type { TrafficLimits } from './drills/evaluate-traffic.ts'
 
 const milliseconds = text(
   /^[1-9]\d{0,5}(ms|s|m)$/,

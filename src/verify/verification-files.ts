@@ -6,10 +6,10 @@ import {
   backgroundProcess,
   isRunning,
   lastLinesOf,
-} from '../kit/background-process.ts'
-import { describeError, firstLineOf } from '../kit/errors.ts'
-import { withPath, writeTextFile } from '../kit/write-fault.ts'
-import type { Report } from '../report/report.ts'
+} from '../runtime/background-process.ts'
+import { describeError, firstLineOf } from '../runtime/errors.ts'
+import { withPath, writeTextFile } from '../runtime/write-fault.ts'
+import type { Report } from './report/report.ts'
 import type { VerificationRequest } from './verification-request.ts'
 
 /**

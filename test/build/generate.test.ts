@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals'
 import * as z from 'zod'
-import { actionYml, inputRows } from '../../src/build/action-yml.ts'
-import { inputTable, withTables } from '../../src/build/readme-tables.ts'
-import { finalScreen, runPicture } from '../../src/build/run-picture.ts'
+import { actionYml, inputRows } from '../../bin/build/action-yml.ts'
+import { inputTable, withTables } from '../../bin/build/readme-tables.ts'
+import { finalScreen, runPicture } from '../../bin/build/run-picture.ts'
 
 const inputs = z.object({
   name: z.string().describe('Its name.'),

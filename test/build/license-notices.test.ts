@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, expect, test } from '@jest/globals'
-import { licenseNotices } from '../../src/build/license-notices.mjs'
+import { licenseNotices } from '../../bin/build/license-notices.mjs'
 
 const root = mkdtempSync(join(tmpdir(), 'rke2-action-licenses-'))
 afterAll(() => rmSync(root, { recursive: true, force: true }))

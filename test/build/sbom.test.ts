@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { expect, test } from '@jest/globals'
-import { sbomOfBundles } from '../../src/build/sbom.mjs'
+import { sbomOfBundles } from '../../bin/build/sbom.mjs'
 
 const component = (name: string) => ({
   'bom-ref': name,
@@ -43,7 +43,7 @@ test('a bundle built with other versions than the lock file has is an error', ()
 })
 
 test('a release gets one from the committed files alone', () => {
-  const { components } = JSON.parse(execFileSync('node', ['src/build/sbom.mjs'], { encoding: 'utf8' }))
+  const { components } = JSON.parse(execFileSync('node', ['bin/build/sbom.mjs'], { encoding: 'utf8' }))
   const names = components.map(({ name }: { name: string }) => name)
   expect(names).toEqual(expect.arrayContaining(['@aws-sdk/client-ec2', 'zod']))
   expect(names).not.toContain('jest')

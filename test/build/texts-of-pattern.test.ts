@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
-import { textsOf } from '../../src/build/texts-of-pattern.ts'
-import { KNOWN_MESSAGES } from '../../src/cluster/failures/causes.ts'
+import { textsOf } from '../../bin/build/texts-of-pattern.ts'
+import { KNOWN_MESSAGES } from '../../src/decisions/failures/causes.ts'
 
 test('converts a pattern to the texts that it matches', () => {
   expect(textsOf(/yaml: line \d+|sum of \S+\.tar is/)).toEqual(['yaml: line …', 'sum of ….tar is'])

@@ -2,10 +2,10 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as z from 'zod'
-import { parseCommandLine } from '../../src/cli/command-line.ts'
-import { type Command, commands } from '../../src/cli/commands.ts'
-import { optionsOf } from '../../src/cli/options.ts'
-import { parseInputs } from '../../src/kit/inputs.ts'
+import { parseCommandLine } from '../../src/entry/cli/command-line.ts'
+import { type Command, commands } from '../../src/entry/cli/commands.ts'
+import { optionsOf } from '../../src/entry/cli/options.ts'
+import { parseInputs } from '../../src/runtime/inputs.ts'
 import { root } from '../workflows/repositories.ts'
 
 const read = (file: string) => readFileSync(join(root, file), 'utf8')
@@ -19,7 +19,7 @@ const SWITCHES = ['--json', '--plain', '--help', '--version']
 const ANYTHING = 'x1'
 
 /** For examples that read a report. */
-const REPORT = join(root, 'test/report/sample-report.json')
+const REPORT = join(root, 'test/verify/report/sample-report.json')
 
 /** Splits a simple command into words, like a shell. */
 const wordsOf = (line: string): string[] =>

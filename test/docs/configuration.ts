@@ -4,14 +4,14 @@ import { parse, parseAllDocuments } from 'yaml'
 import * as z from 'zod'
 import { faultSettings } from '../../local-cloud/src/fault-options.ts'
 import { STABLE } from '../../local-cloud/src/releases.ts'
-import { clusterSpec, validateSettings } from '../../src/cluster/settings/spec.ts'
-import { createLog } from '../../src/kit/log.ts'
+import { clusterSpec, validateSettings } from '../../src/decisions/settings/spec.ts'
 import { assertCiliumStarts, assertSettingsKnown } from '../../src/phases/choose/validate-for-version.ts'
-import { reportSchema } from '../../src/report/report.ts'
+import { createLog } from '../../src/runtime/log.ts'
+import { reportSchema } from '../../src/verify/report/report.ts'
 import { OURS, root } from '../workflows/repositories.ts'
 import { shellFaults } from './commands.ts'
 
-/** Whether it is a workflow, which test/github/language-service.test.ts validates. */
+/** Whether it is a workflow, which test/docs/language-service.test.ts validates. */
 export const isWorkflow = (text: string) => /^ *(- )?(uses|run|jobs):/m.test(text)
 
 const includes = z.object({

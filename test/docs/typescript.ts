@@ -4,7 +4,7 @@ import { transformSync } from 'esbuild'
 import { root } from '../workflows/repositories.ts'
 
 /** The paths of the examples in CONTRIBUTING.md: a new check, and its test. */
-const FOLDERS = ['src/checks', 'test/checks']
+const FOLDERS = ['src/verify/checks', 'test/verify/checks']
 
 const IMPORT = /^import \{ (.*) \} from '(\.[^']+)'$/gm
 

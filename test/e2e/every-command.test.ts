@@ -11,8 +11,8 @@ import {
   type LocalCloud,
   startLocalCloud,
 } from '../../local-cloud/client.ts'
-import { createBucket } from '../backup/test-bucket.ts'
-import { dockerFiles, imageOf, writeArchive } from '../images/make-archive.ts'
+import { createBucket } from '../features/backups/test-bucket.ts'
+import { dockerFiles, imageOf, writeArchive } from '../features/container-images/make-archive.ts'
 import { dist } from './cloud.ts'
 import { ec2, onNode } from './run-command.ts'
 

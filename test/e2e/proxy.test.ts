@@ -13,7 +13,7 @@ import { recordHypervisor } from '../../local-cloud/src/services/record-hypervis
 import { serveS3 } from '../../local-cloud/src/services/s3/serve-s3.ts'
 import { createWorld } from '../../local-cloud/src/world/world.ts'
 import { startWireServer } from '../../local-cloud/test/wire/wire-server.ts'
-import { systemClock } from '../../src/kit/clock.ts'
+import { systemClock } from '../../src/runtime/clock.ts'
 import { runAction } from '../run-action.ts'
 import { dist } from './cloud.ts'
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { expect, test } from '@jest/globals'
-import { dockerFiles, imageOf, writeArchive } from '../images/make-archive.ts'
+import { dockerFiles, imageOf, writeArchive } from '../features/container-images/make-archive.ts'
 import { addBucket, BUCKET } from '../phases/add-bucket.ts'
 import { ONE, running, start } from './running.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { entries } from '../../src/cluster/settings/inputs.ts'
+import { entries } from '../../src/decisions/settings/inputs.ts'
 import { ONE, running, start } from './running.ts'
 
 type Played = Awaited<ReturnType<typeof start>>

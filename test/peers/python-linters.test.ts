@@ -37,7 +37,7 @@ test.each([
 
 test('a new file is checked, and an old file once it imports the library', () => {
   const [old] = uncheckedPython()
-  expect(isChecked('src/nodes/scripts/new-script.py', 'import os\n')).toBe(true)
+  expect(isChecked('src/platform/nodes/scripts/new-script.py', 'import os\n')).toBe(true)
   expect(isChecked(old, 'import os\n')).toBe(false)
   expect(isChecked(old, 'import os\n\nfrom lib import etcd\n')).toBe(true)
 })

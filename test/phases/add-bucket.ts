@@ -1,7 +1,7 @@
 import type { Bucket } from '../../local-cloud/src/world/bucket.ts'
 import type { World } from '../../local-cloud/src/world/world.ts'
-import { BUCKET_FOLDER, bucketName } from '../../src/cluster/state/bucket-name.ts'
-import { type Tags, tagKeys, timeTag } from '../../src/cluster/state/tags.ts'
+import { BUCKET_FOLDER, bucketName } from '../../src/decisions/state/bucket-name.ts'
+import { type Tags, tagKeys, timeTag } from '../../src/decisions/state/tags.ts'
 
 /** That of the cluster shop. */
 export const BUCKET = 'rke2-shop-123456789012-eu-west-1-an'

@@ -1,11 +1,11 @@
 import { expect, test } from '@jest/globals'
 import * as z from 'zod'
 import { AwsFault } from '../../local-cloud/src/wire/service.ts'
-import { inputs } from '../../src/cluster/settings/inputs.ts'
 import type { Context } from '../../src/context/context.ts'
 import { runPhases } from '../../src/context/phase.ts'
-import { describeError } from '../../src/kit/errors.ts'
+import { inputs } from '../../src/decisions/settings/inputs.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
+import { describeError } from '../../src/runtime/errors.ts'
 import { recordedCluster } from './recorded-cluster.ts'
 import { wrapHandlers } from './wrap-handlers.ts'
 

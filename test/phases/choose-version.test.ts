@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals'
-import { ensureSecret } from '../../src/aws/parameters.ts'
-import { names } from '../../src/cluster/state/names.ts'
-import { excludes } from '../../src/cluster/values/version.ts'
-import { describeError } from '../../src/kit/errors.ts'
+import { names } from '../../src/decisions/state/names.ts'
+import { excludes } from '../../src/decisions/values/version.ts'
 import { chooseVersion } from '../../src/phases/choose/choose-version.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
+import { ensureSecret } from '../../src/platform/aws/parameters.ts'
+import { describeError } from '../../src/runtime/errors.ts'
 import { recordedCluster } from './recorded-cluster.ts'
 
 test.each([

@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../local-cloud/src/wire/service.ts'
 import { runPhases } from '../../src/context/phase.ts'
-import { describeError } from '../../src/kit/errors.ts'
 import { planCluster } from '../../src/operations/plan/plan-cluster.ts'
 import { headlineOf, obstaclesOf } from '../../src/operations/plan/plan-markdown.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
+import { describeError } from '../../src/runtime/errors.ts'
 import { recordedCluster } from './recorded-cluster.ts'
 import { wrapHandlers } from './wrap-handlers.ts'
 

@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../local-cloud/src/wire/service.ts'
-import { describeError } from '../../src/kit/errors.ts'
 import { planCluster } from '../../src/operations/plan/plan-cluster.ts'
 import { estimateCost } from '../../src/phases/plan/estimate-cost.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
+import { describeError } from '../../src/runtime/errors.ts'
 import { recordedCluster } from './recorded-cluster.ts'
 
 /** Each machine has 50 GiB besides its root volume of 30. */

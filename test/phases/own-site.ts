@@ -4,8 +4,8 @@ import { caller, register, serve } from '../../local-cloud/src/services/recorded
 import type { Call, Handlers } from '../../local-cloud/src/wire/service.ts'
 import { issueKey } from '../../local-cloud/src/world/issued-key.ts'
 import type { World } from '../../local-cloud/src/world/world.ts'
-import type { MachineFacts } from '../../src/cluster/machines/machine-faults.ts'
-import { aMachine } from '../cluster/a-machine.ts'
+import type { MachineFacts } from '../../src/features/own-machines/decisions/machine-faults.ts'
+import { aMachine } from '../decisions/a-machine.ts'
 import { type Machines, nodeAnswer } from './recorded-machines.ts'
 
 const registered = z.object({ InstanceId: z.string() })

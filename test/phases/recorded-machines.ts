@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib'
 import type { RecordedAnswer, RecordedCommand } from '../../local-cloud/src/services/recorded-agent.ts'
 import type { AwsFault, Handlers } from '../../local-cloud/src/wire/service.ts'
-import { newCertificates } from '../checks/a-context.ts'
+import { newCertificates } from '../verify/checks/a-context.ts'
 import { wrapHandlers } from './wrap-handlers.ts'
 
 /** The state of a recorded cluster's machines, which determines their answers. */

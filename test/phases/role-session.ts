@@ -1,10 +1,10 @@
 import { CreateRoleCommand, PutRolePolicyCommand } from '@aws-sdk/client-iam'
 import { AssumeRoleCommand } from '@aws-sdk/client-sts'
 import type { World } from '../../local-cloud/src/world/world.ts'
-import { awsClients } from '../../src/aws/clients.ts'
-import { permissions } from '../../src/cluster/permissions/all-permissions.ts'
-import type { Permission, PolicyRole } from '../../src/cluster/permissions/permission.ts'
-import { rolePolicy } from '../../src/cluster/permissions/role-policy.ts'
+import { permissions } from '../../src/decisions/permissions/all-permissions.ts'
+import type { Permission, PolicyRole } from '../../src/decisions/permissions/permission.ts'
+import { rolePolicy } from '../../src/decisions/permissions/role-policy.ts'
+import { awsClients } from '../../src/platform/aws/clients.ts'
 
 const TRUST = JSON.stringify({
   Statement: { Effect: 'Allow', Action: 'sts:AssumeRole', Principal: { AWS: '123456789012' } },

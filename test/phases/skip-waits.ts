@@ -1,6 +1,6 @@
 import { setImmediate, setTimeout } from 'node:timers/promises'
 import { afterEach } from '@jest/globals'
-import { systemClock } from '../../src/kit/clock.ts'
+import { systemClock } from '../../src/runtime/clock.ts'
 
 /** At the end of a test, for a connection or process that it leaves open. */
 const LAST_TURNS = 300

@@ -6,7 +6,7 @@ import { models } from '../../local-cloud/src/wire/models.ts'
 import type { Handlers } from '../../local-cloud/src/wire/service.ts'
 import { structureOf } from '../../local-cloud/src/wire/shapes.ts'
 import { directHandler } from '../../local-cloud/test/wire/direct-handler.ts'
-import { inputFaults } from '../aws/model/input-faults.ts'
+import { inputFaults } from '../platform/aws/model/input-faults.ts'
 import { copy, SERVICES } from '../sequences/account/direct-calls.ts'
 
 // Signing, serializing and parsing take nine tenths of a call's time, and test/sequences and local-cloud/test/wire cover them.

@@ -2,7 +2,7 @@
 # Downloads a published release of RKE2, and the newest one of the minor before it, as the local cloud reads them. The local cloud verifies
 # the checksums. Prints `from=VERSION` and `to=VERSION`. Usage: download-releases.sh CHANNEL-OR-VERSION DIRECTORY
 set -euo pipefail
-# shellcheck source=src/nodes/lib/retry.sh
+# shellcheck source=src/platform/nodes/lib/retry.sh
 source "$(dirname "$0")/../../src/nodes/lib/retry.sh"
 
 # A channel redirects to the page of its release.

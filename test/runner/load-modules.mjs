@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import transformTypeScript from '../../src/build/esbuild-transform.mjs'
-import transformText from '../../src/build/text-transform.mjs'
+import transformTypeScript from '../../bin/build/esbuild-transform.mjs'
+import transformText from '../../bin/build/text-transform.mjs'
 
 // Node's module hooks for run-test-file.mjs.
 

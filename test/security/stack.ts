@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { openSession } from '../../local-cloud/src/world/role-session.ts'
 import type { World } from '../../local-cloud/src/world/world.ts'
-import { setupNames } from '../../src/cluster/setup/repository.ts'
-import { setupTemplate } from '../../src/cluster/setup/template.ts'
+import { setupNames } from '../../src/decisions/setup/repository.ts'
+import { setupTemplate } from '../../src/decisions/setup/template.ts'
 
 export const SHOP = { path: 'acme/shop' }
 export const { mainRole: MAIN, pullRequestRole: PULL_REQUEST } = setupNames(SHOP)
@@ -66,7 +66,7 @@ export function resolveStack(
 
 export type CallIam = (operation: string, input: object) => Promise<unknown>
 
-/** The local cloud has no OIDC, so there the account assumes the roles. test/cluster/setup has the tests of their trust policies. */
+/** The local cloud has no OIDC, so there the account assumes the roles. test/decisions/setup has the tests of their trust policies. */
 const trustOf = (account: string) =>
   JSON.stringify({ Statement: { Effect: 'Allow', Action: 'sts:AssumeRole', Principal: { AWS: account } } })
 

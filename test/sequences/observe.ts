@@ -1,5 +1,5 @@
 import { listExistingResources } from '../../local-cloud/src/world/existing-resources.ts'
-import { ownerOf } from '../cluster/state/stored-kubeconfig.ts'
+import { ownerOf } from '../decisions/state/stored-kubeconfig.ts'
 import { datastoreOf, readyNodesOf, votersOf } from './account/kubernetes.ts'
 import { type Machine, nodeName } from './account/machine.ts'
 import type { Account } from './account/open-account.ts'

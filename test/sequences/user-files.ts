@@ -1,7 +1,7 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { stringify } from 'yaml'
-import { dockerFiles, imageOf, writeArchive } from '../images/make-archive.ts'
+import { dockerFiles, imageOf, writeArchive } from '../features/container-images/make-archive.ts'
 
 export const CONFIG_FILE = './ci.yaml'
 

@@ -7,7 +7,7 @@ import { stripVTControlCharacters } from 'node:util'
 import { ensureKubernetesClients } from '../../local-cloud/src/tools/kubernetes-clients.ts'
 import { onPath } from '../../local-cloud/src/tools/on-path.ts'
 import { elfHead, packRelease } from '../../local-cloud/test/launcher/releases/pack-release.ts'
-import { quote } from '../../src/nodes/quote.ts'
+import { quote } from '../../src/platform/nodes/quote.ts'
 
 /** `runner` has sudo without a password, `laptop` with one, and `guest` has none. All may use Docker. */
 export type User = 'root' | 'runner' | 'laptop' | 'guest'

@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { bootScript, copyBootScript } from '../../src/nodes/boot.ts'
-import { pauseNode, resumeNode } from '../../src/nodes/save-scripts.ts'
-import { forgetMachine, launchSettings, moveExpiry } from '../../src/nodes/scripts.ts'
-import { nodeSetup } from '../../src/nodes/user-scripts.ts'
+import { pauseNode, resumeNode } from '../../src/features/saves/platform/save-scripts.ts'
+import { bootScript, copyBootScript } from '../../src/platform/nodes/boot.ts'
+import { forgetMachine, launchSettings, moveExpiry } from '../../src/platform/nodes/scripts.ts'
+import { nodeSetup } from '../../src/platform/nodes/user-scripts.ts'
 import { bootGuest, eventually, type Guest } from './guest.ts'
 import {
   allRunning,

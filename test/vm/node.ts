@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { unitFile } from '../../local-cloud/src/rke2/artifacts/systemd-units.ts'
-import { installBackup } from '../../src/nodes/backup-scripts.ts'
-import { commandLine } from '../../src/nodes/script.ts'
+import { installBackup } from '../../src/features/backups/platform/backup-scripts.ts'
+import { commandLine } from '../../src/platform/nodes/script.ts'
 import { type Guest, INTERNET } from './guest.ts'
 
 // The guest as a node: the real systemd and cloud-init, with programs that do nothing in place of RKE2 and the SSM agent.

@@ -1,10 +1,13 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { keepalivedConfig } from '../../src/cluster/node-config/keepalived-config.ts'
-import { nginxConfig } from '../../src/cluster/node-config/nginx-config.ts'
-import { configureBalancer, installBalancer } from '../../src/nodes/balancer-scripts.ts'
-import { restoreMachine } from '../../src/nodes/machine-scripts.ts'
-import { joinMesh } from '../../src/nodes/mesh-scripts.ts'
-import { installRke2, PARAMETER_STORE } from '../../src/nodes/scripts.ts'
+import { keepalivedConfig } from '../../src/features/load-balancer/decisions/keepalived-config.ts'
+import { nginxConfig } from '../../src/features/load-balancer/decisions/nginx-config.ts'
+import {
+  configureBalancer,
+  installBalancer,
+} from '../../src/features/load-balancer/platform/balancer-scripts.ts'
+import { restoreMachine } from '../../src/features/own-machines/platform/machine-scripts.ts'
+import { joinMesh } from '../../src/features/own-machines/platform/mesh-scripts.ts'
+import { installRke2, PARAMETER_STORE } from '../../src/platform/nodes/scripts.ts'
 import { bootGuest, eventually, type Guest } from './guest.ts'
 import {
   allRunning,

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { describe, expect, test } from '@jest/globals'
-import { settings } from '../../src/cluster/settings/settings.ts'
+import { settings } from '../../src/decisions/settings/settings.ts'
 import { actionOf, callInputsOf, type Inputs, ownPath, reusable, workflowOf } from './workflow-files.ts'
 
 // Settings that a reusable workflow chooses itself, and the name, which it may choose for a temporary cluster.

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { describe, expect, test } from '@jest/globals'
 import { parse } from 'yaml'
 import * as z from 'zod'
-import { examples } from '../github/examples.ts'
+import { examples } from '../docs/examples.ts'
 import { OURS, OURS_REF } from './repositories.ts'
 import {
   CALLERS,

@@ -1,6 +1,6 @@
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { pluralize } from '../../../src/kit/pluralize.ts'
+import { pluralize } from '../../../src/runtime/pluralize.ts'
 import type { ReleaseDisk } from '../preinstall/release-disk.ts'
 import { checkDiskSpace } from '../tools/check-disk-space.ts'
 import type { Nodes } from './check-memory.ts'

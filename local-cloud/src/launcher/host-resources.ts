@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { UserError } from '../../../src/kit/errors.ts'
+import { UserError } from '../../../src/runtime/errors.ts'
 import { planCgroups } from '../machines/cgroup-plan.ts'
 import type { HostResources } from '../machines/cgroups.ts'
 import type { NamespaceAccess } from './namespace-access.ts'

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { type IncomingMessage, type RequestListener, request } from 'node:http'
 import { buffer } from 'node:stream/consumers'
-import { describeError, UserError } from '../../../src/kit/errors.ts'
+import { describeError, UserError } from '../../../src/runtime/errors.ts'
 
 // What only the launcher can do for the cloud, because it runs in the host's network. They talk HTTP over a Unix socket.
 

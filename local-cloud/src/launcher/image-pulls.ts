@@ -4,7 +4,7 @@ import { request as requestHttps } from 'node:https'
 import { connect, type Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { getProxyUrl } from '@actions/http-client/lib/proxy'
-import { describeCause } from '../../../src/kit/retry-request.ts'
+import { describeCause } from '../../../src/runtime/retry-request.ts'
 
 /** Connection timeout for registries, milliseconds. */
 const CONNECT_MS = 15_000

@@ -1,4 +1,4 @@
-import { UserError } from '../../../src/kit/errors.ts'
+import { UserError } from '../../../src/runtime/errors.ts'
 import type { Host, Root } from '../tools/root.ts'
 
 /** How this user can create namespaces. */

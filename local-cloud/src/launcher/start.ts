@@ -1,7 +1,7 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { UserError } from '../../../src/kit/errors.ts'
+import { UserError } from '../../../src/runtime/errors.ts'
 import type { FaultSettings } from '../fault-options.ts'
 import { KEEP_HOST_NETWORK } from '../host-access/host-network.ts'
 import { MIRROR_NAME } from '../machines/mirror.ts'

@@ -1,6 +1,6 @@
 import { accessSync, constants, mkdirSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { startTimeOf } from '../../../src/kit/start-time.ts'
+import { startTimeOf } from '../../../src/runtime/start-time.ts'
 
 export const PREFIX = 'rke2-local-cloud-'
 

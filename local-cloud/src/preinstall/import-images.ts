@@ -5,7 +5,7 @@ import { copyFile, mkdir, mkdtemp, rm, rmdir, symlink, writeFile } from 'node:fs
 import { availableParallelism, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
-import { allOf } from '../../../src/kit/all-of.ts'
+import { allOf } from '../../../src/runtime/all-of.ts'
 import { runCommand } from '../machines/run-command.ts'
 import { digestOf, isOptional, type Layer, packWithoutLayers, type ReleaseImage } from './release-images.ts'
 

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, rmSync, statfsSync, statSync, utimesSync, writeFileSync } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { allOf } from '../../../src/kit/all-of.ts'
+import { allOf } from '../../../src/runtime/all-of.ts'
 import { checkSpaceToExtract, releaseBytes } from '../launcher/check-disk.ts'
 import { hostArchitecture } from '../launcher/releases/architecture.ts'
 import type { OnDownload } from '../launcher/releases/fetch-release.ts'

@@ -1,6 +1,6 @@
 import { existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { UserError } from '../../../src/kit/errors.ts'
+import { UserError } from '../../../src/runtime/errors.ts'
 import { downloadWithApt } from './apt.ts'
 import { cacheDirectory } from './cache-directory.ts'
 import { onPath } from './on-path.ts'

@@ -1,5 +1,5 @@
 import { mkdirSync, statfsSync } from 'node:fs'
-import { UserError } from '../../../src/kit/errors.ts'
+import { UserError } from '../../../src/runtime/errors.ts'
 
 export interface SpaceNeeded {
   /** What needs the space, as a noun phrase for the error message. */

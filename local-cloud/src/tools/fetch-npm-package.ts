@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process'
 import * as z from 'zod'
-import { UserError } from '../../../src/kit/errors.ts'
-import { parseJson } from '../../../src/kit/parse-json.ts'
-import { PAUSES_SECONDS } from '../../../src/kit/retry-request.ts'
+import { UserError } from '../../../src/runtime/errors.ts'
+import { parseJson } from '../../../src/runtime/parse-json.ts'
+import { PAUSES_SECONDS } from '../../../src/runtime/retry-request.ts'
 
 const npmFailure = z.object({ error: z.object({ code: z.string().optional(), summary: z.string() }) })
 

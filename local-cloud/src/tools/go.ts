@@ -1,7 +1,7 @@
 import { execFile, spawn } from 'node:child_process'
 import { promisify } from 'node:util'
-import { messageOf, UserError } from '../../../src/kit/errors.ts'
-import { retryRequest } from '../../../src/kit/retry-request.ts'
+import { messageOf, UserError } from '../../../src/runtime/errors.ts'
+import { retryRequest } from '../../../src/runtime/retry-request.ts'
 
 /** Makes a build independent of this machine's Go settings. */
 const goEnvironment = () => ({

@@ -1,6 +1,6 @@
 import { type SpawnSyncOptions, spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
-import { UserError } from '../../../src/kit/errors.ts'
+import { UserError } from '../../../src/runtime/errors.ts'
 import { onPath, searchPath } from './on-path.ts'
 import { type Terminal, terminalOfProcess } from './terminal.ts'
 

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { UserError } from '../../../src/kit/errors.ts'
+import { UserError } from '../../../src/runtime/errors.ts'
 
 /**
  * Runs a set-up command without output.

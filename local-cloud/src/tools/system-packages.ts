@@ -1,4 +1,4 @@
-import { UserError } from '../../../src/kit/errors.ts'
+import { UserError } from '../../../src/runtime/errors.ts'
 import { APT_RETRIES } from './apt.ts'
 import { onPath } from './on-path.ts'
 import type { Root } from './root.ts'

@@ -1,5 +1,5 @@
 import { linkSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { startTimeOf } from '../../../src/kit/start-time.ts'
+import { startTimeOf } from '../../../src/runtime/start-time.ts'
 
 const POLL_MS = 500
 

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { buffer } from 'node:stream/consumers'
-import { messageOf } from '../../../src/kit/errors.ts'
+import { messageOf } from '../../../src/runtime/errors.ts'
 import { isSignedByNode } from './agent/node-signature.ts'
 import { authenticate } from './authenticate.ts'
 import { ec2Protocol } from './ec2-protocol.ts'

@@ -1,4 +1,4 @@
-import type { Clock } from '../../../src/kit/clock.ts'
+import type { Clock } from '../../../src/runtime/clock.ts'
 import type { Activation } from './activation.ts'
 import type { Bucket } from './bucket.ts'
 import { type Cipher, createCipher } from './cipher.ts'

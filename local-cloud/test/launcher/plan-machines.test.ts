@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { UserError } from '../../../src/kit/errors.ts'
+import { UserError } from '../../../src/runtime/errors.ts'
 import { planMachines } from '../../src/launcher/plan-machines.ts'
 
 async function planWithRoomFor(room: number, servers?: number) {

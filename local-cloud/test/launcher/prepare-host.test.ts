@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals'
-import { describeError } from '../../../src/kit/errors.ts'
+import { describeError } from '../../../src/runtime/errors.ts'
 import { accessAs, chooseNamespaceAccess } from '../../src/launcher/namespace-access.ts'
 import { requestRights } from '../../src/launcher/prepare-host.ts'
 import { asRootHint, shellWords } from '../../src/launcher/root-hint.ts'

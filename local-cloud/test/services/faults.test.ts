@@ -21,7 +21,7 @@ import {
   SSMClient,
 } from '@aws-sdk/client-ssm'
 import { afterEach, expect, test } from '@jest/globals'
-import { systemClock } from '../../../src/kit/clock.ts'
+import { systemClock } from '../../../src/runtime/clock.ts'
 import { authorityOf } from '../../src/services/authority.ts'
 import { startWireServer, type WireServer } from '../wire/wire-server.ts'
 import { type StartOptions, startCloud, UBUNTU } from './start-cloud.ts'

@@ -4,7 +4,7 @@ import {
   ElasticLoadBalancingV2Client,
 } from '@aws-sdk/client-elastic-load-balancing-v2'
 import { afterEach, expect, test } from '@jest/globals'
-import { systemClock } from '../../../src/kit/clock.ts'
+import { systemClock } from '../../../src/runtime/clock.ts'
 import { authorityOf } from '../../src/services/authority.ts'
 import { startWireServer, type WireServer } from '../wire/wire-server.ts'
 import { errorCode, startCloud, UBUNTU } from './start-cloud.ts'

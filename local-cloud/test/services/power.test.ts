@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { systemClock } from '../../../src/kit/clock.ts'
+import { systemClock } from '../../../src/runtime/clock.ts'
 import type { Hypervisor } from '../../src/machines/hypervisor.ts'
 import { createServices } from '../../src/services/create-services.ts'
 import { recordHypervisor } from '../../src/services/record-hypervisor.ts'

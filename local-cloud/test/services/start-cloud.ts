@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { afterEach } from '@jest/globals'
-import { type Clock, systemClock } from '../../../src/kit/clock.ts'
+import { type Clock, systemClock } from '../../../src/runtime/clock.ts'
 import type {
   BalancerListener,
   EgressLimit,

@@ -1,6 +1,3 @@
-import type { AwsClients } from '../../aws/clients.ts'
-import { createLease, deleteLeases, readLeases } from '../../aws/leases.ts'
-import { retryOutage } from '../../aws/retry.ts'
 import {
   blockingLease,
   isSameRun,
@@ -9,17 +6,20 @@ import {
   leaseExpiry,
   type OwnLease,
   WORKING_SECONDS,
-} from '../../cluster/state/lease.ts'
-import { names } from '../../cluster/state/names.ts'
-import { type Tags, tagKeys, timeTag } from '../../cluster/state/tags.ts'
-import { isByHand, type RunIdentity } from '../../github/run-identity.ts'
-import { runUrl } from '../../github/run-url.ts'
-import type { Clock } from '../../kit/clock.ts'
-import { UserError } from '../../kit/errors.ts'
-import type { Log } from '../../kit/log.ts'
-import { settingOf } from '../../kit/next-step.ts'
-import { lifeOf, processMark } from '../../kit/process-mark.ts'
-import { waitFor } from '../../kit/wait-for.ts'
+} from '../../decisions/state/lease.ts'
+import { names } from '../../decisions/state/names.ts'
+import { type Tags, tagKeys, timeTag } from '../../decisions/state/tags.ts'
+import type { AwsClients } from '../../platform/aws/clients.ts'
+import { createLease, deleteLeases, readLeases } from '../../platform/aws/leases.ts'
+import { retryOutage } from '../../platform/aws/retry.ts'
+import { isByHand, type RunIdentity } from '../../platform/github/run-identity.ts'
+import { runUrl } from '../../platform/github/run-url.ts'
+import type { Clock } from '../../runtime/clock.ts'
+import { UserError } from '../../runtime/errors.ts'
+import type { Log } from '../../runtime/log.ts'
+import { settingOf } from '../../runtime/next-step.ts'
+import { lifeOf, processMark } from '../../runtime/process-mark.ts'
+import { waitFor } from '../../runtime/wait-for.ts'
 
 export interface LeaseContext {
   readonly cluster: string

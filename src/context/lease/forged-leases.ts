@@ -1,8 +1,8 @@
-import { readLeases } from '../../aws/leases.ts'
-import { deleteParameters, findParameters } from '../../aws/parameters.ts'
-import { isForged } from '../../cluster/state/lease.ts'
-import { names } from '../../cluster/state/names.ts'
-import { UserError } from '../../kit/errors.ts'
+import { isForged } from '../../decisions/state/lease.ts'
+import { names } from '../../decisions/state/names.ts'
+import { readLeases } from '../../platform/aws/leases.ts'
+import { deleteParameters, findParameters } from '../../platform/aws/parameters.ts'
+import { UserError } from '../../runtime/errors.ts'
 import type { LeaseContext } from './acquire-lease.ts'
 
 /** Deletes a cluster's leases if one is invalid or too long. A pull request can write any, and so could keep the sweep out forever. */

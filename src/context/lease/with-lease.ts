@@ -1,5 +1,3 @@
-import type { AwsClients } from '../../aws/clients.ts'
-import { deleteLeases, readLeases, renewLease } from '../../aws/leases.ts'
 import {
   type Lease,
   type LeaseText,
@@ -8,11 +6,13 @@ import {
   lossOf,
   RENEW_SECONDS,
   WORKING_SECONDS,
-} from '../../cluster/state/lease.ts'
-import { anySignal } from '../../kit/any-signal.ts'
-import type { Clock } from '../../kit/clock.ts'
-import { firstLineOf, UserError } from '../../kit/errors.ts'
-import { mayLive } from '../../kit/process-mark.ts'
+} from '../../decisions/state/lease.ts'
+import type { AwsClients } from '../../platform/aws/clients.ts'
+import { deleteLeases, readLeases, renewLease } from '../../platform/aws/leases.ts'
+import { anySignal } from '../../runtime/any-signal.ts'
+import type { Clock } from '../../runtime/clock.ts'
+import { firstLineOf, UserError } from '../../runtime/errors.ts'
+import { mayLive } from '../../runtime/process-mark.ts'
 import {
   acquireLease,
   describeHolder,

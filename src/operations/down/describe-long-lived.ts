@@ -1,7 +1,7 @@
-import type { Settings } from '../../cluster/settings/settings.ts'
-import { latestTime, NEVER } from '../../cluster/state/expiry.ts'
 import { type ContextKit, openContext } from '../../context/open-context.ts'
-import { pluralize } from '../../kit/pluralize.ts'
+import type { Settings } from '../../decisions/settings/settings.ts'
+import { latestTime, NEVER } from '../../features/expiry/decisions/expiry.ts'
+import { pluralize } from '../../runtime/pluralize.ts'
 
 const DAY = 86_400_000
 

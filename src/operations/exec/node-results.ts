@@ -1,5 +1,5 @@
-import { groupLines, shorten } from '../../kit/name-ranges.ts'
-import { printableText } from '../../kit/printable-text.ts'
+import { groupLines, shorten } from '../../runtime/name-ranges.ts'
+import { printableText } from '../../runtime/printable-text.ts'
 
 /** How a command has ended on one node. */
 export interface NodeResult {

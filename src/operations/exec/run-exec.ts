@@ -1,8 +1,8 @@
 import { mkdtemp, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { interpreterOf } from '../../cluster/values/script.ts'
-import type { Kit } from '../../kit/define-action.ts'
-import { UserError } from '../../kit/errors.ts'
+import { interpreterOf } from '../../decisions/values/script.ts'
+import type { Kit } from '../../runtime/define-action.ts'
+import { UserError } from '../../runtime/errors.ts'
 import { type ExecOptions, execOnNodes } from './exec.ts'
 import { describeFailures, exitCodeOfAll, linesOf } from './node-results.ts'
 

@@ -1,10 +1,15 @@
 import type { ClusterRef, Context } from '../../context/context.ts'
-import { anySignal } from '../../kit/any-signal.ts'
-import { batches } from '../../kit/batches.ts'
-import { createInputKey, decryptInput, encryptInput, writeInputPart } from '../../nodes/input-scripts.ts'
-import { answersOf } from '../../nodes/node-failure.ts'
-import { BATCH, type NodeAddress, type Script } from '../../nodes/node-runner.ts'
-import { runTogether } from '../../nodes/run-together.ts'
+import {
+  createInputKey,
+  decryptInput,
+  encryptInput,
+  writeInputPart,
+} from '../../platform/nodes/input-scripts.ts'
+import { answersOf } from '../../platform/nodes/node-failure.ts'
+import { BATCH, type NodeAddress, type Script } from '../../platform/nodes/node-runner.ts'
+import { runTogether } from '../../platform/nodes/run-together.ts'
+import { anySignal } from '../../runtime/any-signal.ts'
+import { batches } from '../../runtime/batches.ts'
 
 /** The stdin of a command: complete before its start, or only `later`, if ever. */
 export type Input = { readonly bytes: Buffer } | { readonly later: Promise<Buffer> }

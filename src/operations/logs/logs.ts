@@ -1,27 +1,27 @@
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type AwsClients, awsClients } from '../../aws/clients.ts'
-import type { Settings } from '../../cluster/settings/settings.ts'
-import { type ClusterNode, clusterNodes } from '../../cluster/state/nodes.ts'
 import { regionOf } from '../../context/open-context.ts'
-import type { Kit } from '../../kit/define-action.ts'
-import { firstLineOf, UserError } from '../../kit/errors.ts'
-import { OUTCOME } from '../../kit/events.ts'
-import { pluralize } from '../../kit/pluralize.ts'
-import { findMachines, sourceOf } from '../../machines/find-machines.ts'
-import { collectClusterFiles, collectNodeFiles } from '../../nodes/collect-files.ts'
-import { collectLogs } from '../../nodes/collect-logs.ts'
+import type { Settings } from '../../decisions/settings/settings.ts'
+import { type ClusterNode, clusterNodes } from '../../decisions/state/nodes.ts'
+import { describeMissingCluster } from '../../phases/known-clusters.ts'
+import { type AwsClients, awsClients } from '../../platform/aws/clients.ts'
+import { findMachines, sourceOf } from '../../platform/machines/find-machines.ts'
+import { collectClusterFiles, collectNodeFiles } from '../../platform/nodes/collect-files.ts'
+import { collectLogs } from '../../platform/nodes/collect-logs.ts'
 import {
   chooseForWholeLogs,
   type Diagnosis,
   diagnoses,
   diagnosisLines,
   diagnosisTable,
-} from '../../nodes/diagnosis.ts'
-import type { NodeRunner } from '../../nodes/node-runner.ts'
-import { redactSecrets } from '../../nodes/redact-secrets.ts'
-import { ssmRunner } from '../../nodes/ssm-runner.ts'
-import { describeMissingCluster } from '../../phases/known-clusters.ts'
+} from '../../platform/nodes/diagnosis.ts'
+import type { NodeRunner } from '../../platform/nodes/node-runner.ts'
+import { redactSecrets } from '../../platform/nodes/redact-secrets.ts'
+import { ssmRunner } from '../../platform/nodes/ssm-runner.ts'
+import type { Kit } from '../../runtime/define-action.ts'
+import { firstLineOf, UserError } from '../../runtime/errors.ts'
+import { OUTCOME } from '../../runtime/events.ts'
+import { pluralize } from '../../runtime/pluralize.ts'
 import { diagnosePods, type PodDiagnosis } from './diagnose-pods.ts'
 import { CLUSTER_FOLDER, packDiagnoses, writeDiagnoses, writeTexts } from './diagnosis-files.ts'
 

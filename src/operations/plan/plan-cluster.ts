@@ -1,6 +1,7 @@
-import type { Image } from '../../aws/images.ts'
-import { type ExpectedTime, expectedTime } from '../../cluster/failures/expected-time.ts'
-import { missingResources } from '../../cluster/machines/new-resources.ts'
+import type { Context } from '../../context/context.ts'
+import { ownership } from '../../context/ownership.ts'
+import { type ExpectedTime, expectedTime } from '../../decisions/failures/expected-time.ts'
+import { missingResources } from '../../decisions/machines/new-resources.ts'
 import {
   existingMachines,
   machineRequests,
@@ -9,12 +10,10 @@ import {
   type PlanRow,
   spread,
   toPlanRow,
-} from '../../cluster/machines/plan.ts'
-import { allNodes } from '../../cluster/state/nodes.ts'
-import { timeTag } from '../../cluster/state/tags.ts'
-import type { Context } from '../../context/context.ts'
-import { ownership } from '../../context/ownership.ts'
-import { UserError } from '../../kit/errors.ts'
+} from '../../decisions/machines/plan.ts'
+import { allNodes } from '../../decisions/state/nodes.ts'
+import { timeTag } from '../../decisions/state/tags.ts'
+import type { Image } from '../../features/machine-images/platform/find-image.ts'
 import { chooseMachines } from '../../phases/choose/choose-machines.ts'
 import { findConflictingResources } from '../../phases/choose/conflicting-resources.ts'
 import { type Estimate, estimateCost } from '../../phases/plan/estimate-cost.ts'
@@ -22,6 +21,7 @@ import { planBudget } from '../../phases/plan/plan-budget.ts'
 import { planPermissions, type TriedCall } from '../../phases/plan/plan-permissions.ts'
 import { planQuotas, type Quotas } from '../../phases/plan/plan-quotas.ts'
 import { planResources } from '../../phases/plan/plan-resources.ts'
+import { UserError } from '../../runtime/errors.ts'
 import { type SimulatedRights, simulateRights, withoutRefuted } from './simulate-rights.ts'
 
 /** What a run would do. Written to a JSON file, so its keys stay as they are. It contains no secret. */

@@ -1,9 +1,9 @@
-import { describeBursting, usdText } from '../../cluster/price/price.ts'
-import { NEVER } from '../../cluster/state/expiry.ts'
-import { plain, table } from '../../kit/markdown-table.ts'
-import { pluralize } from '../../kit/pluralize.ts'
+import { describeBursting, usdText } from '../../decisions/price/price.ts'
+import { NEVER } from '../../features/expiry/decisions/expiry.ts'
 import { refusalsOf, type TriedCall } from '../../phases/plan/plan-permissions.ts'
 import { exceededQuotas } from '../../phases/plan/plan-quotas.ts'
+import { plain, table } from '../../runtime/markdown-table.ts'
+import { pluralize } from '../../runtime/pluralize.ts'
 import type { Plan } from './plan-cluster.ts'
 
 const MARKS = { create: '+', keep: '=', start: '▶', extra: '!' } as const

@@ -1,19 +1,19 @@
-import { awsCode } from '../../aws/errors.ts'
-import { callerIdentity } from '../../aws/identity.ts'
-import { findRoleArn, simulatePrincipal, type Verdict } from '../../aws/simulate.ts'
-import type { PolicyRole } from '../../cluster/permissions/permission.ts'
+import type { Context } from '../../context/context.ts'
+import { clusterPlace } from '../../context/open-context.ts'
+import { ownerTags } from '../../context/ownership.ts'
+import type { PolicyRole } from '../../decisions/permissions/permission.ts'
 import {
   policySource,
   simulatedRequests,
   unboundedRoleRequest,
-} from '../../cluster/permissions/simulation.ts'
-import { setupRoleIn } from '../../cluster/setup/repository.ts'
-import { tagKeys } from '../../cluster/state/tags.ts'
-import type { Context } from '../../context/context.ts'
-import { clusterPlace } from '../../context/open-context.ts'
-import { ownerTags } from '../../context/ownership.ts'
-import { batches } from '../../kit/batches.ts'
-import { messageOf } from '../../kit/errors.ts'
+} from '../../decisions/permissions/simulation.ts'
+import { setupRoleIn } from '../../decisions/setup/repository.ts'
+import { tagKeys } from '../../decisions/state/tags.ts'
+import { awsCode } from '../../platform/aws/errors.ts'
+import { callerIdentity } from '../../platform/aws/identity.ts'
+import { findRoleArn, simulatePrincipal, type Verdict } from '../../platform/aws/simulate.ts'
+import { batches } from '../../runtime/batches.ts'
+import { messageOf } from '../../runtime/errors.ts'
 
 /**
  * The permissions that the caller lacks for a run, by IAM's policy simulator, and which of our policies were checked; or why the

@@ -1,11 +1,11 @@
-import { awsCode } from '../../aws/errors.ts'
-import { instancesWithAddress } from '../../aws/instances.ts'
-import type { Inspected, Survey } from '../../cluster/recovery/recovery-plan.ts'
-import type { ClusterNode, ClusterNodes } from '../../cluster/state/nodes.ts'
 import type { Context } from '../../context/context.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
-import type { NodeAddress, Outcome } from '../../nodes/node-runner.ts'
-import { inspectData, type RecoveryScript } from '../../nodes/recovery-scripts.ts'
+import type { Inspected, Survey } from '../../decisions/recovery/recovery-plan.ts'
+import type { ClusterNode, ClusterNodes } from '../../decisions/state/nodes.ts'
+import { awsCode } from '../../platform/aws/errors.ts'
+import { instancesWithAddress } from '../../platform/aws/instances.ts'
+import type { NodeAddress, Outcome } from '../../platform/nodes/node-runner.ts'
+import { inspectData, type RecoveryScript } from '../../platform/nodes/recovery-scripts.ts'
 
 /** Asks every server what it has of etcd, and EC2 for the machines of the other members. Changes nothing. */
 export async function surveyServers(context: Context): Promise<Survey> {

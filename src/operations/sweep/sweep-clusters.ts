@@ -1,9 +1,13 @@
-import { findOrigin } from '../../aws/cluster-origin.ts'
-import { findStackTags } from '../../aws/find-stack-tags.ts'
-import { findInstances } from '../../aws/instances.ts'
-import { type Spent, spentText } from '../../cluster/price/cost-so-far.ts'
-import { type AgeLimit, ageLimitOf, decideByAge } from '../../cluster/setup/age-limit.ts'
-import { PULL_REQUEST_PREFIX } from '../../cluster/setup/repository.ts'
+import { ClusterKeptError, permitDeletion, permitExpiry, type Reason } from '../../context/destroy.ts'
+import { ClusterBusyError, type LeaseContext } from '../../context/lease/acquire-lease.ts'
+import { deleteForgedLeases } from '../../context/lease/forged-leases.ts'
+import { deleteExpiredLeases, withLease } from '../../context/lease/with-lease.ts'
+import { reportCaller } from '../../context/open-context.ts'
+import { runPhase } from '../../context/phase.ts'
+import { type Spent, spentText } from '../../decisions/price/cost-so-far.ts'
+import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
+import { tagKeys, timeTag } from '../../decisions/state/tags.ts'
+import { type AgeLimit, ageLimitOf, decideByAge } from '../../features/expiry/decisions/age-limit.ts'
 import {
   clustersIn,
   decideSweep,
@@ -11,18 +15,14 @@ import {
   isHeldLonger,
   NEVER,
   type SweepDecision,
-} from '../../cluster/state/expiry.ts'
-import { tagKeys, timeTag } from '../../cluster/state/tags.ts'
-import { ClusterKeptError, permitDeletion, permitExpiry, type Reason } from '../../context/destroy.ts'
-import { ClusterBusyError, type LeaseContext } from '../../context/lease/acquire-lease.ts'
-import { deleteForgedLeases } from '../../context/lease/forged-leases.ts'
-import { deleteExpiredLeases, withLease } from '../../context/lease/with-lease.ts'
-import { reportCaller } from '../../context/open-context.ts'
-import { runPhase } from '../../context/phase.ts'
-import { firstLineOf } from '../../kit/errors.ts'
-import { OUTCOME } from '../../kit/events.ts'
-import { pluralize } from '../../kit/pluralize.ts'
-import { ssmRunner } from '../../nodes/ssm-runner.ts'
+} from '../../features/expiry/decisions/expiry.ts'
+import { describeMissed, moveTimers } from '../../features/expiry/phases/ensure-expiry.ts'
+import {
+  type ImageContext,
+  type SweptImage,
+  sweepImages,
+} from '../../features/machine-images/sweep-images.ts'
+import { planRestore } from '../../features/own-machines/phases/restore-machines.ts'
 import { hybridNodes } from '../../phases/leftovers/access.ts'
 import { allKinds } from '../../phases/leftovers/all-kinds.ts'
 import { buckets } from '../../phases/leftovers/buckets.ts'
@@ -36,11 +36,15 @@ import {
   withCurrentExpiry,
 } from '../../phases/leftovers/find-resources.ts'
 import { type VolumeClues, warnAboutDetachedVolumes } from '../../phases/leftovers/kept-volumes.ts'
-import { describeMissed, moveTimers } from '../../phases/lifetime/ensure-expiry.ts'
-import { planRestore } from '../../phases/own-machines/restore-machines.ts'
 import { costSoFar } from '../../phases/plan/estimate-cost.ts'
 import { prepareDeletion, removeCluster } from '../../phases/teardown.ts'
-import { type ImageContext, type SweptImage, sweepImages } from './sweep-images.ts'
+import { findOrigin } from '../../platform/aws/cluster-origin.ts'
+import { findStackTags } from '../../platform/aws/find-stack-tags.ts'
+import { findInstances } from '../../platform/aws/instances.ts'
+import { ssmRunner } from '../../platform/nodes/ssm-runner.ts'
+import { firstLineOf } from '../../runtime/errors.ts'
+import { OUTCOME } from '../../runtime/events.ts'
+import { pluralize } from '../../runtime/pluralize.ts'
 import { isMisnamed, sweepMisnamed } from './sweep-misnamed.ts'
 import { sweepRoles } from './sweep-roles.ts'
 

@@ -1,14 +1,14 @@
-import { findOrigin } from '../../aws/cluster-origin.ts'
-import { clusterName } from '../../cluster/settings/cluster-name.ts'
-import { type AgeLimit, isPastLimit } from '../../cluster/setup/age-limit.ts'
-import { PULL_REQUEST_PREFIX } from '../../cluster/setup/repository.ts'
-import { tagKeys } from '../../cluster/state/tags.ts'
 import { permitDeletion } from '../../context/destroy.ts'
-import { throwAll } from '../../kit/errors.ts'
+import { clusterName } from '../../decisions/settings/cluster-name.ts'
+import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
+import { tagKeys } from '../../decisions/state/tags.ts'
+import { type AgeLimit, isPastLimit } from '../../features/expiry/decisions/age-limit.ts'
+import type { ImageContext } from '../../features/machine-images/sweep-images.ts'
 import { roles } from '../../phases/leftovers/access.ts'
 import { deletionRows } from '../../phases/leftovers/all-kinds.ts'
 import { type Found, formatCounts, namesByKind } from '../../phases/leftovers/find-resources.ts'
-import type { ImageContext } from './sweep-images.ts'
+import { findOrigin } from '../../platform/aws/cluster-origin.ts'
+import { throwAll } from '../../runtime/errors.ts'
 
 /** Whether IAM lets a pull request use this tag, although no cluster can have the name. */
 export const isMisnamed = (name: string): boolean =>

@@ -1,10 +1,10 @@
-import { deleteProfile, deleteRole, removeFromProfile } from '../../aws/delete-roles.ts'
-import { ignoreErrors } from '../../aws/errors.ts'
-import { findOwnProfiles, findOwnRoles } from '../../aws/iam-entities.ts'
-import type { AgeLimit } from '../../cluster/setup/age-limit.ts'
-import { type IamEntity, whyStray } from '../../cluster/setup/stray-roles.ts'
-import { OUTCOME } from '../../kit/events.ts'
-import type { ImageContext } from './sweep-images.ts'
+import { type IamEntity, whyStray } from '../../decisions/setup/stray-roles.ts'
+import type { AgeLimit } from '../../features/expiry/decisions/age-limit.ts'
+import type { ImageContext } from '../../features/machine-images/sweep-images.ts'
+import { deleteProfile, deleteRole, removeFromProfile } from '../../platform/aws/delete-roles.ts'
+import { ignoreErrors } from '../../platform/aws/errors.ts'
+import { findOwnProfiles, findOwnRoles } from '../../platform/aws/iam-entities.ts'
+import { OUTCOME } from '../../runtime/events.ts'
 
 type RoleContext = Pick<ImageContext, 'aws' | 'clock' | 'log' | 'signal' | 'dryRun'> & {
   readonly limit: AgeLimit | undefined

@@ -1,14 +1,14 @@
-import { type Spent, spentText } from '../../cluster/price/cost-so-far.ts'
-import { usdText } from '../../cluster/price/price.ts'
-import type { Settings } from '../../cluster/settings/settings.ts'
-import { timeTag } from '../../cluster/state/tags.ts'
 import { openAccount } from '../../context/open-context.ts'
-import { runUrl } from '../../github/run-url.ts'
-import type { Kit } from '../../kit/define-action.ts'
-import { plain, table } from '../../kit/markdown-table.ts'
+import { type Spent, spentText } from '../../decisions/price/cost-so-far.ts'
+import { usdText } from '../../decisions/price/price.ts'
+import type { Settings } from '../../decisions/settings/settings.ts'
+import { timeTag } from '../../decisions/state/tags.ts'
+import type { SweptImage } from '../../features/machine-images/sweep-images.ts'
 import { formatCounts } from '../../phases/leftovers/find-resources.ts'
+import { runUrl } from '../../platform/github/run-url.ts'
+import type { Kit } from '../../runtime/define-action.ts'
+import { plain, table } from '../../runtime/markdown-table.ts'
 import { type Sweep, type SweptCluster, sweep as sweepClusters } from './sweep-clusters.ts'
-import type { SweptImage } from './sweep-images.ts'
 
 type Inputs = Pick<Settings, 'aws-region' | 'timeout'> & {
   'dry-run': boolean

@@ -1,9 +1,9 @@
 import type { Context } from '../../context/context.ts'
-import { shorten } from '../../kit/name-ranges.ts'
-import { thisStep } from '../../kit/next-step.ts'
-import { waitFor } from '../../kit/wait-for.ts'
-import { awaitSystem } from '../../nodes/system-scripts.ts'
 import { secondsToProbe } from '../../phases/nodes/await-nodes.ts'
+import { awaitSystem } from '../../platform/nodes/system-scripts.ts'
+import { shorten } from '../../runtime/name-ranges.ts'
+import { thisStep } from '../../runtime/next-step.ts'
+import { waitFor } from '../../runtime/wait-for.ts'
 
 const SYSTEM_SECONDS = 180
 

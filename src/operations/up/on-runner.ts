@@ -1,12 +1,12 @@
-import { currentAccount } from '../../aws/account.ts'
-import { findRelays, findServiceRange, publishPort } from '../../aws/local-cloud-api.ts'
-import { serverConfig } from '../../cluster/node-config/rke2-config.ts'
-import { objectsIn } from '../../cluster/settings/manifests.ts'
-import type { ClusterSpec } from '../../cluster/settings/spec.ts'
 import type { Context } from '../../context/context.ts'
-import { UserError } from '../../kit/errors.ts'
-import { pluralize } from '../../kit/pluralize.ts'
-import { servicePool } from '../../nodes/system-scripts.ts'
+import { serverConfig } from '../../decisions/node-config/rke2-config.ts'
+import { objectsIn } from '../../decisions/settings/manifests.ts'
+import type { ClusterSpec } from '../../decisions/settings/spec.ts'
+import { currentAccount } from '../../platform/aws/account.ts'
+import { findRelays, findServiceRange, publishPort } from '../../platform/aws/local-cloud-api.ts'
+import { servicePool } from '../../platform/nodes/system-scripts.ts'
+import { UserError } from '../../runtime/errors.ts'
+import { pluralize } from '../../runtime/pluralize.ts'
 
 // What `up` adds on a local cloud that runs workloads, so that this machine reaches them as it would with kind.
 

@@ -1,10 +1,10 @@
-import { describeVersions, type RunningNode } from '../../cluster/machines/upgrade-plan.ts'
-import { compareVersions } from '../../cluster/values/compare-versions.ts'
-import { messageOf, UserError } from '../../kit/errors.ts'
-import { formatNames } from '../../kit/name-ranges.ts'
-import { settingOf, step, thisStep } from '../../kit/next-step.ts'
-import { headlineOf } from '../../report/conclusion.ts'
-import type { Report } from '../../report/report.ts'
+import { describeVersions, type RunningNode } from '../../decisions/machines/upgrade-plan.ts'
+import { compareVersions } from '../../decisions/values/compare-versions.ts'
+import { messageOf, UserError } from '../../runtime/errors.ts'
+import { formatNames } from '../../runtime/name-ranges.ts'
+import { settingOf, step, thisStep } from '../../runtime/next-step.ts'
+import { headlineOf } from '../../verify/report/conclusion.ts'
+import type { Report } from '../../verify/report/report.ts'
 
 /** How far an upgrade has come. */
 export interface Stop {

@@ -1,14 +1,14 @@
-import { awsCode } from '../../aws/errors.ts'
-import type { ConfigChange } from '../../cluster/node-config/config-change.ts'
-import { settingStatements } from '../../cluster/permissions/node-policy.ts'
-import { policySettings } from '../../cluster/settings/server-policies.ts'
 import type { Context } from '../../context/context.ts'
 import { distinctRoles, findNodeRoles } from '../../context/node-roles.ts'
-import { firstLineOf } from '../../kit/errors.ts'
-import { step } from '../../kit/next-step.ts'
-import { allowNodes } from '../../phases/backup/allow-nodes.ts'
-import { checkSnapshotRights } from '../../phases/nodes/check-snapshot-rights.ts'
+import type { ConfigChange } from '../../decisions/node-config/config-change.ts'
+import { settingStatements } from '../../decisions/permissions/node-policy.ts'
+import { policySettings } from '../../decisions/settings/server-policies.ts'
+import { allowNodes } from '../../features/backups/phases/allow-nodes.ts'
+import { checkSnapshotRights } from '../../features/backups/phases/check-snapshot-rights.ts'
 import { storePolicies } from '../../phases/nodes/install-on.ts'
+import { awsCode } from '../../platform/aws/errors.ts'
+import { firstLineOf } from '../../runtime/errors.ts'
+import { step } from '../../runtime/next-step.ts'
 
 /**
  * Provides what new settings need outside config.yaml, as creation does: rights in the role of the nodes, and policies at their new paths.

@@ -1,9 +1,9 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { constants } from 'node:os'
-import { allOf } from '../../kit/all-of.ts'
-import type { Kit } from '../../kit/define-action.ts'
-import { UserError } from '../../kit/errors.ts'
+import { allOf } from '../../runtime/all-of.ts'
+import type { Kit } from '../../runtime/define-action.ts'
+import { UserError } from '../../runtime/errors.ts'
 
 // After Ctrl-C in a terminal it has got the signal too.
 const SECONDS_TO_END = 5

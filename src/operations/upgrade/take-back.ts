@@ -1,9 +1,9 @@
-import { policyFiles } from '../../cluster/settings/server-policies.ts'
-import { type ClusterNode, nodeNamesOf, type Role } from '../../cluster/state/nodes.ts'
 import type { Context } from '../../context/context.ts'
-import { answersOf } from '../../nodes/node-failure.ts'
-import { keepSettings, takeBackSettings } from '../../nodes/upgrade-scripts.ts'
+import { policyFiles } from '../../decisions/settings/server-policies.ts'
+import { type ClusterNode, nodeNamesOf, type Role } from '../../decisions/state/nodes.ts'
 import { summarizeNames } from '../../phases/nodes/await-ready.ts'
+import { answersOf } from '../../platform/nodes/node-failure.ts'
+import { keepSettings, takeBackSettings } from '../../platform/nodes/upgrade-scripts.ts'
 
 /** Nodes did not start with new settings, and run with their former ones again. `cause` is the failure. */
 export class TakenBack extends Error {}

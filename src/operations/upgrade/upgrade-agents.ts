@@ -1,13 +1,13 @@
-import { type AgentStep, whyNotDrain } from '../../cluster/machines/agent-steps.ts'
-import { readyWorkloads } from '../../cluster/placement/ready-workloads.ts'
-import type { ClusterNode } from '../../cluster/state/nodes.ts'
 import type { Context } from '../../context/context.ts'
-import { anySignal } from '../../kit/any-signal.ts'
-import { runTogether } from '../../nodes/run-together.ts'
+import { type AgentStep, whyNotDrain } from '../../decisions/machines/agent-steps.ts'
+import { readyWorkloads } from '../../decisions/placement/ready-workloads.ts'
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { summarizeNames } from '../../phases/nodes/await-ready.ts'
 import { awaitWorkloads } from '../../phases/nodes/await-workloads.ts'
 import { drainNode, uncordonNodes } from '../../phases/nodes/drain-node.ts'
 import { readPlacement } from '../../phases/nodes/read-placement.ts'
+import { runTogether } from '../../platform/nodes/run-together.ts'
+import { anySignal } from '../../runtime/any-signal.ts'
 import { restartNodes, type StepOptions } from './restart-nodes.ts'
 
 // Applications may need minutes to start elsewhere.

@@ -1,10 +1,10 @@
-import { nodesOf, type UpgradeStep } from '../../cluster/machines/upgrade-plan.ts'
-import type { ClusterNode } from '../../cluster/state/nodes.ts'
 import type { Context } from '../../context/context.ts'
-import { nodesAre } from '../../kit/events.ts'
+import { nodesOf, type UpgradeStep } from '../../decisions/machines/upgrade-plan.ts'
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { summarizeNames } from '../../phases/nodes/await-ready.ts'
 import { awaitWorkloads, readWorkloads } from '../../phases/nodes/await-workloads.ts'
 import { storePolicies } from '../../phases/nodes/install-on.ts'
+import { nodesAre } from '../../runtime/events.ts'
 import { restartNodes, type StepOptions } from './restart-nodes.ts'
 import { upgradeAgents } from './upgrade-agents.ts'
 

@@ -1,8 +1,8 @@
-import { RUNNER } from '../../cluster/settings/access.ts'
-import type { ClusterSpec } from '../../cluster/settings/spec.ts'
-import { hintOf, messageOf, UserError } from '../../kit/errors.ts'
-import { fetchWithRetry } from '../../kit/http-request.ts'
-import type { RetryOptions } from '../../kit/retry-request.ts'
+import { RUNNER } from '../../decisions/settings/access.ts'
+import type { ClusterSpec } from '../../decisions/settings/spec.ts'
+import { hintOf, messageOf, UserError } from '../../runtime/errors.ts'
+import { fetchWithRetry } from '../../runtime/http-request.ts'
+import type { RetryOptions } from '../../runtime/retry-request.ts'
 
 const TIMEOUT_MS = 10_000
 const ADDRESS = /^\d{1,3}(\.\d{1,3}){3}$/

@@ -1,9 +1,5 @@
-import { awsCode } from '../../aws/errors.ts'
-import { canFallBack, describeFailedCall, warnOfFallback } from '../../aws/fallback.ts'
-import { findSetup } from '../../aws/find-setup.ts'
-import { policyDocument, roleInProfile } from '../../aws/node-rights.ts'
-import { simulateBoundary, simulatePrincipal, type Verdict } from '../../aws/simulate.ts'
-import { balancerRequests } from '../../cluster/permissions/balancer-policy.ts'
+import type { Context } from '../../context/context.ts'
+import { clusterPlace } from '../../context/open-context.ts'
 import {
   channelRequests,
   foreignRequest,
@@ -11,12 +7,16 @@ import {
   nodePolicy,
   parameterRequest,
   registrationRequest,
-} from '../../cluster/permissions/node-policy.ts'
-import type { SimulatedRequest } from '../../cluster/permissions/simulation.ts'
-import { volumeRequests } from '../../cluster/permissions/volume-policy.ts'
-import type { Context } from '../../context/context.ts'
-import { clusterPlace } from '../../context/open-context.ts'
-import { messageOf, UserError } from '../../kit/errors.ts'
+} from '../../decisions/permissions/node-policy.ts'
+import type { SimulatedRequest } from '../../decisions/permissions/simulation.ts'
+import { volumeRequests } from '../../decisions/permissions/volume-policy.ts'
+import { balancerRequests } from '../../features/load-balancer/decisions/balancer-policy.ts'
+import { awsCode } from '../../platform/aws/errors.ts'
+import { canFallBack, describeFailedCall, warnOfFallback } from '../../platform/aws/fallback.ts'
+import { findSetup } from '../../platform/aws/find-setup.ts'
+import { policyDocument, roleInProfile } from '../../platform/aws/node-rights.ts'
+import { simulateBoundary, simulatePrincipal, type Verdict } from '../../platform/aws/simulate.ts'
+import { messageOf, UserError } from '../../runtime/errors.ts'
 
 /**
  * Checks that nodes will have the permissions which their SSM agent and RKE2 need, as far as the caller may query IAM. Otherwise a

@@ -1,12 +1,12 @@
-import { unknownRelease } from '../../cluster/rke2/rke2-releases.ts'
-import type { ClusterNodes } from '../../cluster/state/nodes.ts'
-import { isOlder } from '../../cluster/values/compare-versions.ts'
-import { excludes } from '../../cluster/values/version.ts'
 import type { Context } from '../../context/context.ts'
 import { hasStarted } from '../../context/progress.ts'
 import { resolveVersion } from '../../context/resolve-version.ts'
-import { UserError } from '../../kit/errors.ts'
-import { settingOf, step } from '../../kit/next-step.ts'
+import { unknownRelease } from '../../decisions/rke2/rke2-releases.ts'
+import type { ClusterNodes } from '../../decisions/state/nodes.ts'
+import { isOlder } from '../../decisions/values/compare-versions.ts'
+import { excludes } from '../../decisions/values/version.ts'
+import { UserError } from '../../runtime/errors.ts'
+import { settingOf, step } from '../../runtime/next-step.ts'
 import { assertCiliumStarts, assertSettingsKnown } from './validate-for-version.ts'
 
 /**

@@ -1,14 +1,14 @@
+import type { Context } from '../../context/context.ts'
+import { BALANCED_PORTS } from '../../decisions/network/port-matrix.ts'
+import { names, roleNames } from '../../decisions/state/names.ts'
 import {
   balancerWithName,
   groupsWithName,
   isForeign,
   roleAndProfileWithName,
   targetGroupWithName,
-} from '../../aws/named-resources.ts'
-import { BALANCED_PORTS } from '../../cluster/network/port-matrix.ts'
-import { names, roleNames } from '../../cluster/state/names.ts'
-import type { Context } from '../../context/context.ts'
-import { UserError } from '../../kit/errors.ts'
+} from '../../platform/aws/named-resources.ts'
+import { UserError } from '../../runtime/errors.ts'
 import type { Choice } from './choose-machines.ts'
 
 /**

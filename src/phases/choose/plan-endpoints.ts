@@ -1,11 +1,4 @@
-import {
-  allowsPrivateDns,
-  findGatewayEndpoints,
-  interfaceEndpointsOf,
-  routeTablesOf,
-} from '../../aws/egress.ts'
-import { type EndpointService, endpointServices } from '../../aws/endpoints.ts'
-import type { Network } from '../../aws/network.ts'
+import type { Context } from '../../context/context.ts'
 import {
   AGENT_SERVICES,
   describeIsolation,
@@ -16,10 +9,17 @@ import {
   tablesWithoutS3,
   unreachableArtifacts,
   unreachableBalancer,
-} from '../../cluster/network/egress.ts'
-import { isIsolated } from '../../cluster/settings/backup-settings.ts'
-import type { Context } from '../../context/context.ts'
-import { UserError } from '../../kit/errors.ts'
+} from '../../decisions/network/egress.ts'
+import { isIsolated } from '../../features/backups/decisions/backup-settings.ts'
+import {
+  allowsPrivateDns,
+  findGatewayEndpoints,
+  interfaceEndpointsOf,
+  routeTablesOf,
+} from '../../platform/aws/egress.ts'
+import { type EndpointService, endpointServices } from '../../platform/aws/endpoints.ts'
+import type { Network } from '../../platform/aws/network.ts'
+import { UserError } from '../../runtime/errors.ts'
 
 /** VPC endpoints to create. */
 export interface PlannedEndpoints {

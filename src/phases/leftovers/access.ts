@@ -1,13 +1,23 @@
-import { deleteActivation, deregister, findActivations, findHybridNodes } from '../../aws/hybrid-nodes.ts'
+import { names, OWN_PATH, roleNames } from '../../decisions/state/names.ts'
+import { tagKeys } from '../../decisions/state/tags.ts'
+import {
+  deleteActivation,
+  deregister,
+  findActivations,
+  findHybridNodes,
+} from '../../features/own-machines/platform/hybrid-nodes.ts'
 import {
   deleteOwnInstanceProfile,
   ownInstanceProfile,
   tagOwnInstanceProfile,
-} from '../../aws/own-instance-profile.ts'
-import { deleteParameters, findParameters, parameterTags, tagParameter } from '../../aws/parameters.ts'
-import { describeRoleAndProfile, findClusterRoles } from '../../aws/roles.ts'
-import { names, OWN_PATH, roleNames } from '../../cluster/state/names.ts'
-import { tagKeys } from '../../cluster/state/tags.ts'
+} from '../../platform/aws/own-instance-profile.ts'
+import {
+  deleteParameters,
+  findParameters,
+  parameterTags,
+  tagParameter,
+} from '../../platform/aws/parameters.ts'
+import { describeRoleAndProfile, findClusterRoles } from '../../platform/aws/roles.ts'
 import { type Kind, oneByOne, resourceIds } from './kind.ts'
 
 /** The join token, the kubeconfig and the settings. */

@@ -1,5 +1,9 @@
+import {
+  balancers,
+  classicBalancers,
+  targetGroups,
+} from '../../features/load-balancer/phases/balancer-leftovers.ts'
 import { activations, hybridNodes, parameters, roles } from './access.ts'
-import { balancers, classicBalancers, targetGroups } from './balancing.ts'
 import { buckets } from './buckets.ts'
 import type { Kind } from './kind.ts'
 import { machines, volumes } from './machines.ts'

@@ -1,10 +1,10 @@
-import { tagParameter } from '../../aws/parameters.ts'
-import { isSameRun } from '../../cluster/state/lease.ts'
-import { names } from '../../cluster/state/names.ts'
-import { NOBODY, type Ownership, type Tags, tagKeys } from '../../cluster/state/tags.ts'
 import type { Context } from '../../context/context.ts'
-import type { RunIdentity } from '../../github/run-identity.ts'
-import { runUrl } from '../../github/run-url.ts'
+import { isSameRun } from '../../decisions/state/lease.ts'
+import { names } from '../../decisions/state/names.ts'
+import { NOBODY, type Ownership, type Tags, tagKeys } from '../../decisions/state/tags.ts'
+import { tagParameter } from '../../platform/aws/parameters.ts'
+import type { RunIdentity } from '../../platform/github/run-identity.ts'
+import { runUrl } from '../../platform/github/run-url.ts'
 import type { Found } from './find-resources.ts'
 
 export const ownTags = ({ id, repository }: RunIdentity): Tags => ({

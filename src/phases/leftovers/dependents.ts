@@ -1,16 +1,21 @@
-import { findBalancerByName } from '../../aws/balancer.ts'
-import type { AwsClients } from '../../aws/clients.ts'
-import { classicBalancerExists, findReferencingRules, groupsIn, interfacesIn } from '../../aws/dependents.ts'
-import { matchesSearch, type Search } from '../../aws/leftover.ts'
+import type { TeardownContext } from '../../context/teardown-context.ts'
 import {
   balancerOf,
   type Dependent,
   type DependentInterface,
   dependentOf,
-} from '../../cluster/state/dependents.ts'
-import type { TeardownContext } from '../../context/teardown-context.ts'
-import { describeError } from '../../kit/errors.ts'
-import { balancers, classicBalancers } from './balancing.ts'
+} from '../../decisions/state/dependents.ts'
+import { balancers, classicBalancers } from '../../features/load-balancer/phases/balancer-leftovers.ts'
+import { findBalancerByName } from '../../features/load-balancer/platform/network-balancer.ts'
+import type { AwsClients } from '../../platform/aws/clients.ts'
+import {
+  classicBalancerExists,
+  findReferencingRules,
+  groupsIn,
+  interfacesIn,
+} from '../../platform/aws/dependents.ts'
+import { matchesSearch, type Search } from '../../platform/aws/leftover.ts'
+import { describeError } from '../../runtime/errors.ts'
 import { machines } from './machines.ts'
 import { endpoints, securityGroups, vpcs } from './network.ts'
 

@@ -1,10 +1,10 @@
-import type { AwsClients } from '../../aws/clients.ts'
-import type { Leftover, Search } from '../../aws/leftover.ts'
-import { tagResources } from '../../aws/leftovers.ts'
-import type { Tags } from '../../cluster/state/tags.ts'
 import type { Permit } from '../../context/destroy.ts'
-import { batches } from '../../kit/batches.ts'
-import type { RunEvent } from '../../kit/events.ts'
+import type { Tags } from '../../decisions/state/tags.ts'
+import type { AwsClients } from '../../platform/aws/clients.ts'
+import type { Leftover, Search } from '../../platform/aws/leftover.ts'
+import { tagResources } from '../../platform/aws/leftovers.ts'
+import { batches } from '../../runtime/batches.ts'
+import type { RunEvent } from '../../runtime/events.ts'
 
 /** The result of one attempt to delete resources. */
 export interface Removal {

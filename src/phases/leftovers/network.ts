@@ -1,5 +1,5 @@
-import { revokeIngress } from '../../aws/ingress-rules.ts'
-import { findInterfaces, interfacesBy } from '../../aws/leftovers.ts'
+import { revokeIngress } from '../../platform/aws/ingress-rules.ts'
+import { findInterfaces, interfacesBy } from '../../platform/aws/leftovers.ts'
 import {
   deleteEndpoints,
   deleteGateway,
@@ -11,8 +11,12 @@ import {
   findRouteTables,
   findSubnets,
   findVpcs,
-} from '../../aws/network-leftovers.ts'
-import { deleteSecurityGroup, findSecurityGroups, groupsReferencing } from '../../aws/security-groups.ts'
+} from '../../platform/aws/network-leftovers.ts'
+import {
+  deleteSecurityGroup,
+  findSecurityGroups,
+  groupsReferencing,
+} from '../../platform/aws/security-groups.ts'
 import { type Kind, oneByOne, resourceIds, tagInEc2 } from './kind.ts'
 
 const closeGroups = oneByOne(({ ec2 }, { id }) => revokeIngress(ec2, id).then(() => true))

@@ -1,15 +1,15 @@
-import { credentialFault, isRetryable } from '../../aws/errors.ts'
-import { errorHint } from '../../aws/explain-error.ts'
-import type { Leftover, Search } from '../../aws/leftover.ts'
-import { retryOutage } from '../../aws/retry.ts'
 import {
   type Deletion,
   secondsLeft as secondsUntil,
   type TeardownContext,
 } from '../../context/teardown-context.ts'
-import { messageOf, UserError } from '../../kit/errors.ts'
-import { step } from '../../kit/next-step.ts'
-import { waitFor } from '../../kit/wait-for.ts'
+import { credentialFault, isRetryable } from '../../platform/aws/errors.ts'
+import { errorHint } from '../../platform/aws/explain-error.ts'
+import type { Leftover, Search } from '../../platform/aws/leftover.ts'
+import { retryOutage } from '../../platform/aws/retry.ts'
+import { messageOf, UserError } from '../../runtime/errors.ts'
+import { step } from '../../runtime/next-step.ts'
+import { waitFor } from '../../runtime/wait-for.ts'
 import { allKinds, deletionRows } from './all-kinds.ts'
 import { type Found, findAll } from './find-resources.ts'
 import type { Kind, Removal } from './kind.ts'

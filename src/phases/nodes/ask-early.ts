@@ -1,7 +1,7 @@
-import type { ClusterNode } from '../../cluster/state/nodes.ts'
 import type { Context } from '../../context/context.ts'
-import type { Script } from '../../nodes/node-runner.ts'
-import { awaitAgent, awaitServer, ready } from '../../nodes/scripts.ts'
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import type { Script } from '../../platform/nodes/node-runner.ts'
+import { awaitAgent, awaitServer, ready } from '../../platform/nodes/scripts.ts'
 
 /**
  * Asks the machines that run already what the next phases will ask them. With a runner that caches answers, a second run gets these while it

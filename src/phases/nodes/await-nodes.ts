@@ -1,9 +1,9 @@
-import type { ClusterNode } from '../../cluster/state/nodes.ts'
 import type { Context } from '../../context/context.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
-import { UserError } from '../../kit/errors.ts'
-import { answersOf, nodeFailure } from '../../nodes/node-failure.ts'
-import { awaitServer, type ServerStatus } from '../../nodes/scripts.ts'
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { answersOf, nodeFailure } from '../../platform/nodes/node-failure.ts'
+import { awaitServer, type ServerStatus } from '../../platform/nodes/scripts.ts'
+import { UserError } from '../../runtime/errors.ts'
 
 // A probe waits on the node itself, which costs no API calls; then another Run Command is sent.
 const PROBE_SECONDS = 20

@@ -1,16 +1,22 @@
-import type { Image } from '../../aws/images.ts'
-import { onlineInstances } from '../../aws/managed-nodes.ts'
-import { type ClusterNode, type ClusterNodes, idsOf, type Role, wantedOf } from '../../cluster/state/nodes.ts'
 import type { Context } from '../../context/context.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
-import { onAws } from '../../kit/advice.ts'
-import { UserError } from '../../kit/errors.ts'
-import { nodesAre } from '../../kit/events.ts'
-import { settingOf, step } from '../../kit/next-step.ts'
-import { pluralize, pluralizeAll } from '../../kit/pluralize.ts'
-import { waitFor } from '../../kit/wait-for.ts'
-import { answersOf } from '../../nodes/node-failure.ts'
-import { ready } from '../../nodes/scripts.ts'
+import {
+  type ClusterNode,
+  type ClusterNodes,
+  idsOf,
+  type Role,
+  wantedOf,
+} from '../../decisions/state/nodes.ts'
+import type { Image } from '../../features/machine-images/platform/find-image.ts'
+import { onlineInstances } from '../../platform/aws/managed-nodes.ts'
+import { answersOf } from '../../platform/nodes/node-failure.ts'
+import { ready } from '../../platform/nodes/scripts.ts'
+import { onAws } from '../../runtime/advice.ts'
+import { UserError } from '../../runtime/errors.ts'
+import { nodesAre } from '../../runtime/events.ts'
+import { settingOf, step } from '../../runtime/next-step.ts'
+import { pluralize, pluralizeAll } from '../../runtime/pluralize.ts'
+import { waitFor } from '../../runtime/wait-for.ts'
 
 /**
  * Waits until every machine has registered with SSM and answered a no-op command.

@@ -1,15 +1,15 @@
-import type { Placement } from '../../cluster/placement/placement.ts'
+import type { Context } from '../../context/context.ts'
+import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
+import type { Placement } from '../../decisions/placement/placement.ts'
 import {
   missingWorkloads,
   type ReadyWorkloads,
   readyWorkloads,
-} from '../../cluster/placement/ready-workloads.ts'
-import type { ClusterNode } from '../../cluster/state/nodes.ts'
-import type { Context } from '../../context/context.ts'
-import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
-import { UserError } from '../../kit/errors.ts'
-import { shorten } from '../../kit/name-ranges.ts'
-import { thisStep } from '../../kit/next-step.ts'
+} from '../../decisions/placement/ready-workloads.ts'
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { UserError } from '../../runtime/errors.ts'
+import { shorten } from '../../runtime/name-ranges.ts'
+import { thisStep } from '../../runtime/next-step.ts'
 import { probePlacement, readPlacement } from './read-placement.ts'
 
 /** The workloads that are ready now, for `awaitWorkloads`. @param seed a server whose API is ready */

@@ -1,14 +1,14 @@
-import { type ClusterNode, nodeOfMember } from '../../cluster/state/nodes.ts'
 import type { Context } from '../../context/context.ts'
-import { UserError } from '../../kit/errors.ts'
-import { settingOf, thisStep } from '../../kit/next-step.ts'
-import { waitFor } from '../../kit/wait-for.ts'
+import { type ClusterNode, nodeOfMember } from '../../decisions/state/nodes.ts'
 import {
   drainNode as drainScript,
   handOverLeadership as handOverScript,
   uncordonNodes as uncordonScript,
-} from '../../nodes/drain-scripts.ts'
-import { answersOf } from '../../nodes/node-failure.ts'
+} from '../../platform/nodes/drain-scripts.ts'
+import { answersOf } from '../../platform/nodes/node-failure.ts'
+import { UserError } from '../../runtime/errors.ts'
+import { settingOf, thisStep } from '../../runtime/next-step.ts'
+import { waitFor } from '../../runtime/wait-for.ts'
 import { secondsToProbe } from './await-nodes.ts'
 import { summarizeNames } from './await-ready.ts'
 import { runOnServer } from './nodes-by-name.ts'

@@ -1,10 +1,10 @@
-import { localVolumes, volumeName, volumesOn } from '../../cluster/placement/local-volumes.ts'
-import { nodeNamed, type Placement, type Volume } from '../../cluster/placement/placement.ts'
-import { allNodes, type ClusterNode, type ClusterNodes } from '../../cluster/state/nodes.ts'
-import { batches } from '../../kit/batches.ts'
-import { shorten } from '../../kit/name-ranges.ts'
-import { describeFailure } from '../../nodes/outcome.ts'
-import { inspectVolumes } from '../../nodes/placement-scripts.ts'
+import { localVolumes, volumeName, volumesOn } from '../../decisions/placement/local-volumes.ts'
+import { nodeNamed, type Placement, type Volume } from '../../decisions/placement/placement.ts'
+import { allNodes, type ClusterNode, type ClusterNodes } from '../../decisions/state/nodes.ts'
+import { describeFailure } from '../../platform/nodes/outcome.ts'
+import { inspectVolumes } from '../../platform/nodes/placement-scripts.ts'
+import { batches } from '../../runtime/batches.ts'
+import { shorten } from '../../runtime/name-ranges.ts'
 import { probePlacement, type Reader } from './read-placement.ts'
 
 export const EMPTY_VOLUME_ADVICE =

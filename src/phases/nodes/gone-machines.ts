@@ -1,10 +1,10 @@
-import { instancesWithAddress } from '../../aws/instances.ts'
-import type { EtcdMember, ServerState } from '../../cluster/machines/join-plan.ts'
-import { names } from '../../cluster/state/names.ts'
-import { allNodes, type ClusterNode, nodeNamesOf, nodeOfMember } from '../../cluster/state/nodes.ts'
 import type { Context } from '../../context/context.ts'
 import type { LostMember } from '../../context/destroy.ts'
-import { type OtherNode, otherNodes } from '../../nodes/agent-nodes.ts'
+import type { EtcdMember, ServerState } from '../../decisions/machines/join-plan.ts'
+import { names } from '../../decisions/state/names.ts'
+import { allNodes, type ClusterNode, nodeNamesOf, nodeOfMember } from '../../decisions/state/nodes.ts'
+import { instancesWithAddress } from '../../platform/aws/instances.ts'
+import { type OtherNode, otherNodes } from '../../platform/nodes/agent-nodes.ts'
 import { deleteNodesByName, runOnServer } from './nodes-by-name.ts'
 
 /** A server of the cluster, with its state if its machine is running. */

@@ -1,8 +1,8 @@
 import type { Context } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
+import { updateHealthChecks } from '../../features/load-balancer/phases/update-health-checks.ts'
+import { watchHealthChecks } from '../../features/load-balancer/phases/watch-health-checks.ts'
 import { probeServers } from './await-nodes.ts'
-import { updateHealthChecks } from './update-health-checks.ts'
-import { watchHealthChecks } from './watch-health-checks.ts'
 
 /**
  * Lets the load balancer know which servers work. That of AWS finds out by itself, and gets its health checks. A pair gets the current

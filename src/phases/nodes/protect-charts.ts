@@ -1,9 +1,9 @@
-import { chartsWithPolicy, failurePolicy } from '../../cluster/rke2/failure-policy.ts'
-import type { ClusterNode } from '../../cluster/state/nodes.ts'
 import type { Context } from '../../context/context.ts'
-import { throwAll, type UserError } from '../../kit/errors.ts'
-import { chartPolicy } from '../../nodes/cilium-scripts.ts'
-import { failureOf } from '../../nodes/node-failure.ts'
+import { chartsWithPolicy, failurePolicy } from '../../decisions/rke2/failure-policy.ts'
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { chartPolicy } from '../../platform/nodes/cilium-scripts.ts'
+import { failureOf } from '../../platform/nodes/node-failure.ts'
+import { throwAll, type UserError } from '../../runtime/errors.ts'
 
 /**
  * Keeps RKE2 from uninstalling Cilium or the EBS driver when its chart fails. The first server whose API answers does it.

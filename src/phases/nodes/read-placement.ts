@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto'
-import { type Placement, placementSchema } from '../../cluster/placement/placement.ts'
 import type { Context } from '../../context/context.ts'
-import { messageOf } from '../../kit/errors.ts'
-import { type Probe, waitFor } from '../../kit/wait-for.ts'
-import { readFileParts } from '../../nodes/file-parts.ts'
-import type { NodeAddress } from '../../nodes/node-runner.ts'
-import { parseNodeJson, unpack } from '../../nodes/node-text.ts'
-import { placementPart } from '../../nodes/placement-scripts.ts'
+import { type Placement, placementSchema } from '../../decisions/placement/placement.ts'
+import { readFileParts } from '../../platform/nodes/file-parts.ts'
+import type { NodeAddress } from '../../platform/nodes/node-runner.ts'
+import { parseNodeJson, unpack } from '../../platform/nodes/node-text.ts'
+import { placementPart } from '../../platform/nodes/placement-scripts.ts'
+import { messageOf } from '../../runtime/errors.ts'
+import { type Probe, waitFor } from '../../runtime/wait-for.ts'
 
 export type Reader = Pick<Context, 'runner' | 'clock' | 'log' | 'signal'>
 

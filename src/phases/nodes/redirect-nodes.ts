@@ -1,7 +1,7 @@
-import type { ClusterNode } from '../../cluster/state/nodes.ts'
 import type { Context } from '../../context/context.ts'
-import { answersOf, failureOf } from '../../nodes/node-failure.ts'
-import { redirectAgent, redirectServer } from '../../nodes/redirect-scripts.ts'
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { answersOf, failureOf } from '../../platform/nodes/node-failure.ts'
+import { redirectAgent, redirectServer } from '../../platform/nodes/redirect-scripts.ts'
 import { awaitRegistered } from './await-agents.ts'
 import { summarizeNames } from './await-ready.ts'
 

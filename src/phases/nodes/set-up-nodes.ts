@@ -1,19 +1,24 @@
 import { randomUUID } from 'node:crypto'
-import { DEFAULT_GROUP } from '../../cluster/settings/agent-groups.ts'
-import { HOW_TO_REBOOT } from '../../cluster/settings/setup-faults.ts'
-import type { ClusterNode } from '../../cluster/state/nodes.ts'
 import type { Context } from '../../context/context.ts'
-import { batches } from '../../kit/batches.ts'
-import { throwAll, UserError } from '../../kit/errors.ts'
-import { formatNames, groupRemarks } from '../../kit/name-ranges.ts'
-import { step, thisStep } from '../../kit/next-step.ts'
-import { printableText } from '../../kit/printable-text.ts'
-import { waitFor } from '../../kit/wait-for.ts'
-import { answersOf } from '../../nodes/node-failure.ts'
-import { isMachineLost } from '../../nodes/outcome.ts'
-import { redactUserOutput } from '../../nodes/redact-secrets.ts'
-import { runTogether } from '../../nodes/run-together.ts'
-import { MAX_REBOOTS, nodeSetup, REBOOT_SECONDS, type SetupStatus } from '../../nodes/user-scripts.ts'
+import { DEFAULT_GROUP } from '../../decisions/settings/agent-groups.ts'
+import { HOW_TO_REBOOT } from '../../decisions/settings/setup-faults.ts'
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { answersOf } from '../../platform/nodes/node-failure.ts'
+import { isMachineLost } from '../../platform/nodes/outcome.ts'
+import { redactUserOutput } from '../../platform/nodes/redact-secrets.ts'
+import { runTogether } from '../../platform/nodes/run-together.ts'
+import {
+  MAX_REBOOTS,
+  nodeSetup,
+  REBOOT_SECONDS,
+  type SetupStatus,
+} from '../../platform/nodes/user-scripts.ts'
+import { batches } from '../../runtime/batches.ts'
+import { throwAll, UserError } from '../../runtime/errors.ts'
+import { formatNames, groupRemarks } from '../../runtime/name-ranges.ts'
+import { step, thisStep } from '../../runtime/next-step.ts'
+import { printableText } from '../../runtime/printable-text.ts'
+import { waitFor } from '../../runtime/wait-for.ts'
 
 // The command has the names of its nodes beside the script.
 const NODES_PER_COMMAND = 25

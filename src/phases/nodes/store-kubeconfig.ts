@@ -1,13 +1,13 @@
-import { tagParameter } from '../../aws/parameters.ts'
-import { type ApiAddress, impendingExpiry, parseKubeconfig } from '../../cluster/state/kubeconfig.ts'
-import { names } from '../../cluster/state/names.ts'
-import type { ClusterNode } from '../../cluster/state/nodes.ts'
 import type { Context } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import { readKubeconfig } from '../../context/progress.ts'
-import { DETAIL } from '../../kit/events.ts'
-import { answersOf } from '../../nodes/node-failure.ts'
-import { publishKubeconfig } from '../../nodes/scripts.ts'
+import { type ApiAddress, impendingExpiry, parseKubeconfig } from '../../decisions/state/kubeconfig.ts'
+import { names } from '../../decisions/state/names.ts'
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { tagParameter } from '../../platform/aws/parameters.ts'
+import { answersOf } from '../../platform/nodes/node-failure.ts'
+import { publishKubeconfig } from '../../platform/nodes/scripts.ts'
+import { DETAIL } from '../../runtime/events.ts'
 
 /** Stores the server's kubeconfig if none is stored, or if the stored one is invalid or ends soon. RKE2 renews only its own copy. */
 export async function ensureKubeconfig(context: Context, server: ClusterNode): Promise<void> {

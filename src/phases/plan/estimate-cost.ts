@@ -1,10 +1,6 @@
-import { type AwsClients, priceListClient } from '../../aws/clients.ts'
-import { awsCode } from '../../aws/errors.ts'
-import { describeFailedCall, isUnexpectedRefusal } from '../../aws/fallback.ts'
-import { ANY_STATE, findInstances } from '../../aws/instances.ts'
-import { endpointInterfaces } from '../../aws/network-leftovers.ts'
-import { readPrice } from '../../aws/prices.ts'
-import { machineRequests } from '../../cluster/machines/plan.ts'
+import type { Context } from '../../context/context.ts'
+import { ownership } from '../../context/ownership.ts'
+import { machineRequests } from '../../decisions/machines/plan.ts'
 import {
   type ChargedSoFar,
   chargesSoFar,
@@ -12,7 +8,7 @@ import {
   type Spent,
   snapshotCharge,
   unknownMachines,
-} from '../../cluster/price/cost-so-far.ts'
+} from '../../decisions/price/cost-so-far.ts'
 import {
   type Charge,
   type Cost,
@@ -20,15 +16,19 @@ import {
   costOf,
   HOURS_A_MONTH,
   machinesByType,
-} from '../../cluster/price/price.ts'
-import { priceListRegion } from '../../cluster/price/price-list.ts'
-import { NEVER } from '../../cluster/state/expiry.ts'
-import { tagKeys, timeOfTag } from '../../cluster/state/tags.ts'
-import type { Context } from '../../context/context.ts'
-import { ownership } from '../../context/ownership.ts'
-import { UserError } from '../../kit/errors.ts'
+} from '../../decisions/price/price.ts'
+import { priceListRegion } from '../../decisions/price/price-list.ts'
+import { tagKeys, timeOfTag } from '../../decisions/state/tags.ts'
+import { NEVER } from '../../features/expiry/decisions/expiry.ts'
+import { balancers } from '../../features/load-balancer/phases/balancer-leftovers.ts'
+import { type AwsClients, priceListClient } from '../../platform/aws/clients.ts'
+import { awsCode } from '../../platform/aws/errors.ts'
+import { describeFailedCall, isUnexpectedRefusal } from '../../platform/aws/fallback.ts'
+import { ANY_STATE, findInstances } from '../../platform/aws/instances.ts'
+import { endpointInterfaces } from '../../platform/aws/network-leftovers.ts'
+import { readPrice } from '../../platform/aws/prices.ts'
+import { UserError } from '../../runtime/errors.ts'
 import type { Choice } from '../choose/choose-machines.ts'
-import { balancers } from '../leftovers/balancing.ts'
 import { chargedNetwork, dataDisksGib } from './charged-resources.ts'
 
 /** What a cluster costs, or why that is unknown. Prices are never guessed. */

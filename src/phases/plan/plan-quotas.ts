@@ -1,7 +1,17 @@
-import { type AwsClients, quotasClient } from '../../aws/clients.ts'
-import { awsCode } from '../../aws/errors.ts'
-import { describeFailedCall, isUnexpectedRefusal } from '../../aws/fallback.ts'
-import { readQuota } from '../../aws/quotas.ts'
+import type { Context } from '../../context/context.ts'
+import type { NewResources } from '../../decisions/machines/new-resources.ts'
+import type { PlannedMachines } from '../../decisions/machines/plan.ts'
+import {
+  QUOTAS,
+  type QuotaName,
+  type QuotaUse,
+  quotaUse,
+  vcpusByQuota,
+} from '../../decisions/machines/quota.ts'
+import { type AwsClients, quotasClient } from '../../platform/aws/clients.ts'
+import { awsCode } from '../../platform/aws/errors.ts'
+import { describeFailedCall, isUnexpectedRefusal } from '../../platform/aws/fallback.ts'
+import { readQuota } from '../../platform/aws/quotas.ts'
 import {
   countBalancers,
   countEndpoints,
@@ -13,18 +23,8 @@ import {
   iamQuotas,
   runningByType,
   sizeOfGp3,
-} from '../../aws/usage.ts'
-import type { NewResources } from '../../cluster/machines/new-resources.ts'
-import type { PlannedMachines } from '../../cluster/machines/plan.ts'
-import {
-  QUOTAS,
-  type QuotaName,
-  type QuotaUse,
-  quotaUse,
-  vcpusByQuota,
-} from '../../cluster/machines/quota.ts'
-import type { Context } from '../../context/context.ts'
-import { messageOf } from '../../kit/errors.ts'
+} from '../../platform/aws/usage.ts'
+import { messageOf } from '../../runtime/errors.ts'
 
 /** The quotas that a run adds to, and why some or all of them are unknown. Quotas are never guessed. */
 export type Quotas = { readonly isUnexpected?: true } & (

@@ -1,14 +1,14 @@
-import { managedInstances } from '../../aws/managed-nodes.ts'
+import type { Context } from '../../context/context.ts'
+import { terminateLaunched } from '../../context/destroy.ts'
 import {
   allNodes,
   type ClusterNode,
   type ClusterNodes,
   idsOf,
   nodeNamesOf,
-} from '../../cluster/state/nodes.ts'
-import type { Context } from '../../context/context.ts'
-import { terminateLaunched } from '../../context/destroy.ts'
-import { waitFor } from '../../kit/wait-for.ts'
+} from '../../decisions/state/nodes.ts'
+import { managedInstances } from '../../platform/aws/managed-nodes.ts'
+import { waitFor } from '../../runtime/wait-for.ts'
 import { summarizeNames } from '../nodes/await-ready.ts'
 import { awaitRunning, type LaunchSettings, launchMachines } from './launch-machines.ts'
 import { startStopped } from './switch-machines.ts'

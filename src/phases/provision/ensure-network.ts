@@ -1,5 +1,16 @@
-import type { Network } from '../../aws/network.ts'
-import { assignPublicAddresses, createSubnet, createVpc, findOwnVpc, type OwnVpc } from '../../aws/own-vpc.ts'
+import type { Context } from '../../context/context.ts'
+import { NotListedError, retryUntilVisible } from '../../context/retry-until-visible.ts'
+import { missingSubnets } from '../../decisions/network/own-vpc.ts'
+import { names } from '../../decisions/state/names.ts'
+import type { Tags } from '../../decisions/state/tags.ts'
+import type { Network } from '../../platform/aws/network.ts'
+import {
+  assignPublicAddresses,
+  createSubnet,
+  createVpc,
+  findOwnVpc,
+  type OwnVpc,
+} from '../../platform/aws/own-vpc.ts'
 import {
   attachGateway,
   createGateway,
@@ -7,13 +18,8 @@ import {
   findGateway,
   findRouteTable,
   routeToInternet,
-} from '../../aws/public-routes.ts'
-import { missingSubnets } from '../../cluster/network/own-vpc.ts'
-import { names } from '../../cluster/state/names.ts'
-import type { Tags } from '../../cluster/state/tags.ts'
-import type { Context } from '../../context/context.ts'
-import { NotListedError, retryUntilVisible } from '../../context/retry-until-visible.ts'
-import { runTogether } from '../../nodes/run-together.ts'
+} from '../../platform/aws/public-routes.ts'
+import { runTogether } from '../../platform/nodes/run-together.ts'
 
 /** The network for the cluster: the user's own VPC, or one for this cluster, whose missing parts are created. */
 export async function ensureNetwork(context: Context, planned: Network, tags: Tags): Promise<Network> {

@@ -1,11 +1,11 @@
-import { ensureInstanceProfile } from '../../aws/instance-profile.ts'
-import { nodePolicy, nodeRights } from '../../cluster/permissions/node-policy.ts'
-import { allNodes, type ClusterNodes, type Role } from '../../cluster/state/nodes.ts'
-import type { Tags } from '../../cluster/state/tags.ts'
 import type { Context } from '../../context/context.ts'
 import { distinctRoles, findNodeRoles } from '../../context/node-roles.ts'
 import { clusterPlace } from '../../context/open-context.ts'
 import { retryUntilVisible } from '../../context/retry-until-visible.ts'
+import { nodePolicy, nodeRights } from '../../decisions/permissions/node-policy.ts'
+import { allNodes, type ClusterNodes, type Role } from '../../decisions/state/nodes.ts'
+import type { Tags } from '../../decisions/state/tags.ts'
+import { ensureInstanceProfile } from '../../platform/aws/instance-profile.ts'
 
 /** Names of the instance profiles for servers and agents: the user's own, or those that are created for this cluster. */
 export async function ensureProfiles(

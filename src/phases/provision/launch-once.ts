@@ -1,9 +1,6 @@
-import { clientTokenOf } from '../../aws/client-token.ts'
-import { awsCode } from '../../aws/errors.ts'
-import { instancesById, type TaggedInstance } from '../../aws/instances.ts'
-import { type Launch, launchInstances } from '../../aws/launch-instances.ts'
-import { retry } from '../../aws/retry.ts'
-import { verificationHint } from '../../cluster/failures/account-refusals.ts'
+import type { Context } from '../../context/context.ts'
+import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
+import { verificationHint } from '../../decisions/failures/account-refusals.ts'
 import {
   describeTermination,
   type LaunchedMachine,
@@ -11,12 +8,15 @@ import {
   launchFailure,
   launchProgress,
   terminationHint,
-} from '../../cluster/failures/launch-failure.ts'
-import type { Context } from '../../context/context.ts'
-import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
-import { onAws } from '../../kit/advice.ts'
-import { messageOf, UserError } from '../../kit/errors.ts'
-import { thisStep } from '../../kit/next-step.ts'
+} from '../../decisions/failures/launch-failure.ts'
+import { clientTokenOf } from '../../platform/aws/client-token.ts'
+import { awsCode } from '../../platform/aws/errors.ts'
+import { instancesById, type TaggedInstance } from '../../platform/aws/instances.ts'
+import { type Launch, launchInstances } from '../../platform/aws/launch-instances.ts'
+import { retry } from '../../platform/aws/retry.ts'
+import { onAws } from '../../runtime/advice.ts'
+import { messageOf, UserError } from '../../runtime/errors.ts'
+import { thisStep } from '../../runtime/next-step.ts'
 import { summarizeNames } from '../nodes/await-ready.ts'
 
 // IAM is eventually consistent: EC2 knows a new instance profile after 5 to 10 s, rarely only after 2 minutes.

@@ -1,15 +1,20 @@
-import { type StartRefusal, stopInstances, tryStart, untagInstances } from '../../aws/instance-power.ts'
-import { instancesById } from '../../aws/instances.ts'
-import { despiteOutages } from '../../aws/retry.ts'
-import { readLayout } from '../../aws/saves.ts'
-import { giveUpAdvice } from '../../cluster/failures/last-resort.ts'
-import { allNodes, type ClusterNode, idsOf } from '../../cluster/state/nodes.ts'
-import { tagKeys, timeTag } from '../../cluster/state/tags.ts'
 import type { Context } from '../../context/context.ts'
-import { onAws } from '../../kit/advice.ts'
-import { UserError } from '../../kit/errors.ts'
-import { step, thisStep } from '../../kit/next-step.ts'
-import { type Probe, waitFor } from '../../kit/wait-for.ts'
+import { giveUpAdvice } from '../../decisions/failures/last-resort.ts'
+import { allNodes, type ClusterNode, idsOf } from '../../decisions/state/nodes.ts'
+import { tagKeys, timeTag } from '../../decisions/state/tags.ts'
+import { readLayout } from '../../features/saves/platform/saves.ts'
+import {
+  type StartRefusal,
+  stopInstances,
+  tryStart,
+  untagInstances,
+} from '../../platform/aws/instance-power.ts'
+import { instancesById } from '../../platform/aws/instances.ts'
+import { despiteOutages } from '../../platform/aws/retry.ts'
+import { onAws } from '../../runtime/advice.ts'
+import { UserError } from '../../runtime/errors.ts'
+import { step, thisStep } from '../../runtime/next-step.ts'
+import { type Probe, waitFor } from '../../runtime/wait-for.ts'
 import { summarizeNames } from '../nodes/await-ready.ts'
 
 /** Shuts machines down at the same time, and waits until they are stopped. */

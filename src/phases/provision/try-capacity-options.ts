@@ -1,8 +1,7 @@
-import { awsCode } from '../../aws/errors.ts'
-import { errorHint } from '../../aws/explain-error.ts'
-import { accountHint } from '../../cluster/failures/account-refusals.ts'
-import { launchFailure } from '../../cluster/failures/launch-failure.ts'
-import type { PlannedLaunch } from '../../cluster/machines/launch-plan.ts'
+import type { Context } from '../../context/context.ts'
+import { accountHint } from '../../decisions/failures/account-refusals.ts'
+import { launchFailure } from '../../decisions/failures/launch-failure.ts'
+import type { PlannedLaunch } from '../../decisions/machines/launch-plan.ts'
 import {
   addLoad,
   type CapacityOption,
@@ -10,12 +9,13 @@ import {
   isRuledOut,
   type Load,
   rankOptions,
-} from '../../cluster/settings/capacity-options.ts'
-import { names } from '../../cluster/state/names.ts'
-import type { Context } from '../../context/context.ts'
-import { messageOf, UserError } from '../../kit/errors.ts'
-import { nodesAre } from '../../kit/events.ts'
-import { thisStep } from '../../kit/next-step.ts'
+} from '../../decisions/settings/capacity-options.ts'
+import { names } from '../../decisions/state/names.ts'
+import { awsCode } from '../../platform/aws/errors.ts'
+import { errorHint } from '../../platform/aws/explain-error.ts'
+import { messageOf, UserError } from '../../runtime/errors.ts'
+import { nodesAre } from '../../runtime/events.ts'
+import { thisStep } from '../../runtime/next-step.ts'
 import type { ChosenPool } from '../choose/choose-machines.ts'
 
 /** Launches machines with one capacity option. @returns how many EC2 had capacity for */

@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from '@jest/globals'
+import { knownRelease } from '../../../bin/build/upstream/known-release.ts'
+import { compareDirectory } from '../../../bin/build/upstream/main.ts'
 import { ensureKubernetesClients } from '../../../local-cloud/src/tools/kubernetes-clients.ts'
-import { knownRelease } from '../../../src/build/upstream/known-release.ts'
-import { compareDirectory } from '../../../src/build/upstream/main.ts'
 import { type Content, writeRelease } from './small-release.ts'
 
 const scratch = mkdtempSync(join(tmpdir(), 'rke2-action-upstream-'))

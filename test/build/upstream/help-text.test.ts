@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { choicesIn, optionsIn } from '../../../src/build/upstream/help-text.ts'
+import { choicesIn, optionsIn } from '../../../bin/build/upstream/help-text.ts'
 
 // As urfave/cli 2.27.7 prints options, which is what RKE2 uses.
 const HELP = `NAME:

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
-import { neededCrds } from '../../../src/build/upstream/needed-crds.ts'
-import { writeCrds } from '../../../src/build/upstream/update-data.ts'
+import { neededCrds } from '../../../bin/build/upstream/needed-crds.ts'
+import { writeCrds } from '../../../bin/build/upstream/update-data.ts'
 
 const DEFAULTS = 'agent: true\nmesh: { mode: internal }'
 

@@ -3,9 +3,9 @@ import { createHash } from 'node:crypto'
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { stringify } from 'yaml'
+import type { ChartTree } from '../../../bin/build/upstream/chart-tree.ts'
+import type { Setting } from '../../../bin/build/upstream/release.ts'
 import { writeStored } from '../../../local-cloud/src/rke2/artifacts/stored-zstd.ts'
-import type { ChartTree } from '../../../src/build/upstream/chart-tree.ts'
-import type { Setting } from '../../../src/build/upstream/release.ts'
 
 /** What is in a small release. Its form is that of a genuine one: names, archives, the program's help, charts inside the runtime image. */
 export interface Content {

@@ -2,15 +2,15 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from '@jest/globals'
-import { treeOfMinor, writeChartKeys } from '../../../src/build/upstream/chart-keys.ts'
-import { pathsOnlyIn, treeOf } from '../../../src/build/upstream/chart-tree.ts'
-import { withRelease, withSettings, writeReleases } from '../../../src/build/upstream/update-data.ts'
-import { writeData } from '../../../src/build/upstream/write-data.ts'
-import { readChartKeys } from '../../../src/cluster/cilium/cilium-chart.ts'
-import { CHART_CRDS } from '../../../src/cluster/cilium/cilium-chart-crds.ts'
-import { CHARTS, KEYS } from '../../../src/cluster/cilium/cilium-chart-keys.ts'
-import { crdsOfMinor } from '../../../src/cluster/cilium/cilium-crds.ts'
-import { KNOWN_RELEASES } from '../../../src/cluster/rke2/rke2-releases.ts'
+import { treeOfMinor, writeChartKeys } from '../../../bin/build/upstream/chart-keys.ts'
+import { pathsOnlyIn, treeOf } from '../../../bin/build/upstream/chart-tree.ts'
+import { withRelease, withSettings, writeReleases } from '../../../bin/build/upstream/update-data.ts'
+import { writeData } from '../../../bin/build/upstream/write-data.ts'
+import { readChartKeys } from '../../../src/decisions/cilium/cilium-chart.ts'
+import { CHART_CRDS } from '../../../src/decisions/cilium/cilium-chart-crds.ts'
+import { CHARTS, KEYS } from '../../../src/decisions/cilium/cilium-chart-keys.ts'
+import { crdsOfMinor } from '../../../src/decisions/cilium/cilium-crds.ts'
+import { KNOWN_RELEASES } from '../../../src/decisions/rke2/rke2-releases.ts'
 
 const KNOWN = `cni list server
 debug flag both
@@ -57,19 +57,19 @@ test('releases: the newest patch, and the first with each Cilium', () => {
   expect(withRelease(known, { minor: 37, patch: 2 }, 20)[37]).toEqual({ newest: 2, cilium: { 20: 0 } })
 })
 
-test('the data in src/cluster is as this writes it', () => {
+test('the data in src/decisions is as this writes it', () => {
   const keys = readChartKeys(KEYS)
   const trees = Object.keys(CHARTS).map((minor) => [minor, treeOfMinor(keys, Number(minor))])
   expect(writeChartKeys(Object.fromEntries(trees))).toBe(KEYS.trim())
-  expect(readFileSync('src/cluster/rke2/rke2-releases.ts', 'utf8')).toContain(
+  expect(readFileSync('src/decisions/rke2/rke2-releases.ts', 'utf8')).toContain(
     `= {\n${writeReleases(KNOWN_RELEASES)}\n}\n`,
   )
 })
 
-test('a release of new minors is written into the four files of src/cluster', () => {
+test('a release of new minors is written into the four files of src/decisions', () => {
   const root = mkdtempSync(join(tmpdir(), 'rke2-action-data-'))
   try {
-    cpSync('src/cluster', join(root, 'src/cluster'), { recursive: true })
+    cpSync('src/decisions', join(root, 'src/decisions'), { recursive: true })
     const known = crdsOfMinor(CHART_CRDS, 20)[0]
     const crds = { objects: [known, 'brand.example brand.enabled'], read: [] }
     const cilium = { version: '1.99.0', keys: { MTU: {}, brand: {} }, crds, rendered: {} }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { createBucket } from '../../backup/test-bucket.ts'
+import { createBucket } from '../../features/backups/test-bucket.ts'
 import { type Cloud, startCloud } from '../cloud.ts'
 import { machines, onNode } from '../run-command.ts'
 

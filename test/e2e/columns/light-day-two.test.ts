@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto'
 import { GetParameterCommand, PutParameterCommand } from '@aws-sdk/client-ssm'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { parseKubeconfig } from '../../../src/cluster/state/kubeconfig.ts'
+import { parseKubeconfig } from '../../../src/decisions/state/kubeconfig.ts'
 import { type Cloud, startCloud } from '../cloud.ts'
 import { machines, onNode, ssm } from '../run-command.ts'
 

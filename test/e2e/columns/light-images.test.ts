@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from '@jest/globals'
 import { withLiveCluster } from '../../../bench/live-cluster.ts'
-import { dockerFiles, imageOf, writeArchive } from '../../images/make-archive.ts'
+import { dockerFiles, imageOf, writeArchive } from '../../features/container-images/make-archive.ts'
 import { dist } from '../cloud.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'images-'))

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
-import { allActions } from '../../../src/actions/all-actions.ts'
+import { allActions } from '../../../src/entry/all-actions.ts'
 import type { Row, Seen } from './row.ts'
 import { ROWS } from './rows.ts'
 import { faultsOf, judged, readTable, withColumn, writeTable } from './table.ts'

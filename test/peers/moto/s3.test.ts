@@ -2,21 +2,21 @@ import { randomBytes } from 'node:crypto'
 import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import { expect, test } from '@jest/globals'
-import { useAccount } from '../../../src/aws/account.ts'
-import { awsClients } from '../../../src/aws/clients.ts'
+import { useAccount } from '../../../src/platform/aws/account.ts'
+import { awsClients } from '../../../src/platform/aws/clients.ts'
 import {
   deleteClusterBucket,
   ensureClusterBucket,
   listBucketClusters,
   locateBucket,
-} from '../../../src/aws/cluster-bucket.ts'
-import { awsCode } from '../../../src/aws/errors.ts'
-import { retryOutage } from '../../../src/aws/retry.ts'
-import { getObject, headObject } from '../../../src/aws/s3.ts'
-import { callS3 } from '../../../src/aws/s3-request.ts'
-import { uploadObject } from '../../../src/aws/s3-upload.ts'
-import { systemClock } from '../../../src/kit/clock.ts'
-import { silentLog } from '../../../src/kit/log.ts'
+} from '../../../src/platform/aws/cluster-bucket.ts'
+import { awsCode } from '../../../src/platform/aws/errors.ts'
+import { retryOutage } from '../../../src/platform/aws/retry.ts'
+import { getObject, headObject } from '../../../src/platform/aws/s3.ts'
+import { callS3 } from '../../../src/platform/aws/s3-request.ts'
+import { uploadObject } from '../../../src/platform/aws/s3-upload.ts'
+import { systemClock } from '../../../src/runtime/clock.ts'
+import { silentLog } from '../../../src/runtime/log.ts'
 import { startMoto } from './moto-server.ts'
 
 test('our client for S3 creates, fills and deletes a cluster’s bucket in moto too', async () => {

@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals'
-import { clusterSpec } from '../../../src/cluster/settings/spec.ts'
-import { describeError } from '../../../src/kit/errors.ts'
-import { createLog } from '../../../src/kit/log.ts'
+import { clusterSpec } from '../../../src/decisions/settings/spec.ts'
 import { assertCiliumStarts } from '../../../src/phases/choose/validate-for-version.ts'
-import { readAll } from '../../cluster/read-all.ts'
+import { describeError } from '../../../src/runtime/errors.ts'
+import { createLog } from '../../../src/runtime/log.ts'
+import { readAll } from '../../decisions/read-all.ts'
 
 /** The error or the warning about these values, or undefined. */
 function messageOf(ciliumValues: string, others = {}, version = 'v1.36.6+rke2r1') {

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals'
-import { cacheProbes } from '../../../src/nodes/cache-probes.ts'
-import { awaitServer } from '../../../src/nodes/scripts.ts'
 import { askEarly } from '../../../src/phases/nodes/ask-early.ts'
-import { aCluster, aNode } from '../../checks/a-cluster.ts'
+import { cacheProbes } from '../../../src/platform/nodes/cache-probes.ts'
+import { awaitServer } from '../../../src/platform/nodes/scripts.ts'
+import { aCluster, aNode } from '../../verify/checks/a-cluster.ts'
 
 /** Records which script ran on which nodes. */
 function recorded() {

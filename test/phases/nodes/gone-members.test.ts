@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import type { Context } from '../../../src/context/context.ts'
 import { runPhases } from '../../../src/context/phase.ts'
-import { inviteMachines } from '../../../src/operations/up/invite-machines.ts'
+import { inviteMachines } from '../../../src/features/own-machines/phases/invite-machines.ts'
 import { clusterPhases } from '../../../src/phases/cluster.ts'
 import { joinServers } from '../../../src/phases/join-servers.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'

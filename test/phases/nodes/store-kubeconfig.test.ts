@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process'
 import { expect, test } from '@jest/globals'
-import { ensureSecret } from '../../../src/aws/parameters.ts'
-import { names } from '../../../src/cluster/state/names.ts'
+import { names } from '../../../src/decisions/state/names.ts'
 import { ensureKubeconfig } from '../../../src/phases/nodes/store-kubeconfig.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
-import { storedKubeconfig } from '../../cluster/state/stored-kubeconfig.ts'
+import { ensureSecret } from '../../../src/platform/aws/parameters.ts'
+import { storedKubeconfig } from '../../decisions/state/stored-kubeconfig.ts'
 import { recordedCluster } from '../recorded-cluster.ts'
 
 function kubeconfigFor(days: number) {

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
-import { readSecret } from '../../../src/aws/parameters.ts'
 import { storeRegistries } from '../../../src/phases/nodes/install-on.ts'
+import { readSecret } from '../../../src/platform/aws/parameters.ts'
 import { recordedCluster } from '../recorded-cluster.ts'
 
 const fileWith = (password: string) => `configs:

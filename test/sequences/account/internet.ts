@@ -1,4 +1,4 @@
-import { pemOf } from '../../cluster/state/stored-kubeconfig.ts'
+import { pemOf } from '../../decisions/state/stored-kubeconfig.ts'
 import type { Request, Response } from '../process/current.ts'
 import { votersOf } from './kubernetes.ts'
 import type { Fleet } from './machine.ts'

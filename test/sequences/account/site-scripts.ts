@@ -1,4 +1,4 @@
-import { aMachine } from '../../cluster/a-machine.ts'
+import { aMachine } from '../../decisions/a-machine.ts'
 import { emptyDisk, stopRke2 } from './machine.ts'
 import type { Scripts } from './script.ts'
 

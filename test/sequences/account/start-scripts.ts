@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib'
 import { parse } from 'yaml'
-import { storedKubeconfig } from '../../cluster/state/stored-kubeconfig.ts'
+import { storedKubeconfig } from '../../decisions/state/stored-kubeconfig.ts'
 import { createDatastore, datastoreOf, isHealthy, readyNodesOf } from './kubernetes.ts'
 import { type Datastore, hasBadFlag, nodeName, startRke2 } from './machine.ts'
 import { writeTimer } from './power.ts'

@@ -1,4 +1,4 @@
-import { UserError } from '../../../../src/kit/errors.ts'
+import { UserError } from '../../../../src/runtime/errors.ts'
 
 /** Architecture names as in RKE2's file names. */
 export type Architecture = 'amd64' | 'arm64'

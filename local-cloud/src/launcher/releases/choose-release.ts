@@ -1,15 +1,15 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
+import { resolveVersion } from '../../../../src/context/resolve-version.ts'
 import {
   artifactsUrl,
   normalizeVersion,
   parseVersion,
   RELEASES,
   versionFault,
-} from '../../../../src/cluster/values/version.ts'
-import { resolveVersion } from '../../../../src/context/resolve-version.ts'
-import { UserError } from '../../../../src/kit/errors.ts'
-import { createLog } from '../../../../src/kit/log.ts'
+} from '../../../../src/decisions/values/version.ts'
+import { UserError } from '../../../../src/runtime/errors.ts'
+import { createLog } from '../../../../src/runtime/log.ts'
 import { hostArchitecture } from './architecture.ts'
 import { fetchRelease, type OnDownload, releaseCache } from './fetch-release.ts'
 import { inspectRelease, type Release } from './inspect-release.ts'

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { open, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { UserError } from '../../../../src/kit/errors.ts'
+import { UserError } from '../../../../src/runtime/errors.ts'
 import { sha256Of } from '../../tools/sha256-of.ts'
 import { type Architecture, kindOfProgram } from './architecture.ts'
 import {

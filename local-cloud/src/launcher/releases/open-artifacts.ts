@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
-import { UserError } from '../../../../src/kit/errors.ts'
+import { UserError } from '../../../../src/runtime/errors.ts'
 import { releaseOf } from '../../releases.ts'
 import { hostArchitecture } from './architecture.ts'
 import { fetchRelease } from './fetch-release.ts'

@@ -1,14 +1,14 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { resolveVersion } from '../../../../src/context/resolve-version.ts'
 import {
   artifactsUrl,
   normalizeVersion,
   RELEASES,
   versionFault,
-} from '../../../../src/cluster/values/version.ts'
-import { resolveVersion } from '../../../../src/context/resolve-version.ts'
-import { UserError } from '../../../../src/kit/errors.ts'
-import { createLog } from '../../../../src/kit/log.ts'
+} from '../../../../src/decisions/values/version.ts'
+import { UserError } from '../../../../src/runtime/errors.ts'
+import { createLog } from '../../../../src/runtime/log.ts'
 import { unitFile } from '../../rke2/artifacts/systemd-units.ts'
 import { imageLists } from '../../rke2/helm/images.ts'
 import { ensureKubernetesClients } from '../../tools/kubernetes-clients.ts'

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import * as z from 'zod/mini'
-import { messageOf } from '../../../../src/kit/errors.ts'
+import { messageOf } from '../../../../src/runtime/errors.ts'
 import { type AgentApi, createAgentApi, type Message } from './agent-api.ts'
 import type { AgentConfig } from './agent-config.ts'
 import { openCommandStore } from './command-state.ts'

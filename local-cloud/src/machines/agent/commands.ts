@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
-import { messageOf } from '../../../../src/kit/errors.ts'
-import { startTimeOf } from '../../../../src/kit/start-time.ts'
+import { messageOf } from '../../../../src/runtime/errors.ts'
+import { startTimeOf } from '../../../../src/runtime/start-time.ts'
 import type { AgentApi, Message } from './agent-api.ts'
 import type { CommandState, CommandStore } from './command-state.ts'
 import { type CommandDocument, readCommand, type Step } from './document.ts'

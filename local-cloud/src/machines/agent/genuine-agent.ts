@@ -1,6 +1,6 @@
 import { open, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { UserError } from '../../../../src/kit/errors.ts'
+import { UserError } from '../../../../src/runtime/errors.ts'
 
 /** The programs of AWS's package that are needed here, starting with the agent itself. */
 const REQUIRED = [

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { dirname, isAbsolute, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { startTimeOf } from '../../../../src/kit/start-time.ts'
+import { startTimeOf } from '../../../../src/runtime/start-time.ts'
 import type { Step } from './document.ts'
 import type { Ending, RawResult } from './step-result.ts'
 

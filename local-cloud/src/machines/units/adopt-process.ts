@@ -1,4 +1,4 @@
-import { startTimeOf } from '../../../../src/kit/start-time.ts'
+import { startTimeOf } from '../../../../src/runtime/start-time.ts'
 import type { RunningLine } from './run-line.ts'
 
 /** Interval for polling a process that is not a child of the cloud, milliseconds. */

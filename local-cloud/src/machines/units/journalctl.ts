@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util'
-import { messageOf } from '../../../../src/kit/errors.ts'
+import { messageOf } from '../../../../src/runtime/errors.ts'
 import { formatEntry } from './format-entry.ts'
 import type { Journal, JournalEntry } from './journal.ts'
 import { fail, type Reply, succeed } from './reply.ts'

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import * as z from 'zod'
-import { deferred } from '../../../../src/kit/deferred.ts'
+import { deferred } from '../../../../src/runtime/deferred.ts'
 import program from './notify-sockets.py'
 
 /** A message sent with sd_notify(3). */

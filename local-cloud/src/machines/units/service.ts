@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { constants } from 'node:os'
-import { messageOf } from '../../../../src/kit/errors.ts'
+import { messageOf } from '../../../../src/runtime/errors.ts'
 import { membersOf, pidInside, signalAll } from '../processes.ts'
 import { adoptProcess } from './adopt-process.ts'
 import { endProcesses } from './end-processes.ts'

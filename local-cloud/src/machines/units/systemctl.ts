@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util'
-import { messageOf } from '../../../../src/kit/errors.ts'
+import { messageOf } from '../../../../src/runtime/errors.ts'
 import { fail, type Reply, succeed } from './reply.ts'
 import { disable, eachUnit, enable, restart, start, stop } from './systemctl-jobs.ts'
 import { isEnabled, isInState, listUnits, show, status } from './systemctl-queries.ts'

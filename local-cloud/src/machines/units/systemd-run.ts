@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util'
-import { messageOf } from '../../../../src/kit/errors.ts'
+import { messageOf } from '../../../../src/runtime/errors.ts'
 import { fail, type Reply, succeed } from './reply.ts'
 import { parseSeconds } from './service-settings.ts'
 import type { UnitFiles } from './unit-files.ts'

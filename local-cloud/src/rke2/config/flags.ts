@@ -1,4 +1,4 @@
-import { KEYS } from '../../../../src/cluster/rke2/rke2-keys.ts'
+import { KEYS } from '../../../../src/decisions/rke2/rke2-keys.ts'
 
 /** Keys by role, from RKE2's sources. Those of k3s are unknown. */
 const flags = KEYS.trim()

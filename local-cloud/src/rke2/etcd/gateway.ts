@@ -3,7 +3,7 @@ import { Agent, request } from 'node:https'
 import { join } from 'node:path'
 import { createSecureContext } from 'node:tls'
 import * as z from 'zod'
-import { parseJson } from '../../../../src/kit/parse-json.ts'
+import { parseJson } from '../../../../src/runtime/parse-json.ts'
 import { paths } from '../paths.ts'
 
 /** An error response of etcd, such as `etcdserver: too many learner members in cluster`. */

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
-import { nextRun } from '../../../../src/cluster/values/cron.ts'
-import { messageOf } from '../../../../src/kit/errors.ts'
+import { nextRun } from '../../../../src/decisions/values/cron.ts'
+import { messageOf } from '../../../../src/runtime/errors.ts'
 import type { NodeConfig } from '../config/node-config.ts'
 import { log } from '../log.ts'
 import { sleep } from '../timing.ts'

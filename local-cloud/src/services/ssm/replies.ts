@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { parseJson } from '../../../../src/kit/parse-json.ts'
+import { parseJson } from '../../../../src/runtime/parse-json.ts'
 import { AwsFault, type Call } from '../../wire/service.ts'
 import {
   applyReply,

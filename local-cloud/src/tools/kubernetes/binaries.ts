@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { closeSync, existsSync, openSync, readSync } from 'node:fs'
 import { join } from 'node:path'
-import { UserError } from '../../../../src/kit/errors.ts'
+import { UserError } from '../../../../src/runtime/errors.ts'
 import { ownCommand } from '../own-command.ts'
 
 export const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const

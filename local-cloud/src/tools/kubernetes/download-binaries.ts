@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { UserError } from '../../../../src/kit/errors.ts'
+import { UserError } from '../../../../src/runtime/errors.ts'
 import { download, downloadText } from '../download.ts'
 import { ownCommand } from '../own-command.ts'
 import { COMPONENTS, type KubernetesBinaries } from './binaries.ts'

@@ -1,4 +1,4 @@
-import { UserError } from '../../../../src/kit/errors.ts'
+import { UserError } from '../../../../src/runtime/errors.ts'
 import { inspectBinaries, minorOf } from './binaries.ts'
 import type { ControlPlaneChoice } from './control-plane-choice.ts'
 import { downloadBinaries } from './download-binaries.ts'

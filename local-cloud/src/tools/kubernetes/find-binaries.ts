@@ -1,5 +1,5 @@
 import { dirname } from 'node:path'
-import { UserError } from '../../../../src/kit/errors.ts'
+import { UserError } from '../../../../src/runtime/errors.ts'
 import { onPath } from '../on-path.ts'
 import { inspectBinaries, type KubernetesBinaries, minorOf } from './binaries.ts'
 import { cachedVersions, readCached } from './cached-binaries.ts'

@@ -4,8 +4,8 @@ import { dirname } from 'node:path'
 import { promisify } from 'node:util'
 import { gunzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { placementSchema } from '../../../../src/cluster/placement/placement.ts'
-import { readyWorkloads } from '../../../../src/cluster/placement/ready-workloads.ts'
+import { placementSchema } from '../../../../src/decisions/placement/placement.ts'
+import { readyWorkloads } from '../../../../src/decisions/placement/ready-workloads.ts'
 import { ensureKubernetesClients } from '../../../src/tools/kubernetes-clients.ts'
 import { startCluster } from './cluster.ts'
 import { newNode, startKubelets } from './fake-kubelet.ts'
@@ -38,8 +38,8 @@ runpy.run_path(sys.argv.pop(1))`
 
 async function runProgram(name: string, settings: object, ...words: string[]): Promise<string> {
   const PATH = `${dirname(ensureKubernetesClients(() => {}).kubectl)}:${process.env['PATH']}`
-  const env = { ...settings, PATH, HOME: cluster.directory, PYTHONPATH: 'src/nodes' }
-  const program = `src/nodes/scripts/${name}.py`
+  const env = { ...settings, PATH, HOME: cluster.directory, PYTHONPATH: 'src/platform/nodes' }
+  const program = `src/platform/nodes/scripts/kubernetes/${name}.py`
   return (await promisify(execFile)('python3', ['-B', '-c', START, program, ...words], { env })).stdout
 }
 

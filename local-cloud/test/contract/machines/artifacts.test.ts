@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { join } from 'node:path'
 import { EC2Client, GetConsoleOutputCommand } from '@aws-sdk/client-ec2'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { startTimeOf } from '../../../../src/kit/start-time.ts'
+import { startTimeOf } from '../../../../src/runtime/start-time.ts'
 import type { Ready } from '../../../client.ts'
 import { planHostResources } from '../../../src/launcher/host-resources.ts'
 import { childOf } from '../../../src/machines/processes.ts'

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { resolve } from 'node:path'
 import { expect, test } from '@jest/globals'
-import { startTimeOf } from '../../../../src/kit/start-time.ts'
+import { startTimeOf } from '../../../../src/runtime/start-time.ts'
 
 const SCRIPT = resolve('local-cloud/src/launcher/scripts/host-resources.sh')
 const LIMIT = '/proc/sys/fs/inotify/max_user_instances'

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { keepalivedConfig } from '../../../../src/cluster/node-config/keepalived-config.ts'
-import { nginxConfig } from '../../../../src/cluster/node-config/nginx-config.ts'
+import { keepalivedConfig } from '../../../../src/features/load-balancer/decisions/keepalived-config.ts'
+import { nginxConfig } from '../../../../src/features/load-balancer/decisions/nginx-config.ts'
 import {
   awaitBalancer,
   checkAddress,
@@ -9,10 +9,10 @@ import {
   installBalancer,
   loseSide,
   publishIdentity,
-} from '../../../../src/nodes/balancer-scripts.ts'
-import { restoreMachine } from '../../../../src/nodes/machine-scripts.ts'
-import type { Script } from '../../../../src/nodes/node-runner.ts'
-import { commandLine } from '../../../../src/nodes/script.ts'
+} from '../../../../src/features/load-balancer/platform/balancer-scripts.ts'
+import { restoreMachine } from '../../../../src/features/own-machines/platform/machine-scripts.ts'
+import type { Script } from '../../../../src/platform/nodes/node-runner.ts'
+import { commandLine } from '../../../../src/platform/nodes/script.ts'
 import type { MachineSpec } from '../../../src/machines/hypervisor.ts'
 import { siteMachine } from '../../../src/machines/site.ts'
 import { ensureBalancerPrograms } from '../../../src/tools/balancer-programs.ts'

@@ -5,7 +5,7 @@ import { createServer, type RequestListener, request } from 'node:http'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 import { build } from 'esbuild'
-import { startTimeOf } from '../../../../src/kit/start-time.ts'
+import { startTimeOf } from '../../../../src/runtime/start-time.ts'
 import { hostResourcesCommand, planHostResources } from '../../../src/launcher/host-resources.ts'
 import { childOf } from '../../../src/machines/processes.ts'
 

@@ -6,10 +6,10 @@ import {
   ciliumValues,
   ciliumValuesHash,
   helmChartConfig,
-} from '../../../../src/cluster/cilium/cilium-values.ts'
-import { ciliumConfig, ciliumRollout } from '../../../../src/nodes/cilium-scripts.ts'
-import type { Script } from '../../../../src/nodes/node-runner.ts'
-import { commandLine } from '../../../../src/nodes/script.ts'
+} from '../../../../src/decisions/cilium/cilium-values.ts'
+import { ciliumConfig, ciliumRollout } from '../../../../src/platform/nodes/cilium-scripts.ts'
+import type { Script } from '../../../../src/platform/nodes/node-runner.ts'
+import { commandLine } from '../../../../src/platform/nodes/script.ts'
 import { STABLE } from '../../../src/releases.ts'
 import { readObjects } from '../../../src/rke2/helm/deploy-manifests.ts'
 import { imageLists } from '../../../src/rke2/helm/images.ts'

@@ -1,18 +1,22 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { evaluateConnectivity } from '../../../../src/checks/connectivity.ts'
-import { evaluateEncryption } from '../../../../src/checks/encryption.ts'
-import { evaluatePolicies } from '../../../../src/checks/policies.ts'
-import { type NodeProbe, nodeScript } from '../../../../src/checks/probes/node-script.ts'
-import { policiesScript } from '../../../../src/checks/probes/policies-script.ts'
 import {
   ciliumValues,
   ciliumValuesHash,
   helmChartConfig,
-} from '../../../../src/cluster/cilium/cilium-values.ts'
-import { type CiliumRollout, ciliumConfig, ciliumRollout } from '../../../../src/nodes/cilium-scripts.ts'
-import type { Script } from '../../../../src/nodes/node-runner.ts'
-import { commandLine } from '../../../../src/nodes/script.ts'
-import { aNode } from '../../../../test/checks/a-cluster.ts'
+} from '../../../../src/decisions/cilium/cilium-values.ts'
+import {
+  type CiliumRollout,
+  ciliumConfig,
+  ciliumRollout,
+} from '../../../../src/platform/nodes/cilium-scripts.ts'
+import type { Script } from '../../../../src/platform/nodes/node-runner.ts'
+import { commandLine } from '../../../../src/platform/nodes/script.ts'
+import { evaluateConnectivity } from '../../../../src/verify/checks/connectivity.ts'
+import { evaluateEncryption } from '../../../../src/verify/checks/encryption.ts'
+import { evaluatePolicies } from '../../../../src/verify/checks/policies.ts'
+import { type NodeProbe, nodeScript } from '../../../../src/verify/checks/probes/node-script.ts'
+import { policiesScript } from '../../../../src/verify/checks/probes/policies-script.ts'
+import { aNode } from '../../../../test/verify/checks/a-cluster.ts'
 import { isUp } from './requests.ts'
 import { createSandbox, type Sandbox, type SandboxNode, until } from './sandbox.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { failurePolicy } from '../../../../src/cluster/rke2/failure-policy.ts'
+import { failurePolicy } from '../../../../src/decisions/rke2/failure-policy.ts'
 import { RELEASES } from '../../../src/releases.ts'
 import {
   effectivePolicy,

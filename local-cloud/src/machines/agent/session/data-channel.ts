@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { WebSocket } from 'ws'
-import { messageOf } from '../../../../../src/kit/errors.ts'
+import { messageOf } from '../../../../../src/runtime/errors.ts'
 import { batchMessages } from '../../../wire/agent/batch-messages.ts'
 import type { SessionMessage } from '../../../wire/agent/session-message.ts'
 import { createDataStream } from './data-stream.ts'

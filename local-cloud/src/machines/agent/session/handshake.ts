@@ -1,5 +1,5 @@
 import * as z from 'zod/mini'
-import { deferred } from '../../../../../src/kit/deferred.ts'
+import { deferred } from '../../../../../src/runtime/deferred.ts'
 import { jsonPayload, PAYLOAD, type SessionMessage } from '../../../wire/agent/session-message.ts'
 import { AGENT_VERSION } from '../report-instance.ts'
 import type { DataChannel } from './data-channel.ts'

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini'
-import { deferred } from '../../../../../src/kit/deferred.ts'
+import { deferred } from '../../../../../src/runtime/deferred.ts'
 import { encodeMessage, FLAG, jsonPayload, PAYLOAD } from '../../../wire/agent/session-message.ts'
 import { clientFeatures } from './client-version.ts'
 import { type Connections, createConnections } from './connections.ts'

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import type { WebSocket } from 'ws'
 import * as z from 'zod/mini'
-import { messageOf } from '../../../../../src/kit/errors.ts'
+import { messageOf } from '../../../../../src/runtime/errors.ts'
 import { decodeMessage, encodeMessage, jsonPayload } from '../../../wire/agent/session-message.ts'
 import { type ChannelOptions, openControlChannel } from './open-channel.ts'
 import { PortTask, runPortSession } from './port-session.ts'

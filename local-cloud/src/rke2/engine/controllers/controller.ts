@@ -1,4 +1,4 @@
-import { messageOf } from '../../../../../src/kit/errors.ts'
+import { messageOf } from '../../../../../src/runtime/errors.ts'
 import type { EngineConfig } from '../engine-config.ts'
 import type { KubeObject } from '../kubernetes.ts'
 import { ApiError } from '../store/api-error.ts'

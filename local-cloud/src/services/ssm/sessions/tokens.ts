@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import type { Clock } from '../../../../../src/kit/clock.ts'
+import type { Clock } from '../../../../../src/runtime/clock.ts'
 
 /** AWS publishes no figure but "just long enough to connect". Not shortened by `speed`, because clients connect in real time. */
 const LIFETIME_MS = 60_000

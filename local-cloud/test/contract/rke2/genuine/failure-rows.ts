@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, test } from '@jest/globals'
-import { findCause } from '../../../../../src/cluster/failures/causes.ts'
+import { findCause } from '../../../../../src/decisions/failures/causes.ts'
 import { type SandboxNode, until } from '../sandbox.ts'
 import { type Cluster, FIRST } from './cluster.ts'
 

@@ -1,0 +1,95 @@
+import { chmodSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import * as z from 'zod'
+import { clusterConfig } from '../../src/decisions/settings/spec.ts'
+import { localCloud } from '../../src/entry/actions/local-cloud.ts'
+import { allActions } from '../../src/entry/all-actions.ts'
+import { cluster } from '../../src/operations/up/definition.ts'
+import type { ActionDefinition } from '../../src/runtime/define-action.ts'
+import { reportSchema } from '../../src/verify/report/report.ts'
+import { actionYml, inputRows } from './action-yml.ts'
+import { iamPolicies, permissionTable } from './iam-policies.ts'
+import { awsRefusals, nodeMessages } from './known-messages.ts'
+import { checkTable, commandTable, exitCodeTable, groupedInputs, reportFields } from './program-tables.ts'
+import { outputTable, readmeTables, withTables } from './readme-tables.ts'
+import { PICTURE, RECORDING, runPicture } from './run-picture.ts'
+
+/** Leaves a file alone that is up to date, as linters may be reading it. */
+const write = (file: string, text: string) => {
+  if (existsSync(file) && readFileSync(file, 'utf8') === text) return
+  mkdirSync(dirname(file), { recursive: true })
+  writeFileSync(file, text)
+}
+
+const camelCase = (id: string) => id.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase())
+
+const folderOf = (action: ActionDefinition) => (action.id === '.' ? '.' : join('actions', action.id))
+const entryName = (action: ActionDefinition) => (action.id === '.' ? 'cluster' : action.id)
+
+/** All entry points share one bundle. */
+function writeEntries(action: ActionDefinition, directory: string, name: string, program = '../index.js') {
+  const entry = (call: string) => `import { main, ${name} } from '${program}'\nawait main(${call})\n`
+  write(join(directory, 'index.js'), entry(name))
+  if (action.post) write(join(directory, 'post.js'), entry(`${name}, 'post'`))
+}
+
+function writeMetadata(action: ActionDefinition, entry: string, folder = folderOf(action)) {
+  write(join(folder, 'action.yml'), actionYml(action, entry))
+  // docs/inputs.md describes the root action.
+  if (action.id === '.') return
+  writePart(join(folder, 'README.md'), 'inputs and outputs', readmeTables(action, inputRows(cluster.inputs)))
+}
+
+/** The rest of the page is written by hand. */
+function writePart(page: string, what: string, text: string) {
+  write(page, withTables(readFileSync(page, 'utf8'), text, page, what))
+}
+
+for (const action of allActions) {
+  writeEntries(action, join('dist', entryName(action)), camelCase(entryName(action)))
+  writeMetadata(action, action.id === '.' ? 'dist/cluster' : `../../dist/${action.id}`)
+}
+// The root action is skipped: a reusable workflow refers to an action by its folder.
+writeMetadata(cluster, '../../dist/cluster', 'actions/cluster')
+writeEntries(localCloud, 'dist/local-cloud/action', 'localCloud', '../../index.js')
+writeMetadata(localCloud, '../../dist/local-cloud/action')
+// Package managers start this file through a link, but the actions look for other programs next to the real path.
+function writeCliEntry(file: string, args = ''): void {
+  write(
+    file,
+    `#!/usr/bin/env node
+import { fileURLToPath } from 'node:url'
+import { cli } from '../index.js'
+process.argv[1] = fileURLToPath(import.meta.url)
+await cli(${args})
+`,
+  )
+  chmodSync(file, 0o755)
+}
+writeCliEntry('dist/cli/index.js')
+// `npm start` of earlier releases.
+writeCliEntry('dist/local-cloud/show.js', "['local', ...process.argv.slice(2)]")
+// Separate programs that keep running after their action.
+for (const name of ['session', 'verification'])
+  write(`dist/${name}/index.js`, `import { ${name} } from '../index.js'\nawait ${name}()\n`)
+for (const [file, text] of Object.entries(iamPolicies())) write(file, text)
+writePart('policies/README.md', 'permissions', permissionTable())
+write(PICTURE, runPicture(readFileSync(RECORDING, 'utf8')))
+writePart('docs/inputs.md', 'inputs', groupedInputs())
+writePart('docs/inputs.md', 'outputs', outputTable(cluster.outputs))
+writePart('docs/command-line.md', 'commands', commandTable())
+writePart('docs/command-line.md', 'exit codes', exitCodeTable())
+writePart('docs/verify.md', 'checks', await checkTable())
+writePart('docs/report-format.md', 'fields', reportFields())
+writePart('docs/troubleshooting.md', 'messages of AWS', awsRefusals())
+writePart('docs/troubleshooting.md', 'messages of nodes', nodeMessages())
+write('dist/package.json', '{ "type": "module" }\n')
+
+/** As input, so that a schema allows properties of later releases where its zod schema ignores them. */
+const writeSchema = (file: string, title: string, schema: z.ZodType) =>
+  write(
+    file,
+    `${JSON.stringify({ $schema: 'https://json-schema.org/draft/2020-12/schema', title, ...z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }) }, null, 2)}\n`,
+  )
+writeSchema('schema/cluster.schema.json', 'rke2-action cluster configuration', clusterConfig)
+writeSchema('schema/ha-report.schema.json', 'rke2-action HA report', reportSchema)

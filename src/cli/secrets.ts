@@ -1,4 +1,0 @@
-import { createSecrets } from '../kit/secrets.ts'
-
-/** What nothing that this program prints may contain. */
-export const secrets = createSecrets()

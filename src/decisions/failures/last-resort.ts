@@ -1,0 +1,29 @@
+import { step } from '../../runtime/next-step.ts'
+import { type ClusterNode, isLockedByUs } from '../state/nodes.ts'
+
+// Advice that gives up members of a cluster or their data. It is written here and nowhere else; a test searches the source for such commands.
+// Whoever asks for it has proof that the machines no longer exist. A machine that does not answer, or was not selected, is no proof.
+
+/** Whether a machine that AWS does not show no longer exists. One outside EC2 may still run. */
+export const showsEveryMachine = (machines: readonly Pick<ClusterNode, 'instanceId'>[]): boolean =>
+  machines.length > 0 && machines.every(({ instanceId }) => instanceId.startsWith('i-'))
+
+/** What to do when most members of etcd no longer exist. @param gone names of their nodes */
+export const recoverAdvice = (gone: readonly string[]): string =>
+  `The machines of ${gone.join(', ')} no longer exist, so the quorum can’t be restored. Run ${step('recover')}. It shows what would be lost, and once you confirm, continues from the server with the newest data.`
+
+/** How an owner gives that proof for machines that only the owner can know to be lost. No sentence without machines. */
+export function giveUpAdvice(
+  machines: readonly Pick<ClusterNode, 'instanceId' | 'name' | 'protection'>[],
+): string[] {
+  if (!machines.length) return []
+  const how = showsEveryMachine(machines)
+    ? `${machines.some(isLockedByUs) ? 'turn off its termination protection in EC2 and ' : ''}terminate it`
+    : 'make sure that it never starts with its data again, and deregister it (aws ssm deregister-managed-instance --instance-id ID)'
+  const ids = machines.map(({ name, instanceId }) => `${name} is ${instanceId}`).join(', ')
+  return [`Only if you know that a machine is beyond repair, ${how}: ${ids}.`]
+}
+
+/** What to do about Nodes that stay after their machines. */
+export const leftoverNodesAdvice = (gone: readonly string[]): string =>
+  `Their machines no longer exist: kubectl delete node ${gone.join(' ')}.`

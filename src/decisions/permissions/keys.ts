@@ -1,0 +1,24 @@
+import { BACKUP_KEY } from '../../features/backups/decisions/backup-secrets.ts'
+import { OWN_PATH } from '../state/names.ts'
+import { EBS_KEY_USES } from './ebs-key.ts'
+import { on, type Permission } from './permission.ts'
+
+// An advanced parameter needs kms:GenerateDataKey in the place of kms:Encrypt.
+const ACTIONS = ['kms:Decrypt', 'kms:Encrypt', 'kms:GenerateDataKey']
+
+const forParameters = (name: string, why: string) =>
+  on('kms:*:*:key/*', ['kms'], why, ACTIONS, {
+    StringLike: {
+      'kms:ViaService': ['ssm.*.amazonaws.com', 'ssm.*.amazonaws.com.cn'],
+      'kms:EncryptionContext:PARAMETER_ARN': `arn:*:ssm:*:*:parameter${name}`,
+    },
+  })
+
+/** For `kms-key`, only through Parameter Store, so a role reads and writes no more parameters than its other policies allow. And for disks. */
+export const keys: readonly Permission[] = [
+  ...forParameters(`${OWN_PATH}*`, 'encrypt the secrets of clusters and saves'),
+  ...forParameters(BACKUP_KEY, 'encrypt the key of backups'),
+  ...EBS_KEY_USES.flatMap(({ actions, condition }) =>
+    on('kms:*:*:key/*', ['kms'], 'encrypt disks with the account’s own default key', actions, condition),
+  ),
+]

@@ -1,0 +1,186 @@
+import * as z from 'zod'
+import { settingOf, step, thisStep } from '../../runtime/next-step.ts'
+import { giveUpAdvice } from '../failures/last-resort.ts'
+import { type ClusterNode, nodeOfMember } from '../state/nodes.ts'
+import { quorumOf, votersOf } from '../state/quorum.ts'
+
+const etcdMember = z.object({
+  name: z.string(),
+  address: z.string(),
+  learner: z.boolean(),
+  /** Something accepts connections on its peer port. */
+  listens: z.boolean(),
+})
+type Member = z.output<typeof etcdMember>
+
+const content = z.object({
+  revision: z.int(),
+  objects: z.int(),
+  /** About when the last write was, in seconds since the epoch. */
+  writtenAt: z.int().nullable(),
+})
+
+/** What a server has of etcd. */
+export const serverData = z.object({
+  /** Its etcd reads through a majority. */
+  healthy: z.boolean(),
+  empty: z.boolean(),
+  /** Null if it is healthy or empty, or with a `fault`. */
+  data: content.nullable(),
+  /** Why its data can't be read. */
+  fault: z.string(),
+  members: z.array(etcdMember),
+  /** RKE2 has noted that it was removed from etcd, and would put its data aside at the next start (k3s, pkg/etcd/etcd.go, tombstone). */
+  removed: z.boolean(),
+  /** A recovery has saved a copy of these data. */
+  copied: z.boolean(),
+  /** A reset has begun here, and has not ended. */
+  resetting: z.boolean(),
+  /** Servers that a reset has given up, and whose Nodes may still exist. */
+  givenUp: z.array(z.string()),
+})
+export type ServerData = z.output<typeof serverData>
+
+export type Inspected = ServerData & { readonly node: ClusterNode }
+export type Survivor = Inspected & { readonly data: z.output<typeof content> }
+
+/** All that is known of the servers. */
+export interface Survey {
+  readonly inspected: readonly Inspected[]
+  /** Servers that are off or did not answer. `why` follows their name. */
+  readonly unseen: readonly { readonly node: ClusterNode; readonly why: string }[]
+  /** Instances outside the cluster that have the address of a member. */
+  readonly untagged: readonly { readonly id: string; readonly address: string }[]
+}
+
+export type RecoveryPlan = {
+  /** Names of the servers that are given up. */
+  readonly lost: readonly string[]
+  /** Servers that drop their data, and join again. */
+  readonly outdated: readonly Survivor[]
+} & (
+  | { readonly reset: true; readonly source: Survivor }
+  /** The source has a quorum, or is one by itself. */
+  | { readonly reset: false; readonly source: Inspected }
+)
+
+interface Refusal {
+  readonly error: string
+  readonly hint: string
+}
+
+export const COPIES = '/var/lib/rancher/rke2/before-recover/revision-'
+
+/** The directory on a server with the copy of its data. */
+export const copyOf = ({ data }: Pick<Survivor, 'data'>): string => `${COPIES}${data.revision}`
+
+const nameOf = ({ name, address }: Member) => nodeOfMember(name) || address
+const isOn = (node: ClusterNode, member: Member) =>
+  member.address === node.privateIp || nameOf(member) === node.name
+const hasData = (server: Inspected): server is Survivor => server.data !== null
+// etcd panics if a reset leaves no voter (etcd-io/etcd#13848).
+const canReset = (server: Survivor) =>
+  !server.removed && votersOf(server.members).some((member) => isOn(server.node, member))
+
+/**
+ * Decides from which server a cluster continues. Members are given up only if no majority of them can come back, and only when the data of
+ * all others are known. It needs no record of earlier runs: the server that was reset still has the newest data, and its etcd has no other member.
+ */
+export function recoveryPlan(survey: Survey): RecoveryPlan | Refusal {
+  const healthy = survey.inspected.find((server) => server.healthy)
+  if (healthy) return withoutReset(healthy, survey)
+  const survivors = survey.inspected
+    .filter(hasData)
+    .toSorted((a, b) => b.data.revision - a.data.revision || a.node.index - b.node.index)
+  const source = survivors.find(canReset)
+  if (!source) return unknownData([], survey) ?? noData()
+  const voters = votersOf(source.members)
+  if (voters.length === 1 && !source.resetting) return withoutReset(source, survey)
+  const left = voters.flatMap((member) => signOfLife(member, survey) ?? [])
+  if (voters.length > 1 && left.length >= quorumOf(voters.length).needed)
+    return canComeBack(left, voters.length, survey)
+  const lost = source.members.filter((member) => !signOfLife(member, survey)).map(nameOf)
+  return (
+    unknownData(voters, survey) ?? {
+      reset: true,
+      source,
+      outdated: survivors.filter((server) => server !== source),
+      lost: [...new Set([...source.givenUp, ...lost])].toSorted((a, b) => a.localeCompare(b)),
+    }
+  )
+}
+
+/** What is left of a recovery that was interrupted, if anything. */
+const withoutReset = (source: Inspected, { inspected }: Survey): RecoveryPlan => ({
+  reset: false,
+  source,
+  outdated: inspected
+    .filter(hasData)
+    .filter(({ node, copied }) => copied && !source.members.some((member) => isOn(node, member))),
+  lost: source.givenUp.filter((name) => !source.members.map(nameOf).includes(name)),
+})
+
+/** Why a member may vote again; undefined if it is proven lost. */
+function signOfLife(member: Member, survey: Survey): string | undefined {
+  const server = survey.inspected.find(({ node, empty }) => !empty && isOn(node, member))
+  if (server?.fault) return unreadable(server)
+  if (server) return server.removed ? undefined : `${server.node.name} has its data`
+  const unseen = survey.unseen.find(({ node }) => isOn(node, member))
+  return unseen ? `${unseen.node.name} ${unseen.why}` : signOutside(member, survey)
+}
+
+/** Of a member whose machine may only have lost its tags or its registration. */
+function signOutside(member: Member, { inspected, unseen, untagged }: Survey): string | undefined {
+  if ([...inspected, ...unseen].some(({ node }) => node.privateIp === member.address)) return undefined
+  const instance = untagged.find(({ address }) => address === member.address)
+  if (instance) return `${instance.id} has the address of ${nameOf(member)}, but not the tags of this cluster`
+  return member.listens ? `etcd on ${nameOf(member)} still responds at ${member.address}` : undefined
+}
+
+const unreadable = ({ node, fault }: Inspected) => `${node.name} has data that can’t be read (${fault})`
+
+const doubtful = ({ inspected, unseen }: Survey) =>
+  [...unseen, ...inspected.filter(({ fault }) => fault)].map(({ node }) => node)
+
+const canComeBack = (left: readonly string[], voters: number, survey: Survey): Refusal => ({
+  error: `nothing is reset, because the quorum can be restored with all data. It requires ${quorumOf(voters).needed} of ${voters} servers, and ${left.toSorted().join('; ')}`,
+  hint: [
+    ...startAdvice(survey),
+    `etcd recovers by itself once these servers are running and can reach each other. If it doesn’t, run ${step('verify-ha')} to find out why.`,
+    ...giveUpAdvice(doubtful(survey)),
+  ].join(' '),
+})
+
+/** @param voters those of the source; none without one */
+function unknownData(voters: readonly Member[], survey: Survey): Refusal | undefined {
+  const doubts = [
+    ...survey.unseen.map(({ node, why }) => `${node.name} ${why}`),
+    ...survey.inspected.filter(({ fault }) => fault).map(unreadable),
+    ...voters.flatMap((member) => signOutside(member, survey) ?? []),
+  ]
+  if (!doubts.length) return undefined
+  return {
+    error: `nothing is reset, because it is unknown which server has the newest data: ${doubts.join('; ')}`,
+    hint: [
+      ...startAdvice(survey),
+      `Run ${thisStep()} again when every server that still exists can be read.`,
+      // Without a source, these machines have the last data.
+      ...(voters.length ? giveUpAdvice(doubtful(survey)) : [lastHope()]),
+    ].join(' '),
+  }
+}
+
+function startAdvice({ unseen }: Survey): string[] {
+  const off = unseen.map(({ node }) => node).filter(({ state }) => state.startsWith('stop'))
+  const ids = off.flatMap(({ instanceId }) => (instanceId.startsWith('i-') ? instanceId : []))
+  const command = ids.length ? ` (aws ec2 start-instances --instance-ids ${ids.join(' ')})` : ''
+  return off.length ? [`Start ${off.map(({ name }) => name).join(', ')}${command}.`] : []
+}
+
+const lastHope = () =>
+  `An earlier recovery may have left a copy in ${COPIES}N. See docs/recover.md for how to put it back. To restore a backup, create a cluster with another name and ${settingOf('restore-from', 's3://BUCKET/FOLDER')}.`
+
+const noData = (): Refusal => ({
+  error: 'no remaining server has the data of a voting etcd member',
+  hint: lastHope(),
+})

@@ -1,0 +1,104 @@
+import { stringify } from 'yaml'
+import * as z from 'zod'
+import { textOrFile } from '../../runtime/read-text-file.ts'
+import { expressionFault } from '../values/unevaluated-expression.ts'
+import { placeOf, yamlObject } from '../values/yaml-object.ts'
+
+const text = z.union([z.string(), z.number()], { error: 'must be text' }).nullish()
+const flag = z.boolean({ error: 'must be true or false' }).nullish()
+const mapping = { error: 'must be a mapping' }
+
+const URL_START = /^https?:\/\/[^\s/]/
+
+const mirror = z.strictObject({
+  endpoint: z
+    .array(z.string().regex(URL_START, 'must be a URL that starts with https:// or http://'), {
+      error: 'must be a list of URLs',
+    })
+    .nullish(),
+  rewrite: z.record(z.string(), z.string(), mapping).nullish(),
+})
+
+const access = z.strictObject({
+  auth: z
+    .strictObject({ username: text, password: text, token: text, auth: text, identity_token: text })
+    .nullish(),
+  tls: z
+    .strictObject({ ca_file: text, cert_file: text, key_file: text, insecure_skip_verify: flag })
+    .nullish(),
+})
+
+/** `registries.yaml` of RKE2, which ignores keys that it doesn't know, and accepts keys without a value. */
+const registriesFile = z.strictObject({
+  mirrors: z.record(z.string(), mirror.nullable(), mapping).nullish(),
+  configs: z.record(z.string(), access.nullable(), mapping).nullish(),
+})
+
+// The largest parameter without a charge.
+const MAX_BYTES = 4096
+
+/** @param isOwnText whether the user wrote this text, so that the numbers of its lines help */
+function faultsIn(file: string, isOwnText: boolean): string[] {
+  const read = yamlObject(file)
+  if ('fault' in read) return [read.fault]
+  const unevaluated = expressionFault(read.value)
+  if (unevaluated) return [unevaluated]
+  const size = Buffer.byteLength(file)
+  const tooLong =
+    size > MAX_BYTES ? [`has ${size} bytes, but the limit is ${MAX_BYTES}: remove comments`] : []
+  const { error } = registriesFile.safeParse(read.value)
+  const place = (path: readonly PropertyKey[]) => (isOwnText ? placeOf(file, path) : '')
+  return [...tooLong, ...(error?.issues ?? []).flatMap((issue) => describe(issue, place))]
+}
+
+const USE: Readonly<Record<string, string>> = {
+  '': 'mirrors or configs',
+  mirrors: 'endpoint or rewrite',
+  configs: 'auth or tls',
+  auth: 'username, password, token, auth or identity_token',
+  tls: 'ca_file, cert_file, key_file or insecure_skip_verify',
+}
+
+function describe(issue: z.core.$ZodIssue, place: (path: readonly PropertyKey[]) => string): string[] {
+  const { path } = issue
+  const before = (of: readonly PropertyKey[]) =>
+    `${place(of)}${path.map((key) => `${String(key)}: `).join('')}`
+  if (issue.code !== 'unrecognized_keys') return [`${before(path)}${issue.message}`]
+  const group = String((path.length === 2 ? path[0] : path.at(-1)) ?? '')
+  return issue.keys.map(
+    (key) => `${before([...path, key])}RKE2 ignores the key "${key}" here: use ${USE[group]}`,
+  )
+}
+
+/** A registries.yaml: the path of a file, YAML, or a mapping in a config file. Its text reaches the nodes unchanged. */
+export const registriesInput = z
+  .union([z.string(), z.record(z.string(), z.unknown())], {
+    error: 'must be an RKE2 registries.yaml, or its path',
+  })
+  .transform((given, context): string => {
+    if (given === '') return ''
+    const file = typeof given === 'string' ? textOrFile(given) : { text: stringify(given) }
+    const isOwnText = typeof given === 'string'
+    for (const fault of 'fault' in file ? [file.fault] : faultsIn(file.text, isOwnText))
+      context.addIssue(fault)
+    return 'text' in file ? file.text : ''
+  })
+
+export type Registries = z.output<typeof registriesFile>
+
+/** The content of a valid file. */
+export function readRegistries(file: string): Registries {
+  const read = yamlObject(file)
+  return registriesFile.parse('value' in read ? read.value : {})
+}
+
+/** The passwords and tokens in a valid file. */
+export function secretsIn(file: string): string[] {
+  const { configs } = readRegistries(file)
+  return Object.values(configs ?? {})
+    .flatMap((one) => {
+      const { username: _, ...secrets } = one?.auth ?? {}
+      return Object.values(secrets).flatMap((secret) => secret ?? [])
+    })
+    .map(String)
+}

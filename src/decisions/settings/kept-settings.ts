@@ -1,0 +1,87 @@
+import * as z from 'zod'
+import { forEarlierReleases } from '../../compat/decisions/newer-settings.ts'
+import { asciiJson } from '../values/ascii-json.ts'
+import { entries } from './inputs.ts'
+import { defaults, readSetting } from './spec.ts'
+
+/** The value of a setting that a cluster has, but that can't be found out: the first releases stored only hashes. */
+export const UNKNOWN = Symbol('unknown')
+
+/** Settings by name. One that is undefined is not used; one that is missing was never set. */
+export type KnownSettings = Readonly<Record<string, unknown>>
+
+/** The settings that a cluster keeps until somebody sets them again. */
+export const keptNames: readonly string[] = Object.entries(entries)
+  .filter(
+    ([, { onChange }]) => onChange !== 'not-kept' && !(typeof onChange === 'object' && onChange.storedApart),
+  )
+  .map(([name]) => name)
+
+/** What a cluster has stored. */
+export interface StoredSettings {
+  /** Values may be UNKNOWN. */
+  readonly settings: KnownSettings
+  /** Changes that need a restart of RKE2, and that some nodes may have already. The last one is to reach all. */
+  readonly pending: readonly KnownSettings[]
+}
+
+const toJson = (settings: KnownSettings) =>
+  Object.fromEntries(
+    Object.entries(settings)
+      .filter(([, value]) => value !== UNKNOWN)
+      .map(([name, value]) => [name, isDuration(name, value) ? durationText(value) : (value ?? null)]),
+  )
+
+export const isSame = (one: unknown, other: unknown): boolean =>
+  (one === UNKNOWN) === (other === UNKNOWN) && JSON.stringify(one) === JSON.stringify(other)
+
+export const unknownIn = (settings: KnownSettings): string[] =>
+  Object.keys(settings).filter((name) => settings[name] === UNKNOWN)
+
+/** Earlier releases ignore the keys `unknown` and `pending`. */
+export function settingsText(settings: KnownSettings, pending: readonly KnownSettings[] = []): string {
+  const lists = Object.entries({ unknown: unknownIn(settings), pending: pending.map(toJson) })
+  return asciiJson({
+    ...forEarlierReleases(toJson(settings)),
+    ...Object.fromEntries(lists.filter(([, list]) => list.length)),
+  })
+}
+
+/** `config` has durations as text only. */
+export const isDuration = (name: string, value: unknown): value is number =>
+  typeof value === 'number' && 'faults' in readSetting(name, value)
+
+/** `30d` for 2,592,000 seconds. */
+export function durationText(seconds: number): string {
+  if (seconds % 86_400 === 0) return `${seconds / 86_400}d`
+  return seconds % 60 === 0 ? `${seconds / 60}m` : `${seconds}s`
+}
+
+const storedJson = z.looseObject({
+  unknown: z.array(z.string()).default([]),
+  pending: z.array(z.looseObject({})).default([]),
+})
+
+/** Settings that this release does not know, or no longer accepts, are left out. */
+export function parseStored(text = '{}'): StoredSettings {
+  const { unknown, pending, ...values } = storedJson.parse(JSON.parse(text))
+  const settings = { ...Object.fromEntries(unknown.map((name) => [name, UNKNOWN])), ...fromJson(values) }
+  return { settings, pending: pending.map(fromJson) }
+}
+
+/** The stored settings whose values are known. */
+export const parseSettings = (text: string): KnownSettings => withoutUnknown(parseStored(text).settings)
+
+export const withoutUnknown = (settings: KnownSettings): KnownSettings =>
+  Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== UNKNOWN))
+
+const fromJson = (values: KnownSettings): KnownSettings =>
+  Object.fromEntries(
+    Object.entries(values).flatMap(([name, value]) => {
+      if (!Object.hasOwn(entries, name)) return []
+      // A setting with a default can't be unused: an earlier release stored null for an unknown value.
+      if (value === null) return [[name, defaults()[name] === undefined ? undefined : UNKNOWN]]
+      const setting = readSetting(name, value)
+      return 'value' in setting ? [[name, setting.value]] : []
+    }),
+  )

@@ -1,0 +1,20 @@
+import * as z from 'zod'
+import { normalText } from '../../runtime/decode-text.ts'
+import { isFile, readTextFile } from '../../runtime/read-text-file.ts'
+import { scriptFault } from '../values/script.ts'
+import { userDataFault } from '../values/user-data.ts'
+
+/** A script, or the path of a file with one. Empty for `none`. It ends with a line break, so it is no path when it is stored. */
+export const setupScript = z
+  .string({
+    error: 'must be a script, or the path of a file with one. YAML such as cloud-config can’t run here',
+  })
+  .transform((value, context) => {
+    if (['', 'none'].includes(value.trim())) return ''
+    const isPath = isFile(value) || !(/\s/.test(value) || userDataFault(value))
+    const read = isPath ? readTextFile(value) : { text: normalText(value) }
+    const script = 'text' in read ? `${read.text.trim()}\n` : ''
+    const fault = 'fault' in read ? read.fault : scriptFault(script)
+    if (fault) context.addIssue(fault)
+    return script.trim() ? script : ''
+  })

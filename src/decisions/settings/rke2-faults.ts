@@ -1,0 +1,111 @@
+import type { TextFiles } from '../../runtime/text-files.ts'
+import { at } from '../cilium/cilium-rules.ts'
+import { isOpenBetweenNodes } from '../network/ports-between-nodes.ts'
+import { ingressFaults } from '../rke2/ingress-controllers.ts'
+import { type Rke2Settings, tooNewSettings } from '../rke2/rke2-settings.ts'
+import { contains } from '../values/cidr.ts'
+import { awsLoginFaults } from './aws-login-faults.ts'
+import { chartConfigFaults } from './chart-configs.ts'
+import { serverInput } from './server-input.ts'
+import { allSettings, type Fault, type Settings } from './settings.ts'
+
+export const RKE2_FILES = ['rke2-config', 'rke2-server-config', 'rke2-agent-config'] as const
+
+/** Settings of RKE2 that don't fit the other inputs. */
+export function rke2Faults(settings: Partial<Settings>): Fault[] {
+  const servers = { ...settings['rke2-config'], ...settings['rke2-server-config'] }
+  return [
+    ...RKE2_FILES.flatMap((input) =>
+      fileFaults(settings[input] ?? {}, settings).map((message) => ({ input, message })),
+    ),
+    ...releaseFaults(servers, settings.manifests ?? {}, settings['rke2-version']).map((message) => ({
+      input: serverInput(settings['rke2-server-config'], ...CHART_KEYS),
+      message,
+    })),
+    ...dnsFaults(servers, settings),
+    ...awsLoginFaults(settings),
+    ...(settings['cloud-provider'] === 'aws' && String(servers['enable-servicelb']) === 'true'
+      ? [
+          {
+            input: serverInput(settings['rke2-server-config'], 'enable-servicelb'),
+            message:
+              '"enable-servicelb" and cloud-provider: aws would both serve Services of type LoadBalancer. Remove one of them',
+          },
+        ]
+      : []),
+  ]
+}
+
+/** The keys that `releaseFaults` finds fault with. */
+export const CHART_KEYS = ['ingress-controller', 'disable']
+
+/** Settings of servers that this release refuses or ignores, because of the charts that it has. */
+export const releaseFaults = (servers: Rke2Settings, manifests: TextFiles, version?: string): string[] => [
+  ...ingressFaults(servers, version),
+  ...chartConfigFaults(servers, manifests, version),
+]
+
+/** Pods would ask an address that no Service has. */
+function dnsFaults(servers: Rke2Settings, settings: Partial<Settings>): Fault[] {
+  const range = settings['service-cidr'] ?? allSettings.shape['service-cidr'].parse(undefined)
+  return [servers['cluster-dns'] ?? []]
+    .flat()
+    .map(String)
+    .filter((address) => !contains(range, `${address}/32`))
+    .map((address) => ({
+      input: serverInput(settings['rke2-server-config'], 'cluster-dns'),
+      message: `"cluster-dns" is ${address}, which is not in service-cidr ${range}. Remove it, and RKE2 chooses the address`,
+    }))
+}
+
+/** Settings of RKE2 that don't fit the version, the image or other settings. Skipped in actions without these inputs. */
+function fileFaults(file: Rke2Settings, settings: Partial<Settings>): string[] {
+  const { image, machines, hubble, 'cilium-values': ciliumValues } = settings
+  const isStandard = machines !== 'own' && image !== undefined && !image.startsWith('ami-')
+  const domain = file['cluster-domain']
+  const domainOfHubble = at(ciliumValues ?? {}, 'hubble.peerService.clusterDomain')
+  return [
+    ...tooNewSettings(file, settings['rke2-version']),
+    ...embeddedRegistryFaults(file, settings),
+    ...(file['etcd-s3-config-secret'] && s3Settings(settings).length
+      ? [
+          `RKE2 ignores the Secret in "etcd-s3-config-secret" when ${s3Settings(settings).join(', ')} is set too. Move those settings into the Secret`,
+        ]
+      : []),
+    ...Object.entries(POLICY_INPUTS).flatMap(([key, input]) => {
+      if (!file[key] || settings[input] || settings['node-setup'] || !isStandard) return []
+      return [
+        `"${key}" names a file that the standard images don’t have. Write yours with node-setup, or set ${input} instead`,
+      ]
+    }),
+    ...(hubble && domain && domainOfHubble && domain !== domainOfHubble
+      ? [
+          `"cluster-domain" is ${domain}, and hubble.peerService.clusterDomain in cilium-values is ${domainOfHubble}. Remove the Hubble value, which is set automatically`,
+        ]
+      : []),
+  ]
+}
+
+/** The registry by which nodes share images. Skipped in actions without the inputs for machines or registries. */
+function embeddedRegistryFaults(file: Rke2Settings, settings: Partial<Settings>): string[] {
+  const { machines, image, registries } = settings
+  if (String(file['embedded-registry']) !== 'true') return []
+  const ports = settings['ports-between-nodes']
+  if (machines !== 'own' && image !== undefined && !isOpenBetweenNodes(5001, ports ?? []))
+    return ['"embedded-registry" needs port 5001 between nodes. Add 5001 to ports-between-nodes']
+  return registries !== undefined && !/\bmirrors\b/.test(registries)
+    ? ['"embedded-registry" has no effect without mirrors in registries, such as mirrors: { "*": {} }']
+    : []
+}
+
+/** Settings of RKE2 that name a file on the servers, with the inputs that write one. */
+const POLICY_INPUTS = {
+  'audit-policy-file': 'audit-policy',
+  'pod-security-admission-config-file': 'pod-security',
+} as const
+
+/** The settings of snapshots in S3 that a Secret would have (k3s-io/k3s, pkg/etcd/s3/s3.go). */
+const s3Settings = (settings: Partial<Settings>): string[] =>
+  Object.keys({ ...settings['rke2-config'], ...settings['rke2-server-config'] }).filter((key) =>
+    /^etcd-s3-(?!config-secret|retention)/.test(key),
+  )

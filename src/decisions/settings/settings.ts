@@ -1,0 +1,23 @@
+import * as z from 'zod'
+import { UserError } from '../../runtime/errors.ts'
+import { inputs } from './inputs.ts'
+
+const { 'cluster-name': name, config: _, ...optional } = inputs
+
+/** The inputs that describe a cluster, which are also the keys of a config file. */
+export const settings = { 'cluster-name': name, ...optional }
+export const allSettings = z.object(settings)
+export type Settings = z.output<typeof allSettings>
+
+export interface Fault {
+  /** Name of the input, or empty. */
+  readonly input: string
+  readonly message: string
+}
+
+/** An error with all faults. */
+export const settingsError = (faults: readonly Fault[]): UserError =>
+  new UserError(
+    `Invalid settings:\n${faults.map(({ input, message }) => `  ${input}: ${message}`).join('\n')}`,
+    { hint: 'Nothing was created. Fix the settings above and try again.' },
+  )

@@ -1,0 +1,102 @@
+import * as z from 'zod'
+import type { Life } from '../../runtime/process-mark.ts'
+
+/** The value of a lease in Parameter Store: which run is using the cluster. */
+export const leaseText = z.object({
+  /** Run and attempt, `9876543210-1`; the URL of a build elsewhere; `user@host` outside of CI. */
+  run: z.string(),
+  /** `owner/name`; `none` outside of CI. */
+  repository: z.string(),
+  /** When this run acquired it, in UTC. */
+  since: z.iso.datetime(),
+  /** `idle` is between two steps of a job: the next step of the same run can continue at once. */
+  state: z.enum(['working', 'idle']),
+  /** It expires this long after it was last written. */
+  seconds: z.number().int().positive(),
+  /** The process that wrote it; empty if unknown. */
+  process: z.string(),
+  /** The job that wrote it, in systems that number each. Versions before 1.1 don't write it. */
+  job: z.string().optional(),
+})
+export type LeaseText = z.output<typeof leaseText>
+
+export interface Lease {
+  /** Increases: each takeover creates a new parameter, and only one run can create it. */
+  readonly number: number
+  readonly text: LeaseText
+  /** When AWS last wrote it, in milliseconds since the epoch. */
+  readonly writtenAt: number
+}
+
+/** An active run renews its lease five times before it would expire. */
+export const RENEW_SECONDS = 60
+export const WORKING_SECONDS = 5 * RENEW_SECONDS
+
+export const leaseExpiry = ({ writtenAt, text }: Lease) => writtenAt + text.seconds * 1000
+
+/** Whether no run would write this lease. */
+export const isForged = ({ number, text }: Lease): boolean =>
+  !Number.isSafeInteger(number) || (text.state === 'working' && text.seconds > WORKING_SECONDS)
+
+/** The run that wants the lease. */
+interface LeaseRequest {
+  readonly run: string
+  readonly repository: string
+  /** Its process; empty if unknown. */
+  readonly process: string
+  /** Its job, as in the lease. */
+  readonly job?: string | undefined
+  /** Milliseconds since the epoch. */
+  readonly now: number
+  lifeOf(process: string): Life
+  /** Whether idle leases don't block. */
+  readonly ignoreIdle: boolean
+}
+
+/** The lease that prevents this run from using the cluster; undefined if it is free. */
+export const blockingLease = (leases: readonly Lease[], request: LeaseRequest): Lease | undefined =>
+  leases.findLast((lease) => leaseExpiry(lease) > request.now && !isOver(lease.text, request))
+
+/** Whether the holder has ended without releasing the lease, or is this run itself between two steps. */
+function isOver({ state, process, run, repository, job }: LeaseText, request: LeaseRequest): boolean {
+  const life = request.lifeOf(process)
+  if (state === 'idle' ? request.ignoreIdle : life === 'ended') return true
+  if (!isSameRun({ run, repository }, request)) return false
+  // Its own, created by a call whose response was lost.
+  if (process && process === request.process) return true
+  // After a cancellation GitLab kills the job's container, and runs its after_script in a new one.
+  if (job && job === request.job && life === 'unknown') return true
+  // GitHub never runs two attempts of a run at the same time.
+  return parts(run)[1] < parts(request.run)[1] || state === 'idle'
+}
+
+/** A lease as its run wrote it. */
+export type OwnLease = Pick<Lease, 'number' | 'text'>
+
+const isWrittenBy = ({ run, since, process }: LeaseText, own: LeaseText): boolean =>
+  run === own.run && since === own.since && process === own.process
+
+/** How a run lost its lease: to another run's, or there is none any more. Undefined while the run holds it. */
+export type Loss = Lease | 'gone' | undefined
+
+/** All leases are deleted with the cluster, so another run's may have the same number. */
+export function lossOf({ number, text }: OwnLease, leases: readonly Lease[]): Loss {
+  const last = leases.at(-1)
+  if (!last || last.number < number) return 'gone'
+  return last.number === number && isWrittenBy(last.text, text) ? undefined : last
+}
+
+type NamedRun = Pick<LeaseText, 'run' | 'repository'>
+
+/** The name of users outside of CI in versions before 1.0. */
+const ANYBODY = 'by hand'
+
+/** Ignores the attempt: re-run jobs belong to the same run. */
+export const isSameRun = (one: NamedRun, other: NamedRun): boolean =>
+  one.repository === other.repository &&
+  (parts(one.run)[0] === parts(other.run)[0] || [one.run, other.run].includes(ANYBODY))
+
+function parts(run: string): [id: string, attempt: number] {
+  const [, id = run, attempt = '0'] = /^(\d+)-(\d+)$/.exec(run) ?? []
+  return [id, Number(attempt)]
+}

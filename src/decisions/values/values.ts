@@ -1,0 +1,124 @@
+import * as z from 'zod'
+import { parseJson } from '../../runtime/parse-json.ts'
+import { cidrFault, leadingZeros } from './cidr.ts'
+import { labelFault, taintFault } from './labels.ts'
+
+// Building blocks for inputs. Each accepts the text of an action's input, and the typed values of a YAML file.
+
+/** Text that matches a pattern. `expected` is the error message. */
+export const text = (form: RegExp, expected: string) => z.string({ error: expected }).regex(form, expected)
+
+/** A whole number. */
+export const count = (min: number, max: number, unit: string) => {
+  const error = `must be a whole number of ${unit} from ${min} to ${max}`
+  return z
+    .union([z.number(), z.string()], { error })
+    .transform(Number)
+    .refine((value) => Number.isInteger(value) && value >= min && value <= max, { error })
+}
+
+/** One of a fixed list of values. */
+export const choice = <const Words extends readonly string[]>(...words: Words) =>
+  z.enum(words, { error: `must be ${words.slice(0, -1).join(', ')} or ${words.at(-1)}` })
+
+/** A boolean, as GitHub and YAML write it. */
+export const flag = z
+  .union([z.boolean(), z.string()], { error: 'must be true or false' })
+  .transform((value) => String(value).toLowerCase())
+  .refine((value) => value === 'true' || value === 'false', { error: 'must be true or false' })
+  .transform((value) => value === 'true')
+
+const SECONDS = { s: 1, m: 60, h: 3600, d: 86_400 } as const
+
+/** `90s`, `15m`, `2h`, `1d` → seconds. Also accepts `0s`. */
+export const durationOrNone = text(
+  /^(0|[1-9]\d{0,5})[smhd]$/,
+  'must be a number with s, m, h or d, such as 90s, 15m, 2h',
+).transform((time) => Number(time.slice(0, -1)) * SECONDS[time.at(-1) as keyof typeof SECONDS])
+
+/** A duration longer than 0, in seconds. */
+export const duration = durationOrNone.refine((seconds) => seconds > 0, {
+  error: 'must be longer than 0, such as 90s, 15m, 2h',
+})
+
+/** The items of a text: separated by commas or new lines, or a JSON list, as Terraform prints one. */
+function itemsOf(text: string): string[] {
+  const json = /^\s*\[/.test(text) ? z.array(z.string()).safeParse(parseJson(text)) : undefined
+  return json?.success ? json.data : text.split(/[,\n]/)
+}
+
+/**
+ * Items separated by commas or new lines, or a YAML list. `none` is an empty list, since an empty input means the default.
+ * @param faultOf returns what is wrong with one item, or undefined
+ * @param other another way to write it in a YAML file
+ */
+export const list = (faultOf: (item: string) => string | undefined, other: z.ZodType<string[]> = z.never()) =>
+  z
+    .union([z.string(), z.array(z.string()), other], { error: 'must be a list, separated by commas' })
+    .transform((value) => (typeof value === 'string' ? itemsOf(value) : value))
+    .transform((items) => items.map((item) => item.trim()).filter((item) => item && item !== 'none'))
+    .superRefine((items, context) => {
+      for (const item of items) {
+        const fault = faultOf(item)
+        if (fault) context.addIssue(fault)
+      }
+    })
+
+/** Text that is validated by `faultOf`, which returns what is wrong with it, or undefined. */
+export const checked = (faultOf: (value: string) => string | undefined) =>
+  z
+    .string({ error: ({ input }) => faultOf(JSON.stringify(input) ?? '') ?? 'must be text, in quotes' })
+    .superRefine((value, context) => {
+      const fault = faultOf(value)
+      if (fault) context.addIssue(fault)
+    })
+
+const INSTANCE_TYPE = /^[a-z][a-z0-9-]*\.(nano|micro|small|medium|large|xlarge|\d+xlarge|metal(-\d+xl)?)$/
+
+/** EC2 instance types in order of preference, each once. */
+export const instanceTypes = list((type) =>
+  INSTANCE_TYPE.test(type)
+    ? undefined
+    : `"${type}" is not an EC2 instance type, such as t3.large or m7g.xlarge`,
+)
+  .transform((types) => [...new Set(types)])
+  .refine((types) => types.length > 0, { error: 'needs at least one instance type' })
+
+// YAML reads 1.10 as 1.1.
+const scalar = z.union([z.string(), z.int(), z.boolean()])
+
+/** `{ team: web }`, as most tools write labels and tags in YAML. */
+const pairs = z
+  .record(z.string(), scalar)
+  .transform((values) => Object.entries(values).map(([key, value]) => `${key}=${value}`))
+
+/** A taint as in a Node. */
+const taint = z
+  .strictObject({ key: z.string(), value: scalar.optional(), effect: z.string() })
+  .transform(({ key, value, effect }) => `${key}${value === undefined ? '' : `=${value}`}:${effect}`)
+
+/** Pairs `key=value`, or a mapping in a YAML file. */
+export const pairList = (faultOf: (item: string) => string | undefined) => list(faultOf, pairs)
+
+// They are in the script that configures a node, and Run Command allows 60 kB for it.
+const MAX_BYTES = 12_000
+const isShort = (items: readonly string[]) => Buffer.byteLength(items.join()) <= MAX_BYTES
+const tooLong = { error: `must not have more than ${MAX_BYTES} bytes in total` }
+
+export const labels = pairList(labelFault).refine(isShort, tooLong)
+export const taints = list(taintFault, z.array(z.union([z.string(), taint]))).refine(isShort, tooLong)
+
+/** What is wrong with a name or address in the API server's certificate, or undefined. */
+export const serverNameFault = (name: string): string | undefined =>
+  /^[A-Za-z0-9.:*-]+$/.test(name)
+    ? leadingZeros(name)
+    : `"${name}" is not a DNS name or address: use one such as api.example.com`
+
+/** One IPv4 range in CIDR notation. */
+export const cidr = checked(cidrFault)
+
+/** An http(s) address without a trailing slash. */
+export const httpUrl = text(
+  /^https?:\/\/[^\s/]+/,
+  'must be a URL that starts with https:// (or http:// for your own mirror)',
+).transform((url) => url.replace(/\/+$/, ''))

@@ -1,0 +1,66 @@
+import type * as z from 'zod'
+import { type YamlObject, yamlObject } from '../../decisions/values/yaml-object.ts'
+import { type JobCluster, jobDirectory, readJobClusters } from '../../platform/github/job-clusters.ts'
+import { newClusterName } from '../../platform/github/new-cluster-name.ts'
+import type { WithoutName } from '../../runtime/define-action.ts'
+import { UserError } from '../../runtime/errors.ts'
+import { textOrFile } from '../../runtime/read-text-file.ts'
+
+type Values = Readonly<Record<string, string>>
+
+export interface SelectedCluster {
+  /** The inputs, with the cluster's name and region filled in. */
+  readonly values: Values
+  /** The settings in `config`, not validated. */
+  readonly config: YamlObject
+  /** Whether the name was made up just now. */
+  readonly isNew: boolean
+}
+
+/**
+ * Finds out which cluster a step or command means, before its inputs are parsed.
+ * @throws UserError if the name is missing, and the job has clusters but not one that is certainly meant
+ */
+export function selectCluster(
+  { inputs, withoutName = 'unnamed' }: { inputs: z.ZodRawShape; withoutName?: WithoutName | undefined },
+  values: Values,
+  env: NodeJS.ProcessEnv,
+): SelectedCluster {
+  const given = (input: string) => values[input]?.trim() || undefined
+  const config = readConfig(given('config'))
+  const filled = (more: Values, isNew = false) => ({ values: { ...values, ...more }, config, isNew })
+  if (!('cluster-name' in inputs) || given('cluster-name')) return filled({})
+  // The input has always overridden this name, so a typo in its expression must not select the file's cluster.
+  if ('cluster-name' in config)
+    throw new UserError('cluster-name is required, because config has a cluster-name too', {
+      hint: 'Nothing was changed. Set the name directly, or remove it from config.',
+    })
+  // These select the machines of any cluster.
+  const selectsMachines = given('instance-ids') ?? given('instance-tags')
+  if (selectsMachines || withoutName === 'refuse' || !jobDirectory(env)) return filled({})
+  if (['create', 'plan'].includes(withoutName)) return filled({ 'cluster-name': newClusterName(env) }, true)
+  const cluster = onlyCluster(readJobClusters(env), withoutName)
+  if (!cluster) return filled({})
+  const region = given('aws-region') ?? ('aws-region' in config ? undefined : cluster.region)
+  return filled({ 'cluster-name': cluster.name, ...(region && { 'aws-region': region }) })
+}
+
+/** An expression with a typo is empty too, so a missing name never selects a cluster that may outlive the job, except to read it. */
+function onlyCluster(clusters: readonly JobCluster[], withoutName: WithoutName): JobCluster | undefined {
+  const [first] = clusters
+  if (!first || (clusters.length === 1 && (!first.named || withoutName === 'any'))) return first
+  const why =
+    clusters.length > 1
+      ? `this job has several clusters: ${clusters.map(({ name }) => name).join(', ')}`
+      : `the cluster of this job, ${first.name}, was created with a name`
+  throw new UserError(`cluster-name is required, because ${why}`, {
+    hint: 'Nothing was changed. If an expression sets the name, check it for a typo. The step that created a cluster has the output cluster-name.',
+  })
+}
+
+/** Errors in the file are reported with those of the other inputs. */
+function readConfig(input: string | undefined): YamlObject {
+  const file = input === undefined ? { text: '' } : textOrFile(input)
+  const yaml = 'text' in file ? yamlObject(file.text) : file
+  return 'value' in yaml ? yaml.value : {}
+}

@@ -1,0 +1,85 @@
+import * as z from 'zod'
+import { flag } from '../../decisions/values/values.ts'
+import { currentAccount } from '../../platform/aws/account.ts'
+import { addProgramToPath } from '../../platform/github/add-program-to-path.ts'
+import { updateJobCluster } from '../../platform/github/job-clusters.ts'
+import { useLocalAdvice } from '../../runtime/advice.ts'
+import type { ActionDefinition, EndedStep, Kit } from '../../runtime/define-action.ts'
+import { firstLineOf } from '../../runtime/errors.ts'
+import { type Given, inputValues, NOT_GIVEN, type Parsed, parseInputs } from '../../runtime/inputs.ts'
+import { chooseCloud, parseLocalInputs, STARTED, SUCCEEDED, startJobCloud, USED } from './cloud-of-step.ts'
+import { endOnCloud } from './end-on-cloud.ts'
+import { type SelectedCluster, selectCluster } from './job-cluster.ts'
+import { withLocalProfile } from './with-local-profile.ts'
+
+/** An action as a step of a GitHub job: it reads its own inputs, with the job's cluster for a missing name. */
+export const asStep = (action: ActionDefinition, env: NodeJS.ProcessEnv = process.env): ActionDefinition => ({
+  ...action,
+  inputs: z.object({}),
+  run: (_, kit) => runStep(action, kit, env),
+  ...(action.post && { post: endStep.bind(undefined, action.post) }),
+})
+
+function endStep(post: NonNullable<ActionDefinition['post']>, kit: Kit<string>, step: EndedStep) {
+  useLocalAdvice(Boolean(kit.state.get(USED) || kit.state.get(STARTED)))
+  return endOnCloud(post, kit, step)
+}
+
+async function runStep(action: ActionDefinition, kit: Kit<string>, env: NodeJS.ProcessEnv): Promise<unknown> {
+  try {
+    addProgramToPath(env)
+  } catch (error) {
+    kit.log.warning(`later steps won’t find rke2-action on the PATH: ${firstLineOf(error)}`)
+  }
+  const { inputs: schema, withoutName } = action
+  const values = inputValues(schema, env)
+  const cloud = chooseCloud(values, { ...kit, env })
+  useLocalAdvice(cloud !== 'aws')
+  const selected = selectCluster({ inputs: schema.shape, withoutName }, values, env)
+  const parsed =
+    cloud !== 'aws' && 'cloud' in values
+      ? parseLocalInputs(schema, selected, { env, isFirst: cloud === 'start' })
+      : parseInputs(
+          mayProtectUnnamed(action, values) ? refusingProtect(schema, selected) : schema,
+          cloud === 'aws' ? selected.values : withLocalProfile(schema.shape, selected),
+        )
+  const name = parsed['cluster-name']
+  if (withoutName !== 'create' || typeof name !== 'string') return action.run(parsed, kit)
+  const region =
+    parsed['aws-region'] ??
+    selected.config['aws-region'] ??
+    currentAccount().local?.region ??
+    env['AWS_REGION'] ??
+    env['AWS_DEFAULT_REGION']
+  updateJobCluster(env, name, {
+    ...(selected.isNew && { named: false }),
+    ...(typeof region === 'string' && { region }),
+  })
+  kit.output('cluster-name', name)
+  if (selected.isNew) kit.log.info(`cluster-name is not set, so this step creates a new cluster, ${name}`)
+  if (cloud === 'start')
+    return action.run(await startJobCloud(parsed, kit), kit).then(() => kit.state.save(SUCCEEDED, 'true'))
+  return action.run(selected.isNew ? deletedWithJob(parsed, selected) : parsed, kit)
+}
+
+/** Only the actions with `ttl` set how long a cluster lasts, and `plan` creates nothing. */
+const mayProtectUnnamed = (
+  { inputs, withoutName }: ActionDefinition,
+  values: Readonly<Record<string, string>>,
+) => 'ttl' in inputs.shape && withoutName !== 'plan' && !values['cluster-name']?.trim()
+
+const refusingProtect = (schema: z.ZodObject, { config }: SelectedCluster): z.ZodObject =>
+  schema.refine(({ protect = flag.safeParse(config['protect']).data }) => protect !== true, {
+    path: ['protect'],
+    message:
+      'requires cluster-name. Otherwise each run would leave a cluster with a random name that never expires',
+    when: () => true,
+  })
+
+/** No later job knows a name that was made up, so `teardown` defaults to always. */
+function deletedWithJob(inputs: Parsed<Given>, { config }: SelectedCluster): Parsed<Given> {
+  const { teardown = NOT_GIVEN } = inputs.given
+  if (teardown !== NOT_GIVEN || 'teardown' in config)
+    return { ...inputs, given: { ...inputs.given, teardown } }
+  return { ...inputs, teardown: 'always', given: { ...inputs.given, teardown: 'always' } }
+}

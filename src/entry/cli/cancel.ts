@@ -1,0 +1,72 @@
+import { UserError } from '../../runtime/errors.ts'
+import { wrapLines } from './screen/wrap.ts'
+
+const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
+type EndSignal = (typeof SIGNALS)[number]
+// The terminal sends a signal to the whole process group, and npx then forwards it a second time.
+const SAME_SIGNAL_MS = 500
+
+type Listener = (signal: EndSignal) => void
+
+/** Gets the signals now. */
+let listener: Listener | undefined
+/** The user's command gets them too, while it runs. */
+let program: Listener | undefined
+let last: { signal: NodeJS.Signals; at: number } | undefined
+
+function receive(signal: EndSignal): void {
+  const isRepeated = last?.signal === signal && performance.now() - last.at < SAME_SIGNAL_MS
+  last = { signal, at: performance.now() }
+  if (isRepeated) return
+  listener?.(signal)
+  program?.(signal)
+}
+
+function listen(next: Listener): void {
+  if (!listener) for (const signal of SIGNALS) process.on(signal, receive)
+  listener = next
+}
+
+/** Passes each signal to the user's command as well, until this is called with undefined. */
+export function passSignalsTo(next: Listener | undefined): void {
+  program = next
+}
+
+const cancelled = (signal: EndSignal, hint: string) => new UserError(`Cancelled (${signal}).`, { hint })
+
+function leaveNow(lastWords: string): void {
+  process.stderr.write(`\n${wrapLines(lastWords, process.stderr.columns || Infinity)}\n`)
+  process.exit(130)
+}
+
+/**
+ * A signal that Ctrl-C, SIGTERM and a closed terminal abort. The cleanup follows; only another Ctrl-C skips it, since a runner sends
+ * SIGTERM after SIGINT, and people close the window.
+ * @param next what happens now, for the user
+ * @param lastWords what the user has to know if the process ends at once, without a cleanup
+ */
+export function cancelledBySignals(next: string, lastWords = next): AbortSignal {
+  const controller = new AbortController()
+  listen((signal) => {
+    if (!controller.signal.aborted) controller.abort(cancelled(signal, next))
+    else if (signal === 'SIGINT' && !program) leaveNow(lastWords)
+  })
+  return controller.signal
+}
+
+/**
+ * For a cleanup: a signal that only Ctrl-C aborts, and only once the user knows what that means.
+ * @param warn tells the user; undefined if the user knows already
+ */
+export function skippedByCtrlC(warn: (() => void) | undefined, lastWords: string): AbortSignal {
+  const controller = new AbortController()
+  let tell = warn
+  listen((signal) => {
+    if (signal !== 'SIGINT') return
+    if (tell) tell()
+    else if (!controller.signal.aborted) controller.abort(cancelled(signal, lastWords))
+    else leaveNow(lastWords)
+    tell = undefined
+  })
+  return controller.signal
+}

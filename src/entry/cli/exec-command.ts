@@ -1,0 +1,104 @@
+import * as z from 'zod'
+import type { ContextKit } from '../../context/open-context.ts'
+import { MAX_SCRIPT_BYTES } from '../../decisions/values/script.ts'
+import { execInputs } from '../../operations/exec/definition.ts'
+import type { ExecOptions } from '../../operations/exec/exec.ts'
+import {
+  describeFailures,
+  EXIT_CODES,
+  exitCodeOfAll,
+  type NodeResult,
+} from '../../operations/exec/node-results.ts'
+import { describeError, UserError } from '../../runtime/errors.ts'
+import { parseInputs } from '../../runtime/inputs.ts'
+import { runs } from '../runs.ts'
+import { cancelledBySignals } from './cancel.ts'
+import type { Call } from './commands.ts'
+import { printOutput, write } from './exec-output.ts'
+import { exitCodes } from './exit-codes.ts'
+import { isLive, openScreen } from './output.ts'
+import { printError } from './printer.ts'
+import { readStdin } from './read-stdin.ts'
+import { createKit, openSession } from './run-action.ts'
+
+/** Runs a program on nodes, and exits with the highest of their exit codes. */
+export async function execCommand(call: Call): Promise<number> {
+  const inputs = parseCall(call)
+  const signal = cancelledBySignals(
+    'Stopping the command on the nodes.',
+    'The command may continue on the nodes until its timeout.',
+  )
+  const isJson = call.output === 'json'
+  // The log is on stderr, unless it is JSON.
+  const target = isJson
+    ? { ...call, command: [] }
+    : isLive(call)
+      ? call
+      : { ...call, output: 'quiet' as const }
+  const screen = openScreen(target, () => true)
+  const kit = createKit(openSession({ env: process.env, directory: '', hasPostStep: false }), screen, signal)
+  try {
+    const nodes = await runWithStdin(call, inputs, {
+      ...kit,
+      log: isLive(call) ? kit.log.scoped('exec') : kit.log,
+    })
+    const [exitCode, failures] = [exitCodeOfAll(nodes), describeFailures(nodes)]
+    screen.end(!failures)
+    if (isJson) return await printResult({ exitCode, nodes, error: failures })
+    const fault = await printOutput(nodes, inputs.on).then(
+      () => undefined,
+      (error: unknown) => error,
+    )
+    if (fault) printError(fault)
+    if (failures) printError(new UserError(failures))
+    return exitCode || (fault ? EXIT_CODES.incomplete : 0)
+  } catch (error) {
+    screen.end(false)
+    const exitCode = signal.aborted ? exitCodes.cancelled : exitCodes.failed
+    if (isJson) return await printResult({ exitCode, nodes: [], error: describeError(error) })
+    printError(error)
+    return exitCode
+  }
+}
+
+/** Input that no node has read stays in stdin, if possible. */
+async function runWithStdin(call: Call, options: ExecOptions, kit: ContextKit): Promise<NodeResult[]> {
+  const { input, putBack } = await readStdin(kit)
+  const isCopy = !process.stdout.isTTY && call.output !== 'json'
+  const nodes = await (await runs())
+    .execOnNodes(options, { arguments: call.command, input, isCopy }, kit)
+    .catch((error: unknown) => {
+      putBack()
+      throw error
+    })
+  if (!nodes.some(({ readInput }) => readInput) && !putBack())
+    kit.log.warning(
+      'the command did not read its input, which is now used up. In a loop that reads stdin, add </dev/null to exec',
+    )
+  return nodes
+}
+
+/** @throws UserError with all faults */
+function parseCall({ values, command }: Call) {
+  const schema = z.object(execInputs).superRefine(
+    (_, context) => {
+      if (!command.length) context.addIssue('the command is missing. Put it after --, as in -- uptime')
+      if (Buffer.byteLength(JSON.stringify(command)) > MAX_SCRIPT_BYTES)
+        context.addIssue(
+          `the command has more than ${MAX_SCRIPT_BYTES} bytes. Have it download large files instead`,
+        )
+    },
+    { when: () => true },
+  )
+  return parseInputs(schema, values)
+}
+
+async function printResult(result: { exitCode: number; nodes: NodeResult[]; error: string | undefined }) {
+  // JSON allows control characters beyond ASCII, and a workflow's runner reads `##[`.
+  const line = JSON.stringify({ type: 'result', outputs: {}, ...result }).replaceAll(
+    /\p{Cc}|#(?=#\[)/gu,
+    (letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  )
+  await write(process.stdout, `${line}\n`)
+  return result.exitCode
+}

@@ -1,0 +1,63 @@
+import { fstatSync, writeFileSync } from 'node:fs'
+import { bytesOf, linesOf, type NodeResult } from '../../operations/exec/node-results.ts'
+import { messageOf, UserError } from '../../runtime/errors.ts'
+import { hasWorkflowCommand, withoutWorkflowCommands } from '../../runtime/printable-text.ts'
+
+type Stream = NodeJS.WriteStream & { readonly fd?: number }
+
+/**
+ * Each line begins with its node, unless the user has named only that node: a pipe or a file then gets the bytes as they are.
+ * @throws UserError if they were altered, or not all were written
+ */
+export async function printOutput(
+  nodes: readonly NodeResult[],
+  [word = '']: readonly string[],
+): Promise<void> {
+  const isBare = nodes.length === 1 && (word === nodes[0]?.node || /^(server|agent)-\d+$/.test(word))
+  for (const result of nodes)
+    for (const name of ['stdout', 'stderr'] as const)
+      await write(process[name], isBare ? asBytes(result, name) : asText(result[name], `${result.node}: `))
+  if (isBare && isUnsafe(process.stdout, nodes[0]?.stdout ?? ''))
+    throw new UserError(
+      'the output was altered, because GitHub’s runner would take part of it for a workflow command',
+      { hint: 'To get it unchanged, redirect it to a file.' },
+    )
+}
+
+const asBytes = (result: NodeResult, name: 'stdout' | 'stderr') =>
+  process[name].isTTY || isUnsafe(process[name], result[name])
+    ? asText(result[name], '')
+    : bytesOf(result, name)
+
+function asText(output: string, prefix: string): string {
+  const text = linesOf(output)
+    .map((line) => `${prefix}${line}\n`)
+    .join('')
+  return process.env['GITHUB_ACTIONS'] ? withoutWorkflowCommands(text) : text
+}
+
+const fileOf = ({ fd }: Stream) => (fd !== undefined && fstatSync(fd).isFile() ? fd : undefined)
+
+/** In a workflow, any pipe may lead to the runner. */
+const isUnsafe = (stream: Stream, output: string) =>
+  Boolean(process.env['GITHUB_ACTIONS']) && fileOf(stream) === undefined && hasWorkflowCommand(output)
+
+/**
+ * Waits for a slow pipe, because the process ends next.
+ * @throws UserError unless all was written, or the reader has gone, as with `| head`
+ */
+export async function write(stream: Stream, data: string | Buffer): Promise<void> {
+  if (!data.length) return
+  const file = fileOf(stream)
+  try {
+    // The stream would overlook that a full disk took only a part.
+    if (file !== undefined) writeFileSync(file, data)
+    else
+      await new Promise<void>((resolve, reject) =>
+        stream.write(data, (error) => (error ? reject(error) : resolve())),
+      )
+  } catch (error) {
+    if (!['EPIPE', 'ERR_STREAM_DESTROYED'].includes((error as NodeJS.ErrnoException).code ?? ''))
+      throw new UserError(`the command has run, but its output could not be written: ${messageOf(error)}`)
+  }
+}

@@ -1,0 +1,37 @@
+import { createInterface } from 'node:readline'
+import { recover } from '../../operations/recover/definition.ts'
+import { parseInputs } from '../../runtime/inputs.ts'
+import type { Call } from './commands.ts'
+import { exitCodeOf, exitCodes } from './exit-codes.ts'
+import { print } from './output.ts'
+import { startRun } from './run-commands.ts'
+import { conclude, runPrinted, runWithEnd } from './run-with-end.ts'
+
+/** Recovers a cluster. A person at a terminal sees what would be lost, and is asked. */
+export async function recoverCommand(call: Call): Promise<number> {
+  const inputs = parseInputs(recover.inputs, call.values)
+  const run = startRun(recover, call)
+  const { session, signal } = run
+  const canAsk = process.stdin.isTTY && process.stdout.isTTY && call.output !== 'json'
+  if (inputs.confirm || inputs['dry-run'] || !canAsk)
+    return conclude(run, await runWithEnd(recover, inputs, run))
+
+  const shown = await runPrinted(recover, { ...inputs, 'dry-run': true }, run)
+  const confirmedSteps = session.outputs.get('steps')
+  if (shown.failed || signal.aborted || confirmedSteps === '[]') return exitCodeOf(shown, session, signal)
+  const confirm = await ask(`\nTo continue, type the cluster’s name (${inputs['cluster-name']}): `, signal)
+  if (confirm === inputs['cluster-name'])
+    return conclude(run, await runWithEnd(recover, { ...inputs, confirm, confirmedSteps }, run))
+  print(call, '\nNot confirmed. Nothing was changed.')
+  return signal.aborted ? exitCodes.cancelled : exitCodes.failed
+}
+
+/** The line that is typed; empty after Ctrl-C or Ctrl-D. */
+async function ask(question: string, signal: AbortSignal): Promise<string> {
+  process.stdout.write(question)
+  // The terminal itself edits the line, and turns Ctrl-C into the signal.
+  const lines = createInterface({ input: process.stdin, terminal: false, signal })
+  const first = await lines[Symbol.asyncIterator]().next()
+  lines.close()
+  return first.done ? '' : first.value.trim()
+}

@@ -1,0 +1,12 @@
+import { reportFile } from '../../verify/report/report-file.ts'
+import { verifyInputs } from '../../verify/verify-inputs.ts'
+
+/** Options of the command `report`. */
+export const reportInputs = {
+  report: reportFile.describe('Path of an ha-report.json from this or an earlier release.'),
+  'html-path': verifyInputs['html-path'].describe(
+    'Path of the HTML report. Default: ha-report.html next to the JSON report.',
+  ),
+  'junit-path': verifyInputs['junit-path'],
+  'compare-with': verifyInputs['compare-with'],
+}

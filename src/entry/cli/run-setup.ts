@@ -1,0 +1,119 @@
+import { existsSync, readFileSync, statSync } from 'node:fs'
+import * as z from 'zod'
+import { describeBudget, describeUpdate } from '../../decisions/setup/budget-notes.ts'
+import {
+  type Deployment,
+  deployCommand,
+  pullRequestWorkflow,
+  sweepWorkflow,
+  terraformResource,
+} from '../../decisions/setup/instructions.ts'
+import { setupNames } from '../../decisions/setup/repository.ts'
+import { DEFAULT_BRANCH, setupTemplate, templateDescription } from '../../decisions/setup/template.ts'
+import { trustedSubjects } from '../../decisions/setup/trust.ts'
+import { awsClients } from '../../platform/aws/clients.ts'
+import { callerIdentity, type Identity } from '../../platform/aws/identity.ts'
+import { findUseWithoutBudget } from '../../platform/aws/pull-request-use.ts'
+import { firstLineOf, UserError } from '../../runtime/errors.ts'
+import { parseInputs } from '../../runtime/inputs.ts'
+import { writeTextFile } from '../../runtime/write-fault.ts'
+import type { Call } from './commands.ts'
+import { exitCodes } from './exit-codes.ts'
+import { findOtherSpelling } from './git-remotes.ts'
+import { printRecord } from './output.ts'
+import { setupInputs } from './setup-inputs.ts'
+
+/** Writes the template for a repository, and prints how to use it. Changes nothing in AWS. */
+export async function runSetup(call: Call): Promise<number> {
+  const { env } = process
+  const inputs = parseInputs(z.object(setupInputs), {
+    'aws-region': env['AWS_REGION'] || env['AWS_DEFAULT_REGION'] || '',
+    ...call.values,
+  })
+  const { repository: path, gitlab, branch, 'backup-bucket': backupBucket, 'aws-region': region } = inputs
+  if (!gitlab && !/^[\w-]+\/[^/]+$/.test(path))
+    throw new UserError(`repository: ${path} is not a GitHub repository in the form OWNER/NAME`, {
+      hint: 'Leave out the host name. For a project on GitLab, add --gitlab gitlab.com.',
+    })
+  const repository = { path, gitlab }
+  const { stack } = setupNames(repository)
+  const file = `${stack}.json`
+  if (
+    existsSync(file) &&
+    !(statSync(file).isFile() && readFileSync(file, 'utf8').includes(templateDescription(repository)))
+  )
+    throw new UserError(`${file} already exists, and was not written by setup`, {
+      hint: 'Move the file away, or run setup in another directory.',
+    })
+  await writeTextFile(file, setupTemplate(repository))
+
+  const account = region ? await findAccount(region) : undefined
+  const deployment = { ...repository, file, branch, backupBucket, region, account }
+  // Not wrapped, because people paste it.
+  if (call.output !== 'json') process.stdout.write(instructions(deployment))
+  // Last, where it is seen.
+  const update = account && region && (await checkUpdate(deployment, region))
+  if (update) process.stderr.write(`\nwarning: ${update}\n`)
+  const spelling = findOtherSpelling(repository)
+  if (spelling)
+    process.stderr.write(
+      `\nwarning: this clone’s remote is ${spelling}, but the roles trust ${path}, and AWS is case-sensitive. If ${gitlab ? 'GitLab' : 'GitHub'} spells it ${spelling}, run setup again with that name.\n`,
+    )
+  const outputs = {
+    'template-path': file,
+    stack,
+    command: deployCommand(deployment),
+    workflow: pullRequestWorkflow(deployment).text,
+    'sweep-workflow': sweepWorkflow(deployment).text,
+    budget: describeBudget(),
+    terraform: terraformResource(deployment),
+  }
+  printRecord(call, 'result', { exitCode: exitCodes.done, outputs })
+  return exitCodes.done
+}
+
+const ACCOUNT_MS = 5000
+
+/** The account of the credentials at hand. It only saves the user a variable, so any failure is ignored. */
+const findAccount = (region: string): Promise<Identity | undefined> =>
+  new Promise((resolve) => {
+    setTimeout(resolve, ACCOUNT_MS, undefined).unref()
+    callerIdentity(awsClients(region).sts).then(resolve, () => resolve(undefined))
+  })
+
+/** A warning if the stack exists without a budget, or if that can't be told. */
+const checkUpdate = (deployment: Deployment, region: string): Promise<string | undefined> =>
+  findUseWithoutBudget(awsClients(region), setupNames(deployment).pullRequestRole).then(
+    (use) => use && describeUpdate(use, region),
+    (error: unknown) =>
+      `if the stack exists, compare its clusters with the budget before you update it. setup could not: ${firstLineOf(error)}`,
+  )
+
+function instructions(deployment: Deployment): string {
+  const { file, path, branch, account, region, gitlab } = deployment
+  const { stack, mainRole } = setupNames(deployment)
+  const workflow = pullRequestWorkflow(deployment)
+  const sweep = sweepWorkflow(deployment)
+  const variables = [
+    `Set the variables RKE2_PR_ROLE and RKE2_ROLE for this${region ? '' : `, and ${gitlab ? 'RKE2_REGION' : 'AWS_REGION'}`}. With AWS credentials and --aws-region, setup fills in the values.`,
+    `To print the roles: aws cloudformation describe-stacks --stack-name ${stack}${region ? ` --region ${region}` : ''} --query 'Stacks[0].Outputs'`,
+  ]
+  const subjects = [...trustedSubjects(deployment, branch ?? DEFAULT_BRANCH), ...trustedSubjects(deployment)]
+  const role = account ? `arn:${account.partition}:iam::${account.account}:role/${mainRole}` : mainRole
+  return `${[
+    `Wrote ${file}, with the roles for ${path}. Nothing has changed in AWS yet.`,
+    `The roles trust jobs whose OIDC token has one of these subjects. AWS is case-sensitive, so check that ${gitlab ? 'GitLab' : 'GitHub'} spells the name exactly like this:`,
+    subjects.map((subject) => `  ${subject}`).join('\n'),
+    describeBudget(),
+    `1. Deploy the template as an administrator${account ? ` of the account ${account.account}` : ''}. The same command updates the stack.`,
+    deployCommand(deployment),
+    `2. Save this as ${workflow.path}, and open a ${gitlab ? 'merge' : 'pull'} request.${gitlab ? '' : ' Then replace the comments with your own build and tests.'}`,
+    workflow.text,
+    `3. ${gitlab ? `Add this to the include of ${sweep.path}, and schedule an hourly pipeline for the default branch` : `Save this as ${sweep.path} on the default branch`}. The sweep deletes what has expired, and enforces PullRequestHours. Each region needs its own.`,
+    sweep.text,
+    ...(account ? [] : [variables.join('\n')]),
+    `Runs on ${branch ? `the branch ${branch}` : `the default branch (${DEFAULT_BRANCH}, unless you set --branch)`} use the role ${role}. Our workflows read its ARN from the variable RKE2_ROLE.`,
+    'With Terraform, deploy it like this instead, with any other limit in parameters. If the account already has the OIDC provider, add the parameter ProviderOwner = "other".',
+    terraformResource(deployment),
+  ].join('\n\n')}\n`
+}

@@ -1,0 +1,95 @@
+import { styleText } from 'node:util'
+import { pluralize } from '../../../runtime/pluralize.ts'
+import { changesTitle, describeChanges } from '../../../verify/report/changes.ts'
+import {
+  describeExpected,
+  describeScope,
+  figuresTitle,
+  formatFigure,
+  headlineOf,
+} from '../../../verify/report/conclusion.ts'
+import { type Finding, NOT_CHOSEN, type Report } from '../../../verify/report/report.ts'
+import { describeSimulation, simulationMark } from '../../../verify/report/simulation.ts'
+import { wrap } from './wrap.ts'
+
+const MARKS = {
+  pass: styleText('green', '✓'),
+  warn: styleText('yellow', '!'),
+  fail: styleText('red', '✗'),
+  skip: styleText('dim', '-'),
+} as const
+
+/** The report as text for a terminal that is `width` columns wide. */
+export function reportText(report: Report, width: number): string {
+  const measured = report.findings.filter(({ kind, figures }) => kind === 'drill' && figures.length)
+  const title = wrap(headlineOf(report), width - 4)
+  const scope = [describeScope(report), describeSimulation(report)].flatMap((line) =>
+    line ? wrap(line, width - 4) : [],
+  )
+  return [
+    `  ${MARKS[report.verdict]} ${title.map((line) => styleText('bold', line)).join('\n    ')}\n    ${scope.join('\n    ')}`,
+    findingLines(report.findings, width),
+    ...measured.map((finding) => drillLines(finding, width)),
+    ...changeLines(report, width),
+    topologyLines(report),
+  ].join('\n\n')
+}
+
+function findingLines(findings: readonly Finding[], width: number): string {
+  // What only lacks an answer because of another finding needs no line of its own.
+  const isBare = ({ follows, detail }: Finding) => follows !== undefined && !detail.includes(':')
+  const chosen = findings.filter((finding) => finding.detail !== NOT_CHOSEN && !isBare(finding))
+  const bare = findings.filter(isBare)
+  const column = longest(chosen.map(({ name }) => name))
+  const indent = column + 6
+  const lines = chosen.map(({ status, name, detail, remedy, simulated }) => {
+    const words = `${detail}${simulationMark({ simulated })}${remedy === undefined ? '' : ` → ${remedy}`}`
+    return `  ${MARKS[status]} ${name.padEnd(column)}  ${wrap(words, width - indent).join(`\n${' '.repeat(indent)}`)}`
+  })
+  const others = findings.filter(({ detail }) => detail === NOT_CHOSEN).length
+  const unknown = `unknown until this is fixed: ${bare.map(({ name }) => name).join(', ')}`
+  return [
+    ...lines,
+    ...(bare.length ? [`  ${MARKS.skip} ${wrap(unknown, width - 4).join('\n    ')}`] : []),
+    ...(others ? [`  ${MARKS.skip} ${pluralize(others, 'other check')} not selected`] : []),
+  ].join('\n')
+}
+
+/** What is expected stands below a number if it does not fit beside it. */
+function drillLines(finding: Finding, width: number): string {
+  const { figures } = finding
+  const columns = alignColumns(figures.map((figure) => [figure.name, formatFigure(figure)])).split('\n')
+  const indent = longest(columns) + 2
+  const lines = figures.map((figure, at) => {
+    const [column = '', expected] = [columns[at], describeExpected(figure)]
+    if (!expected) return column
+    return indent + expected.length <= width
+      ? `${column.padEnd(indent)}${expected}`
+      : [column, ...wrap(expected, width - 6)].join('\n      ')
+  })
+  return `  ${styleText('bold', figuresTitle(finding))}\n${lines.join('\n')}`
+}
+
+const changeLines = (report: Report, width: number) =>
+  report.changes
+    ? [
+        `  ${styleText('bold', changesTitle(report.changes))}\n${describeChanges(report.changes, report)
+          .map((line) => `    ${wrap(line, width - 4).join('\n    ')}`)
+          .join('\n')}`,
+      ]
+    : []
+
+const topologyLines = ({ topology }: Report) =>
+  `  ${styleText('bold', 'Topology')}\n${alignColumns(
+    topology.map((one) => [one.name, one.zone, one.instanceType, one.instanceId, one.address]),
+  )}`
+
+/** An indented table. */
+export function alignColumns(rows: readonly (readonly string[])[]): string {
+  const widths = rows[0]?.map((_, column) => longest(rows.map((row) => row[column] ?? ''))) ?? []
+  return rows
+    .map((row) => `    ${row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join('  ')}`.trimEnd())
+    .join('\n')
+}
+
+const longest = (texts: readonly string[]) => Math.max(0, ...texts.map((text) => text.length))

@@ -1,0 +1,35 @@
+import { machineSettings } from '../../decisions/settings/machines.ts'
+import {
+  BRANCH_PATTERN,
+  BUCKET_PATTERN,
+  DEFAULT_BRANCH,
+  DEFAULT_BUCKET,
+} from '../../decisions/setup/template.ts'
+import { text } from '../../decisions/values/values.ts'
+
+const whole = (pattern: string) => new RegExp(`^${pattern}$`)
+
+/** Options of the command `setup`. */
+export const setupInputs = {
+  repository: text(
+    /^(?=.{3,200}$)(?!.*\.git$)\w[\w.-]*(\/[\w.-]+)+$/,
+    'must be the owner and name of a repository, without .git: acme/shop',
+  ).describe('The repository that may use the roles, as OWNER/NAME. AWS is case-sensitive.'),
+  branch: text(whole(BRANCH_PATTERN), 'must be the name of a branch, such as master')
+    .optional()
+    .describe(`The default branch. Default: ${DEFAULT_BRANCH}, or the stack’s current value.`),
+  gitlab: text(/^(?=.{1,100}$)[a-z0-9-]+(\.[a-z0-9-]+)+$/, 'must be a host name, such as gitlab.com')
+    .optional()
+    .describe('GitLab host of the repository, such as gitlab.com. Default: the repository is on GitHub.'),
+  'backup-bucket': text(
+    whole(BUCKET_PATTERN),
+    'must be the name of a bucket, without s3://. It may end with *',
+  )
+    .optional()
+    .describe(
+      `The S3 bucket that backups may use. It may end with *. Default: ${DEFAULT_BUCKET}, or the stack’s current value.`,
+    ),
+  'aws-region': machineSettings['aws-region'].schema.describe(
+    'AWS region of the stack and its KMS key. Default: AWS_REGION.',
+  ),
+}

@@ -1,0 +1,23 @@
+import { accessSettings } from '../decisions/settings/access.ts'
+import { accountSettings } from '../decisions/settings/account.ts'
+import { machineSettings } from '../decisions/settings/machines.ts'
+import { networkSettings } from '../decisions/settings/network.ts'
+import { cloudInput } from '../decisions/settings/on-local-cloud.ts'
+import { rke2Settings } from '../decisions/settings/rke2.ts'
+import { backupSettings } from '../features/backups/decisions/backup-settings.ts'
+import { containerImageSettings } from '../features/container-images/decisions/image-settings.ts'
+import { jobStatusInput, lifetimeSettings } from '../features/expiry/decisions/lifetime-settings.ts'
+import { verifyInputs, waitForInput } from '../verify/verify-inputs.ts'
+
+/** Names of inputs by subject, the most important first: for docs/inputs.md and the help of the command line. */
+export const inputGroups: Readonly<Record<string, readonly string[]>> = {
+  'Cluster and machines': Object.keys({ ...cloudInput, ...machineSettings }),
+  'Your container images': Object.keys(containerImageSettings),
+  'Lifetime and cleanup': Object.keys({ ...lifetimeSettings, ...jobStatusInput }),
+  'Access to the API': Object.keys(accessSettings),
+  Verification: Object.keys({ ...waitForInput, ...verifyInputs }),
+  Network: Object.keys(networkSettings),
+  'AWS account': Object.keys(accountSettings),
+  'RKE2 and Cilium': Object.keys(rke2Settings),
+  'Backup and restore': Object.keys(backupSettings),
+}

@@ -1,0 +1,50 @@
+import * as z from 'zod'
+import type { Fault } from '../decisions/settings/settings.ts'
+import { setupFaults } from '../decisions/settings/setup-faults.ts'
+import { validateSettings } from '../decisions/settings/spec.ts'
+import { defaultCounts } from '../decisions/settings/topology.ts'
+import { selectionFaults } from '../platform/machines/selection.ts'
+import { type InputRules, inputRules } from '../runtime/inputs.ts'
+import { isJobFile, textOrFile } from '../runtime/read-text-file.ts'
+import { trafficFaults } from '../verify/traffic-inputs.ts'
+import { hasDrills, verifyFaults } from '../verify/verify-inputs.ts'
+
+/**
+ * The inputs of an action as one schema that also validates `config` and rules across several inputs, so that all errors are
+ * reported at once.
+ * @param measuresChange whether the action sends requests while it changes the cluster, and not only during drills
+ */
+export function inputsOf<Shape extends z.ZodRawShape>(
+  shape: Shape,
+  { measuresChange = false } = {},
+): z.ZodObject<Shape> {
+  const rules: InputRules = (value, { typed, invalid }) => [
+    ...findFaults(Object.fromEntries(typed.map((name) => [name, value[name]])), {
+      invalid: new Set(invalid),
+      assumed: { ...countsIn(shape, value), ...value },
+    }),
+    ...verifyFaults(value),
+    ...trafficFaults(value, measuresChange || hasDrills(value)),
+    ...selectionFaults(value, new Set(invalid)),
+  ]
+  const schema = z.object(shape)
+  inputRules.add(schema, { rules })
+  return schema
+}
+
+/** Default numbers of machines, for an action that has these inputs: the pod network must have room for all. */
+function countsIn(shape: z.ZodRawShape, { topology }: Record<string, unknown>): Record<string, number> {
+  const counts = defaultCounts(topology === 'edge' ? { topology } : {})
+  return Object.fromEntries(Object.entries(counts).filter(([name]) => name in shape))
+}
+
+function findFaults(
+  given: Record<string, unknown>,
+  options: Parameters<typeof validateSettings>[2],
+): Fault[] {
+  const { config } = given
+  const read = typeof config === 'string' ? textOrFile(config) : { text: undefined }
+  if ('fault' in read) return [{ input: 'config', message: read.fault }]
+  const { valid, faults } = validateSettings(given, read.text, options)
+  return [...faults, ...setupFaults(valid, isJobFile)]
+}

@@ -1,0 +1,35 @@
+import type { Context } from '../../context/context.ts'
+import { storeSettings } from '../../context/keep-settings.ts'
+import type { Operation, Plan } from '../../operations/frame/operation.ts'
+import type { Kit } from '../../runtime/define-action.ts'
+import { OUTCOME } from '../../runtime/events.ts'
+import type { Parsed } from '../../runtime/inputs.ts'
+import { plain } from '../../runtime/markdown-table.ts'
+import { settingOf, step } from '../../runtime/next-step.ts'
+import { assertBucketExists, reportSchedule } from './phases/configure-backups.ts'
+import { takeBackup } from './phases/take-backup.ts'
+
+/** Takes a backup now. The cluster keeps its place and schedule. */
+export const backup: Operation<Parsed, Plan, 'backup' | 'objects'> = {
+  name: 'backup',
+  reportsCluster: false,
+  plan: (context) => assertBucketExists(context).then(() => ({ steps: [] })),
+  work: (_plan, _inputs, kit) => ({
+    phases: [storeSettings, { name: 'backup', run: (context) => backUp(context, kit) }],
+  }),
+}
+
+async function backUp(context: Context, kit: Kit<'backup' | 'objects'>): Promise<void> {
+  const { log, spec } = context
+  const { place, objects, server, result } = await takeBackup(context)
+  kit.output('backup', place)
+  kit.output('objects', String(objects))
+  reportSchedule(context)
+  await kit.summary(plain(`Backup of ${spec.clusterName}: ${result}`))
+  if (spec.backupTo)
+    log.info(`to list all backups, run ${step('list', { backups: place.replace(/\/[^/]*$/, '') })}`, OUTCOME)
+  else
+    log.warning(
+      `the backup is stored only on ${server} and would be lost with that machine. Set ${settingOf('backup-to', 's3://BUCKET/FOLDER')}`,
+    )
+}

@@ -1,0 +1,65 @@
+import { entries, type InputName } from '../../../decisions/settings/inputs.ts'
+import { type KnownSettings, parseSettings } from '../../../decisions/settings/kept-settings.ts'
+import type { Settings } from '../../../decisions/settings/settings.ts'
+import { chosenMachines } from '../../../decisions/settings/topology.ts'
+import { withoutBucket } from '../../../decisions/settings/without-bucket.ts'
+import type { BackupSecrets } from './backup-secrets.ts'
+import type { Snapshot } from './restore-faults.ts'
+
+const OF_CONTROL_PLANE: readonly InputName[] = [
+  'servers',
+  'artifact-url',
+  'server-instance-type',
+  'volume-size',
+  'node-setup',
+  'rke2-config',
+  'rke2-server-config',
+  'audit-policy',
+  'pod-security',
+  'hubble',
+  'wireguard',
+  'cilium-values',
+]
+const OF_WORKLOADS: readonly InputName[] = [
+  'agents',
+  'node-groups',
+  'agent-instance-type',
+  'rke2-agent-config',
+  'server-labels',
+  'server-taints',
+  'agent-labels',
+  'agent-taints',
+  'storage',
+  'cloud-provider',
+  'ports-between-nodes',
+  'registries',
+]
+
+/** The settings of a restored cluster: the user's, then those of the original. Where that was, who reached it and where its backups went is not passed on. */
+export function restoredSettings(
+  { place, content }: Pick<Snapshot, 'place' | 'content'>,
+  { settings, registries }: Omit<BackupSecrets, 'token'>,
+  chosen: Partial<Settings>,
+): KnownSettings {
+  const isolate = chosen.isolate ?? true
+  const original = withoutBucket({ ...parseSettings(settings), registries })
+  const { machines } = chosenMachines(chosen)
+  const replaced = 'agents' in chosen || 'node-groups' in chosen ? ['agents', 'node-groups'] : []
+  const inherited = [...OF_CONTROL_PLANE, ...(isolate ? [] : OF_WORKLOADS)].filter(
+    (name) =>
+      original[name] !== undefined &&
+      !replaced.includes(name) &&
+      (entries[name].only?.machines ?? machines) === machines,
+  )
+  return {
+    ...Object.fromEntries(inherited.map((name) => [name, original[name]])),
+    ...(isolate && { agents: 0, 'create-vpc': true }),
+    ...chosen,
+    ...content.ranges,
+    'rke2-version': content.rke2Version,
+    // A lost cluster of this name may have been a copy.
+    from: undefined,
+    'restore-from': place,
+    isolate,
+  }
+}

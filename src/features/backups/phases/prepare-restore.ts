@@ -1,0 +1,141 @@
+import { resolve } from 'node:path'
+import type { Context } from '../../../context/context.ts'
+import { runPhase } from '../../../context/phase.ts'
+import { readProgress } from '../../../context/progress.ts'
+import type { Requested } from '../../../context/read-spec.ts'
+import { parseSettings } from '../../../decisions/settings/kept-settings.ts'
+import { type Settings, settingsError } from '../../../decisions/settings/settings.ts'
+import { names } from '../../../decisions/state/names.ts'
+import { formatAge } from '../../../decisions/values/format-age.ts'
+import { parseS3Url } from '../../../decisions/values/s3-url.ts'
+import { awsClients } from '../../../platform/aws/clients.ts'
+import { readSecret } from '../../../platform/aws/parameters.ts'
+import { readSettings } from '../../../platform/aws/settings.ts'
+import { UserError } from '../../../runtime/errors.ts'
+import { settingOf } from '../../../runtime/next-step.ts'
+import { readTextFile } from '../../../runtime/read-text-file.ts'
+import { backupFaults } from '../decisions/backup-faults.ts'
+import { type BackupRecord, countObjects } from '../decisions/backup-record.ts'
+import { BACKUP_KEY, type BackupSecrets } from '../decisions/backup-secrets.ts'
+import { isIsolated } from '../decisions/backup-settings.ts'
+import { restoreFaults, type Snapshot } from '../decisions/restore-faults.ts'
+import { restoredSettings } from '../decisions/restored-settings.ts'
+import { cannotRestore, readSnapshot } from './read-snapshot.ts'
+import { unsealSecrets } from './seal-secrets.ts'
+
+/**
+ * With `restore-from`, checks the snapshot and adds its settings to the request. An interrupted restore continues with the snapshot that it began with.
+ * @throws UserError before anything is created, if it can't be restored, or the cluster exists with other data
+ */
+export async function prepareRestore(given: Context, requested: Requested): Promise<Requested> {
+  const source = given.spec.restoreFrom
+  if (source === undefined) return requested
+  const { place, isolate, isComplete } = await findEarlier(given, source)
+  const chosen: Partial<Settings> = {
+    ...(place && { isolate }),
+    ...requested.chosen,
+    'restore-from': place ?? source,
+  }
+  if (isComplete) return { ...requested, chosen }
+  const conflicts = backupFaults(chosen)
+  if (conflicts.length) throw settingsError(conflicts)
+
+  return {
+    ...requested,
+    ...(await runPhase('restore', given, (own) => checkSnapshot(own, place ?? source, chosen))),
+  }
+}
+
+async function checkSnapshot(own: Context, source: string, chosen: Partial<Settings>) {
+  const startedAt = own.clock.now()
+  const snapshot = await readSnapshot(own, source)
+  const { token, ...original } = await findSecrets(own, snapshot)
+  own.log.secret(token)
+  const faults = restoreFaults(snapshot, token, chosen, { now: startedAt, maxAge: own.spec.restoreMaxAge })
+  if (faults.length) throw cannotRestore(snapshot.place, faults)
+  const { kinds, rke2Version } = snapshot.content
+  own.log.info(
+    `the snapshot is intact and the token matches: ${countObjects(kinds)} objects, RKE2 ${rke2Version}, ${formatAge((startedAt - snapshot.takenAt) / 1000)} old`,
+  )
+  return {
+    chosen: restoredSettings(snapshot, original, chosen),
+    restore: { snapshot, token, startedAt },
+  }
+}
+
+/** What an earlier run has restored under this name, or has begun to. */
+async function findEarlier(context: Context, source: string) {
+  const { aws, spec } = context
+  const cluster = spec.clusterName
+  const [stored, token, progress, { servers }] = await Promise.all([
+    readSettings(aws.ssm, cluster),
+    readSecret(aws.ssm, names.token(cluster)),
+    readProgress(context),
+    context.nodes(),
+  ])
+  const kept: Partial<Settings> = parseSettings(stored ?? '{}')
+  if (!servers.length && progress !== 'new' && isIsolated(spec) && !kept.isolate)
+    throw new UserError(
+      `restore-from: ${cluster} has lost its servers, but its other resources still exist`,
+      {
+        hint: `To replace it, set ${settingOf('isolate', false)}. For a test, choose another cluster-name. Nothing was changed.`,
+      },
+    )
+  const place = servers.length ? kept['restore-from'] : undefined
+  const isComplete = servers.length > 0 && progress === 'started'
+  const asked = parseS3Url(source) ? source.replace(/\/$/, '') : resolve(source)
+  // With teardown: always it is a test, which would pass without a restore.
+  const isSame =
+    `${place}/`.startsWith(`${asked}/`) && !(spec.teardown === 'always' && (isComplete || !kept.isolate))
+  // Your own machines are there before their cluster.
+  if (!isSame && (isComplete || (servers.length > 0 && token)))
+    throw new UserError(
+      `restore-from: ${cluster} already exists${place ? `, restored from ${place}` : ''}, and a restore can only create a new cluster`,
+      { hint: 'Choose another cluster-name. Nothing was changed.' },
+    )
+  return { place, isolate: kept.isolate, isComplete }
+}
+
+async function findSecrets(context: Context, { place, record }: Snapshot): Promise<BackupSecrets> {
+  const file = context.spec.restoreTokenFile
+  const own = record && (await unseal(context, record))
+  if (file) return { settings: '{}', registries: '', ...own, token: readToken(file) }
+  if (own) return own
+  const withFile = `${settingOf('restore-token-file', 'FILE')}, a copy of /var/lib/rancher/rke2/server/token from its cluster.`
+  throw record
+    ? cannotRestore(
+        place,
+        [`its token is encrypted with a key that is not in the parameter ${BACKUP_KEY}`],
+        `Copy that parameter from the account that took the backup, in ${record.region}. Or set ${withFile}`,
+      )
+    : cannotRestore(place, ['its token is not stored next to the snapshot'], `Set ${withFile}`)
+}
+
+/** A copy of the key in this region comes first: the original's region may be down. */
+async function unseal(
+  context: Context,
+  { region, sealed }: BackupRecord,
+): Promise<BackupSecrets | undefined> {
+  const open = async ({ ssm }: Context['aws']) =>
+    unsealSecrets((await readSecret(ssm, BACKUP_KEY)) ?? '', sealed)
+  const here = await open(context.aws)
+  return here || region === context.aws.region || context.spec.restoreTokenFile
+    ? here
+    : open(awsClients(region, context))
+}
+
+/** Errors don't repeat the path, which may be the token itself by mistake. */
+function readToken(path: string): string {
+  const read = readTextFile(path)
+  const token = ('text' in read ? read.text : '').trim().replace(/^K10[0-9a-f]*::[^:]*:/, '')
+  if (/^[^\n"\\]{1,1000}$/.test(token)) return token
+  throw settingsError([
+    {
+      input: 'restore-token-file',
+      message:
+        'fault' in read
+          ? read.fault.replaceAll(path, 'at that path')
+          : 'expected one line in that file: the token, without quotes or backslashes',
+    },
+  ])
+}

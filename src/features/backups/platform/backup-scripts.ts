@@ -1,0 +1,67 @@
+import { gzipSync } from 'node:zlib'
+import * as z from 'zod'
+import { defineScript } from '../../../platform/nodes/define-script.ts'
+import { linkPython } from '../../../platform/nodes/lib/link.ts'
+import signRequest from '../../../platform/nodes/scripts/shared/sign-request.py'
+import ssmEndpoint from '../../../platform/nodes/scripts/shared/ssm-endpoint.py'
+import backupFiles from './scripts/backup-files.py'
+import installBody from './scripts/install-backup.sh'
+import listObjects from './scripts/list-objects.py'
+import s3Client from './scripts/s3-client.py'
+import snapshots from './scripts/snapshots.py'
+import takeBackupBody from './scripts/take-backup.py'
+
+export const backupProgram = () =>
+  linkPython(
+    [ssmEndpoint, signRequest, s3Client, backupFiles, snapshots, listObjects, takeBackupBody].join('\n'),
+  )
+
+/** For a database of some gigabytes. */
+export const SNAPSHOT_SECONDS = 3600
+
+interface BackupConfig {
+  /** Empty if backups stay on the server. */
+  readonly bucket: string
+  readonly folder: string
+  readonly keep: number
+  /** 0 without a schedule. */
+  readonly everySeconds: number
+  /** Instance ids, in the order in which they take a backup that is due. */
+  readonly servers: readonly string[]
+  /** etcd has this key as long as the sealed token is the cluster's. */
+  readonly bootstrapKey: string
+  /** What is the same in all records. */
+  readonly record: object
+}
+
+/** Prepares a server for backups. A scheduled one that is being taken starts again. */
+export const installBackup = (config: BackupConfig) =>
+  defineScript({
+    name: 'install-backup',
+    body: installBody,
+    answer: z.object({}),
+    settings: {
+      PROGRAM: gzipSync(backupProgram()).toString('base64'),
+      BACKUP_CONFIG: JSON.stringify(config),
+      SCHEDULED: String(config.everySeconds > 0),
+    },
+  })
+
+const takenBackup = z.object({
+  // It becomes an output, which a workflow may insert into a script.
+  place: z.string().regex(/^(s3:\/)?\/[\w.+=@:/-]+\.db$/),
+  objects: z.int(),
+  bytes: z.int(),
+  /** Why older files were not deleted. */
+  tidyError: z.string().optional(),
+})
+export type TakenBackup = z.output<typeof takenBackup>
+
+/** Takes a backup and reads it back. */
+export const backUpNow = () =>
+  defineScript({
+    name: 'take-backup',
+    body: 'python3 -IS "$OWN_DATA/backups/backup.py" now >&3',
+    answer: takenBackup,
+    timeoutSeconds: SNAPSHOT_SECONDS,
+  })

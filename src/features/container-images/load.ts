@@ -1,0 +1,23 @@
+import { storeSettings } from '../../context/keep-settings.ts'
+import { runPhases } from '../../context/phase.ts'
+import type { Operation, Plan } from '../../operations/frame/operation.ts'
+import type { Parsed } from '../../runtime/inputs.ts'
+import { openImages } from './phases/check-images.ts'
+import { loadImages } from './phases/load-images.ts'
+import type { ImageSource } from './platform/image-sources.ts'
+
+/** Loads container images into every node of a running cluster. */
+export const load: Operation<Parsed, Plan & { sources: readonly ImageSource[] }> = {
+  name: 'load-images',
+  reportsCluster: false,
+  plan: async (context) => ({ steps: [], sources: await openImages(context) }),
+  work: ({ sources }) => ({
+    phases: [
+      async (context) => 'images-bucket' in (context.changes?.chosen ?? {}) && storeSettings(context),
+      (context) =>
+        runPhases([loadImages(sources)], context).finally(() => {
+          for (const source of sources) source.close()
+        }),
+    ],
+  }),
+}

@@ -1,0 +1,78 @@
+import type { Context } from '../../../context/context.ts'
+import { machinePools } from '../../../decisions/machines/machine-pools.ts'
+import { shortImageName } from '../../../decisions/values/image-name.ts'
+import { parseS3Url } from '../../../decisions/values/s3-url.ts'
+import { currentAccount } from '../../../platform/aws/account.ts'
+import { ignoreErrors } from '../../../platform/aws/errors.ts'
+import { describeTypes } from '../../../platform/aws/instance-types.ts'
+import { listObjects } from '../../../platform/aws/s3.ts'
+import { allOf } from '../../../runtime/all-of.ts'
+import { throwAll, UserError } from '../../../runtime/errors.ts'
+import { findMismatches, type Mismatch } from '../decisions/choose-platforms.ts'
+import { archiveFolder } from '../decisions/loaded-images.ts'
+import { findImageSources, type ImageSource } from '../platform/image-sources.ts'
+
+/** The items of the input `images`, which exist. @throws UserError for each that is missing or broken, and if `images-bucket` does not exist */
+export async function openImages(context: Context): Promise<ImageSource[]> {
+  const [sources] = await allOf([findImageSources(context.spec.images, context), assertBucketExists(context)])
+  const latest = sources
+    .flatMap(({ known }) => known.map(({ name }) => name))
+    .filter((name) => name.endsWith(':latest'))
+  if (latest.length)
+    context.log.warning(
+      `Kubernetes pulls the latest tag from the registry, even if the node has the image: ${[...new Set(latest)].map(shortImageName).join(', ')}. Use another tag, or set imagePullPolicy: IfNotPresent`,
+    )
+  return sources
+}
+
+/**
+ * The platforms that the machines will have; undefined if only the nodes know.
+ * @throws UserError if none of them can run one of the images
+ */
+export async function checkPlatforms(
+  context: Context,
+  sources: readonly ImageSource[],
+): Promise<string[] | undefined> {
+  if (context.spec.machines !== 'ec2') return undefined
+  const platforms = (await findArchitectures(context)).map((architecture) => `linux/${architecture}`)
+  const isWrong = ({ known }: ImageSource) => findMismatches(known, platforms).some(({ isTotal }) => isTotal)
+  // Docker may have more platforms than it shows.
+  if (sources.some(isWrong))
+    assertRunnable(
+      findMismatches((await Promise.all(sources.map((source) => source.read()))).flat(), platforms),
+    )
+  return platforms
+}
+
+async function findArchitectures({ aws, spec }: Context): Promise<string[]> {
+  // Whatever their instance type, its machines run on this host.
+  if (currentAccount().local) return [process.arch === 'x64' ? 'amd64' : process.arch]
+  const types = await describeTypes(
+    aws.ec2,
+    machinePools(spec).flatMap(({ instanceTypes }) => instanceTypes),
+  )
+  return [...new Set([...types.values()].flatMap(({ architecture }) => architecture ?? []))]
+}
+
+/** A bucket that the role may not list may still take uploads. */
+async function assertBucketExists(context: Context): Promise<void> {
+  const folder = parseS3Url(context.spec.imagesBucket ?? '')
+  if (folder)
+    await ignoreErrors(
+      ['AccessDenied'],
+      listObjects(context, archiveFolder(folder, context.spec.clusterName)),
+    )
+}
+
+/** @throws UserError for each image that no node can run */
+export const assertRunnable = (mismatches: readonly Mismatch[]): void =>
+  throwAll(
+    mismatches
+      .filter(({ isTotal }) => isTotal)
+      .map(
+        ({ text, lacking }) =>
+          new UserError(`images: ${text}`, {
+            hint: `Build it with --platform ${lacking.join()}, or choose instance types that match the image’s architecture.`,
+          }),
+      ),
+  )

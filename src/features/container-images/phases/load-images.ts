@@ -1,0 +1,104 @@
+import type { Context } from '../../../context/context.ts'
+import { type Phase, runPhases } from '../../../context/phase.ts'
+import { allNodes, type ClusterNode, type Role } from '../../../decisions/state/nodes.ts'
+import { describeError, throwAll, UserError } from '../../../runtime/errors.ts'
+import { choosePlatforms, findConflicts, findMismatches } from '../decisions/choose-platforms.ts'
+import { groupById, type LoadedImage, withImages } from '../decisions/loaded-images.ts'
+import type { ImageSource, LocalImage } from '../platform/image-sources.ts'
+import { assertRunnable } from './check-images.ts'
+import { explainFailures, explainSilence } from './explain-failures.ts'
+import { type Spread, spreadImage } from './spread-image.ts'
+import { readImages, storeImages } from './store-images.ts'
+import { surveyImages } from './survey-images.ts'
+import { createUploader } from './upload-image.ts'
+
+export const PHASE_NAME = 'load-images'
+
+/**
+ * Gives every node the images of the sources, and those that were loaded before.
+ * @throws UserError unless containerd has the images of the sources on every node of their platforms
+ */
+export const loadImages = (sources: readonly ImageSource[], upload = createUploader()): Phase => ({
+  name: PHASE_NAME,
+  async run(context) {
+    const [local, before, nodes] = await Promise.all([
+      readSources(sources),
+      readImages(context),
+      nodesOf(context),
+    ])
+    const survey = await surveyImages(context, nodes, groupById(withImages(before, local)))
+    if (!survey.platforms.length) throw explainSilence(survey.silent)
+    const mismatches = findMismatches(local, survey.platforms)
+    assertRunnable(mismatches)
+    for (const { text } of mismatches) context.log.warning(text)
+
+    const added = choosePlatforms(local, survey.platforms)
+    const unstored = added.filter(({ id }) => !before.some((one) => one.id === id && one.archive))
+    const uploadNext = (own: Context, image: LocalImage) => upload(own, image, unstored)
+    const results: Spread[] = []
+    for (const image of groupById(withImages(before, added))) {
+      const source = added.find(({ id }) => id === image.id)
+      const result = await spreadImage(context, image, survey, source && { source, upload: uploadNext })
+      if (source) results.push(result)
+      else warn(context, explainFailures(result))
+    }
+    const uploaded = results.flatMap(({ stored }) => stored?.archive ?? [])
+    await storeImages(context, { before, after: listAfter(before, added, results), uploaded })
+    throwAll([
+      ...(survey.silent.length ? [explainSilence(survey.silent)] : []),
+      ...results.flatMap(explainFailures),
+    ])
+  },
+})
+
+/** Later nodes should get all but a broken image. */
+function listAfter(
+  before: readonly LoadedImage[],
+  added: readonly LoadedImage[],
+  results: readonly Spread[],
+) {
+  const whole = results.filter(({ failures }) => !failures.some(({ fault }) => fault === 'broken'))
+  const resultOf = ({ id }: LoadedImage) => whole.find(({ image }) => image.id === id)
+  return withImages(before, added.filter(resultOf)).map((image) => ({ ...image, ...resultOf(image)?.stored }))
+}
+
+/** Gives nodes that have joined the images that were loaded before. Only warns if it can't, because the cluster itself works. */
+export const passOnImages =
+  (role?: Role) =>
+  async (context: Context): Promise<void> => {
+    const list = await readImages(context)
+    if (list.length) await runPhases([{ name: PHASE_NAME, run: (own) => passOn(own, list, role) }], context)
+  }
+
+async function passOn(context: Context, list: readonly LoadedImage[], role?: Role): Promise<void> {
+  const images = groupById(list)
+  const nodes = (await nodesOf(context)).filter((node) => node.role === (role ?? node.role))
+  const survey = await surveyImages(context, nodes, images)
+  if (survey.silent.length) warn(context, [explainSilence(survey.silent)])
+  for (const { text } of findMismatches(list, survey.platforms)) context.log.warning(text)
+  for (const image of images) warn(context, explainFailures(await spreadImage(context, image, survey)))
+}
+
+function warn({ log }: Context, errors: readonly UserError[]): void {
+  for (const error of errors) log.warning(describeError(error))
+}
+
+const nodesOf = async (context: Context): Promise<ClusterNode[]> =>
+  allNodes(await context.nodes()).filter(({ leaving }) => !leaving)
+
+/** One build for each name and platform. @throws UserError if two sources have different images of one name */
+export async function readSources(sources: readonly ImageSource[]): Promise<LocalImage[]> {
+  const read: LocalImage[][] = []
+  // One after another, as they share a disk.
+  for (const source of sources) read.push(await source.read())
+  const conflicts = findConflicts(read)
+  if (conflicts.length)
+    throw new UserError(`images: different images have the name ${conflicts.join(', ')}`, {
+      hint: 'Specify only one of them.',
+    })
+  const all = read.flat()
+  return choosePlatforms(
+    all,
+    all.map(({ platform }) => platform),
+  )
+}

@@ -1,0 +1,56 @@
+import type { Context } from '../../../context/context.ts'
+import { type Phases, runPhases } from '../../../context/phase.ts'
+import { runTogether } from '../../../platform/nodes/run-together.ts'
+import { silentLog } from '../../../runtime/log.ts'
+import { thisStep } from '../../../runtime/next-step.ts'
+import { waitFor } from '../../../runtime/wait-for.ts'
+import { choosePlatforms } from '../decisions/choose-platforms.ts'
+import { checkPlatforms, openImages } from './check-images.ts'
+import { loadImages, PHASE_NAME, passOnImages, readSources } from './load-images.ts'
+import { createUploader } from './upload-image.ts'
+
+/**
+ * Checks the input `images`, and adds their loading to the phases that bring a cluster up. For a new cluster, the images are saved and
+ * uploaded while its machines boot. An existing one may have them already.
+ * @throws UserError if an image is missing, broken, or built for other machines
+ */
+export async function withImagesLoaded(planning: Context, phases: Phases): Promise<Phases> {
+  if (!planning.spec.images.length) return [...phases, passOnImages()]
+  const sources = await openImages(planning)
+  const platforms = await checkPlatforms(planning, sources)
+  const isNew = !(await planning.nodes()).servers.length && !planning.copy
+  const upload = createUploader()
+  const uploadEarly = async (given: Context) => {
+    const context = { ...given, log: given.log.scoped(PHASE_NAME) }
+    const images = await readSources(sources)
+    if (!isNew || !platforms) return
+    await awaitFirstMachine(context)
+    const chosen = choosePlatforms(images, platforms)
+    for (const image of chosen) await upload(context, image, chosen)
+  }
+  return [
+    async (context) => {
+      try {
+        await runTogether(context, [(own) => runPhases(phases, own), uploadEarly])
+        await runPhases([loadImages(sources, upload)], context)
+      } finally {
+        for (const source of sources) source.close()
+      }
+    },
+  ]
+}
+
+// If no machine comes, the phase that launches it fails long before.
+const DAY = 86_400
+
+/** A run that fails in its checks must leave no bucket. */
+const awaitFirstMachine = (context: Context) =>
+  waitFor({
+    ...context,
+    log: silentLog,
+    what: 'the first machine',
+    withinSeconds: DAY,
+    next: `Run ${thisStep()} again.`,
+    probe: async () =>
+      (await context.nodes()).servers.length ? { done: true } : { notYet: 'none has been launched' },
+  })

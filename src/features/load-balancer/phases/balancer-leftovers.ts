@@ -1,0 +1,30 @@
+import { type Kind, oneByOne, resourceIds } from '../../../phases/leftovers/kind.ts'
+import { deleteClassicBalancer, findClassicBalancers } from '../platform/classic-balancers.ts'
+import { deleteLoadBalancer } from '../platform/network-balancer.ts'
+import { findTaggedBalancers, findTaggedTargetGroups, tagBalancing } from '../platform/tagged-balancers.ts'
+import { deleteTargetGroup } from '../platform/target-groups.ts'
+
+const tag: Kind['tag'] = ({ elb }, resources, tags) => tagBalancing(elb, resourceIds(resources), tags)
+
+/** The cluster's own load balancer, and those that Kubernetes created for Services. Their listeners are deleted with them. */
+export const balancers: Kind = {
+  name: 'load balancers',
+  find: ({ elb }, search) => findTaggedBalancers(elb, search),
+  remove: oneByOne(({ elb }, { id }) => deleteLoadBalancer(elb, id).then(() => true)),
+  tag,
+}
+
+/** Created for Services by the AWS cloud provider of Kubernetes, never by us: so none gets our tags. */
+export const classicBalancers: Kind = {
+  name: 'classic load balancers',
+  find: ({ classicElb }, search) => findClassicBalancers(classicElb, search),
+  remove: oneByOne(({ classicElb }, { id }) => deleteClassicBalancer(classicElb, id).then(() => true)),
+}
+
+/** In use until their load balancer is deleted. */
+export const targetGroups: Kind = {
+  name: 'target groups',
+  find: ({ elb }, search) => findTaggedTargetGroups(elb, search),
+  remove: oneByOne(({ elb }, { id }) => deleteTargetGroup(elb, id)),
+  tag,
+}

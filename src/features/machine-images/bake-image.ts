@@ -1,0 +1,81 @@
+import type { Context } from '../../context/context.ts'
+import { openContext } from '../../context/open-context.ts'
+import { runPhase } from '../../context/phase.ts'
+import { readRequest } from '../../context/read-spec.ts'
+import { timeTag } from '../../decisions/state/tags.ts'
+import type { Note } from '../../operations/frame/job-record.ts'
+import { operate } from '../../operations/frame/operate.ts'
+import type { Operation, Plan } from '../../operations/frame/operation.ts'
+import { teardown } from '../../phases/teardown.ts'
+import type { Kit } from '../../runtime/define-action.ts'
+import { throwAll } from '../../runtime/errors.ts'
+import type { Parsed } from '../../runtime/inputs.ts'
+import { bakeImage, chooseRecipe } from './create-image.ts'
+import { bakingCluster } from './decisions/baked-image.ts'
+
+type Inputs = Parsed<{
+  'instance-type': readonly string[]
+  'volume-size': number
+  'image-ttl': number
+  import: boolean
+}>
+type Output = 'image-id' | 'rke2-version' | 'expires-at'
+
+// Longer than it takes, so that the machine deletes itself only when the run was killed. In seconds.
+const MACHINE_TTL = 2 * 3600
+
+/** Makes an image, and deletes everything else that it has created. */
+export async function runBakeImage(inputs: Inputs, kit: Kit<Output>): Promise<void> {
+  // The machine is a cluster by itself, so that it has a lease and is deleted like every other cluster, also after a crash.
+  const given = {
+    ...inputs.given,
+    'cluster-name': 'bake',
+    servers: 1,
+    agents: 0,
+    'server-instance-type': inputs['instance-type'],
+    'volume-size': inputs['volume-size'],
+    balancer: 'none',
+    teardown: 'always',
+    ttl: MACHINE_TTL,
+  }
+  const recipe = {
+    ...(await chooseRecipe(openContext(readRequest(given).spec, kit))),
+    imported: inputs.import,
+  }
+  const bake = async (context: Context) => {
+    const image = await runPhase('bake-image', context, (own) =>
+      bakeImage(own, { recipe, lifetime: inputs['image-ttl'] }),
+    )
+    kit.output('image-id', image.id)
+    kit.output('rke2-version', image.rke2Version)
+    kit.output('expires-at', timeTag(image.expiresAt))
+  }
+  const operation: Operation<Parsed, Plan> = {
+    name: 'bake-image',
+    mayBeMissing: true,
+    reportsCluster: false,
+    plan: async () => ({ steps: [] }),
+    work: (_plan, _inputs, { note }) => ({
+      phases: [(context) => deleteAfter(context, note, bake)],
+      mayDelete: true,
+    }),
+  }
+  await operate(operation, { given: { ...given, 'cluster-name': bakingCluster(recipe) } }, kit)
+}
+
+/** Deletes the machine at once, and not at the end of the job, unless the run was cancelled: then there is no time for it here. */
+async function deleteAfter(
+  context: Context,
+  note: Note,
+  bake: (context: Context) => Promise<void>,
+): Promise<void> {
+  const { signal, spec, log } = context
+  const [baked] = await Promise.allSettled([bake(context)])
+  signal.throwIfAborted()
+  const own = { ...context, cluster: spec.clusterName, timeout: spec.timeout, log: log.scoped('teardown') }
+  // The machine may be that of an interrupted run.
+  const reason = { because: 'named', by: 'bake-image' } as const
+  const [deleted] = await Promise.allSettled([teardown({ ...own, reason })])
+  if (deleted.status === 'fulfilled') note({ heldLease: false })
+  throwAll([baked, deleted].flatMap((one) => (one.status === 'rejected' ? [one.reason as unknown] : [])))
+}

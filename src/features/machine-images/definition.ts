@@ -1,0 +1,48 @@
+import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
+import { duration, flag } from '../../decisions/values/values.ts'
+import { inputsOf } from '../../entry/inputs-of.ts'
+import { endJob, runs } from '../../entry/runs.ts'
+import { defineAction } from '../../runtime/define-action.ts'
+
+// Seconds.
+const SHORTEST_TTL = 86_400
+
+export const bakeImage = defineAction({
+  id: 'bake-image',
+  name: 'Bake an image with RKE2',
+  description:
+    'Creates a machine image (AMI) with RKE2 and its container images, so that new clusters start faster.',
+  icon: 'package',
+  inputs: inputsOf({
+    ...inputsFor('bake-image'),
+    image: inputs.image.describe(
+      'Operating system: ubuntu-24.04, ubuntu-22.04, amazon-linux-2023, or the id of an AMI with the SSM agent.',
+    ),
+    'instance-type': inputs['server-instance-type'].describe(
+      'Instance types for the temporary machine, in order of preference. They determine the image’s architecture.',
+    ),
+    'image-ttl': duration
+      .refine((seconds) => seconds >= SHORTEST_TTL, {
+        error: 'must be at least 1d, because no machine starts from an image that expires within an hour',
+      })
+      .prefault('30d')
+      .describe('Lifetime of the image. After expiry, sweep deletes the image and its snapshots.'),
+    import: flag
+      .prefault('false')
+      .describe(
+        'Import the container images into containerd while baking. This saves each new machine half a minute of CPU time.',
+      ),
+    'volume-size': inputs['volume-size']
+      .prefault('20')
+      .describe(
+        'Size of the image’s root volume in GiB. Machines with a smaller volume-size can’t start from it.',
+      ),
+  }),
+  outputs: {
+    'image-id': 'The image’s id, such as ami-0123456789abcdef0.',
+    'rke2-version': 'The image’s exact RKE2 version, such as v1.35.4+rke2r1.',
+    'expires-at': 'The image’s expiry in UTC, such as 2026-11-21T19:00:00Z.',
+  },
+  run: async (given, kit): Promise<unknown> => (await runs()).runBakeImage(given, kit),
+  post: endJob,
+})

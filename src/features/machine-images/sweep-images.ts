@@ -1,0 +1,163 @@
+import { deleteOrphan, deleteUnneededImage, deleteUnneededSave } from '../../context/destroy.ts'
+import type { TeardownContext } from '../../context/teardown-context.ts'
+import { type Spent, spentText } from '../../decisions/price/cost-so-far.ts'
+import { tagKeys } from '../../decisions/state/tags.ts'
+import { snapshotCosts } from '../../phases/plan/estimate-cost.ts'
+import { awsCode } from '../../platform/aws/errors.ts'
+import { findInstances, instancesOfImages } from '../../platform/aws/instances.ts'
+import { UserError } from '../../runtime/errors.ts'
+import { OUTCOME } from '../../runtime/events.ts'
+import { pluralize } from '../../runtime/pluralize.ts'
+import type { ImageDecision } from '../expiry/decisions/expiry.ts'
+import { decideSave } from '../saves/decisions/saved-cluster.ts'
+import { findSaves } from '../saves/platform/saves.ts'
+import {
+  type BakedImage,
+  decideImage,
+  orphans,
+  protectionFault,
+  snapshotsOf,
+} from './decisions/baked-image.ts'
+import { findBakedImages, findImageSnapshots, type ImageSnapshot } from './platform/baked-images.ts'
+
+export interface ImageContext extends Omit<TeardownContext, 'cluster' | 'reason'> {
+  readonly dryRun: boolean
+  /** Names of saved clusters that are deleted before their time. */
+  readonly unwanted?: readonly string[]
+}
+
+/** What a sweep decided and did about an image, a saved cluster, or a snapshot whose image is gone. */
+export interface SweptImage extends ImageDecision {
+  readonly id: string
+  /** Such as `RKE2 v1.35.4+rke2r1 on ubuntu-24.04, amd64`. */
+  readonly content: string
+  /** Size of the snapshots. */
+  readonly gib: number
+  readonly spent: Spent
+  /** False in a dry run, and when AWS refused the deletion. */
+  readonly removed: boolean
+}
+
+/** An image, a saved cluster or a snapshot, with what a sweep has decided. */
+interface Decided extends Omit<SweptImage, 'gib' | 'spent' | 'removed'> {
+  readonly own: readonly ImageSnapshot[]
+  /** Why AWS would refuse the deletion. */
+  readonly fault?: string | undefined
+  readonly remove: () => Promise<boolean>
+}
+
+/**
+ * Deletes images of bake-image and saved clusters that nothing needs, with their snapshots. Never throws, as clusters are more important.
+ * @param failures gets the errors of deletions
+ */
+export async function sweepImages(context: ImageContext, failures: unknown[]): Promise<SweptImage[]> {
+  const found = await Promise.allSettled([decideBaked(context), decideSaved(context)])
+  const decided = found.flatMap((one) => (one.status === 'fulfilled' ? one.value : []))
+  const error: unknown = found.find((one) => one.status === 'rejected')?.reason
+  // The policy of an older version does not allow the search. It must not fail the sweep of clusters.
+  if (awsCode(error) === 'UnauthorizedOperation' && !context.unwanted?.length)
+    context.log.info(
+      'skipped images from bake-image, because the role may not list them. Its policy is older than policies/sweep.json',
+      OUTCOME,
+    )
+  else if (error) failures.push(error)
+  if (!decided.length) return []
+  const priced = { ...context, spentOn: await snapshotCosts(context) }
+  const swept: SweptImage[] = []
+  for (const one of decided) swept.push(await sweepOne(priced, one, failures))
+  return swept
+}
+
+async function decideBaked(context: ImageContext): Promise<Decided[]> {
+  const { ec2 } = context.aws
+  const now = context.clock.now()
+  const [images, snapshots] = await Promise.all([
+    findBakedImages(ec2),
+    findImageSnapshots(ec2, tagKeys.baseImage),
+  ])
+  const ids = images.map(({ id }) => id)
+  const inUse = ids.length ? (await instancesOfImages(ec2, ids)).map(({ imageId }) => imageId) : []
+  return [
+    ...images.map((image) => ({
+      id: image.id,
+      content: contentOf(image),
+      ...decideImage(image, { images, inUse, now }),
+      own: snapshotsOf([image], snapshots),
+      fault: protectionFault([image]),
+      remove: () => deleteUnneededImage(context.aws, image, { images, inUse, now }),
+    })),
+    ...decideOrphans(context, snapshots, { images, now }),
+  ]
+}
+
+async function decideSaved(context: ImageContext): Promise<Decided[]> {
+  const { aws, clock, log, unwanted = [] } = context
+  const now = clock.now()
+  // Before the saves: one that ends in between must not look abandoned.
+  const running = (await findInstances(aws.ec2, {})).flatMap(({ node }) => node?.saving ?? [])
+  const [saves, snapshots] = await Promise.all([findSaves(aws), findImageSnapshots(aws.ec2, tagKeys.saved)])
+  for (const name of unwanted)
+    if (!saves.some((save) => save.name === name))
+      log.warning(`delete-saved: ${aws.region} has no saved cluster ${name}`)
+  return [
+    ...saves.map((save) => ({
+      id: save.id,
+      content: `saved cluster, ${pluralize(save.images.length, 'image')}`,
+      ...decideSave(save, { saves, running, unwanted, now }),
+      own: snapshotsOf(save.images, snapshots),
+      fault: protectionFault(save.images),
+      remove: () => deleteUnneededSave(aws, save, { saves, running, unwanted, now }),
+    })),
+    ...decideOrphans(context, snapshots, { images: saves.flatMap(({ images }) => images), now }),
+  ]
+}
+
+const decideOrphans = (
+  { aws }: ImageContext,
+  snapshots: readonly ImageSnapshot[],
+  { images, now }: Parameters<typeof deleteOrphan>[2],
+): Decided[] =>
+  orphans(snapshots, images, now).map((snapshot) => ({
+    id: snapshot.id,
+    content: 'snapshot',
+    decision: 'remove',
+    why: 'its image no longer exists',
+    own: [snapshot],
+    remove: () => deleteOrphan(aws, snapshot, { images, now }),
+  }))
+
+const contentOf = ({ rke2Version, base, architecture }: BakedImage) =>
+  `RKE2 ${rke2Version} on ${base}, ${architecture}`
+
+async function sweepOne(
+  context: ImageContext & { readonly spentOn: (snapshots: readonly ImageSnapshot[]) => Spent },
+  { own, remove, fault, ...found }: Decided,
+  failures: unknown[],
+): Promise<SweptImage> {
+  const { log, dryRun, spentOn } = context
+  const { id, content, decision, why } = found
+  const spent = spentOn(own)
+  const result = { ...found, gib: own.reduce((sum, { gib }) => sum + gib, 0), spent, removed: false }
+  if (decision === 'keep') {
+    log.info(`${id} (${content}) stays: ${why}`, OUTCOME)
+    return result
+  }
+  if (fault) {
+    // Somebody wants to keep it, which must not fail every scheduled sweep.
+    if (context.unwanted?.some((name) => id.startsWith(`${name}/`)))
+      failures.push(new UserError(`delete-saved: no part of ${id} was deleted: ${fault}`))
+    else log.warning(`${id} (${content}) stays: ${fault}`)
+    return { ...result, decision: 'keep', why: fault }
+  }
+  try {
+    const removed = !dryRun && (await remove())
+    const outcome = removed || dryRun ? 'is deleted' : 'leaves a snapshot that another image needs'
+    const cost = `cost so far, in USD: ${spentText(spent)}`
+    log.info(`${id} (${content}) ${outcome}${dryRun ? ' (dry run: not done)' : ''}: ${why}; ${cost}`, OUTCOME)
+    return { ...result, removed }
+  } catch (error) {
+    log.warning(`${id} (${content}) could not be deleted`)
+    failures.push(error)
+    return result
+  }
+}

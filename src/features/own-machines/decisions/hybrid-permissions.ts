@@ -1,0 +1,34 @@
+import {
+  anywhere,
+  OURS,
+  OWN_ROLE,
+  on,
+  PARAMETER,
+  type Permission,
+  TAGGED,
+} from '../../../decisions/permissions/permission.ts'
+
+const own = ['own-machines'] as const
+const MACHINE = 'ssm:*:*:managed-instance/*'
+
+/** For clusters on the user's own machines, in addition to the rights of the action itself. */
+export const ownMachines: readonly Permission[] = [
+  ...anywhere(own, 'machines that have joined', 'ssm:DescribeInstanceInformation'),
+  ...on('*', own, 'lets machines join', ['ssm:CreateActivation'], TAGGED),
+  ...on(OWN_ROLE, own, 'Systems Manager gives the machines their role', ['iam:PassRole'], {
+    StringEquals: { 'iam:PassedToService': ['ssm.amazonaws.com'] },
+  }),
+  ...anywhere(own, 'an activation that admits too few is replaced', 'ssm:DeleteActivation'),
+  ...on(PARAMETER, own, 'and its script', ['ssm:DeleteParameters']),
+  ...on(
+    MACHINE,
+    own,
+    'role, name and address of a machine',
+    ['ssm:ListTagsForResource', 'ssm:AddTagsToResource'],
+    OURS,
+  ),
+  ...on(MACHINE, own, 'a machine that was reinstalled joins again', ['ssm:DeregisterManagedInstance'], OURS),
+  ...on('ssm:*::document/AWS-RunShellScript', own, 'scripts run on the machines', ['ssm:SendCommand']),
+  ...on(MACHINE, own, 'on those of a cluster only', ['ssm:SendCommand'], OURS),
+  ...anywhere(own, 'how they ended', 'ssm:ListCommandInvocations'),
+]

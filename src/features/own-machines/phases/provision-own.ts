@@ -1,0 +1,221 @@
+import type { Context } from '../../../context/context.ts'
+import { permitExpiry } from '../../../context/destroy.ts'
+import { ensureToken } from '../../../context/ensure-token.ts'
+import { reportCaller } from '../../../context/open-context.ts'
+import { ownership } from '../../../context/ownership.ts'
+import { awaitWithinTimeout } from '../../../context/retry-until-visible.ts'
+import { allNodes, MACHINE_ROLES, type MachineRole } from '../../../decisions/state/nodes.ts'
+import { clusterTags, type Tags, tagKeys } from '../../../decisions/state/tags.ts'
+import { artifactsUrl } from '../../../decisions/values/version.ts'
+import { chooseVersion } from '../../../phases/choose/choose-version.ts'
+import { takeOver } from '../../../phases/leftovers/cluster-owner.ts'
+import { setUpNodes } from '../../../phases/nodes/set-up-nodes.ts'
+import { ec2Machines } from '../../../platform/machines/ec2.ts'
+import { answersOf } from '../../../platform/nodes/node-failure.ts'
+import { fetchRke2 } from '../../../platform/nodes/scripts.ts'
+import { UserError } from '../../../runtime/errors.ts'
+import { nodesAre } from '../../../runtime/events.ts'
+import { formatNames } from '../../../runtime/name-ranges.ts'
+import { pluralize } from '../../../runtime/pluralize.ts'
+import { confirmExpiry } from '../../expiry/phases/ensure-expiry.ts'
+import {
+  findAddressFaults,
+  floatingAddress,
+  pairTags,
+  preparePair,
+} from '../../load-balancer/phases/prepare-pair.ts'
+import {
+  type CheckedMachine,
+  firewallWarnings,
+  machineFaults,
+  slowDisks,
+  smallMachines,
+} from '../decisions/machine-faults.ts'
+import { deregister, tagHybridNode } from '../platform/hybrid-nodes.ts'
+import { checkMachine } from '../platform/machine-scripts.ts'
+import { ensureHybridRoles } from './ensure-hybrid-roles.ts'
+import { joinTailnet } from './join-tailnet.ts'
+import {
+  invitationAdvice,
+  type RegisteredMachine,
+  registeredMachines,
+  wantedMachines,
+} from './registered-machines.ts'
+
+/**
+ * Waits until enough of the user's own machines have joined, checks them, and adds them to the cluster by tags. Installs nothing until
+ * all checks pass, so that the user can fix problems first.
+ * @throws UserError with the problems of all machines
+ */
+export async function provisionOwnMachines(context: Context): Promise<void> {
+  const { aws, spec, log } = context
+  const [instances, existing] = await Promise.all([
+    ec2Machines.find(aws, spec.clusterName),
+    context.nodes(),
+    reportCaller(context),
+  ])
+  if (instances.length)
+    throw new UserError(`machines: own: ${spec.clusterName} has EC2 instances`, {
+      hint: 'Choose another cluster-name.',
+    })
+  const rke2Version = await chooseVersion(context, existing)
+  await confirmExpiry(context)
+  const owner = await ownership(context)
+  const ofRun = await takeOver(context, owner)
+  const machines = await awaitRegistered(context)
+  await forgetReinstalled(context, machines)
+  const address = floatingAddress(context, machines)
+  const checked = await checkMachines(context, machines, { address, rke2Version })
+  const tags = clusterTags(owner)
+  // invite-machines may have run without the key.
+  if (spec.kmsKey && !existing.servers.length) await ensureHybridRoles(context, { tags, hasMachines: true })
+  await ensureToken(context, { ...tags, ...ofRun }, existing)
+  const members = await joinTailnet(context, checked)
+  const nodeTags = nodeTagsOf(
+    members.map(({ machine }) => machine),
+    machines,
+  )
+  // A machine registers with the expiry that the cluster had at its invitation.
+  const { expiresAt } = await ownership(context)
+  for (const { machine, tags: ofMesh } of members) {
+    const { id, role } = machine
+    await tagHybridNode(aws.ssm, id, {
+      ...nodeTags.get(id),
+      ...ofMesh,
+      ...permitExpiry({ from: expiresAt, to: expiresAt }).tags,
+      ...(role === 'balancer' ? pairTags(context, address) : {}),
+      [tagKeys.rke2Version]: rke2Version,
+      [tagKeys.servers]: String(spec.servers),
+      [tagKeys.agents]: String(spec.agents),
+    })
+  }
+  await preparePair(context, address, checked)
+  const nodes = allNodes(await context.nodes())
+  await setUpNodes(context, nodes)
+  const artifacts = { version: rke2Version, artifactsUrl: artifactsUrl(spec.artifactUrl, rke2Version) }
+  answersOf(await context.runner.run(fetchRke2(artifacts), nodes))
+  log.info(
+    `${nodes.map(({ name, privateIp }) => `${name} (${privateIp})`).join(', ')}: ready for RKE2 ${rke2Version}`,
+    nodesAre('online', nodes),
+  )
+}
+
+/** Chooses the machines for each role: first those that are already in the cluster, then the others by hostname. */
+async function awaitRegistered(context: Context): Promise<RegisteredMachine[]> {
+  const { spec } = context
+  const wanted = wantedMachines(spec)
+  return awaitWithinTimeout(context, {
+    what: `${MACHINE_ROLES.flatMap((role) => missingOf(role, wanted[role])).join(', ')} to join`,
+    next: `${invitationAdvice(spec)} If a machine has joined but is missing here, check that it reaches AWS: journalctl -u amazon-ssm-agent.`,
+    probe: async () => {
+      const all = await registeredMachines(context)
+      const online = all.filter((machine) => machine.online)
+      const chosen = (role: MachineRole) =>
+        online
+          .filter((machine) => machine.role === role)
+          .toSorted((a, b) => indexOf(a) - indexOf(b) || a.hostname.localeCompare(b.hostname))
+          .slice(0, wanted[role])
+      const machines = MACHINE_ROLES.flatMap(chosen)
+      const lacking = MACHINE_ROLES.flatMap((role) =>
+        missingOf(role, wanted[role] - machines.filter((machine) => machine.role === role).length),
+      )
+      const missing = [
+        ...lacking,
+        ...all.filter((machine) => !machine.online).map(({ hostname }) => `${hostname} is offline`),
+      ]
+      return lacking.length ? { notYet: missing.join(', ') } : { done: machines }
+    },
+  })
+}
+
+/** A reinstalled machine registers again, so its former registration would be a second node with the same name. */
+async function forgetReinstalled(context: Context, machines: readonly RegisteredMachine[]): Promise<void> {
+  const { aws, log } = context
+  // A machine chooses its own hostname, so an agent must not be able to name a server or a load balancer.
+  const replaces = (machine: RegisteredMachine, { hostname, role }: RegisteredMachine) =>
+    machine.hostname === hostname && (machine.role === role || machine.role === 'server')
+  const stale = (await registeredMachines(context)).filter(
+    (former) => !former.online && machines.some((machine) => replaces(machine, former)),
+  )
+  for (const { id, hostname } of stale) {
+    await deregister(aws.ssm, id)
+    log.warning(`${hostname} has joined again, so its old registration ${id} is deleted`)
+  }
+}
+
+const missingOf = (role: MachineRole, count: number) => (count > 0 ? [pluralize(count, role)] : [])
+
+/** Machines that have none yet come last. */
+const indexOf = ({ tags }: RegisteredMachine) => Number(tags[tagKeys.index] ?? Number.MAX_SAFE_INTEGER)
+
+async function checkMachines(
+  context: Context,
+  machines: readonly RegisteredMachine[],
+  { address, rke2Version }: { address: string; rke2Version: string },
+): Promise<CheckedMachine[]> {
+  const { runner, spec, log } = context
+  const check = async (role: MachineRole) => {
+    const nodes = machines
+      .filter((machine) => machine.role === role)
+      .map(({ id, hostname }) => ({ instanceId: id, name: hostname }))
+    if (!nodes.length) return []
+    const facts = answersOf(await runner.run(checkMachine(role, spec.machineNetwork), nodes))
+    return facts.map((one, at) => ({ id: nodes[at]?.instanceId ?? '', role, facts: one }))
+  }
+  const checked = (await Promise.all(MACHINE_ROLES.map(check))).flat()
+  const small = smallMachines(checked)
+  const faults = [
+    ...machineFaults(checked, spec.mesh, rke2Version),
+    ...(await findAddressFaults(context, address, checked)),
+    ...(spec.smallMachines === 'refuse' ? small : []),
+  ]
+  if (faults.length)
+    throw new UserError(faults.join('\n'), {
+      hint: `Nothing was installed.${small.length ? ' To use small machines anyway, set small-machines: warn.' : ''}${markAdvice(checked, machines)}`,
+    })
+  if (small.length) log.warning(small.join('\n'))
+  for (const warning of firewallWarnings(checked)) log.warning(warning)
+  const slow = slowDisks(checked)
+  if (slow.length)
+    log.warning(`slow disks for etcd: ${slow.join(', ')}. Writes may be slow under load. An SSD helps.`)
+  return checked
+}
+
+/** A node of an earlier release may have lost the files that show who installed its RKE2. */
+function markAdvice(checked: readonly CheckedMachine[], machines: readonly RegisteredMachine[]): string {
+  const nodes = machines.filter(({ tags }) => tags[tagKeys.index]).map(({ id }) => id)
+  const unmarked = checked.filter(({ id, facts }) => nodes.includes(id) && facts.others.includes('rke2'))
+  if (!unmarked.length) return ''
+  const names = formatNames(unmarked.map(({ facts }) => facts.hostname))
+  return ` If the RKE2 on ${names} belongs to this cluster, keep it, and run this there: touch /var/lib/rancher/rke2/installed-by-rke2-action`
+}
+
+/** Tags, by machine id, that add registered machines to the cluster. A machine keeps its index. */
+function nodeTagsOf(
+  checked: readonly CheckedMachine[],
+  machines: readonly RegisteredMachine[],
+): Map<string, Tags> {
+  const tagsOf = (id: string) => machines.find((machine) => machine.id === id)?.tags ?? {}
+  const used = { server: new Set<string>(), agent: new Set<string>(), balancer: new Set<string>() }
+  for (const { id, role } of checked) {
+    const index = tagsOf(id)[tagKeys.index]
+    if (index) used[role].add(index)
+  }
+  const nextIndex = (role: MachineRole) => {
+    let index = 1
+    while (used[role].has(String(index))) index++
+    used[role].add(String(index))
+    return String(index)
+  }
+  const inOrder = checked.toSorted((a, b) => a.facts.hostname.localeCompare(b.facts.hostname))
+  return new Map(
+    inOrder.map(({ id, role, facts }) => [
+      id,
+      {
+        [tagKeys.index]: tagsOf(id)[tagKeys.index] ?? nextIndex(role),
+        [tagKeys.hostname]: facts.hostname,
+        [tagKeys.address]: facts.address,
+      },
+    ]),
+  )
+}

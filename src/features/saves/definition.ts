@@ -1,0 +1,40 @@
+import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
+import { choice, duration } from '../../decisions/values/values.ts'
+import { inputsOf } from '../../entry/inputs-of.ts'
+import { runs } from '../../entry/runs.ts'
+import { defineAction } from '../../runtime/define-action.ts'
+
+export const save = defineAction({
+  id: 'save',
+  name: 'Save an RKE2 cluster',
+  description:
+    'Stops a cluster and saves it with its applications and data, so that copies of it can be started.',
+  icon: 'save',
+  inputs: inputsOf({
+    ...inputsFor('save'),
+    as: inputs['cluster-name'].describe(
+      'Name of the saved cluster, for use with from. A completed save replaces any earlier save of that name.',
+    ),
+    // biome-ignore lint/suspicious/noThenProperty: it is no function, so nothing takes the inputs for a promise
+    then: choice('start', 'delete')
+      .prefault('start')
+      .describe(
+        'Whether to start or delete the cluster after saving it. If the save fails, the cluster is always started again.',
+      ),
+    ttl: duration
+      .refine((seconds) => seconds >= 3600, {
+        error: 'must be at least 1h, because the save itself takes minutes',
+      })
+      .prefault('7d')
+      .describe(
+        'Lifetime of the saved cluster. After expiry, sweep deletes it. The original cluster keeps its own ttl.',
+      ),
+  }),
+  outputs: {
+    saved: 'The id of this save, such as shop/20261121T190000Z-demo.',
+    'image-ids': 'The image of each machine, as a JSON list.',
+    'expires-at': 'The saved cluster’s expiry in UTC, such as 2026-11-28T19:00:00Z.',
+  },
+  run: async (given, kit): Promise<unknown> => (await runs()).runSave(given, kit),
+  post: async (kit, step): Promise<void> => (await runs()).endSave(kit, step),
+})

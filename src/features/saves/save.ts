@@ -1,0 +1,76 @@
+import type { Context } from '../../context/context.ts'
+import { permitDeletion } from '../../context/destroy.ts'
+import { keepSettings } from '../../context/keep-settings.ts'
+import { readRequest } from '../../context/read-spec.ts'
+import type { TeardownContext } from '../../context/teardown-context.ts'
+import { timeTag } from '../../decisions/state/tags.ts'
+import { endJob } from '../../operations/frame/end-job.ts'
+import { operate, withClusterLease } from '../../operations/frame/operate.ts'
+import type { Operation, Plan } from '../../operations/frame/operation.ts'
+import { teardown } from '../../phases/teardown.ts'
+import type { EndedStep, Kit } from '../../runtime/define-action.ts'
+import { firstLineOf, JobFailure } from '../../runtime/errors.ts'
+import { OUTCOME } from '../../runtime/events.ts'
+import type { Parsed } from '../../runtime/inputs.ts'
+import { settingOf, step } from '../../runtime/next-step.ts'
+import { undoInterruptedSave } from './phases/resume-original.ts'
+import { findSaveOfDeleted, saveCluster } from './save-cluster.ts'
+
+type Inputs = Parsed<{ as: string; then: 'start' | 'delete'; ttl: number }>
+type Output = 'saved' | 'image-ids' | 'expires-at'
+
+const deletionOf = (context: Context): TeardownContext => ({
+  ...context,
+  cluster: context.spec.clusterName,
+  timeout: context.spec.timeout,
+  reason: { because: 'named', by: 'then' },
+})
+
+const save: Operation<Inputs, Plan, Output> = {
+  name: 'save',
+  // Its deletion may have been interrupted.
+  mayBeMissing: true,
+  reportsCluster: false,
+  async plan(context, inputs) {
+    if (inputs.then === 'delete') await permitDeletion(deletionOf(context))
+    return { steps: [] }
+  },
+  work: (_, inputs, kit) => ({
+    phases: [{ name: 'save', run: (context) => saveThen(context, inputs, kit) }],
+  }),
+}
+
+/** Saves a cluster, and then starts it again or deletes it. */
+export function runSave(inputs: Inputs, kit: Kit<Output>): Promise<Plan> {
+  // `ttl` is that of the save: the cluster keeps its own.
+  const { ttl: _, ...given } = inputs.given
+  return operate(save, { ...inputs, given }, kit)
+}
+
+async function saveThen(context: Context, inputs: Inputs, kit: Kit<Output>): Promise<void> {
+  const { as: name, ttl: lifetime } = inputs
+  const earlier = inputs.then === 'delete' ? await findSaveOfDeleted(context, name) : undefined
+  const save = earlier ?? (await saveCluster(context, { name, lifetime, restart: inputs.then === 'start' }))
+  kit.output('saved', save.id)
+  kit.output('image-ids', JSON.stringify(save.images.map(({ id }) => id)))
+  kit.output('expires-at', timeTag(save.expiresAt))
+  context.log.notice(
+    `${save.cluster} was saved at ${timeTag(save.savedAt)}. You can start copies with ${settingOf('from', name)} until ${timeTag(save.expiresAt)}`,
+    OUTCOME,
+  )
+  if (inputs.then === 'delete') await teardown(deletionOf(context))
+}
+
+/** At the end of the job: starts the cluster again if the save was cancelled. */
+export const endSave = (kit: Kit<string>, ended: EndedStep): Promise<void> =>
+  endJob(kit, ended, async ({ clusterName: cluster, awsRegion, timeout }) => {
+    const { spec, requested } = readRequest({ 'cluster-name': cluster, 'aws-region': awsRegion, timeout })
+    await withClusterLease(spec, { ...kit, log: kit.log.scoped('save') }, async (context) =>
+      undoInterruptedSave(await keepSettings(context, requested)),
+    ).catch((cause: unknown) => {
+      throw new JobFailure(`${cluster} may still be stopped: ${firstLineOf(cause)}`, {
+        cause,
+        hint: `To start it, run ${step('cluster')}.`,
+      })
+    })
+  })

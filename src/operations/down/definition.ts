@@ -1,0 +1,39 @@
+import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
+import { flag } from '../../decisions/values/values.ts'
+import { inputsOf } from '../../entry/inputs-of.ts'
+import { runs } from '../../entry/runs.ts'
+import { jobStatusInput } from '../../features/expiry/decisions/lifetime-settings.ts'
+import { defineAction } from '../../runtime/define-action.ts'
+
+export const teardown = defineAction({
+  id: 'teardown',
+  name: 'Tear an RKE2 cluster down',
+  description:
+    'Deletes everything with the cluster’s tags, and checks that nothing is left. Needs no output from an earlier step.',
+  icon: 'trash-2',
+  inputs: inputsOf({
+    ...inputsFor('teardown'),
+    timeout: inputs.timeout.describe('Timeout for the whole deletion. Most clusters take 3 minutes.'),
+    protect: inputs.protect.describe('Set to false to delete a protected cluster.'),
+    'dry-run': flag.prefault('false').describe('Only show what would be deleted.'),
+    'keep-existing': flag
+      .prefault('false')
+      .describe(
+        'Keep a cluster that worked before this run, as teardown: on-failure does. For cleanup jobs.',
+      ),
+    'only-own': flag
+      .prefault('false')
+      .describe(
+        'Keep a cluster that another run created, unless this run has taken it over. For cleanup jobs, which run even if the main job created nothing.',
+      ),
+    'job-status': jobStatusInput['job-status'].describe(
+      'Don’t set this. GitHub fills it in, so that a cancelled job doesn’t wait for a background verification.',
+    ),
+  }),
+  outputs: {
+    residue:
+      'Remaining resources, as JSON by kind. The step fails if any remain, unless the cluster was kept on purpose (hold-on-failure, only-own, keep-existing), which a notice explains.',
+    removed: 'What was deleted (or would be, in a dry run), as JSON by kind.',
+  },
+  run: async (given, kit): Promise<unknown> => (await runs()).runTeardown(given, kit),
+})

@@ -1,0 +1,47 @@
+import * as z from 'zod'
+import { inputs } from '../../decisions/settings/inputs.ts'
+import { scriptFault } from '../../decisions/values/script.ts'
+import { duration } from '../../decisions/values/values.ts'
+import { inputsOf } from '../../entry/inputs-of.ts'
+import { runs } from '../../entry/runs.ts'
+import { defineAction } from '../../runtime/define-action.ts'
+
+/** The inputs that the action and the command share. */
+export const execInputs = {
+  'cluster-name': inputs['cluster-name'],
+  on: z
+    .string()
+    .transform((text) => text.split(/[\s,]+/).filter(Boolean))
+    .refine((words) => words.length > 0, { error: 'must name at least one node' })
+    .describe(
+      'Nodes to run on, separated by commas: all, servers, agents, a node group, or names such as demo-agent-1 or agent-1.',
+    ),
+  timeout: duration.prefault('20m').describe('Stop the command after this long.'),
+  'aws-region': inputs['aws-region'],
+}
+
+export const exec = defineAction({
+  id: 'exec',
+  name: 'Run a script on RKE2 nodes',
+  description: 'Runs a script as root on nodes of a cluster, without SSH, and shows the output of each node.',
+  icon: 'terminal',
+  inputs: inputsOf({
+    ...execInputs,
+    run: z
+      .string()
+      .superRefine((script, context) => {
+        const fault = scriptFault(script)
+        if (fault) context.addIssue(fault)
+      })
+      .describe(
+        'The script, at most 16 KiB. Without a #! line, it runs in bash -e -o pipefail. Don’t include or print secrets, because Systems Manager keeps scripts and output for 30 days.',
+      ),
+  }),
+  outputs: {
+    'exit-code':
+      'The highest exit code of all nodes: 124 after a timeout, 125 if output was dropped, 255 if a node’s result is unknown.',
+    stdout: 'The standard output of all nodes, concatenated, without node names.',
+    'results-path': 'Path of a JSON list with node, status, exitCode, stdout and stderr for each node.',
+  },
+  run: async (given, kit): Promise<unknown> => (await runs()).runExec(given, kit),
+})

@@ -1,0 +1,220 @@
+import { readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import type { Context } from '../../context/context.ts'
+import { readApiAddress } from '../../context/read-api-address.ts'
+import { type ApiAddress, formatKubeconfig } from '../../decisions/state/kubeconfig.ts'
+import { findOwnMachines } from '../../features/own-machines/platform/hybrid-nodes.ts'
+import { currentAccount } from '../../platform/aws/account.ts'
+import { findRelays } from '../../platform/aws/local-cloud-api.ts'
+import { runIdentity } from '../../platform/github/run-identity.ts'
+import { findApiFault } from '../../platform/nodes/session/api-ready.ts'
+import { hasEvents, startSession } from '../../platform/nodes/session/start-session.ts'
+import {
+  type BackgroundProcess,
+  backgroundProcess,
+  isRunning,
+  lastLinesOf,
+  stopProcess,
+} from '../../runtime/background-process.ts'
+import type { Kit } from '../../runtime/define-action.ts'
+import { describeError, UserError } from '../../runtime/errors.ts'
+import { waitFor } from '../../runtime/wait-for.ts'
+import { writeTextFile } from '../../runtime/write-fault.ts'
+
+/** Passes the session to the post step. */
+const STATE_KEY = 'api-access'
+const READY_SECONDS = 30
+// A reachable load balancer answers at once.
+const BALANCER_MS = 2_000
+
+type AccessKit = Kit<'kubeconfig-path'>
+
+/** The cluster to connect to, and how. */
+export interface Access {
+  readonly aws: Pick<Context['aws'], 'ssm' | 'region'>
+  readonly spec: Pick<Context['spec'], 'clusterName' | 'apiAccess'>
+}
+
+/**
+ * Connects the next steps of the job to the cluster's API. A failed connection causes a warning only, as the cluster itself works.
+ * Does nothing while the cluster has no kubeconfig yet.
+ */
+export async function openApiAccess(access: Access, kit: AccessKit): Promise<void> {
+  if (access.spec.apiAccess === 'none') return
+  const log = kit.log.scoped('api-access')
+  const kubeconfig = await writeKubeconfig(access, kit)
+  if (!kubeconfig) return
+  try {
+    await exportAccess(access, kubeconfig, { ...kit, log })
+  } catch (error) {
+    kit.signal.throwIfAborted()
+    log.warning(
+      `The cluster is up, but its API may be unreachable from here, because KUBECONFIG has the cluster’s own address: ${describeError(error)}`,
+    )
+    publish(kubeconfig.path, kubeconfig.path, kit)
+  }
+}
+
+function publish(path: string, kubeconfigPath: string, kit: AccessKit): void {
+  kit.exportVariable('KUBECONFIG', path)
+  kit.output('kubeconfig-path', kubeconfigPath)
+}
+
+/** @throws UserError when the API can't be reached as `api-access` says */
+export async function exportAccess(
+  access: Access,
+  kubeconfig: KubeconfigFile,
+  kit: AccessKit,
+): Promise<void> {
+  // Outside of a workflow there is no next step, and no post step that would close the session.
+  if (!kit.hasPostStep) return publish(kubeconfig.path, kubeconfig.path, kit)
+  const relayed = await openRelay(access, kubeconfig, kit)
+  if (relayed) return publish(relayed, relayed, kit)
+  const missingAtBalancer = findApiFault(kubeconfig.api, BALANCER_MS)
+  const isOwn = (await findOwnMachines(access.aws.ssm, access.spec.clusterName)).length > 0
+  if (access.spec.apiAccess === 'session' && !isOwn) {
+    const local = await openSession(access, kubeconfig, kit)
+    // The output keeps the load balancer's address where it works: a container of the job can't use the session on loopback.
+    return publish(local, (await missingAtBalancer) ? local : kubeconfig.path, kit)
+  }
+  const missing = await missingAtBalancer
+  if (missing)
+    throw isOwn
+      ? new UserError(`this machine cannot reach the API at ${kubeconfig.api.server} (${missing})`, {
+          hint: 'Run this from the network of your machines, or join this machine to their tailnet. Systems Manager has no free sessions for them.',
+        })
+      : new UserError(`this machine cannot reach the load balancer (${missing})`, {
+          hint: 'Set api-access: session, or allow this machine with load-balancer and allowed-cidrs.',
+        })
+  publish(kubeconfig.path, kubeconfig.path, kit)
+}
+
+/** The local cloud forwards a port on loopback to each listener of a load balancer. @returns the path of a kubeconfig for it, if there is one */
+async function openRelay(
+  { spec }: Access,
+  { api }: KubeconfigFile,
+  kit: AccessKit,
+): Promise<string | undefined> {
+  const { endpoint, local } = currentAccount()
+  const { hostname, port } = new URL(api.server)
+  const relay = endpoint && local && (await findRelays(endpoint, hostname))[Number(port)]
+  if (!relay) return undefined
+  const relayed = { ...api, server: `https://${relay}` }
+  await waitFor({
+    ...kit,
+    what: `the API of ${spec.clusterName} at ${relayed.server}`,
+    withinSeconds: READY_SECONDS,
+    next: 'The local cloud’s load balancer has no healthy server.',
+    probe: async () => {
+      const missing = await findApiFault(relayed, READY_SECONDS * 1000)
+      return missing ? { notYet: missing } : { done: undefined }
+    },
+  })
+  return writeLocalKubeconfig(spec.clusterName, relayed, kit)
+}
+
+/** Starts a background process that forwards a local port to the API. @returns the path of a kubeconfig for it */
+async function openSession(
+  { aws, spec: { clusterName: cluster } }: Access,
+  { api }: KubeconfigFile,
+  kit: AccessKit,
+): Promise<string> {
+  const { log, signal, state, tempDirectory } = kit
+  const { port, ...session } = await startSession(
+    {
+      cluster,
+      region: aws.region,
+      reason: `rke2-action ${runIdentity(kit.env).id}`,
+      endsWithParent: kit.isWholeJob ?? false,
+    },
+    { log: join(tempDirectory, `${cluster}.session.log`), signal },
+  )
+  state.save(STATE_KEY, JSON.stringify(session))
+  const server = `https://127.0.0.1:${port}`
+  try {
+    await waitFor({
+      ...kit,
+      what: `the API of ${cluster} through a session`,
+      withinSeconds: READY_SECONDS,
+      next: '',
+      timeoutError: (missing) =>
+        new UserError(`the API of ${cluster} does not answer through a session: ${missing}`, {
+          hint: `The end of ${session.log}:\n${lastLinesOf(session.log)}`,
+        }),
+      probe: async () => {
+        const missing = await findApiFault({ ...api, server }, READY_SECONDS * 1000)
+        return missing ? { notYet: missing } : { done: undefined }
+      },
+    })
+  } catch (error) {
+    await stopProcess(session)
+    throw error
+  }
+  if (!kit.isWholeJob)
+    log.info(`KUBECONFIG connects the next steps to ${cluster} through ${server}, until the job ends`)
+  return await writeLocalKubeconfig(cluster, { ...api, server }, kit)
+}
+
+/** The session that the step left open; undefined if there is none. */
+function savedSession({ state }: Pick<Kit, 'state'>): BackgroundProcess | undefined {
+  const saved = state.get(STATE_KEY)
+  return saved ? backgroundProcess.parse(JSON.parse(saved)) : undefined
+}
+
+/** Why the session that the step opened has ended by itself; undefined while it works, and without a session. */
+export function apiAccessFault(kit: Pick<Kit, 'state'>): string | undefined {
+  const session = savedSession(kit)
+  return session && !isRunning(session) ? lastLinesOf(session.log) : undefined
+}
+
+/** At the end of the job: closes the session. Its log may explain a failed job, if anything happened in it. */
+export async function closeApiAccess(
+  { log, state }: Pick<Kit, 'log' | 'state'>,
+  jobStatus?: string,
+): Promise<void> {
+  const session = savedSession({ state })
+  if (!session) return
+  const showsLog = jobStatus !== 'success' && hasEvents(session)
+  const events = showsLog ? `. Its log:\n${lastLinesOf(session.log)}` : ''
+  await stopProcess(session)
+  log.info(`the session to the cluster’s API is closed${events}`)
+}
+
+export interface KubeconfigFile {
+  readonly path: string
+  readonly api: ApiAddress
+}
+
+/**
+ * Writes the administrator's kubeconfig, with the load balancer's address, to a file that only this job's user can read, and masks its
+ * key in the log.
+ * @returns undefined while the cluster has none
+ * @throws UserError if the stored kubeconfig is not valid
+ */
+export async function writeKubeconfig(
+  { aws, spec: { clusterName } }: { aws: Pick<Context['aws'], 'ssm'>; spec: { clusterName: string } },
+  { log, tempDirectory }: Pick<Kit, 'log' | 'tempDirectory'>,
+): Promise<KubeconfigFile | undefined> {
+  const api = await readApiAddress({ aws, spec: { clusterName } }, log)
+  if (!api) return undefined
+  const path = join(tempDirectory, `${clusterName}.kubeconfig`)
+  await writeTextFile(path, formatKubeconfig(api), 0o600)
+  return { path, api }
+}
+
+// Marks our own files: never change a user's kubeconfig.
+const LOCAL = '.local.kubeconfig'
+
+/** Writes a kubeconfig for a local address, and keeps the clusters that earlier steps of the job have added to KUBECONFIG. */
+async function writeLocalKubeconfig(
+  name: string,
+  api: ApiAddress,
+  { tempDirectory, env }: Pick<Kit, 'tempDirectory' | 'env'>,
+): Promise<string> {
+  const before = env['KUBECONFIG'] ?? ''
+  const isOurs = before.endsWith(LOCAL) && dirname(before) === tempDirectory
+  const others = isOurs ? readFileSync(before, 'utf8') : undefined
+  const path = join(tempDirectory, `${name}${LOCAL}`)
+  await writeTextFile(path, formatKubeconfig(api, { name, others }), 0o600)
+  return path
+}

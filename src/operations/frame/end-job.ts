@@ -1,0 +1,139 @@
+import * as z from 'zod'
+import type { ClusterRef } from '../../context/context.ts'
+import type { LeaseContext } from '../../context/lease/acquire-lease.ts'
+import { hasLease, releaseLeases } from '../../context/lease/with-lease.ts'
+import { openAccount, openContext } from '../../context/open-context.ts'
+import type { EndedJob } from '../../decisions/settings/job-end.ts'
+import { hasFailed, isCancelled, jobEnd } from '../../decisions/settings/job-end.ts'
+import type { ClusterSpec } from '../../decisions/settings/spec.ts'
+import { timeTag } from '../../decisions/state/tags.ts'
+import { userTags } from '../../decisions/state/user-tags.ts'
+import { jobStatusInput } from '../../features/expiry/decisions/lifetime-settings.ts'
+import { hold } from '../../features/expiry/phases/hold.ts'
+import { currentAccount, renewNow } from '../../platform/aws/account.ts'
+import { awsClients } from '../../platform/aws/clients.ts'
+import { credentialFault } from '../../platform/aws/errors.ts'
+import { callerIdentity } from '../../platform/aws/identity.ts'
+import { allowRenewal, mayRenew } from '../../platform/github/renew-credentials.ts'
+import { stopProcess } from '../../runtime/background-process.ts'
+import type { EndedStep, Kit } from '../../runtime/define-action.ts'
+import { describeError, firstLineOf, JobFailure } from '../../runtime/errors.ts'
+import { readInputs } from '../../runtime/inputs.ts'
+import { lifeOf } from '../../runtime/process-mark.ts'
+import { awaitsVerdict, finishVerification, stopVerification } from '../../verify/finish-verification.ts'
+import { closeApiAccess } from './api-access.ts'
+import { deleteWithJob, reportRunningCluster } from './delete-with-job.ts'
+import { explainFailure } from './explain-failure.ts'
+import { type JobRecord, readRecord } from './job-record.ts'
+
+/** At the end of the job: deletes the cluster if `teardown` says so, or reports what a cancel left, and releases the lease. @param undo what a cancelled step has to put back */
+export async function endJob(
+  kit: Kit<string>,
+  { ended, jobStatus = jobStatusOf(kit.env) }: EndedStep,
+  undo?: (record: JobRecord) => Promise<void>,
+): Promise<void> {
+  // A failure here must not prevent the deletion of machines.
+  await closeApiAccess(kit, jobStatus).catch((error: unknown) => kit.log.warning(describeError(error)))
+  const record = readRecord(kit)
+  if (!record) return
+  // In a container, the runner's signals reach only `docker exec`, and the step would go on creating machines.
+  if (!ended && record.process.pid !== process.pid && lifeOf(record.process.mark) === 'living')
+    await stopProcess(record.process)
+  await renewLostCredentials(record, kit)
+  const lease = leaseContext(record, kit)
+  const job = { ended, status: jobStatus }
+  const failure = await endVerification(job, kit)
+  try {
+    if (!ended && record.heldLease) await undo?.(record)
+    const failed = record.failed || failure !== undefined
+    if (hasFailed({ ...job, failed })) await explainFailure(record, kit)
+    if (!endsWithCloud(kit)) await finishCluster({ ...record, failed }, lease, job, kit)
+  } finally {
+    await releaseLeases(lease).catch((error: unknown) =>
+      kit.log.warning(
+        `the lease on ${lease.cluster} could not be released, so other runs find the cluster busy until the lease expires: ${firstLineOf(error)}`,
+      ),
+    )
+  }
+  if (failure) throw failure
+}
+
+/** The job's local cloud ends with all that is in it. A command ends sooner than the job. */
+const endsWithCloud = ({ isWholeJob }: Kit) => currentAccount().local?.endsWithJob && !isWholeJob
+
+type Ending = Pick<EndedJob, 'ended' | 'status'>
+
+/**
+ * With `wait-for: nodes` the verdict comes now, before the cluster is deleted. A cancelled job has no time for it, and is not green anyway.
+ * @returns why the job fails, if it does. That is logged already, as the deletion may fail too
+ */
+async function endVerification(job: Ending, kit: Kit<string>): Promise<JobFailure | undefined> {
+  if (!awaitsVerdict(kit)) return undefined
+  if (!job.ended || isCancelled(job)) {
+    await stopVerification(kit)
+    return undefined
+  }
+  try {
+    await finishVerification(kit)
+    return undefined
+  } catch (error) {
+    kit.log.error(describeError(error))
+    return new JobFailure(firstLineOf(error), { cause: error })
+  }
+}
+
+async function finishCluster(
+  record: JobRecord,
+  lease: LeaseContext,
+  { ended, status }: Ending,
+  kit: Kit<string>,
+): Promise<void> {
+  const job = { ...record, ended, keepOnFailure: record.hold !== undefined, status }
+  const end = jobEnd(job)
+  const log = kit.log.scoped('teardown')
+  const context = openContext(record, { ...kit, log })
+  if (end === 'delete') return deleteWithJob(context, { lease, record, cancelled: isCancelled(job) }, kit)
+  // When the step itself failed, it has held the cluster already. This is for failures of later steps.
+  const heldUntil = end === 'hold' && !record.failed && (await hold(context, record.hold ?? 0))
+  if (heldUntil) kit.output('expires-at', timeTag(heldUntil))
+  if (record.existedBefore && record.teardown === 'on-failure')
+    log.notice(
+      `${record.clusterName} existed and worked before this run, so teardown: on-failure does not delete it`,
+    )
+  // A cluster that worked before is no leftover, and nobody should be advised to delete it.
+  if (record.existedBefore || (ended && !record.failed && end !== 'hold')) return
+  // The run may have been refused, or another one have taken the cluster over.
+  if (record.heldLease && (await hasLease(lease)))
+    await reportRunningCluster(openContext(record, kit), kit, ended ? 'failed' : 'was interrupted')
+  else if (!ended)
+    kit.log.notice(
+      `The run was interrupted and does not hold the lease on ${record.clusterName}. The cluster may belong to another run, so it was not changed.`,
+    )
+}
+
+const jobStatusOf = (env: Kit['env']): string => readInputs(z.object(jobStatusInput), env)['job-status']
+
+export const leaseContext = (
+  spec: ClusterRef & Partial<Pick<ClusterSpec, 'awsRegion' | 'tags'>>,
+  kit: Kit,
+): LeaseContext => ({
+  ...openAccount(spec.awsRegion, kit),
+  cluster: spec.clusterName,
+  tags: userTags(spec.tags ?? []),
+})
+
+/**
+ * Assumes the job's role again when its credentials have expired, or the post step of another configure-aws-credentials has removed
+ * them: otherwise the machines would keep running. Errors here are reported by the deletion.
+ */
+export async function renewLostCredentials(
+  { awsRegion, role }: Pick<JobRecord, 'awsRegion' | 'role'>,
+  { log }: Pick<Kit, 'log'>,
+  env: NodeJS.ProcessEnv = process.env,
+): Promise<void> {
+  if (!role || !mayRenew(env)) return
+  const fault = await callerIdentity(awsClients(awsRegion).sts).then(() => undefined, credentialFault)
+  // They may also expire during the deletion.
+  allowRenewal(role, awsRegion, { env, log })
+  if (fault) await renewNow().catch(() => undefined)
+}

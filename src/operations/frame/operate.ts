@@ -1,0 +1,146 @@
+import type { Context } from '../../context/context.ts'
+import { withLease } from '../../context/lease/with-lease.ts'
+import { openContext } from '../../context/open-context.ts'
+import { ownership } from '../../context/ownership.ts'
+import { runPhases, runSteps } from '../../context/phase.ts'
+import { readRequest } from '../../context/read-spec.ts'
+import { withRunningVersions } from '../../context/running-versions.ts'
+import { withRenewedCredentials } from '../../context/with-renewed-credentials.ts'
+import type { ClusterSpec } from '../../decisions/settings/spec.ts'
+import { isSameRun } from '../../decisions/state/lease.ts'
+import { allNodes } from '../../decisions/state/nodes.ts'
+import { withoutExpiry } from '../../features/expiry/phases/ensure-expiry.ts'
+import { holdOnFailure } from '../../features/expiry/phases/hold.ts'
+import { askEarly } from '../../phases/nodes/ask-early.ts'
+import { callerIdentity } from '../../platform/aws/identity.ts'
+import { hasIdentityToken, jobRoleOf } from '../../platform/github/renew-credentials.ts'
+import { runUrl } from '../../platform/github/run-url.ts'
+import { cacheProbes } from '../../platform/nodes/cache-probes.ts'
+import { deferAbort } from '../../runtime/defer-abort.ts'
+import type { Kit } from '../../runtime/define-action.ts'
+import type { Parsed } from '../../runtime/inputs.ts'
+import { thisStep } from '../../runtime/next-step.ts'
+import { checkContextOf } from '../../verify/checks/probes/check-context-of.ts'
+import { awaitOtherDrill } from '../../verify/drills/other-drill.ts'
+import { awaitEarlierVerifications } from '../../verify/finish-verification.ts'
+import { measureChange } from '../../verify/measure-change.ts'
+import { publishReport } from '../../verify/publish-report.ts'
+import { verifyRun } from '../../verify/verify-run.ts'
+import { leaseContext } from './end-job.ts'
+import { type JobRecord, type Note, startRecord } from './job-record.ts'
+import { type Operation, type Plan, planOperation, type Work } from './operation.ts'
+import { setClusterOutputs } from './outputs.ts'
+
+/**
+ * The frame of every operation on a cluster: lease, credentials, settings, plan, expiry, outputs and verification.
+ * With the input `dry-run` it ends after the plan.
+ */
+export async function operate<Inputs extends Parsed, Planned extends Plan, Output extends string>(
+  operation: Operation<Inputs, Planned, Output>,
+  inputs: Inputs & { readonly 'dry-run'?: boolean },
+  given: Kit<Output>,
+): Promise<Planned> {
+  const { spec, requested } = readRequest(inputs.given, given.log)
+  const deferred = deferAbort(given.signal)
+  // The frame sets only outputs that the operation has asked for.
+  const kit = { ...(given as Kit<string>), signal: deferred.signal, deferred }
+  const plan = async (opened: Context) => {
+    const planned = await planOperation(operation, opened, { options: inputs, requested })
+    if ('dry-run' in inputs) kit.output('steps', JSON.stringify(planned.plan.steps))
+    return planned
+  }
+  if (inputs['dry-run']) return (await plan(openContext(spec, kit))).plan
+
+  return withClusterLease(spec, kit, async (opened, note) => {
+    const run = async () => {
+      const startedAt = kit.clock.now()
+      // Only for the phases of `up`: checks, drills and changes must see how the nodes change.
+      const runner = operation.name === 'cluster' ? cacheProbes(opened.runner) : opened.runner
+      if (runner !== opened.runner) void askEarly({ ...opened, runner })
+      const { context, plan: planned } = await plan(opened)
+      const work = operation.work(planned, inputs, { ...kit, note })
+      // Only now: a run that is refused, as for the name of another cluster by mistake, must not end with its teardown.
+      note({ heldLease: true, ...(await prepareTeardown(context, work)) })
+      // Only the step that begins a cluster has this input, so a failed job is explained once.
+      if ('logs-of' in inputs.given) note({ logsOf: spec.logsOf })
+      const outputs =
+        operation.reportsCluster === false ? async () => {} : () => setClusterOutputs(context, kit)
+      await withoutExpiry(context, () =>
+        runSteps([
+          outputs,
+          () => Promise.all([runPhases(work.phases, { ...context, runner }), work.alongside?.(context)]),
+          { if: 'always', run: () => outputs().catch(() => undefined) },
+          () =>
+            (work.beside ?? ((rest) => rest()))(() =>
+              changeAndVerify(context, work, { kit, startedAt, outputs }),
+            ),
+          async () => work.onSuccess?.(context),
+          ...('hold-on-failure' in inputs.given ? holdOnFailure(context) : []),
+        ]),
+      )
+      return planned
+    }
+    if (operation.isShort?.(inputs, kit)) return run()
+    return withRenewedCredentials(opened, kit.env, run, `If they expire, run ${thisStep()} again to resume.`)
+  })
+}
+
+async function changeAndVerify(
+  given: Context,
+  { change, verify }: Work,
+  { kit, startedAt, outputs }: { kit: Kit<string>; startedAt: number; outputs: () => Promise<void> },
+): Promise<void> {
+  const during =
+    change &&
+    (await measureChange(given, change, kit, (measured) =>
+      runPhases(change.phases, measured).finally(() => outputs().catch(() => undefined)),
+    ))
+  if (!verify)
+    return during && publishReport(during, { ...kit, log: kit.log.scoped(change.name) }, change.paths)
+  // A change may have brought another version.
+  const context = verify['wait-for'] ? given : await withRunningVersions(given)
+  await verifyRun(context, verify, { ...kit, log: kit.log.scoped('verify-ha') }, { startedAt, during })
+}
+
+/** What the post step needs to end the job. Says so before any work if another run created a cluster that this one may delete. */
+async function prepareTeardown(context: Context, { mayDelete }: Work): Promise<Partial<JobRecord>> {
+  const { aws, changes, log, run, spec } = context
+  const { clusterName: cluster, teardown, machines } = spec
+  const existedBefore = changes?.progress !== 'new'
+  if (!mayDelete || teardown === 'never') return { existedBefore }
+  const [{ account }, owner] = await Promise.all([callerIdentity(aws.sts), ownership(context)])
+  const end =
+    teardown === 'on-failure' && existedBefore
+      ? 'the cluster already works, so teardown: on-failure will not delete it'
+      : `teardown: ${teardown} now applies to the whole cluster`
+  if (existedBefore || !isSameRun(owner, { run: run.id, repository: run.repository }))
+    log.notice(`${cluster} was created by ${runUrl(owner)}, and this run takes it over: ${end}`)
+  return { existedBefore, teardown, account, machines }
+}
+
+/** Runs `work` while no other run uses the cluster. The lease lasts until the post step. */
+export async function withClusterLease<Result>(
+  spec: ClusterSpec,
+  kit: Kit,
+  work: (context: Context, note: Note) => Promise<Result>,
+): Promise<Result> {
+  const { onBusy, timeout, ttl } = spec
+  // Without a post step nothing would release the lease.
+  const idleSeconds = kit.hasPostStep ? ttl : 0
+  const note = startRecord(spec, kit)
+  try {
+    await awaitEarlierVerifications(spec.clusterName, kit)
+    return await withLease(leaseContext(spec, kit), { onBusy, timeout, idleSeconds }, async (signal) => {
+      const context = openContext(spec, { ...kit, signal })
+      // The post step has to release the lease, also after the job's credentials have expired.
+      if (hasIdentityToken(kit.env)) note({ role: jobRoleOf(await callerIdentity(context.aws.sts)) })
+      // `verify-ha` takes no lease. The machines that its drill has switched off must not be started while it measures.
+      if (allNodes(await context.nodes()).some(({ underDrill }) => underDrill))
+        await awaitOtherDrill(checkContextOf(context))
+      return work(context, note)
+    })
+  } catch (error) {
+    note({ failed: true })
+    throw error
+  }
+}

@@ -1,0 +1,116 @@
+import type { Context } from '../../context/context.ts'
+import { keepSettings } from '../../context/keep-settings.ts'
+import type { Phases } from '../../context/phase.ts'
+import type { Requested } from '../../context/read-spec.ts'
+import { describeUnapplied } from '../../decisions/settings/desired-settings.ts'
+import { hostPortFaults } from '../../decisions/settings/exposed-ports.ts'
+import { settingsError } from '../../decisions/settings/settings.ts'
+import { defaults } from '../../decisions/settings/spec.ts'
+import { timeTag } from '../../decisions/state/tags.ts'
+import { NEVER } from '../../features/expiry/decisions/expiry.ts'
+import { assertClusterExists } from '../../phases/known-clusters.ts'
+import { checkUnfinished } from '../../phases/unfinished.ts'
+import { currentAccount } from '../../platform/aws/account.ts'
+import type { DeferredAbort } from '../../runtime/defer-abort.ts'
+import type { Kit } from '../../runtime/define-action.ts'
+import { type StepName, step } from '../../runtime/next-step.ts'
+import type { Change } from '../../verify/measure-change.ts'
+import type { Verification } from '../../verify/verify-run.ts'
+import type { Note } from './job-record.ts'
+
+/** What an operation would do. */
+export interface Plan {
+  /** In their order, to read. Empty if there is nothing to do. */
+  readonly steps: readonly string[]
+  /** What the reader has to know before. */
+  readonly notes?: readonly string[]
+}
+
+/** The half of an operation that changes nothing. `plan`, a dry run and the run itself all use it. */
+export interface Planner<Options, Planned extends Plan> {
+  readonly name: StepName
+  /** Whether it works on a cluster without machines. */
+  readonly mayBeMissing?: boolean
+  /** Whether it restarts RKE2, and so applies pending settings. */
+  readonly restarts?: boolean
+  /** Adds settings that come from elsewhere than the user. */
+  prepare?(context: Context, requested: Requested): Promise<Requested>
+  /** @throws UserError with whatever would refuse the run */
+  plan(context: Context, options: Options, requested: Requested): Promise<Planned>
+}
+
+/** How a plan is carried out. */
+export interface Work {
+  /** Runs last, if the phases and the verification have passed. */
+  readonly onSuccess?: (context: Context) => Promise<void>
+  readonly phases: Phases
+  /** Runs at the same time as `phases`. */
+  readonly alongside?: ((context: Context) => Promise<void>) | undefined
+  /** Phases that follow, while requests measure what the cluster's users notice. */
+  readonly change?: (Change & { readonly phases: Phases }) | undefined
+  /** Runs something of the user's beside the change and the verification. */
+  readonly beside?: (work: () => Promise<void>) => Promise<void>
+  readonly verify?: Verification
+  /** Whether `teardown` applies at the end of the job. */
+  readonly mayDelete?: boolean
+}
+
+/** What a command or action does to a cluster: a plan, and a list of phases. `operate` does the rest. */
+export interface Operation<Inputs, Planned extends Plan, Output extends string = never>
+  extends Planner<Inputs, Planned> {
+  /** Whether it has the outputs `cluster`, `rke2-version` and `expires-at` of the cluster. Default true. */
+  readonly reportsCluster?: boolean
+  /** Whether it ends before the job's credentials do. */
+  isShort?(inputs: Inputs, kit: Kit): boolean
+  work(
+    plan: Planned,
+    inputs: Inputs,
+    kit: Kit<Output> & { readonly deferred: DeferredAbort; readonly note: Note },
+  ): Work
+}
+
+/**
+ * Reads what the cluster should be, plans an operation, and logs both. Changes nothing.
+ * @throws UserError with whatever would refuse the run
+ */
+export async function planOperation<Options, Planned extends Plan>(
+  planner: Planner<Options, Planned>,
+  opened: Context,
+  { options, requested: given }: { options: Options; requested: Requested },
+): Promise<{ context: Context; plan: Planned }> {
+  const faults = currentAccount().local ? [] : hostPortFaults(opened.spec)
+  if (faults.length) throw settingsError(faults)
+  if (!planner.mayBeMissing) await assertClusterExists(opened)
+  const requested = (await planner.prepare?.(opened, given)) ?? given
+  const context = await keepSettings(opened, requested, planner.restarts)
+  await checkUnfinished(planner.name, context, requested)
+  const log = planner.name === 'cluster' ? context.log : context.log.scoped(planner.name)
+  const plan = await planner.plan({ ...context, log }, options, requested)
+  reportChanges(context)
+  for (const line of [...(plan.notes ?? []), ...numbered(plan.steps)]) log.info(line, { type: 'plan' })
+  return { context, plan }
+}
+
+export const numbered = (steps: readonly string[]): string[] => steps.map((text, at) => `${at + 1}. ${text}`)
+
+/** Logs each setting that the run changes, with who gets it, and the new expiry. */
+export function reportChanges({ changes, clock, log, spec }: Context): void {
+  if (!changes) return
+  const { clusterName: cluster } = spec
+  for (const line of changes.changed) log.info(`new setting: ${line}`)
+  if (changes.unapplied.length) log.warning(describeUnapplied(cluster, changes.unapplied))
+  if (spec.backupKeep !== defaults()['backup-keep'] && 'backup-keep' in changes.chosen && !spec.backupTo)
+    log.warning('backup-keep has no effect without backup-to')
+  const { formerExpiry: from = 0, expiresAt: to = from } = changes
+  const before =
+    from === NEVER
+      ? 'is no longer protected'
+      : `${from <= clock.now() ? 'expired' : 'was due to expire'} at ${timeTag(from)}`
+  if (to === NEVER)
+    log.notice(
+      `${cluster} is protected. Regardless of its ttl, it can’t be deleted until you run ${step('cluster', { protect: false })}`,
+    )
+  else if (to < from)
+    log.warning(`${cluster} ${before}. With the new ttl, it expires earlier, at ${timeTag(to)}`)
+  else if (to > from) log.notice(`${cluster} ${before}. With the new ttl, it expires at ${timeTag(to)}`)
+}

@@ -1,0 +1,73 @@
+import type { Context } from '../../context/context.ts'
+import { describeBursting, HOURS_A_MONTH, usdText } from '../../decisions/price/price.ts'
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { timeTag } from '../../decisions/state/tags.ts'
+import { type Estimate, estimateCost } from '../../phases/plan/estimate-cost.ts'
+import { currentAccount } from '../../platform/aws/account.ts'
+import { findRelays } from '../../platform/aws/local-cloud-api.ts'
+import type { Kit } from '../../runtime/define-action.ts'
+
+export type ClusterOutput = 'cluster' | 'rke2-version' | 'expires-at'
+
+/** Sets the outputs that are already known. */
+export async function setClusterOutputs(context: Context, kit: Kit<ClusterOutput>): Promise<void> {
+  const [{ servers, agents }, balancer] = await Promise.all([context.nodes(), context.balancer()])
+  const host = balancer?.host ?? (context.spec.balancer === 'none' ? servers[0]?.privateIp : undefined)
+  const endpoint = host && `https://${host}:6443`
+  const addressesOf = (nodes: readonly ClusterNode[]) =>
+    nodes.map(({ name, privateIp }) => ({ name, address: privateIp }))
+  kit.output(
+    'cluster',
+    JSON.stringify({
+      name: context.spec.clusterName,
+      region: context.aws.region,
+      endpoint,
+      host,
+      exposed: host && (await exposedAddresses(context.spec.expose, host)),
+      servers: addressesOf(servers),
+      agents: addressesOf(agents),
+    }),
+  )
+  const node = [...servers, ...agents][0]
+  if (!node) return
+  kit.output('rke2-version', node.rke2Version)
+  if (!Number.isNaN(node.expiresAt)) kit.output('expires-at', timeTag(node.expiresAt))
+}
+
+/** `host:port` for each exposed port; undefined without one. */
+async function exposedAddresses(ports: readonly number[], host: string) {
+  if (!ports.length) return undefined
+  const { endpoint, local } = currentAccount()
+  const relays = endpoint && local ? await findRelays(endpoint, host) : undefined
+  return Object.fromEntries(ports.map((port) => [port, relays ? relays[port] : `${host}:${port}`]))
+}
+
+export type CostOutput = 'cost-estimate-usd'
+type CostKit = Pick<Kit<CostOutput>, 'log' | 'output'>
+
+/** Sets the output and logs the cost, or why it is unknown. */
+export function reportCost(estimate: Estimate, { log, output }: CostKit): void {
+  if ('unknown' in estimate) {
+    output('cost-estimate-usd', '')
+    log[estimate.isUnexpected ? 'warning' : 'info'](`no cost estimate: ${estimate.unknown}`, { type: 'cost' })
+    return
+  }
+  const { lines, usdPerHour, usdUntilExpiry, hours } = estimate.cost
+  output('cost-estimate-usd', usdText(usdUntilExpiry))
+  if (!lines.length) {
+    log.info('your own machines cost nothing in AWS', { type: 'cost', usdPerHour })
+    return
+  }
+  const bursting = describeBursting(estimate.cost)
+  log.info(
+    `cost: ${usdPerHour.toFixed(3)} USD per hour, ${usdText(usdUntilExpiry)} USD ${hours === HOURS_A_MONTH ? 'a month' : `until expires-at in ${hours.toFixed(1)} h`}; ${bursting ? `traffic and ${bursting} are` : 'traffic is'} extra`,
+    { type: 'cost', usdPerHour },
+  )
+}
+
+/** Estimates the cost and reports it. Never throws. */
+export const estimateAndReportCost = async (context: Context, kit: CostKit): Promise<void> =>
+  // The local cloud's prices are invented.
+  currentAccount().local
+    ? kit.output('cost-estimate-usd', usdText(0))
+    : reportCost(await estimateCost(context), kit)

@@ -1,0 +1,29 @@
+import { inputsFor } from '../../decisions/settings/inputs.ts'
+import { s3UrlFault } from '../../decisions/values/s3-url.ts'
+import { checked } from '../../decisions/values/values.ts'
+import { inputsOf } from '../../entry/inputs-of.ts'
+import { runs } from '../../entry/runs.ts'
+import { defineAction } from '../../runtime/define-action.ts'
+
+export const list = defineAction({
+  id: 'list',
+  name: 'List RKE2 clusters',
+  description:
+    'Lists the region’s clusters and saved clusters, with size, version, age, expiry and cost, or the backups in S3. Changes nothing.',
+  icon: 'list',
+  inputs: inputsOf({
+    ...inputsFor('list'),
+    backups: checked((text) => s3UrlFault(text)?.concat('. To list the clusters, omit this value'))
+      .optional()
+      .describe('List the backups in s3://BUCKET/FOLDER and its direct subfolders, instead of the clusters.'),
+  }),
+  outputs: {
+    clusters:
+      'The clusters as a JSON list: name, region, topology, servers, agents, notRunning (nodes that are down), rke2Version (the newest), rke2Versions (several during an unfinished upgrade), createdAt, expiresAt, protected, usd (cost so far), run and repository (which created it). Unknown values are null.',
+    saved:
+      'The saved clusters as a JSON list: id, name, cluster (the original), servers, agents, status (ready, expired, replaced, incomplete), rke2Version, savedAt, expiresAt, gib and usdPerMonth.',
+    backups:
+      'With the input backups, a JSON list: url (for restore-from), takenAt and bytes. By folder, then the oldest first.',
+  },
+  run: async (given, kit): Promise<unknown> => (await runs()).runList(given, kit),
+})

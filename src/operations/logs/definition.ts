@@ -1,0 +1,19 @@
+import { inputsFor } from '../../decisions/settings/inputs.ts'
+import { inputsOf } from '../../entry/inputs-of.ts'
+import { runs } from '../../entry/runs.ts'
+import { defineAction } from '../../runtime/define-action.ts'
+
+/** Collects the logs for the composite action `diagnose`. */
+export const nodeLogs = defineAction({
+  id: 'node-logs',
+  name: 'Fetch logs and state of every node',
+  description: 'Saves the logs and state of every machine to files, without secrets.',
+  icon: 'file-text',
+  inputs: inputsOf(inputsFor('node-logs')),
+  withoutName: 'any',
+  outputs: {
+    directory: 'Directory with summary.txt, and for each node <node>/node.log, pods.log and machine.json.',
+    archive: 'Path of a .tar.gz of all the files, for a bug report.',
+  },
+  run: async (given, kit): Promise<unknown> => (await runs()).runNodeLogs(given, kit),
+})

@@ -1,0 +1,23 @@
+import { inputs } from '../../decisions/settings/inputs.ts'
+import { inputsOf } from '../../entry/inputs-of.ts'
+import { costOutput } from '../../entry/outputs.ts'
+import { runs } from '../../entry/runs.ts'
+import { defineAction } from '../../runtime/define-action.ts'
+
+export const plan = defineAction({
+  id: 'plan',
+  name: 'Plan an RKE2 cluster',
+  description: 'Shows what a run would create in your AWS account, and what already exists. Creates nothing.',
+  icon: 'map',
+  inputs: inputsOf(inputs),
+  withoutName: 'plan',
+  outputs: {
+    'plan-path':
+      'Path of the plan as JSON: every resource, the launches by zone, the expected time, the cost, quotas, and missing permissions.',
+    changes: 'How many resources a run would create: 0 when the whole cluster exists.',
+    ...costOutput,
+    obstacles:
+      'What would make a run fail, as a JSON list of sentences: missing permissions, quotas that would be exceeded.',
+  },
+  run: async (given, kit): Promise<unknown> => (await runs()).runPlan(given, kit),
+})

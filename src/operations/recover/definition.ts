@@ -1,0 +1,39 @@
+import * as z from 'zod'
+import { inputsFor } from '../../decisions/settings/inputs.ts'
+import { flag } from '../../decisions/values/values.ts'
+import { inputsOf } from '../../entry/inputs-of.ts'
+import { clusterOutputs, reportOutputs } from '../../entry/outputs.ts'
+import { endJob, runs } from '../../entry/runs.ts'
+import { defineAction } from '../../runtime/define-action.ts'
+import { verifyInputs } from '../../verify/verify-inputs.ts'
+
+/** Brings back a cluster that has lost its quorum for good. */
+export const recover = defineAction({
+  id: 'recover',
+  name: 'Recover an RKE2 cluster',
+  description:
+    'Recovers a cluster that has lost most of its servers, from the server with the newest data, and replaces the others.',
+  icon: 'life-buoy',
+  inputs: inputsOf({
+    ...inputsFor('recover'),
+    confirm: z
+      .string()
+      .optional()
+      .describe(
+        'Repeat the cluster’s name to give up its lost servers. Without it, nothing changes. In a terminal, the command prompts for it.',
+      ),
+    'dry-run': flag.prefault('false').describe('Only show the plan, and what would be lost.'),
+    ...verifyInputs,
+  }).refine((given) => [undefined, given['cluster-name']].includes(given.confirm), {
+    path: ['confirm'],
+    error: 'must be the name of the cluster',
+  }),
+  outputs: {
+    ...clusterOutputs,
+    steps:
+      'What was done (or planned, in a dry run), as a JSON list of sentences. Empty if all servers are healthy.',
+    ...reportOutputs,
+  },
+  run: async (given, kit): Promise<unknown> => (await runs()).runRecover(given, kit),
+  post: endJob,
+})

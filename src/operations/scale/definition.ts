@@ -1,0 +1,58 @@
+import * as z from 'zod'
+import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
+import { duration, flag } from '../../decisions/values/values.ts'
+import { inputsOf } from '../../entry/inputs-of.ts'
+import { clusterOutputs, reportOutputs } from '../../entry/outputs.ts'
+import { endJob, runs } from '../../entry/runs.ts'
+import { defineAction } from '../../runtime/define-action.ts'
+import { changeLimitInputs } from '../../verify/change-limits.ts'
+import { trafficInputs } from '../../verify/traffic-inputs.ts'
+import { verifyInputs } from '../../verify/verify-inputs.ts'
+
+/** What you don't set stays. */
+const KEPT = 'Default: the cluster’s current setting.'
+
+/** Adds and removes machines of a running cluster. */
+export const scale = defineAction({
+  id: 'scale',
+  name: 'Scale an RKE2 cluster',
+  description:
+    'Adds or removes servers and agents of a running cluster. Nodes are drained first, and servers are removed from etcd.',
+  icon: 'maximize-2',
+  inputs: inputsOf(
+    {
+      ...inputsFor('scale'),
+      servers: inputs.servers.describe(`Number of servers: 1, 3, 5 or 7. ${KEPT}`),
+      agents: inputs.agents.describe(`Number of agents. ${KEPT}`),
+      'drain-timeout': duration
+        .prefault('5m')
+        .describe(
+          'How long draining a node may take. If a PodDisruptionBudget blocks it for longer, the run fails and the node stays.',
+        ),
+      confirm: z
+        .string()
+        .optional()
+        .describe(
+          'Repeat the cluster’s name to remove nodes even if their local volumes are lost, or their pods fit nowhere else. Without it, such a run changes nothing.',
+        ),
+      'dry-run': flag.prefault('false').describe('Only show the plan.'),
+      ...trafficInputs,
+      ...changeLimitInputs,
+      'report-path': verifyInputs['report-path'].describe(
+        'Path of the availability report. Default: scale-report.json in RUNNER_TEMP.',
+      ),
+    },
+    { measuresChange: true },
+  ).refine((given) => [undefined, given['cluster-name']].includes(given.confirm), {
+    path: ['confirm'],
+    error: 'must be the name of the cluster',
+  }),
+  outputs: {
+    ...clusterOutputs,
+    ...reportOutputs,
+    steps:
+      'What was done (or planned, in a dry run), as a JSON list of sentences. Empty if the size is already right.',
+  },
+  run: (given, kit): Promise<unknown> => runs().then((all) => all.operate(all.scale, given, kit)),
+  post: endJob,
+})

@@ -1,0 +1,31 @@
+import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
+import { flag, list } from '../../decisions/values/values.ts'
+import { inputsOf } from '../../entry/inputs-of.ts'
+import { runs } from '../../entry/runs.ts'
+import { defineAction } from '../../runtime/define-action.ts'
+
+export const sweep = defineAction({
+  id: 'sweep',
+  name: 'Sweep expired RKE2 clusters',
+  description: 'Deletes the region’s expired clusters, saved clusters and images. Run it on a schedule.',
+  icon: 'wind',
+  inputs: inputsOf({
+    ...inputsFor('sweep'),
+    timeout: inputs.timeout.describe('Timeout for deleting each cluster.'),
+    'delete-saved': list((name) => inputs['cluster-name'].safeParse(name).error?.issues[0]?.message)
+      .prefault('')
+      .describe(
+        'Names of saved clusters to delete now, even if they have not expired. Their copies keep running.',
+      ),
+    'dry-run': flag.prefault('false').describe('Only show what would be deleted.'),
+  }),
+  outputs: {
+    swept: 'Names of the clusters that were (or, in a dry run, would be) deleted, as a JSON list.',
+    kept: 'Names of the clusters that stay, as a JSON list.',
+    images:
+      'Every baked image and saved cluster that was found, as a JSON list: id, content, decision (keep, remove), why, removed, gib (of its snapshots) and usd (their cost so far).',
+    report:
+      'Every cluster that was found, as a JSON list: name, decision (keep, mark, remove), why, removed, expiresAt, run, repository, resources, usd (its cost so far) and found (its resources by kind). fate and stood are aliases of decision and found.',
+  },
+  run: async (given, kit): Promise<unknown> => (await runs()).runSweep(given, kit),
+})

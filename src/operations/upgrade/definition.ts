@@ -1,0 +1,58 @@
+import * as z from 'zod'
+import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
+import { duration, flag } from '../../decisions/values/values.ts'
+import { inputsOf } from '../../entry/inputs-of.ts'
+import { clusterOutputs, reportOutputs } from '../../entry/outputs.ts'
+import { endJob, runs } from '../../entry/runs.ts'
+import { defineAction } from '../../runtime/define-action.ts'
+import { changeLimitInputs } from '../../verify/change-limits.ts'
+import { verifyInputs } from '../../verify/verify-inputs.ts'
+
+/** Brings a cluster to another version of RKE2, one node after another. */
+export const upgrade = defineAction({
+  id: 'upgrade',
+  name: 'Upgrade an RKE2 cluster',
+  description:
+    'Upgrades RKE2 on a running cluster, one node at a time, and stops if a node does not come back.',
+  icon: 'chevrons-up',
+  inputs: inputsOf(
+    {
+      ...inputsFor('upgrade'),
+      'rke2-version': inputs['rke2-version']
+        .unwrap()
+        .optional()
+        .describe(
+          'Target version: stable, latest, a minor version (v1.36), or an exact one. Default: the newest version on any server, which resumes an interrupted upgrade.',
+        ),
+      run: z
+        .string()
+        .optional()
+        .describe(
+          'Bash command, such as your tests, to run against the cluster during the upgrade. It runs with -e -o pipefail, and fails the step if it fails.',
+        ),
+      restart: flag
+        .prefault('false')
+        .describe(
+          'Restart RKE2 one node at a time, even if there is nothing to upgrade. This renews certificates that expire within 120 days.',
+        ),
+      'drain-timeout': duration
+        .optional()
+        .describe(
+          'How long draining an agent may take before the upgrade stops. Default: 10m, or timeout if shorter.',
+        ),
+      'dry-run': flag.prefault('false').describe('Only show the plan.'),
+      ...verifyInputs,
+      ...changeLimitInputs,
+    },
+    { measuresChange: true },
+  ),
+  outputs: {
+    ...clusterOutputs,
+    'kubeconfig-path': 'Path of the admin kubeconfig, readable in this job only.',
+    ...reportOutputs,
+    steps: 'What was done (or planned, in a dry run), as a JSON list of sentences.',
+    'exit-code': 'Exit code of run.',
+  },
+  run: (given, kit): Promise<unknown> => runs().then((all) => all.operate(all.upgrade, given, kit)),
+  post: endJob,
+})

@@ -1,0 +1,31 @@
+import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
+import { inputsOf } from '../../entry/inputs-of.ts'
+import { reportOutputs } from '../../entry/outputs.ts'
+import { runs } from '../../entry/runs.ts'
+import { selectionInputs } from '../../platform/machines/selection.ts'
+import { defineAction } from '../../runtime/define-action.ts'
+import { verifyInputs } from '../../verify/verify-inputs.ts'
+
+export const verifyHa = defineAction({
+  id: 'verify-ha',
+  name: 'Prove that an RKE2 cluster is highly available',
+  description:
+    'Checks etcd, the API, the load balancer, leases, nodes and Cilium, and runs a conformance test. On request it powers off a server, measures the outage, and restores the server.',
+  icon: 'check-circle',
+  inputs: inputsOf({
+    ...inputsFor('verify-ha'),
+    'cluster-name': inputs['cluster-name']
+      .optional()
+      .describe(
+        'Name of the cluster. With instance-ids or instance-tags it is only the title of the report.',
+      ),
+    ...selectionInputs,
+    ...verifyInputs,
+    'on-busy': inputs['on-busy'].describe(
+      'If another run is drilling the cluster: fail, or wait up to timeout.',
+    ),
+    timeout: inputs.timeout.describe('How long to wait for another run, with on-busy: wait.'),
+  }),
+  outputs: reportOutputs,
+  run: async (given, kit): Promise<unknown> => (await runs()).runVerifyHa(given, kit),
+})

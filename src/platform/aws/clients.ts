@@ -1,0 +1,167 @@
+import { EC2Client } from '@aws-sdk/client-ec2'
+import { ElasticLoadBalancingClient } from '@aws-sdk/client-elastic-load-balancing'
+import { ElasticLoadBalancingV2Client } from '@aws-sdk/client-elastic-load-balancing-v2'
+import { IAMClient } from '@aws-sdk/client-iam'
+import { PricingClient } from '@aws-sdk/client-pricing'
+import { ServiceQuotasClient } from '@aws-sdk/client-service-quotas'
+import { SSMClient } from '@aws-sdk/client-ssm'
+import { STSClient } from '@aws-sdk/client-sts'
+import { type Clock, systemClock } from '../../runtime/clock.ts'
+import { explainTlsError } from '../../runtime/explain-tls-error.ts'
+import { currentAccount, withRenewal } from './account.ts'
+import { credentialProvider } from './credential-provider.ts'
+import { awsCode } from './errors.ts'
+import { explainError } from './explain-error.ts'
+import { refuseWebPage } from './refuse-web-pages.ts'
+import { requestHandler } from './request-handler.ts'
+import { type Middleware, retryRefusals } from './retry-refusals.ts'
+import { parseStandIns, type StandIn } from './stand-ins.ts'
+
+type SendRequest = (call: {
+  request: { hostname: string; port?: number }
+}) => Promise<{ response: Parameters<typeof refuseWebPage>[0] }>
+/** A middleware of the SDK that wraps each request. */
+type RequestMiddleware = (next: SendRequest) => SendRequest
+
+/** One client per service, all for the same region. The SDK reads endpoints from its environment variables, unless `currentAccount` has one. */
+export interface AwsClients {
+  readonly region: string
+  readonly ec2: EC2Client
+  readonly elb: ElasticLoadBalancingV2Client
+  readonly classicElb: ElasticLoadBalancingClient
+  readonly iam: IAMClient
+  readonly ssm: SSMClient
+  readonly sts: STSClient
+  /** What is simulated, according to the latest response. Empty on AWS, and before the first call. */
+  standIns(): readonly StandIn[]
+}
+
+// AWS throttles for several seconds, and the SDK's default of three attempts gives up after about two.
+const ATTEMPTS = 6
+
+const ANSWER_SECONDS = 60
+
+/** What all clients have in common. Clients with the same result share their connections and credentials. */
+function clientConfig(region: string, seconds: number, connectSeconds: number) {
+  const { endpoint } = currentAccount()
+  const handler = requestHandler(seconds, connectSeconds)
+  return {
+    region,
+    ...(endpoint && { endpoint, useFipsEndpoint: false, useDualstackEndpoint: false }),
+    credentials: credentialProvider(handler),
+    requestHandler: handler,
+    customUserAgent: 'rke2-action',
+  }
+}
+
+/** Clients for `send(Command)`. The aggregated ones, such as `EC2`, would add every operation to the bundle. */
+export function awsClients(
+  region: string,
+  {
+    clock = systemClock,
+    signal,
+    answerSeconds = ANSWER_SECONDS,
+  }: { clock?: Clock; signal?: AbortSignal; answerSeconds?: number } = {},
+): AwsClients {
+  const common = { ...clientConfig(region, answerSeconds, 5), maxAttempts: ATTEMPTS }
+  const clients = {
+    ec2: new EC2Client(common),
+    elb: new ElasticLoadBalancingV2Client(common),
+    classicElb: new ElasticLoadBalancingClient(common),
+    iam: new IAMClient(common),
+    ssm: new SSMClient(common),
+    sts: new STSClient(common),
+  }
+  dontRetryQuotaErrors(clients.iam)
+  const retrying = retryRefusals(clock, signal)
+  let standIns: readonly StandIn[] = []
+  const noteStandIns: RequestMiddleware = (next) => async (call) => {
+    const result = await next(call)
+    standIns = parseStandIns(result.response.headers)
+    return result
+  }
+  const plugin = {
+    // The first four wrap the SDK's own retries.
+    applyToStack(stack: { add(middleware: Middleware | RequestMiddleware, options: object): void }) {
+      stack.add(explainFailures, { step: 'initialize', priority: 'high', name: 'explainFailures' })
+      stack.add(nameOperation, { step: 'initialize', name: 'nameOperation' })
+      stack.add(renewExpired, { step: 'initialize', name: 'renewExpired' })
+      stack.add(retrying, { step: 'initialize', name: 'retryRefusals' })
+      stack.add(nameServer, { step: 'deserialize', name: 'nameServer' })
+      stack.add(refuseWebPages, { step: 'deserialize', name: 'refuseWebPages' })
+      stack.add(noteStandIns, { step: 'deserialize', name: 'noteStandIns' })
+    },
+  }
+  for (const { middlewareStack } of Object.values(clients)) middlewareStack.use(plugin as never)
+  return { region, ...clients, standIns: () => standIns }
+}
+
+/** Adds an explanation to every failed call, wherever it is made. */
+const explainFailures: Middleware =
+  (next, { commandName = '' }) =>
+  (input) =>
+    next(input).catch((error: unknown) => {
+      throw explainError(error, commandName.replace(/Command$/, ''))
+    })
+
+/** For messages. Callers tell errors by their class and fields, so the error stays the same object. */
+const nameOperation: Middleware =
+  (next, { commandName = '' }) =>
+  (input) =>
+    next(input).catch((error: unknown) => {
+      if (error instanceof Error) Object.assign(error, { operation: commandName.replace(/Command$/, '') })
+      throw error
+    })
+
+// The renewal itself must not wait for a renewal.
+const renewExpired: Middleware = (next, { commandName }) =>
+  commandName === 'AssumeRoleWithWebIdentityCommand' ? next : (call) => withRenewal(() => next(call))
+
+/** Explains a rejected certificate where the request, and so the server's name, is known. */
+const nameServer: RequestMiddleware = (next) => (call) =>
+  next(call).catch((error: unknown) => {
+    const { hostname, port } = call.request
+    throw explainTlsError(error, port ? `${hostname}:${port}` : hostname)
+  })
+
+const refuseWebPages: RequestMiddleware = (next) => async (call) => {
+  const result = await next(call)
+  await refuseWebPage(result.response)
+  return result
+}
+
+// For calls that a run can do without: if the network blocks them, they must not delay it.
+const optionalClientConfig = (region: string) => ({ ...clientConfig(region, 10, 3), maxAttempts: 2 })
+
+function withOperationNames<Client extends PricingClient | ServiceQuotasClient>(client: Client): Client {
+  const stack = client.middlewareStack as { add(middleware: Middleware, options: object): void }
+  stack.add(nameOperation, { step: 'initialize', name: 'nameOperation' })
+  return client
+}
+
+/** Only a few regions have an endpoint for the price list. */
+export const priceListClient = (region: string) =>
+  withOperationNames(new PricingClient(optionalClientConfig(region)))
+
+export const quotasClient = (region: string) =>
+  withOperationNames(new ServiceQuotasClient(optionalClientConfig(region)))
+
+/**
+ * For IAM LimitExceeded means that a quota is used up, so a retry does not help. The SDK mistakes the name for throttling, and would
+ * retry for 15 s before it reports the error.
+ */
+function dontRetryQuotaErrors({ middlewareStack }: Pick<IAMClient, 'middlewareStack'>): void {
+  middlewareStack.add(
+    (next) => async (call) => {
+      try {
+        return await next(call)
+      } catch (error) {
+        // The SDK checks the name; the code stays the same.
+        if (awsCode(error) === 'LimitExceeded') (error as Error).name = 'LimitExceeded'
+        throw error
+      }
+    },
+    // Inside the SDK's retries.
+    { step: 'finalizeRequest', priority: 'low', name: 'dontRetryQuotaErrors' },
+  )
+}

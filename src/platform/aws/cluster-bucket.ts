@@ -1,0 +1,157 @@
+import { text } from 'node:stream/consumers'
+import {
+  BUCKET_FOLDER,
+  BUCKET_PREFIX,
+  bucketName,
+  clusterOfBucket,
+} from '../../decisions/state/bucket-name.ts'
+import { type Tags, tagKeys, timeTag } from '../../decisions/state/tags.ts'
+import type { S3Location } from '../../decisions/values/s3-url.ts'
+import { UserError } from '../../runtime/errors.ts'
+import { step } from '../../runtime/next-step.ts'
+import { awsCode, ignoreErrors } from './errors.ts'
+import { canFallBack, describeFailedCall, warnOfFallback } from './fallback.ts'
+import { callerIdentity } from './identity.ts'
+import { retryOutage } from './retry.ts'
+import { deleteObject, listObjects } from './s3.ts'
+import { callS3, elements, markBucketNew, type S3Context, textOf, toXml } from './s3-request.ts'
+import { abortUploads } from './s3-upload.ts'
+
+/** Where a cluster's bucket is, if it has one. */
+export async function locateBucket({ aws }: S3Context, cluster: string): Promise<S3Location> {
+  const { account } = await callerIdentity(aws.sts)
+  return { bucket: bucketName(cluster, { account, region: aws.region }), key: '', owner: account }
+}
+
+/**
+ * Undefined if the bucket does not exist, which S3 tells callers without any rights too.
+ * @throws UserError, with AccessDenied if the caller may not read the tags
+ */
+export async function fetchBucketTags(
+  context: S3Context,
+  bucket: S3Location,
+  retrySeconds = 30,
+): Promise<Tags | undefined> {
+  const call = callS3(context, bucket, { query: { tagging: '' }, retrySeconds }, text)
+  const xml = await ignoreErrors(
+    ['NoSuchBucket'],
+    ignoreErrors(['NoSuchTagSet'], call).then((found) => found ?? ''),
+  )
+  if (xml === undefined) return undefined
+  return Object.fromEntries(elements(xml, 'Tag').map((tag) => [textOf(tag, 'Key'), textOf(tag, 'Value')]))
+}
+
+/** The folder for objects in a cluster's bucket. Undefined without a bucket, and if the caller may not use it. Creates nothing. */
+export async function findClusterFolder(
+  context: S3Context,
+  cluster: string,
+): Promise<S3Location | undefined> {
+  const bucket = await locateBucket(context, cluster)
+  const tags = await ignoreErrors(['AccessDenied'], fetchBucketTags(context, bucket))
+  return tags?.[tagKeys.cluster] === cluster ? { ...bucket, key: BUCKET_FOLDER } : undefined
+}
+
+/**
+ * Finds or creates the bucket of a cluster. S3 blocks public access to new buckets, and encrypts them.
+ * @returns the folder for objects, or why there is none: not every role, account and region allows such a bucket
+ * @throws UserError only after a cancellation, or for bad credentials
+ */
+export async function ensureClusterBucket(
+  context: S3Context & { readonly signal: AbortSignal },
+  cluster: string,
+  tags: Tags,
+): Promise<{ folder: S3Location } | { refused: string }> {
+  try {
+    const bucket = await locateBucket(context, cluster)
+    const found = (await fetchBucketTags(context, bucket)) ?? (await createTagged(context, bucket, tags))
+    if (found[tagKeys.cluster] === cluster) return { folder: { ...bucket, key: BUCKET_FOLDER } }
+    return { refused: `the bucket ${bucket.bucket} exists, but lacks the tag ${tagKeys.cluster}=${cluster}` }
+  } catch (error) {
+    if (!canFallBack(error, context.signal)) throw error
+    return { refused: describeFailedCall(error) }
+  }
+}
+
+/** No teardown deletes a bucket without its tag, so this does if the tag never shows. S3 deletes only an empty bucket. */
+async function createTagged(
+  context: S3Context & { readonly signal: AbortSignal },
+  bucket: S3Location,
+  tags: Tags,
+): Promise<Tags> {
+  await createBucket(context, bucket, tags)
+  markBucketNew(context, bucket.bucket)
+  const fetchVisible = async () => {
+    const visible = await fetchBucketTags(context, bucket)
+    if (!visible?.[tagKeys.cluster]) throw new NotVisibleError('S3 does not show its tags')
+    return visible
+  }
+  try {
+    const isLate = (error: unknown) => error instanceof NotVisibleError
+    return await retryOutage(context, `the new bucket ${bucket.bucket}`, fetchVisible, isLate)
+  } catch (error) {
+    if (!canFallBack(error, context.signal)) throw error
+    const deletion = callS3(context, bucket, { method: 'DELETE' }, text)
+    await ignoreErrors(['NoSuchBucket'], deletion).catch((cause: unknown) =>
+      context.log.warning(
+        `the empty bucket ${bucket.bucket} may lack its tags, and could not be deleted: ${describeFailedCall(cause)}. Run aws s3 rb s3://${bucket.bucket}`,
+      ),
+    )
+    throw error
+  }
+}
+
+class NotVisibleError extends Error {}
+
+async function createBucket(context: S3Context, bucket: S3Location, given: Tags): Promise<void> {
+  const { aws, clock } = context
+  // A cluster expires with the last of its resources. So the bucket keeps no cluster alive, and its tag needs no update.
+  const tags = { ...given, [tagKeys.expiresAt]: timeTag(clock.now()) }
+  const list = Object.entries(tags).map(([Key, Value]) => `<Tag>${toXml({ Key, Value })}</Tag>`)
+  // S3 refuses its default region as a constraint.
+  const region = aws.region === 'us-east-1' ? '' : toXml({ LocationConstraint: aws.region })
+  const body = `<CreateBucketConfiguration xmlns="http://s3.amazonaws.com/doc/2006-03-01/">${region}<Tags>${list.join('')}</Tags></CreateBucketConfiguration>`
+  const headers = { 'x-amz-bucket-namespace': 'account-regional' }
+  await ignoreErrors(
+    ['BucketAlreadyOwnedByYou'],
+    callS3(context, bucket, { method: 'PUT', headers, body }, text),
+  )
+}
+
+/** The clusters that buckets of this account and region are named after. @throws UserError */
+export async function listBucketClusters(context: S3Context, retrySeconds: number): Promise<string[]> {
+  const { region, sts } = context.aws
+  const { account } = await callerIdentity(sts)
+  // One page has 10,000 buckets.
+  const request = { query: { prefix: BUCKET_PREFIX, 'bucket-region': region }, retrySeconds }
+  const listed = await callS3(context, { bucket: '', key: '' }, request, text)
+  return elements(listed, 'Name').flatMap((name) => clusterOfBucket(name, { account, region }) ?? [])
+}
+
+/**
+ * Deletes the bucket of a cluster, with the objects and unfinished uploads in its folder. Leaves a bucket without the cluster's tag alone.
+ * @returns false if an upload has ended meanwhile
+ * @throws UserError if the bucket has other objects
+ */
+export async function deleteClusterBucket(context: S3Context, cluster: string): Promise<boolean> {
+  const bucket = await locateBucket(context, cluster)
+  if ((await fetchBucketTags(context, bucket))?.[tagKeys.cluster] !== cluster) return true
+  const folder = { ...bucket, key: `${BUCKET_FOLDER}/` }
+  const listFiles = async () => (await listObjects(context, folder, { recursive: true })).files
+  try {
+    // Unfinished uploads don't keep S3 from deleting a bucket.
+    await abortUploads(context, folder).catch((error: unknown) => {
+      if (awsCode(error) === 'NoSuchBucket' || !canFallBack(error, context.signal)) throw error
+      warnOfFallback(context, 'unfinished uploads are deleted with their bucket', describeFailedCall(error))
+    })
+    for (const { key } of await listFiles()) await deleteObject(context, { ...bucket, key })
+    await callS3(context, bucket, { method: 'DELETE' }, text)
+    return true
+  } catch (error) {
+    if (awsCode(error) === 'NoSuchBucket') return true
+    if (awsCode(error) !== 'BucketNotEmpty') throw error
+    if ((await listFiles()).length) return false
+    throw new UserError(`${bucket.bucket} has old versions, or objects that rke2-action did not upload`, {
+      hint: `They were not deleted. To see them: aws s3api list-object-versions --bucket ${bucket.bucket}. Move or delete them, and run ${step('teardown')} again.`,
+    })
+  }
+}

@@ -1,0 +1,32 @@
+import { clusterName } from '../../decisions/settings/cluster-name.ts'
+import { roleNames } from '../../decisions/state/names.ts'
+import type { Origin } from '../../features/expiry/decisions/age-limit.ts'
+import { findTaggedBalancers } from '../../features/load-balancer/platform/tagged-balancers.ts'
+import type { AwsClients } from './clients.ts'
+import { findInstances } from './instances.ts'
+import { findVolumes } from './leftovers.ts'
+import { findRole } from './roles.ts'
+
+/** When a cluster was created, and with which roles. */
+export async function findOrigin({ ec2, elb, iam, region }: AwsClients, cluster: string): Promise<Origin> {
+  // IAM would reject the name of such a role.
+  const ownRoles = clusterName.safeParse(cluster).success ? Object.values(roleNames(cluster, region)) : []
+  const [instances, volumes, balancers, answers] = await Promise.all([
+    findInstances(ec2, { cluster }),
+    findVolumes(ec2, { cluster }),
+    findTaggedBalancers(elb, { cluster }),
+    Promise.all(ownRoles.map((name) => findRole(iam, name))),
+  ])
+  const roles = answers.flatMap((answer) => answer?.Role ?? [])
+  const times = [
+    ...instances.map(({ firstLaunchedAt }) => firstLaunchedAt),
+    ...[...volumes, ...balancers].map(({ createdAt }) => createdAt),
+    ...roles.map(({ CreateDate }) => CreateDate?.getTime()),
+  ].flatMap((time) => time || [])
+  return {
+    cluster,
+    createdAt: times.length ? Math.min(...times) : Number.NaN,
+    boundaries: roles.map(({ PermissionsBoundary }) => PermissionsBoundary?.PermissionsBoundaryArn ?? ''),
+    profiles: instances.flatMap(({ profile }) => profile ?? []),
+  }
+}

@@ -1,0 +1,82 @@
+import {
+  DeleteInstanceProfileCommand,
+  DeleteRoleCommand,
+  DeleteRolePolicyCommand,
+  type IAMClient,
+  paginateListInstanceProfilesForRole,
+  paginateListRolePolicies,
+  RemoveRoleFromInstanceProfileCommand,
+} from '@aws-sdk/client-iam'
+import { OWN_PATH } from '../../decisions/state/names.ts'
+import { systemClock } from '../../runtime/clock.ts'
+import { awsCode, ignoreErrors, isDeleted } from './errors.ts'
+import { NODE_POLICY } from './instance-profile.ts'
+import { allPages } from './pages.ts'
+import { findProfile, findRole } from './roles.ts'
+
+// IAM shows what was deleted for some seconds more.
+const LOOKS = 6
+const BETWEEN_LOOKS_MS = 2000
+
+/**
+ * Policies allow deletions only below our path, and IAM checks what does not exist by its name without a path. So a denial may mean that
+ * it is gone already.
+ * @returns false if something else still uses it
+ */
+async function tryDelete(deletion: Promise<unknown>, find: () => Promise<unknown>): Promise<boolean> {
+  try {
+    return await isDeleted(deletion, { notFound: 'NoSuchEntity', inUse: ['DeleteConflict'] })
+  } catch (error) {
+    if (awsCode(error) !== 'AccessDenied') throw error
+    for (let look = 1; await find(); look++) {
+      if (look === LOOKS) throw error
+      await systemClock.sleep(BETWEEN_LOOKS_MS)
+    }
+    return true
+  }
+}
+
+/** Succeeds if the role is not in the instance profile, or one of them does not exist. */
+export const removeFromProfile = (iam: IAMClient, InstanceProfileName: string, RoleName: string) =>
+  tryDelete(iam.send(new RemoveRoleFromInstanceProfileCommand({ InstanceProfileName, RoleName })), () =>
+    findProfile(iam, InstanceProfileName),
+  )
+
+/** @returns whether it is deleted; false while IAM sees a role in it */
+export const deleteProfile = (iam: IAMClient, InstanceProfileName: string): Promise<boolean> =>
+  tryDelete(iam.send(new DeleteInstanceProfileCommand({ InstanceProfileName })), () =>
+    findProfile(iam, InstanceProfileName),
+  )
+
+/**
+ * Deletes a role with our inline policy.
+ * @param force also delete its other inline policies, and take it out of all instance profiles below our path
+ * @returns whether it is deleted; false while something else is attached
+ */
+export async function deleteRole(iam: IAMClient, RoleName: string, force: boolean): Promise<boolean> {
+  const find = () => findRole(iam, RoleName)
+  const deletePolicy = (PolicyName: string) =>
+    tryDelete(iam.send(new DeleteRolePolicyCommand({ RoleName, PolicyName })), find)
+  const attempt = () => tryDelete(iam.send(new DeleteRoleCommand({ RoleName })), find)
+  await deletePolicy(NODE_POLICY)
+  if (await attempt()) return true
+  if (!force) return false
+  const { policies, profiles } = await findAttached(iam, RoleName)
+  for (const name of policies) await deletePolicy(name)
+  for (const { Path, InstanceProfileName = '' } of profiles)
+    if (Path?.startsWith(OWN_PATH)) await removeFromProfile(iam, InstanceProfileName, RoleName)
+  return attempt()
+}
+
+/** Nothing if the caller has the policy of an earlier release. */
+async function findAttached(client: IAMClient, RoleName: string) {
+  const codes = ['AccessDenied', 'NoSuchEntity']
+  const [policies = [], profiles = []] = await Promise.all([
+    ignoreErrors(codes, allPages(paginateListRolePolicies({ client }, { RoleName }), 'PolicyNames')),
+    ignoreErrors(
+      codes,
+      allPages(paginateListInstanceProfilesForRole({ client }, { RoleName }), 'InstanceProfiles'),
+    ),
+  ])
+  return { policies, profiles }
+}

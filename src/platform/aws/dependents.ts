@@ -1,0 +1,73 @@
+import type { EC2Client } from '@aws-sdk/client-ec2'
+import {
+  DescribeLoadBalancersCommand,
+  type ElasticLoadBalancingClient,
+} from '@aws-sdk/client-elastic-load-balancing'
+import type { Dependent, DependentInterface } from '../../decisions/state/dependents.ts'
+import { ignoreErrors } from './errors.ts'
+import { fetchIngressRules } from './ingress-rules.ts'
+import type { Leftover } from './leftover.ts'
+import { describeInterfaces } from './leftovers.ts'
+import { groupsBy, toLeftoverGroup } from './security-groups.ts'
+import { tagsOf } from './tag-list.ts'
+
+/** All network interfaces in a VPC, or with a security group. */
+export async function interfacesIn(
+  client: EC2Client,
+  filter: 'vpc-id' | 'group-id',
+  id: string,
+): Promise<DependentInterface[]> {
+  const found = await describeInterfaces(client, [{ Name: filter, Values: [id] }])
+  return found.map(({ NetworkInterfaceId: id = '', Description, Attachment, TagSet }) => ({
+    id,
+    description: Description ?? '',
+    instanceId: Attachment?.InstanceId ?? '',
+    isAttached: Attachment !== undefined,
+    tags: tagsOf(TagSet),
+  }))
+}
+
+/** The security groups in a VPC, except the default one, which is deleted with it. */
+export async function groupsIn(client: EC2Client, vpcId: string): Promise<Leftover[]> {
+  const found = await groupsBy(client, [{ Name: 'vpc-id', Values: [vpcId] }])
+  return found.filter(({ GroupName }) => GroupName !== 'default').map(toLeftoverGroup)
+}
+
+/** Rules of other groups that refer to these groups, each with the command that deletes it. */
+export async function findReferencingRules(
+  client: EC2Client,
+  groupIds: readonly string[],
+): Promise<Dependent[]> {
+  if (!groupIds.length) return []
+  const found = await groupsBy(client, [{ Name: 'ip-permission.group-id', Values: [...groupIds] }])
+  return found
+    .filter(({ GroupId = '' }) => !groupIds.includes(GroupId))
+    .flatMap(({ GroupId, GroupName, IpPermissions = [] }) =>
+      IpPermissions.flatMap(({ IpProtocol, FromPort, ToPort, UserIdGroupPairs = [] }) => {
+        const ports = FromPort === undefined ? '' : `,FromPort=${FromPort},ToPort=${ToPort}`
+        return UserIdGroupPairs.filter((pair) => groupIds.includes(pair.GroupId ?? '')).map((pair) => ({
+          what: `a rule of security group ${GroupId} (${GroupName}) that refers to ${pair.GroupId}`,
+          command: `ec2 revoke-security-group-ingress --group-id ${GroupId} --ip-permissions 'IpProtocol=${IpProtocol}${ports},UserIdGroupPairs=[{GroupId=${pair.GroupId}}]'`,
+        }))
+      }),
+    )
+}
+
+/** Ids of other groups that the rules of these groups admit. */
+export async function findAdmittedGroups(client: EC2Client, groupIds: readonly string[]): Promise<string[]> {
+  const rules = [...(await fetchIngressRules(client, groupIds)).values()].flat()
+  const admitted = rules.flatMap(({ UserIdGroupPairs = [] }) =>
+    UserIdGroupPairs.map(({ GroupId }) => GroupId),
+  )
+  return [...new Set(admitted.flatMap((id) => (id && !groupIds.includes(id) ? [id] : [])))]
+}
+
+/** Whether a classic load balancer still exists. Its interfaces remain for some minutes after its deletion. */
+export const classicBalancerExists = async (
+  client: ElasticLoadBalancingClient,
+  name: string,
+): Promise<boolean> =>
+  (await ignoreErrors(
+    ['LoadBalancerNotFound', 'AccessPointNotFound'],
+    client.send(new DescribeLoadBalancersCommand({ LoadBalancerNames: [name] })),
+  )) !== undefined

@@ -1,0 +1,208 @@
+import {
+  type EC2Client,
+  type Filter,
+  GetConsoleOutputCommand,
+  type Instance,
+  paginateDescribeInstances,
+  TerminateInstancesCommand,
+} from '@aws-sdk/client-ec2'
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { kubernetesTag, nodeOfTags, type Tags, tagKeys } from '../../decisions/state/tags.ts'
+import {
+  explainProtection,
+  liftOwnLocks,
+  liftProtections,
+} from '../../features/expiry/platform/instance-protection.ts'
+import { batches } from '../../runtime/batches.ts'
+import { ignoreErrors } from './errors.ts'
+import { withOurTag } from './leftover.ts'
+import { tagsOf } from './tag-list.ts'
+
+export type InstanceState = 'pending' | 'running' | 'stopping' | 'stopped' | 'shutting-down' | 'terminated'
+
+export interface TaggedInstance {
+  readonly id: string
+  readonly state: InstanceState
+  readonly tags: Tags
+  readonly instanceType: string
+  readonly imageId: string
+  /** ARN of its instance profile. */
+  readonly profile?: string | undefined
+  readonly spot: boolean
+  /** Time of its last start, in milliseconds since the epoch. */
+  readonly launchedAt: number
+  /** Time of its first start, in milliseconds since the epoch. Of a terminated instance EC2 tells only the last one. */
+  readonly firstLaunchedAt: number
+  /** When it stopped running, in milliseconds since the epoch; undefined while it is running, NaN if EC2 doesn't say. */
+  readonly endedAt: number | undefined
+  /** What EC2 knows of it, whoever launched it. */
+  readonly machine: Pick<
+    ClusterNode,
+    'instanceId' | 'privateIp' | 'vpcId' | 'subnetId' | 'zone' | 'instanceType' | 'state'
+  >
+  readonly node: ClusterNode | undefined
+  /** Why it is in this state, if EC2 says so. */
+  readonly reason: { readonly code: string; readonly message: string } | undefined
+}
+
+const ALIVE: readonly InstanceState[] = ['pending', 'running', 'stopping', 'stopped']
+
+/** EC2 lists a terminated instance for about another hour. */
+export const ANY_STATE: readonly InstanceState[] = [...ALIVE, 'shutting-down', 'terminated']
+
+/** Instances of a cluster, or of all clusters if none is given. */
+export const findInstances = (
+  ec2: EC2Client,
+  { cluster, states = ALIVE }: { cluster?: string; states?: readonly InstanceState[] },
+): Promise<TaggedInstance[]> => allInstances(ec2, [withOurTag({ cluster }), inState(states)])
+
+const inState = (states: readonly InstanceState[]) => ({ Name: 'instance-state-name', Values: [...states] })
+
+/** Instances that have all of these tags, key=value. */
+export const instancesWithTags = (ec2: EC2Client, tags: readonly string[]): Promise<TaggedInstance[]> =>
+  allInstances(ec2, [
+    ...tags.map((tag) => {
+      const [key = ''] = tag.split('=')
+      return { Name: `tag:${key}`, Values: [tag.slice(key.length + 1)] }
+    }),
+    inState(ALIVE),
+  ])
+
+// EC2's limit for the values of a filter.
+export const MAX_VALUES = 200
+
+/** Existing instances that were launched from one of these images, whoever launched them. */
+export const instancesOfImages = (ec2: EC2Client, images: readonly string[]): Promise<TaggedInstance[]> =>
+  allInstances(ec2, [{ Name: 'image-id', Values: [...images] }, inState(ALIVE)])
+
+/** Existing instances with one of these private addresses, whoever launched them. A terminated one has none. */
+export async function instancesWithAddress(
+  ec2: EC2Client,
+  vpcId: string,
+  addresses: readonly string[],
+): Promise<TaggedInstance[]> {
+  const found: TaggedInstance[] = []
+  for (const Values of batches(addresses, MAX_VALUES))
+    found.push(
+      ...(await allInstances(ec2, [
+        { Name: 'vpc-id', Values: [vpcId] },
+        { Name: 'private-ip-address', Values },
+        inState(ALIVE),
+      ])),
+    )
+  return found
+}
+
+/** Instances by id, in any state. Those that EC2 does not show (yet) are missing. */
+export async function instancesById(ec2: EC2Client, ids: readonly string[]): Promise<TaggedInstance[]> {
+  const found: TaggedInstance[] = []
+  for (const Values of batches(ids, MAX_VALUES))
+    found.push(...(await allInstances(ec2, [{ Name: 'instance-id', Values }])))
+  return found
+}
+
+// With the maximum of 1000, a response of 6 MB of XML would take most of an action's memory.
+const PAGE = 100
+
+async function allInstances(ec2: EC2Client, Filters: Filter[]): Promise<TaggedInstance[]> {
+  const found: TaggedInstance[] = []
+  for await (const page of paginateDescribeInstances({ client: ec2 }, { Filters, MaxResults: PAGE }))
+    for (const reservation of page.Reservations ?? [])
+      found.push(...(reservation.Instances ?? []).map(toInstance))
+  return found
+}
+
+export function toInstance(instance: Instance): TaggedInstance {
+  const tags = tagsOf(instance.Tags)
+  const state = (instance.State?.Name ?? 'pending') as InstanceState
+  const { InstanceId: id = '', InstanceType: instanceType = '', LaunchTime } = instance
+  const fromTags = nodeOfTags(tags, instance.AmiLaunchIndex ?? 0)
+  const machine = {
+    instanceId: id,
+    privateIp: instance.PrivateIpAddress ?? '',
+    ...(instance.VpcId ? { vpcId: instance.VpcId } : {}),
+    ...(instance.SubnetId ? { subnetId: instance.SubnetId } : {}),
+    zone: instance.Placement?.AvailabilityZone ?? '',
+    instanceType,
+    state: state as ClusterNode['state'],
+  }
+  const spot = instance.InstanceLifecycle === 'spot'
+  const node = fromTags && { ...fromTags, ...machine, ...(spot && { spot }) }
+  const { Code: code = '', Message: message = '' } = instance.StateReason ?? {}
+  const reason = code ? { code, message } : undefined
+  const endedAt = endOf(state, instance.StateTransitionReason)
+  return {
+    id,
+    state,
+    tags,
+    instanceType,
+    imageId: instance.ImageId ?? '',
+    profile: instance.IamInstanceProfile?.Arn,
+    spot,
+    launchedAt: LaunchTime?.getTime() ?? 0,
+    firstLaunchedAt: firstLaunchOf(instance),
+    endedAt,
+    machine,
+    node,
+    reason,
+  }
+}
+
+/** EC2's API reference, `LaunchTime`: the first launch is "the attachment time for the primary network interface". */
+function firstLaunchOf({ NetworkInterfaces: interfaces, LaunchTime }: Instance): number {
+  const primary = interfaces?.find(({ Attachment }) => Attachment?.DeviceIndex === 0)
+  return (primary?.Attachment?.AttachTime ?? LaunchTime)?.getTime() ?? 0
+}
+
+/** Reads the time from EC2's transition reason: `User initiated (2026-11-29 01:02:03 GMT)`. */
+function endOf(state: InstanceState, reason = ''): number | undefined {
+  if (state === 'pending' || state === 'running') return undefined
+  return Date.parse(/\((\d{4}-\d\d-\d\d \d\d:\d\d:\d\d GMT)\)/.exec(reason)?.[1] ?? '')
+}
+
+/**
+ * The end of what a machine has written to its serial console, which shows why it does not boot. Only newer instance types give what they write
+ * now; others keep what they wrote after their last start.
+ */
+export async function consoleOutput(ec2: EC2Client, InstanceId: string): Promise<string> {
+  const { Output = '' } =
+    (await ignoreErrors(
+      ['UnsupportedOperation'],
+      ec2.send(new GetConsoleOutputCommand({ InstanceId, Latest: true })),
+    )) ?? (await ec2.send(new GetConsoleOutputCommand({ InstanceId })))
+  return Buffer.from(Output, 'base64').toString('utf8')
+}
+
+// The limit of TerminateInstances.
+const MAX_TERMINATED = 1000
+
+/**
+ * If one instance is unknown or protected, EC2 refuses the call: then each one is terminated separately. The termination protection that
+ * `protect` has set is lifted for that, but not a user's own.
+ * @param force lift any protection
+ */
+export async function terminateInstances(
+  ec2: EC2Client,
+  ids: readonly string[],
+  force = false,
+): Promise<void> {
+  const terminate = (InstanceIds: string[]) => ec2.send(new TerminateInstancesCommand({ InstanceIds }))
+  for (const batch of batches(ids, MAX_TERMINATED)) {
+    const done = await ignoreErrors(['InvalidInstanceID.NotFound', 'OperationNotPermitted'], terminate(batch))
+    if (done) continue
+    if (force) await liftProtections(ec2, batch)
+    else await liftOwnLocks(ec2, await instancesById(ec2, batch))
+    const settled = await Promise.allSettled(
+      batch.map((id) => ignoreErrors(['InvalidInstanceID.NotFound'], terminate([id]))),
+    )
+    const refusals = settled.flatMap((one): unknown[] => (one.status === 'rejected' ? [one.reason] : []))
+    if (refusals.length) throw await explainProtection(ec2, refusals)
+  }
+}
+
+/** Instances that belong to another Kubernetes cluster with the same name: they have its tag, but not ours. */
+export async function findConflictingInstances(ec2: EC2Client, cluster: string): Promise<string[]> {
+  const { key, value } = kubernetesTag(cluster)
+  const machines = await allInstances(ec2, [{ Name: `tag:${key}`, Values: [value] }, inState(ALIVE)])
+  return machines.filter(({ tags }) => tags[tagKeys.cluster] !== cluster).map(({ id }) => id)
+}

@@ -1,0 +1,126 @@
+import {
+  CreateTagsCommand,
+  DeleteVolumeCommand,
+  type EC2Client,
+  type Filter,
+  paginateDescribeNetworkInterfaces,
+  paginateDescribeSnapshots,
+  paginateDescribeVolumes,
+  type Volume,
+} from '@aws-sdk/client-ec2'
+import { kubernetesTag, type Tags, tagKeys } from '../../decisions/state/tags.ts'
+import { batches } from '../../runtime/batches.ts'
+import { ignoreErrors, isDeleted } from './errors.ts'
+import { MAX_VALUES } from './instances.ts'
+import { hasOwnerTag, type Leftover, leftoverOf, type Search, searchEc2, withOurTag } from './leftover.ts'
+import { allPages } from './pages.ts'
+import { tagList, tagsOf } from './tag-list.ts'
+
+const PAGE = 500
+
+/** Volumes of a cluster that are not already being deleted. */
+export const findVolumes = (ec2: EC2Client, search: Search): Promise<Leftover[]> =>
+  searchEc2(search, async (filter) =>
+    (await findExistingVolumes(ec2, [filter])).map(({ VolumeId, CreateTime, Tags }) => ({
+      ...leftoverOf(VolumeId, Tags),
+      createdAt: CreateTime?.getTime(),
+    })),
+  )
+
+async function findExistingVolumes(client: EC2Client, Filters: Filter[]): Promise<Volume[]> {
+  const found = await allPages(paginateDescribeVolumes({ client }, { Filters, MaxResults: PAGE }), 'Volumes')
+  return found.filter(({ State }) => State !== 'deleting' && State !== 'deleted')
+}
+
+/** Existing volumes, by volume id or by the instance that they are attached to. */
+export async function volumesBy(
+  ec2: EC2Client,
+  filter: 'volume-id' | 'attachment.instance-id',
+  ids: readonly string[],
+): Promise<(Leftover & { readonly outlives: boolean; readonly gib: number })[]> {
+  const found: Volume[] = []
+  for (const Values of batches(ids, MAX_VALUES))
+    found.push(...(await findExistingVolumes(ec2, [{ Name: filter, Values }])))
+  return found.map(({ VolumeId, Attachments = [], Tags, Size: gib = 0 }) => ({
+    ...leftoverOf(VolumeId, Tags),
+    gib,
+    outlives: !Attachments.some(({ DeleteOnTermination }) => DeleteOnTermination),
+  }))
+}
+
+/** Unattached volumes that an EBS CSI driver created, without a tag that says which cluster they belong to. */
+export async function findUnownedVolumes(ec2: EC2Client): Promise<Leftover[]> {
+  const found = await findExistingVolumes(ec2, [
+    { Name: 'tag-key', Values: ['ebs.csi.aws.com/cluster'] },
+    { Name: 'status', Values: ['available'] },
+  ])
+  return found
+    .map(({ VolumeId, CreateTime, Tags }) => ({
+      ...leftoverOf(VolumeId, Tags),
+      createdAt: CreateTime?.getTime(),
+    }))
+    .filter(({ tags }) => !hasOwnerTag(tags))
+}
+
+/** Ids of the account's snapshots that have the Kubernetes tag of the cluster, with any value. */
+export async function findSnapshots(client: EC2Client, cluster: string): Promise<string[]> {
+  const Filters = [{ Name: 'tag-key', Values: [kubernetesTag(cluster).key] }]
+  const pages = paginateDescribeSnapshots({ client }, { OwnerIds: ['self'], Filters, MaxResults: PAGE })
+  return (await allPages(pages, 'Snapshots'))
+    .filter(({ Tags }) => (tagsOf(Tags)[tagKeys.cluster] ?? cluster) === cluster)
+    .flatMap(({ SnapshotId }) => SnapshotId || [])
+}
+
+/** Network interfaces with the tag of a cluster. */
+export async function findInterfaces(ec2: EC2Client, search: Search): Promise<Leftover[]> {
+  const found = await describeInterfaces(ec2, [withOurTag(search)])
+  return found.map(({ NetworkInterfaceId, TagSet }) => leftoverOf(NetworkInterfaceId, TagSet))
+}
+
+/** Without paging EC2 rejects the call in an account with many interfaces (DescribeNetworkInterfaces). */
+export const describeInterfaces = (client: EC2Client, Filters: Filter[]) =>
+  allPages(paginateDescribeNetworkInterfaces({ client }, { Filters, MaxResults: PAGE }), 'NetworkInterfaces')
+
+/** Network interfaces that use a security group, or are in a subnet or VPC, with their descriptions. */
+export async function interfacesBy(
+  client: EC2Client,
+  filter: 'group-id' | 'subnet-id' | 'vpc-id',
+  id: string,
+): Promise<string[]> {
+  const found = await describeInterfaces(client, [{ Name: filter, Values: [id] }])
+  return found.map(
+    ({ NetworkInterfaceId: id, Description }) => `${id}${Description ? ` (${Description})` : ''}`,
+  )
+}
+
+/** @returns whether the volume is deleted; false while it is still attached */
+export const deleteVolume = (ec2: EC2Client, id: string): Promise<boolean> =>
+  isDeleted(ec2.send(new DeleteVolumeCommand({ VolumeId: id })), {
+    notFound: 'InvalidVolume.NotFound',
+    inUse: ['VolumeInUse', 'IncorrectState'],
+  })
+
+// EC2 allows 1000 resources per call, and tags either all or none of them.
+const MAX_TAGGED = 500
+const NOT_FOUND = [
+  'InvalidInstanceID.NotFound',
+  'InvalidVolume.NotFound',
+  'InvalidNetworkInterfaceID.NotFound',
+  'InvalidGroup.NotFound',
+  'InvalidVpcID.NotFound',
+  'InvalidSubnetID.NotFound',
+  'InvalidInternetGatewayID.NotFound',
+  'InvalidRouteTableID.NotFound',
+  'InvalidVpcEndpointId.NotFound',
+]
+
+/** Tags EC2 resources. If one of them no longer exists, the others are tagged separately. */
+export async function tagResources(ec2: EC2Client, ids: readonly string[], tags: Tags): Promise<void> {
+  const tag = (Resources: string[]) =>
+    ignoreErrors(
+      NOT_FOUND,
+      ec2.send(new CreateTagsCommand({ Resources, Tags: tagList(tags) })).then(() => true),
+    )
+  for (const batch of batches(ids, MAX_TAGGED))
+    if (!(await tag(batch))) for (const id of batch) await tag([id])
+}

@@ -1,0 +1,42 @@
+import {
+  type InstanceInformationStringFilter,
+  paginateDescribeInstanceInformation,
+  type SSMClient,
+} from '@aws-sdk/client-ssm'
+import { batches } from '../../runtime/batches.ts'
+import { allPages } from './pages.ts'
+
+// SSM's maximum page size.
+const PAGE = 50
+
+/** Which of these instances SSM reports as online. This may be 5 minutes old; only a command proves it. */
+export async function onlineInstances(ssm: SSMClient, instanceIds: readonly string[]): Promise<Set<string>> {
+  const known = await managedInstances(ssm, instanceIds)
+  return new Set([...known].filter(([, { online }]) => online).map(([id]) => id))
+}
+
+/**
+ * The instances that SSM lists, by id. A stopped instance is not listed until its agent reports again (DescribeInstanceInformation, API
+ * reference).
+ */
+export async function managedInstances(
+  ssm: SSMClient,
+  instanceIds: readonly string[],
+): Promise<Map<string, { online: boolean }>> {
+  const known = new Map<string, { online: boolean }>()
+  await Promise.all(
+    batches(instanceIds, PAGE).map(async (Values) => {
+      for (const { InstanceId: id, PingStatus } of await describeManaged(ssm, [
+        { Key: 'InstanceIds', Values },
+      ]))
+        if (id) known.set(id, { online: PingStatus === 'Online' })
+    }),
+  )
+  return known
+}
+
+export const describeManaged = (client: SSMClient, Filters: InstanceInformationStringFilter[]) =>
+  allPages(
+    paginateDescribeInstanceInformation({ client }, { Filters, MaxResults: PAGE }),
+    'InstanceInformationList',
+  )

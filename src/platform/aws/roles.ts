@@ -1,0 +1,59 @@
+import {
+  GetInstanceProfileCommand,
+  GetRoleCommand,
+  type IAMClient,
+  ListRoleTagsCommand,
+  paginateListRoles,
+} from '@aws-sdk/client-iam'
+import { roleNames } from '../../decisions/state/names.ts'
+import type { Tags } from '../../decisions/state/tags.ts'
+import { ignoreErrors } from './errors.ts'
+import { tagsOf } from './tag-list.ts'
+
+/** Tags of the role and of the instance profile with the same name; undefined if one does not exist. */
+export interface RoleAndProfile {
+  readonly role: Tags | undefined
+  readonly profile: Tags | undefined
+}
+
+export async function findRoleAndProfile(iam: IAMClient, name: string): Promise<RoleAndProfile> {
+  const [role, profile] = await Promise.all([findRole(iam, name), findProfile(iam, name)])
+  return {
+    role: role && tagsOf(role.Role?.Tags),
+    profile: profile && tagsOf(profile.InstanceProfile?.Tags),
+  }
+}
+
+export const findRole = (iam: IAMClient, RoleName: string) =>
+  ignoreErrors(['NoSuchEntity'], iam.send(new GetRoleCommand({ RoleName })))
+
+export const findProfile = (iam: IAMClient, InstanceProfileName: string) =>
+  ignoreErrors(['NoSuchEntity'], iam.send(new GetInstanceProfileCommand({ InstanceProfileName })))
+
+/** Lists which of the two exist. */
+export const describeRoleAndProfile = (name: string, { role, profile }: RoleAndProfile): string[] => [
+  ...(role ? [`role ${name}`] : []),
+  ...(profile ? [`instance profile ${name}`] : []),
+]
+
+// IAM's maximum page size. All roles of the account are read, since clusters may have different IAM paths.
+const PAGE = 1000
+
+/** The roles of all clusters in this region, with their tags. They are found by name, because IAM can't list roles by tag. */
+export async function findClusterRoles(
+  iam: IAMClient,
+  region: string,
+): Promise<{ name: string; tags: Tags }[]> {
+  const found: { name: string; tags: Tags }[] = []
+  const patterns = Object.values(roleNames('*', region)).map((pattern) => pattern.split('*'))
+  for await (const { Roles = [] } of paginateListRoles({ client: iam }, { MaxItems: PAGE }))
+    for (const { RoleName: name = '' } of Roles) {
+      if (!patterns.some(([begin = '', end = '']) => name.startsWith(begin) && name.endsWith(end))) continue
+      const answer = await ignoreErrors(
+        ['NoSuchEntity'],
+        iam.send(new ListRoleTagsCommand({ RoleName: name })),
+      )
+      if (answer) found.push({ name, tags: tagsOf(answer.Tags) })
+    }
+  return found
+}

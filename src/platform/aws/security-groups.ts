@@ -1,0 +1,109 @@
+import {
+  CreateSecurityGroupCommand,
+  DeleteSecurityGroupCommand,
+  DescribeSecurityGroupsCommand,
+  type EC2Client,
+  type Filter,
+  type IpPermission,
+  paginateDescribeSecurityGroups,
+  type SecurityGroup,
+} from '@aws-sdk/client-ec2'
+import type { Tags } from '../../decisions/state/tags.ts'
+import { ignoreErrors, isDeleted } from './errors.ts'
+import { type Leftover, leftoverOf, type Search, searchEc2 } from './leftover.ts'
+import { allPages } from './pages.ts'
+import { tagSpecifications } from './tag-list.ts'
+
+/** Security groups of one cluster, or of all clusters. */
+export const findSecurityGroups = (ec2: EC2Client, search: Search): Promise<Leftover[]> =>
+  searchEc2(search, async (filter) => (await groupsBy(ec2, [filter])).map(toLeftoverGroup))
+
+export const groupsBy = (client: EC2Client, Filters: Filter[]): Promise<SecurityGroup[]> =>
+  allPages(paginateDescribeSecurityGroups({ client }, { Filters, MaxResults: 1000 }), 'SecurityGroups')
+
+export const toLeftoverGroup = ({ GroupId, GroupName, Tags }: SecurityGroup): Leftover => ({
+  ...leftoverOf(GroupId, Tags),
+  name: GroupName ?? '',
+})
+
+/** Other groups with rules that refer to this one, which prevents its deletion. */
+export async function groupsReferencing(ec2: EC2Client, groupId: string): Promise<string[]> {
+  const { SecurityGroups = [] } = await ec2.send(
+    new DescribeSecurityGroupsCommand({ Filters: [{ Name: 'ip-permission.group-id', Values: [groupId] }] }),
+  )
+  return SecurityGroups.filter((group) => group.GroupId !== groupId).map(
+    (group) => `${group.GroupId} (${group.GroupName})`,
+  )
+}
+
+/** An existing group, with its inbound rules. */
+export interface ExistingGroup {
+  readonly id: string
+  readonly rules: readonly IpPermission[]
+}
+
+/**
+ * Finds a group by name, or creates it.
+ * @throws InvalidGroup.NotFound if EC2 says that it exists, but does not show it yet
+ */
+export async function ensureSecurityGroup(
+  ec2: EC2Client,
+  options: { name: string; description: string; vpcId: string; tags: Tags },
+): Promise<ExistingGroup> {
+  const existing = await findGroup(ec2, options)
+  if (existing) return existing
+  const created = await ignoreErrors(
+    ['InvalidGroup.Duplicate'],
+    ec2.send(
+      new CreateSecurityGroupCommand({
+        GroupName: options.name,
+        Description: options.description,
+        VpcId: options.vpcId,
+        TagSpecifications: tagSpecifications('security-group', options.name, options.tags),
+      }),
+    ),
+  )
+  if (created?.GroupId) return { id: created.GroupId, rules: [] }
+  const duplicate = await findGroup(ec2, options)
+  if (duplicate) return duplicate
+  throw Object.assign(new Error(`the security group ${options.name} exists, but EC2 does not show it yet`), {
+    name: 'InvalidGroup.NotFound',
+  })
+}
+
+/** Finds groups of a VPC by name, as EC2 returns them. */
+export async function findGroupsByName(
+  ec2: EC2Client,
+  vpcId: string,
+  names: readonly string[],
+): Promise<SecurityGroup[]> {
+  const Filters = [
+    { Name: 'group-name', Values: [...names] },
+    { Name: 'vpc-id', Values: [vpcId] },
+  ]
+  const { SecurityGroups = [] } = await ec2.send(new DescribeSecurityGroupsCommand({ Filters }))
+  return SecurityGroups
+}
+
+async function findGroup(
+  ec2: EC2Client,
+  { name, vpcId }: { name: string; vpcId: string },
+): Promise<ExistingGroup | undefined> {
+  const [group] = await findGroupsByName(ec2, vpcId, [name])
+  return group?.GroupId ? { id: group.GroupId, rules: group.IpPermissions ?? [] } : undefined
+}
+
+/** Groups that no longer exist are missing. */
+export async function fetchGroups(ec2: EC2Client, ids: readonly string[]): Promise<SecurityGroup[]> {
+  if (!ids.length) return []
+  const Filters = [{ Name: 'group-id', Values: [...new Set(ids)] }]
+  const { SecurityGroups = [] } = await ec2.send(new DescribeSecurityGroupsCommand({ Filters }))
+  return SecurityGroups
+}
+
+/** @returns whether the group is deleted; false while a network interface still uses it, which ends by itself */
+export const deleteSecurityGroup = (ec2: EC2Client, id: string): Promise<boolean> =>
+  isDeleted(ec2.send(new DeleteSecurityGroupCommand({ GroupId: id })), {
+    notFound: 'InvalidGroup.NotFound',
+    inUse: ['DependencyViolation'],
+  })

@@ -1,0 +1,99 @@
+import * as z from 'zod'
+import { policySource } from '../../decisions/permissions/simulation.ts'
+import { firstLineOf, messageOf, UserError } from '../../runtime/errors.ts'
+import { fetchWithRetry } from '../../runtime/http-request.ts'
+import type { Log } from '../../runtime/log.ts'
+import { currentAccount, renewWith } from '../aws/account.ts'
+import { assumeRoleByToken } from '../aws/assume-role.ts'
+import { type AwsClients, awsClients } from '../aws/clients.ts'
+import { callerIdentity, type Identity } from '../aws/identity.ts'
+
+/** The role of the job's credentials. A session's ARN lacks the path of the role, so a role with a path can't be assumed again. */
+export interface JobRole {
+  readonly roleArn: string
+  readonly sessionName: string
+  readonly audience: string
+}
+
+/** Undefined if the credentials are not those of a role. */
+export function jobRoleOf({ arn, partition }: Identity): JobRole | undefined {
+  const { role, arn: roleArn } = policySource(arn) ?? {}
+  if (!role || !roleArn) return undefined
+  const audience = partition === 'aws-cn' ? 'sts.amazonaws.com.cn' : 'sts.amazonaws.com'
+  return { roleArn, sessionName: arn.split('/').at(-1) ?? '', audience }
+}
+
+/** Set to `false`, it turns renewal off. */
+const RENEWAL_VARIABLE = 'RKE2_ACTION_RENEW_CREDENTIALS'
+
+/** Whether the job has `id-token: write`. */
+export const hasIdentityToken = (env: NodeJS.ProcessEnv) =>
+  Boolean(env['ACTIONS_ID_TOKEN_REQUEST_URL'] && env['ACTIONS_ID_TOKEN_REQUEST_TOKEN'])
+
+/** Any value but `true` turns renewal off, so that a typing error can't widen the job's rights. A local cloud has keys of its own. */
+export const mayRenew = (env: NodeJS.ProcessEnv): boolean =>
+  hasIdentityToken(env) &&
+  (env[RENEWAL_VARIABLE] || 'true').toLowerCase() === 'true' &&
+  !currentAccount().endpoint
+
+interface RenewalOptions {
+  readonly env: NodeJS.ProcessEnv
+  readonly log: Log
+  /** What a failed renewal means for the user. */
+  readonly consequence?: string
+}
+
+/** Lets this process assume `role` again with an OIDC token once its credentials have expired. */
+export function allowRenewal(
+  role: JobRole,
+  region: string,
+  { env, log, consequence = '' }: RenewalOptions,
+): void {
+  renewWith(async () => {
+    try {
+      const token = await identityToken(env, role.audience)
+      log.secret(token)
+      const credentials = await assumeRoleByToken(awsClients(region).sts, { ...role, token })
+      for (const value of Object.values(credentials)) log.secret(value)
+      log.notice(
+        `the credentials of this job had expired or were removed: assumed ${role.roleArn} again, without any session policy. ${RENEWAL_VARIABLE}=false turns that off.`,
+      )
+      return credentials
+    } catch (error) {
+      log.warning(`could not assume ${role.roleArn} again: ${firstLineOf(error)}. ${consequence}`.trim())
+      throw error
+    }
+  })
+}
+
+/** For a process that may run longer than the job's credentials are valid. The SDK renews credentials from a profile or a machine by itself. */
+export async function allowRenewalOfCaller(
+  { sts, region }: Pick<AwsClients, 'sts' | 'region'>,
+  options: RenewalOptions,
+): Promise<void> {
+  const { env, log } = options
+  if (!mayRenew(env) || !env['AWS_SESSION_TOKEN'] || env['AWS_PROFILE']) return
+  try {
+    const role = jobRoleOf(await callerIdentity(sts))
+    if (role) allowRenewal(role, region, options)
+  } catch (error) {
+    log.warning(`the credentials will not be renewed, because their role is unknown: ${firstLineOf(error)}`)
+  }
+}
+
+const answer = z.object({ value: z.string().min(1) })
+
+/** Requests an OIDC token for the job. @throws UserError if GitHub returns none */
+async function identityToken(env: NodeJS.ProcessEnv, audience: string): Promise<string> {
+  const url = `${env['ACTIONS_ID_TOKEN_REQUEST_URL']}&audience=${encodeURIComponent(audience)}`
+  const headers = { authorization: `Bearer ${env['ACTIONS_ID_TOKEN_REQUEST_TOKEN']}` }
+  const failure = (why: string) =>
+    new UserError(`GitHub returned no identity token at ${url.split('?')[0]}: ${why}`)
+  const { status, text } = await fetchWithRetry(url, { method: 'GET', timeoutMs: 10_000, headers }).catch(
+    (error) => {
+      throw failure(messageOf(error))
+    },
+  )
+  if (status !== 200) throw failure(`status ${status}`)
+  return answer.parse(JSON.parse(text)).value
+}

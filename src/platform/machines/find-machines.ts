@@ -1,0 +1,14 @@
+import { type ClusterNode, isOwnMachine } from '../../decisions/state/nodes.ts'
+import { ownMachines } from '../../features/own-machines/platform/own-machines.ts'
+import type { AwsClients } from '../aws/clients.ts'
+import { ec2Machines } from './ec2.ts'
+import type { MachineSource } from './machine-source.ts'
+
+/** All machines of a cluster, which are either all in EC2 or all the user's own. */
+export async function findMachines(aws: AwsClients, cluster: string): Promise<ClusterNode[]> {
+  const instances = await ec2Machines.find(aws, cluster)
+  return instances.length ? instances : ownMachines.find(aws, cluster)
+}
+
+export const sourceOf = (node: Pick<ClusterNode, 'instanceId'>): MachineSource =>
+  isOwnMachine(node) ? ownMachines : ec2Machines

@@ -1,0 +1,66 @@
+import type { Fault } from '../../decisions/settings/settings.ts'
+import { list } from '../../decisions/values/values.ts'
+
+/** Selects the machines of any RKE2 cluster, by `ids` or by `tags`; the other one is empty. */
+export interface MachineSelection {
+  /** Ids of EC2 instances, or of managed nodes outside of EC2 (mi-…). */
+  readonly ids: readonly string[]
+  /** key=value. A machine must have all of them. */
+  readonly tags: readonly string[]
+}
+
+export const selectionInputs = {
+  'instance-ids': list((id) =>
+    /^m?i-([0-9a-f]{8}|[0-9a-f]{17})$/.test(id)
+      ? undefined
+      : `${id} is not an instance id, such as i-0123456789abcdef0`,
+  )
+    .prefault('')
+    .describe(
+      'Select any RKE2 cluster, instead of cluster-name, by the ids of all its EC2 instances or managed nodes (mi-…).',
+    ),
+  'instance-tags': list((tag) => (/^[^=]+=/.test(tag) ? undefined : `${tag} is not a tag: use key=value`))
+    .prefault('')
+    .describe('Select any RKE2 cluster by tags, key=value, that all its machines have and no others do.'),
+}
+
+interface Given {
+  readonly 'cluster-name'?: unknown
+  readonly 'instance-ids'?: readonly string[]
+  readonly 'instance-tags'?: readonly string[]
+  readonly 'node-groups'?: readonly unknown[]
+}
+
+/** Validates the combination of the inputs that select a cluster. @param invalid names of inputs that already have an error */
+export function selectionFaults(given: Given, invalid: ReadonlySet<string>): Fault[] {
+  const { 'instance-ids': ids, 'instance-tags': tags, 'node-groups': groups } = given
+  // Not every action has these inputs.
+  if (!ids || !tags) return []
+  if (!ids.length && !tags.length)
+    return given['cluster-name'] || invalid.has('cluster-name')
+      ? []
+      : [
+          {
+            input: 'cluster-name',
+            message: 'is required, unless instance-ids or instance-tags select a cluster',
+          },
+        ]
+  return [
+    ...(ids.length && tags.length
+      ? [
+          {
+            input: 'instance-tags',
+            message: 'can’t be combined with instance-ids. Remove one of the two',
+          },
+        ]
+      : []),
+    ...(groups?.length
+      ? [
+          {
+            input: 'node-groups',
+            message: 'only clusters of rke2-action have groups. Use cluster-name, or remove node-groups',
+          },
+        ]
+      : []),
+  ]
+}

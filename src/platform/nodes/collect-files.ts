@@ -1,0 +1,122 @@
+import { randomUUID } from 'node:crypto'
+import { constants } from 'node:zlib'
+import * as z from 'zod'
+import type { Clock } from '../../runtime/clock.ts'
+import { firstLineOf } from '../../runtime/errors.ts'
+import { runOnEach } from './collect-logs.ts'
+import { defineScript, pythonFunction } from './define-script.ts'
+import { filePart, type NodeFile, readFileParts } from './file-parts.ts'
+import type { NodeAddress, NodeRunner } from './node-runner.ts'
+import { parseNodeJson, unpack } from './node-text.ts'
+import { SECRET_PATTERNS } from './redact-secrets.ts'
+import packCluster from './scripts/logs/pack-cluster.py'
+import packFilesPython from './scripts/logs/pack-files.py'
+import packNode from './scripts/logs/pack-node.py'
+import redactPython from './scripts/logs/redact-secrets.py'
+import partOfFile from './scripts/shared/file-part.sh'
+import packFiles from './scripts/shared/pack-files.sh'
+
+/** Whole logs and state, without secrets. */
+export interface CollectedFiles {
+  readonly node: NodeAddress
+  /** Texts by path, relative and with `/`. */
+  readonly files: readonly (readonly [path: string, text: string])[]
+  /** Why files are missing, or undefined. */
+  readonly fault: string | undefined
+}
+
+interface Options {
+  readonly runner: NodeRunner
+  readonly clock: Clock
+  readonly signal: AbortSignal
+}
+
+// After that no further part is read.
+const COPY_SECONDS = 300
+
+/** Collects up to 500 kB of packed logs from each node. A node that fails is a result, never an exception. */
+export const collectNodeFiles = (
+  options: Options,
+  nodes: readonly NodeAddress[],
+): Promise<CollectedFiles[]> => collectFiles(options, 'pack-node', packNode, nodes)
+
+/**
+ * Collects the state of the cluster from the first of `servers` whose API server answers.
+ * @returns undefined if there is none
+ */
+export async function collectClusterFiles(
+  options: Options,
+  servers: readonly NodeAddress[],
+): Promise<CollectedFiles | undefined> {
+  for (const server of servers) {
+    if (options.signal.aborted) break
+    const [found] = await collectFiles(options, 'pack-cluster', packCluster, [server])
+    if (found?.files.length) return found
+  }
+  return undefined
+}
+
+async function collectFiles(
+  { runner, clock, signal }: Options,
+  name: string,
+  program: string,
+  nodes: readonly NodeAddress[],
+): Promise<CollectedFiles[]> {
+  if (!nodes.length) return []
+  const deadline = clock.now() + COPY_SECONDS * 1000
+  const id = randomUUID()
+  const run = (part: number, some: readonly NodeAddress[]) =>
+    runOnEach(runner, packScript(name, program, id, part), some)
+  return (await readFileParts(run, nodes, () => signal.aborted || clock.now() > deadline)).map(unpackFiles)
+}
+
+const packScript = (name: string, program: string, id: string, part: number) => {
+  const pack = part === 0 ? pythonFunction('pack_files', redactPython, packFilesPython, program) : ''
+  return defineScript({
+    name,
+    body: `${pack}${packFiles}\n${partOfFile}`,
+    settings: { ID: id, PART: String(part), ...(part === 0 && { SECRETS: SECRET_PATTERNS }) },
+    answer: filePart,
+    timeoutSeconds: part === 0 ? 150 : 30,
+  })
+}
+
+// The path comes from a node, and must not lead out of the directory for its files.
+const line = z.tuple([
+  z
+    .string()
+    .max(1_000)
+    .regex(/^\w[\w.-]{0,254}(\/\w[\w.-]{0,254})*$/),
+  z.string(),
+])
+
+const MAX_MEGABYTES = 64
+const MAX_FILES = 2_000
+// The runner writes these into the same directory.
+const OWN_FILES = ['node.log', 'pods.log', 'console.log', 'machine.json']
+
+/** A path below a file can't be written, and the error would end the diagnosis of all nodes. */
+function withoutConflicts(files: CollectedFiles['files']): CollectedFiles['files'] {
+  const taken = new Set([...OWN_FILES, ...files.map(([path]) => path)])
+  const isBelowFile = (path: string) =>
+    [...path.matchAll(/\//g)].some(({ index }) => taken.has(path.slice(0, index)))
+  return files.filter(([path]) => !OWN_FILES.includes(path) && !isBelowFile(path))
+}
+
+/** Unpacks the files of a node. An incomplete archive has those that were packed first. */
+function unpackFiles({ node, packed, fault }: NodeFile): CollectedFiles {
+  if (!packed.length) return { node, files: [], fault }
+  try {
+    const text = unpack(
+      packed,
+      MAX_MEGABYTES,
+      fault ? { finishFlush: constants.Z_SYNC_FLUSH } : {},
+    ).toString()
+    // The last line has ended, or is incomplete.
+    const lines = text.split('\n', MAX_FILES + 2).slice(0, -1)
+    if (lines.length > MAX_FILES) throw new Error(`there are more than ${MAX_FILES}`)
+    return { node, files: withoutConflicts(lines.map((one) => line.parse(parseNodeJson(one)))), fault }
+  } catch (error) {
+    return { node, files: [], fault: fault ?? `its files can’t be read: ${firstLineOf(error)}` }
+  }
+}

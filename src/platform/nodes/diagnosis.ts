@@ -1,0 +1,141 @@
+import { stripVTControlCharacters } from 'node:util'
+import { type Cause, findCause } from '../../decisions/failures/causes.ts'
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { plain, table } from '../../runtime/markdown-table.ts'
+import { step } from '../../runtime/next-step.ts'
+import type { NodeLog } from './collect-logs.ts'
+
+/** State and logs of one machine. `log` and `pods` are empty if the machine could not be reached. */
+export interface Diagnosis extends Omit<NodeLog, 'node'> {
+  machine: ClusterNode
+  /** What it wrote to its console, if it could not be reached. */
+  console: string
+  /** What the archive lacks of its whole logs, as a sentence without subject. */
+  missing?: string | undefined
+}
+
+/**
+ * One diagnosis per machine. A machine that is not running has a fault instead of a log.
+ * @param consoles by instance id
+ */
+export function diagnoses(
+  machines: readonly ClusterNode[],
+  logs: readonly NodeLog[],
+  consoles: ReadonlyMap<string, string> = new Map(),
+): Diagnosis[] {
+  const logOf = new Map(logs.map((log) => [log.node.instanceId, log]))
+  return machines.map((machine) => {
+    const {
+      log = '',
+      pods = '',
+      fault,
+    } = logOf.get(machine.instanceId) ?? {
+      fault: `the machine is ${machine.state}`,
+    }
+    return { machine, log, pods, console: consoles.get(machine.instanceId) ?? '', fault }
+  })
+}
+
+/** Logs of pods are not searched: at a normal start they have messages that are a cause elsewhere. */
+const causeOf = ({ log, console }: Diagnosis): Cause | undefined => findCause(log) ?? findCause(console)
+
+const isStopped = ({ log }: Diagnosis) => /^ActiveState=(?!active$)/m.test(log)
+
+const MOST_WHOLE = 12
+
+/** The machines whose whole logs are worth their time: those that answered, servers first, then those with troubles, at most 12. */
+export const chooseForWholeLogs = (found: readonly Diagnosis[]): ClusterNode[] =>
+  found
+    .filter(({ fault }) => !fault)
+    .toSorted((one, other) => rankOf(one) - rankOf(other))
+    .slice(0, MOST_WHOLE)
+    .map(({ machine }) => machine)
+
+function rankOf(one: Diagnosis): number {
+  if (one.machine.role === 'server') return 0
+  return causeOf(one) || isStopped(one) ? 1 : 2
+}
+
+/** Machines that answer, but that the API does not know: somebody deleted their Node, or they have never joined. */
+function withoutNode(found: readonly Diagnosis[]): Diagnosis[] {
+  const registered = found.flatMap(({ log }) =>
+    [...(/^== nodes\nNAME .*\n((?:\S.*\n)+)/m.exec(log)?.[1] ?? '').matchAll(/^\S+/gm)].map(String),
+  )
+  return registered.length
+    ? found.filter(({ machine, fault }) => !fault && !registered.includes(machine.name))
+    : []
+}
+
+const MOST_LINES = 10
+const MOST_NAMES = 4
+
+/** What to read first, in at most ten lines: each known cause with its nodes and what to do, then machines that did not answer. */
+export function diagnosisLines(cluster: string, found: readonly Diagnosis[]): string[] {
+  if (!found.length) return [`${cluster} has no machines.`]
+  const silent = found.filter(({ fault }) => fault)
+  const lines = [
+    ...groupNames(found, (one) => {
+      const known = causeOf(one)
+      const message = known?.message ? ` (${stripVTControlCharacters(known.message)})` : ''
+      return known && `${known.cause}${message}. To fix: ${known.change}`
+    }),
+    ...groupNames(silent, ({ fault }) => fault),
+    ...groupNames(
+      withoutNode(found),
+      () => `no Node in the cluster. To fix: run ${step('cluster')} again to register it`,
+    ),
+  ]
+  const first = `${cluster}: ${found.length - silent.length} of ${found.length} machines responded.`
+  const notes = groupNames(found, ({ missing }) => missing).slice(0, 2)
+  if (!lines.length) return [first, `No known errors were found in their logs. ${nextStep(found)}`, ...notes]
+  const shown = lines.slice(0, MOST_LINES - 2 - notes.length)
+  const more = lines.length - shown.length
+  return [first, ...shown, ...(more ? [`And ${more} more: see the table.`] : []), ...notes]
+}
+
+/** `c-server-1, c-server-2: the disk is full`, the text with the most machines first. */
+function groupNames(found: readonly Diagnosis[], textOf: (one: Diagnosis) => string | undefined): string[] {
+  const groups = new Map<string, string[]>()
+  for (const one of found) {
+    const text = textOf(one)
+    if (text) groups.set(text, [...(groups.get(text) ?? []), one.machine.name])
+  }
+  return [...groups]
+    .toSorted(([, one], [, other]) => other.length - one.length)
+    .map(([text, names]) => {
+      const more = names.length - MOST_NAMES
+      return `${names.slice(0, MOST_NAMES).join(', ')}${more > 0 ? ` and ${more} more` : ''}: ${text}`
+    })
+}
+
+function nextStep(found: readonly Diagnosis[]): string {
+  const stopped = found.find(isStopped)
+  if (stopped)
+    return `RKE2 is not running on ${stopped.machine.name}. Start with the journal in its node.log.`
+  const unready = found
+    .map(({ log }) => /^== pods that are not ready\n(\S.*)/m.exec(log)?.[1])
+    .find((line) => line !== undefined)
+  return unready
+    ? `Start with this pod: ${unready}`
+    : 'RKE2 is running on all nodes, and the system pods are ready.'
+}
+
+/** The diagnosis as Markdown for the job summary, with a table of all machines. */
+export function diagnosisTable(cluster: string, found: readonly Diagnosis[]): string {
+  const title = `### Diagnosis of ${cluster}\n\n`
+  if (found.length === 0) return `${title}The cluster has no machines.\n`
+  const rows = found.map((one) => {
+    const { machine, fault } = one
+    const known = causeOf(one)
+    const finding = [fault, known && `**${known.cause}**: ${known.change}`].filter(Boolean).join('; ')
+    return [
+      machine.name,
+      machine.instanceId,
+      machine.zone,
+      machine.state,
+      finding || 'no known error in its log',
+    ]
+  })
+  const lines = diagnosisLines(cluster, found).map((line) => `- ${plain(line)}\n`)
+  return `${title}${lines.join('')}\n${table(['node', 'machine', 'zone', 'state', 'finding'], rows)}\n`
+}

@@ -1,0 +1,103 @@
+import * as z from 'zod'
+import { CORDON_MARK } from '../../decisions/placement/placement.ts'
+import { defineScript, pythonProgram } from './define-script.ts'
+import drainNodeBody from './scripts/kubernetes/drain-node.py'
+import findLeaderBody from './scripts/kubernetes/find-leader.py'
+import handOverLeadershipBody from './scripts/kubernetes/hand-over-leadership.py'
+import leaveEtcdBody from './scripts/kubernetes/leave-etcd.py'
+import setAsideMemberBody from './scripts/kubernetes/set-aside-member.sh'
+import uncordonNodesBody from './scripts/kubernetes/uncordon-nodes.sh'
+import tryKubectl from './scripts/shared/try-kubectl.sh'
+
+const drained = z.object({
+  /** Why the node is not drained yet; empty once it is. */
+  missing: z.string(),
+  /** There is no such Node. */
+  gone: z.boolean(),
+  /** The Node is cordoned, but not Ready, so its pods can't end. */
+  notReady: z.boolean().default(false),
+  /** Pods that are still there, with the reason: `shop/web-1 (still terminating)`. At most 5. */
+  waiting: z.array(z.string()),
+  /** Pods that no controller starts elsewhere. At most 10. */
+  unmanaged: z.array(z.string()),
+})
+
+/**
+ * Cordons a node and evicts its pods, for at most `withinSeconds`. Runs on a server.
+ * @param order the same for all calls of one drain
+ * @param keepsOne whether the last ready pod of a workload waits for the replacement of another
+ */
+export const drainNode = (options: {
+  name: string
+  withinSeconds: number
+  order: string
+  keepsOne: boolean
+}) =>
+  defineScript({
+    name: 'drain-node',
+    body: pythonProgram(drainNodeBody),
+    settings: {
+      NODE: options.name,
+      WITHIN: String(options.withinSeconds),
+      ORDER: options.order,
+      KEEP_ONE: String(options.keepsOne),
+      MARK: CORDON_MARK,
+    },
+    answer: drained,
+    timeoutSeconds: options.withinSeconds + 60,
+  })
+
+/**
+ * Ends the cordon of those nodes that `drainNode` has cordoned. Runs on a server. `missing` says why the API was not ready for it; empty on
+ * success.
+ */
+export const uncordonNodes = () =>
+  defineScript({
+    name: 'uncordon-nodes',
+    body: `${tryKubectl}\n${uncordonNodesBody}`,
+    settings: { MARK: CORDON_MARK },
+    answer: z.object({ missing: z.string(), uncordoned: z.array(z.string()) }),
+    keepsProbes: true,
+  })
+
+/**
+ * Passes etcd's leadership from the server that it runs on to a member at one of these addresses. `led` is false if it had none, and `leader` is
+ * the name of the member that has it now. Fails if no other member takes it.
+ */
+export const handOverLeadership = (to: readonly string[]) =>
+  defineScript({
+    name: 'hand-over-leadership',
+    body: pythonProgram(handOverLeadershipBody),
+    settings: { TO: to.join(' ') },
+    answer: z.object({ led: z.boolean(), leader: z.string() }),
+  })
+
+/**
+ * Takes the etcd member at this address out. Runs on another server. `left` is false if there is none. Fails if a quorum still lists the member
+ * after `withinSeconds`.
+ */
+export const leaveEtcd = (address: string, withinSeconds = 30) =>
+  defineScript({
+    name: 'leave-etcd',
+    body: pythonProgram(leaveEtcdBody),
+    settings: { ADDRESS: address, WITHIN: String(withinSeconds) },
+    answer: z.object({ left: z.boolean() }),
+  })
+
+/** The address of the etcd member that leads; empty without a leader. Runs on a server. */
+export const findLeader = () =>
+  defineScript({
+    name: 'find-leader',
+    body: pythonProgram(findLeaderBody),
+    answer: z.object({ address: z.string() }),
+    timeoutSeconds: 60,
+  })
+
+/** Moves the database of a server aside if etcd has removed its member. `moved` is the new path, or empty. */
+export const setAsideMember = () =>
+  defineScript({
+    name: 'set-aside-member',
+    body: setAsideMemberBody,
+    answer: z.object({ moved: z.string() }),
+    timeoutSeconds: 180,
+  })

@@ -1,0 +1,40 @@
+import { stripVTControlCharacters } from 'node:util'
+import { type Cause, findCause } from '../../decisions/failures/causes.ts'
+import { throwAll, UserError } from '../../runtime/errors.ts'
+import { step } from '../../runtime/next-step.ts'
+import type { Outcome } from './node-runner.ts'
+
+/** An error that names the node and shows the end of its log, the likely cause, and what to change. */
+export function nodeFailure(failure: {
+  node: string
+  what: string
+  log: string
+  cause?: unknown
+}): UserError {
+  const known: Cause | undefined = findCause(failure.log)
+  const because = known ? `: ${known.cause}` : ''
+  // The name of a file may contain a terminal's control sequences.
+  const log = stripVTControlCharacters(failure.log).trim() || '(its log is empty)'
+  return new UserError(`${failure.node} ${failure.what}${because}\n${indent(log)}`, {
+    hint: known
+      ? upperFirst(known.change)
+      : `The end of the node’s log is above. For all logs, run ${step('node-logs')}.`,
+    cause: failure.cause,
+  })
+}
+
+const indent = (log: string) => log.replace(/^/gm, '    ')
+const upperFirst = (text: string) => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`
+
+/**
+ * The answers of all nodes. @throws UserError for the node that failed, or AggregateError when several did.
+ */
+export function answersOf<Answer>(outcomes: readonly Outcome<Answer>[]): Answer[] {
+  throwAll(outcomes.flatMap(failureOf))
+  return outcomes.flatMap((outcome) => (outcome.ok ? [outcome.answer] : []))
+}
+
+export const failureOf = (outcome: Outcome<unknown>): UserError[] =>
+  outcome.ok
+    ? []
+    : [nodeFailure({ node: outcome.node.name, what: `failed (${outcome.reason})`, log: outcome.output })]

@@ -1,0 +1,59 @@
+import * as z from 'zod'
+import {
+  COPIES,
+  copyOf,
+  type ServerData,
+  type Survivor,
+  serverData,
+} from '../../decisions/recovery/recovery-plan.ts'
+import { defineScript, pythonFunction } from './define-script.ts'
+import type { Script } from './node-runner.ts'
+import askEtcd from './scripts/recovery/ask-etcd.py'
+import copyDataBody from './scripts/recovery/copy-data.sh'
+import dropDataBody from './scripts/recovery/drop-data.sh'
+import etcdFile from './scripts/recovery/etcd-file.py'
+import inspectDataProgram from './scripts/recovery/inspect-data.py'
+import inspectDataBody from './scripts/recovery/inspect-data.sh'
+import recovery from './scripts/recovery/recovery.sh'
+import resetMembersBody from './scripts/recovery/reset-members.sh'
+
+const busy = z.object({ busy: z.literal(true) })
+
+/** It does nothing, and answers `busy`, while another one runs on its server. */
+export type RecoveryScript<Answer = object> = Script<Answer | z.output<typeof busy>>
+
+const script = (name: string, body: string, settings: Record<string, string> = {}): RecoveryScript =>
+  defineScript({
+    name,
+    body: `${pythonFunction('ask_etcd', askEtcd)}${recovery}\n${body}`,
+    settings,
+    answer: busy.or(z.object({})),
+    timeoutSeconds: 1200,
+  })
+
+/** What a server has of etcd, also while that does not run. */
+export const inspectData = (): RecoveryScript<ServerData> => ({
+  ...script(
+    'inspect-data',
+    `${pythonFunction('inspect_data', etcdFile, inspectDataProgram)}${inspectDataBody}`,
+    { COPIES },
+  ),
+  // A server that hangs is waited for that long too.
+  timeoutSeconds: 90,
+  answer: busy.or(serverData),
+})
+
+type Copied = Pick<Survivor, 'data'>
+
+/** Stops RKE2 and copies its data. Fails, with RKE2 still running, if etcd has a quorum or the disk has no room. */
+export const copyData = (server: Copied) => script('copy-data', copyDataBody, { COPY: copyOf(server) })
+
+/** Makes a server the only member of etcd, and starts it. Fails without a copy. @param lost names of the nodes that are given up */
+export const resetMembers = (server: Copied, lost: readonly string[]) =>
+  script('reset-members', resetMembersBody, { COPY: copyOf(server), LOST: lost.join(' ') })
+
+/** Deletes the data of a former member. Fails without a copy. */
+export const dropData = (server: Copied) => script('drop-data', dropDataBody, { COPY: copyOf(server) })
+
+/** Notes that the Nodes of the lost servers are deleted. */
+export const forgetLost = () => script('forget-lost', `rm -f "$GIVEN_UP" "$RESETTING"\nanswer '{}'`)

@@ -1,0 +1,26 @@
+import type { Script } from './node-runner.ts'
+import { exportLines } from './quote.ts'
+import prelude from './scripts/shared/prelude.sh'
+
+// Run Command's limit for a document with its parameters is 64 KB. The rest of the document is small.
+const MAX_COMMAND = 60_000
+
+/** The code that bash runs on the node: the settings, the prelude, and the body. */
+export const scriptText = ({
+  name,
+  settings,
+  body,
+}: Pick<Script<unknown>, 'name' | 'settings' | 'body'>): string =>
+  `${exportLines({ SCRIPT: name, ...settings })}${prelude}\n${body}`
+
+/**
+ * One line for the agent's shell, which is dash on Ubuntu. Base64 protects the script from Run Command's `{{ }}` parameters, quoting and
+ * line endings. It is passed as an argument and not on stdin, so that no program in the script can consume the rest of it.
+ * @throws Error if it is too long for Run Command, which would be a bug: the size depends on at most 50 nodes
+ */
+export function commandLine(script: Pick<Script<unknown>, 'name' | 'settings' | 'body'>): string {
+  const line = `exec bash -c "$(printf %s ${Buffer.from(scriptText(script)).toString('base64')} | base64 -d)"`
+  if (line.length > MAX_COMMAND)
+    throw new Error(`script ${script.name} has ${line.length} bytes, but Run Command allows ${MAX_COMMAND}`)
+  return line
+}

@@ -1,0 +1,382 @@
+import * as z from 'zod'
+import launchSettingsBody from '../../compat/platform/scripts/launch-settings.sh'
+import { LIFETIME_KEYS, type Tags } from '../../decisions/state/tags.ts'
+import moveExpiryBody from '../../features/expiry/platform/scripts/move-expiry.sh'
+import timer from '../../features/expiry/platform/scripts/timer.sh'
+import forgetMachineBody from '../../features/machine-images/platform/scripts/forget-machine.sh'
+import importImagesBody from '../../features/machine-images/platform/scripts/import-images.sh'
+import { defineScript, pythonFunction, pythonProgram } from './define-script.ts'
+import type { NodeAddress } from './node-runner.ts'
+import { preparationFor } from './prepare-machine.ts'
+import deleteNodesBody from './scripts/kubernetes/delete-nodes.sh'
+import listTroubles from './scripts/logs/list-troubles.py'
+import nodeLogsBody from './scripts/logs/node-logs.sh'
+import awaitAgentBody from './scripts/rke2/await-agent.sh'
+import awaitServerProgram from './scripts/rke2/await-server.py'
+import awaitServerBody from './scripts/rke2/await-server.sh'
+import checkDropIns from './scripts/rke2/check-drop-ins.sh'
+import checkImage from './scripts/rke2/check-image.sh'
+import failedManifestsBody from './scripts/rke2/failed-manifests.py'
+import fetchRke2Body from './scripts/rke2/fetch-rke2.sh'
+import install from './scripts/rke2/install.sh'
+import installRke2Body from './scripts/rke2/install-rke2.sh'
+import isImported from './scripts/rke2/is-imported.sh'
+import joinBody from './scripts/rke2/join.sh'
+import keepRoutes from './scripts/rke2/keep-routes.sh'
+import otherData from './scripts/rke2/other-data.sh'
+import prepareMachine from './scripts/rke2/prepare-machine.sh'
+import presetCharts from './scripts/rke2/preset-charts.py'
+import publishKubeconfigBody from './scripts/rke2/publish-kubeconfig.sh'
+import readyBody from './scripts/rke2/ready.sh'
+import removeMemberBody from './scripts/rke2/remove-member.py'
+import serverCaHashBody from './scripts/rke2/server-ca-hash.sh'
+import startConfigured from './scripts/rke2/start-configured.sh'
+import startFirstServerBody from './scripts/rke2/start-first-server.sh'
+import startServerBody from './scripts/rke2/start-server.sh'
+import writeConfig from './scripts/rke2/write-config.sh'
+import writeFilesBody from './scripts/rke2/write-files.sh'
+import containerdAlone from './scripts/shared/containerd-alone.sh'
+import parameterStore from './scripts/shared/parameter-store.py'
+import signRequest from './scripts/shared/sign-request.py'
+import ssmEndpoint from './scripts/shared/ssm-endpoint.py'
+import tryKubectl from './scripts/shared/try-kubectl.sh'
+
+/** A shell function `parameter_store get|put NAME`. The program is an argument of python3, since `put` reads its input. */
+export const PARAMETER_STORE = `PARAMETER_STORE_PY=$(cat <<'END_OF_PYTHON'\n${ssmEndpoint}\n${signRequest}\n${parameterStore}\nEND_OF_PYTHON\n)\nparameter_store() { KMS_KEY=\${KMS_KEY:-} python3 -IS -c "$PARAMETER_STORE_PY" "$@"; }\n`
+
+/** A secret that a server stores. */
+export interface Published {
+  readonly parameter: string
+  readonly tags: Tags
+  readonly kmsKey?: string | undefined
+}
+
+/** For a script that stores a parameter. Without the expiry, which the servers' role may not set. */
+export const parameterSettings = ({ parameter, tags, kmsKey = '' }: Published) => ({
+  PARAMETER: parameter,
+  KMS_KEY: kmsKey,
+  TAGS: Object.entries(tags)
+    .filter(([key]) => !LIFETIME_KEYS.includes(key))
+    .map(([key, value]) => `${key}=${value}`)
+    .join('\n'),
+})
+
+// A server that is starting is restarted with a new configuration only when it is up.
+const START_SECONDS = 300
+
+/** Shell functions that configure and start RKE2. */
+export const CONFIGURED_START = `${PARAMETER_STORE}${writeConfig}\n${checkDropIns}\n${prepareMachine}\n${startConfigured}`
+
+/** A node, for scripts whose settings differ between nodes. */
+export interface NodeIdentity extends NodeAddress {
+  privateIp: string
+  /** Availability zone; empty for machines outside AWS. */
+  zone?: string
+}
+
+const identities = (nodes: readonly NodeIdentity[]) =>
+  nodes
+    .map(({ instanceId, name, privateIp, zone = '' }) => `${instanceId} ${name} ${privateIp} ${zone}`.trim())
+    .join('\n')
+
+/** What `CONFIGURED_START` needs. */
+export interface Configured {
+  /** YAML without name, address and token. */
+  config: string
+  tokenParameter: string
+  /** For servers: the parameter with the token that admits agents. */
+  agentTokenParameter?: string
+  /** The parameter with registries.yaml; empty without one. */
+  registriesParameter?: string
+}
+
+export const configuredSettings = (nodes: readonly NodeIdentity[], options: Configured) => ({
+  NODES: identities(nodes),
+  CONFIG: options.config,
+  ...preparationFor(options.config),
+  TOKEN_PARAMETER: options.tokenParameter,
+  AGENT_TOKEN_PARAMETER: options.agentTokenParameter ?? '',
+  REGISTRIES_PARAMETER: options.registriesParameter ?? '',
+})
+
+/** Does nothing, but proves that Run Command reaches the node. Fails without Python 3.6 or later. */
+export const ready = () =>
+  defineScript({
+    name: 'ready',
+    body: readyBody,
+    answer: z.object({ arch: z.string(), os: z.string(), kernel: z.string() }),
+    cacheable: true,
+  })
+
+/** What an EC2 instance was launched with. Empty if its user data does not say. */
+export const launchSettings = () =>
+  defineScript({
+    name: 'launch-settings',
+    body: launchSettingsBody,
+    answer: z.object({ artifactsUrl: z.string() }),
+  })
+
+/** Changes when the machine stops itself. `expiresAt` is in milliseconds since the epoch. */
+export const moveExpiry = (expiresAt: number) =>
+  defineScript({
+    name: 'move-expiry',
+    body: `${timer}\n${moveExpiryBody}`,
+    answer: z.object({ moved: z.literal(true) }),
+    settings: { EXPIRES_AT: String(Math.ceil(expiresAt / 1000)) },
+    timeoutSeconds: 30,
+  })
+
+export interface Release {
+  /** Exact. */
+  readonly version: string
+  /** URL of the files of that version. */
+  readonly artifactsUrl: string
+}
+
+export const releaseSettings = ({ version, artifactsUrl }: Release) => ({
+  RKE2_VERSION: version,
+  ARTIFACTS_URL: artifactsUrl,
+})
+
+/**
+ * Installs one exact version of RKE2, and downloads what the boot script has not downloaded yet. `artifactsUrl` is the URL of that
+ * version. Fails early if the image can't work: it has another node's data, or no WireGuard although that is requested.
+ */
+export const installRke2 = ({ wireguard = false, ...release }: Release & { wireguard?: boolean }) =>
+  defineScript({
+    name: 'install-rke2',
+    body: `${install}\n${otherData}\n${checkImage}\n${keepRoutes}\n${installRke2Body}`,
+    answer: z.object({ version: z.string(), fresh: z.boolean() }),
+    settings: { ...releaseSettings(release), WIREGUARD: String(wireguard) },
+    timeoutSeconds: 900,
+  })
+
+const started = z.object({ started: z.boolean() })
+
+/** Starts to download what `installRke2` needs, and returns at once. */
+export const fetchRke2 = (release: Release) =>
+  defineScript({
+    name: 'fetch-rke2',
+    body: `${install}\n${fetchRke2Body}`,
+    answer: started,
+    settings: releaseSettings(release),
+  })
+
+/** Imports the container images of RKE2 on a machine whose disk becomes an image, and deletes their archives. RKE2 must be installed. */
+export const importImages = () =>
+  defineScript({
+    name: 'import-images',
+    body: `${install}\n${isImported}\n${containerdAlone}\n${importImagesBody}`,
+    answer: z.object({ images: z.number() }),
+    timeoutSeconds: 900,
+  })
+
+/**
+ * Removes what identifies a machine, before its disk becomes an image: it must be the last script on it, and the machine must be stopped
+ * next. Fails if RKE2 has left more there than images.
+ */
+export const forgetMachine = () =>
+  defineScript({
+    name: 'forget-machine',
+    body: forgetMachineBody,
+    answer: z.object({ forgotten: z.literal(true) }),
+  })
+
+interface FirstServer extends Configured {
+  node: NodeIdentity
+  ciliumManifest: string
+  /** The StorageClass of a new cluster; empty without one. */
+  storageManifest?: string
+  /** For RKE2's own charts, by their names. */
+  chartValues?: Readonly<Record<string, object>>
+}
+
+/** Starts the first server, which creates the cluster. */
+export const startFirstServer = (options: FirstServer) =>
+  defineScript({
+    name: 'start-first-server',
+    body: `${CONFIGURED_START}\n${pythonFunction('preset_charts', presetCharts)}${startFirstServerBody}`,
+    answer: started,
+    settings: {
+      ...configuredSettings([options.node], options),
+      CILIUM_MANIFEST: options.ciliumManifest,
+      CHART_VALUES: JSON.stringify(options.chartValues ?? {}),
+      STORAGE_MANIFEST: options.storageManifest ?? '',
+    },
+    timeoutSeconds: START_SECONDS,
+  })
+
+type NamedTexts = readonly (readonly [name: string, text: string])[]
+
+const writeFiles = (name: string, files: NamedTexts) =>
+  defineScript({
+    name,
+    body: writeFilesBody,
+    answer: z.object({ written: z.number() }),
+    settings: {
+      FILES: files.map(([file]) => file).join('\n'),
+      ...Object.fromEntries(
+        files.map(([, text], at) => [`TEXT_${at}`, Buffer.from(text).toString('base64')]),
+      ),
+    },
+  })
+
+/** Writes manifests by file name, for RKE2's first start. */
+export const writeManifests = (files: NamedTexts) => writeFiles('write-manifests', files)
+
+/** Writes files that RKE2's configuration names, by path. */
+export const writePolicies = (files: NamedTexts) => writeFiles('write-policies', files)
+
+/** Starts RKE2 on existing members where it is stopped. */
+export const startServer = () =>
+  defineScript({ name: 'start-server', body: startServerBody, answer: started })
+
+interface Join extends Configured {
+  nodes: readonly NodeIdentity[]
+  /** Private address of a server that has already joined. */
+  through: string
+  caHash: string
+}
+
+const join = (unit: 'rke2-server' | 'rke2-agent', options: Join) =>
+  defineScript({
+    name: unit === 'rke2-server' ? 'join-server' : 'join-agent',
+    body: `${CONFIGURED_START}\n${joinBody}`,
+    answer: started,
+    settings: {
+      UNIT: unit,
+      ...configuredSettings(options.nodes, options),
+      JOIN_ADDRESS: options.through,
+      CA_HASH: options.caHash,
+    },
+    timeoutSeconds: START_SECONDS,
+  })
+
+export const joinServer = (options: Join) => join('rke2-server', options)
+export const joinAgent = (options: Join) => join('rke2-agent', options)
+
+const serverStatus = z.object({
+  name: z.string(),
+  /** systemd's ActiveState: active, activating, failed, inactive, unknown … */
+  unit: z.string(),
+  restarts: z.number(),
+  etcd: z.boolean(),
+  readyz: z.boolean(),
+  voter: z.boolean(),
+  /** Whether it has etcd data on its disk, running or not. */
+  data: z.boolean(),
+  /** Whether the RKE2 data on its disk is from another machine: the image was created from a node. */
+  otherData: z.boolean().default(false),
+  /** The container of etcd or the API server that keeps crashing, with its last lines, or its sandbox that fails; else empty. */
+  crash: z.string().default(''),
+  tail: z.string(),
+  members: z.array(z.object({ id: z.string(), name: z.string(), address: z.string(), learner: z.boolean() })),
+})
+export type ServerStatus = z.output<typeof serverStatus>
+
+/** Waits until a server is a healthy voter, for at most `withinSeconds`; 0 checks once. */
+export const awaitServer = ({ withinSeconds }: { withinSeconds: number }) =>
+  defineScript({
+    name: 'await-server',
+    body: `${otherData}\n${pythonFunction('await_server', awaitServerProgram)}${awaitServerBody}`,
+    answer: serverStatus,
+    settings: { WITHIN: String(withinSeconds) },
+    cacheable: withinSeconds === 0,
+  })
+
+const agentStatus = z.object({
+  unit: z.string(),
+  restarts: z.number(),
+  /** Whether a server has ever accepted this machine as a node. */
+  joined: z.boolean(),
+  /** As for a server. */
+  otherData: z.boolean().default(false),
+  tail: z.string(),
+})
+export type AgentStatus = z.output<typeof agentStatus>
+
+/** Waits until an agent is registered, for at most `withinSeconds`; 0 checks once. */
+export const awaitAgent = ({ withinSeconds }: { withinSeconds: number }) =>
+  defineScript({
+    name: 'await-agent',
+    body: `${otherData}\n${awaitAgentBody}`,
+    answer: agentStatus,
+    settings: { WITHIN: String(withinSeconds) },
+    cacheable: withinSeconds === 0,
+  })
+
+/** SHA-256 hash of the cluster's CA, in hexadecimal; empty if RKE2 does not create it within `withinSeconds`. */
+export const serverCaHash = ({ withinSeconds }: { withinSeconds: number }) =>
+  defineScript({
+    name: 'server-ca-hash',
+    body: serverCaHashBody,
+    answer: z.object({ hash: z.string().regex(/^([0-9a-f]{64})?$/) }),
+    settings: {
+      WITHIN: String(withinSeconds),
+    },
+  })
+
+/**
+ * Deletes the Nodes of deleted machines, so that new machines can use their names. Runs on a server. `deleted` lists them,
+ * `missing` says why the API was not ready for it, or which Nodes still exist after `withinSeconds`; empty on success.
+ */
+export const deleteNodes = (names: readonly string[], withinSeconds = 30) =>
+  defineScript({
+    name: 'delete-nodes',
+    body: `${tryKubectl}\n${deleteNodesBody}`,
+    answer: z.object({ missing: z.string(), deleted: z.array(z.string()) }),
+    settings: { NAMES: names.join(' '), WITHIN: String(withinSeconds) },
+  })
+
+/** What RKE2's log says of manifests that it could not apply; empty if it applied all. */
+export const failedManifests = () =>
+  defineScript({
+    name: 'failed-manifests',
+    body: `${pythonFunction('failed_manifests', failedManifestsBody)}failed_manifests >&3`,
+    answer: z.object({ message: z.string() }),
+  })
+
+/**
+ * Removes an etcd member whose machine was deleted. Runs on a server. `memberId` is decimal, as in etcd's gateway. Fails if etcd refuses for
+ * `withinSeconds`.
+ */
+export const removeMember = (
+  options: { memberId: string; address: string; nodeName: string },
+  withinSeconds = 30,
+) =>
+  defineScript({
+    name: 'remove-member',
+    body: pythonProgram(removeMemberBody),
+    answer: z.object({ by: z.enum(['node', 'etcd']) }),
+    settings: {
+      MEMBER_ID: options.memberId,
+      MEMBER_ADDRESS: options.address,
+      NODE_NAME: options.nodeName,
+      WITHIN: String(withinSeconds),
+    },
+  })
+
+/** Stores the kubeconfig in Parameter Store. Runs on a server. `endpoint` is https://NAME:6443. */
+export const publishKubeconfig = (options: Published & { endpoint: string; replace?: boolean }) =>
+  defineScript({
+    name: 'publish-kubeconfig',
+    body: `${PARAMETER_STORE}${publishKubeconfigBody}`,
+    answer: z.object({ fresh: z.boolean() }),
+    settings: {
+      ENDPOINT: options.endpoint,
+      REPLACE: String(options.replace ?? false),
+      ...parameterSettings(options),
+    },
+  })
+
+/** In the output of `nodeLogs`: before it are logs of pods, after it everything else. */
+export const NODE_MARK = '==== node'
+
+/** Collects logs and state to read. The text is in the output of the outcome. */
+export const nodeLogs = () =>
+  defineScript({
+    name: 'node-logs',
+    body: `${pythonFunction('pod_troubles', listTroubles)}${nodeLogsBody}`,
+    answer: z.object({ collected: z.boolean() }),
+    settings: { NODE_MARK },
+  })

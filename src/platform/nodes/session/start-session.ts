@@ -1,0 +1,80 @@
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { closeSync, openSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { type BackgroundProcess, lastLinesOf } from '../../../runtime/background-process.ts'
+import { UserError } from '../../../runtime/errors.ts'
+import { processMark } from '../../../runtime/process-mark.ts'
+import { withPath } from '../../../runtime/write-fault.ts'
+import { accountVariables } from '../../aws/account.ts'
+import { SESSION_OPTIONS, type SessionOptions, sessionMessage } from './session-options.ts'
+
+const READY_SECONDS = 60
+
+/** dist/session, next to the program of the action. */
+const sessionProgram = () => join(dirname(process.argv[1] ?? ''), '../session/index.js')
+
+/**
+ * Starts a process that keeps running after this step, and returns the local port that it forwards to the cluster's API.
+ * @param log file for its output: with the output of the step, the runner would wait for the process to end
+ * @throws UserError if it can't connect
+ */
+export async function startSession(
+  options: SessionOptions,
+  { log, signal, program = sessionProgram() }: { log: string; signal: AbortSignal; program?: string },
+): Promise<BackgroundProcess & { port: number }> {
+  const output = await withPath(log, () => openSync(log, 'w', 0o600))
+  const child = spawn(process.execPath, [program], {
+    detached: true,
+    stdio: ['ignore', output, output, 'ipc'],
+    env: { ...process.env, ...accountVariables(), [SESSION_OPTIONS]: JSON.stringify(options) },
+  })
+  closeSync(output)
+  const { pid = 0 } = child
+  const started = { pid, mark: processMark(pid), log }
+  try {
+    const message = await firstMessage(child, signal, log)
+    if ('port' in message) {
+      // The connection to this process stays open until this process ends.
+      if (options.endsWithParent) child.channel?.unref()
+      else child.disconnect()
+      return { ...started, port: message.port }
+    }
+    throw new UserError(message.failure)
+  } catch (error) {
+    // With SIGTERM it closes its sessions first.
+    child.kill('SIGTERM')
+    if (child.connected) child.disconnect()
+    throw error
+  } finally {
+    child.unref()
+  }
+}
+
+/** Waits for the message of the process. @throws UserError with the end of its log if there is none in time */
+async function firstMessage(child: ChildProcess, signal: AbortSignal, log: string) {
+  const over = new AbortController()
+  const timeout = AbortSignal.any([signal, over.signal, AbortSignal.timeout(READY_SECONDS * 1000)])
+  const startError = (how: string) =>
+    new UserError(`the connection to the API ${how}:\n${lastLinesOf(log)}`, {
+      hint: `The full log is in ${log}.`,
+    })
+  try {
+    return await Promise.race([
+      once(child, 'message', { signal: timeout }).then(([message]) => sessionMessage.parse(message)),
+      once(child, 'exit', { signal: timeout }).then(() => {
+        throw startError('ended unexpectedly')
+      }),
+    ])
+  } catch (error) {
+    signal.throwIfAborted()
+    throw timeout.aborted ? startError(`was not ready within ${READY_SECONDS} s`) : error
+  } finally {
+    over.abort()
+  }
+}
+
+/** Whether more happened than the first connection: failures, or a change of the server. */
+export function hasEvents({ log }: Pick<BackgroundProcess, 'log'>): boolean {
+  return lastLinesOf(log).includes('\n')
+}

@@ -1,0 +1,246 @@
+import {
+  CancelCommandCommand,
+  type CommandInvocation,
+  GetCommandInvocationCommand,
+  paginateListCommandInvocations,
+  SendCommandCommand,
+  type SSMClient,
+} from '@aws-sdk/client-ssm'
+import { anySignal } from '../../runtime/any-signal.ts'
+import { batches } from '../../runtime/batches.ts'
+import type { Clock } from '../../runtime/clock.ts'
+import { UserError } from '../../runtime/errors.ts'
+import { silentLog } from '../../runtime/log.ts'
+import { thisStep } from '../../runtime/next-step.ts'
+import { FIRST_PAUSE_MS, waitFor } from '../../runtime/wait-for.ts'
+import { currentAccount } from '../aws/account.ts'
+import { awsCode, isRetryable } from '../aws/errors.ts'
+import { errorHint } from '../aws/explain-error.ts'
+import { retryOutage } from '../aws/retry.ts'
+import {
+  BATCH,
+  DeadlineError,
+  type NodeAddress,
+  type NodeRunner,
+  type Outcome,
+  type Script,
+} from './node-runner.ts'
+import { outcomeOf } from './outcome.ts'
+import { runTogether } from './run-together.ts'
+import { commandLine } from './script.ts'
+
+interface RunnerOptions {
+  ssm: SSMClient
+  clock: Clock
+  signal: AbortSignal
+}
+
+interface RunOptions extends RunnerOptions {
+  /** Aborted at the script's deadline. Unlike a cancellation, that also ends the requests that are under way. */
+  abortSignal: AbortSignal
+}
+
+// How long Run Command waits until the agent starts the script. The minimum is 30.
+const DELIVERY_SECONDS = 60
+// An agent that restarts, for an update for example, may be away for a minute.
+const DELIVERIES = 2
+// The service learns a little later than the node that the script has ended.
+const GRACE_SECONDS = 15
+// A longer timer of Node.js fires at once.
+const MAX_TIMER_MS = 2 ** 31 - 1
+// AWS may be what doesn't answer.
+const CANCEL_MS = 10_000
+
+/** Runs scripts with SSM Run Command. */
+export function ssmRunner(options: RunnerOptions): NodeRunner {
+  return {
+    async run(script, nodes, signal) {
+      const outcomes = await withDeadline(options.clock, script, nodes, (abortSignal) =>
+        runTogether(
+          {
+            ...options,
+            abortSignal,
+            signal: anySignal(options.signal, abortSignal, ...(signal ? [signal] : [])),
+          },
+          batches(nodes, BATCH).map((batch) => (context: RunOptions) => runBatch(context, script, batch)),
+        ),
+      )
+      return outcomes.flat()
+    },
+  }
+}
+
+/** Aborts the signal of `work` at the script's deadline, and waits until it has cancelled its commands. @throws DeadlineError */
+async function withDeadline<T>(
+  clock: Clock,
+  { name, deadline }: Script<unknown>,
+  nodes: readonly NodeAddress[],
+  work: (signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  const [late, ended] = [new AbortController(), new AbortController()]
+  const where = nodes.length === 1 ? nodes[0]?.name : `${nodes.length} nodes`
+  if (deadline !== undefined)
+    clock.sleep(Math.min(Math.max(0, deadline - clock.now()), MAX_TIMER_MS), ended.signal).then(
+      () => late.abort(new DeadlineError(`the script ${name} on ${where} has not ended`)),
+      () => undefined,
+    )
+  try {
+    return await work(late.signal)
+  } catch (error) {
+    late.signal.throwIfAborted()
+    throw error
+  } finally {
+    ended.abort()
+  }
+}
+
+async function runBatch<Answer>(
+  options: RunOptions,
+  script: Script<Answer>,
+  nodes: readonly NodeAddress[],
+  deliveries = DELIVERIES,
+): Promise<Outcome<Answer>[]> {
+  const commandId = await send(options, script, nodes)
+  try {
+    const ended = await waitForEnd(options, script, commandId, nodes)
+    return await Promise.all(
+      nodes.map(async (node) => {
+        const invocation = ended.get(node.instanceId)
+        const outcome = () => readOutput(options, invocation).then((read) => outcomeOf(script, node, read))
+        if (deliveries === 1 || !isUndelivered(invocation)) return outcome()
+        const [again] = await runBatch(options, script, [node], deliveries - 1).catch((error: unknown) => {
+          // The machine was deleted meanwhile.
+          if (awsCode(error) === 'InvalidInstanceId') return []
+          throw error
+        })
+        return again ?? outcome()
+      }),
+    )
+  } catch (error) {
+    // Nothing waits for it any more, and a script that continues could disturb the next run.
+    const abortSignal = AbortSignal.timeout(CANCEL_MS)
+    await options.ssm
+      .send(new CancelCommandCommand({ CommandId: commandId }), { abortSignal })
+      .catch(() => undefined)
+    throw error
+  }
+}
+
+/** The script never started, and will not. */
+const isUndelivered = (invocation: CommandInvocation | undefined) =>
+  invocation?.StatusDetails?.replaceAll(' ', '') === 'DeliveryTimedOut'
+
+/** Every script can run twice, so a retry after a lost response is safe. */
+async function send(
+  options: RunOptions,
+  script: Script<unknown>,
+  nodes: readonly NodeAddress[],
+): Promise<string> {
+  const command = new SendCommandCommand({
+    DocumentName: 'AWS-RunShellScript',
+    InstanceIds: nodes.map((node) => node.instanceId),
+    Parameters: { commands: [commandLine(script)], executionTimeout: [String(script.timeoutSeconds)] },
+    TimeoutSeconds: DELIVERY_SECONDS,
+    // By default Run Command does not start the script on further nodes after the first failure.
+    MaxErrors: '100%',
+    Comment: `rke2-action ${script.name}`,
+  })
+  try {
+    const { Command } = await retryOutage(options, `sending ${script.name} through SSM`, () =>
+      options.ssm.send(command, { abortSignal: options.abortSignal }),
+    )
+    return Command?.CommandId ?? ''
+  } catch (error) {
+    if (error instanceof UserError) throw error
+    const names = nodes.map((node) => node.name).join(', ')
+    const notManaged = awsCode(error) === 'InvalidInstanceId'
+    throw new UserError(`can’t run ${script.name} on ${names}: ${(error as Error).message}`, {
+      hint: notManaged
+        ? 'One of these machines is not registered with SSM. Check that it is running, has an instance profile, and can reach the SSM endpoints.'
+        : (errorHint(error) ?? `Run ${thisStep()} again.`),
+      cause: error,
+    })
+  }
+}
+
+/** Waits for the invocations, and returns them by instance. Those that have not ended at the deadline are missing. */
+async function waitForEnd(
+  { ssm, clock, signal, abortSignal }: RunOptions,
+  script: Script<unknown>,
+  commandId: string,
+  nodes: readonly NodeAddress[],
+): Promise<Map<string, CommandInvocation>> {
+  const within = DELIVERY_SECONDS + script.timeoutSeconds + GRACE_SECONDS
+  const deadline = clock.now() + within * 1000
+  // The list is still empty for a second or two after SendCommand.
+  await clock.sleep(FIRST_PAUSE_MS, signal)
+  return await waitFor({
+    what: script.name,
+    withinSeconds: within + GRACE_SECONDS,
+    next: `Run ${thisStep()} again.`,
+    clock,
+    log: silentLog,
+    signal,
+    // The local cloud throttles nobody.
+    ...(currentAccount().local && { maxPauseMs: 2 * FIRST_PAUSE_MS }),
+    probe: async () => {
+      const ended = await endedInvocations(ssm, commandId, abortSignal)
+      if (ended.size >= nodes.length || clock.now() >= deadline) return { done: ended }
+      return { notYet: `${nodes.length - ended.size} of ${nodes.length} nodes` }
+    },
+  })
+}
+
+async function endedInvocations(
+  ssm: SSMClient,
+  commandId: string,
+  abortSignal: AbortSignal,
+): Promise<Map<string, CommandInvocation>> {
+  const ended = new Map<string, CommandInvocation>()
+  const pages = paginateListCommandInvocations(
+    { client: ssm },
+    { CommandId: commandId, Details: true, MaxResults: 50 },
+    { abortSignal },
+  )
+  try {
+    for await (const page of pages)
+      for (const invocation of page.CommandInvocations ?? [])
+        if (isEnded(invocation)) ended.set(invocation.InstanceId ?? '', invocation)
+  } catch (error) {
+    // The SDK has already retried. The next poll retries again, after a longer pause.
+    if (!isRetryable(error)) throw error
+  }
+  return ended
+}
+
+/** An undocumented state also counts as ended, and as a failure. */
+const isEnded = ({ Status }: CommandInvocation) =>
+  !['Pending', 'InProgress', 'Delayed', 'Cancelling'].includes(Status ?? 'Pending')
+
+/**
+ * The output of a script on one node. The list of invocations already has up to 2,500 bytes per node. Only a longer output needs a call
+ * for that node.
+ */
+async function readOutput(options: RunOptions, invocation: CommandInvocation | undefined) {
+  if (!invocation) return undefined
+  const [plugin] = invocation.CommandPlugins ?? []
+  const short = {
+    status: invocation.StatusDetails ?? invocation.Status ?? '',
+    exitCode: plugin?.ResponseCode ?? -1,
+  }
+  const output = plugin?.Output ?? ''
+  if (!/---(Output|Error) truncated---/.test(output)) return { ...short, output }
+  const { CommandId, InstanceId } = invocation
+  // It may be listed already, but not yet available for this call.
+  const shouldRetry = (error: unknown) => isRetryable(error) || awsCode(error) === 'InvocationDoesNotExist'
+  const whole = await retryOutage(
+    options,
+    `the output of ${CommandId} on ${InstanceId}`,
+    () =>
+      options.ssm.send(new GetCommandInvocationCommand({ CommandId, InstanceId }), {
+        abortSignal: options.abortSignal,
+      }),
+    shouldRetry,
+  )
+  return { ...short, output: whole.StandardOutputContent ?? '' }
+}

@@ -1,0 +1,155 @@
+import * as z from 'zod'
+import { reportedVersion } from '../../decisions/values/version.ts'
+import { nameRanges, rangesOfNames } from '../../runtime/name-ranges.ts'
+import { defineScript, pythonProgram } from './define-script.ts'
+import { preparationFor } from './prepare-machine.ts'
+import install from './scripts/rke2/install.sh'
+import isImported from './scripts/rke2/is-imported.sh'
+import prepareMachine from './scripts/rke2/prepare-machine.sh'
+import editConfig from './scripts/shared/edit-config.sh'
+import awaitRestartedBody from './scripts/upgrade/await-restarted.py'
+import awaitSettledBody from './scripts/upgrade/await-settled.py'
+import checkSpaceBody from './scripts/upgrade/check-space.py'
+import downloadRke2Body from './scripts/upgrade/download-rke2.sh'
+import keepSettingsBody from './scripts/upgrade/keep-settings.sh'
+import runningNodesBody from './scripts/upgrade/running-nodes.py'
+import takeBackBody from './scripts/upgrade/take-back-settings.sh'
+import upgradeRke2Body from './scripts/upgrade/upgrade-rke2.sh'
+import { type Release, releaseSettings } from './scripts.ts'
+
+const runningAnswer = z.object({
+  /** Whether the server that answers leads etcd. */
+  leads: z.boolean(),
+  groups: z.array(z.object({ version: reportedVersion, names: nameRanges })),
+})
+
+/** What runs on each node. Runs on a server. */
+export const runningNodes = () =>
+  defineScript({
+    name: 'running-nodes',
+    body: pythonProgram(runningNodesBody),
+    answer: runningAnswer,
+    timeoutSeconds: 60,
+  })
+
+/** The free space for a version beside the one that runs. Changes nothing. */
+export const checkSpace = (version: string) =>
+  defineScript({
+    name: 'check-space',
+    body: pythonProgram(checkSpaceBody),
+    settings: { VERSION: version },
+    answer: z.object({
+      release: z.number(),
+      disks: z.array(z.object({ path: z.string().regex(/^[\w/-]+$/), free: z.number(), size: z.number() })),
+    }),
+  })
+
+/** Downloads a version beside the one that runs. `withNginx` adds the images of ingress-nginx, if the mirror has them. */
+export const downloadRke2 = ({ withNginx = false, ...release }: Release & { readonly withNginx?: boolean }) =>
+  defineScript({
+    name: 'download-rke2',
+    body: `${install}\n${isImported}\n${downloadRke2Body}`,
+    settings: { ...releaseSettings(release), WITH_NGINX: String(withNginx) },
+    answer: z.object({ version: z.string(), lacksNginx: z.boolean().optional() }),
+    timeoutSeconds: 900,
+  })
+
+/**
+ * Installs a version and restarts RKE2 with it. `order` differs for each restart: a script that is delivered twice restarts once. `keys` are those of
+ * its configuration that are replaced by `config`. A server that `leaves` ends its API server at once. Returns before RKE2 is ready again.
+ */
+export const upgradeRke2 = (
+  unit: 'rke2-server' | 'rke2-agent',
+  {
+    order,
+    keys = [],
+    config = '',
+    leaves = false,
+    ...release
+  }: Release & {
+    readonly order: string
+    readonly keys?: readonly string[]
+    readonly config?: string
+    readonly leaves?: boolean
+  },
+) =>
+  defineScript({
+    name: 'upgrade-rke2',
+    body: `${install}\n${editConfig}\n${prepareMachine}\n${upgradeRke2Body}`,
+    settings: {
+      ...releaseSettings(release),
+      UNIT: unit,
+      ORDER: order,
+      KEYS: keys.join(' '),
+      CONFIG: config,
+      ...preparationFor(config),
+      LEAVE: leaves ? 'leave' : '',
+    },
+    answer: z.object({ state: z.string() }),
+    timeoutSeconds: 900,
+  })
+
+/** Keeps a copy of config.yaml and of these other files, for `takeBackSettings`. */
+export const keepSettings = (files: readonly string[]) =>
+  defineScript({
+    name: 'keep-settings',
+    body: keepSettingsBody,
+    settings: { FILES: files.join('\n') },
+    answer: z.object({}),
+  })
+
+/** Puts the files of `keepSettings` back, and restarts RKE2 once for each copy. Returns before RKE2 is ready again. */
+export const takeBackSettings = (unit: 'rke2-server' | 'rke2-agent') =>
+  defineScript({
+    name: 'take-back-settings',
+    body: takeBackBody,
+    settings: { UNIT: unit },
+    answer: z.object({}),
+    timeoutSeconds: 300,
+  })
+
+const settledAnswer = z.object({
+  /** Empty once all is well. */
+  missing: z.string(),
+})
+
+/** Waits until these nodes run a version and are Ready, with their control plane, for at most `withinSeconds`. Runs on a server. */
+export const awaitRestarted = (options: {
+  names: readonly string[]
+  version: string
+  withinSeconds: number
+}) =>
+  defineScript({
+    name: 'await-restarted',
+    body: pythonProgram(awaitRestartedBody),
+    settings: {
+      NAMES: JSON.stringify(rangesOfNames(options.names)),
+      VERSION: options.version,
+      WITHIN: String(options.withinSeconds),
+    },
+    answer: settledAnswer,
+  })
+
+/**
+ * Waits until a restart would interrupt no chart of RKE2, and Cilium is rolled out, for at most `withinSeconds`. Runs on a server.
+ * @param retries whether jobs that wait for their next attempt begin it now
+ * @param isNewest false if the server may have an older version, whose charts the cluster no longer has
+ */
+export const awaitSettled = ({
+  isNewest = true,
+  ...options
+}: {
+  retries: boolean
+  isNewest?: boolean
+  withinSeconds: number
+}) =>
+  defineScript({
+    name: 'await-settled',
+    body: pythonProgram(awaitSettledBody),
+    settings: {
+      RETRY: String(options.retries),
+      IS_NEWEST: String(isNewest),
+      WITHIN: String(options.withinSeconds),
+    },
+    answer: settledAnswer,
+  })

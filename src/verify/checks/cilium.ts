@@ -1,0 +1,99 @@
+import { formatNames, groupedEvidence } from '../../runtime/name-ranges.ts'
+import { step } from '../../runtime/next-step.ts'
+import { pluralize } from '../../runtime/pluralize.ts'
+import type { ClusterProbe } from './probes/cluster-script.ts'
+import type { NodeProbe } from './probes/node-script.ts'
+import { answers, missingAnswers, type NodeAnswer } from './probes/query-nodes.ts'
+import { type Check, fail, pass, type Verdict } from './verdict/check.ts'
+
+export const cilium: Check = {
+  name: 'cilium',
+  claim: 'Cilium is running and healthy on every node.',
+  settles: true,
+  async run(facts) {
+    const [probe, agents] = await Promise.all([facts.cluster(), facts.network()])
+    const machines = new Set(agents.map(({ node }) => node.name))
+    const registered = new Set(probe.nodes.flatMap(({ names }) => names))
+    const others = [...registered].filter((name) => !machines.has(name))
+    const unregistered = [...machines].filter((name) => !registered.has(name))
+    const away = probe.nodes.flatMap(({ names, ready }) => (ready === 'Unknown' ? names : []))
+    return evaluateCilium(probe.cilium, agents, { others, unregistered, away })
+  },
+}
+
+/**
+ * @param agents one per machine of the cluster, to notice a node that the DaemonSet does not count
+ * @param others nodes without a known machine, which it counts too
+ * @param unregistered machines without a Node, which it does not count
+ * @param away nodes that do not report, whose pods count as unavailable
+ */
+export function evaluateCilium(
+  { daemonset, operator, unready }: ClusterProbe['cilium'],
+  agents: readonly NodeAnswer<NodeProbe>[],
+  {
+    others = [],
+    unregistered = [],
+    away = [],
+  }: Partial<Record<'others' | 'unregistered' | 'away', readonly string[]>> = {},
+): Verdict {
+  const silent = missingAnswers(agents)
+  const asked = answers(agents).map(({ node: { name }, answer }) => ({ name, ...answer }))
+  const unhealthy = asked.filter(({ agent }) => agent && agent !== 'OK')
+  const unknown = asked.filter(({ agent }) => !agent)
+  const evidence = [
+    `DaemonSet cilium: ${rollout(daemonset)}`,
+    `Deployment cilium-operator: ${rollout(operator)}`,
+    ...unready,
+    ...groupedEvidence([
+      ...unhealthy.map(({ name, agent }) => ({ name, what: agent })),
+      ...unknown.map(({ name, error }) => ({ name, what: error || 'the Cilium agent timed out' })),
+      ...silent,
+    ]),
+  ]
+  const faults = [
+    daemonset?.desired === agents.length
+      ? ''
+      : `the DaemonSet wants ${pluralize(daemonset?.desired ?? 0, 'agent')} for ${pluralize(agents.length, 'node')}`,
+    isComplete(daemonset) ? '' : `agents: ${rollout(daemonset)}`,
+    isComplete(operator) ? '' : `operator: ${rollout(operator)}`,
+    unhealthy.length ? `unhealthy on ${formatNames(unhealthy.map(({ name }) => name))}` : '',
+    unknown.length
+      ? `the Cilium agent does not respond on ${formatNames(unknown.map(({ name }) => name))}`
+      : '',
+    silent.length ? `no answer from ${pluralize(silent.length, 'node')}` : '',
+  ].filter(Boolean)
+  if (!faults.length)
+    return pass(
+      `${pluralize(agents.length, 'agent')} and ${pluralize(operator?.available ?? 0, 'operator')} available, all OK`,
+      { evidence },
+    )
+  const failing = [...unhealthy, ...unknown, ...silent].map(({ name }) => name)
+  const bad = [...new Set([...others, ...unregistered, ...failing])]
+  const missing = Math.max(
+    ...[daemonset, operator].map((one) => (one ? one.desired - one.available : Number.POSITIVE_INFINITY)),
+  )
+  // A pod that is away may be the one of such a node.
+  const on = missing > bad.length ? [...new Set([...bad, ...away])] : bad
+  const isCovered =
+    missing <= on.length && daemonset?.desired === agents.length + others.length - unregistered.length
+  return fail(faults.join('; '), remedyFor(unready), {
+    evidence,
+    ...(isCovered ? { on, cause: 'cilium' } : {}),
+  })
+}
+
+type Rollout = ClusterProbe['cilium']['daemonset']
+
+const isComplete = (one: Rollout) =>
+  one !== null && one.desired > 0 && one.updated === one.desired && one.available === one.desired
+
+const rollout = (one: Rollout) =>
+  one ? `${one.updated} of ${one.desired} updated, ${one.available} available` : 'does not exist'
+
+function remedyFor(unready: readonly string[]): string {
+  if (unready.some((line) => line.includes('CriticalAddonsOnly')))
+    return `The operator does not tolerate the servers’ CriticalAddonsOnly taint. Run ${step('install-cilium')} to set its tolerations.`
+  if (unready.some((line) => line.includes('Pull')))
+    return 'Nodes can’t pull Cilium’s images. Check their internet access, or the mirror in registries.yaml.'
+  return 'Run kubectl -n kube-system describe pod -l k8s-app=cilium, and read the log of the Job helm-install-rke2-cilium.'
+}

@@ -1,0 +1,187 @@
+import { allOf } from '../../runtime/all-of.ts'
+import { firstLines, shorten } from '../../runtime/name-ranges.ts'
+import { isOrAre, pluralize } from '../../runtime/pluralize.ts'
+import readReport from './scripts/check-cis-report.py'
+import { runTests, type TestRun } from './test-runs/test-run.ts'
+import { LABELS, longestLife, privilegedNamespace } from './test-runs/test-run-manifest.ts'
+import type { TestProgress } from './test-runs/test-run-scripts.ts'
+import { type Check, fail, pass, type Verdict } from './verdict/check.ts'
+
+export const cis: Check = {
+  name: 'cis',
+  claim: 'A server and an agent pass kube-bench’s CIS benchmark.',
+  onRequest: true,
+  ifHardened: true,
+  async run({ context, nodes }) {
+    const { servers, agents } = await nodes()
+    if (!servers.length)
+      return fail('could not run: the cluster has no servers', 'Create the cluster first.', {
+        undecided: true,
+      })
+    const image = context.cisImage ?? KUBE_BENCH
+    const roles = agents.length ? (['server', 'agent'] as const) : (['server'] as const)
+    const verdicts = roles.map((role) => {
+      const run = runOn(role)
+      return runTests({
+        context,
+        run,
+        servers,
+        image,
+        manifest: cisManifest(run, role, image),
+        directory: undefined,
+        evaluate: (progress) => evaluateCis(progress, run, image),
+      })
+    })
+    return combine(await allOf(verdicts))
+  },
+}
+
+const KUBE_BENCH = 'docker.io/aquasec/kube-bench:v0.15.6'
+
+/** kube-bench's newest benchmark for RKE2. Its files of tests are `targets`; that of policies has only manual controls. */
+const BENCHMARK = 'rke2-cis-1.8'
+type Role = 'server' | 'agent'
+const TARGETS: Readonly<Record<Role, string>> = { server: 'master,etcd,controlplane,node', agent: 'node' }
+
+/**
+ * 1.1.8 is about the manifest of etcd's pod, but this benchmark looks at etcd's own configuration. With `profile: cis` that belongs to the
+ * user etcd, as 1.1.12 asks for (rancher/rke2, pkg/executor/staticpod).
+ */
+const MISTAKEN = '1.1.8'
+
+/** The lines are those of check-cis-report.py. */
+export const runOn = (role: Role): TestRun => ({
+  suite: {
+    name: 'cis',
+    title: `CIS controls on ${role === 'server' ? 'a server' : 'an agent'}`,
+    log: {
+      total: '^TOTAL (\\d+)',
+      next: '(?m)^FAIL ',
+      failed: '^',
+      summary: '^TOTAL ',
+      failure: '^(?:FAIL|FIX) ',
+    },
+    files: [],
+    readLog: readReport,
+  },
+  namespace: `rke2-action-cis-${role}`,
+  testSeconds: 300,
+  lasting: false,
+  alsoCreated: [],
+})
+
+/** A pod that sees the processes and RKE2's files of its node, which it can't change. It has no access to the API. */
+export function cisManifest(run: TestRun, role: Role, image: string) {
+  const { suite, namespace } = run
+  const { name } = suite
+  const metadata = { name, namespace, labels: LABELS }
+  const operator = role === 'server' ? 'Exists' : 'DoesNotExist'
+  const nodes = { matchExpressions: [{ key: 'node-role.kubernetes.io/control-plane', operator }] }
+  return [
+    privilegedNamespace(namespace),
+    // The namespace's own one may not exist yet when the pod is created.
+    { apiVersion: 'v1', kind: 'ServiceAccount', metadata },
+    {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata,
+      spec: {
+        serviceAccountName: name,
+        automountServiceAccountToken: false,
+        hostPID: true,
+        restartPolicy: 'Never',
+        activeDeadlineSeconds: longestLife(run),
+        terminationGracePeriodSeconds: 1,
+        tolerations: [{ operator: 'Exists' }],
+        affinity: {
+          nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [nodes] } },
+        },
+        containers: [
+          {
+            name,
+            image,
+            imagePullPolicy: 'IfNotPresent',
+            command: [
+              'kube-bench',
+              'run',
+              `--benchmark=${BENCHMARK}`,
+              `--targets=${TARGETS[role]}`,
+              `--skip=${MISTAKEN}`,
+              '--json',
+            ],
+            // Without this SELinux hides the files.
+            securityContext: { seLinuxOptions: { type: 'spc_t' } },
+            volumeMounts: [{ name: 'rke2', mountPath: '/var/lib/rancher', readOnly: true }],
+          },
+        ],
+        volumes: [{ name: 'rke2', hostPath: { path: '/var/lib/rancher' } }],
+      },
+    },
+  ]
+}
+
+const TOTAL = /^TOTAL (\d+): (\d+) passed, (\d+) failed, (\d+) to check by hand$/
+
+/** "controls failed" and "could not run" are both failures, and so is a run that tested none. */
+export function evaluateCis(
+  { phase, reason, node, lines }: TestProgress,
+  { namespace }: Pick<TestRun, 'namespace'>,
+  image: string,
+): Verdict {
+  const [, , passed = 0, failed = 0, manual = 0] =
+    lines
+      .map((line) => TOTAL.exec(line))
+      .find(Boolean)
+      ?.map(Number) ?? []
+  if (phase !== 'Succeeded' || !(passed + failed)) {
+    const because = reason ? `, ${reason}` : phase === 'Succeeded' ? ', but no control was tested' : ''
+    return fail(`could not run: pod ${phase}${because}`, remedyFor(reason, namespace, image), {
+      evidence: [`pod ${phase}${node && ` on ${node}`}`, ...lines],
+      undecided: true,
+    })
+  }
+  const figures = [{ name: `controls passed on ${node}`, value: passed, unit: 'count' as const }]
+  const byHand = `${node}: ${manual} more ${isOrAre(manual)} to be checked by hand`
+  if (!failed)
+    return pass(`${pluralize(passed, 'control')} passed on ${node}`, { figures, evidence: [byHand] })
+  const controls = lines.flatMap((line) => /^FAIL (.*)$/.exec(line)?.[1] ?? [])
+  const fixOf = (control: string) => {
+    const start = `FIX ${control.split(' ')[0]} `
+    return lines.find((line) => line.startsWith(start))?.slice(start.length) ?? ''
+  }
+  return fail(
+    `${failed} of ${pluralize(passed + failed, 'control')} failed on ${node} (${shorten(controls)})`,
+    'The evidence lists a fix for each control. Most require profile: cis in rke2-config, which takes effect when a node joins.',
+    {
+      figures,
+      evidence: [...firstLines(controls.map((one) => `${node}: ${one}: ${fixOf(one)}`)), byHand],
+      ...(controls.length === failed ? { failures: controls } : {}),
+    },
+  )
+}
+
+function remedyFor(reason: string, namespace: string, image: string): string {
+  if (/Pull|image/i.test(reason))
+    return `Nodes can’t pull ${image}. Set cis-image to a copy of the image, or add a mirror to registries.yaml.`
+  if (/nschedulable|Insufficient/.test(reason))
+    return 'The pod can’t be scheduled. See the nodes check, and make sure that nodes have free CPU and memory.'
+  return `Run kubectl -n ${namespace} describe pod cis. The evidence includes the end of the pod’s log.`
+}
+
+/** One verdict for all nodes. */
+function combine(verdicts: readonly Verdict[]): Verdict {
+  const failed = verdicts.flatMap((one) => (one.status === 'fail' ? [one] : []))
+  const more = {
+    evidence: verdicts.flatMap(({ evidence = [] }) => evidence),
+    figures: verdicts.flatMap(({ figures = [] }) => figures),
+  }
+  const describe = (some: readonly Verdict[]) => [...new Set(some.map(({ detail }) => detail))].join('; ')
+  if (!failed.length) return pass(describe(verdicts), more)
+  const failures = failed.flatMap((one) => one.failures ?? [])
+  const areAllListed = failed.every((one) => one.failures)
+  return fail(describe(failed), [...new Set(failed.map(({ remedy }) => remedy))].join(' '), {
+    ...more,
+    ...(areAllListed ? { failures: [...new Set(failures)] } : {}),
+    ...(failed.every((one) => one.undecided) ? { undecided: true } : {}),
+  })
+}

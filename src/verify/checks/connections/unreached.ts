@@ -1,0 +1,90 @@
+import { onAws } from '../../../runtime/advice.ts'
+import { step } from '../../../runtime/next-step.ts'
+import type { Finding } from '../../report/report.ts'
+import type { NodeProbe } from '../probes/node-script.ts'
+import { answers, type NodeAnswer } from '../probes/query-nodes.ts'
+
+/** Nodes that one node could not reach, all for the same reason. */
+export type Unreached = NonNullable<Finding['unreached']>[number]
+
+/** A node that could not probe the others has reached none. */
+export function unreachedFrom(
+  one: NodeAnswer<NodeProbe>,
+  nodes: readonly NodeAnswer<NodeProbe>[],
+): Unreached[] {
+  const from = one.node.name
+  const why = 'reason' in one ? one.reason : one.answer.error
+  if ('answer' in one && !why) return one.answer.failed.map((some) => ({ from, ...some }))
+  const to = nodes.map(({ node }) => node.name).filter((name) => name !== from)
+  return [{ from, to, count: to.length, path: 'unknown', why }]
+}
+
+/** RKE2's own port, which every node needs on every server. Unlike Cilium's, it is never closed on purpose. */
+const SUPERVISOR = 9345
+
+/** Nodes that can reach no server and, if they are servers, are reached by no other node, while Systems Manager still reaches them. */
+export function cutOffNodes(nodes: readonly NodeAnswer<NodeProbe>[]): string[] {
+  const probes = answers(nodes)
+  const closed = new Map(
+    probes.map(({ node, answer }) => [
+      node.name,
+      new Set(answer.blocked.flatMap(({ ports, to }) => (ports.includes(SUPERVISOR) ? to : []))),
+    ]),
+  )
+  const isClosed = (from: string, to: string) => closed.get(from)?.has(to) ?? false
+  return probes
+    .map(({ node }) => node)
+    .filter(({ name, role }) => {
+      const others = probes.filter(({ node }) => node.name !== name).map(({ node }) => node)
+      const servers = others.filter((other) => other.role === 'server')
+      return (
+        others.length > 1 &&
+        servers.every((server) => isClosed(name, server.name)) &&
+        (role === 'agent' ? servers.length > 0 : others.every((other) => isClosed(other.name, name)))
+      )
+    })
+    .map(({ name }) => name)
+}
+
+// A report of more would take too much memory, and then only the nodes that tried are named.
+const MOST_PAIRS = 20_000
+
+/** The two ends of each failed connection, either of which may be the reason. */
+export function endsOf(routes: readonly Unreached[]): (readonly string[])[] {
+  const isListed = routes.reduce((sum, { count }) => sum + count, 0) <= MOST_PAIRS
+  return routes.flatMap(({ from, to, count }) =>
+    isListed && to.length === count ? to.map((name) => [from, name]) : [[from]],
+  )
+}
+
+// The reasons that check-node.py gives.
+const NO_ANSWER = 'no answer'
+const NO_ADDRESS = 'Cilium reports no address'
+
+/**
+ * No answer at all means a closed port. "Connection refused" or "no route" means that the port is open, but Cilium does not listen yet.
+ * With WireGuard all pod traffic between nodes uses its port, with VXLAN inside (Cilium 1.17 to 1.20, bpf/lib/wireguard.h).
+ * @param nodes to ignore those that did not answer, which are not reached for another reason
+ */
+export function remedyFor(
+  unreached: readonly Unreached[],
+  nodes: readonly NodeAnswer<unknown>[],
+  wireguard: boolean,
+): string {
+  const unanswered = new Set(nodes.flatMap((one) => ('reason' in one ? one.node.name : [])))
+  const relevant = unreached.filter(({ to }) => to.some((name) => !unanswered.has(name)))
+  const closed = (path: Unreached['path']) =>
+    relevant.some((one) => one.path === path && one.why === NO_ANSWER)
+  if (closed('host'))
+    return onAws(
+      'Nodes can’t reach each other. Open TCP 4240 (Cilium’s health checks) between all nodes in their security groups and network ACLs.',
+    )
+  if (closed('pod'))
+    return onAws(
+      `Nodes can reach each other, but their pods can’t. Open ${wireguard ? 'UDP 51871 (WireGuard, which carries VXLAN)' : 'UDP 8472 (VXLAN)'} between all nodes in their security groups and network ACLs.`,
+    )
+  if (unanswered.size) return 'Bring back the nodes that don’t respond. See the nodes and cilium checks.'
+  if (relevant.length && relevant.every(({ why }) => why === NO_ADDRESS))
+    return 'Cilium has no health endpoints. Leave healthChecking and endpointHealthChecking enabled in cilium-values, or skip this check with checks: !connectivity.'
+  return `The Cilium agent on those nodes is not responding, or is still starting. See the cilium check, then run ${step('verify-ha')} again.`
+}

@@ -1,0 +1,77 @@
+import { recoverAdvice } from '../../../decisions/failures/last-resort.ts'
+import { quorumOf } from '../../../decisions/state/quorum.ts'
+import { formatNames } from '../../../runtime/name-ranges.ts'
+import { step } from '../../../runtime/next-step.ts'
+import { BRING_BACK, fail, type Verdict } from '../verdict/check.ts'
+import { namesIn, type Voter } from './etcd-view.ts'
+
+/**
+ * There is a quorum. One healthy voter proves it, whatever is known of the others.
+ * @param servers all of them: without a quorum, no API server works
+ */
+export function majority(all: readonly Voter[], servers: readonly string[]): Verdict | undefined {
+  if (namesIn(all, 'healthy').length) return undefined
+  const { voters: count, needed, tolerated } = quorumOf(all.length)
+  const breaking = { cause: 'etcd', breaks: servers } as const
+  const lost = namesIn(all, 'down', 'stopped', 'gone')
+  // Whatever explains it, a lost quorum is a failure of its own: it is what people look for in the report.
+  if (lost.length > tolerated)
+    return fail(`quorum lost: 0 of ${count} voters healthy, ${needed} needed`, remedyForLoss(all), breaking)
+  const more = { ...breaking, on: all.map(({ name }) => name) }
+  const silent = namesIn(all, 'silent')
+  if (silent.length + lost.length === count)
+    return fail(
+      `etcd timed out on ${formatNames(silent)}`,
+      `A timeout does not mean that etcd is lost. Run ${step('verify-ha')} again in a few minutes. top shows what is keeping these servers busy.`,
+      { ...more, undecided: true },
+    )
+  const electing = namesIn(all, 'unhealthy')
+  const others = all.length > electing.length ? `, and the others did not respond or were not queried` : ''
+  return fail(
+    `etcd has no leader: ${electing.length} of ${count} voters ${electing.length === 1 ? 'reports' : 'report'} none${others}`,
+    'An election may be in progress (up to 10 s). If it persists, check that all servers are running and that TCP 2380 is open between them.',
+    more,
+  )
+}
+
+/** Only machines that no longer exist are a reason to give up their members. */
+function remedyForLoss(all: readonly Voter[]): string {
+  const [stopped, down, gone] = [namesIn(all, 'stopped'), namesIn(all, 'down'), namesIn(all, 'gone')]
+  const left = all.filter(({ state }) => state !== 'gone')
+  const isKnown = left.every(({ state }) => state === 'unhealthy' || state === 'down')
+  if (left.length < quorumOf(all.length).needed && isKnown) return recoverAdvice(gone)
+  return [
+    ...(stopped.length ? [`Start ${formatNames(stopped)}.`] : []),
+    ...(down.length
+      ? [
+          `Run systemctl restart rke2-server on ${formatNames(down)}, and if etcd does not start, read /var/log/pods/kube-system_etcd-* there.`,
+        ]
+      : []),
+    'The API is down until a majority of the servers is back, and then recovers automatically.',
+    `If no majority can come back, and rke2-action created the cluster, run ${step('recover')}.`,
+  ].join(' ')
+}
+
+/** Every voter is healthy: with a bare majority the cluster works, but can't lose another one. */
+export function allHealthy(all: readonly Voter[]): Verdict | undefined {
+  const healthy = namesIn(all, 'healthy')
+  if (healthy.length === all.length) return undefined
+  const silent = namesIn(all, 'silent')
+  const bad = namesIn(all, 'unhealthy', 'down', 'stopped')
+  const more = { on: [...bad, ...silent], cause: 'etcd' } as const
+  const count = `${healthy.length} of ${all.length} voters healthy`
+  const late = silent.length ? [`no answer from ${formatNames(silent)}`] : []
+  if (!bad.length) return fail([count, ...late].join('; '), BRING_BACK, { ...more, undecided: true })
+  const spare = healthy.length + silent.length - quorumOf(all.length).needed
+  return fail(
+    [
+      `degraded: ${count}, tolerates ${spare > 0 ? `the loss of ${spare} more` : 'no further loss'}`,
+      `unhealthy: ${bad.join(', ')}`,
+      ...late,
+    ].join('; '),
+    bad.length === namesIn(all, 'stopped').length
+      ? `Start ${formatNames(bad)}.`
+      : 'Check that the server and its etcd pod are running (crictl ps, /var/log/pods/kube-system_etcd-*).',
+    more,
+  )
+}

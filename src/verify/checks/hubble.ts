@@ -1,0 +1,46 @@
+import { pluralize } from '../../runtime/pluralize.ts'
+import type { ClusterProbe } from './probes/cluster-script.ts'
+import { type Check, pass, skip, type Verdict, warn } from './verdict/check.ts'
+
+export const hubble: Check = {
+  name: 'hubble',
+  claim: 'If Hubble is on, its relay responds and shows flows from every node.',
+  settles: true,
+  async run(facts) {
+    const { cilium, nodes } = await facts.cluster()
+    const agents = nodes.flatMap(({ names, roles }) => (roles.includes('control-plane') ? [] : names))
+    return evaluateHubble(cilium.hubble, agents)
+  },
+}
+
+/** Only warnings, since workloads don't need it. @param agents names of the nodes that a relay without one is waiting for */
+export function evaluateHubble(
+  found: ClusterProbe['cilium']['hubble'],
+  agents: readonly string[] = [],
+): Verdict {
+  const { enabled, relay, nodes, unready, answers, flows, connected, unavailable, error } = found
+  if (!enabled) return skip('Hubble is turned off')
+  if (!relay) return skip('Hubble has no relay')
+  // A new relay first needs its image, and then the flows of the nodes.
+  const options = { evidence: [...unready, ...(error ? [error] : [])], temporary: true as const }
+  if (!answers)
+    return warn(
+      `the relay does not respond: ${unready[0] ?? (error || 'no reason given')}`,
+      'Run kubectl -n kube-system describe pod -l k8s-app=hubble-relay. The relay requires a node without taints.',
+      { ...options, on: nodes.length ? [nodes] : agents },
+    )
+  if (unavailable.length)
+    return warn(
+      `the relay gets no flows from ${unavailable.join(', ')}`,
+      'Open TCP 4244 between all nodes, and see the cilium check.',
+      // In a named cluster, Hubble writes CLUSTER/NODE.
+      { ...options, on: unavailable.map((name) => name.replace(/^.*\//, '')) },
+    )
+  if (!flows || !connected)
+    return warn(
+      connected ? 'the relay shows no flows' : 'the relay is not connected to any node',
+      'Restart Hubble: kubectl -n kube-system rollout restart daemonset/cilium deployment/hubble-relay.',
+      options,
+    )
+  return pass(`the relay shows ${pluralize(flows, 'flow')} from ${pluralize(connected, 'node')}`)
+}

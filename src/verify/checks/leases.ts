@@ -1,0 +1,114 @@
+import { pluralize } from '../../runtime/pluralize.ts'
+import { MISSING_SERVERS } from './etcd/missing-machines.ts'
+import { type ClusterProbe, EXPECTED_LEASES, type LeaseProbe } from './probes/cluster-script.ts'
+import { type Check, fail, pass, type Verdict, warn } from './verdict/check.ts'
+
+export const leases: Check = {
+  name: 'leases',
+  claim:
+    'The scheduler and both controller managers each have one leader, which renews its lease from a running server.',
+  settles: true,
+  async run(facts) {
+    const [probe, { servers }, fromServers] = await Promise.all([
+      facts.cluster(),
+      facts.nodes(),
+      facts.servers(),
+    ])
+    const answered = fromServers.flatMap((one) =>
+      'answer' in one ? [[one.answer.hostname, one.node.name] as const] : [],
+    )
+    // Of a server that did not answer, the host name is unknown. Of a selection, some servers may be missing.
+    const isComplete = answered.length === servers.length && !facts.context.isForeign
+    return evaluateLeases(
+      probe,
+      servers.map(({ name }) => name),
+      { names: new Map(answered), isComplete },
+    )
+  },
+}
+
+// Node clocks differ a little, even with NTP.
+const SKEW_MS = 2_000
+
+interface Hosts {
+  /** Node name by host name, of the servers that answered. */
+  readonly names: ReadonlyMap<string, string>
+  /** Whether these are all servers of the cluster. */
+  readonly isComplete: boolean
+}
+
+/** A lease can't have two holders, and who renews it is alive, whatever its Node says. */
+export function evaluateLeases(
+  { leases: read }: Pick<ClusterProbe, 'leases'>,
+  servers: readonly string[],
+  hosts: Hosts = { names: new Map(), isComplete: true },
+): Verdict {
+  const leases = EXPECTED_LEASES.map((name) => ({ name, ...evaluateLease(read, name, servers, hosts) }))
+  const evidence = [
+    ...leases.map(({ name, fault, holder }) => `${name}: ${fault ?? `held and renewed by ${holder}`}`),
+    `API servers with a current identity lease: ${read.apiServers.join(', ') || 'none'}`,
+  ]
+  const bad = leases.filter(({ fault }) => fault)
+  if (bad.length)
+    return fail(
+      bad.map(({ name, fault }) => `${name} ${fault}`).join('; '),
+      'Read the log of that component on the servers: /var/log/pods/kube-system_<component>-*. Without a leader nothing is scheduled or repaired.',
+      {
+        evidence,
+        ...(bad.every(({ holder }) => holder) ? { on: bad.map(({ holder = '' }) => holder) } : {}),
+      },
+    )
+  const registered = `${pluralize(read.apiServers.length, 'API server')} ${read.apiServers.length === 1 ? 'has' : 'have'} registered for ${pluralize(servers.length, 'server')}`
+  const nameOf = (host: string) => hosts.names.get(host) ?? host
+  const present = read.apiServers.map(nameOf)
+  if (read.apiServers.length < servers.length)
+    return warn(registered, 'Check the API server on the server that is missing from the evidence.', {
+      evidence,
+      on: servers.filter((name) => !present.includes(name)),
+      // When an API server starts, Kubernetes 1.35 deletes its old identity before it creates the new one.
+      temporary: true,
+    })
+  if (read.apiServers.length > servers.length && hosts.isComplete)
+    return warn(
+      registered,
+      'A deleted server is listed for another minute. If it persists, check that no old server is still running.',
+      { evidence, on: [MISSING_SERVERS] },
+    )
+  return pass(leases.map(({ name, holder }) => `${name} on ${holder}`).join(', '), { evidence })
+}
+
+function evaluateLease(
+  { list, firstAt, secondAt }: ClusterProbe['leases'],
+  name: string,
+  servers: readonly string[],
+  { names, isComplete }: Hosts,
+): { holder?: string; fault?: string } {
+  const lease = list.find((one) => one.name === name)
+  if (!lease?.first.holder) return { fault: 'has no holder' }
+  // The holder is NAME_uuid: the node name for RKE2's own components, the host name for those of Kubernetes.
+  const host = lease.first.holder.replace(/_[^_]*$/, '')
+  const holder = names.get(host) ?? host
+  const fault =
+    staleness(lease, firstAt, secondAt) ??
+    (servers.includes(holder) || !isComplete
+      ? undefined
+      : `is held by ${holder}, which is not a server in this cluster`)
+  return fault ? { holder, fault } : { holder }
+}
+
+function staleness(
+  { duration, first, second }: LeaseProbe,
+  firstAt: number,
+  secondAt: number,
+): string | undefined {
+  const limit = duration * 1000 + SKEW_MS
+  if (firstAt - first.renewed > limit)
+    return `was renewed ${seconds(firstAt - first.renewed)} ago, but expires after ${duration} s`
+  if (!second) return 'disappeared between two readings'
+  if (second.holder !== first.holder || second.transitions !== first.transitions)
+    return 'changed hands between two readings'
+  if (second.renewed <= first.renewed) return `was not renewed for ${seconds(secondAt - first.renewed)}`
+  return undefined
+}
+
+const seconds = (milliseconds: number) => `${(milliseconds / 1000).toFixed(1)} s`

@@ -1,0 +1,228 @@
+import { leftoverNodesAdvice, showsEveryMachine } from '../../decisions/failures/last-resort.ts'
+import { type ExpectedNodes, expectedNodes } from '../../decisions/settings/labels-and-taints.ts'
+import type { ClusterNode, ClusterNodes, MachineCounts } from '../../decisions/state/nodes.ts'
+import { firstLines, formatNames, groupedEvidence, type Remark, shorten } from '../../runtime/name-ranges.ts'
+import { step } from '../../runtime/next-step.ts'
+import { pluralize } from '../../runtime/pluralize.ts'
+import { MISSING_SERVERS, missingMachines } from './etcd/missing-machines.ts'
+import { type ClusterProbe, describeLabelsAndTaints, type NodeGroup } from './probes/cluster-script.ts'
+import { type Check, fail, pass, type Verdict, warn } from './verdict/check.ts'
+
+export const nodes: Check = {
+  name: 'nodes',
+  claim:
+    'Every requested machine is a Ready node with the expected roles, labels, taints and version, and there are no other nodes.',
+  settles: true,
+  async run(facts) {
+    const [probe, machines, wanted] = await Promise.all([facts.cluster(), facts.nodes(), facts.wanted()])
+    const expected = expectedNodes(facts.context.labelsAndTaints, machines)
+    return evaluateNodes(probe, machines, expected, wanted, facts.context.isForeign)
+  },
+}
+
+const SERVER_ROLES = ['control-plane', 'etcd']
+// RKE2 itself gives agents no role.
+const OUR_AGENT_ROLES = ['worker']
+
+/** @param expected the labels and taints that the script compared with */
+export function evaluateNodes(
+  { nodes: groups }: ClusterProbe,
+  { servers, agents }: ClusterNodes,
+  expected: readonly ExpectedNodes[],
+  wanted?: MachineCounts,
+  isForeign = false,
+): Verdict {
+  const missing = missingMachines({ servers, agents }, wanted)
+  const machines = [...servers, ...agents]
+  const agentRoles = isForeign ? [] : OUR_AGENT_ROLES
+  const remarks = faultsOfAll(groups, machines, expected, agentRoles, isForeign)
+  const faults = [...missing.faults, ...remarks.map(({ name, what }) => `${name} ${what}`)]
+  const complete = new Set(groups.flatMap(({ names, lacks }) => (lacks.length ? [] : names)))
+  const evidence = [
+    ...firstLines(groups.map(describe)),
+    ...firstLines(expected.flatMap((some) => describeMarks(some, complete))),
+  ]
+  const versions = [...new Set(groups.map(({ version }) => version))]
+  if (!machines.length)
+    return fail(
+      'the cluster has no machines',
+      'Check cluster-name and aws-region, or create the cluster first.',
+    )
+  if (faults.length)
+    return fail(shorten(faults, SHOWN), missing.faults.length ? missing.remedy : remedyFor(remarks), {
+      evidence: [...evidence, ...missing.faults, ...groupedEvidence(remarks)],
+      ...originOf(remarks, missing),
+    })
+  if (versions.length > 1)
+    return warn(
+      `versions differ: ${versions.join(', ')}`,
+      'Finish the upgrade. Agents may only be older than servers during an upgrade.',
+      { evidence },
+    )
+  return pass(
+    `${pluralize(servers.length, 'server')} and ${pluralize(agents.length, 'agent')} Ready, ${versions[0]}`,
+    { evidence },
+  )
+}
+
+/**
+ * What a fault of a node is:
+ * - unselected: its machine was not selected
+ * - gone: its machine does not exist, or not in this cluster
+ * - away: it does not report, for which the machine or RKE2 may be the reason
+ * - wrong: anything else
+ */
+interface NodeFault extends Remark {
+  readonly kind: 'unselected' | 'gone' | 'away' | 'wrong'
+  readonly remedy: Remedy
+  readonly isServer?: boolean
+}
+
+const NEVER_JOINED =
+  'If the machine never joined, read its journalctl -u rke2-agent (or rke2-server). The usual causes are the token, port 9345 and the node name.'
+
+/** The first one that a fault has is shown: it may mend the others too. */
+const REMEDIES = {
+  select: () => 'Select the machines of all nodes, so that they can be checked.',
+  removeLeftovers: leftoverNodesAdvice,
+  findMachine: () =>
+    'Find out where this node runs, because AWS does not list its machine in this cluster. If you removed the machine’s tags, restore them.',
+  registerServer: () => `If its Node was deleted, run ${step('join-servers')}. ${NEVER_JOINED}`,
+  registerAgent: () => `If its Node was deleted, run ${step('join-agents')}. ${NEVER_JOINED}`,
+  readJournal: () => `If the Node of an agent was deleted, restart rke2-agent there. ${NEVER_JOINED}`,
+  checkService: () =>
+    'The kubelet stops when RKE2 stops. Run systemctl status rke2-agent (or rke2-server) on that machine.',
+  describeUnready: () =>
+    'Run kubectl describe node NAME to see why. A node is not Ready until Cilium runs on it.',
+  label: () =>
+    'Set it with kubectl label node or kubectl taint node. Labels and taints are only applied when a node joins.',
+  joinAgents: () => `Run ${step('join-agents')} again to set the agents’ role label.`,
+  describe: () => 'Run kubectl describe node NAME for details.',
+} satisfies Record<string, (names: string[]) => string>
+
+type Remedy = keyof typeof REMEDIES
+
+function remedyFor(faults: readonly NodeFault[]): string {
+  const [first = 'describe'] = (Object.keys(REMEDIES) as Remedy[]).filter((one) =>
+    faults.some(({ remedy }) => remedy === one),
+  )
+  return REMEDIES[first](faults.filter(({ remedy }) => remedy === first).map(({ name }) => name))
+}
+
+/** Whether a deeper fault may explain all of this, and what it explains itself. */
+function originOf(
+  faults: readonly NodeFault[],
+  missing: ReturnType<typeof missingMachines>,
+): Parameters<typeof fail>[2] {
+  const of = (...kinds: readonly NodeFault['kind'][]) => [
+    ...new Set(faults.filter(({ kind }) => kinds.includes(kind)).map(({ name }) => name)),
+  ]
+  const wrong = of('wrong')
+  const hasServer = faults.some(({ kind, isServer }) => kind === 'unselected' && isServer)
+  const servers = hasServer || missing.lacksServers ? [MISSING_SERVERS] : []
+  if (of('unselected').length)
+    return {
+      cause: 'selection',
+      breaks: [...of('unselected'), ...servers],
+      ...(faults.every(({ kind }) => kind === 'unselected') ? { undecided: true } : {}),
+    }
+  if (missing.faults.length || of('gone').length)
+    return { cause: 'machine', breaks: [...of('gone'), ...servers] }
+  return { on: wrong.length ? [] : of('away'), cause: 'kubelet', breaks: of('away') }
+}
+
+function faultsOfAll(
+  groups: readonly NodeGroup[],
+  machines: readonly ClusterNode[],
+  expected: readonly ExpectedNodes[],
+  agentRoles: readonly string[],
+  isForeign: boolean,
+): NodeFault[] {
+  const registered = new Map(groups.flatMap((group) => group.names.map((name) => [name, group] as const)))
+  const expectedOf = new Map(
+    expected.flatMap((some) => some.names.map((name) => [name, describeLabelsAndTaints(some)] as const)),
+  )
+  const faults = machines.flatMap((machine): NodeFault[] => {
+    const { name, role } = machine
+    const group = registered.get(name)
+    const remedy = isForeign ? 'readJournal' : role === 'server' ? 'registerServer' : 'registerAgent'
+    if (!group) return [{ name, what: 'is not registered', kind: 'away', remedy }]
+    return [
+      ...absenceOf(group, machine).map((fault) => ({ name, kind: 'away' as const, ...fault })),
+      ...faultsOf(group, machine, agentRoles, expectedOf.get(name)).map((fault) => ({
+        ...{ name, kind: 'wrong' as const },
+        ...fault,
+      })),
+    ]
+  })
+  const names = new Set(machines.map(({ name }) => name))
+  const unexpected = [...registered].filter(([name]) => !names.has(name))
+  return [
+    ...faults,
+    ...unexpected.map(([name, { ready, stale, roles }]): NodeFault => {
+      const isServer = roles.includes('control-plane')
+      if (isForeign) return { name, what: 'was not selected', kind: 'unselected', remedy: 'select', isServer }
+      const registered = 'is registered, but'
+      return stale && ready !== 'True' && showsEveryMachine(machines)
+        ? {
+            ...{ name, what: `${registered} its machine no longer exists` },
+            ...{ kind: 'gone', remedy: 'removeLeftovers' },
+          }
+        : {
+            ...{ name, what: `${registered} matches no machine in this cluster` },
+            ...{ kind: 'gone', remedy: 'findMachine' },
+          }
+    }),
+  ]
+}
+
+type Fault = Pick<NodeFault, 'what' | 'remedy'>
+
+/** Signs that a node does not report. */
+function absenceOf({ ready, stale }: NodeGroup, { state }: ClusterNode): Fault[] {
+  const faults: Fault[] = []
+  if (state !== 'running') faults.push({ what: `is ${state}`, remedy: 'describe' })
+  // A kubelet that runs says False itself; Unknown is what others say of a silent one.
+  if (ready !== 'True')
+    faults.push({
+      what: `is not Ready (${ready})`,
+      remedy: ready === 'False' ? 'describeUnready' : 'checkService',
+    })
+  // Ready stays True for 50 s after the kubelet has died; its lease expires sooner.
+  else if (stale) faults.push({ what: 'is Ready, but its kubelet stopped reporting', remedy: 'checkService' })
+  return faults
+}
+
+function faultsOf(
+  group: NodeGroup,
+  { role }: ClusterNode,
+  agentRoles: readonly string[],
+  expected: readonly string[] = [],
+): Fault[] {
+  const faults: Fault[] = []
+  const add = (what: string, remedy: Remedy = 'describe') => faults.push({ what, remedy })
+  const server = role === 'server'
+  const roles = (server ? SERVER_ROLES : agentRoles).filter((name) => !group.roles.includes(name))
+  if (roles.length) add(`lacks the role ${roles.join(', ')}`, server ? 'describe' : 'joinAgents')
+  if (!server && group.roles.some((name) => SERVER_ROLES.includes(name)))
+    add('is an agent with a server’s role')
+  if (group.lacks.length) add(`lacks ${group.lacks.map((index) => expected[index]).join(', ')}`, 'label')
+  if (server && group.voter !== 'True') add(`is not an etcd voter (EtcdIsVoter ${group.voter || 'missing'})`)
+  if (group.problems.length) add(`has ${group.problems.join(', ')}`)
+  if (group.cordoned) add('is cordoned')
+  return faults
+}
+
+const SHOWN = 6
+
+const describe = ({ names, ready, version, roles }: NodeGroup) =>
+  `${formatNames(names)}: ${ready === 'True' ? 'Ready' : `Ready ${ready}`}, ${version}, roles ${roles.join('+') || 'none'}`
+
+/** The requested labels and taints, of those nodes that have them all. */
+function describeMarks(nodes: ExpectedNodes, complete: ReadonlySet<string>): string[] {
+  const marks = describeLabelsAndTaints(nodes).join(', ')
+  const names = nodes.names.filter((name) => complete.has(name))
+  return marks && names.length
+    ? [`${formatNames(names)}: ${names.length === 1 ? 'has' : 'have'} ${marks}, as requested`]
+    : []
+}

@@ -1,0 +1,51 @@
+import type { RequestedLabelsAndTaints } from '../../../decisions/settings/labels-and-taints.ts'
+import type { ClusterSpec } from '../../../decisions/settings/spec.ts'
+import type { ClusterNode, ClusterNodes, MachineCounts } from '../../../decisions/state/nodes.ts'
+import type { BalancerState } from '../../../features/load-balancer/platform/balancer.ts'
+import type { StandIn } from '../../../platform/aws/stand-ins.ts'
+import type { NodeRunner } from '../../../platform/nodes/node-runner.ts'
+import type { Clock } from '../../../runtime/clock.ts'
+import type { Log } from '../../../runtime/log.ts'
+import type { ConformanceMode, ConnectivityTestMode } from './test-modes.ts'
+
+/** What checks and drills can read of a cluster, and the two changes that a drill can make. */
+export interface CheckContext {
+  readonly cluster: string
+  readonly region: string
+  /** Whether another tool may have created it, with other names, labels and another network plugin. */
+  readonly isForeign?: boolean
+  /** What the local cloud simulates. Known once `nodes` has answered. */
+  standIns?(): readonly StandIn[]
+  /** Labels and taints that nodes should have. */
+  readonly labelsAndTaints: RequestedLabelsAndTaints
+  readonly wireguard: boolean
+  /** What should connect the nodes, as the cluster was last set up; undefined if unknown, as for one of another tool. */
+  links?(): Promise<{ readonly mesh?: unknown; readonly wireguard?: unknown } | undefined>
+  /** How many machines there should be, if this run knows it. Otherwise their tags are used. */
+  readonly wanted?: MachineCounts | undefined
+  /** How many conformance tests to run, smoke by default, and where the results of longer runs go. */
+  readonly conformance?: { readonly mode: ConformanceMode; readonly directory: string } | undefined
+  /** Which of Cilium's connectivity tests to run, and where the results of longer runs go. */
+  readonly connectivityTest?: { readonly mode: ConnectivityTestMode; readonly directory: string } | undefined
+  /** Image of kube-bench, if not the usual one. */
+  readonly cisImage?: string | undefined
+  /** URL of the user's application, which drills request all the time. */
+  readonly probe?: string | undefined
+  readonly runner: NodeRunner
+  readonly clock: Clock
+  readonly log: Log
+  readonly signal: AbortSignal
+  /** Page of this run, or its name, for other runs that find its drill. */
+  readonly runUrl: string
+  /** What to do while another run has a drill on this cluster. The timeout is in seconds. */
+  readonly whenBusy: Pick<ClusterSpec, 'onBusy' | 'timeout'>
+  nodes(): Promise<ClusterNodes>
+  /** The load balancer and its health; undefined if the cluster has none. */
+  balancer(): Promise<BalancerState | undefined>
+  /** Whether drills can cut the power of this machine. */
+  canCutPower(node: ClusterNode): boolean
+  /** Simulates a power loss: EC2 StopInstances with SkipOsShutdown, after tagging the machine as under a drill. */
+  cutPower(instanceId: string): Promise<void>
+  /** EC2 StartInstances, then removes the tag. EC2 refuses it while the instance is still stopping. */
+  restorePower(instanceId: string): Promise<void>
+}

@@ -1,0 +1,111 @@
+import * as z from 'zod'
+import type { ExpectedNodes, LabelsAndTaints } from '../../../decisions/settings/labels-and-taints.ts'
+import { defineScript, end, pythonFunction } from '../../../platform/nodes/define-script.ts'
+import ranges from '../../../platform/nodes/lib/names.py'
+import troubles from '../../../platform/nodes/scripts/shared/pod-troubles.py'
+import { nameRanges, rangesOfNames } from '../../../runtime/name-ranges.ts'
+import report from '../scripts/check-cluster.py'
+import body from '../scripts/check-cluster.sh'
+import readFetched from '../scripts/read-fetched.py'
+
+const nodeGroup = z.object({
+  /** Nodes that have all of the following in common. */
+  names: nameRanges,
+  ready: z.string(),
+  version: z.string(),
+  roles: z.array(z.string()),
+  /** The expected labels and taints that are missing, as indexes into `describeLabelsAndTaints`. */
+  lacks: z.array(z.number()),
+  /** Status of the condition EtcdIsVoter; empty if the node has none. */
+  voter: z.string(),
+  /** Conditions that should be False and are True. Those of a node that does not report are Unknown, which says nothing. */
+  problems: z.array(z.string()),
+  cordoned: z.boolean(),
+  /** Whether the kubelet's lease has expired. It shows a dead kubelet sooner than Ready, which stays True for 50 s. */
+  stale: z.boolean(),
+})
+export type NodeGroup = z.output<typeof nodeGroup>
+
+const leaseReading = z.object({ holder: z.string(), renewed: z.number(), transitions: z.number() })
+const leaseProbe = z.object({
+  name: z.string(),
+  duration: z.number(),
+  first: leaseReading,
+  second: leaseReading.nullable(),
+})
+export type LeaseProbe = z.output<typeof leaseProbe>
+
+const clusterProbe = z.object({
+  nodes: z.array(nodeGroup),
+  /** Whether servers run with RKE2's `profile: cis`. */
+  hardened: z.boolean().optional(),
+  /** Whether there is an ingress controller, or RKE2 installs one. */
+  ingress: z.boolean().optional(),
+  /** Keys of taints that keep pods away: each set that some node has, with an empty one for nodes without. */
+  taints: z.array(z.array(z.string())),
+  /** How many nodes have each of these sets. */
+  taintCounts: z.array(z.number()),
+  leases: z.object({
+    /** Clock of the server that read them, at each reading, in ms since the epoch. */
+    firstAt: z.number(),
+    secondAt: z.number(),
+    list: z.array(leaseProbe),
+    /** Host names of API servers that have renewed their identity lease in the last minute. */
+    apiServers: z.array(z.string()),
+  }),
+  cilium: z.object({
+    daemonset: z.object({ desired: z.number(), updated: z.number(), available: z.number() }).nullable(),
+    operator: z.object({ desired: z.number(), updated: z.number(), available: z.number() }).nullable(),
+    /** Why pods of either are not ready, one line per reason: `cilium-operator-x on no node: Unschedulable …`. */
+    unready: z.array(z.string()),
+    /** Whether agents encrypt, which decides which port carries the pod network. */
+    wireguard: z.boolean(),
+    ipsec: z.boolean(),
+    /** Whether network policies have an effect. */
+    enforces: z.boolean(),
+    hubble: z.object({
+      enabled: z.boolean(),
+      /** Whether there is a relay, on which nodes its pods are, and why they are not ready. */
+      relay: z.boolean(),
+      nodes: z.array(z.string()),
+      unready: z.array(z.string()),
+      answers: z.boolean(),
+      /** Number of flows that it can show. */
+      flows: z.number(),
+      /** Number of nodes whose flows it gets, and names of those that it can't reach, at most ten. */
+      connected: z.number(),
+      unavailable: z.array(z.string()),
+      error: z.string(),
+    }),
+  }),
+  end,
+})
+export type ClusterProbe = z.output<typeof clusterProbe>
+
+/** The leader leases of the essential components. */
+export const EXPECTED_LEASES = ['kube-scheduler', 'kube-controller-manager', 'rke2-cloud-controller-manager']
+
+/** The expected labels and taints as text, in the order that the script uses. */
+export const describeLabelsAndTaints = ({ labels, taints }: LabelsAndTaints): string[] => [
+  ...labels.map((label) => `the label ${label}`),
+  ...taints.map((taint) => `the taint ${taint}`),
+]
+
+/** @param atOnce leaves out what takes seconds: whether leaders renew their leases, and Hubble's relay */
+export const clusterScript = (
+  expected: readonly ExpectedNodes[],
+  { atOnce = false }: { atOnce?: boolean } = {},
+) =>
+  defineScript({
+    name: 'check-cluster',
+    body: `${pythonFunction('report', ranges, troubles, readFetched, report)}${body}`,
+    settings: {
+      LEASES: EXPECTED_LEASES.join(' '),
+      AT_ONCE: atOnce ? 'true' : '',
+      EXPECTED: JSON.stringify(
+        expected.map(({ names, labels, taints }) => ({ labels, taints, names: rangesOfNames(names) })),
+      ),
+    },
+    answer: clusterProbe,
+    timeoutSeconds: 60,
+  })

@@ -1,0 +1,83 @@
+import { expectedNodes } from '../../../decisions/settings/labels-and-taints.ts'
+import {
+  allNodes,
+  type ClusterNode,
+  type ClusterNodes,
+  type MachineCounts,
+  wantedOf,
+} from '../../../decisions/state/nodes.ts'
+import type { BalancerState } from '../../../features/load-balancer/platform/balancer.ts'
+import { type BalancerProbe, balancerScript } from '../../../features/load-balancer/verify/balancer-script.ts'
+import type { CheckContext } from './check-context.ts'
+import { type ClusterProbe, clusterScript } from './cluster-script.ts'
+import { type NodeProbe, nodeScript } from './node-script.ts'
+import { answers, type NodeAnswer, queryAnyNode, queryNodes, readCluster } from './query-nodes.ts'
+import { type ServerProbe, serverScript } from './server-script.ts'
+
+/** Facts about a cluster for all checks. Each is fetched once per round, when the first check needs it. */
+export interface Facts {
+  readonly context: CheckContext
+  nodes(): Promise<ClusterNodes>
+  /** How many machines there should be; undefined if unknown, as for clusters of an older release. */
+  wanted(): Promise<MachineCounts | undefined>
+  /** Each server's own etcd member and own API server. */
+  servers(): Promise<NodeAnswer<ServerProbe>[]>
+  /** Each node's own Cilium agent. */
+  network(): Promise<NodeAnswer<NodeProbe>[]>
+  /** Nodes, leases and Cilium's rollout, from the Kubernetes API. @throws UserError if no server answers */
+  cluster(): Promise<ClusterProbe>
+  /** Nodes and Cilium's rollout without leases and Hubble, for tests that take long and should not start late. */
+  clusterAtOnce(): Promise<Omit<ClusterProbe, 'leases'>>
+  balancer(): Promise<BalancerState | undefined>
+  /** The load balancer as seen from a node of the cluster. @throws UserError if no node answers */
+  throughBalancer(balancer: BalancerState): Promise<BalancerProbe>
+}
+
+// With 10 connections per server, a balancer that spreads evenly misses one of three servers once in 60,000 runs.
+const CONNECTIONS_PER_SERVER = 10
+
+/** @param atOnce for polling during a drill: without clocks, renewals of leases and Hubble, which wait for a machine that is off */
+export function gatherFacts(context: CheckContext, { atOnce = false } = {}): Facts {
+  const nodes = once(() => context.nodes())
+  const everyNode = async () => {
+    return allNodes(await nodes())
+  }
+  const servers = once(async () => queryNodes(context, serverScript({ atOnce }), (await nodes()).servers))
+  const cluster = async (options: { atOnce: boolean }) => {
+    const machines = await nodes()
+    const script = clusterScript(expectedNodes(context.labelsAndTaints, machines), options)
+    const isReady = async ({ name }: ClusterNode) =>
+      answers(await servers()).some(({ node, answer }) => node.name === name && answer.api.ready)
+    return readCluster(context, script, machines.servers, isReady)
+  }
+  return {
+    context,
+    nodes,
+    wanted: async () => context.wanted ?? wantedOf(await nodes()),
+    servers,
+    network: once(async () => {
+      const all = await everyNode()
+      return queryNodes(context, nodeScript(all), all)
+    }),
+    cluster: once(() => cluster({ atOnce })),
+    clusterAtOnce: once(() => cluster({ atOnce: true })),
+    balancer: once(() => context.balancer()),
+    throughBalancer: async (state) => {
+      const { servers, agents } = await nodes()
+      const script = balancerScript(state, {
+        servers: servers.length,
+        connections: servers.length * CONNECTIONS_PER_SERVER,
+      })
+      // Agents first: a server is a target itself, and a connection that comes back to its sender proves less.
+      return queryAnyNode(context, script, [...agents.slice(0, 2), ...servers])
+    },
+  }
+}
+
+function once<T>(fetch: () => Promise<T>): () => Promise<T> {
+  let result: Promise<T> | undefined
+  return () => {
+    result ??= fetch()
+    return result
+  }
+}

@@ -1,0 +1,73 @@
+import type {
+  LabelsAndTaints,
+  RequestedLabelsAndTaints,
+} from '../../../decisions/settings/labels-and-taints.ts'
+import type { ClusterProbe } from './cluster-script.ts'
+
+// Taints of nodes that are not ready for pods, by who removes them.
+
+/** Removed in every cluster: by Kubernetes' node lifecycle controller, the cloud controller manager and Cilium's operator. */
+const ALWAYS_REMOVED = [
+  /^node\.kubernetes\.io\/(not-ready|unreachable|network-unavailable|unschedulable|(memory|disk|pid)-pressure)$/,
+  /^node\.cloudprovider\.kubernetes\.io\/uninitialized$/,
+  /^node\.cilium\.io\/agent-not-ready$/,
+]
+
+/** Removed by add-ons, such as ebs.csi.aws.com and autoscalers, which may be installed only after the cluster was verified. */
+const REMOVED_BY_ADDONS = [
+  /\/agent-not-ready$/,
+  /^(startup|ignore)-taint\.cluster-autoscaler\.kubernetes\.io\//,
+  /^karpenter\.sh\/unregistered$/,
+]
+
+const keyOfTaint = (taint: string): string => taint.replace(/[=:].*/, '')
+
+/** Whether the taint with this key is removed in every cluster once the node is ready. */
+const isTemporaryTaint = (key: string): boolean => ALWAYS_REMOVED.some((known) => known.test(key))
+
+/**
+ * The taints that will not be removed.
+ * @param taints keys: each set that some node has, as in ClusterProbe
+ */
+export function permanentTaints(taints: readonly (readonly string[])[]): {
+  readonly keys: readonly string[]
+  /** Whether every node has one, so that pods without a toleration can't start. */
+  readonly everywhere: boolean
+} {
+  const permanent = taints.map((keys) => keys.filter((key) => !isTemporaryTaint(key)))
+  return {
+    keys: [...new Set(permanent.flat())],
+    everywhere: permanent.length > 0 && permanent.every((keys) => keys.length),
+  }
+}
+
+/** How many nodes accept pods without a toleration, once they are ready. */
+export const countOpenNodes = ({ taints, taintCounts }: Pick<ClusterProbe, 'taints' | 'taintCounts'>) =>
+  taintCounts.reduce(
+    (sum, count, at) => sum + (permanentTaints([taints[at] ?? []]).everywhere ? 0 : count),
+    0,
+  )
+
+export const describeUntolerated = (keys: readonly string[]) =>
+  `every node has a taint that the test pods don’t tolerate: ${keys.join(', ')}`
+
+const isStartupTaint = (taint: string, ciliumKey: unknown): boolean => {
+  const key = keyOfTaint(taint)
+  return key === ciliumKey || isTemporaryTaint(key) || REMOVED_BY_ADDONS.some((known) => known.test(key))
+}
+
+/** Leaves out the taints that are removed once a node is ready: they must not be expected later. */
+export function withoutStartupTaints(
+  wanted: RequestedLabelsAndTaints,
+  ciliumValues: Readonly<Record<string, unknown>>,
+): RequestedLabelsAndTaints {
+  const permanent = <Some extends LabelsAndTaints>(all: Some): Some => ({
+    ...all,
+    taints: all.taints.filter((taint) => !isStartupTaint(taint, ciliumValues['agentNotReadyTaintKey'])),
+  })
+  return {
+    servers: permanent(wanted.servers),
+    agents: permanent(wanted.agents),
+    groups: wanted.groups.map(permanent),
+  }
+}

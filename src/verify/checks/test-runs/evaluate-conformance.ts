@@ -1,0 +1,99 @@
+import { shorten } from '../../../runtime/name-ranges.ts'
+import { fail, pass, type Verdict, warn } from '../verdict/check.ts'
+import type { ConformanceRun } from './conformance-modes.ts'
+import type { TestProgress } from './test-run-scripts.ts'
+
+const RAN = /^Ran (\d+) of \d+ Specs in ([\d.]+) seconds/
+// `FAIL! - Suite Timeout Elapsed -- …` if ginkgo stopped the tests.
+const TOTALS = /^(?:SUCCESS|FAIL)!(?: - (.+?))? -- (\d+) Passed \| (\d+) Failed/
+const FAILED = /^\[FAIL\] (.*)$/
+
+// It needs a host port on 127.0.0.1, which Cilium's replacement of kube-proxy does not offer (cilium/cilium#14287).
+const HOST_PORT_TEST = /HostPort.* same hostPort but different hostIP/
+const HOST_PORT_LIMIT =
+  'The HostPort test always fails when Cilium serves host ports, because Cilium does not open them on 127.0.0.1 (cilium/cilium#14287). Certification requires the portmap plugin.'
+
+/** "tests failed" and "could not run" are both failures. For ginkgo a run without any test is a success; here it is not. */
+export function evaluateConformance(
+  progress: TestProgress,
+  { namespace, leastTests }: Pick<ConformanceRun, 'namespace' | 'leastTests'>,
+): Verdict {
+  const { phase, reason, node, lines, total } = progress
+  const because = reason && `: ${reason}`
+  const evidence = [`pod ${phase}${node && ` on ${node}`}${because}`, ...lines]
+  const summary = readSummary(lines)
+  if (!summary)
+    return fail(`could not run: pod ${phase}${because.replace(':', ',')}`, remedyFor(reason, namespace), {
+      evidence,
+      undecided: true,
+    })
+  const { passed, failed, seconds } = summary
+  const figures = [
+    { name: 'tests passed', value: passed, unit: 'count' as const },
+    { name: 'time of tests', value: seconds, unit: 's' as const },
+  ]
+  if (failed || phase !== 'Succeeded') {
+    const areAllListed = summary.names.length === failed && passed + failed >= Math.max(leastTests, total)
+    return failedTests(summary, areAllListed, { evidence, figures })
+  }
+  if (passed < leastTests)
+    return fail(
+      `could not run: ${passed ? `only ${passed} of the ${leastTests} named tests` : 'no test'} ran`,
+      'These tests have different names in this Kubernetes version. Please open an issue and include the version.',
+      { evidence, figures, undecided: true },
+    )
+  return pass(`${passed} tests passed in ${seconds.toFixed(1)} s`, { evidence, figures })
+}
+
+/** A warning if only the test that Cilium can't pass has failed. */
+function failedTests(summary: Summary, areAllListed: boolean, more: Parameters<typeof pass>[1]): Verdict {
+  const { passed, failed, stopped, names } = summary
+  const hasLimit = names.some((name) => HOST_PORT_TEST.test(name))
+  if (hasLimit && failed === 1 && areAllListed && !stopped)
+    return warn(
+      `${passed} tests passed, and the HostPort test failed (a known limitation)`,
+      HOST_PORT_LIMIT,
+      more,
+    )
+  return fail(
+    describeFailures(summary),
+    `${hasLimit ? `${HOST_PORT_LIMIT} The other` : 'These'} tests pass on a healthy cluster. Read the evidence, then see the nodes, cilium and connectivity checks.`,
+    { ...more, ...(areAllListed ? { failures: names } : {}) },
+  )
+}
+
+interface Summary {
+  readonly passed: number
+  readonly failed: number
+  readonly seconds: number
+  /** Why ginkgo stopped before the end; empty if it did not. */
+  readonly stopped: string
+  /** The names of failed tests. */
+  readonly names: readonly string[]
+}
+
+/** The summary at the end of ginkgo's log; undefined without one. */
+function readSummary(lines: readonly string[]): Summary | undefined {
+  const trimmed = lines.map((line) => line.trim())
+  const totals = trimmed.map((line) => TOTALS.exec(line)).find(Boolean)
+  const ran = trimmed.map((line) => RAN.exec(line)).find(Boolean)
+  if (!totals || !ran) return undefined
+  return {
+    passed: Number(totals[2]),
+    failed: Number(totals[3]),
+    seconds: Number(ran[2]),
+    stopped: totals[1]?.toLowerCase() ?? '',
+    names: trimmed.flatMap((line) => FAILED.exec(line)?.[1] ?? []),
+  }
+}
+
+const describeFailures = ({ passed, failed, stopped, names }: Summary) =>
+  `tests failed: ${failed} of ${passed + failed}${names.length ? ` (${shorten(names)})` : ''}${stopped && `; stopped early: ${stopped}`}`
+
+function remedyFor(reason: string, namespace: string): string {
+  if (/Pull|image/i.test(reason))
+    return 'Nodes can’t pull registry.k8s.io/conformance. Check their internet access, or the mirror in registries.yaml.'
+  if (/nschedulable|taint|Insufficient/.test(reason))
+    return 'The pod can’t be scheduled. See the nodes check, and make sure that agents have free CPU and memory.'
+  return `Run kubectl -n ${namespace} describe pod conformance. The evidence includes the end of the pod’s log.`
+}

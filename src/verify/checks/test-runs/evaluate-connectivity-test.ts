@@ -1,0 +1,117 @@
+import { firstLines, shorten } from '../../../runtime/name-ranges.ts'
+import { fail, pass, type Verdict } from '../verdict/check.ts'
+import type { TestRun } from './test-run.ts'
+import type { TestProgress } from './test-run-scripts.ts'
+
+// cilium-cli's last lines (connectivity/check/context.go).
+const PASSED = /All (\d+) tests \(\d+ actions\) successful, (\d+) tests skipped/
+const FAILED = /(\d+)\/(\d+) tests failed \((\d+)\/\d+ actions\)/
+const TEST = /^Test \[(.+)\]:$/
+// `no-policies/pod-to-pod:curl-ipv4-0: client (10.42.3.7) -> echo (10.42.4.9:8080): …` after a mark
+const ACTION = /^\S+ ([^ /]+\/.+)$/
+
+/** "tests failed" and "could not run" are both failures. For cilium-cli a run without any test is a success; here it is not. */
+export function evaluateConnectivityTest(
+  { phase, reason, node, lines }: TestProgress,
+  { namespace }: Pick<TestRun, 'namespace'>,
+): Verdict {
+  const because = reason && `: ${reason}`
+  const pod = `pod ${phase}${node && ` on ${node}`}${because}`
+  const failed = lines.map((line) => FAILED.exec(line)).find(Boolean)
+  if (failed) return describeFailures(lines, failed.slice(1).map(Number), pod)
+  const passed = lines.map((line) => PASSED.exec(line)).find(Boolean)
+  const evidence = [pod, ...lines]
+  if (!passed || phase !== 'Succeeded')
+    return fail(
+      `could not run: pod ${phase}${because.replace(':', ',')}`,
+      remedyFor(`${reason}\n${lines.join('\n')}`, namespace),
+      { evidence, undecided: true },
+    )
+  const [tests = 0, skipped] = passed.slice(1).map(Number)
+  if (!tests)
+    return fail(
+      'could not run: no test ran',
+      'cilium-cli skipped every test. Please open an issue and include the Cilium version.',
+      { evidence, undecided: true },
+    )
+  return pass(`${tests} tests passed, ${skipped} skipped`, {
+    evidence,
+    figures: [{ name: 'tests passed', value: tests, unit: 'count' }],
+  })
+}
+
+interface FailedTest {
+  readonly name: string
+  /** What failed in it; none if it could not begin. */
+  readonly actions: string[]
+}
+
+function describeFailures(
+  lines: readonly string[],
+  [count = 0, of = 0, actions = 0]: readonly number[],
+  pod: string,
+): Verdict {
+  const tests = failedTests(lines)
+  const areAllListed = tests.length === count && tests.flatMap((test) => test.actions).length === actions
+  const names = tests.map(({ name }) => name)
+  return fail(
+    `tests failed: ${count} of ${of}${names.length ? ` (${shorten(names)})` : ''}`,
+    `First fix what the cilium, connectivity and ports checks report. To repeat one test: cilium connectivity test --test '^${names[0] ?? 'no-policies'}/'.`,
+    {
+      evidence: [
+        ...firstLines(tests.map(({ name }) => `${name}: ${meaningOf(name)}`)),
+        ...firstLines(tests.flatMap((test) => test.actions)),
+        pod,
+      ],
+      figures: [{ name: 'tests passed', value: of - count, unit: 'count' }],
+      ...(areAllListed
+        ? { failures: tests.flatMap((test) => (test.actions.length ? test.actions : [test.name])) }
+        : {}),
+    },
+  )
+}
+
+function failedTests(lines: readonly string[]): FailedTest[] {
+  const tests: FailedTest[] = []
+  for (const line of lines) {
+    const name = TEST.exec(line)?.[1]
+    const action = ACTION.exec(line)?.[1]
+    if (name) tests.push({ name, actions: [] })
+    else if (action) tests.at(-1)?.actions.push(action)
+  }
+  return tests
+}
+
+/** By name of the test, the first that matches. */
+const MEANINGS: readonly (readonly [RegExp, string])[] = [
+  [/^no-policies/, 'pods, services and nodes don’t all reach one another, even without a network policy'],
+  [/^health$/, 'a Cilium agent can’t reach every node'],
+  [/no-frag/, 'full-size packets are dropped because the pod MTU is too large for the network between nodes'],
+  [/packet-drops/, 'Cilium dropped packets for a reason other than a policy'],
+  [/encryption|ipsec/, 'traffic that should be encrypted is not'],
+  [/ingress-service/, 'Cilium’s ingress controller doesn’t forward, or ignores a policy'],
+  [/egress-gateway/, 'traffic doesn’t leave through the egress gateway'],
+  [/^pod-to-itself|loadbalancing|^l7-lb|local-redirect/, 'a service doesn’t route to its pods'],
+  [/fqdn|dns/, 'rules for DNS names don’t work: see Cilium’s DNS proxy'],
+  [/l7|tls|auth/, 'rules for HTTP, TLS or authentication don’t work: see the log of cilium-envoy'],
+  [/deny/, 'a deny policy lets traffic through, or blocks unrelated traffic'],
+  [
+    /ingress|egress|entit|cidr|world|cluster|namespace/,
+    'a policy blocks traffic that it should allow, or the reverse',
+  ],
+]
+
+const meaningOf = (test: string): string =>
+  MEANINGS.find(([pattern]) => pattern.test(test))?.[1] ?? 'see its lines in the log'
+
+function remedyFor(output: string, namespace: string): string {
+  if (/ImagePull|InvalidImage/.test(output))
+    return 'Nodes can’t pull the image named in the evidence. Check their internet access, or the mirrors in registries.yaml.'
+  if (/nschedulable|Insufficient/.test(output))
+    return 'The pod can’t be scheduled. See the nodes check, and make sure that agents have free CPU and memory.'
+  if (/waiting for (?:deployment|daemonset)/.test(output))
+    return 'The test pods did not start. They need images from quay.io, registry.k8s.io and gcr.io, or from the mirrors in registries.yaml, and two nodes without taints.'
+  if (/timeout \(\S+\) reached/.test(output))
+    return 'The tests took too long, usually because connections time out. See the cilium and connectivity checks.'
+  return `Run kubectl -n ${namespace} describe pod connectivity-test. The evidence includes the end of the pod’s log.`
+}

@@ -1,0 +1,98 @@
+import * as z from 'zod'
+import { defineScript, end, pythonFunction } from '../../../platform/nodes/define-script.ts'
+import { filePart } from '../../../platform/nodes/file-parts.ts'
+import type { Script } from '../../../platform/nodes/node-runner.ts'
+import partOfFile from '../../../platform/nodes/scripts/shared/file-part.sh'
+import readFile from './scripts/check-tests-file.sh'
+import poll from './scripts/check-tests-poll.sh'
+import functions from './scripts/check-tests-run.sh'
+import start from './scripts/check-tests-start.sh'
+import stop from './scripts/check-tests-stop.sh'
+import type { TestRun } from './test-run.ts'
+import { longestLife } from './test-run-manifest.ts'
+
+const progress = z.object({
+  /** The pod's phase; Missing if there is no pod, Leftover while an earlier run is being deleted: then start again. */
+  phase: z.string(),
+  /** Why it does not run: ImagePullBackOff, Unschedulable …; empty if it runs. */
+  reason: z.string(),
+  node: z.string(),
+  /** After its end: the lines of the summary, or the last lines of the log if there is none. Before: why its images are missing. */
+  lines: z.array(z.string()),
+  /** Number of tests: selected, 0 until they start; run; and failed. */
+  total: z.number(),
+  done: z.number(),
+  failed: z.number(),
+  /** Whether an earlier run was still there, and continues. */
+  continued: z.boolean(),
+  /** Whether all of the run's objects were deleted. */
+  cleaned: z.boolean(),
+  end,
+})
+export type TestProgress = z.output<typeof progress>
+
+const TIMEOUT_SECONDS = 40
+
+// kubectl reads a stream of JSON objects.
+const documentsOf = (objects: readonly object[]) => objects.map((object) => JSON.stringify(object)).join('\n')
+
+const script = <Answer>(
+  { suite, namespace, alsoCreated }: TestRun,
+  name: string,
+  body: string,
+  settings: Record<string, string>,
+  answer: z.ZodType<Answer>,
+  timeoutSeconds = TIMEOUT_SECONDS,
+): Script<Answer> =>
+  defineScript({
+    name: `check-${suite.name}-${name}`,
+    body: `${functions}\n${suite.readLog ? pythonFunction('read_log', suite.readLog) : ''}${body}`,
+    settings: { NAMESPACE: namespace, POD: suite.name, ALSO: alsoCreated.join(' '), ...settings },
+    answer,
+    timeoutSeconds,
+  })
+
+/** Settings of a script that waits. The objects of a lasting run are needed until its files are read. */
+const waiting = ({ suite, lasting }: TestRun, withinSeconds: number) => ({
+  WITHIN: String(withinSeconds),
+  KEEP: lasting ? 'true' : '',
+  PATTERNS: JSON.stringify(suite.log),
+})
+
+/** Starts the run and waits on the node for its end: a run that takes less than `withinSeconds` needs no second command. */
+export const startScript = (
+  run: TestRun,
+  manifest: readonly object[],
+  image: string,
+  withinSeconds: number,
+) =>
+  script(
+    run,
+    'start',
+    `${start}\n${poll}`,
+    {
+      ...waiting(run, withinSeconds),
+      MANIFEST: documentsOf(manifest),
+      IMAGE: run.lasting ? image : '',
+      LONGEST: String(longestLife(run)),
+    },
+    progress,
+    TIMEOUT_SECONDS + withinSeconds,
+  )
+
+/** Waits for the end of the run. */
+export const pollScript = (run: TestRun, withinSeconds: number) =>
+  script(run, 'poll', poll, waiting(run, withinSeconds), progress, TIMEOUT_SECONDS + withinSeconds)
+
+/** Reads a part of a file of a lasting run, packed by gzip. The first one, 0, has to be read first, and all on the same server. */
+export const fileScript = (run: TestRun, file: string, part: number) =>
+  script(
+    run,
+    'file',
+    `${readFile}\n${partOfFile}`,
+    { FILE: file, LOG: file === run.suite.logFile ? 'true' : '', PART: String(part) },
+    filePart,
+    120,
+  )
+
+export const stopScript = (run: TestRun) => script(run, 'stop', stop, {}, z.object({ end }))

@@ -1,0 +1,129 @@
+import { formatNames, groupedEvidence } from '../../../runtime/name-ranges.ts'
+import type { Finding } from '../../report/report.ts'
+import type { Traffic } from '../../report/traffic.ts'
+import type { Facts } from '../probes/facts.ts'
+import { missingAnswers, type NodeAnswer } from '../probes/query-nodes.ts'
+
+/**
+ * A check of a cluster. It reads what it needs from `facts`, which fetches each thing once
+ * for all checks. For anything else it runs its own script on the nodes: `queryNodes(facts.context, …)`.
+ */
+export interface Check {
+  /** Kebab-case, also the file name. */
+  readonly name: string
+  /** What is true if it passes, in one sentence. */
+  readonly claim: string
+  /** A retry a little later may help: a node may still be starting. */
+  readonly settles?: true
+  /** Anything it throws means that it could not run, which is a failure. */
+  run(facts: Facts): Promise<Verdict>
+  /** Starts pods, so the profile `quick` leaves it out. */
+  readonly slow?: true
+  /** Only runs if it is named, and is not missed in the report otherwise. */
+  readonly onRequest?: true
+  /** The profile `full` includes it too, for clusters with `profile: cis`. */
+  readonly ifHardened?: true
+}
+
+/** A measured number, for reports. */
+export type Figure = Readonly<Finding['figures'][number]>
+
+interface Details extends Partial<Pick<Finding, 'unreached' | 'requests' | 'events'>> {
+  /** What was found, in one sentence. */
+  readonly detail: string
+  /** The facts behind it, one per line. */
+  readonly evidence?: readonly string[]
+  readonly figures?: readonly Figure[]
+  /** Of a drill: every request that it has sent. */
+  readonly traffic?: Traffic
+  /** Other warnings for the log, such as outdated settings of the check. */
+  readonly notes?: readonly string[]
+}
+
+/**
+ * Kinds of faults that break other things, the deepest first: a machine that was not selected, one that does not run or is overloaded, one that is
+ * cut off, a closed port, RKE2, etcd, the API server, the kubelet, Cilium.
+ */
+export const CAUSES = [
+  'selection',
+  'machine',
+  'network',
+  'port',
+  'rke2',
+  'etcd',
+  'api',
+  'kubelet',
+  'cilium',
+] as const
+
+/** By this a finding can follow from another one, so that one cause gives one finding. */
+interface Origin {
+  /**
+   * The nodes that it is about, if a deeper fault of all of them would explain it entirely. An entry with several nodes is explained by any one of
+   * them, such as a connection by its two ends.
+   */
+  readonly on?: readonly (string | readonly string[])[]
+  /** What it explains itself: shallower findings about the nodes in `breaks`, which are those in `on` by default. */
+  readonly cause?: (typeof CAUSES)[number]
+  readonly breaks?: readonly string[]
+}
+
+/** What `known-failures` can explain. */
+interface Single {
+  /** Every single failure, to compare with known failures. Undefined if the list would not be complete. */
+  readonly failures?: readonly string[]
+}
+
+interface FailOptions extends Origin, Single {
+  /** It found no fault, but could not find out whether there is one. */
+  readonly undecided?: true
+  /** Seconds that this may take to pass by itself. It is retried for at least that long. */
+  readonly settlesWithin?: number
+}
+
+interface WarnOptions extends Origin, Single {
+  /** It usually goes away by itself, so it is retried like a failure of a check that settles. */
+  readonly temporary?: true
+  /** The cluster works, but may not survive a loss that it should. Without this a warning is advice only. */
+  readonly reducesAvailability?: true
+}
+
+/** `warn` and `fail` need a remedy. `skip` needs a reason, which is its detail. */
+export type Verdict =
+  | (Details & { readonly status: 'pass' | 'skip' })
+  | (Details & FailOptions & { readonly status: 'fail'; readonly remedy: string })
+  | (Details & WarnOptions & { readonly status: 'warn'; readonly remedy: string })
+
+type More = Omit<Details, 'detail'>
+
+export const pass = (detail: string, more: More = {}): Verdict => ({ status: 'pass', detail, ...more })
+
+export const skip = (reason: string): Verdict => ({ status: 'skip', detail: reason })
+
+export const fail = (detail: string, remedy: string, more: More & FailOptions = {}): Verdict => ({
+  status: 'fail',
+  detail,
+  remedy,
+  ...more,
+})
+
+export const warn = (detail: string, remedy: string, more: More & WarnOptions = {}): Verdict => ({
+  status: 'warn',
+  detail,
+  remedy,
+  ...more,
+})
+
+export const BRING_BACK = 'Bring back the nodes that don’t respond. The evidence shows the reason for each.'
+
+/** The failure of a check that needs an answer from each node, and lacks some; undefined if all have answered. */
+export function noAnswer(nodes: readonly NodeAnswer<unknown>[]): Verdict | undefined {
+  if (!nodes.length) return fail('the cluster has no nodes', 'Create the cluster first.')
+  const silent = missingAnswers(nodes)
+  if (!silent.length) return undefined
+  return fail(`no answer from ${formatNames(silent.map(({ name }) => name))}`, BRING_BACK, {
+    evidence: groupedEvidence(silent),
+    undecided: true,
+    on: silent.map(({ name }) => name),
+  })
+}

@@ -1,0 +1,100 @@
+import { TARGETS_HEALTHY_SECONDS } from '../../../decisions/failures/expected-time.ts'
+import { firstLineOf, hintOf } from '../../../runtime/errors.ts'
+import { waitFor } from '../../../runtime/wait-for.ts'
+import type { CheckContext } from '../probes/check-context.ts'
+import { type Facts, gatherFacts } from '../probes/facts.ts'
+import { NoAnswerError } from '../probes/query-nodes.ts'
+import { type Check, fail, type Verdict } from './check.ts'
+import { followCauses } from './follow-causes.ts'
+
+/** A check, and its result. */
+export interface CheckResult {
+  readonly check: Pick<Check, 'name' | 'claim'>
+  readonly verdict: Verdict
+  /** When it began, in ms since the epoch. */
+  readonly startedAt: number
+  readonly seconds: number
+}
+
+/**
+ * Runs checks in parallel. Those that settle are retried with fresh facts, for at most `settleSeconds`, while they fail or give a
+ * temporary warning.
+ * @returns one result per check, in the order of `checks`, whatever happens
+ */
+export async function runChecks(
+  context: CheckContext,
+  checks: readonly Check[],
+  settleSeconds: number,
+): Promise<CheckResult[]> {
+  const results = new Map<string, CheckResult>()
+  const runAll = async (some: readonly Check[], facts = gatherFacts(context)) => {
+    await Promise.all(
+      some.map(async (check) => {
+        results.set(check.name, await runCheck(check, facts))
+      }),
+    )
+  }
+  const settling = checks.filter(({ settles }) => settles)
+  const others = checks.filter(({ settles }) => !settles)
+  const first = gatherFacts(context)
+  await Promise.all([
+    // The conformance run takes longest, so it starts first.
+    runAll(others, first),
+    runAll(settling, first).then(() => settle(context, settling, runAll, results, settleSeconds)),
+  ])
+  return checks.flatMap(({ name }) => results.get(name) ?? [])
+}
+
+/** Retries each check for `settleSeconds`, or for as long as its verdict says that it takes to pass by itself. */
+async function settle(
+  context: CheckContext,
+  checks: readonly Check[],
+  runAll: (checks: readonly Check[]) => Promise<void>,
+  results: ReadonlyMap<string, CheckResult>,
+  settleSeconds: number,
+): Promise<void> {
+  const unsettled = () => checks.filter(({ name }) => isUnsettled(results.get(name)?.verdict))
+  if (!settleSeconds || !unsettled().length) return
+  const since = context.clock.now()
+  const timeLimit = ({ name }: Check) => {
+    const verdict = results.get(name)?.verdict
+    const known = verdict?.status === 'fail' ? (verdict.settlesWithin ?? 0) : 0
+    return Math.max(settleSeconds, known) * 1000
+  }
+  await waitFor({
+    ...context,
+    what: 'checks to settle',
+    withinSeconds: Math.max(settleSeconds, ...TARGETS_HEALTHY_SECONDS),
+    next: 'Read the report.',
+    probe: async () => {
+      const waited = context.clock.now() - since
+      await runAll(unsettled())
+      const left = unsettled()
+      // A check that still fails keeps its last verdict.
+      if (!left.some((check) => waited < timeLimit(check))) return { done: undefined }
+      const causes = followCauses(checks.flatMap(({ name }) => results.get(name) ?? []))
+      const open = causes.filter(({ verdict }) => isUnsettled(verdict))
+      return { notYet: open.map(({ check, verdict }) => `${check.name}: ${verdict.detail}`).join('; ') }
+    },
+  })
+}
+
+const isUnsettled = (verdict: Verdict | undefined): boolean =>
+  verdict?.status === 'fail' || (verdict?.status === 'warn' && verdict.temporary === true)
+
+/** Runs one check. If it throws, it has failed, unless the run was cancelled. */
+export async function runCheck(check: Check, facts: Facts): Promise<CheckResult> {
+  const { clock, signal } = facts.context
+  const startedAt = clock.now()
+  const verdict = await check.run(facts).catch((error: unknown): Verdict => {
+    signal.throwIfAborted()
+    const on = error instanceof NoAnswerError ? { on: error.nodes } : {}
+    return fail(`could not run: ${firstLineOf(error)}`, hintOf(error) || NO_RESULT, {
+      ...on,
+      undecided: true,
+    })
+  })
+  return { check, verdict, startedAt, seconds: (clock.now() - startedAt) / 1000 }
+}
+
+const NO_RESULT = 'A check without a result counts as failed. Read the log above.'

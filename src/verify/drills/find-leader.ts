@@ -1,0 +1,36 @@
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { quorumOf } from '../../decisions/state/quorum.ts'
+import { pluralize } from '../../runtime/pluralize.ts'
+import { leaderOf } from '../checks/etcd.ts'
+import type { CheckContext } from '../checks/probes/check-context.ts'
+import { queryNodes } from '../checks/probes/query-nodes.ts'
+import { serverScript } from '../checks/probes/server-script.ts'
+import { fail, type Verdict } from '../checks/verdict/check.ts'
+
+/** The server with the etcd leader, or why no server may be stopped. */
+export async function findLeader(
+  context: CheckContext,
+  servers: readonly ClusterNode[],
+): Promise<ClusterNode | Verdict> {
+  return (
+    whyNotReady(servers) ??
+    leaderOf(await queryNodes(context, serverScript({ atOnce: true }), servers)) ??
+    fail('not started: no etcd leader found', 'Run the drill again when the etcd check passes.')
+  )
+}
+
+/** Checks that the remaining servers would keep the quorum. */
+export function whyNotReady(servers: readonly ClusterNode[]): Verdict | undefined {
+  const running = servers.filter(({ state }) => state === 'running')
+  if (!quorumOf(servers.length).tolerated)
+    return fail(
+      `not started: a cluster with ${pluralize(servers.length, 'server')} can’t survive a server failure`,
+      'This drill needs at least 3 servers.',
+    )
+  if (running.length < servers.length)
+    return fail(
+      `not started: only ${running.length} of ${servers.length} servers are running`,
+      'Start the other servers first.',
+    )
+  return undefined
+}

@@ -1,0 +1,137 @@
+import type { ClusterNode, ClusterNodes } from '../../decisions/state/nodes.ts'
+import { quorumOf } from '../../decisions/state/quorum.ts'
+import { runTogether } from '../../platform/nodes/run-together.ts'
+import { allOf } from '../../runtime/all-of.ts'
+import { nodesAre } from '../../runtime/events.ts'
+import { leaderOf } from '../checks/etcd.ts'
+import type { CheckContext } from '../checks/probes/check-context.ts'
+import { fail, skip, type Verdict } from '../checks/verdict/check.ts'
+import { evaluateLoss, type Loss } from './evaluate-loss.ts'
+import { findLeader } from './find-leader.ts'
+import { runSafely } from './run-safely.ts'
+import {
+  healthyOf,
+  returnPower,
+  waitForBalancer,
+  waitForNewLeader,
+  waitForPowerOff,
+  waitForRecovery,
+  waitForRemoval,
+  waitForWrites,
+} from './wait-for-recovery.ts'
+import type { Writing } from './while-writing.ts'
+
+/** The machines to power off. */
+export interface Target {
+  /** For the report: the name of the machine or zone. */
+  readonly name: string
+  /** For the log: what it is. */
+  readonly what: string
+  readonly machines: readonly ClusterNode[]
+}
+
+interface Scene {
+  readonly target: Target
+  /** The servers that stay. The first one writes to the API. */
+  readonly survivors: readonly ClusterNode[]
+}
+
+/**
+ * Cuts the power of some machines, measures what users of the API notice, and starts the machines again. Refuses if the servers that
+ * stay would not have a majority.
+ * @param choose picks them, or says why it can't. Pure
+ */
+export async function loseMachines(
+  context: CheckContext,
+  longestWriteGap: number,
+  choose: (nodes: ClusterNodes, leader: ClusterNode) => Target | Verdict,
+): Promise<Verdict> {
+  const nodes = await context.nodes()
+  const { servers } = nodes
+  const noPower = whyNoPower(context, servers)
+  if (noPower) return noPower
+  const leader = await findLeader(context, servers)
+  if ('status' in leader) return leader
+  const target = choose(nodes, leader)
+  if ('status' in target) return target
+  const survivors = servers.filter((server) => !target.machines.includes(server))
+  const [writer] = survivors
+  const { needed } = quorumOf(servers.length)
+  if (!writer || survivors.length < needed)
+    return fail(
+      `not started: without ${target.name} only ${survivors.length} of ${servers.length} servers are left, and etcd needs ${needed}`,
+      'Spread the servers over more zones.',
+    )
+  const loss: Loss = { victim: target.name, voters: servers.length, oldLeader: leader.name }
+  return await runSafely(context, writer, {
+    victims: target.machines,
+    measure: (writing) => lose(context, { target, survivors }, writing, loss),
+    judge: (error) => evaluateLoss(error ? { ...loss, error } : loss, longestWriteGap),
+  })
+}
+
+/** Fills in `loss` step by step, so that a timeout keeps what was measured until then. */
+async function lose(context: CheckContext, scene: Scene, writing: Writing, loss: Loss): Promise<void> {
+  const { target } = scene
+  await whilePoweredOff(context, target, writing, () => watch(context, scene, writing, loss))
+  loss.restoredSeconds = await waitForRecovery(context)
+  writing.note(
+    `the cluster has recovered, ${loss.restoredSeconds.toFixed(1)} s later`,
+    nodesAre('joined', target.machines),
+  )
+  // Read again, because the return of a member must not interrupt writes either.
+  loss.writes = await writing.read()
+}
+
+/** Whether there is a machine whose power this action can't cut. */
+export const whyNoPower = (context: CheckContext, nodes: readonly ClusterNode[]): Verdict | undefined =>
+  nodes.every((node) => context.canCutPower(node))
+    ? undefined
+    : skip('rke2-action can’t power off your own machines')
+
+/** Cuts the power, and restores it whatever happens: also after an error or a cancelled run. */
+export async function whilePoweredOff(
+  context: CheckContext,
+  { name, what, machines }: Target,
+  { note }: Pick<Writing, 'note'>,
+  watch: () => Promise<void>,
+): Promise<void> {
+  note(`powering off ${name}, ${what}`, nodesAre('powered-off', machines))
+  try {
+    // With Promise.all, an error could start one machine again before all others are off.
+    await allOf(machines.map(({ instanceId }) => context.cutPower(instanceId)))
+    await watch()
+  } finally {
+    await returnPower(context, machines)
+    note(`starting ${name} again`, nodesAre('joining', machines))
+  }
+}
+
+async function watch(
+  context: CheckContext,
+  { target: { name, machines }, survivors }: Scene,
+  { read, note }: Writing,
+  loss: Loss,
+): Promise<void> {
+  context.log.info(`${name} is being stopped; watching the writes`)
+  let isOver = false
+  const [removedSeconds] = await runTogether(context, [
+    (own) => waitForRemoval(own, machines, () => isOver),
+    (own) =>
+      watchServers(own).finally(() => {
+        isOver = true
+      }),
+  ])
+  loss.removedSeconds = removedSeconds
+
+  async function watchServers(own: CheckContext) {
+    await waitForPowerOff(own, machines)
+    // Writes first: without a leader, other requests to etcd hang until they time out.
+    loss.writes = await waitForWrites(own, read)
+    note('writes are accepted')
+    const results = await waitForNewLeader(own, survivors, loss.voters)
+    loss.healthy = healthyOf(results)
+    loss.newLeader = leaderOf(results)?.name ?? ''
+    loss.balancerSeconds = await waitForBalancer(own)
+  }
+}

@@ -1,0 +1,19 @@
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { fail } from '../checks/verdict/check.ts'
+import { evaluateZones } from '../checks/zones.ts'
+import type { Drill } from './drill.ts'
+import { loseMachines } from './lose-machines.ts'
+
+export const loseZone: Drill = {
+  name: 'lose-zone',
+  claim:
+    'When the etcd leader’s whole zone loses power, the other zones keep working, and writes resume after a short gap.',
+  run: (context, longestWriteGap) =>
+    loseMachines(context, longestWriteGap, ({ servers, agents }, { zone }) => {
+      const spread = evaluateZones(servers)
+      if ('remedy' in spread) return fail(`not started: ${spread.detail}`, spread.remedy)
+      const isThere = (node: ClusterNode) => node.zone === zone && node.state === 'running'
+      const machines = [...servers, ...agents].filter(isThere)
+      return { name: zone, what: machines.map(({ name }) => name).join(', '), machines }
+    }),
+}

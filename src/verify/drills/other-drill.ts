@@ -1,0 +1,71 @@
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { firstLineOf, UserError } from '../../runtime/errors.ts'
+import { mayLive, processMark } from '../../runtime/process-mark.ts'
+import { waitFor } from '../../runtime/wait-for.ts'
+import type { CheckContext } from '../checks/probes/check-context.ts'
+import { answers, queryNodes } from '../checks/probes/query-nodes.ts'
+import { type FoundDrill, findDrill, KEEP_SECONDS, stopWriter } from './writer-scripts.ts'
+
+interface OtherDrill extends FoundDrill {
+  /** The server that writes. */
+  readonly node: ClusterNode
+}
+
+/**
+ * Waits until no other run has a drill on this cluster. The writer of a drill whose run was killed is stopped.
+ * @returns whether there was a drill
+ * @throws UserError that names the run, at once or after the timeout, as `on-busy` says
+ */
+export async function awaitOtherDrill(context: CheckContext): Promise<boolean> {
+  const { onBusy, timeout } = context.whenBusy
+  const seen = new Map<string, number>()
+  const killed = await waitFor({
+    ...context,
+    what: `another run’s drill on ${context.cluster}`,
+    // A run that was killed counts as running for so long.
+    withinSeconds: onBusy === 'wait' ? Math.max(timeout, KEEP_SECONDS) : 2 * KEEP_SECONDS,
+    next: 'Wait for that run to end, or cancel it.',
+    probe: async () => {
+      const drill = await findOtherDrill(context)
+      if (!drill || hasEnded(drill)) return { done: drill }
+      const before = seen.get(drill.run) ?? drill.until
+      seen.set(drill.run, drill.until)
+      // Only a run that lives puts it off.
+      if (onBusy === 'fail' && drill.until > before) throw isBusy(context, drill)
+      return { notYet: describe(drill) }
+    },
+  })
+  if (killed) await stopKilled(context, killed)
+  return killed !== undefined || seen.size > 0
+}
+
+async function findOtherDrill(context: CheckContext): Promise<OtherDrill | undefined> {
+  const { servers } = await context.nodes()
+  const found = answers(await queryNodes(context, findDrill(), servers)).filter(({ answer }) => answer.run)
+  const drills = found.map(({ node, answer }) => ({ ...answer, node }))
+  return drills.find((drill) => !hasEnded(drill)) ?? drills.find(({ stopped }) => !stopped)
+}
+
+/** Whether its writer is no longer needed. This process has one drill at a time, and is about to start the next one. */
+const hasEnded = ({ holder, until, now }: FoundDrill) =>
+  now >= until ||
+  (holder !== null &&
+    (!mayLive(holder.process) || (holder.process !== '' && holder.process === processMark())))
+
+const describe = ({ holder }: FoundDrill) =>
+  `${holder?.by || 'another run'} is running ${holder?.change ?? 'drills'}`
+
+const isBusy = ({ cluster }: CheckContext, drill: FoundDrill) =>
+  new UserError(`${cluster} is in use by another run: ${describe(drill)}`, {
+    hint: 'Wait for that run or cancel it, or set on-busy: wait.',
+  })
+
+async function stopKilled(context: CheckContext, { run, holder, node }: OtherDrill): Promise<void> {
+  const [result] = await queryNodes(context, stopWriter(run, 0), [node])
+  const what = `the ${holder?.change ?? 'drill'} of ${holder?.by || 'another run'}`
+  context.log.warning(
+    result && 'reason' in result
+      ? `${what} was interrupted, and its test data could not be deleted: ${firstLineOf(result.reason)}`
+      : `${what} was interrupted. Its test writes have now been stopped`,
+  )
+}

@@ -1,0 +1,70 @@
+import type { ClusterNode, ClusterNodes } from '../../decisions/state/nodes.ts'
+import { UserError } from '../../runtime/errors.ts'
+import { groupedEvidence } from '../../runtime/name-ranges.ts'
+import { waitFor } from '../../runtime/wait-for.ts'
+import type { CheckContext } from '../checks/probes/check-context.ts'
+import { missingAnswers, queryAnyNode, queryNodes } from '../checks/probes/query-nodes.ts'
+import { serviceAddress, startProbe } from './probe-scripts.ts'
+
+// The step before may have deployed it just now.
+const START_SECONDS = 60
+
+/** The writer and one more node that stays, an agent if possible: servers and agents may differ in what they reach. */
+export function chooseProbers(
+  { servers, agents }: ClusterNodes,
+  writer: ClusterNode,
+  victims: readonly ClusterNode[],
+): ClusterNode[] {
+  const taken = [writer, ...victims].map(({ name }) => name)
+  const other = [...agents, ...servers].find(
+    ({ name, state }) => state === 'running' && !taken.includes(name),
+  )
+  return other ? [writer, other] : [writer]
+}
+
+/** The Service that a host name would be for a pod in the namespace `default`. */
+export function serviceOf(host: string): { name: string; namespace: string } | undefined {
+  const [, name, namespace = 'default'] = /^(\w[\w-]*)(?:\.(\w[\w-]*)(?:\.svc(?:\..*)?)?)?$/.exec(host) ?? []
+  return name ? { name, namespace } : undefined
+}
+
+/**
+ * Starts to request a URL from these nodes, of which the first is a server.
+ * @throws UserError if the application does not answer all of them
+ */
+export async function startProbes(
+  context: CheckContext,
+  url: string,
+  probers: readonly ClusterNode[],
+): Promise<void> {
+  await waitFor({
+    ...context,
+    what: `an answer from ${url}`,
+    withinSeconds: START_SECONDS,
+    next: '',
+    probe: async () => {
+      const address = await findService(context, url, probers.slice(0, 1))
+      const failed = missingAnswers(await queryNodes(context, startProbe(url, address), probers))
+      return failed.length ? { notYet: groupedEvidence(failed).join('; ') } : { done: undefined }
+    },
+    timeoutError: (missing) =>
+      new UserError(`probe: ${url} did not respond within ${START_SECONDS} s: ${missing}`, {
+        hint: 'Check the URL (a Service is http://NAME.NAMESPACE:PORT/PATH), that its pods are ready, and that network policies allow requests from nodes.',
+      }),
+  })
+  context.log.info(
+    `requesting ${url} ten times a second from ${probers.map(({ name }) => name).join(' and ')}`,
+  )
+}
+
+/** Nodes reach cluster IPs, but don't use the cluster's DNS. @returns empty if the host is no Service */
+async function findService(context: CheckContext, url: string, servers: readonly ClusterNode[]) {
+  const { hostname } = new URL(url)
+  const service = serviceOf(hostname)
+  if (!service) return ''
+  const { address } = await queryAnyNode(context, serviceAddress(service), servers)
+  if (address !== 'None') return address
+  throw new UserError(`probe: the Service ${hostname} is headless`, {
+    hint: 'Use a Service that has a cluster IP.',
+  })
+}

@@ -1,0 +1,67 @@
+import * as z from 'zod'
+import { defineScript, end, pythonFunction, pythonProgram } from '../../platform/nodes/define-script.ts'
+import { filePart } from '../../platform/nodes/file-parts.ts'
+import type { Script } from '../../platform/nodes/node-runner.ts'
+import sendPart from '../../platform/nodes/scripts/shared/file-part.sh'
+import watchServer from './scripts/drill-watch.py'
+import sendProbes from './scripts/probe-requests.py'
+import start from './scripts/probe-start.sh'
+import keep from './scripts/request-keep.sh'
+import packLog from './scripts/request-log.sh'
+import findAddress from './scripts/service-address.sh'
+import { KEEP_SECONDS } from './writer-scripts.ts'
+
+const done = z.object({ end })
+
+/** The cluster IP of a Service: `None` if it is headless, empty if there is none. Runs on a server. */
+export const serviceAddress = (service: { name: string; namespace: string }) =>
+  defineScript({
+    name: 'service-address',
+    body: findAddress,
+    settings: { NAME: service.name, NAMESPACE: service.namespace },
+    answer: z.object({ address: z.union([z.ipv4(), z.ipv6(), z.enum(['None', ''])]), end }),
+    timeoutSeconds: 40,
+  })
+
+/** Fails with the reason if the first request does. @param address empty if the node resolves the name */
+export const startProbe = (url: string, address: string): Script<unknown> =>
+  defineScript({
+    name: 'probe-start',
+    body: `${pythonFunction('send_probes', sendProbes)}${start}`,
+    settings: { URL: url, ADDRESS: address, KEEP: String(KEEP_SECONDS) },
+    answer: done,
+    timeoutSeconds: 40,
+  })
+
+/** Starts to request the API and etcd of this server. Fails with the reason if one of them does not answer now. */
+export const startWatch = (): Script<unknown> =>
+  defineScript({
+    name: 'drill-watch',
+    body: pythonProgram(watchServer),
+    settings: { KEEP: String(KEEP_SECONDS) },
+    answer: done,
+    timeoutSeconds: 60,
+  })
+
+/** Who sends requests on a node: the writer, a probe of the application, or the watch of a server. */
+export type RequestSource = 'drill' | 'probe' | 'watch'
+
+/** @param seconds how long the requests continue; 0 stops them */
+export const keepRequests = (source: Exclude<RequestSource, 'drill'>, seconds: number): Script<unknown> =>
+  defineScript({
+    name: 'request-keep',
+    body: keep,
+    settings: { SOURCE: source, KEEP: String(seconds) },
+    answer: done,
+    timeoutSeconds: 30,
+  })
+
+/** A part of the packed log of requests. */
+export const requestLog = (source: RequestSource, part: number) =>
+  defineScript({
+    name: 'request-log',
+    body: `${packLog}\n${sendPart}`,
+    settings: { SOURCE: source, PART: String(part) },
+    answer: filePart,
+    timeoutSeconds: 60,
+  })

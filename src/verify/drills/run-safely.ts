@@ -1,0 +1,46 @@
+import { permitSnapshot } from '../../context/destroy.ts'
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { describeError } from '../../runtime/errors.ts'
+import type { CheckContext } from '../checks/probes/check-context.ts'
+import { queryAnyNode } from '../checks/probes/query-nodes.ts'
+import { fail, type Verdict } from '../checks/verdict/check.ts'
+import { type Course, type Writing, whileWriting } from './while-writing.ts'
+
+interface Steps {
+  /** Nodes that may be lost or cut off. */
+  readonly victims: readonly ClusterNode[]
+  measure(writing: Writing): Promise<void>
+  /** @param error why the drill ended early */
+  judge(error?: string): Verdict
+}
+
+/**
+ * The common part of all drills with servers: takes a snapshot of etcd, then sends requests while `measure` breaks something and
+ * repairs it.
+ * @param writer a server that stays
+ */
+export async function runSafely(context: CheckContext, writer: ClusterNode, steps: Steps): Promise<Verdict> {
+  const course: Course = { events: [] }
+  let isStarted = false
+  let reason: string | undefined
+  try {
+    await saveSnapshot(context, writer)
+    const balancer = await context.balancer()
+    await whileWriting(context, writer, { balancer, course, victims: steps.victims }, (writing) => {
+      isStarted = true
+      return steps.measure(writing)
+    })
+  } catch (error) {
+    context.signal.throwIfAborted()
+    reason = describeError(error)
+  }
+  if (isStarted) return { ...steps.judge(reason), ...course }
+  return fail(`not started: ${reason}`, 'Nothing was broken. Fix the error and run the drill again.')
+}
+
+/** Every drill that stops etcd members begins with a snapshot, on a server that stays up. @throws UserError if it can't be saved */
+async function saveSnapshot(context: CheckContext, server: ClusterNode): Promise<void> {
+  const script = permitSnapshot('rke2-action-drill')
+  await queryAnyNode(context, script, [server])
+  context.log.info(`etcd snapshot saved on ${server.name}`)
+}

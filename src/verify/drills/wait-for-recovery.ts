@@ -1,0 +1,206 @@
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { quorumOf } from '../../decisions/state/quorum.ts'
+import { balancer } from '../../features/load-balancer/verify/balancer.ts'
+import { type BalancerProbe, balancerScript } from '../../features/load-balancer/verify/balancer-script.ts'
+import { onAws } from '../../runtime/advice.ts'
+import { allOf } from '../../runtime/all-of.ts'
+import { firstLineOf, UserError } from '../../runtime/errors.ts'
+import { type Probe, waitFor } from '../../runtime/wait-for.ts'
+import { api } from '../checks/api.ts'
+import { etcd, leaderOf } from '../checks/etcd.ts'
+import { nodes } from '../checks/nodes.ts'
+import type { CheckContext } from '../checks/probes/check-context.ts'
+import { type Facts, gatherFacts } from '../checks/probes/facts.ts'
+import { answers, type NodeAnswer, queryAnyNode, queryNodes } from '../checks/probes/query-nodes.ts'
+import { type ServerProbe, serverScript } from '../checks/probes/server-script.ts'
+import type { Check } from '../checks/verdict/check.ts'
+import { runCheck } from '../checks/verdict/run-checks.ts'
+import type { Writing } from './while-writing.ts'
+import type { Writes } from './writer-scripts.ts'
+
+// EC2's forced stop takes up to a few minutes.
+const STOP_SECONDS = 300
+// Election 5 to 10 s with RKE2's timers, and as long again when the vote is split.
+const RESUME_SECONDS = 120
+// The load balancer drops a dead target after 30 s × 3 at the latest.
+const BALANCER_SECONDS = 180
+// If one in three connections still went to the dead server, all of these would succeed once in 130 times. A failed one takes 5 s.
+const CONNECTIONS = 12
+// After a power loss RKE2 was measured to need 92 to 132 s, and EC2 needs some minutes more.
+const RESTORE_SECONDS = 600
+
+/** Waits until EC2 reports the machines as stopped. */
+export const waitForPowerOff = (context: CheckContext, victims: readonly ClusterNode[]) =>
+  waitFor({
+    ...context,
+    what: `stop of ${namesOf(victims)}`,
+    withinSeconds: STOP_SECONDS,
+    next: `Check these instances in EC2: ${victims.map(({ instanceId }) => instanceId).join(', ')}.`,
+    probe: async (): Promise<Probe<true>> => {
+      const { servers, agents } = await context.nodes()
+      const left = victims.flatMap(({ name }) => {
+        const state = [...servers, ...agents].find((node) => node.name === name)?.state
+        return state === 'stopped' ? [] : [`${name} is ${state ?? 'deleted'}`]
+      })
+      return left.length ? { notYet: left.join(', ') } : { done: true }
+    },
+  })
+
+export const namesOf = (nodes: readonly ClusterNode[]) => nodes.map(({ name }) => name).join(' and ')
+
+/** Waits until the survivors have a leader and a quorum. @returns their answers */
+export const waitForNewLeader = (context: CheckContext, survivors: readonly ClusterNode[], voters: number) =>
+  waitFor({
+    ...context,
+    what: 'a new etcd leader',
+    withinSeconds: RESUME_SECONDS,
+    next: 'Read the etcd log on the remaining servers.',
+    probe: async (): Promise<Probe<NodeAnswer<ServerProbe>[]>> => {
+      const results = await queryNodes(context, serverScript({ atOnce: true }), survivors)
+      const leader = leaderOf(results)?.name
+      const { needed } = quorumOf(voters)
+      const healthy = healthyOf(results)
+      if (leader && healthy >= needed) return { done: results }
+      return { notYet: `${healthy} of ${needed} needed voters healthy, leader ${leader ?? 'unknown'}` }
+    },
+  })
+
+/** How many servers report a healthy etcd member. */
+export const healthyOf = (results: readonly NodeAnswer<ServerProbe>[]) =>
+  answers(results).filter(({ answer }) => answer.etcd.healthy).length
+
+/** Waits for a write that is accepted from now on. The leader is off, so only a new leader can accept it. */
+export const waitForWrites = (context: CheckContext, read: Writing['read']) => {
+  const off = context.clock.now()
+  return waitFor({
+    ...context,
+    what: 'writes to resume',
+    withinSeconds: RESUME_SECONDS,
+    next: 'The remaining servers have no leader. Read their etcd logs.',
+    probe: async (): Promise<Probe<Writes>> => {
+      const offForMs = context.clock.now() - off
+      const writes = await read()
+      if (!writes.running) throw new UserError('the writer stopped before writes resumed')
+      return writes.sinceLastMs < offForMs
+        ? { done: writes }
+        : { notYet: `none for ${(writes.sinceLastMs / 1000).toFixed(1)} s` }
+    },
+  })
+}
+
+/** @returns seconds until every address of the load balancer answered; undefined if there is none */
+export async function waitForBalancer(context: CheckContext): Promise<number | undefined> {
+  const state = await context.balancer()
+  if (!state) return undefined
+  const since = context.clock.now()
+  const { servers, agents } = await context.nodes()
+  const clients = [...agents, ...servers].filter(({ state: power }) => power === 'running').slice(0, 2)
+  // One of `servers` is off, so the script never reaches that number and makes all of the connections.
+  const script = balancerScript(state, { servers: servers.length, connections: CONNECTIONS })
+  await waitFor({
+    ...context,
+    what: 'the API through the load balancer',
+    withinSeconds: BALANCER_SECONDS,
+    next: 'Check the targets’ health. The lost server should become unhealthy, and the others should stay healthy.',
+    probe: async (): Promise<Probe<BalancerProbe>> => {
+      const probe = await queryAnyNode(context, script, clients)
+      const failing = probe.addresses.filter(({ api: status }) => status !== 200).map(({ ip }) => ip)
+      if (probe.addresses.length && !failing.length && !probe.refused) return { done: probe }
+      return {
+        notYet: failing.length
+          ? `no answer through ${failing.join(', ')}`
+          : `${probe.refused} connections failed`,
+      }
+    },
+  })
+  return (context.clock.now() - since) / 1000
+}
+
+/**
+ * Waits until the load balancer no longer uses any of these machines.
+ * @param isOver whether to stop waiting
+ * @returns seconds; undefined if it was over before, or there are no health checks that AWS shows
+ */
+export function waitForRemoval(
+  context: CheckContext,
+  victims: readonly ClusterNode[],
+  isOver: () => boolean,
+): Promise<number | undefined> {
+  const since = context.clock.now()
+  const isVictim = (id: string) => victims.some(({ instanceId }) => instanceId === id)
+  return waitFor({
+    ...context,
+    what: 'removal of the targets',
+    withinSeconds: STOP_SECONDS + RESUME_SECONDS + BALANCER_SECONDS,
+    next: 'Review the load balancer’s health checks.',
+    probe: async (): Promise<Probe<number | undefined>> => {
+      const targets = (await context.balancer())?.targets
+      const left = targets?.filter(({ instanceId, state }) => isVictim(instanceId) && state === 'healthy')
+      if (left && !left.length) return { done: (context.clock.now() - since) / 1000 }
+      return !left || isOver() ? { done: undefined } : { notYet: `${left.length} still healthy` }
+    },
+  })
+}
+
+/**
+ * Starts the machines again. EC2 refuses that while they are still stopping. Ignores the run's signal: a cancelled drill must repair the
+ * cluster too.
+ */
+export async function returnPower(context: CheckContext, victims: readonly ClusterNode[]): Promise<void> {
+  await allOf(
+    victims.map(({ name, instanceId }) =>
+      waitFor({
+        ...context,
+        signal: undefined,
+        what: `restart of ${name}`,
+        withinSeconds: STOP_SECONDS,
+        next: onAws(`Start the instance by hand: aws ec2 start-instances --instance-ids ${instanceId}.`),
+        probe: async (): Promise<Probe<true>> => {
+          try {
+            await context.restorePower(instanceId)
+            return { done: true }
+          } catch (error) {
+            return { notYet: firstLineOf(error) }
+          }
+        },
+      }),
+    ),
+  )
+}
+
+/** Waits until all checks that the drill affects pass in the same round. @returns how many seconds it took */
+export async function waitForRecovery(context: CheckContext): Promise<number> {
+  const since = context.clock.now()
+  await waitFor({
+    ...context,
+    what: 'recovery of the cluster',
+    withinSeconds: RESTORE_SECONDS,
+    next: 'Read journalctl -u rke2-server on the server that was stopped.',
+    probe: async (secondsLeft): Promise<Probe<true>> => {
+      const facts = gatherFacts(context, { atOnce: true })
+      // The cheapest first, because scripts put load on a server that is starting. At the deadline, the checks name the cause.
+      const notYet =
+        (secondsLeft ? await unhealthyTarget(facts) : undefined) ??
+        (await firstFailure([etcd, api], facts)) ??
+        (await firstFailure([nodes, balancer], facts))
+      return notYet === undefined ? { done: true } : { notYet }
+    },
+  })
+  return (context.clock.now() - since) / 1000
+}
+
+async function firstFailure(checks: readonly Check[], facts: Facts): Promise<string | undefined> {
+  const results = await Promise.all(checks.map((check) => runCheck(check, facts)))
+  const bad = results.find(({ verdict }) => verdict.status === 'fail')
+  return bad && `${bad.check.name}: ${bad.verdict.detail}`
+}
+
+/** Asks only AWS. The check `balancer` fails for such a server too, and it reports AWS's errors. */
+async function unhealthyTarget(facts: Facts): Promise<string | undefined> {
+  const targets = (await facts.balancer().catch(() => undefined))?.targets ?? []
+  const waiting = targets.filter(({ state }) => state === 'initial' || state === 'unhealthy')
+  if (!waiting.length) return undefined
+  const { servers } = await facts.nodes()
+  const server = servers.find(({ instanceId }) => waiting.some((one) => one.instanceId === instanceId))
+  return server && `balancer: ${server.name} is not a healthy target`
+}

@@ -1,0 +1,185 @@
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { readFileParts } from '../../platform/nodes/file-parts.ts'
+import type { Script } from '../../platform/nodes/node-runner.ts'
+import { unpack } from '../../platform/nodes/node-text.ts'
+import { describeError, firstLineOf } from '../../runtime/errors.ts'
+import type { RunEvent } from '../../runtime/events.ts'
+import { printableText } from '../../runtime/printable-text.ts'
+import { processMark } from '../../runtime/process-mark.ts'
+import { type Probe, waitFor } from '../../runtime/wait-for.ts'
+import type { CheckContext } from '../checks/probes/check-context.ts'
+import { queryAnyNode, queryNodes } from '../checks/probes/query-nodes.ts'
+import type { Finding } from '../report/report.ts'
+import { curvesOf, parseRequestLog, type RequestLog, type Traffic } from '../report/traffic.ts'
+import { awaitOtherDrill } from './other-drill.ts'
+import { chooseProbers, startProbes } from './probe-application.ts'
+import { keepRequests, type RequestSource, requestLog } from './probe-scripts.ts'
+import { stillInCluster, watchServers } from './watch-servers.ts'
+import {
+  KEEP_SECONDS,
+  readWrites,
+  startWriter,
+  stopWriter,
+  type WriterOptions,
+  type Writes,
+} from './writer-scripts.ts'
+
+// After this many the writer has a steady pace.
+const ENOUGH_WRITES = 10
+/** The writer of a killed run has ended by then, and its ConfigMap is old. */
+const OTHER_DRILL_SECONDS = 3 * KEEP_SECONDS
+
+/** The requests of a drill over time, and what happened meanwhile. The report shows it. */
+export interface Course {
+  requests?: NonNullable<Finding['requests']>
+  traffic?: Traffic
+  readonly events: NonNullable<Finding['events']>
+}
+
+export interface Writing {
+  /** Summarizes the requests since the writer had a steady pace. */
+  read(): Promise<Writes>
+  /** Adds an event to the course of the drill, and logs it. */
+  note(what: string, event?: RunEvent): void
+}
+
+interface WhileOptions extends Pick<WriterOptions, 'address' | 'balancer'> {
+  /** Filled in meanwhile. */
+  readonly course: Course
+  /** Nodes that may be lost or cut off, so that they can't request the application. */
+  readonly victims?: readonly ClusterNode[]
+  /** Servers whose outages are measured. */
+  readonly servers?: readonly ClusterNode[]
+  /** What is measured, if it is no drill. */
+  readonly change?: string
+}
+
+/**
+ * Writes to the API, reads from it, and requests the user's application, while `measure` runs. Meanwhile no other run can start a drill.
+ * @param writer the server that does it
+ * @throws UserError if another run has a drill on this cluster, or the application does not answer at the start
+ */
+export async function whileWriting<Result>(
+  context: CheckContext,
+  writer: ClusterNode,
+  { course, victims = [], servers = [], change, ...options }: WhileOptions,
+  measure: (writing: Writing) => Promise<Result>,
+): Promise<Result> {
+  const run = String(context.clock.now())
+  const holder = { by: context.runUrl, process: processMark(), change }
+  await awaitOtherDrill(context)
+  const query = <Answer>(script: Script<Answer>) => queryAnyNode(context, script, [writer])
+  const probers = context.probe ? chooseProbers(await context.nodes(), writer, victims) : []
+  let watched: readonly ClusterNode[] = []
+  const keepProbes = (seconds: number) =>
+    Promise.all([
+      queryNodes(context, keepRequests('probe', seconds), probers),
+      queryNodes(context, keepRequests('watch', seconds), watched),
+    ])
+  // Writer and probes end if they hear nothing of this run for a while. A single failed command does no harm.
+  const keepAlive = setInterval(
+    () => void Promise.allSettled([query(readWrites(0)), keepProbes(KEEP_SECONDS)]),
+    (KEEP_SECONDS / 3) * 1000,
+  )
+  try {
+    await startWrites(context, writer, { ...options, run, holder })
+    if (context.probe) await startProbes(context, context.probe, probers)
+    watched = await watchServers(context, servers)
+    const { now } = await awaitPace(context, writer)
+    const since = context.clock.now()
+    try {
+      return await measure({
+        read: () => query(readWrites(now)),
+        note(what, event) {
+          context.log.info(what, event)
+          course.events.push({ after: (context.clock.now() - since) / 1000, what })
+        },
+      })
+    } finally {
+      watched = await stillInCluster(context, watched)
+      course.traffic = await readTraffic(context, { writer, probers, watched, since: now })
+      course.requests = curvesOf(course.traffic, now)
+    }
+  } finally {
+    clearInterval(keepAlive)
+    // No drill has to follow a change, so the cluster is not reserved for one.
+    await Promise.allSettled([
+      stopWrites(context, writer, stopWriter(run, change ? 0 : KEEP_SECONDS)),
+      keepProbes(0),
+    ])
+  }
+}
+
+const awaitPace = (context: CheckContext, writer: ClusterNode) =>
+  waitFor({
+    ...context,
+    what: 'writes to the API',
+    withinSeconds: 30,
+    next: `Check the API server of ${writer.name}, and the load balancer.`,
+    probe: async (): Promise<Probe<Writes>> => {
+      const writes = await queryAnyNode(context, readWrites(0), [writer])
+      if (writes.accepted >= ENOUGH_WRITES) return { done: writes }
+      return { notYet: `${writes.accepted} so far, measuring starts at ${ENOUGH_WRITES}` }
+    },
+  })
+
+/** Another drill may also be why the API does not answer at first. */
+const startWrites = (context: CheckContext, writer: ClusterNode, options: WriterOptions) =>
+  waitFor({
+    ...context,
+    what: 'the drill’s test writes to start',
+    withinSeconds: OTHER_DRILL_SECONDS,
+    next: 'Run one drill at a time.',
+    probe: async (): Promise<Probe<true>> => {
+      try {
+        const { state } = await queryAnyNode(context, startWriter(options), [writer])
+        return state === 'busy' ? { notYet: 'another drill is running on this cluster' } : { done: true }
+      } catch (error) {
+        return { notYet: firstLineOf(error) }
+      }
+    },
+  })
+
+async function stopWrites(context: CheckContext, writer: ClusterNode, stop: Script<unknown>): Promise<void> {
+  try {
+    await queryAnyNode(context, stop, [writer])
+  } catch (error) {
+    // A cancelled run sends no more commands, and reports the cancellation itself.
+    if (context.signal.aborted) return context.log.info('the test writes will time out')
+    context.log.warning(`the test writes could not be stopped, and will time out: ${describeError(error)}`)
+  }
+}
+
+/**
+ * Copies the logs of the writer, the probes and the watched servers. Never throws: a log that can't be read is a fault of the result.
+ * @param since when the writer had a steady pace, by its clock, in ms since the epoch
+ */
+async function readTraffic(
+  { runner }: Pick<CheckContext, 'runner'>,
+  {
+    writer,
+    probers,
+    watched,
+    since,
+  }: { writer: ClusterNode; since: number } & Record<'probers' | 'watched', readonly ClusterNode[]>,
+): Promise<Traffic> {
+  const read = async (source: RequestSource, node: ClusterNode, from = 0): Promise<RequestLog | string> => {
+    const unread = (why: string) => `the request log of ${node.name} could not be read: ${why}`
+    try {
+      const [file] = await readFileParts((part, nodes) => runner.run(requestLog(source, part), nodes), [node])
+      if (!file || file.fault) return unread(file?.fault ?? 'no answer')
+      return parseRequestLog(node.name, printableText(unpack(file.packed, 64).toString()), from)
+    } catch (error) {
+      return unread(firstLineOf(error))
+    }
+  }
+  const results = await Promise.all([
+    read('drill', writer, since),
+    ...probers.map((node) => read('probe', node)),
+    ...watched.map((node) => read('watch', node)),
+  ])
+  return {
+    logs: results.filter((result) => typeof result !== 'string'),
+    faults: results.filter((result) => typeof result === 'string'),
+  }
+}

@@ -1,0 +1,131 @@
+import * as z from 'zod'
+import type { BalancerState } from '../../features/load-balancer/platform/balancer.ts'
+import { defineScript, end, pythonFunction } from '../../platform/nodes/define-script.ts'
+import { EXPECTED_LEASES } from '../checks/probes/cluster-script.ts'
+import find from './scripts/drill-find.sh'
+import sendRequests from './scripts/drill-requests.py'
+import start from './scripts/drill-writer.sh'
+import stop from './scripts/drill-writer-stop.sh'
+import summarize from './scripts/drill-writes.py'
+import readWritesBody from './scripts/drill-writes.sh'
+
+export const CONFIG_MAP = 'rke2-action-drill'
+
+const requests = z.object({
+  accepted: z.number(),
+  refused: z.number(),
+  /** The longest time between two accepted requests, or since the last one. */
+  longestGapMs: z.number(),
+})
+
+const writes = z.object({
+  running: z.boolean(),
+  ...requests.shape,
+  sinceLastMs: z.number(),
+  now: z.number(),
+  reads: requests,
+  /** Reads through the load balancer, ten a second. None if there is no load balancer. */
+  balancer: requests,
+  /** From the last write that the old leader of etcd accepted until there was a new one; null if the leader has not changed. */
+  electionMs: z.number().nullable(),
+  /** Leases that have a new holder, and how long the component was without an active leader. */
+  leases: z.array(z.object({ name: z.string(), idleMs: z.number() })),
+  end,
+})
+export type Writes = z.output<typeof writes>
+
+/** How long the writer continues after its run last read the results, in seconds. */
+export const KEEP_SECONDS = 40
+/** The writer changes its ConfigMap all the time. Only an outage as long as this makes it look like that of a killed run. */
+const STALE_SECONDS = 20
+// An API server without etcd keeps a request open much longer than this.
+const REQUEST_TIMEOUT_SECONDS = 3
+const PAUSE_SECONDS = 0.1
+
+/** The load balancer may forward a request to a stopped machine. The next attempt must not wait for it. */
+const THROUGH_BALANCER_SECONDS = 0.7
+
+/** Who runs a drill, as other runs read it. */
+const holder = z.object({
+  /** Page of the run, or its name. */
+  by: z.string(),
+  /** Its process; empty if unknown. */
+  process: z.string(),
+  /** `upgrade` or `scale`, if it measures that instead of a drill. Then it only writes, and only through `balancer`. */
+  change: z.string().optional(),
+})
+type DrillHolder = z.output<typeof holder>
+
+export interface WriterOptions {
+  /** Identifies the drill, however often it starts the writer. */
+  readonly run: string
+  readonly holder: DrillHolder
+  /** Address of a load balancer to write through, instead of the API of the writer's own server. */
+  readonly address?: string | undefined
+  /** The load balancer to write and read through as well. Without a name, the addresses are those of servers. */
+  readonly balancer?: Pick<BalancerState, 'dnsName' | 'addresses'> | undefined
+}
+
+/** Answers `busy` if another drill is running. */
+export const startWriter = ({ run, holder: by, address, balancer }: WriterOptions) =>
+  defineScript({
+    name: 'drill-writer',
+    body: `${pythonFunction('send_requests', sendRequests)}${start}`,
+    settings: {
+      RUN: run,
+      HOLDER: JSON.stringify(by),
+      CHANGE: by.change ?? '',
+      KEEP: String(KEEP_SECONDS),
+      STALE: String(STALE_SECONDS),
+      CONFIG_MAP,
+      LEASES: EXPECTED_LEASES.join(' '),
+      ADDRESS: address ?? '127.0.0.1',
+      BALANCER: balancer?.dnsName ?? '',
+      ADDRESSES: balancer?.addresses.join(' ') ?? '',
+      REQUEST_TIMEOUT: String(address ? THROUGH_BALANCER_SECONDS : REQUEST_TIMEOUT_SECONDS),
+      PAUSE: String(PAUSE_SECONDS),
+    },
+    answer: z.object({ state: z.enum(['started', 'running', 'busy']), end }),
+    timeoutSeconds: 60,
+  })
+
+/** @param since by the node's clock, in ms since the epoch */
+export const readWrites = (since: number) =>
+  defineScript({
+    name: 'drill-writes',
+    body: `${pythonFunction('summarize', summarize)}${readWritesBody}`,
+    settings: { SINCE: String(since), KEEP: String(KEEP_SECONDS) },
+    answer: writes,
+    timeoutSeconds: 30,
+  })
+
+const foundDrill = z.object({
+  /** Empty if there is none. */
+  run: z.string(),
+  /** Null if the run has not said it. */
+  holder: holder.nullable(),
+  /** It has ended, and its run may start the next one. */
+  stopped: z.boolean(),
+  /** Its run is dead if it has not put this off by then. By the clock of the node, in seconds since the epoch, as `now`. */
+  until: z.number(),
+  now: z.number(),
+  end,
+})
+export type FoundDrill = z.output<typeof foundDrill>
+
+/** Finds the drill that writes on a server. It works without the API, which may be what the drill has switched off. */
+export const findDrill = () =>
+  defineScript({ name: 'drill-find', body: find, answer: foundDrill, timeoutSeconds: 30 })
+
+/**
+ * Does nothing if another drill has started the writer.
+ * @param keepSeconds how long other runs then wait for the next drill of this one
+ */
+export const stopWriter = (run: string, keepSeconds: number) =>
+  defineScript({
+    name: 'drill-writer-stop',
+    body: stop,
+    settings: { RUN: run, KEEP: String(keepSeconds), CONFIG_MAP },
+    answer: z.object({ end }),
+    timeoutSeconds: 40,
+  })

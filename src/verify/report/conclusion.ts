@@ -1,0 +1,123 @@
+import { pluralize } from '../../runtime/pluralize.ts'
+import { type Finding, ISOLATED, NOT_CHOSEN, type Report } from './report.ts'
+import { simulationPrefix } from './simulation.ts'
+
+export const MARKS = { pass: '✓', warn: '!', fail: '✗', skip: '-' } as const
+
+/** In one line. */
+const MOST_NAMES = 5
+
+/** The verdict in one line, such as "In a simulation, demo is highly available". */
+export const headlineOf = (report: Report): string =>
+  `${simulationPrefix(report)}${report.cluster} ${conclusionOf(report)}`
+
+/** The result as text that follows the cluster's name, such as "is highly available". */
+export function conclusionOf(report: Report): string {
+  const { upgrade, verdict } = report
+  if (!upgrade) return healthOf(report)
+  const { from, to, done, nodes } = upgrade
+  const count = `${done} of ${pluralize(nodes, 'node')}`
+  if (done < nodes)
+    return `stopped ${from === to ? `restarting with ${to}` : `upgrading from ${from} to ${to}`} after ${count}`
+  const result = `${from === to ? `restarted with ${to}` : `upgraded from ${from} to ${to}`}, ${count}`
+  if (verdict === 'pass') return result
+  const health = healthOf(report)
+  return health.startsWith(PASSED_CHECKS) ? `${result}, and ${health}` : `${result}, but ${health}`
+}
+
+const PASSED_CHECKS = 'passed its checks, but '
+
+function healthOf({ verdict, findings, topology }: Report): string {
+  const failed = namesOf(findings, ({ status }) => status === 'fail')
+  // Any other warning is advice.
+  const warned = namesOf(findings, ({ reducesAvailability }) => reducesAvailability === true)
+  const unchecked = namesOf(
+    findings,
+    ({ detail, skippedUntil }) => detail === NOT_CHOSEN || skippedUntil !== undefined,
+  )
+  const change = conclusionOfChange(findings, topology)
+  if (change) return change
+  if (verdict === 'fail') {
+    if (failed.length && findings.every(({ status, undecided }) => status !== 'fail' || undecided))
+      return `could not be verified: ${failed.join(', ')}`
+    // Without that check a failure is about something else, such as the CIS benchmark.
+    const result = unchecked.includes('etcd') ? 'failed the selected checks' : 'is not highly available'
+    return `${result}: ${failed.join(', ') || 'nothing was checked'}`
+  }
+  const caveats = [
+    ...caveatOf('not checked', unchecked.length > MOST_NAMES ? [`${unchecked.length} others`] : unchecked),
+    ...caveatOf('warnings', warned),
+  ]
+  if (caveats.length) return `passed the selected checks (${caveats.join('; ')})`
+  if (findings.some(({ detail }) => detail === ISOLATED))
+    return 'has a healthy control plane (isolated: no workloads)'
+  const servers = topology.filter(({ role }) => role === 'server').length
+  if (servers === 1) return 'is healthy (one server: no fault tolerance)'
+  // If servers were missing, a check would have failed.
+  return servers % 2
+    ? 'is highly available'
+    : `passed the selected checks (${servers} servers tolerate no more failures than ${servers - 1})`
+}
+
+/** The measurement of a change says nothing about the cluster as it is now. Undefined if other findings decide. */
+function conclusionOfChange(findings: readonly Finding[], topology: Report['topology']): string | undefined {
+  const change = findings.find((finding) => finding.change)
+  if (!change || change.undecided) return undefined
+  const others = findings.filter((finding) => finding !== change)
+  if (change.status !== 'fail') {
+    if (others.length) return undefined
+    return change.name === 'scale'
+      ? `now has ${sizeOf(topology)}, and lost no writes`
+      : `lost no writes during the ${change.name}`
+  }
+  if (others.some(({ status }) => status === 'fail')) return undefined
+  return `${others.length ? PASSED_CHECKS : ''}had a failure during ${change.name}`
+}
+
+/** The heading of a finding's figures. */
+export const figuresTitle = ({ name, change }: Finding): string => `${change ? 'During' : 'Drill'} ${name}`
+
+const namesOf = (findings: readonly Finding[], which: (finding: Finding) => boolean) =>
+  findings.filter(which).map(({ name }) => name)
+
+const caveatOf = (label: string, names: readonly string[]) =>
+  names.length ? [`${label}: ${names.join(', ')}`] : []
+
+function sizeOf(topology: Report['topology']): string {
+  const servers = topology.filter(({ role }) => role === 'server').length
+  return `${pluralize(servers, 'server')} and ${pluralize(topology.length - servers, 'agent')}`
+}
+
+/** The cluster that was checked, and how long it took. */
+export function describeScope(report: Report): string {
+  const { topology, rke2Version, region, seconds, upgrade, verdict } = report
+  // The heading of an upgrade that has passed does not say it.
+  const health = upgrade && verdict === 'pass' ? `The cluster ${healthOf(report)}. ` : ''
+  const isMixed = upgrade && upgrade.from !== upgrade.to && upgrade.done < upgrade.nodes
+  const versions = isMixed ? `between ${upgrade.from} and ${upgrade.to}` : rke2Version
+  return `${health}${sizeOf(topology)}, RKE2 ${versions}, ${region}; checked in ${seconds.toFixed(0)} s.`
+}
+
+/** `3.4 s`, `25 ms`, `120`, `3 of 200 (1.5 %)`. */
+export function formatFigure({ value, unit, of }: Finding['figures'][number]): string {
+  if (of) return `${value} of ${of} (${((value / of) * 100).toFixed(1)} %)`
+  if (unit === 'count') return String(value)
+  if (unit === 'ms' && value < 1000) return `${Math.round(value)} ms`
+  return `${(unit === 'ms' ? value / 1000 : value).toFixed(1)} s`
+}
+
+/** Some checks list each pair of nodes, which is too long for a web page. */
+export const MAX_DETAIL = 2_000
+
+/** @param more what follows if the text was cut */
+export const short = (text: string, maxLength: number, more = ''): string =>
+  text.length > maxLength ? `${text.slice(0, maxLength)} …${more}` : text
+
+/** What to compare a figure with: `expected: 6 to 7 s; guides say 15 s`. Empty if there is nothing. */
+export const describeExpected = ({ expected, guides }: Finding['figures'][number]) =>
+  [expected ? `expected: ${expected}` : '', guides ? `guides say ${guides}` : ''].filter(Boolean).join('; ')
+
+export const ORDER = ['fail', 'warn', 'pass', 'skip'] as const
+
+export const byStatus = (one: Finding, other: Finding) =>
+  ORDER.indexOf(one.status) - ORDER.indexOf(other.status)

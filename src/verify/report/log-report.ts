@@ -1,0 +1,47 @@
+import { isLocalJob } from '../../runtime/advice.ts'
+import { DETAIL, type RunEvent } from '../../runtime/events.ts'
+import type { Log } from '../../runtime/log.ts'
+import { pluralize } from '../../runtime/pluralize.ts'
+import { changesTitle, describeChanges } from './changes.ts'
+import { formatFigure, headlineOf, MARKS } from './conclusion.ts'
+import { type Finding, NOT_CHOSEN, type Report } from './report.ts'
+import { describeSimulation, simulationMark } from './simulation.ts'
+
+/**
+ * Logs the report, a line for each finding. Failures and warnings become annotations. With `cloud: local`, checks that pass share one line.
+ * @param isWritten whether the report has a file: the command line prints that one instead of the lines with events
+ */
+export function logReport(report: Report, log: Log, isWritten = true): void {
+  const routine = isLocalJob() ? report.findings.filter(isRoutine) : []
+  const passed = routine.flatMap(({ name, status }) => (status === 'pass' ? name : []))
+  if (passed.length)
+    log.info(`${MARKS.pass} ${pluralize(passed.length, 'check')} passed: ${passed.join(', ')}`)
+  for (const finding of report.findings) {
+    const event = isWritten
+      ? ({ type: 'finding', name: finding.name, status: finding.status } as const)
+      : undefined
+    logFinding(finding, log, routine.includes(finding) ? DETAIL : event)
+  }
+  if (report.changes)
+    log.info([changesTitle(report.changes), ...describeChanges(report.changes, report)].join('\n  '))
+  const simulation = describeSimulation(report)
+  if (simulation) log.info(simulation, DETAIL)
+  log.info(
+    headlineOf(report),
+    report.verdict === 'pass' && !report.upgrade && passed.length ? DETAIL : undefined,
+  )
+}
+
+const isRoutine = ({ kind, status, change }: Finding) =>
+  kind === 'check' && !change && (status === 'pass' || status === 'skip')
+
+function logFinding(finding: Finding, log: Log, event: RunEvent | undefined): void {
+  const { status, name, detail, remedy, figures } = finding
+  if (detail === NOT_CHOSEN) return
+  const probes = figures.find((figure) => figure.name === 'probes failed')
+  const requests = probes ? `; failed requests to your application: ${formatFigure(probes)}` : ''
+  const line = `${MARKS[status]} ${name}: ${detail}${simulationMark(finding)}${requests}`
+  if (status === 'fail') log.error(`${line}\n→ ${remedy ?? ''}`, event)
+  else if (status === 'warn') log.warning(`${line}\n→ ${remedy ?? ''}`, event)
+  else log.info(line, event)
+}

@@ -1,0 +1,135 @@
+import { plain, table } from '../../runtime/markdown-table.ts'
+import { changesTitle, describeChanges } from './changes.ts'
+import {
+  byStatus,
+  conclusionOf,
+  describeScope,
+  figuresTitle,
+  formatFigure,
+  MAX_DETAIL,
+  short,
+} from './conclusion.ts'
+import type { Finding, Report } from './report.ts'
+import { describeSimulation, simulationMark, simulationPrefix } from './simulation.ts'
+import { describeStartup, knownSteps, type Startup } from './startup.ts'
+
+const MARKS = { pass: '✅', warn: '⚠️', fail: '❌', skip: '➖' } as const
+
+/** The job summary. Output of nodes must not end a cell or become markup. */
+export function reportMarkdown(report: Report): string {
+  return [
+    headline(report),
+    findingsTable(report.findings),
+    ...changesList(report),
+    ...report.findings.filter(({ status }) => status === 'fail' || status === 'warn').map(problem),
+    ...report.findings
+      .filter(({ kind, figures }) => kind === 'drill' && figures.length)
+      .map((finding) => drillFigures(figuresTitle(finding), finding)),
+    topologyTable(report),
+    ...(report.startup ? [startupTable(report.startup)] : []),
+    evidence(report.findings),
+  ].join('\n\n')
+}
+
+const headline = (report: Report) =>
+  [
+    `## ${report.verdict === 'pass' ? '✅' : '❌'} ${simulationPrefix(report)}\`${report.cluster}\` ${plain(conclusionOf(report))}`,
+    ...[describeScope(report), describeSimulation(report)].flatMap((line) => (line ? plain(line) : [])),
+  ].join('\n\n')
+
+const findingsTable = (findings: readonly Finding[]) =>
+  table(
+    ['', 'check', 'result', { right: 'time' }],
+    findings.map(({ status, name, detail, seconds, simulated }) => [
+      MARKS[status],
+      name,
+      `${plainDetail(detail)}${simulationMark({ simulated })}`,
+      `${seconds.toFixed(1)} s`,
+    ]),
+  )
+
+const changesList = (report: Report) =>
+  report.changes
+    ? [
+        `### ${plain(changesTitle(report.changes))}`,
+        describeChanges(report.changes, report)
+          .map((line) => `- ${plainDetail(line)}`)
+          .join('\n'),
+      ]
+    : []
+
+const plainDetail = (text: string) => plain(short(text, MAX_DETAIL))
+
+const problem = ({ status, name, claim, detail, remedy, simulated }: Finding) =>
+  [
+    `### ${MARKS[status]} ${name}${simulationMark({ simulated })}`,
+    `Expected: ${plain(claim)}  \nFound: ${plainDetail(detail)}  \n**What to do:** ${plainDetail(remedy ?? '')}`,
+  ].join('\n\n')
+
+const drillFigures = (title: string, { figures }: Finding) =>
+  [
+    `### ${title}`,
+    figures.some(({ expected }) => expected)
+      ? table(
+          ['measured', { right: '' }, 'expected', 'guides say', 'because'],
+          figures.map((figure) => [
+            plain(figure.name),
+            formatFigure(figure),
+            figure.expected ?? '',
+            figure.guides ?? '',
+            figure.source ?? '',
+          ]),
+        )
+      : table(
+          ['measured', { right: '' }],
+          figures.map((figure) => [plain(figure.name), formatFigure(figure)]),
+        ),
+  ].join('\n\n')
+
+// Longer tables are cut.
+const MAX_ROWS = 60
+
+function topologyTable({ topology }: Report): string {
+  const rows = topology
+    .slice(0, MAX_ROWS)
+    .map(({ name, role, zone, instanceType, instanceId, address }) => [
+      plain(name),
+      role,
+      zone,
+      instanceType,
+      `\`${instanceId}\``,
+      plain(address),
+    ])
+  const more = topology.length > MAX_ROWS ? `\n\n… and ${topology.length - MAX_ROWS} more.` : ''
+  return `### Topology\n\n${table(['node', 'role', 'zone', 'type', 'instance', 'address'], rows)}${more}`
+}
+
+/** The seconds after which each node had finished each step. */
+function startupTable(startup: Startup): string {
+  const shown = knownSteps(startup.nodes)
+  const rows = startup.nodes.map((node) => [
+    plain(node.name),
+    ...shown.map(([step]) => node[step]?.toFixed(0) ?? ''),
+  ])
+  const head = shown.map(([, label]) => ({ right: label }))
+  return `### Start\n\n${plain(describeStartup(startup))} Seconds until each node had finished each step:\n\n${table(['node', ...head], rows)}`
+}
+
+// GitHub discards summaries above 1 MiB, and some checks have a line for each pair of nodes.
+const MAX_EVIDENCE_LINES = 100
+const MAX_LINE = 300
+
+/** Failures first, then warnings. */
+function evidence(findings: readonly Finding[]): string {
+  const shown = findings.filter((finding) => finding.evidence.length).toSorted(byStatus)
+  const lines = shown.flatMap((finding) => [finding.name, ...evidenceLines(finding)])
+  return `<details><summary>Evidence</summary>\n\n\`\`\`text\n${lines.join('\n').replaceAll('```', "'''")}\n\`\`\`\n\n</details>`
+}
+
+function evidenceLines({ evidence: all }: Finding): string[] {
+  const more = all.length - MAX_EVIDENCE_LINES
+  return [
+    ...all.slice(0, MAX_EVIDENCE_LINES).map((line) => `  ${short(line, MAX_LINE)}`),
+    ...(more > 0 ? [`  … and ${more} more lines in ha-report.json (output report-path)`] : []),
+  ]
+}

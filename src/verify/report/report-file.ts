@@ -1,0 +1,21 @@
+import * as z from 'zod'
+import { parseJson } from '../../runtime/parse-json.ts'
+import { readTextFile } from '../../runtime/read-text-file.ts'
+import { type Report, reportSchema } from './report.ts'
+
+/** Reports of thousands of nodes, of which none reaches another, are smaller. */
+const LIMIT = { mebibytes: 64, of: 'reports' }
+
+/** An input: the path of an ha-report.json of this release or an earlier one, which is read and checked. */
+export const reportFile = z.string().transform((path, context): { path: string; report: Report } => {
+  const read = readTextFile(path, LIMIT)
+  const parsed = 'fault' in read ? undefined : reportSchema.safeParse(parseJson(read.text))
+  if (parsed?.success) return { path, report: parsed.data }
+  const [issue] = parsed?.error.issues ?? []
+  context.addIssue(
+    'fault' in read
+      ? read.fault
+      : `${path} is not an ha-report.json of version 1${issue?.path.length ? ` (${issue.path.join('.')}: ${issue.message})` : ''}`,
+  )
+  return z.NEVER
+})

@@ -1,0 +1,126 @@
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { afterEach, expect, jest, test } from '@jest/globals'
+import { MIRROR_NAME } from '../../local-cloud/src/machines/mirror.ts'
+import { resolveVersion } from '../../src/context/resolve-version.ts'
+import { plainHttpWarning } from '../../src/decisions/values/version.ts'
+import { describeError } from '../../src/runtime/errors.ts'
+import { createLog, formatEntry } from '../../src/runtime/log.ts'
+import { always, flakyServer, OUTAGE } from '../flaky-server.ts'
+import { recordPauses } from '../record-pauses.ts'
+
+const closing: (() => void)[] = []
+afterEach(() => {
+  for (const close of closing.splice(0)) close()
+})
+
+/** A server with these answers by `METHOD path`, and 404 for everything else. */
+async function serve(answers: Record<string, [status: number, location?: string]>): Promise<string> {
+  const server = createServer(({ method, url }, response) => {
+    const [status, location] = answers[`${method} ${url}`] ?? [404]
+    response.writeHead(status, location ? { location } : {}).end()
+  })
+  await new Promise<void>((done) => server.listen(0, '127.0.0.1', done))
+  closing.push(() => server.close())
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+}
+
+/** The version, or the error message, and the log. */
+async function resolve(options: { rke2Version: string; artifactUrl: string; channelUrl?: string }) {
+  const lines: string[] = []
+  const log = createLog({ write: (entry) => lines.push(formatEntry(entry)), mask: () => {} }, () => 0)
+  const answer = await resolveVersion({ channelUrl: 'http://127.0.0.1:9', ...options }, log).catch(
+    describeError,
+  )
+  return { answer, lines }
+}
+
+const EXACT = 'v1.35.4+rke2r1'
+const fileOf = (architecture: string) => `HEAD /rke2/v1.35.4%2Brke2r1/sha256sum-${architecture}.txt`
+
+test.each(['amd64', 'arm64'])('a mirror that holds the version for %s is taken', async (architecture) => {
+  const mirror = await serve({ [fileOf(architecture)]: [200] })
+  expect(await resolve({ rke2Version: EXACT, artifactUrl: `${mirror}/rke2` })).toEqual({
+    answer: EXACT,
+    lines: [],
+  })
+})
+
+test('a version that the mirror doesn’t have is rejected before anything is created', async () => {
+  const mirror = await serve({})
+  const { answer } = await resolve({ rke2Version: EXACT, artifactUrl: `${mirror}/rke2` })
+  expect(answer).toMatch(
+    /^rke2-version: RKE2 v1\.35\.4\+rke2r1 is not in http:\S+\/rke2 \(404\)\n→ Choose an exact/,
+  )
+})
+
+test('so is the current version of a channel', async () => {
+  const to = 'https://github.com/rancher/rke2/releases/tag/v1.35.4%2Brke2r1'
+  const mirror = await serve({ 'GET /channels/stable': [302, to] })
+  const channelUrl = `${mirror}/channels`
+  const { answer } = await resolve({ rke2Version: 'stable', artifactUrl: `${mirror}/rke2`, channelUrl })
+  expect(answer).toMatch(/^rke2-version: RKE2 v1\.35\.4\+rke2r1 \(the current stable\) is not in/)
+})
+
+test('a mirror that does not exist is a warning', async () => {
+  const { answer, lines } = await resolve({ rke2Version: EXACT, artifactUrl: 'http://127.0.0.1:9/rke2' })
+  expect(answer).toBe(EXACT)
+  expect(lines).toEqual([
+    expect.stringMatching(/artifact-url: http:\/\/127\.0\.0\.1:9\/rke2 can’t be reached .*ECONNREFUSED/),
+  ])
+})
+
+test('a mirror that does not answer this machine is taken: it may be for the nodes only', async () => {
+  const silent = createServer(({ socket }) => socket.destroy())
+  await new Promise<void>((done) => silent.listen(0, '127.0.0.1', done))
+  closing.push(() => silent.close())
+  const artifactUrl = `http://127.0.0.1:${(silent.address() as AddressInfo).port}/rke2`
+  expect(await resolve({ rke2Version: EXACT, artifactUrl })).toEqual({ answer: EXACT, lines: [] })
+})
+
+test('plain HTTP is a warning, except on this machine', async () => {
+  // Through a proxy of this test, which refuses.
+  jest.replaceProperty(process, 'env', {
+    ...process.env,
+    http_proxy: await serve({}),
+    no_proxy: '',
+    NO_PROXY: '',
+  })
+  closing.push(() => jest.restoreAllMocks())
+  const { lines } = await resolve({ rke2Version: EXACT, artifactUrl: 'http://mirror.internal/rke2' })
+  expect(lines).toEqual([expect.stringContaining('mirror.internal is used without TLS')])
+  expect([`http://${MIRROR_NAME}/rke2`, 'https://mirror.internal'].map(plainHttpWarning)).toEqual([
+    undefined,
+    undefined,
+  ])
+})
+
+test('a mirror that denies access to this runner is no error', async () => {
+  const mirror = await serve({ [fileOf('amd64')]: [403], [fileOf('arm64')]: [403] })
+  expect(await resolve({ rke2Version: EXACT, artifactUrl: `${mirror}/rke2` })).toMatchObject({
+    answer: EXACT,
+  })
+})
+
+test('a channel is resolved after an outage of its server', async () => {
+  recordPauses()
+  const location = 'https://github.com/rancher/rke2/releases/tag/v1.35.4%2Brke2r1'
+  const { url } = await flakyServer(OUTAGE, (_, response) => response.writeHead(302, { location }).end())
+  expect((await resolve({ rke2Version: 'stable', artifactUrl: url, channelUrl: url })).answer).toBe(EXACT)
+})
+
+test.each([
+  [
+    503,
+    /cannot look up the version at http:\S+\/stable: the server returned 503 \(6 attempts\)\n→ Set an exact/,
+  ],
+  [403, /cannot look up the version at http:\S+\/stable: the server returned 403\n→ Set an exact/],
+  [200, /stable returned 200, without a redirect to a release of RKE2\n→ Set an exact/],
+  [404, /there is no channel stable/],
+])('only 404 means that there is no channel: %i', async (status, expected) => {
+  recordPauses()
+  const { url } = await flakyServer(always(status))
+  expect((await resolve({ rke2Version: 'stable', artifactUrl: url, channelUrl: url })).answer).toMatch(
+    expected,
+  )
+})

@@ -1,0 +1,74 @@
+import { GetCallerIdentityCommand } from '@aws-sdk/client-sts'
+import { afterEach, beforeEach, expect, test } from '@jest/globals'
+import { openContext } from '../../src/context/open-context.ts'
+import { readRequest } from '../../src/context/read-spec.ts'
+import { withRenewedCredentials } from '../../src/context/with-renewed-credentials.ts'
+import { stepKit } from '../operations/step-kit.ts'
+import { serveJobRole } from '../platform/github/job-role.ts'
+
+let job = { requests: [], state: {}, close: () => {} }
+beforeEach(async () => {
+  job = await serveJobRole()
+})
+afterEach(() => job.close())
+
+const contextFor = (kit) => openContext(readRequest({ 'cluster-name': 'pr-42' }).spec, kit)
+
+/** Makes three calls at once in work that takes hours, with a client that was in use before, as that of the lease. */
+async function callLater({ expired }) {
+  const { kit, lines } = stepKit()
+  const masked = []
+  const context = contextFor({ ...kit, log: { ...kit.log, secret: (value) => masked.push(value) } })
+  const { sts } = contextFor(kit).aws
+  await sts.config.credentials()
+  const calls = await withRenewedCredentials(context, process.env, () => {
+    job.state.expired = expired
+    return Promise.allSettled([1, 2, 3].map(() => sts.send(new GetCallerIdentityCommand({}))))
+  })
+  const renewals = job.requests.filter((request) => !request.startsWith('GetCallerIdentity'))
+  return { errors: calls.flatMap(({ reason }) => reason?.hint ?? []), renewals, masked, lines }
+}
+
+test('valid credentials are kept, and with them the job’s session policies', async () => {
+  expect(await callLater({ expired: false })).toEqual({ errors: [], renewals: [], masked: [], lines: [] })
+})
+
+test('expired credentials are renewed once, masked, and kept out of the environment of commands', async () => {
+  const before = { ...process.env }
+  expect(await callLater({ expired: true })).toEqual({
+    errors: [],
+    renewals: [
+      '/token?api-version=2&audience=sts.amazonaws.com Bearer bearer',
+      'AssumeRoleWithWebIdentity arn:aws:iam::123456789012:role/ci GitHubActions the job’s token',
+    ],
+    masked: ['the job’s token', 'ASIANEW', 'new', 'new token'],
+    lines: [expect.stringMatching(/^notice .*without any session policy/)],
+  })
+  expect({ ...process.env }).toEqual(before)
+})
+
+test.each(['false', 'off'])('RKE2_ACTION_RENEW_CREDENTIALS=%s turns renewal off', async (value) => {
+  process.env['RKE2_ACTION_RENEW_CREDENTIALS'] = value
+  const { errors, renewals } = await callLater({ expired: true })
+  expect([errors[0], renewals]).toEqual([expect.stringContaining('have expired'), []])
+})
+
+test('a failed renewal is a warning with the consequence, and the call fails as expired', async () => {
+  job.state.tokenStatus = 403
+  const { errors, lines } = await callLater({ expired: true })
+  expect(errors[0]).toContain('have expired')
+  expect(lines[0]).toMatch(/^warning .*status 403.*run verify-ha again/)
+})
+
+test('a job that can’t renew them gets a warning with the consequence', async () => {
+  delete process.env['ACTIONS_ID_TOKEN_REQUEST_URL']
+  const { kit, lines } = stepKit()
+  await withRenewedCredentials(
+    contextFor(kit),
+    { ...process.env, GITHUB_ACTIONS: 'true' },
+    async () => undefined,
+  )
+  expect(lines).toEqual([
+    expect.stringMatching(/^notice .*without the permission id-token: write.*run verify-ha again/),
+  ])
+})

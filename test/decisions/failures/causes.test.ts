@@ -1,0 +1,60 @@
+import { expect, test } from '@jest/globals'
+import { findCause } from '../../../src/decisions/failures/causes.ts'
+
+test.each([
+  ['mkdir /var/lib/rancher: no space left on device', /disk is full/],
+  [
+    'failed to validate token: token CA hash does not match the Cluster CA certificate hash: aa != bb',
+    /another cluster/,
+  ],
+  ['preparing server: failed to bootstrap cluster data: not authorized', /token is wrong/],
+  [
+    'Waiting to retrieve agent configuration; server is not ready: failed to retrieve configuration from server: not authorized',
+    /token is wrong/,
+  ],
+  ['https://10.0.0.1:9345/v1-rke2/server-bootstrap: 403 Forbidden', /token is wrong/],
+  ['failed to get CA certs: Unauthorized', /6443 instead of 9345/],
+  [
+    'failed to get CA certs: Get "https://10.77.0.99:9345/cacerts": dial tcp 10.77.0.99:9345: connect: no route to host',
+    /port 9345/,
+  ],
+  ['Failed to validate connection to cluster at https://172.31.0.11:9345', /port 9345/],
+  ['critical configuration value mismatch between servers', /same on all servers/],
+  [
+    "Node password rejected, duplicate hostname or contents of '/etc/rancher/node/password'",
+    /previously registered/,
+  ],
+  ["unknown 'kubernetes.io' or 'k8s.io' labels specified with --node-labels", /kubelet rejects/],
+  [
+    'E1222 15:47:55.1 7 run.go:72] "command failed" err="failed to run Kubelet: kubelet is configured to not run on a host using cgroup v1"\nKubelet exited: exit status 1',
+    /cgroup v1/,
+  ],
+  ['"command failed" err="failed to parse kubelet flag: unknown flag: --max-pod"', /the argument/],
+  ['fork/exec /var/lib/rancher/rke2/data/v1.36/bin/containerd: permission denied', /noexec/],
+  ['exec /var/lib/rancher/rke2/bin/rke2 failed: permission denied', /noexec/],
+  [
+    'Failed to process config: failed to process /var/lib/rancher/rke2/server/manifests/a.yaml: no matches for kind',
+    /manifest/,
+  ],
+  [
+    'Failed to get member list from etcd cluster. Will assume this member is already added',
+    /port 2379 or 2380 is closed/,
+  ],
+  [
+    'level=fatal msg="Error: etcd cluster join failed: context deadline exceeded"',
+    /port 2379 or 2380 is closed/,
+  ],
+  ['etcdserver: unhealthy cluster', /while another one is down/],
+  ['yaml: line 1: did not find expected', /not valid YAML/],
+  ['sha256 of rke2.linux-amd64.tar.gz is aa, and should be bb', /checksum/],
+  ['cannot download https://x/y', /can’t download RKE2/],
+])('%s', (log, cause) => {
+  expect(findCause(`some line\n${log}\nanother line`)).toMatchObject({
+    cause: expect.stringMatching(cause),
+    change: expect.any(String),
+  })
+})
+
+test('an unknown message has no cause', () => {
+  expect(findCause('level=info msg="starting"')).toBeUndefined()
+})

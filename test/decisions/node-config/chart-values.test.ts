@@ -1,0 +1,10 @@
+import { expect, test } from '@jest/globals'
+import { chartValues } from '../../../src/decisions/node-config/chart-values.ts'
+
+test.each([
+  [{}, 'v1.35.4+rke2r1', ['rke2-coredns', 'rke2-metrics-server', 'rke2-ingress-nginx']],
+  [{ disable: ['rke2-coredns', 'rke2-metrics-server'] }, 'v1.36.6+rke2r1', ['rke2-traefik']],
+  [{ disable: 'rke2-metrics-server', 'ingress-controller': 'none' }, 'v1.36.6+rke2r1', ['rke2-coredns']],
+])('only charts that RKE2 installs get values: %j, %s', (settings, version, charts) => {
+  expect(Object.keys(chartValues(settings, version))).toEqual(['rke2-cilium', ...charts])
+})

@@ -1,0 +1,116 @@
+import { expect, test } from '@jest/globals'
+import { parse, parseAllDocuments } from 'yaml'
+import { hopLimitOf } from '../../../src/decisions/node-config/ebs-storage.ts'
+import { ownStorageClass, storageManifest } from '../../../src/decisions/node-config/storage.ts'
+import { clusterSpec } from '../../../src/decisions/settings/spec.ts'
+import { matchesSearch } from '../../../src/platform/aws/leftover.ts'
+
+const PLACE = { region: 'eu-west-1', tags: { 'rke2-action:cluster': 'pr-42' } }
+
+function specOf(settings = {}) {
+  const read = clusterSpec({ 'cluster-name': 'pr-42', ...settings })
+  if ('faults' in read) throw new Error(JSON.stringify(read.faults))
+  return read.spec
+}
+
+const manifestFor = (settings = {}) => storageManifest(specOf(settings), PLACE, 'retry')
+
+const classText = (more = '', provisioner = 'driver.longhorn.io') =>
+  `apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata:\n  name: own\n${more}provisioner: ${provisioner}\n`
+const marked = (key: string, value = '"true"') => `  annotations: { ${key}: ${value} }\n`
+const DEFAULT = 'storageclass.kubernetes.io/is-default-class'
+
+test('a cluster has one default StorageClass, whose volumes are created where their pod runs', () => {
+  const objects = parseAllDocuments(manifestFor()).map((document) => document.toJS())
+  expect(objects.filter(({ kind }) => kind === 'StorageClass')).toEqual([
+    expect.objectContaining({
+      metadata: { name: 'local-path', annotations: { [DEFAULT]: 'true', defaultVolumeType: 'local' } },
+      volumeBindingMode: 'WaitForFirstConsumer',
+    }),
+  ])
+})
+
+test('its images come from the registry of RKE2’s own images', () => {
+  const imagesIn = (text: string) => [...text.matchAll(/"?image"?: ?"?([^\s"]+)/g)].map(([, image]) => image)
+  expect(imagesIn(manifestFor())).toEqual([
+    expect.stringMatching(/^docker\.io\/rancher\/mirrored-library-busybox:/),
+    expect.stringMatching(/^docker\.io\/rancher\/local-path-provisioner:/),
+  ])
+  const settings = { 'rke2-config': { 'system-default-registry': 'registry.example.com' } }
+  for (const image of imagesIn(manifestFor(settings)))
+    expect(image).toMatch(/^registry\.example\.com\/rancher\//)
+})
+
+test.each([
+  [classText(), undefined],
+  [classText(marked(DEFAULT, '"false"')), undefined],
+  [classText(marked(DEFAULT)), 'own'],
+  [classText(marked('storageclass.beta.kubernetes.io/is-default-class')), 'own'],
+  [classText('', 'rancher.io/local-path'), 'own'],
+  [
+    JSON.stringify({
+      apiVersion: 'v1',
+      kind: 'List',
+      items: [{ kind: 'StorageClass', provisioner: 'rancher.io/local-path', metadata: { name: 'own' } }],
+    }),
+    'own',
+  ],
+])('a StorageClass in manifests replaces ours if both can’t exist or it is the default: %j', (text, own) => {
+  const manifests = { 'own.yaml': text }
+  expect(ownStorageClass(specOf({ manifests }))).toBe(own)
+  expect(manifestFor({ manifests }) === '').toBe(own !== undefined)
+})
+
+test('storage: none installs nothing', () => {
+  expect(manifestFor({ storage: 'none' })).toBe('')
+})
+
+test('the EBS driver is installed even if every agent has taints', () => {
+  expect(parse(manifestFor({ storage: 'ebs' })).spec).toMatchObject({ bootstrap: true })
+})
+
+test('a failed chart does not uninstall the EBS driver', () => {
+  expect(parse(manifestFor({ storage: 'ebs' })).spec.failurePolicy).toBe('retry')
+})
+
+const ebsValues = (settings = {}) =>
+  parse(parse(manifestFor({ storage: 'ebs', ...settings })).spec.valuesContent)
+
+test('EBS volumes carry the cluster’s tags, and theirs is the default class unless there is one', () => {
+  const { controller, storageClasses } = ebsValues()
+  expect(controller).toMatchObject({
+    k8sTagClusterId: 'pr-42',
+    extraVolumeTags: PLACE.tags,
+    region: 'eu-west-1',
+  })
+  expect(storageClasses[0].annotations).toEqual({ [DEFAULT]: 'true' })
+  const manifests = { 'own.yaml': classText(marked(DEFAULT)) }
+  expect(ebsValues({ manifests }).storageClasses[0].annotations).toEqual({ [DEFAULT]: 'false' })
+})
+
+test('a StorageClass in manifests with the same name stays, as Helm would not replace it', () => {
+  const manifests = { 'own.yaml': classText('', 'ebs.csi.aws.com').replace('name: own', 'name: gp3') }
+  expect(ebsValues({ manifests }).storageClasses).toEqual([])
+})
+
+test('teardown and sweep find EBS volumes by the tags that the driver sets', () => {
+  const tags = ebsValues().controller.extraVolumeTags
+  expect(
+    [{ cluster: 'pr-42' }, { cluster: 'pr-4' }, {}].map((search) => matchesSearch(tags, search)),
+  ).toEqual([true, false, true])
+})
+
+test('tags that keep the EBS driver from starting are refused with it only', () => {
+  const settings = { 'cluster-name': 'pr-42', tags: ['kubernetes.io/team=a', 'team=b'] }
+  expect(clusterSpec({ ...settings, storage: 'ebs' })).toEqual({
+    faults: [{ input: 'tags', message: expect.stringContaining('"kubernetes.io/team=a"') }],
+  })
+  expect(clusterSpec(settings)).toHaveProperty('spec')
+})
+
+test('only servers, where the EBS driver’s controller runs, give credentials to pods', () => {
+  const ebs = specOf({ storage: 'ebs' })
+  expect([hopLimitOf(ebs, 'server'), hopLimitOf(ebs, 'agent')]).toEqual([3, 1])
+  expect(hopLimitOf(specOf({ storage: 'ebs', 'metadata-hop-limit': 5 }), 'server')).toBe(5)
+  expect(hopLimitOf(specOf(), 'server')).toBe(1)
+})

@@ -1,0 +1,80 @@
+import * as childProcess from 'node:child_process'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, jest, test } from '@jest/globals'
+import * as z from 'zod'
+import { stepKit } from '../../operations/step-kit.ts'
+
+const [CLOUD, LAUNCHER] = [1, 2]
+const collectPods = jest.fn()
+const mocks = {
+  'node:child_process': { ...childProcess, execFile: (...all) => all.at(-1)(null, { stdout: '' }) },
+  '../../../local-cloud/client.ts': {
+    DISK_BASE: '',
+    describeCleanup: () => '',
+    hostResidue: () => [],
+    hostSettings: z.any(),
+    readHostSettings: () => ({}),
+  },
+  '../../../src/entry/actions/cloud-of-step.ts': {
+    HOST_BEFORE: 'host',
+    STARTED: 'started',
+    SUCCEEDED: 'succeeded',
+    USED: 'used',
+  },
+  '../../../src/entry/actions/detached-cloud.ts': { programOfCloud: () => '' },
+  '../../../src/platform/aws/account.ts': { account: z.any(), useAccount: () => {} },
+  '../../../src/runtime/background-process.ts': {
+    backgroundProcess: z.any(),
+    isRunning: ({ pid }) => pid === CLOUD,
+    lastLinesOf: () => '',
+  },
+  '../../../src/context/open-context.ts': {
+    openContext: () => ({ nodes: async () => ({ servers: [{ state: 'running' }] }) }),
+  },
+  '../../../src/platform/nodes/collect-pods.ts': { collectPods },
+}
+for (const [path, module] of Object.entries(mocks)) jest.unstable_mockModule(path, () => module)
+const { endOnCloud } = await import('../../../src/entry/actions/end-on-cloud.ts')
+const { explainFailure } = await import('../../../src/operations/frame/explain-failure.ts')
+
+const directory = mkdtempSync(join(tmpdir(), 'end-on-cloud-'))
+afterAll(() => rmSync(directory, { recursive: true }))
+const HEALTHY = {
+  unready: 0,
+  pods: [],
+  missingNamespaces: [],
+  logs: [],
+  omittedLogs: 0,
+  obstacles: [],
+  unread: [],
+}
+const NODE = { kind: 'Node', name: 'n', state: 'NotReady', message: '' }
+
+test.each([
+  ['only the user’s test failed', false, {}],
+  ['the cluster did not come up', true, { succeeded: '' }],
+  ['a later operation failed', true, { failed: true }],
+  ['the API does not answer', true, { read: () => Promise.reject(new Error('refused')) }],
+  ['a node is not ready', true, { read: async () => ({ ...HEALTHY, obstacles: [NODE] }) }],
+])(
+  '%s: the kernel log is printed: %s',
+  async (_, printed, { succeeded = 'true', failed = false, read = async () => HEALTHY }) => {
+    const env = {
+      'INPUT_JOB-STATUS': 'failure',
+      GITHUB_ACTIONS: 'true',
+      RUNNER_TEMP: mkdtempSync(join(directory, 'job-')),
+    }
+    const { kit, lines, state } = stepKit(env)
+    state.set('used', JSON.stringify({ process: { pid: CLOUD }, account: {} }))
+    state
+      .set('started', JSON.stringify({ pid: LAUNCHER }))
+      .set('succeeded', succeeded)
+      .set('host', '{}')
+    collectPods.mockImplementation(read)
+    await explainFailure({ clusterName: 'c', failed }, stepKit(env).kit)
+    await endOnCloud(() => explainFailure({ clusterName: 'c', logsOf: [] }, kit), kit, { ended: true })
+    expect(lines.join().includes('kernel log')).toBe(printed)
+  },
+)

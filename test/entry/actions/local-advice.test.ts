@@ -1,0 +1,38 @@
+import { afterEach, expect, test } from '@jest/globals'
+import { findCause, KNOWN_MESSAGES } from '../../../src/decisions/failures/causes.ts'
+import { useLocalAdvice } from '../../../src/runtime/advice.ts'
+import { filesOf } from '../../docs/examples.ts'
+import { textOf } from '../../workflows/workflow-files.ts'
+
+afterEach(() => useLocalAdvice(false))
+
+test('no known message of a node’s log advises what cloud: local refuses or lacks', () => {
+  useLocalAdvice(true)
+  const forAws =
+    /volume-size|instance (type|profile)|security group|subnet|NAT|(an|another|newer|the) image|8 GiB/
+  // Only a machine’s own image can cause these two, and cloud: local has none.
+  const reachable = KNOWN_MESSAGES.filter(
+    ({ pattern }) => !/another node|unknown user etcd/.test(pattern.source),
+  )
+  expect(reachable.map(({ change }) => change).filter((change) => forAws.test(change))).toEqual([])
+})
+
+test('a full disk has a remedy for each cloud', () => {
+  expect(findCause('no space left on device')?.change).toMatch(/^increase volume-size/)
+  useLocalAdvice(true)
+  expect(findCause('no space left on device')?.change).toMatch(/^free disk space on the runner/)
+})
+
+test('a kernel that is too new for Cilium has a cause', () => {
+  expect(findCause('error="detect support for FnSetRetval for program type CGroupSock')).toMatchObject({
+    cause: expect.stringContaining('Linux 7.2'),
+    change: expect.stringContaining('rke2-version'),
+  })
+})
+
+test('a phase that sends its reader to the EC2 console does so only on AWS', () => {
+  const lines = filesOf('src/*phases/*.ts').flatMap((file) => textOf(file).replaceAll('(\n', '(').split('\n'))
+  const advising = lines.filter((line) => /EC2 console|get-console-output/.test(line))
+  expect(advising.length).toBeGreaterThan(0)
+  expect(advising.filter((line) => !line.includes('onAws('))).toEqual([])
+})

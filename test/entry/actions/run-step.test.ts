@@ -1,0 +1,169 @@
+import { execFileSync } from 'node:child_process'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test } from '@jest/globals'
+import { inputRows } from '../../../bin/build/action-yml.ts'
+import { readRequest } from '../../../src/context/read-spec.ts'
+import { selectCluster } from '../../../src/entry/actions/job-cluster.ts'
+import { asStep } from '../../../src/entry/actions/run-step.ts'
+import { allActions } from '../../../src/entry/all-actions.ts'
+import { commands } from '../../../src/entry/cli/commands.ts'
+import { addProgramToPath } from '../../../src/platform/github/add-program-to-path.ts'
+import { writeJobCloud } from '../../../src/platform/github/job-cloud.ts'
+import { newClusterName } from '../../../src/platform/github/new-cluster-name.ts'
+import { useLocalAdvice } from '../../../src/runtime/advice.ts'
+import { processMark } from '../../../src/runtime/process-mark.ts'
+import { stepKit } from '../../operations/step-kit.ts'
+
+const root = mkdtempSync(join(tmpdir(), 'run-step-'))
+afterAll(() => useLocalAdvice(false))
+afterAll(() => rmSync(root, { recursive: true }))
+
+/** A job whose steps only note their inputs and environment. */
+function job(variables: NodeJS.ProcessEnv = {}) {
+  const temp = mkdtempSync(join(root, 'job-'))
+  const env = {
+    GITHUB_RUN_ID: '7',
+    GITHUB_JOB: 'test',
+    RUNNER_TEMP: temp,
+    AWS_REGION: 'eu-west-1',
+    ...variables,
+  }
+  async function step(id: string, inputs: Record<string, string> = {}, more = {}) {
+    const own = Object.entries(inputs).map(([name, value]) => [`INPUT_${name.toUpperCase()}`, value])
+    const stepEnv = { ...env, ...more, ...Object.fromEntries(own) }
+    const action = { ...allActions.find((one) => one.id === id), run: async (parsed) => parsed }
+    const { kit } = stepKit({})
+    const parsed = await asStep(action, stepEnv).run({}, kit)
+    const spec = () => readRequest(parsed.given).spec
+    return { name: parsed['cluster-name'], inputs: parsed, spec }
+  }
+  return { env, step }
+}
+
+const needName = allActions
+  .filter(({ inputs, withoutName }) => 'cluster-name' in inputs.shape && !withoutName)
+  .map(({ id }) => id)
+
+test.each(['.', 'provision-nodes'])(
+  '%s without a name creates a cluster that goes with the job',
+  async (id) => {
+    const { step } = job()
+    const [first, second] = [await step(id), await step(id)]
+    expect(first.spec()).toMatchObject({ clusterName: first.name, teardown: 'always' })
+    expect(second.name).not.toBe(first.name)
+  },
+)
+
+test.each([
+  [{ teardown: 'never' }, 'never'],
+  [{ config: 'teardown: never' }, 'never'],
+  [{ teardown: 'on-failure' }, 'on-failure'],
+  [{ 'cluster-name': 'prod' }, 'never'],
+])('with %j teardown is %s', async (inputs, teardown) => {
+  expect((await job().step('.', inputs)).spec().teardown).toBe(teardown)
+})
+
+test('an empty name does not select the cluster in config, as it may be a typo in an expression', async () => {
+  const step = job().step('.', { config: 'cluster-name: prod', teardown: 'always' })
+  await expect(step).rejects.toThrow('cluster-name is required, because config has a cluster-name too')
+})
+
+test.each([
+  [{ GITHUB_EVENT_NAME: 'pull_request', GITHUB_REF: 'refs/pull/1234567/merge' }, /^pr-1234567-\w{10}$/],
+  [{ GITHUB_EVENT_NAME: 'pull_request_target', GITHUB_REF: 'refs/heads/main' }, /^pr-\w{10}$/],
+  [{ GITHUB_EVENT_NAME: 'push', GITHUB_RUN_NUMBER: '12' }, /^ci-12-\w{10}$/],
+])('the name for %j is %s, and leaves room for any exposed port', async (env, pattern) => {
+  expect(newClusterName(env)).toMatch(pattern)
+  expect((await job(env).step('.', { expose: '30080', 'expose-cidrs': '10.0.0.0/8' })).name).toMatch(pattern)
+})
+
+test('later steps find the cluster and its region, also after the job has switched regions', async () => {
+  const { step } = job()
+  const { name } = await step('.')
+  const { inputs } = await step('teardown', {}, { AWS_REGION: 'us-east-1' })
+  expect(inputs).toMatchObject({ 'cluster-name': name, 'aws-region': 'eu-west-1' })
+})
+
+test('an empty name only reads a cluster that has a name', async () => {
+  const { step } = job()
+  await step('.', { 'cluster-name': 'prod' })
+  expect(needName).toEqual(expect.arrayContaining(['teardown', 'scale', 'kubeconfig']))
+  for (const id of needName) await expect(step(id)).rejects.toThrow('prod, was created with a name')
+  expect((await step('node-logs')).name).toBe('prod')
+  expect((await step('.')).name).not.toBe('prod')
+})
+
+test('with several clusters the name is required, and they are listed', async () => {
+  const { step } = job()
+  const { name } = await step('.')
+  await step('.', { 'cluster-name': 'prod' })
+  for (const id of [...needName, 'node-logs'])
+    await expect(step(id)).rejects.toThrow(`several clusters: ${name}, prod`)
+})
+
+test('a plan, and a step with invalid inputs, add no cluster to the job', async () => {
+  const { step } = job()
+  await step('plan')
+  await expect(step('.', { servers: '4' })).rejects.toThrow('servers')
+  await expect(step('teardown')).rejects.toThrow('cluster-name: is required')
+})
+
+test('machines selected by id are not the cluster of the job', async () => {
+  const { step } = job()
+  await step('.')
+  expect((await step('verify-ha', { 'instance-ids': 'i-0123456789abcdef0' })).name).toBeUndefined()
+})
+
+test('outside of a job, and in the next job of the runner, the name is required', async () => {
+  await expect(job({ GITHUB_RUN_ID: '' }).step('.')).rejects.toThrow('cluster-name: is required')
+  const { step } = job()
+  await step('.')
+  await expect(step('teardown', {}, { GITHUB_RUN_ID: '8' })).rejects.toThrow('cluster-name: is required')
+})
+
+test('commands find the cluster too, except up', async () => {
+  const { step, env } = job()
+  const { name } = await step('.')
+  const nameFor = (command: string) =>
+    selectCluster(
+      commands.find((one) => one.name === command),
+      {},
+      env,
+    ).values['cluster-name']
+  expect(['down', 'logs', 'up', 'sweep'].map(nameFor)).toEqual([name, name, undefined, undefined])
+})
+
+test('the root action requires no input', () => {
+  expect(inputRows(allActions[0].inputs).filter(({ required }) => required)).toEqual([])
+})
+
+test('later steps run rke2-action without a Node.js of their own', () => {
+  const { env } = job()
+  const dist = join(env.RUNNER_TEMP, "it's $here/dist")
+  mkdirSync(join(dist, 'cli'), { recursive: true })
+  writeFileSync(join(dist, 'cli/index.js'), 'console.log(JSON.stringify(process.argv.slice(2)))')
+  const GITHUB_PATH = join(env.RUNNER_TEMP, 'path')
+  addProgramToPath({ ...env, GITHUB_PATH }, join(dist, 'cluster/index.js'))
+  const PATH = readFileSync(GITHUB_PATH, 'utf8').trim()
+  expect(execFileSync('rke2-action', ['load', 'a b'], { env: { PATH }, encoding: 'utf8' })).toBe(
+    '["load","a b"]\n',
+  )
+})
+
+test.each(['upgrade', 'verify-ha', 'recover'])(
+  '%s defaults to the profile quick on the local cloud',
+  async (id) => {
+    const { env, step } = job()
+    const profileOf = async (inputs = {}) =>
+      (await step(id, { 'cluster-name': 'g', ...inputs })).inputs.profile
+    expect(await profileOf()).toBe('standard')
+    writeJobCloud(env, {
+      process: { pid: process.pid, mark: processMark(process.pid), log: '' },
+      account: {},
+    })
+    expect(await profileOf()).toBe('quick')
+    expect(await profileOf({ profile: 'standard' })).toBe('standard')
+  },
+)

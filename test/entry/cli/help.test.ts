@@ -1,0 +1,140 @@
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { describe, expect, test } from '@jest/globals'
+import { commands } from '../../../src/entry/cli/commands.ts'
+import { completion } from '../../../src/entry/cli/completion.ts'
+import { commandHelp, programHelp } from '../../../src/entry/cli/help.ts'
+import { optionsOf } from '../../../src/entry/cli/options.ts'
+import { GITHUB_WORDS } from '../../sequences/invariants/terminal-words.ts'
+import { OURS } from '../../workflows/repositories.ts'
+
+test.each([60, 100])('help fits a terminal with %i columns, except for long words', (columns) => {
+  const typed = (args) => `rke2-action ${args}`
+  for (const text of [
+    programHelp(commands, columns, typed),
+    ...commands.flatMap((one) => ['', 'all'].map((topic) => commandHelp(one, columns, typed, topic))),
+  ])
+    for (const line of text.split('\n'))
+      if (line.length > columns) expect(line).toMatch(/^ {2}--[\w-]+ \S+( \(default \S+\))?$/)
+})
+
+describe.each(commands.map((command) => [command.name, command]))('the help of %s', (_, command) => {
+  const help = (topic?: string) => commandHelp(command, 80, (args) => `rke2-action ${args}`, topic)
+
+  test('has at most 60 lines of 80 columns, and its groups have the other options', () => {
+    expect(help().trimEnd().split('\n').length).toBeLessThanOrEqual(60)
+    const groups = /a group: (.*)\./.exec(help().replaceAll('\n', ' '))?.[1].split('.')[0].split(', ') ?? []
+    const reachable = [help(), ...groups.map(help)].join('\n')
+    for (const { name } of optionsOf(command.inputs))
+      expect(reachable).toMatch(RegExp(`^ {2}--${name}( |$)`, 'm'))
+  })
+
+  test('names each value, and has no words of GitHub', () => {
+    expect(help('all')).not.toMatch(/^ {2}--\S+ \[?(VALUE|OF|TO|FROM|WITH|FOR|ON|AS)\b/m)
+    const text = `${help('all')}${programHelp([command], 80)}`.replaceAll(/\s+/g, ' ')
+    expect(text).not.toMatch(GITHUB_WORDS)
+  })
+})
+
+test('the common options have the names of their values, and a topic shows one option or says what exists', () => {
+  const help = (topic?: string) => commandHelp(commands[0], 100, undefined, topic)
+  for (const heading of [
+    '--servers N',
+    '--ttl TIME (default 4h)',
+    '--config FILE|YAML',
+    '--aws-region REGION',
+  ])
+    expect(help()).toContain(`\n  ${heading}\n`)
+  expect(help()).not.toContain('tailscale')
+  expect(help('vpc-id')).toMatch(/^ {2}--vpc-id ID\n {6}VPC to use/)
+  expect(help('registries')).toMatch(/^ {2}--registries FILE\|YAML\n/)
+  expect(() => help('workers')).toThrow('--help workers: no such group or option: did you mean --agents?')
+})
+
+test('the usage names the argument, and a topic that is an option and a group shows both', () => {
+  const help = (name, topic?) =>
+    commandHelp(
+      commands.find((one) => one.name === name),
+      100,
+      String,
+      topic,
+    )
+  expect(help('setup')).toContain('Usage: setup OWNER/NAME [OPTIONS]\n')
+  for (const { name } of commands) expect(help(name)).not.toContain('undefined')
+  expect(help('exec')).toContain('Usage: exec CLUSTER [OPTIONS] -- COMMAND\n')
+  expect(help('local', 'rke2')).toMatch(/^ {2}--rke2 \[VERSION\].*\n {2}--rke2-version /s)
+})
+
+test('a long list of options has titles, and no option is missing', () => {
+  for (const command of commands)
+    for (const { name } of optionsOf(command.inputs))
+      expect(commandHelp(command, 100, undefined, 'all').split(`\n  --${name}`).length).toBeGreaterThan(1)
+  const [up, logs] = ['up', 'logs'].map((name) =>
+    commandHelp(
+      commands.find((one) => one.name === name),
+      100,
+      undefined,
+      'all',
+    ),
+  )
+  expect(up).toMatch(/\n\nLifetime and cleanup:\n\n {2}--teardown /)
+  expect(logs).not.toContain('Cluster and machines:')
+})
+
+test('every option has a description, and lists its valid values', () => {
+  for (const { inputs } of commands)
+    for (const { description } of optionsOf(inputs)) expect(description).toMatch(/\w{3}/)
+  const up = optionsOf(commands[0].inputs)
+  expect(up.find(({ name }) => name === 'teardown')).toMatchObject({
+    choices: ['never', 'on-failure', 'always'],
+    fallback: 'never',
+    isSwitch: false,
+  })
+  expect(up.find(({ name }) => name === 'hubble')).toMatchObject({ isSwitch: true, fallback: 'true' })
+  expect(up.find(({ name }) => name === 'cluster-name')).toMatchObject({ isRequired: true })
+})
+
+test('help names the program as the reader can type it', () => {
+  const typed = (args) => `npx --allow-git=root github:${OURS} ${args}`
+  const local = commands.find((one) => one.name === 'local')
+  const help = `${programHelp(commands, 100, typed)}${commandHelp(local, 100, typed)}`
+  expect(help).toContain(`\n  npx --allow-git=root github:${OURS} local --keep --rke2\n`)
+  expect(help.replaceAll(`github:${OURS}`, '')).not.toMatch(/rke2-action (?!creates)/)
+})
+
+test('an option that is optional on the outside has no default, whatever is inside', () => {
+  const local = optionsOf(commands.find((one) => one.name === 'local').inputs)
+  expect(local.find(({ name }) => name === 'drills')).toMatchObject({
+    fallback: undefined,
+    isRequired: false,
+  })
+  expect(local.find(({ name }) => name === 'speed')).toMatchObject({ fallback: '20', isRequired: false })
+})
+
+test('bash completes commands, and the options of a command', () => {
+  const directory = mkdtempSync(join(tmpdir(), 'rke2-action-completion-'))
+  const script = join(directory, 'completion.bash')
+  writeFileSync(script, completion('bash', commands))
+  const complete = (...words) =>
+    execFileSync(
+      'bash',
+      [
+        '-c',
+        `. "$0"; COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1)); _rke2_action; echo "\${COMPREPLY[*]}"`,
+        script,
+        'rke2-action',
+        ...words,
+      ],
+      { encoding: 'utf8' },
+    ).trim()
+  expect(complete('ver')).toBe('verify')
+  expect(complete('up', 'pr-42', '--server-i')).toBe('--server-instance-type')
+  expect(complete('down', '--only')).toBe('--only-own')
+  rmSync(directory, { recursive: true })
+})
+
+test('an unsupported shell is an error that lists the supported ones', () => {
+  expect(() => completion('tcsh', commands)).toThrow('completion: choose a shell: bash, zsh, fish')
+})

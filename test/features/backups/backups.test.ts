@@ -1,0 +1,131 @@
+import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { Readable } from 'node:stream'
+import { expect, test } from '@jest/globals'
+import { newestSnapshot } from '../../../src/features/backups/decisions/backup-record.ts'
+import { sealSecrets, unsealSecrets } from '../../../src/features/backups/phases/seal-secrets.ts'
+import { inspectSnapshot } from '../../../src/features/backups/phases/snapshot-file.ts'
+import { backupProgram } from '../../../src/features/backups/platform/backup-scripts.ts'
+import type { Comparison } from '../../../src/features/backups/platform/restore-scripts.ts'
+import { evaluateRestore } from '../../../src/features/backups/verify/restore.ts'
+import { evaluateBackups } from '../../../src/features/backups/verify/snapshots.ts'
+import { snapshotOf } from './made-snapshot.ts'
+
+// Saved by etcd 3.4 after 100 ConfigMaps and an Issuer of 20 kB were written (revision 102), c1 was changed, and c0 deleted.
+const REAL = readFileSync('test/fixtures/backup/snapshot.zip')
+
+const inspect = (file: Buffer, revision?: number) => inspectSnapshot(Readable.from([file]), revision)
+
+/** Evaluates an expression in the program that servers run. */
+const onServer = (expression: string) =>
+  JSON.parse(
+    execFileSync('/usr/bin/python3', ['-IS', '-'], {
+      input: `__name__ = 'test'\n${backupProgram()}\ncluster_id = lambda: 'aaaaaaaa'\nprint(json.dumps(${expression}))`,
+      encoding: 'utf8',
+    }),
+  )
+
+test('a snapshot of the real etcd has the list that a server makes of the same objects', async () => {
+  const kinds = onServer(`summarize({
+    **{'/registry/configmaps/default/c%d' % n: hex_hash(b'x' * 100) for n in range(100)},
+    '/registry/cert-manager.io/issuers/default/large': hex_hash(b'y' * 20000)})`)
+  expect(Object.keys(kinds)).toEqual(['configmaps', 'issuers.cert-manager.io'])
+  expect(await inspect(REAL, 102)).toMatchObject({ content: { kinds } })
+  expect(await inspect(REAL, 103)).not.toMatchObject({ content: { kinds } })
+  expect(await inspect(REAL)).toMatchObject({
+    content: { revision: 104, kinds: { configmaps: { count: 99 } } },
+  })
+})
+
+test.each([
+  ['is empty', Buffer.alloc(0)],
+  ['not an etcd snapshot', Buffer.from('<html>')],
+  ['is truncated', snapshotOf({}).subarray(0, 8192)],
+  ['checksum does not match', snapshotOf({}).fill(1, 5000, 5001)],
+  ['ZIP file', REAL.subarray(0, 500)],
+  ['ZIP file', Buffer.from(REAL).fill(255, 38, 60)],
+])('a bad file: %s', async (fault, file) => {
+  expect(await inspect(file)).toEqual({ fault: expect.stringContaining(fault) })
+})
+
+const day = (number: number, ending: string, cluster = 'aaaaaaaa') =>
+  `2026010${number}T000000Z-${cluster}.${ending}`
+const whole = (number: number, cluster?: string) =>
+  ['json', 'db'].map((ending) => day(number, ending, cluster))
+
+test('an interrupted backup is not the newest', () => {
+  const files = [...whole(2), ...whole(1), day(3, 'db'), 'notes.txt'].map((key, modifiedAt) => ({
+    key,
+    modifiedAt,
+  }))
+  expect(newestSnapshot(files)?.key).toBe(day(2, 'db'))
+})
+
+test('retention counts whole backups, and spares the new one and those of an earlier cluster', () => {
+  const names = JSON.stringify([
+    ...whole(1, 'bbbbbbbb'),
+    ...whole(2),
+    ...whole(3),
+    day(4, 'db'),
+    ...whole(5),
+    '1.txt',
+  ])
+  const expired = (keep: number, newest: number) =>
+    `expired_files(${names}, ${keep}, '${day(newest, '').slice(0, -1)}')`
+  expect(onServer(`[${expired(2, 5)}, ${expired(1, 2)}]`)).toEqual([whole(2), []])
+})
+
+test('token and settings open with their key only', () => {
+  const secrets = { token: 'secret', settings: '{}', registries: '' }
+  const sealed = sealSecrets('key', secrets)
+  expect([unsealSecrets('key', sealed), unsealSecrets('other', sealed)]).toEqual([secrets, undefined])
+})
+
+test.each([
+  [{}, 'pass', '30 minutes old: s3://b/prod/1.db'],
+  [{ ageSeconds: 7300 }, 'warn', 'overdue'],
+  [{ place: '', ageSeconds: 7300 }, 'warn', 'no backup yet'],
+  [{ error: 'AccessDenied' }, 'warn', 'failed on s1: AccessDenied'],
+  [{ error: 'AccessDenied', errorAgeSeconds: 2000 }, 'pass', 'minutes old'],
+  [{ place: '/var/1.db', everySeconds: 0 }, 'pass', 'only on s1'],
+])('backups with %j: %s', (change, status, detail) => {
+  const known = {
+    name: 's1',
+    everySeconds: 3600,
+    place: 's3://b/prod/1.db',
+    ageSeconds: 1800,
+    error: '',
+    errorAgeSeconds: 0,
+  }
+  expect(evaluateBackups([{ ...known, ...change }])).toMatchObject({
+    status,
+    detail: expect.stringContaining(detail),
+  })
+})
+
+const secrets = { kind: 'secrets', count: 2, restored: 2, hash: 'ab', same: true }
+const restored: Comparison = {
+  ...{
+    place: 's3://b/1.db',
+    takenAt: 0,
+    startedAt: 7_200_000,
+    endedAt: 7_290_000,
+    hasList: true,
+    revision: 9,
+  },
+  ...{ objects: 2, volumes: 0, kindCount: 1, kinds: [secrets], replaced: 0 },
+  ...{ missingCount: 0, missing: [], secretsFault: '' },
+}
+
+test.each<[Partial<Comparison>, string, string, RegExp]>([
+  [{}, 'a', 'pass', /in 90 s .* 2 hours old.*nothing is missing.*Volume data is not stored in etcd/],
+  [{ kinds: [{ ...secrets, restored: 1, same: false }] }, 'a', 'fail', /secrets: 1 of 2 restored/],
+  [{ secretsFault: 'invalid padding' }, 'a', 'fail', /invalid padding/],
+  [{}, 'b', 'fail', /different objects/],
+  [{ missingCount: 1, missing: ['secrets/shop/db'] }, 'a', 'warn', /secrets\/shop\/db/],
+])('the proof with %j and digest %s: %s', (change, digest, status, detail) => {
+  expect(evaluateRestore({ ...restored, ...change }, ['a', digest])).toMatchObject({
+    status,
+    detail: expect.stringMatching(detail),
+  })
+})

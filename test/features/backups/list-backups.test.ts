@@ -1,0 +1,66 @@
+import { expect, test } from '@jest/globals'
+import { running, start } from '../../operations/running.ts'
+
+const ALONE = '--servers 1 --agents 0 --balancer none'
+
+async function bucketWith(...keys: string[]) {
+  const played = await start()
+  const file = { body: Buffer.alloc(3 << 19), etag: '"1"', modified: new Date(played.time.now()) }
+  for (const key of keys) played.world.buckets.get('acme').objects.set(key, file)
+  return played
+}
+
+test('the command that backup names lists the backups, also of a deleted cluster, and restore-from takes each', async () => {
+  const { ok, wait, names } = await running(ALONE)
+  const first = await ok('backup shop --backup-to s3://acme/prod --json')
+  await wait('3h')
+  const advice = /rke2-action (list .*)/.exec((await ok('backup shop')).text)?.[1]
+  await ok('down shop')
+  expect((await ok(advice)).text.split('\n')).toEqual([
+    expect.stringMatching(/^BACKUP +AGE +MB$/),
+    expect.stringMatching(`^${first.outputs.backup} +3 h +\\d`),
+    expect.stringMatching(/^s3:\/\/acme\/prod\/shop\/\S+\.db +\d min /),
+    '',
+  ])
+  const [oldest] = JSON.parse((await ok('uses list --backups s3://acme/prod')).outputs.backups)
+  await ok(`up test --restore-from ${oldest.url}`)
+  expect(names()).toEqual(['test-server-1'])
+})
+
+test('interrupted backups, other files, and folders with a similar name are not listed', async () => {
+  const { ok } = await bucketWith(
+    'prod/20270102T000000Z-aaaaaaaa.db',
+    'prod/20270102T000000Z-aaaaaaaa.json',
+    'prod/20270103T000000Z-aaaaaaaa.db',
+    'prod/etcd-snapshot-node1-1798761600.zip',
+    'prod/notes.txt',
+    'prod-2/etcd-snapshot-node1-1798761600.zip',
+  )
+  const { outputs, calls } = await ok('list s3://acme/prod/ --json')
+  const bytes = 1_572_864
+  expect(JSON.parse(outputs.backups)).toEqual([
+    { url: 's3://acme/prod/etcd-snapshot-node1-1798761600.zip', takenAt: '2027-01-01T00:00:00Z', bytes },
+    { url: 's3://acme/prod/20270102T000000Z-aaaaaaaa.db', takenAt: '2027-01-02T00:00:00Z', bytes },
+  ])
+  expect(calls).toHaveLength(1)
+  expect((await ok('list s3://acme')).text).toContain('s3://acme/prod-2/')
+  expect((await ok('list s3://acme/staging')).text).toBe('s3://acme/staging has no backups\n')
+})
+
+test('a missing bucket, a cluster’s name and too many folders are refused', async () => {
+  const { run } = await bucketWith(...Array.from({ length: 201 }, (_, at) => `${at}/file`))
+  expect(await run('list s3://missing')).toMatchObject({
+    exitCode: 1,
+    text: expect.stringContaining('NoSuchBucket'),
+  })
+  const [name, many] = [await run('list shop'), await run('list s3://acme')]
+  expect([name.exitCode, name.text]).toEqual([
+    2,
+    expect.stringMatching(/expected s3:.*To list the clusters, omit/),
+  ])
+  expect([many.exitCode, many.calls.length, many.text]).toEqual([
+    1,
+    1,
+    expect.stringContaining('200 subfolders'),
+  ])
+})

@@ -1,0 +1,40 @@
+import { expect, test } from '@jest/globals'
+import { runPhases } from '../../../src/context/phase.ts'
+import { checkSnapshotRights } from '../../../src/features/backups/phases/check-snapshot-rights.ts'
+import { inviteMachines } from '../../../src/features/own-machines/phases/invite-machines.ts'
+import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
+import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { recordedSite } from '../../phases/recorded-site.ts'
+
+const BACKUPS = { 'rke2-server-config': { 'etcd-s3': true, 'etcd-s3-bucket': 'shop' } }
+
+test('a role that may not use the bucket for snapshots is a warning', async () => {
+  const { context, contextOf, lines } = await recordedCluster({ servers: 1, agents: 0 })
+  await runPhases([provisionNodes], context)
+  await checkSnapshotRights(context)
+  expect(lines.join('\n')).not.toContain('snapshots')
+  await checkSnapshotRights(contextOf(BACKUPS))
+  expect(lines.at(-1)).toMatch(
+    /snapshots of etcd will not reach the bucket shop: arn:\S+ does not allow s3:ListBucket, .*node-snapshots\.json/,
+  )
+})
+
+test('the role that a run creates for these settings may use it', async () => {
+  const { context, lines } = await recordedCluster({ servers: 1, agents: 0, ...BACKUPS })
+  await runPhases([provisionNodes], context)
+  expect(lines.join('\n')).toContain('snapshots in the bucket shop only')
+  await checkSnapshotRights(context)
+  expect(lines.join('\n')).not.toContain('will not reach')
+})
+
+test('so may the role of own machines, if the invitation has these settings', async () => {
+  const { context, contextOf, lines } = await recordedSite({ servers: 1, agents: 0 })
+  const own = contextOf({ machines: 'own', servers: 1, agents: 0, ...BACKUPS })
+  await runPhases([inviteMachines], context)
+  await checkSnapshotRights(own)
+  expect(lines.at(-1)).toContain('will not reach')
+  await runPhases([inviteMachines], own)
+  const before = lines.length
+  await checkSnapshotRights(own)
+  expect(lines.slice(before)).toEqual([])
+})

@@ -1,0 +1,62 @@
+import { expect, test } from '@jest/globals'
+import { evaluateSnapshots, snapshots } from '../../../src/features/backups/verify/snapshots.ts'
+import { gatherFacts } from '../../../src/verify/checks/probes/facts.ts'
+import type { ServerProbe } from '../../../src/verify/checks/probes/server-script.ts'
+import { aNode } from '../../verify/checks/a-cluster.ts'
+import { aContext, healthy, noSnapshots } from '../../verify/checks/a-context.ts'
+
+const HOUR = 3600
+const server = (index: number, change: Partial<ServerProbe['snapshots']> = {}) => ({
+  node: aNode('server', index),
+  answer: { snapshots: { ...noSnapshots, ...change } } as ServerProbe,
+})
+const saved = { count: 5, newest: 'etcd-snapshot-a-1', bytes: 17_400_000, upSeconds: 90 * HOUR }
+
+test('a cluster that is minutes old passes without a snapshot', async () => {
+  expect(await snapshots.run(gatherFacts(aContext(healthy)))).toMatchObject({
+    status: 'pass',
+    detail: 'no snapshot is due yet because etcd has just started',
+  })
+})
+
+test.each([
+  [
+    'recent',
+    [{ ...saved, ageSeconds: 11 * HOUR }],
+    'pass',
+    /^the newest of 5 snapshots is 11 hours old; only on/,
+  ],
+  ['in S3', [{ ...saved, s3: true, ageSeconds: 60 }], 'pass', /1 minute old; copies go to S3$/],
+  [
+    'on one server only',
+    [
+      { ...saved, ageSeconds: 90 * HOUR },
+      { ...saved, ageSeconds: HOUR },
+    ],
+    'pass',
+    /1 hour old/,
+  ],
+  ['old', [{ ...saved, ageSeconds: 60 * HOUR }], 'warn', /^the newest snapshot is 2 days old$/],
+  [
+    'old, after a weekend without power',
+    [{ ...saved, ageSeconds: 60 * HOUR, upSeconds: HOUR }],
+    'pass',
+    /2 days/,
+  ],
+  ['old, but as planned', [{ ...saved, schedule: '@weekly', ageSeconds: 90 * HOUR }], 'pass', /3 days old/],
+  ['missing', [{ upSeconds: 13 * HOUR }], 'warn', /^there is no snapshot, although one was due$/],
+  ['cut off', [{ ...saved, fault: 'is not complete' }], 'warn', /etcd-snapshot-a-1, is not complete$/],
+  ['never', [{ schedule: '0 0 31 2 *' }], 'warn', /"0 0 31 2 \*" never runs$/],
+  ['turned off', [{ disabled: true, upSeconds: 90 * HOUR }], 'skip', /^snapshots are turned off/],
+] as const)('%s', (_, servers, status, detail) => {
+  const verdict = evaluateSnapshots(servers.map((change, at) => server(at + 1, change)))
+  expect(verdict).toMatchObject({ status, detail: expect.stringMatching(detail) })
+})
+
+test('a server that does not answer', () => {
+  const off = { node: aNode('server', 2), reason: 'the machine is stopped' }
+  expect(evaluateSnapshots([server(1), off])).toMatchObject({
+    status: 'fail',
+    detail: 'no answer from pr-42-server-2',
+  })
+})

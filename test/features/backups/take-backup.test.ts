@@ -1,0 +1,80 @@
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test } from '@jest/globals'
+import { backupProgram } from '../../../src/features/backups/platform/backup-scripts.ts'
+import { saveSnapshotScript } from '../../../src/features/backups/platform/snapshot-script.ts'
+import { evaluateBackups } from '../../../src/features/backups/verify/snapshots.ts'
+import { createMachine } from '../../platform/nodes/scripts/machine.ts'
+
+const base = mkdtempSync(join(tmpdir(), 'take-backup-'))
+afterAll(() => rmSync(base, { recursive: true, force: true }))
+
+/** Stands in for etcd, RKE2 and S3. The bucket has an older backup. */
+const surroundings = (denied: string) => `
+cluster_id = lambda: 'aaaaaaaa'
+etcd = lambda *_, **__: {'kvs': [1]}
+current_revision, list_objects = lambda: 1, lambda revision: {}
+snapshot_directory = lambda: HOME
+bucket = {'a/20200101T000000Z-aaaaaaaa.' + ending: b'' for ending in ('db', 'json')}
+s3_names = lambda *_: [os.path.basename(key) for key in bucket]
+
+def snapshot_command(verb, *_):
+    if verb == '${denied}':
+        raise SystemExit(verb + ' is denied')
+    with open(HOME + 'saved', 'wb') as file:
+        file.write(b'x' * 512 + hashlib.sha256(b'x' * 512).digest())
+    return 'Snapshot saved saved'
+
+def s3(method, _, key, file=None, consume=None, **__):
+    if method == '${denied}':
+        raise SystemExit(method + ' is denied')
+    if method == 'PUT':
+        file.seek(0)
+        bucket[key] = file.read()
+    return bucket.pop(key) if method == 'DELETE' else consume and consume(io.BytesIO(bucket[key]))
+
+answer = take_backup({'bucket': 'acme', 'folder': 'a', 'keep': 1, 'bootstrapKey': '', 'record': {}})
+print(json.dumps({'answer': answer, 'files': len(bucket), 'status': backup_status(time.time())['backup']}))
+`
+
+function takeBackup(denied: string) {
+  const home = mkdtempSync(join(base, 'home-'))
+  const program = backupProgram().replaceAll('/var/lib/rke2-action/backups', home)
+  writeFileSync(join(home, 'backup.py'), `__name__ = 'test'\n${program}\n${surroundings(denied)}`)
+  const options = { encoding: 'utf8', stdio: 'pipe' } as const
+  return JSON.parse(execFileSync('/usr/bin/python3', ['-IS', join(home, 'backup.py')], options))
+}
+
+test('a backup replaces the older one', () => {
+  const { answer, files, status } = takeBackup('nothing')
+  expect([answer.tidyError, files]).toEqual(['', 2])
+  expect(evaluateBackups([{ name: 's1', ...status }])).toMatchObject({ status: 'pass' })
+})
+
+test.each([
+  ['DELETE', 4],
+  ['prune', 2],
+])('a backup succeeds although %s is denied, and the check warns', (denied, left) => {
+  const { answer, files, status } = takeBackup(denied)
+  expect([answer.tidyError, files]).toEqual([`${denied} is denied`, left])
+  expect(evaluateBackups([{ name: 's1', ...status }])).toMatchObject({
+    status: 'warn',
+    detail: expect.stringContaining(
+      `${answer.place}; older backups or snapshots could not be deleted: ${denied} is denied`,
+    ),
+  })
+})
+
+test('a backup fails if the upload is denied', () => {
+  expect(() => takeBackup('PUT')).toThrow('PUT is denied')
+})
+
+test.each([
+  ['prune', 0],
+  ['save', 1],
+])('the snapshot before an upgrade or a drill: if %s fails, the exit code is %d', (verb, code) => {
+  const { run } = createMachine({ rke2: `[ "$2" != ${verb} ]` })
+  expect(run(saveSnapshotScript('before')).code).toBe(code)
+})

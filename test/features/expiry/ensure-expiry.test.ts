@@ -1,0 +1,45 @@
+import { expect, test } from '@jest/globals'
+import { AwsFault } from '../../../local-cloud/src/wire/service.ts'
+import { confirmExpiry, withoutExpiry } from '../../../src/features/expiry/phases/ensure-expiry.ts'
+import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
+import { recordedCluster } from '../../phases/recorded-cluster.ts'
+
+const denied = () => new AwsFault('UnauthorizedOperation', 'not authorized')
+
+async function provisioned() {
+  const cluster = await recordedCluster({ servers: 1, agents: 0, balancer: 'none', ttl: 20 })
+  cluster.machines.answers['move-expiry'] = () => ({ exitCode: 0, stdout: '{"moved":true}\n' })
+  await provisionNodes.run(cluster.context)
+  return cluster
+}
+
+test('a cluster outlives a run that takes longer than its ttl', async () => {
+  const { context } = await provisioned()
+  await withoutExpiry(context, () => context.clock.sleep(45_000))
+  const { servers } = await context.nodes()
+  expect(servers[0].expiresAt).toBeGreaterThan(Date.now())
+})
+
+test('an expiry that can’t be extended during a run is a warning, and the run goes on', async () => {
+  const { context, failCall, lines } = await provisioned()
+  await withoutExpiry(context, () => {
+    failCall('DescribeInstances', denied)
+    return context.clock.sleep(30_000)
+  })
+  expect(lines.join('\n')).toMatch(/^warning .*the expiry could not be changed: .*not authorized/m)
+})
+
+test('a new expiry is not confirmed while a resource has the old one', async () => {
+  const { nextRun, failCall } = await provisioned()
+  const context = await nextRun({ ttl: 7200 })
+  failCall('CreateTags', denied)
+  await expect(confirmExpiry(context)).rejects.toThrow(
+    /some resources could not be tagged: .*not authorized/s,
+  )
+})
+
+test('a cluster without resources has no expiry to extend', async () => {
+  const { context, lines } = await recordedCluster()
+  await confirmExpiry(context)
+  expect(lines).toEqual([])
+})

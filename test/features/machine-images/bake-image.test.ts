@@ -1,0 +1,131 @@
+import { expect, test } from '@jest/globals'
+import type { World } from '../../../local-cloud/src/world/world.ts'
+import { runBakeImage } from '../../../src/features/machine-images/bake-image.ts'
+import { bakeImage } from '../../../src/features/machine-images/definition.ts'
+import { endJob } from '../../../src/operations/frame/end-job.ts'
+import { chooseMachines } from '../../../src/phases/choose/choose-machines.ts'
+import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
+import { describeError } from '../../../src/runtime/errors.ts'
+import { parseInputs } from '../../../src/runtime/inputs.ts'
+import { stepKit } from '../../operations/step-kit.ts'
+import { addImage } from '../../phases/add-image.ts'
+import { recordedCluster } from '../../phases/recorded-cluster.ts'
+
+const VERSION = 'v1.35.4+rke2r1'
+const inputs = (more: Record<string, string> = {}) =>
+  parseInputs(bakeImage.inputs, {
+    'rke2-version': VERSION,
+    'artifact-url': 'https://mirror.internal/rke2',
+    timeout: '20s',
+    ...more,
+  })
+
+/** Names of everything that costs money or is in the way of a later run. */
+const standing = ({ instances, volumes, parameters, roles, securityGroups }: World) => [
+  ...[...instances.values()].filter(({ state }) => state !== 'terminated').map(({ id }) => id),
+  ...volumes.keys(),
+  ...parameters.keys(),
+  ...roles.keys(),
+  ...[...securityGroups.values()].map(({ name }) => name).filter((name) => name !== 'default'),
+]
+
+const imagesOf = (lines: readonly string[]) =>
+  lines.flatMap((line) => /(?:servers|agents): .* with (ami-\w+.*)/.exec(line)?.[1] ?? [])
+
+test('an image is made, nothing else is left, and new machines start from it', async () => {
+  const { world, machines, context, lines } = await recordedCluster({ servers: 1, agents: 1 })
+  const { kit, outputs } = stepKit()
+  await runBakeImage(inputs(), kit)
+  const [image] = world.images.values()
+  expect(outputs).toEqual({
+    'image-id': image?.id,
+    'rke2-version': VERSION,
+    'expires-at': expect.stringMatching(/^20\d\d-/),
+  })
+  expect(machines.ran.map((one) => one.split(' ')[0])).toEqual(['ready', 'install-rke2', 'forget-machine'])
+  await endJob(kit, { ended: true })
+  expect(standing(world)).toEqual([])
+  await provisionNodes.run(context)
+  const from = `${image?.id} (amd64), which has RKE2 installed: made by bake-image at 20`
+  expect(imagesOf(lines)).toEqual([expect.stringContaining(from), expect.stringContaining(from)])
+  expect([...world.instances.values()].filter(({ imageId }) => imageId === image?.id)).toHaveLength(2)
+})
+
+test('import: true makes another image beside one with archives, and the newest is used', async () => {
+  const { world, machines, context, lines } = await recordedCluster({ servers: 1, agents: 0 })
+  await runBakeImage(inputs(), stepKit().kit)
+  machines.ran.length = 0
+  machines.answers['import-images'] = () => ({ exitCode: 0, stdout: '{"images":24}\n' })
+  const { kit, outputs } = stepKit()
+  await runBakeImage(inputs({ import: 'true' }), kit)
+  const scripts = machines.ran.map((one) => one.split(' ')[0])
+  expect(scripts).toEqual(['ready', 'install-rke2', 'import-images', 'forget-machine'])
+  expect(world.images.size).toBe(2)
+  await runBakeImage(inputs({ import: 'true' }), stepKit().kit)
+  expect(world.images.size).toBe(2)
+  await provisionNodes.run(context)
+  expect(imagesOf(lines)).toEqual([expect.stringContaining(`${outputs['image-id']}`)])
+})
+
+/** A run that is cancelled when the machine is ready for its image. */
+async function cancelledRun(room: Awaited<ReturnType<typeof recordedCluster>>) {
+  const { kit, lines } = stepKit({ 'INPUT_JOB-STATUS': 'cancelled' })
+  const controller = new AbortController()
+  room.machines.answers['forget-machine'] = () => {
+    controller.abort(new Error('cancelled'))
+    return { exitCode: 0, stdout: '{"forgotten":true}\n' }
+  }
+  const failure = await runBakeImage(inputs(), { ...kit, signal: controller.signal }).catch(String)
+  expect(failure).toBe('Error: cancelled')
+  delete room.machines.answers['forget-machine']
+  return { kit, lines }
+}
+
+test('after a cancel the post step deletes the machine', async () => {
+  const room = await recordedCluster()
+  const { kit } = await cancelledRun(room)
+  expect(room.world.instances.size).toBe(1)
+  await endJob(kit, { ended: false })
+  expect([standing(room.world), room.world.images.size]).toEqual([[], 0])
+})
+
+test('the next run continues with the machine of a killed one', async () => {
+  const room = await recordedCluster()
+  const { kit } = await cancelledRun(room)
+  const [first] = room.world.instances.keys()
+  // Not by their number: EC2 forgets a terminated machine after an hour, which is seconds here.
+  const others = () => [...room.world.instances.keys()].filter((id) => id !== first)
+  await runBakeImage(inputs(), kit)
+  expect([others(), room.world.images.size]).toEqual([[], 1])
+  // Nothing has changed since, so a third run only looks.
+  await runBakeImage(inputs(), kit)
+  await endJob(kit, { ended: true })
+  expect([others(), room.world.images.size, standing(room.world)]).toEqual([[], 1, []])
+})
+
+test('without baked-image, and for another version, machines start from the operating system’s own image', async () => {
+  const { world, contextOf, lines } = await recordedCluster({ servers: 1, agents: 0 })
+  addImage(world, {})
+  const usual = 'ami-0a1b2c3d4e5f60001 (amd64)'
+  for (const settings of [{ 'baked-image': false }, { 'rke2-version': 'v1.35.5+rke2r1' }])
+    await chooseMachines(contextOf(settings))
+  expect(imagesOf(lines)).toEqual([usual, usual])
+  const hints = lines.filter((line) => line.includes('Run bake-image again'))
+  expect(hints).toEqual([expect.stringContaining('no baked image has RKE2 v1.35.5+rke2r1 on ubuntu-24.04')])
+})
+
+test('an image that is too large for the machines is not used, and the log says why', async () => {
+  const { world, context, lines } = await recordedCluster({ servers: 1, agents: 0 })
+  const id = addImage(world, { gib: 100 })
+  await chooseMachines(context)
+  expect(imagesOf(lines)).toEqual(['ami-0a1b2c3d4e5f60001 (amd64)'])
+  expect(lines.join('\n')).toContain(`${id} has RKE2 installed, but is not used: volume-size: image ${id}`)
+})
+
+test('if new machines from an image of bake-image never answer, the error names the image and how to go without it', async () => {
+  const { world, context } = await recordedCluster({ servers: 1, agents: 0, timeout: 1 })
+  const id = addImage(world, {})
+  world.faults.inject({ name: 'never-registers', count: 2 })
+  const failure = await provisionNodes.run(context).catch(describeError)
+  expect(failure).toMatch(new RegExp(`SSM agents of 1 machine[\\s\\S]*${id}.*baked-image: false`))
+})

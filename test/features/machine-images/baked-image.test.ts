@@ -1,0 +1,61 @@
+import { expect, test } from '@jest/globals'
+import {
+  type BakedImage,
+  currentImage,
+  decideImage,
+  usableImage,
+} from '../../../src/features/machine-images/decisions/baked-image.ts'
+
+const HOUR = 3_600_000
+const NOW = 1000 * HOUR
+const RECIPE = {
+  rke2Version: 'v1.35.4+rke2r1',
+  architecture: 'amd64',
+  base: 'ubuntu-24.04',
+  baseId: 'ami-1',
+  imported: false,
+} as const
+
+const image = (id: string, more: Partial<BakedImage> = {}): BakedImage => ({
+  ...RECIPE,
+  id,
+  name: id,
+  state: 'available',
+  createdAt: NOW - 48 * HOUR,
+  expiresAt: NOW + 48 * HOUR,
+  snapshotIds: [],
+  ...more,
+})
+
+test('new machines start from the newest image with the same content', () => {
+  const newer = { createdAt: NOW - HOUR }
+  const images = [
+    image('old'),
+    image('right', { createdAt: NOW - 2 * HOUR }),
+    image('pending', { ...newer, state: 'pending' }),
+    image('expires soon', { ...newer, expiresAt: NOW + HOUR / 2 }),
+    image('other version', { ...newer, rke2Version: 'v1.35.5+rke2r1' }),
+    image('other architecture', { ...newer, architecture: 'arm64' }),
+    image('other system', { ...newer, base: 'ubuntu-22.04' }),
+    image('no expiry', { ...newer, expiresAt: Number.NaN }),
+  ]
+  expect(usableImage(images, RECIPE, NOW)?.id).toBe('right')
+})
+
+test.each<[string, Partial<BakedImage>, boolean]>([
+  ['the same base image', {}, true],
+  ['one that is being created', { state: 'pending' }, true],
+  ['an older base image', { baseId: 'ami-0' }, false],
+  ['imported images', { imported: true }, false],
+  ['less than half of its lifetime left', { expiresAt: NOW + 20 * HOUR }, false],
+])('an image of %s makes a new one unnecessary: %#', (_, more, isCurrent) => {
+  const found = currentImage([image('a', more)], RECIPE, { now: NOW, lifetime: 48 * 3600 })
+  expect(found !== undefined).toBe(isCurrent)
+})
+
+test('a run may still launch machines from an image that was replaced a moment ago', () => {
+  const old = image('old')
+  const decide = (createdAt: number) =>
+    decideImage(old, { images: [old, image('new', { createdAt })], inUse: [], now: NOW }).decision
+  expect([decide(NOW - HOUR / 2), decide(NOW - 2 * HOUR)]).toEqual(['keep', 'remove'])
+})

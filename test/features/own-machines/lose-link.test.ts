@@ -1,0 +1,43 @@
+import { expect, test } from '@jest/globals'
+import { loseLink } from '../../../src/features/own-machines/verify/lose-link.ts'
+import { aCluster } from '../../verify/checks/a-cluster.ts'
+import { aContext, healthy } from '../../verify/checks/a-context.ts'
+
+/** Two agents in a tailnet. `change` overrides the answers of a successful drill. */
+function anEdge(change: Record<string, object | Error> = {}) {
+  const { servers, agents } = aCluster(1, 2)
+  const replies = {
+    'lose-link': { containers: 5, kept: 5 },
+    'await-node': { back: true, seconds: 4, changedAgo: 3600 },
+    ...change,
+  }
+  return aContext((script, node) => replies[script.name] ?? healthy(script, node), {
+    nodes: async () => ({ servers, agents: agents.map((agent) => ({ ...agent, mesh: 'tailscale' })) }),
+  })
+}
+
+test.each([
+  [
+    {},
+    'pass',
+    /^pr-42-agent-2 was cut off for 60 s: its 5 containers kept running, it stayed Ready, and it was back 4 s/,
+  ],
+  [{ 'await-node': { back: true, seconds: 4, changedAgo: -1 } }, 'warn', /became NotReady/],
+  [{ 'await-node': { back: false, seconds: 90, changedAgo: 40 } }, 'fail', /not back 90 s after its link/],
+  [{ 'lose-link': { containers: 5, kept: 3 } }, 'fail', /^2 of 5 containers/],
+  [
+    { 'lose-link': new Error('tailscaled is not running') },
+    'fail',
+    /could not measure: .*tailscaled is not running/,
+  ],
+])('%j: %s', async (change, status, detail) => {
+  const context = anEdge(change)
+  expect(await loseLink.run(context, 20)).toMatchObject({ status, detail: expect.stringMatching(detail) })
+  expect(context.scripts.at(-1)).toBe('drill-writer-stop')
+})
+
+test('machines outside a tailnet keep their links', async () => {
+  const context = aContext(healthy)
+  expect(await loseLink.run(context, 20)).toMatchObject({ status: 'skip' })
+  expect(context.scripts).toEqual([])
+})

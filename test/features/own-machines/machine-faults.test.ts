@@ -1,0 +1,41 @@
+import { expect, test } from '@jest/globals'
+import { machineFaults } from '../../../src/features/own-machines/decisions/machine-faults.ts'
+import { aMachine } from '../../decisions/a-machine.ts'
+
+const faults = (facts, { version = 'v1.36.6+rke2r1', role = 'server' } = {}) =>
+  machineFaults([{ id: 'mi-1', role, facts: { ...aMachine, ...facts } }], 'none', version)
+
+test.each([
+  ['rack1_srv01', 'rack1-srv01'],
+  ['localhost', 'node-1'],
+  ['-web-', 'web'],
+  ['a'.repeat(64), 'a'.repeat(63)],
+])('a machine named %s is renamed first, to %s', (hostname, name) => {
+  expect(faults({ hostname })).toEqual([
+    expect.stringMatching(new RegExp(`: hostnamectl set-hostname ${name}$`)),
+  ])
+})
+
+test('a machine of the load balancer is no node, and may have any name', () => {
+  expect(faults({ hostname: 'lb_1', kernel: '4.18.0', cgroupV1: true }, { role: 'balancer' })).toEqual([])
+})
+
+test('control groups v1 are refused with the releases whose kubelet refuses them', () => {
+  expect(faults({ cgroupV1: true })).toEqual([expect.stringMatching(/cgroup v1.*v1\.36\.6\+rke2r1/)])
+  expect(faults({ cgroupV1: true }, { version: 'v1.34.1+rke2r1' })).toEqual([])
+})
+
+test('a file system without exec is refused', () => {
+  expect(faults({ noexec: true })).toEqual([expect.stringMatching(/noexec/)])
+})
+
+test.each([
+  ['5.4.0-200-generic', 1],
+  ['', 0],
+  ['4.18.0-553.el8_10.x86_64', 0],
+  ['4.14.355-271.amzn2.x86_64', 1],
+  ['5.10.230-223.amzn2.x86_64', 0],
+  ['6.1.119-129.201.amzn2023.x86_64', 0],
+])('Linux %s has %i faults', (kernel, count) => {
+  expect(faults({ kernel })).toHaveLength(count)
+})

@@ -1,0 +1,63 @@
+import { expect, test } from '@jest/globals'
+import { type MeshProbe, mesh, meshScript } from '../../../src/features/own-machines/verify/mesh.ts'
+import { gatherFacts } from '../../../src/verify/checks/probes/facts.ts'
+import { aCluster } from '../../verify/checks/a-cluster.ts'
+import { aContext, healthy } from '../../verify/checks/a-context.ts'
+import { runScript } from '../../verify/checks/run-script.ts'
+
+const GOOD = { direct: 2, relayed: [], silent: [], lost: [], whole: 2, bytes: 1230, end: true }
+
+/** A server and two agents in a tailnet. `answer` is the answer of each. */
+const run = (answer: Partial<MeshProbe> | Error) => {
+  const { servers, agents } = aCluster(1, 2)
+  const inTailnet = (nodes) => nodes.map((node) => ({ ...node, mesh: 'tailscale' }))
+  const nodes = async () => ({ servers: inTailnet(servers), agents: inTailnet(agents) })
+  const reply = () => (answer instanceof Error ? answer : { ...GOOD, ...answer })
+  return mesh.run(gatherFacts(aContext(reply, { nodes })))
+}
+
+test.each([
+  [{}, 'pass', /^all 6 paths are direct, and packets of 1230 bytes arrive/],
+  [{ direct: 1, relayed: ['pr-42-agent-2'] }, 'warn', /^3 of 6 paths go through a relay/],
+  [
+    { lost: ['pr-42-agent-2'], whole: 1 },
+    'fail',
+    /^packets of 1230 bytes are lost .*server-1 → pr-42-agent-2/,
+  ],
+  [{ direct: 1, silent: ['pr-42-agent-2'] }, 'fail', /^no answer through the tailnet/],
+  [new Error('tailscaled is not running'), 'fail', /^no answer from/],
+])('%j: %s', async (answer, status, detail) => {
+  expect(await run(answer)).toMatchObject({ status, detail: expect.stringMatching(detail) })
+})
+
+test('without a tailnet there is nothing to check', async () => {
+  expect(await mesh.run(gatherFacts(aContext(healthy)))).toMatchObject({ status: 'skip' })
+})
+
+test('machines outside of the tailnet that the cluster should use fail', async () => {
+  const links = async () => ({ mesh: 'tailscale', wireguard: true })
+  expect(await mesh.run(gatherFacts(aContext(healthy, { links })))).toMatchObject({
+    status: 'fail',
+    detail: expect.stringMatching(/agent-3 are not in the cluster’s tailnet$/),
+  })
+})
+
+test('the last packet tells whether a path is relayed', async () => {
+  const pong = (...ways: string[]) =>
+    ways.map((way) => `pong from shop (100.64.0.9) via ${way} in 31ms`).join('\n')
+  // As Tailscale 1.102 says it. It ends with 1 after a path that stays relayed, and goes through a relay until it has a direct one.
+  const said = {
+    '100.64.0.2': `${pong('DERP(office)', 'DERP(office)')}\ndirect connection not established`,
+    '100.64.0.3': pong('DERP(office)', '203.0.113.7:41641'),
+    '100.64.0.4': pong('peer-relay(203.0.113.8:40000:vni:7)'),
+    '100.64.0.5': 'ping "100.64.0.5" timed out\nno reply',
+  }
+  const cases = Object.entries(said).map(([address, text]) => `*${address}) echo '${text}'; exit 1 ;;`)
+  const peers = Object.keys(said).map((privateIp) => ({ name: `agent-${privateIp.at(-1)}`, privateIp }))
+  const programs = { tailscale: `case "$*" in\n${cases.join('\n')}\nesac`, crictl: 'exit 1' }
+  expect((await runScript(meshScript(peers), programs)).answer).toMatchObject({
+    direct: 1,
+    relayed: ['agent-2', 'agent-4'],
+    silent: ['agent-5'],
+  })
+})

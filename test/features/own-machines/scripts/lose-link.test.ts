@@ -1,0 +1,31 @@
+import { expect, test } from '@jest/globals'
+import { awaitNode, loseLinkScript } from '../../../../src/features/own-machines/verify/lose-link.ts'
+import { createMachine } from '../../../platform/nodes/scripts/machine.ts'
+
+test('the link is suspended for a while, and comes back by itself', () => {
+  const { run, calls } = createMachine({
+    // A process that logs when it continues.
+    systemctl: `sh -c 'trap "echo continued >>$FAKE/calls; exit" CONT; while :; do /bin/sleep 0.05; done' >/dev/null 2>&1 & echo $!`,
+    crictl: `if [ -e "$FAKE/later" ]; then printf 'b\\na\\n'; else touch "$FAKE/later"; printf 'c\\na\\nb\\n'; fi`,
+  })
+  expect(run(loseLinkScript(0)).answer).toEqual({ containers: 3, kept: 2 })
+  expect(calls()).toBe('continued\n')
+})
+
+/** \`lease\` and \`ready\` are what kubectl prints of the node. */
+const server = (lease: string, ready: string) =>
+  createMachine({ kubectl: `case "$*" in *lease*) ${lease} ;; *) ${ready} ;; esac` })
+
+test('a node is back when it has renewed its lease, and was Ready all the time', () => {
+  const { run } = server('date -u +%FT%T.123456Z', 'echo "True 2026-01-02T03:04:05Z"')
+  const { answer } = run(awaitNode('agent-1', 0))
+  expect(answer).toMatchObject({ back: true, seconds: 0 })
+  expect((answer as { changedAgo: number }).changedAgo).not.toBe(0)
+})
+
+test('a node with an old lease is not back yet', () => {
+  const { run } = server('echo 2020-01-02T03:04:05.000000Z', 'date -u +"True %FT%TZ"')
+  const { back, changedAgo } = run(awaitNode('agent-1', 0)).answer as { back: boolean; changedAgo: number }
+  expect(back).toBe(false)
+  expect(changedAgo).toBeLessThan(60)
+})

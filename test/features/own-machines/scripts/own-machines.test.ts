@@ -1,0 +1,215 @@
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { expect, test } from '@jest/globals'
+import { installBalancer } from '../../../../src/features/load-balancer/platform/balancer-scripts.ts'
+import { joinScript } from '../../../../src/features/own-machines/platform/join-command.ts'
+import {
+  checkMachine,
+  restoreMachine,
+} from '../../../../src/features/own-machines/platform/machine-scripts.ts'
+import { createMachine, DEBIAN_ONLY, FAKE_SYSTEMCTL } from '../../../platform/nodes/scripts/machine.ts'
+
+const CODE = 'activation-code-of-20'
+const script = joinScript({ cluster: 'berlin', region: 'eu-west-1', activation: { id: 'a-1', code: CODE } })
+
+/** Registers only once, like the real agent without confirmation. */
+const AGENT = `
+echo "amazon-ssm-agent $*" >>"$FAKE/calls"
+[ ! -e "$FAKE/registered" ] || exit 1
+touch "$FAKE/registered"`
+
+const join = (machine: ReturnType<typeof createMachine>) => {
+  writeFileSync(`${machine.home}/join`, script)
+  // From standard input, as with ssh.
+  const { status, stdout, stderr } = machine.enter(['sh', '-c', `sh <"${machine.home}/join"`])
+  return { status, output: stdout + stderr }
+}
+
+test('the join script registers a machine, and does nothing the second time', () => {
+  const machine = createMachine({ systemctl: FAKE_SYSTEMCTL, 'amazon-ssm-agent': AGENT })
+  expect(join(machine)).toEqual({ status: 0, output: expect.stringContaining('has joined berlin.') })
+  expect(machine.calls()).toContain(`amazon-ssm-agent -register -code ${CODE} -id a-1 -region eu-west-1\n`)
+  expect(join(machine)).toEqual({ status: 0, output: expect.stringContaining('has joined berlin already') })
+  expect(machine.calls().match(/-register/g)).toHaveLength(1)
+})
+
+test('a machine that is registered for something else is not changed, and the error says how to deregister it', () => {
+  const machine = createMachine({ systemctl: FAKE_SYSTEMCTL, 'amazon-ssm-agent': AGENT })
+  machine.writeState('registered', '')
+  expect(join(machine)).toEqual({ status: 1, output: expect.stringContaining('-register -clear') })
+  expect(machine.calls()).toMatch(/systemctl start amazon-ssm-agent\n$/)
+})
+
+/** dnf installs the agent once somebody has imported AWS's key. */
+const SIGNED = `
+echo "dnf $*" >>"$FAKE/calls"
+[ -e "$FAKE/key" ] || { echo 'Public key for amazon-ssm-agent.rpm is not installed'; exit 1; }
+printf '#!/bin/sh\n' >"$FAKE/bin/amazon-ssm-agent"; chmod +x "$FAKE/bin/amazon-ssm-agent"`
+
+test('on Red Hat’s systems, the agent is AWS’s own package, and only with its signature', () => {
+  const machine = createMachine({ systemctl: FAKE_SYSTEMCTL, dnf: SIGNED, uname: 'echo aarch64', sleep: '' })
+  expect(join(machine)).toEqual({
+    status: 1,
+    output: expect.stringMatching(/rpm --import[\s\S]*verify-agent-signature/),
+  })
+  expect(machine.calls()).toBe(
+    'dnf install -y --setopt=localpkg_gpgcheck=1 https://s3.eu-west-1.amazonaws.com/amazon-ssm-eu-west-1/latest/linux_arm64/amazon-ssm-agent.rpm\n'.repeat(
+      6,
+    ),
+  )
+  machine.writeState('key', '')
+  expect(join(machine)).toEqual({ status: 0, output: expect.stringContaining('has joined berlin.') })
+})
+
+test('a machine that still has the RKE2 of another cluster does not join', () => {
+  const machine = createMachine({ systemctl: FAKE_SYSTEMCTL, 'amazon-ssm-agent': AGENT })
+  const joinedTo = (cluster) =>
+    `mkdir -p /var/lib/rke2-action /usr/local/bin; cd /var/lib/rke2-action; touch installed /usr/local/bin/rke2; echo ${cluster} a-0 >joined`
+  machine.enter(['sh', '-c', joinedTo('paris')])
+  expect(join(machine)).toEqual({ status: 1, output: expect.stringContaining('data of the cluster paris') })
+  expect(machine.calls()).toBe('')
+  machine.enter(['sh', '-c', joinedTo('berlin')])
+  expect(join(machine).status).toBe(0)
+})
+
+test('the join script fits into a free parameter', () => {
+  expect(Buffer.byteLength(script)).toBeLessThan(4096 - 200)
+})
+
+test('a machine reports its hardware, and what conflicts with RKE2', () => {
+  const machine = createMachine({ k3s: '' })
+  mkdirSync(machine.disk('/var/lib/kubelet/pods'), { recursive: true })
+  const { answer } = machine.run(checkMachine('server'))
+  expect(checkMachine('server').answer.parse(answer)).toMatchObject({
+    arch: expect.stringMatching(/x86_64|aarch64/),
+    kernel: expect.stringMatching(/^\d+\.\d+/),
+    taken: [],
+    others: expect.arrayContaining(['k3s', '/var/lib/kubelet']),
+    syncMs: expect.any(Number),
+    clock: null,
+    firewalled: false,
+  })
+})
+
+/** firewalld with one zone. `$FAKE/rules` has what that lets in. */
+const FIREWALL = `
+case "$1" in
+  --state) echo running ;;
+  --get-default-zone) echo public ;;
+  *) grep -qe "^$1$" "$FAKE/rules" && echo yes ;;
+esac`
+
+test.each([
+  ['a node', 'server', '--query-port=6443/tcp', true],
+  ['a balancer without VRRP', 'balancer', '--query-port=6443/tcp\n--query-port=9345/tcp', true],
+  [
+    'a balancer that is open',
+    'balancer',
+    '--query-port=6443/tcp\n--query-port=9345/tcp\n--query-protocol=vrrp',
+    false,
+  ],
+] as const)('firewalld on %s', (_, role, rules, firewalled) => {
+  const machine = createMachine({ 'firewall-cmd': FIREWALL })
+  machine.writeState('rules', `${rules}\n`)
+  expect(machine.run(checkMachine(role)).answer).toMatchObject({ firewalled })
+})
+
+test('a machine with several networks reports its address in the one that is asked for', () => {
+  const machine = createMachine()
+  const addressIn = (network) => machine.run(checkMachine('agent', network)).answer.address
+  expect(addressIn('169.254.0.0/16')).toBe('169.254.169.254')
+  expect(addressIn('10.1.0.0/24')).toBe('')
+})
+
+test('control groups v1 are reported, unless the kubelet is told to accept them', () => {
+  const machine = createMachine({ stat: 'echo tmpfs' })
+  expect(machine.run(checkMachine('agent')).answer).toMatchObject({ cgroupV1: true })
+  const settings = machine.disk('/var/lib/rancher/rke2/agent/etc/kubelet.conf.d')
+  mkdirSync(settings, { recursive: true })
+  writeFileSync(`${settings}/90-own.conf`, 'kind: KubeletConfiguration\nfailCgroupV1: false\n')
+  expect(machine.run(checkMachine('agent')).answer).toMatchObject({ cgroupV1: false })
+  expect(createMachine({ stat: 'echo cgroup2fs' }).run(checkMachine('agent')).answer).toMatchObject({
+    cgroupV1: false,
+  })
+})
+
+/** apt-get installs nginx and keepalived with a library, and updates another one. Its lines end as those of a terminal. */
+const PACKAGES = {
+  'apt-get': `echo "apt-get $*" >>"$FAKE/calls"
+case "$*" in *install*)
+  printf 'Unpacking %s ...\\r\\n' 'libnl:amd64 (3.7)' 'libc6:amd64 (2.37) over (2.36)' 'nginx (1.22)'
+  for name in nginx keepalived; do echo '#!/bin/sh' >"$FAKE/bin/$name"; chmod +x "$FAKE/bin/$name"; done
+  echo 'echo "--with-stream " >&2' >>"$FAKE/bin/nginx" ;;
+esac`,
+  dpkg: `echo "dpkg $*" >>"$FAKE/calls"
+if [ -e "$FAKE/locked" ]; then rm "$FAKE/locked"; echo 'dpkg: error: dpkg frontend lock was locked by another process with pid 7' >&2; exit 2; fi`,
+  sleep: 'true',
+}
+
+test('a load balancer’s packages are installed without changing others, and a teardown removes only those', () => {
+  const machine = createMachine({ ...PACKAGES, systemctl: FAKE_SYSTEMCTL, 'systemd-run': 'true' })
+  expect(machine.run(installBalancer())).toMatchObject({ code: 0, answer: { fresh: true } })
+  expect(machine.run(installBalancer())).toMatchObject({ code: 0, answer: { fresh: false } })
+  // curl was there before, and keeps its version.
+  expect(machine.calls()).toMatch(/apt-get .*install .*--no-upgrade/)
+  // A system update holds the lock at first.
+  machine.writeState('locked', '')
+  expect(machine.run(restoreMachine()).answer).toEqual({ left: [], notes: [] })
+  expect(machine.calls().match(/^dpkg .*/gm)).toEqual(Array(2).fill('dpkg --purge libnl:amd64 nginx'))
+})
+
+test('an nginx from elsewhere that has the module inside stays alone', () => {
+  const machine = createMachine({
+    ...PACKAGES,
+    nginx: 'echo "configure arguments: --with-stream --with-threads" >&2',
+    systemctl: FAKE_SYSTEMCTL,
+  })
+  expect(machine.run(installBalancer())).toMatchObject({ code: 0, answer: { fresh: true } })
+  expect(machine.calls()).toMatch(/apt-get .*install .* --no-upgrade keepalived\n/)
+})
+
+/** rpm with the installed packages as files. It removes all or none, and each only after those that need it. */
+const RPM = `
+has() { [ -e "$FAKE/installed-$1" ]; }
+if [ "$1" = -q ]; then has "$2"; exit; fi
+shift
+for name in "$@"; do
+  case "$name" in
+    libnl3) exit 1 ;;
+    nginx-core) if has nginx && [[ " $* " != *' nginx '* ]]; then exit 1; fi ;;
+  esac
+done
+for name in "$@"; do rm "$FAKE/installed-$name"; done`
+
+test('a package of Red Hat’s that something else needs by now stays, and no other one', () => {
+  const machine = createMachine({ rpm: RPM, systemctl: FAKE_SYSTEMCTL, 'systemd-run': 'true' }, DEBIAN_ONLY)
+  const ours = ['keepalived', 'libnl3', 'nginx-core', 'nginx']
+  for (const name of ours) machine.writeState(`installed-${name}`, '')
+  mkdirSync(machine.disk('/var/lib/rke2-action/balancer'), { recursive: true })
+  writeFileSync(machine.disk('/var/lib/rke2-action/balancer/packages'), `${ours.join('\n')}\n`)
+  expect(machine.run(restoreMachine()).answer).toEqual({ left: [], notes: [] })
+  expect(ours.filter((name) => existsSync(`${machine.home}/installed-${name}`))).toEqual(['libnl3'])
+})
+
+test.each([
+  ['runs its service', 'echo active >"$FAKE/state"'],
+  [
+    'has added a site',
+    'touch -d 2001-01-01 /var/lib/rke2-action/joined /var/lib/rke2-action/balancer/packages',
+  ],
+  [
+    'had settings before',
+    'touch -d tomorrow /var/lib/rke2-action/joined /var/lib/rke2-action/balancer/packages',
+  ],
+])('the nginx that we installed stays if the owner %s', (_, use) => {
+  const machine = createMachine({ ...PACKAGES, systemctl: FAKE_SYSTEMCTL, 'systemd-run': 'true' })
+  machine.run(installBalancer())
+  machine.enter(['sh', '-c', use])
+  const restore = restoreMachine()
+  // Each run has its own /etc.
+  const body = `mkdir -p /etc/nginx; touch /etc/nginx/shop.conf\n${restore.body}`
+  expect(machine.run({ ...restore, body }).answer).toEqual({
+    left: [],
+    notes: [expect.stringContaining('the packages of nginx stay')],
+  })
+  expect(machine.calls().match(/^dpkg .*/gm)).toEqual(['dpkg --purge libnl:amd64'])
+})

@@ -1,0 +1,89 @@
+import { expect, test } from '@jest/globals'
+import { ONE, running, start } from '../running.ts'
+
+test.each(['up', 'uses cluster'])(
+  '%s with teardown on-failure keeps a cluster that worked before',
+  async (command) => {
+    const { run, names } = await running()
+    expect((await run(`${command} shop --teardown on-failure -- false`)).text).toMatch(
+      /worked before this run/,
+    )
+    expect(names()).toHaveLength(2)
+  },
+)
+
+test('down --dry-run names what down deletes, and changes nothing', async () => {
+  const { ok, names } = await running()
+  const dry = await ok('down shop --dry-run --json')
+  expect([names().length, dry.calls.filter((call) => !/^(Describe|Get|List)/.test(call))]).toEqual([2, []])
+  const planned = JSON.parse(dry.outputs.removed)
+  expect(planned.instances).toHaveLength(2)
+  // Root volumes go with their machines.
+  const { volumes: _, ...removed } = JSON.parse((await ok('down shop --json')).outputs.removed)
+  expect(planned).toMatchObject(removed)
+})
+
+test('on a terminal, down gives ten seconds to keep a cluster that has days left, and asks nothing', async () => {
+  const { ok, run, names } = await start({ terminal: { columns: 120, rows: 40 } })
+  await ok(`up shop ${ONE} --ttl 90d`)
+  const kept = await run('down shop', { signal: 'SIGINT', at: { seconds: 9 } })
+  expect(kept.text).toBe(
+    'shop has 2 machines and expires in 89 days. Deleting it in 10 s. Press Ctrl-C to keep it.\n\nCancelled. Nothing was deleted.\n',
+  )
+  expect([kept.exitCode, kept.calls, names().length]).toEqual([130, ['DescribeInstances'], 2])
+  expect((await ok('down shop --dry-run')).text).not.toContain('Deleting it in')
+  await ok('down shop')
+  expect(names()).toEqual([])
+})
+
+test.each([
+  ['--ttl 23h', ''],
+  ['--ttl 90d', '--plain'],
+  ['--ttl 90d', '--json'],
+  ['--protect', '--protect=false'],
+])('on a terminal, a cluster with %s is deleted at once by down %s', async (created, options) => {
+  const { ok, names } = await start({ terminal: { columns: 120, rows: 40 } })
+  await ok(`up shop ${ONE} ${created}`)
+  expect((await ok(`down shop ${options}`)).text).not.toContain('Deleting it in')
+  expect(names()).toEqual([])
+})
+
+test('a run that is refused does not advise to delete the cluster', async () => {
+  const { ok, refused, run } = await running()
+  await ok('backup shop --backup-to s3://acme')
+  expect(await refused('up shop --restore-from s3://acme/shop')).not.toMatch(/down shop/)
+  expect(await refused('up shop --vpc-id vpc-0123456789abcdef0')).not.toMatch(/down shop/)
+  await run('save shop --as golden', { signal: 'SIGKILL', at: /CreateImage/ })
+  expect(await refused('backup shop')).not.toMatch(/down shop/)
+})
+
+test('a typo in the name creates no second cluster', async () => {
+  const { ok, refused, names } = await running(ONE, 'staging')
+  expect(await refused('up stagin --ttl 30d')).toMatch(/there is no cluster stagin: did you mean "staging"\?/)
+  expect(await refused('up stagnig')).toMatch(/did you mean "staging"/)
+  expect((await ok(`up stagin ${ONE}`)).text).toMatch(/this creates a new one: did you mean "staging"\?/)
+  expect((await ok('up staging2')).text).not.toMatch(/did you mean "staging"/)
+  expect(names('staging2')).toHaveLength(6)
+})
+
+test('verify and kubeconfig answer a typo in the name with a suggestion alone', async () => {
+  const { refused } = await running(ONE, 'staging')
+  expect(await refused('kubeconfig stagin -- true')).toMatch(/did you mean "staging"/)
+  const text = await refused('verify stagin')
+  expect(text).toMatch(/did you mean "staging"/)
+  expect(text).not.toMatch(/ha-report|failed the selected checks/)
+})
+
+test('a sweep that can’t delete an expired cluster fails', async () => {
+  const { run, wait, world } = await running(`${ONE} --ttl 2h`)
+  await wait('3h')
+  Object.assign(world, {
+    userPolicy: { Statement: [{ Effect: 'Allow', NotAction: ['iam:DeleteRole'], Resource: ['*'] }] },
+  })
+  expect(await run('sweep')).toMatchObject({ exitCode: 1, text: expect.stringContaining('iam:DeleteRole') })
+})
+
+test('a sweep warns about a save to delete that does not exist', async () => {
+  const { ok } = await start()
+  expect((await ok('sweep --delete-saved golden')).text).toContain('has no saved cluster golden')
+})

@@ -1,0 +1,77 @@
+import { expect, test } from '@jest/globals'
+import type { World } from '../../../local-cloud/src/world/world.ts'
+import type { Context } from '../../../src/context/context.ts'
+import { withLease } from '../../../src/context/lease/with-lease.ts'
+import { tagKeys } from '../../../src/decisions/state/tags.ts'
+import { endJob } from '../../../src/operations/frame/end-job.ts'
+import { startRecord } from '../../../src/operations/frame/job-record.ts'
+import { withClusterLease } from '../../../src/operations/frame/operate.ts'
+import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
+import { cutPower } from '../../../src/platform/aws/instance-power.ts'
+import { runIdentity } from '../../../src/platform/github/run-identity.ts'
+import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { stepKit } from '../step-kit.ts'
+
+/** A cluster that a step of `run` created, and the post step of a cancelled step of this run. */
+async function cancelled(run: Context['run']) {
+  const { context, world, lines } = await recordedCluster({ servers: 1, agents: 0 })
+  const { aws, clock, log, signal } = context
+  const lease = { cluster: 'pr-42', aws, clock, log, signal, run }
+  await withLease(lease, { onBusy: 'fail', timeout: 20, idleSeconds: 600 }, () => provisionNodes.run(context))
+  const { kit, summaries } = stepKit()
+  startRecord(context.spec, kit)({ heldLease: true })
+  await endJob({ ...kit, log }, { ended: false })
+  return { world, lines, summaries }
+}
+
+const stamped = ({ tags }: World) => [...tags.values()].filter((of) => tagKeys.cancelledAt in of)
+const leases = ({ parameters }: World) => [...parameters.keys()].filter((name) => name.includes('/lease.'))
+
+test('after a cancelled step the post step tags the cluster, reports it, and releases the lease', async () => {
+  const { world, lines, summaries } = await cancelled(runIdentity(stepKit().kit.env))
+  expect(stamped(world)).not.toEqual([])
+  expect(lines.join('\n')).toMatch(/warning .*The run was interrupted\. These resources of pr-42 exist/)
+  expect([summaries.length, leases(world)]).toEqual([1, []])
+})
+
+test('after a step that was cancelled while waiting, another run’s cluster is not changed', async () => {
+  const { world, lines, summaries } = await cancelled({ id: '501-1', repository: 'acme/shop' })
+  expect(stamped(world)).toEqual([])
+  expect(lines.join('\n')).not.toContain('run teardown')
+  expect(lines.join('\n')).toMatch(/notice .*does not hold the lease on pr-42/)
+  expect([summaries, leases(world)]).toEqual([[], ['/rke2-action/lease.pr-42/1']])
+})
+
+test.each([
+  ['held until the post step', true, ['/rke2-action/lease.pr-42/1']],
+  ['free without a post step', false, []],
+])('after a step the cluster is %s', async (_, hasPostStep, expected) => {
+  const { context, world } = await recordedCluster()
+  await withClusterLease(context.spec, stepKit({}, { hasPostStep }).kit, async () => {})
+  expect(leases(world)).toEqual(expected)
+})
+
+test('a cluster on which another run has a drill is not touched, nor deleted afterwards', async () => {
+  const { context, machines } = await recordedCluster({ servers: 1, agents: 1 })
+  await provisionNodes.run(context)
+  const { agents } = await context.nodes()
+  await cutPower(context.aws.ec2, agents[0]?.instanceId ?? '')
+  const by = 'https://github.example/acme/shop/actions/runs/7'
+  let until = 40
+  machines.answers['drill-find'] = () => ({
+    exitCode: 0,
+    stdout: JSON.stringify({
+      run: '1',
+      holder: { by, process: '' },
+      stopped: false,
+      until: until++,
+      now: 1,
+      end: true,
+    }),
+  })
+  const { kit, state } = stepKit()
+  const work = async () => expect('called').toBe('not called')
+  await expect(withClusterLease(context.spec, kit, work)).rejects.toThrow(`${by} is running drills`)
+  expect((await context.nodes()).agents.map(({ state: power }) => power)).not.toContain('running')
+  expect([...state.values()].join()).not.toContain('"heldLease":true')
+})

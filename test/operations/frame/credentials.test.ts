@@ -1,0 +1,52 @@
+import { afterEach, expect, test } from '@jest/globals'
+import { readRecord } from '../../../src/operations/frame/job-record.ts'
+import { operate } from '../../../src/operations/frame/operate.ts'
+import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
+import { renewNow } from '../../../src/platform/aws/account.ts'
+import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { assumePolicies } from '../../phases/role-session.ts'
+import { serveJobRole } from '../../platform/github/job-role.ts'
+import { stepKit } from '../step-kit.ts'
+
+let job = { requests: [], close: () => {} }
+afterEach(() => {
+  job.close()
+  delete process.env['AWS_SESSION_TOKEN']
+})
+
+/** A job with a role, whose STS is that of GitHub's stand-in. */
+async function operateInJob(operation) {
+  const { context, world } = await recordedCluster({ servers: 1, agents: 0 })
+  await provisionNodes.run(context)
+  await assumePolicies(world, [
+    JSON.stringify({ Statement: { Effect: 'Allow', Action: '*', Resource: '*' } }),
+  ])
+  const cloud = { ...process.env }
+  job = await serveJobRole()
+  const { AWS_ENDPOINT_URL, AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_SESSION_TOKEN } = cloud
+  Object.assign(
+    process.env,
+    { AWS_ENDPOINT_URL_STS: process.env['AWS_ENDPOINT_URL'] },
+    { AWS_ENDPOINT_URL, AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_SESSION_TOKEN },
+  )
+  // The local cloud would not know new keys, so only the request for them is seen.
+  job.state.tokenStatus = 500
+  const { kit } = stepKit(process.env)
+  const planned = { name: 'cluster', plan: async () => ({ steps: [] }), work: () => ({ phases: [] }) }
+  await operate({ ...planned, ...operation }, { given: { 'cluster-name': 'pr-42' } }, kit)
+  return readRecord(kit)
+}
+
+test('the role is recorded for the post step also without a teardown', async () => {
+  const record = await operateInJob({ isShort: () => true })
+  expect(record).toMatchObject({ teardown: 'never', role: { roleArn: 'arn:aws:iam::123456789012:role/ci' } })
+  await renewNow()
+  expect(job.requests.join()).not.toContain('/token')
+})
+
+test('an operation can renew its credentials unless it says that it is short', async () => {
+  await operateInJob({})
+  expect(job.requests.join()).not.toContain('/token')
+  await expect(renewNow()).rejects.toThrow('the server returned 500')
+  expect(job.requests.join()).toContain('/token')
+})

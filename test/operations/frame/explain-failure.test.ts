@@ -1,0 +1,15 @@
+import { expect, jest, test } from '@jest/globals'
+import { stepKit } from '../step-kit.ts'
+
+jest.unstable_mockModule('../../../src/context/open-context.ts', () => ({
+  openContext: () => ({ nodes: () => new Promise(() => {}) }),
+}))
+const { explainFailure } = await import('../../../src/operations/frame/explain-failure.ts')
+
+test('the explanation of a failed job gives up when a request to AWS hangs', async () => {
+  const { kit, lines } = stepKit()
+  const sleep = jest.fn(async () => {})
+  await explainFailure({ clusterName: 'c', logsOf: [] }, { ...kit, clock: { now: Date.now, sleep } })
+  expect(sleep).toHaveBeenCalledWith(45_000, expect.anything())
+  expect(lines).toEqual([expect.stringContaining('could not be listed: no response within 45 seconds')])
+})

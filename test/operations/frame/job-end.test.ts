@@ -1,0 +1,301 @@
+import { spawn } from 'node:child_process'
+import { randomUUID } from 'node:crypto'
+import { once } from 'node:events'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { gzipSync } from 'node:zlib'
+import { expect, test } from '@jest/globals'
+import { AwsFault } from '../../../local-cloud/src/wire/service.ts'
+import type { World } from '../../../local-cloud/src/world/world.ts'
+import type { Context } from '../../../src/context/context.ts'
+import { acquireLease } from '../../../src/context/lease/acquire-lease.ts'
+import { releaseLeases } from '../../../src/context/lease/with-lease.ts'
+import { endJob, leaseContext } from '../../../src/operations/frame/end-job.ts'
+import { operate } from '../../../src/operations/frame/operate.ts'
+import { cluster } from '../../../src/operations/up/definition.ts'
+import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
+import { JobFailure } from '../../../src/runtime/errors.ts'
+import { readInputs } from '../../../src/runtime/inputs.ts'
+import { processMark } from '../../../src/runtime/process-mark.ts'
+import { VERIFICATION_STATE } from '../../../src/verify/start-verification.ts'
+import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { stepKit } from '../step-kit.ts'
+
+const LEASE = /\/lease\./
+
+interface Job {
+  settings: Record<string, unknown>
+  /** The status of the job in GitHub when its post steps start. */
+  status?: string
+  ended?: boolean
+  /** Runs after the machines are created. */
+  work?: (context: Context) => Promise<void>
+  undo?: () => Promise<void>
+  /** Runs between the step and its post step. */
+  meanwhile?: (room: Awaited<ReturnType<typeof recordedCluster>>) => Promise<void> | void
+}
+
+/** Runs a job whose first step creates two machines, including its post steps. */
+async function job({ settings, status = 'success', ended = true, work, undo, meanwhile }: Job) {
+  const room = await recordedCluster({ servers: 1, agents: 1, ...settings })
+  const { kit, lines, summaries, state } = stepKit({ 'INPUT_JOB-STATUS': status })
+  const phases = [provisionNodes, async (context) => work?.(context)]
+  const operation = {
+    name: 'cluster',
+    mayBeMissing: true,
+    isShort: () => true,
+    plan: async () => ({ steps: [] }),
+    work: () => ({ phases, mayDelete: true }),
+  }
+  const { clusterName, rke2Version, artifactUrl } = room.context.spec
+  const given = {
+    'cluster-name': clusterName,
+    'rke2-version': rke2Version,
+    'artifact-url': artifactUrl,
+    timeout: 20,
+    servers: 1,
+    agents: 1,
+    ...settings,
+  }
+  const step = operate(operation, { given }, kit)
+  const failure = await step.then(
+    () => undefined,
+    (error: unknown) => error,
+  )
+  await meanwhile?.({ ...room, state, kit })
+  const end = await endJob(kit, { ended }, undo).then(
+    () => undefined,
+    (error: unknown) => error,
+  )
+  return { ...room, failure, end, lines, summaries, standing: standing(room.world) }
+}
+
+const standing = ({ instances, loadBalancers, parameters, securityGroups, roles }: World) => ({
+  machines: [...instances.values()].filter(({ state }) => state === 'running').length,
+  others: [
+    ...loadBalancers.keys(),
+    ...[...securityGroups.values()].map(({ name }) => name).filter((name) => name !== 'default'),
+    ...roles.keys(),
+    ...parameters.keys(),
+  ],
+})
+const NOTHING = { machines: 0, others: [] }
+
+test.each<[string, Job, number]>([
+  ['teardown: always, after a success', { settings: { teardown: 'always' } }, 0],
+  ['teardown: on-failure, after a success', { settings: { teardown: 'on-failure' } }, 2],
+  [
+    'teardown: on-failure, when a later step failed',
+    { settings: { teardown: 'on-failure' }, status: 'failure' },
+    0,
+  ],
+  ['no teardown, after a failure', { settings: {}, status: 'failure' }, 2],
+])('%s: %#', async (_, how, machines) => {
+  const { end, standing, world } = await job(how)
+  expect([end, standing.machines]).toEqual([undefined, machines])
+  if (!machines) expect(standing).toEqual(NOTHING)
+  expect([...world.parameters.keys()].filter((name) => LEASE.test(name))).toEqual([])
+})
+
+test('a failed step leaves nothing, even if GitHub reports success (continue-on-error)', async () => {
+  const work = () => Promise.reject(new Error('the work failed'))
+  const { failure, standing } = await job({ settings: { teardown: 'on-failure' }, work })
+  expect([String(failure), standing]).toEqual(['Error: the work failed', NOTHING])
+})
+
+test('after a failure without a teardown the job says what costs money, and until when', async () => {
+  const { lines, summaries } = await job({ settings: {}, work: () => Promise.reject(new Error('it failed')) })
+  expect(lines.join('\n')).toMatch(
+    /^warning .*The run failed\. These resources of pr-42 exist and cost money until 20.*: 2 instances/m,
+  )
+  expect(summaries).toHaveLength(1)
+})
+
+test('hold-on-failure keeps the cluster when a later step fails, and prints how to connect', async () => {
+  const { lines, standing } = await job({
+    settings: { teardown: 'always', 'hold-on-failure': 7200 },
+    status: 'failure',
+  })
+  expect(standing.machines).toBe(2)
+  expect(lines.join('\n')).toMatch(/notice .*pr-42 is kept until 20.*\n.*aws ssm start-session --target i-/)
+})
+
+test('leftovers that cost money fail the job, and the next sweep deletes them', async () => {
+  const refused = ({ failCall }: { failCall: (operation: string, fault: () => AwsFault) => void }) =>
+    failCall('TerminateInstances', () => new AwsFault('UnauthorizedOperation', 'not authorized'))
+  const { end, standing, summaries, world } = await job({
+    settings: { teardown: 'always' },
+    meanwhile: refused,
+  })
+  expect(end).toBeInstanceOf(JobFailure)
+  expect(String(end)).toMatch(
+    /pr-42 was not fully deleted\. These resources remain, and some of them cost money: instances: pr-42-/,
+  )
+  expect([standing.machines, summaries.length]).toEqual([2, 1])
+  const times = [...world.instances.keys()].map((id) => world.tags.get(id)?.['rke2-action:expires-at'])
+  expect(times.filter((time = '') => Date.parse(time) > Date.now())).toEqual([])
+})
+
+const denied = () => new AwsFault('UnauthorizedOperation', 'not authorized')
+
+test.each([
+  ['cost money', 'cancelled', 'TerminateInstances', 'and some of them cost money'],
+  ['are free of charge', 'success', 'DeleteRole', 'free of charge'],
+])('leftovers that %s are a warning if the job’s status is %s', async (_, status, call, words) => {
+  const { end, lines } = await job({
+    settings: { teardown: 'always', balancer: 'none' },
+    status,
+    meanwhile: ({ failCall }) => failCall(call, denied),
+  })
+  expect(end).toBeUndefined()
+  expect(lines.join('\n')).toMatch(new RegExp(`^warning .*These resources remain, ${words}`, 'm'))
+})
+
+test('a cluster that another run has taken over stays, and the job does not fail', async () => {
+  const { end, lines, standing } = await job({
+    settings: { teardown: 'always' },
+    async meanwhile({ context, kit }) {
+      await releaseLeases(leaseContext(context.spec, kit))
+      const other = leaseContext(context.spec, stepKit({ GITHUB_RUN_ID: '43' }).kit)
+      await acquireLease(other, { onBusy: 'fail', timeout: 20 })
+    },
+  })
+  expect([end, standing.machines]).toEqual([undefined, 2])
+  expect(lines.join('\n')).toMatch(/^notice .*pr-42 stays: /m)
+})
+
+test('an error of STS that is not about credentials is not blamed on them', async () => {
+  const { end, lines } = await job({
+    settings: { teardown: 'always' },
+    meanwhile: ({ failCall }) => failCall('GetCallerIdentity', () => new AwsFault('Blocked', 'no')),
+  })
+  expect([String(end), ...lines].join('\n')).not.toContain('was not deleted')
+})
+
+test('a command whose credentials have expired gives no advice about workflows', async () => {
+  const { end } = await job({
+    settings: { teardown: 'always' },
+    meanwhile({ failCall, kit }) {
+      kit.isWholeJob = true
+      failCall('GetCallerIdentity', () => new AwsFault('ExpiredToken', 'The security token is expired'))
+    },
+  })
+  expect(String(end)).toContain('pr-42 was not deleted and costs money. ')
+  expect(String(end)).not.toContain('id-token')
+})
+
+test.each([
+  ['fails the job after the deletion', 'success', expect.any(JobFailure)],
+  ['does not matter to a cancelled job', 'cancelled', undefined],
+])('a verification in the background without a verdict %s', async (_, status, failure) => {
+  const { end, standing } = await job({
+    settings: { teardown: 'always' },
+    status,
+    meanwhile: ({ state }) => state.set(VERIFICATION_STATE, join(tmpdir(), `deleted-${randomUUID()}`)),
+  })
+  expect([end, standing]).toEqual([failure, NOTHING])
+})
+
+test('credentials of another account at the end of the job are an error, not a success', async () => {
+  const { end, standing } = await job({
+    settings: { teardown: 'always' },
+    meanwhile: ({ world }) => void Object.assign(world, { account: '999999999999' }),
+  })
+  expect(String(end)).toMatch(
+    /pr-42 was not deleted and costs money: it is in account \d+, but the credentials are now those of 999999999999\./,
+  )
+  expect(standing.machines).toBe(2)
+})
+
+test('expired credentials are reported as the cause, with what to do', async () => {
+  const { end, standing } = await job({
+    settings: { teardown: 'always' },
+    meanwhile: ({ failCall }) =>
+      failCall('GetCallerIdentity', () => new AwsFault('ExpiredToken', 'The security token is expired')),
+  })
+  expect(String(end)).toMatch(
+    /pr-42 was not deleted and costs money: .* Set the permission id-token: write, or role-duration-seconds/,
+  )
+  expect(standing.machines).toBe(2)
+})
+
+test('job-status defaults to an expression that GitHub evaluates again for the post step', () => {
+  const { 'job-status': status } = readInputs(cluster.inputs, { 'INPUT_CLUSTER-NAME': 'pr-42' })
+  expect(status).toBe(['$', '{{ job.status }}'].join(''))
+})
+
+test('the post step stops a step that the cancellation has not reached, as in a container, and then deletes the cluster', async () => {
+  const step = spawn('sleep', ['60'])
+  const exited = once(step, 'exit')
+  const meanwhile = ({ state }) => {
+    const process = { pid: step.pid, mark: processMark(step.pid) }
+    state.set('cluster', JSON.stringify({ ...JSON.parse(state.get('cluster')), process }))
+  }
+  const { standing } = await job({
+    settings: { teardown: 'always' },
+    ended: false,
+    status: 'cancelled',
+    meanwhile,
+  })
+  expect([step.signalCode, standing]).toEqual(['SIGTERM', NOTHING])
+  await exited
+})
+
+test.each([
+  ['undoes the work of a step that was killed', false, 1],
+  ['does not undo the work of a step that ended', true, 0],
+])('the post step %s', async (_, ended, times) => {
+  let undone = 0
+  await job({ settings: { teardown: 'never' }, ended, undo: async () => void undone++ })
+  expect(undone).toBe(times)
+})
+
+test('a lease that can’t be released is a warning, and does not fail the job', async () => {
+  const { end, lines } = await job({
+    settings: {},
+    meanwhile: ({ failCall }) =>
+      failCall('DeleteParameters', () => new AwsFault('AccessDeniedException', 'no')),
+  })
+  expect(end).toBeUndefined()
+  expect(lines.join('\n')).toContain('the lease on pr-42 could not be released')
+})
+
+const POD = { namespace: 'shop', name: 'web-1', node: '', count: 1, reason: 'ImagePullBackOff', detail: '' }
+const report = { unready: 1, pods: [{ ...POD, events: [] }], missingNamespaces: [], logs: [], omittedLogs: 0 }
+const PODS = JSON.stringify({
+  parts: 1,
+  part: gzipSync(JSON.stringify(report)).toString('base64'),
+  end: true,
+})
+
+test.each([
+  ['failure', 'always', true, 0],
+  ['failure', 'never', true, 2],
+  ['success', 'always', false, 0],
+  ['cancelled', 'always', false, 0],
+])(
+  'a job with the status %s and teardown: %s names the pods that are not ready: %s',
+  async (status, teardown, names, left) => {
+    const { lines, summaries, standing } = await job({
+      settings: { teardown, 'logs-of': ['shop'] },
+      status,
+      meanwhile: ({ machines }) => {
+        machines.answers['find-pods'] = () => ({ exitCode: 0, stdout: PODS })
+      },
+    })
+    const named = [lines, summaries].map((texts) => texts.join().includes('shop/web-1 (ImagePullBackOff)'))
+    expect([named, standing.machines]).toEqual([[names, names], left])
+  },
+)
+
+test('a server that can’t list the pods does not prevent the deletion', async () => {
+  const { lines, standing, end } = await job({
+    settings: { teardown: 'always', 'logs-of': [] },
+    status: 'failure',
+    meanwhile: ({ machines }) => {
+      machines.answers['find-pods'] = () => ({ exitCode: 1, stdout: 'connection refused' })
+    },
+  })
+  expect(lines.join('\n')).toMatch(/the pods of pr-42 could not be listed: .*connection refused/)
+  expect([end, standing]).toEqual([undefined, NOTHING])
+})

@@ -1,0 +1,31 @@
+import { systemClock } from '../../src/runtime/clock.ts'
+import type { Kit } from '../../src/runtime/define-action.ts'
+import { createLog, formatEntry } from '../../src/runtime/log.ts'
+
+const RUN = { GITHUB_RUN_ID: '42', GITHUB_RUN_ATTEMPT: '1', GITHUB_REPOSITORY: 'acme/shop' }
+
+/** The kit of a step, with its outputs. The saved state is available to the post step. */
+export function stepKit(env: Record<string, string> = {}, { hasPostStep = true } = {}) {
+  const lines: string[] = []
+  const summaries: string[] = []
+  const outputs: Record<string, string> = {}
+  const state = new Map<string, string>()
+  const kit: Kit = {
+    log: createLog(
+      { write: (entry) => lines.push(`${entry.level} ${formatEntry(entry)}`), mask: () => {} },
+      Date.now,
+    ),
+    clock: systemClock,
+    signal: new AbortController().signal,
+    env: { AWS_REGION: 'eu-west-1', ...RUN, ...env },
+    output: (name, value) => {
+      outputs[name] = value
+    },
+    exportVariable: () => {},
+    state: { save: (name, value) => void state.set(name, value), get: (name) => state.get(name) ?? '' },
+    summary: async (markdown) => void summaries.push(markdown),
+    hasPostStep,
+    tempDirectory: '',
+  }
+  return { kit, lines, summaries, outputs, state }
+}

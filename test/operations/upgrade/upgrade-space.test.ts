@@ -1,0 +1,25 @@
+import { expect, test } from '@jest/globals'
+import { nodeName } from '../../sequences/account/machine.ts'
+import { running } from '../running.ts'
+
+test('a node without room for the release stops an upgrade before any change, but not a restart', async () => {
+  const { account, ok, run } = await running(
+    '--servers 1 --agents 3 --balancer none --rke2-version v1.35.4+rke2r1',
+  )
+  account.scripts['check-space'] = ({ machine }) => ({
+    release: 1e9,
+    disks: [
+      { path: '/data', free: /agent-[23]/.test(nodeName(machine)) ? 7.4e9 : 7.6e9, size: 30e9 },
+      { path: '/var/lib', free: /server/.test(nodeName(machine)) ? 0.9e9 : 1.1e9, size: 30e9 },
+    ],
+  })
+  for (const flag of ['', '--dry-run']) {
+    const { calls, exitCode, text } = await run(`upgrade shop --rke2-version v1.36.6+rke2r1 ${flag}`)
+    expect(exitCode).toBe(1)
+    expect(text).toMatch(/shop-agent-2.*3: \/data has 7.4 GB free, but the new release needs about 7.5 GB/)
+    expect(text).toContain('shop-server-1: /var/lib has 0.9 GB free')
+    expect(text).not.toContain('shop-agent-1')
+    expect(calls.join()).not.toMatch(/save-snapshot|chart-policy|download-rke2|upgrade-rke2/)
+  }
+  await ok('upgrade shop --restart')
+})

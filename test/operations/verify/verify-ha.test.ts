@@ -1,0 +1,41 @@
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, test } from '@jest/globals'
+import { tagKeys } from '../../../src/decisions/state/tags.ts'
+import { verifyHa } from '../../../src/operations/verify/definition.ts'
+import { runVerifyHa } from '../../../src/operations/verify/verify.ts'
+import { ensureSecurityGroup } from '../../../src/platform/aws/security-groups.ts'
+import { parseInputs } from '../../../src/runtime/inputs.ts'
+import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { stepKit } from '../step-kit.ts'
+
+let tempDirectory = ''
+beforeEach(async () => {
+  tempDirectory = await mkdtemp(join(tmpdir(), 'verify-ha-'))
+})
+afterEach(() => rm(tempDirectory, { recursive: true }))
+
+test('without such a cluster the error names it, and the next steps get a verdict', async () => {
+  await recordedCluster()
+  const { kit, outputs } = stepKit()
+  const inputs = parseInputs(verifyHa.inputs, { 'cluster-name': 'pr-24' })
+  await expect(runVerifyHa(inputs, { ...kit, tempDirectory })).rejects.toThrow(
+    'no cluster pr-24 was found in eu-west-1. The region has no clusters. Check aws-region too.',
+  )
+  expect(outputs).toMatchObject({ verdict: 'fail', 'report-path': join(tempDirectory, 'ha-report.json') })
+})
+
+test('a cluster whose machines have expired is not called missing', async () => {
+  const { context, world } = await recordedCluster({ servers: 1, agents: 0 })
+  await ensureSecurityGroup(context.aws.ec2, {
+    name: 'pr-42-nodes',
+    description: 'nodes',
+    vpcId: world.network.vpcs.keys().next().value ?? '',
+    tags: { [tagKeys.cluster]: 'pr-42' },
+  })
+  const inputs = parseInputs(verifyHa.inputs, { 'cluster-name': 'pr-42' })
+  await expect(runVerifyHa(inputs, { ...stepKit().kit, tempDirectory })).rejects.toThrow(
+    'pr-42 no longer has machines in eu-west-1. They were deleted, or shut down when the cluster expired.',
+  )
+})

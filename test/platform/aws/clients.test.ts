@@ -1,0 +1,64 @@
+import { once } from 'node:events'
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { DescribeVpcsCommand } from '@aws-sdk/client-ec2'
+import { afterEach, expect, test } from '@jest/globals'
+import { nameStandIns } from '../../../local-cloud/src/name-stand-ins.ts'
+import { testKey } from '../../../local-cloud/test/wire/wire-server.ts'
+import { awsClients } from '../../../src/platform/aws/clients.ts'
+import { isRetryable } from '../../../src/platform/aws/errors.ts'
+
+const before = { ...process.env }
+const closing: (() => unknown)[] = []
+afterEach(() => {
+  process.env = { ...before }
+  for (const close of closing.splice(0)) close()
+})
+
+async function useServer(answer: (response: ServerResponse) => void): Promise<void> {
+  const server = createServer((_request: IncomingMessage, response) => answer(response))
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  closing.push(() => {
+    server.closeAllConnections()
+    server.close()
+  })
+  Object.assign(process.env, {
+    AWS_ENDPOINT_URL: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    AWS_ACCESS_KEY_ID: testKey.accessKeyId,
+    AWS_SECRET_ACCESS_KEY: testKey.secretAccessKey,
+  })
+}
+
+test.each([
+  ['AWS behind a custom endpoint', undefined, []],
+  ['the local cloud', { rke2: false, cilium: true }, ['AWS', 'machines', 'RKE2', 'Cilium']],
+  ['a genuine RKE2 with our Cilium', { rke2: true, cilium: false }, ['AWS', 'machines', 'Cilium']],
+  ['a genuine RKE2', { rke2: true, cilium: true }, ['AWS', 'machines']],
+])('the stand-ins of %s', async (_, genuine, standIns) => {
+  const aws = async (_request: IncomingMessage, response: ServerResponse) =>
+    void response.writeHead(200, { 'Content-Type': 'text/xml' }).end('<DescribeVpcsResponse/>')
+  const handle = genuine ? nameStandIns(aws, () => genuine) : aws
+  await useServer((response) => handle(response.req, response))
+  const clients = awsClients('eu-west-1')
+  await clients.ec2.send(new DescribeVpcsCommand({}))
+  expect(clients.standIns()).toEqual(standIns)
+})
+
+test.each<[string, (response: ServerResponse) => void]>([
+  ['accepts a call and never answers', () => {}],
+  ['begins an answer and never ends it', (response) => response.writeHead(200).write('<Describe')],
+])('a server that %s: the call times out', async (_, answer) => {
+  let calls = 0
+  await useServer((response) => {
+    calls++
+    answer(response)
+  })
+  const { ec2 } = awsClients('eu-west-1', { answerSeconds: 0.3 })
+  const error = await ec2.send(new DescribeVpcsCommand({})).catch((thrown: unknown) => thrown)
+  expect(error).toMatchObject({
+    message: expect.stringMatching(/^AWS failed to execute DescribeVpcs: .*300 ms/),
+  })
+  expect(isRetryable(error)).toBe(true)
+  // The SDK's number of attempts.
+  expect(calls).toBe(6)
+})

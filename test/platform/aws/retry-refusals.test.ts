@@ -1,0 +1,106 @@
+import { AuthorizeSecurityGroupIngressCommand, CreateSecurityGroupCommand } from '@aws-sdk/client-ec2'
+import { DeleteParameterCommand, PutParameterCommand } from '@aws-sdk/client-ssm'
+import { afterEach, expect, test } from '@jest/globals'
+import { authorityOf } from '../../../local-cloud/src/services/authority.ts'
+import { policySchema } from '../../../local-cloud/src/world/policy.ts'
+import { startCloud } from '../../../local-cloud/test/services/start-cloud.ts'
+import { startWireServer } from '../../../local-cloud/test/wire/wire-server.ts'
+import { awsClients } from '../../../src/platform/aws/clients.ts'
+import { createParameter, parameterTags } from '../../../src/platform/aws/parameters.ts'
+
+const before = { ...process.env }
+const closing: (() => unknown)[] = []
+afterEach(async () => {
+  process.env = { ...before }
+  for (const close of closing.splice(0)) await close()
+})
+
+const OWN = { Null: { 'aws:ResourceTag/rke2-action:cluster': 'false' } }
+const POLICY = {
+  Version: '2012-10-17',
+  Statement: [
+    { Effect: 'Allow', Action: ['ssm:*', 'ec2:Create*'], Resource: '*' },
+    { Effect: 'Allow', Action: 'ec2:AuthorizeSecurityGroupIngress', Resource: '*', Condition: OWN },
+  ],
+}
+
+/** A cloud with AWS's delays, on a clock that advances only while the code under test waits. */
+async function slowCloud() {
+  let now = Date.now()
+  const clock = {
+    now: () => now,
+    sleep: async (milliseconds: number) => {
+      now += milliseconds
+    },
+  }
+  const cloud = startCloud({ speed: 1, clock, userPolicy: policySchema.parse(JSON.stringify(POLICY)) })
+  const server = await startWireServer(cloud.handlers, { authority: authorityOf(cloud.world) })
+  closing.push(server.close)
+  Object.assign(process.env, {
+    AWS_ENDPOINT_URL: server.endpoint,
+    AWS_ACCESS_KEY_ID: cloud.world.userKey.accessKeyId,
+    AWS_SECRET_ACCESS_KEY: cloud.world.userKey.secretAccessKey,
+  })
+  const started = now
+  const open = () => awsClients(cloud.world.region, { clock })
+  return { cloud, open, secondsPassed: () => (now - started) / 1000 }
+}
+
+const groupOf = (value: string | undefined) => ({
+  GroupName: 'nodes',
+  Description: 'nodes',
+  TagSpecifications: value
+    ? [
+        {
+          ResourceType: 'security-group' as const,
+          Tags: [{ Key: 'rke2-action:cluster', Value: value }],
+        },
+      ]
+    : undefined,
+})
+const rule = { IpProtocol: 'tcp', FromPort: 1, ToPort: 1, IpRanges: [{ CidrIp: '10.0.0.0/8' }] }
+const openTo = (GroupId: string | undefined) =>
+  new AuthorizeSecurityGroupIngressCommand({ GroupId, IpPermissions: [rule] })
+
+test('AccessDenied for a new resource is retried until IAM sees its tags', async () => {
+  const { open, secondsPassed } = await slowCloud()
+  const { ec2 } = open()
+  const { GroupId } = await ec2.send(new CreateSecurityGroupCommand(groupOf('pr-42')))
+  await ec2.send(openTo(GroupId))
+  expect(secondsPassed()).toBeGreaterThanOrEqual(5)
+})
+
+test('AccessDenied is thrown after 20 s for a new resource, and at once for any other', async () => {
+  const { open, secondsPassed } = await slowCloud()
+  const { ec2 } = open()
+  const { GroupId } = await ec2.send(new CreateSecurityGroupCommand(groupOf(undefined)))
+  await expect(open().ec2.send(openTo(GroupId))).rejects.toThrow(/not authorized/)
+  expect(secondsPassed()).toBe(0)
+  await expect(ec2.send(openTo(GroupId))).rejects.toThrow(/not authorized/)
+  expect(Math.floor(secondsPassed() / 10)).toBe(2)
+})
+
+const parameter = (more: object = {}) =>
+  new PutParameterCommand({ Name: '/a', Value: 'b', Type: 'String', ...more })
+
+test('a parameter with tags can be created again right after its deletion', async () => {
+  const { open, secondsPassed } = await slowCloud()
+  const { ssm } = open()
+  const create = () =>
+    createParameter(ssm, { name: '/a', value: 'b', type: 'String', description: '', tags: { a: 'b' } })
+  expect(await create()).toBe(true)
+  expect(await create()).toBe(false)
+  await ssm.send(new DeleteParameterCommand({ Name: '/a' }))
+  expect(await create()).toBe(true)
+  expect(secondsPassed()).toBeLessThan(30)
+  expect(await parameterTags(ssm, '/a')).toEqual({ a: 'b' })
+})
+
+test('two concurrent updates of a parameter both succeed', async () => {
+  const { open, cloud } = await slowCloud()
+  // An update has to take real time, for the others to meet it.
+  cloud.world.clock.sleep = (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds))
+  const written = [open(), open(), open()].map(({ ssm }) => ssm.send(parameter({ Overwrite: true })))
+  expect((await Promise.all(written)).map(({ Version }) => Version).toSorted()).toEqual([1, 2, 3])
+  expect(cloud.world.calls.get('ssm:PutParameter')).toBeGreaterThan(3)
+})

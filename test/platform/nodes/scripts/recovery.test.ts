@@ -1,0 +1,97 @@
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { gunzipSync } from 'node:zlib'
+import { expect, test } from '@jest/globals'
+import { copyOf } from '../../../../src/decisions/recovery/recovery-plan.ts'
+import { restoreSnapshot } from '../../../../src/features/backups/platform/restore-scripts.ts'
+import {
+  copyData,
+  dropData,
+  inspectData,
+  resetMembers,
+} from '../../../../src/platform/nodes/recovery-scripts.ts'
+import { createMachine, FAKE_SYSTEMCTL } from './machine.ts'
+import { createServingMachine } from './serving-machine.ts'
+
+const SERVER = '/var/lib/rancher/rke2/server'
+const DATABASE = `${SERVER}/db/etcd/member/snap/db`
+// Written by etcd 3.4: 300 ConfigMaps of which one is deleted, and a Lease in protobuf.
+const RECORDED = gunzipSync(readFileSync('test/fixtures/etcd-database.gz'))
+const survivor = { data: { revision: 303, objects: 300, writtenAt: 1_800_000_000 } }
+const COPY = `${copyOf(survivor)}/etcd/member/snap/db`
+
+// As RKE2, it writes its flag first. The first time it is stopped then, and exits with 0.
+const RKE2 = `
+if grep -q ^server: /etc/rancher/rke2/config.yaml || [ -e ${SERVER}/db/reset-flag ]; then exit 1; fi
+touch ${SERVER}/db/reset-flag
+echo reset >>${DATABASE}
+if [ -e "$FAKE/tried" ]; then echo 'Managed etcd cluster membership has been reset'; else touch "$FAKE/tried"; fi`
+
+function createServer(fakes = {}, database: string | Buffer = 'data\n') {
+  const machine = createServingMachine('serve' in fakes ? [2381] : [], {
+    systemctl: FAKE_SYSTEMCTL,
+    rke2: RKE2,
+    'rke2-killall.sh': '',
+    sync: '',
+    ...fakes,
+  })
+  const files = {
+    [DATABASE]: database,
+    [`${SERVER}/token`]: '',
+    [`${SERVER}/tls/key`]: '',
+    [`${SERVER}/cred/passwd`]: '',
+    '/etc/rancher/rke2/config.yaml': 'server: https://10.0.0.1:9345\n',
+  }
+  for (const [path, content] of Object.entries(files)) {
+    mkdirSync(dirname(machine.disk(path)), { recursive: true })
+    writeFileSync(machine.disk(path), content)
+  }
+  return machine
+}
+
+test('the data of an etcd that does not run are read from its file', () => {
+  expect(createServer({}, RECORDED).run(inspectData()).answer).toMatchObject({
+    ...survivor,
+    members: [{ name: 's1-0123abcd', address: '127.0.0.1', learner: false, listens: false }],
+  })
+})
+
+test('a truncated file is a fault, and no empty server', () => {
+  const { answer } = createServer({}, RECORDED.subarray(0, 20_000)).run(inspectData())
+  expect(answer).toMatchObject({ empty: false, data: null, fault: expect.stringContaining(DATABASE) })
+})
+
+test.each([
+  ['a quorum again', { serve: `echo 200 '{"health":"true"}'` }],
+  ['no space left', { df: 'echo; echo disk 9 9 0' }],
+])('RKE2 is not stopped with %s', (reason, fakes) => {
+  const server = createServer(fakes)
+  expect(server.run(copyData(survivor))).toMatchObject({ code: 1, stdout: expect.stringContaining(reason) })
+  expect(server.calls()).toBe('')
+})
+
+test('nothing is reset or dropped without a copy', () => {
+  const server = createServer()
+  for (const script of [resetMembers(survivor, []), dropData(survivor)])
+    expect(server.run(script).code).toBe(1)
+  expect(server.read(DATABASE)).toBe('data\n')
+})
+
+test('a reset that was stopped is repeated, one that succeeded is not, and the copy stays as it was', () => {
+  const server = createServer()
+  const [copy, reset] = [copyData(survivor), resetMembers(survivor, ['s2'])]
+  expect([copy, reset, copy, reset, reset].map((script) => server.run(script).code)).toEqual([0, 1, 0, 0, 0])
+  expect([server.read(DATABASE), server.read(COPY)]).toEqual(['data\nreset\nreset\n', 'data\n'])
+})
+
+test('RKE2 resets and restores with the umask of a unit, so that containers of other users than root can start', () => {
+  const node = { instanceId: 'i-0aaaaaaaaaaaaaaaa', name: 'a-server-1', privateIp: '10.0.0.1' }
+  const rke2 = 'umask >"$FAKE/calls"; exit 1'
+  const survivorOfLoss = createServer({ rke2, systemctl: 'echo inactive' })
+  survivorOfLoss.run(copyData(survivor))
+  survivorOfLoss.run(resetMembers(survivor, []))
+  const empty = createMachine({ rke2, systemctl: 'echo inactive', python3: 'echo token' })
+  mkdirSync(empty.disk('/var/lib/rke2-action/restore'), { recursive: true })
+  empty.run(restoreSnapshot({ node, config: '', tokenParameter: '/token', sha256: 'c0ffee' }))
+  expect([survivorOfLoss.calls(), empty.calls()]).toEqual(['0022\n', '0022\n'])
+})

@@ -1,0 +1,46 @@
+import { expect, test } from '@jest/globals'
+import * as z from 'zod'
+import { defineScript } from '../../../../src/platform/nodes/define-script.ts'
+import { createMachine, FAKE_SYSTEMCTL } from './machine.ts'
+
+/** Runs `steps` beside processes with the names of a server's static pods, and of a pod of the user. Answers with those that still run. */
+function afterRestart(steps: string, api = 'exec -a kube-apiserver sleep 60') {
+  const body = `source lib/unit.sh
+start() { setsid "$@" </dev/null >/dev/null 2>&1 3>&- & }
+start bash -c '${api}'; api=$!
+start bash -c 'exec -a /usr/local/bin/etcd sleep 60'; etcd=$!
+start unshare --net bash -c 'exec -a kube-apiserver sleep 60'; user=$!
+until [ "$(static_pids kube-apiserver)$(static_pids etcd)" = "$api $etcd " ] && grep -q ^kube-apiserver "/proc/$user/cmdline"; do sleep 0.05; done
+${steps}
+running=''
+for name in api etcd user; do
+  if grep -qs . "/proc/\${!name}/cmdline"; then running+=" $name"; fi
+done
+echo active >"$FAKE/state"
+kill -KILL "$api" "$etcd" "$user" || true
+answer "\\"\${running# }\\""`
+  const machine = createMachine({ systemctl: FAKE_SYSTEMCTL })
+  const { answer, stdout } = machine.run(defineScript({ name: 'test', body, answer: z.string() }))
+  return answer ?? stdout
+}
+
+test('a server that leaves ends its own API server, and no other', () => {
+  expect(afterRestart('restart_rke2 rke2-server leave')).toBe('etcd user')
+})
+
+test('an API server that waits for its watches is killed', () => {
+  const stubborn = 'trap "" TERM; exec -a kube-apiserver sleep 60'
+  expect(afterRestart('restart_rke2 rke2-server leave; await_end "$api" 5', stubborn)).toBe('etcd user')
+})
+
+test('the API server of the only server runs on while it has its etcd', () => {
+  expect(afterRestart('restart_rke2 rke2-server; sleep 1.5')).toBe('api etcd user')
+})
+
+test('the API server of the only server ends when RKE2 removes its etcd', () => {
+  expect(afterRestart('restart_rke2 rke2-server; kill "$etcd"; await_end "$api" 10')).toBe('user')
+})
+
+test('the restart of an agent ends nothing', () => {
+  expect(afterRestart('restart_rke2 rke2-agent leave')).toBe('api etcd user')
+})

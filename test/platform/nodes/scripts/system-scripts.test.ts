@@ -1,0 +1,80 @@
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { expect, test } from '@jest/globals'
+import { defineScript, pythonProgram } from '../../../../src/platform/nodes/define-script.ts'
+import presetCharts from '../../../../src/platform/nodes/scripts/rke2/preset-charts.py'
+import { awaitSystem, servicePool } from '../../../../src/platform/nodes/system-scripts.ts'
+import { createServingMachine } from './serving-machine.ts'
+
+const DNS = 'rke2-coredns-rke2-coredns'
+const named = (name: string, status: object, spec = {}) => ({ metadata: { name }, spec, status })
+
+function missingWith(scope: 'dns' | 'all', objects: object) {
+  const { run, writeState } = createServingMachine([6443], {
+    serve: 'if body=$(cat "$FAKE/$(basename "$1")"); then echo 200 "$body"; else echo 404 {}; fi',
+  })
+  for (const [name, one] of Object.entries(objects))
+    writeState(name, JSON.stringify(Array.isArray(one) ? { items: one } : one))
+  return run(awaitSystem({ scope, withinSeconds: 0, explains: true })).answer.missing
+}
+
+test('all of kube-system is every chart of RKE2 and every workload, even one without pods; DNS is one pod', () => {
+  const objects = {
+    jobs: [
+      named('helm-install-rke2-traefik', {}),
+      named('helm-install-rke2-cilium', { succeeded: 1 }),
+      named('of-the-user', {}),
+    ],
+    deployments: [named(DNS, { readyReplicas: 1 }, { replicas: 2 }), named('relay', {}, { replicas: 1 })],
+    daemonsets: [
+      named('cilium', { desiredNumberScheduled: 3, numberReady: 3 }),
+      named('ingress', { desiredNumberScheduled: 3, numberReady: 2 }),
+    ],
+  }
+  expect(missingWith('all', objects)).toEqual(['helm-install-rke2-traefik', DNS, 'relay', 'ingress'])
+  expect(missingWith('dns', objects)).toEqual([])
+})
+
+test.each([
+  [{ jobs: [named('helm-install-rke2-coredns', {})] }, ['helm-install-rke2-coredns']],
+  [{ deployments: [named(DNS, {}, { replicas: 1 })] }, [DNS]],
+  [{ [DNS]: { spec: { clusterIP: '127.0.0.10' } } }, ['DNS at 127.0.0.10']],
+  [{}, []],
+])('DNS is missing until it answers, unless it is disabled: %j', (objects, missing) => {
+  expect(missingWith('dns', objects)).toEqual(missing)
+})
+
+test('a metrics API that is not available is missing, and so is an API that fails', () => {
+  expect(missingWith('all', { 'v1beta1.metrics.k8s.io': { status: {} } })).toEqual(['the metrics API'])
+  const { run } = createServingMachine([6443], { serve: 'echo 500 {}' })
+  expect(run(awaitSystem({ scope: 'dns', withinSeconds: 0, explains: false })).answer.missing).toEqual([
+    'the API (status 500)',
+  ])
+})
+
+test.each(['v2', 'v2alpha1'])('the pool is created with a Cilium that serves %s', (version) => {
+  const { run } = createServingMachine([6443], {
+    serve: `case "$1 $2" in
+*/${version}/*'pools ' | */${version}/*'cilium.io/${version}"'*172.31.255.0/24*) echo 200 {};;
+*) echo 404 {};;
+esac`,
+  })
+  expect(run(servicePool('172.31.255.0/24')).answer).toEqual({ applied: true })
+})
+
+test.each([201, 409])('a chart is created once, as soon as it has a CRD, and never changed: %i', (status) => {
+  const { run, disk, calls } = createServingMachine([6443], {
+    serve: `if [ "$2" ]; then echo "$2" >>"$FAKE/calls"; echo ${status} {}
+elif mkdir "$FAKE/asked"; then echo 404 {}
+else echo 200 {}; fi`,
+  })
+  mkdirSync(disk('/etc/rancher/rke2'), { recursive: true })
+  writeFileSync(disk('/etc/rancher/rke2/config.yaml'), '')
+  const settings = { CHART_VALUES: '{"rke2-coredns": {"a": 1}}' }
+  expect(run(defineScript({ name: 'preset-charts', body: pythonProgram(presetCharts), settings })).code).toBe(
+    0,
+  )
+  expect(JSON.parse(calls())).toMatchObject({
+    metadata: { name: 'rke2-coredns' },
+    spec: { valuesContent: '{"a": 1}' },
+  })
+})

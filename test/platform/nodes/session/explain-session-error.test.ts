@@ -1,0 +1,32 @@
+import { expect, test } from '@jest/globals'
+import {
+  explainSessionError,
+  mayConnectLater,
+} from '../../../../src/platform/nodes/session/explain-session-error.ts'
+
+const refusal = (name: string, message = 'no') => Object.assign(new Error(message), { name })
+
+test.each([
+  ['TargetNotConnected', 'i-1 is not connected.', /SSM agent is not connected/],
+  [
+    'BadRequest',
+    'Enable advanced-instances tier to use Session Manager with your on-premises instances',
+    /advanced-instances tier of Systems Manager, which is charged by the hour/,
+  ],
+  ['ServiceQuotaExceededException', 'no', /aws ssm terminate-session/],
+])('%s is explained with its cause and the next step', (name, message, hint) => {
+  const explained = explainSessionError(refusal(name, message), 'demo-server-1')
+  expect(explained).toMatchObject({
+    message: `can’t start a session with demo-server-1: ${message}`,
+    hint: expect.stringMatching(hint),
+  })
+})
+
+test('other errors are returned unchanged, and only some are retryable', () => {
+  const other = refusal('AccessDenied')
+  expect(explainSessionError(other, 'demo-server-1')).toBe(other)
+  expect([refusal('TargetNotConnected'), refusal('ThrottlingException'), other].map(mayConnectLater)).toEqual(
+    [true, true, false],
+  )
+  expect(mayConnectLater(explainSessionError(refusal('TargetNotConnected'), 'demo-server-1'))).toBe(true)
+})

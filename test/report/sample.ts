@@ -1,5 +1,0 @@
-import { readFileSync } from 'node:fs'
-import { reportSchema } from '../../src/report/report.ts'
-
-/** A recorded report of a healthy cluster. */
-export const SAMPLE = reportSchema.parse(JSON.parse(readFileSync('test/report/sample-report.json', 'utf8')))

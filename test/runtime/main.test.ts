@@ -1,0 +1,130 @@
+import { afterEach, beforeEach, expect, jest, test } from '@jest/globals'
+import * as z from 'zod'
+import type { ActionDefinition, Kit } from '../../src/runtime/define-action.ts'
+
+const failures: string[] = []
+const commands: string[] = []
+const state = new Map<string, string>()
+jest.unstable_mockModule('@actions/core', () => ({
+  info: () => {},
+  notice: () => {},
+  warning: () => {},
+  error: (message: string) => failures.push(message),
+  setSecret: () => {},
+  setOutput: () => commands.push('set-output'),
+  exportVariable: () => commands.push('set-env'),
+  saveState: (name: string, value: string) => state.set(name, value),
+  getState: (name: string) => state.get(name) ?? '',
+  ExitCode: { Success: 0, Failure: 1 },
+}))
+const { main } = await import('../../src/runtime/main.ts')
+const { UserError } = await import('../../src/runtime/errors.ts')
+const { JobFailure } = await import('../../src/runtime/errors.ts')
+jest.spyOn(process, 'exit').mockImplementation(() => undefined as never)
+
+const action = (run: () => Promise<void>): ActionDefinition => ({
+  id: 'x',
+  name: 'x',
+  description: 'x',
+  icon: 'x',
+  inputs: z.object({}),
+  outputs: {},
+  run,
+})
+
+const before = process.env['GITHUB_STATE']
+beforeEach(() => {
+  process.env['GITHUB_STATE'] = 'a file'
+})
+const emitters = [
+  [process, 'SIGINT'],
+  [process, 'SIGTERM'],
+  [process.stdout, 'error'],
+  [process.stderr, 'error'],
+] as const
+const listeners = emitters.flatMap(([emitter, event]) => emitter.listeners(event))
+afterEach(() => {
+  // `main` expects a process of its own.
+  for (const [emitter, event] of emitters)
+    for (const one of emitter.listeners(event)) if (!listeners.includes(one)) emitter.off(event, one)
+  if (before === undefined) delete process.env['GITHUB_STATE']
+  process.exitCode = 0
+  failures.length = 0
+  state.clear()
+})
+
+test.each([
+  ['ended well', async () => {}, true],
+  ['failed', () => Promise.reject(new Error('x')), true],
+  [
+    'was cancelled',
+    async (kit: Kit) => {
+      process.emit('SIGINT')
+      kit.signal.throwIfAborted()
+    },
+    false,
+  ],
+  [
+    'lost its runner',
+    async (kit: Kit) => {
+      process.stdout.emit('error', Object.assign(new Error('write EPIPE'), { code: 'EPIPE' }))
+      kit.signal.throwIfAborted()
+    },
+    false,
+  ],
+])('the post step knows that the step %s', async (_, run, ended) => {
+  let reported: boolean | undefined
+  const definition = { ...action(() => Promise.resolve()), run: (_inputs: unknown, kit: Kit) => run(kit) }
+  const post: ActionDefinition['post'] = async (_kit, step) => {
+    reported = step.ended
+  }
+  await main({ ...definition, post })
+  await main({ ...definition, post }, 'post')
+  expect(reported).toBe(ended)
+})
+
+test('a JobFailure of a post step fails the job', async () => {
+  const post = () => Promise.reject(new JobFailure('machines are left'))
+  await main({ ...action(() => Promise.resolve()), post }, 'post')
+  expect(process.exitCode).toBe(1)
+  process.exitCode = 0
+})
+
+test('any other error of a post step does not fail the job', async () => {
+  await main({ ...action(() => Promise.resolve()), post: () => Promise.reject(new Error('x')) }, 'post')
+  expect(failures).toEqual([])
+})
+
+test.each([
+  ['an Error', new Error('broken'), /broken/],
+  [
+    'a UserError with its hint',
+    new UserError('no quorum', { hint: 'start server 2' }),
+    /no quorum\n→ start server 2/,
+  ],
+  ['a string', 'just a word', /just a word/],
+  ['nothing', undefined, /undefined/],
+])('%s thrown fails the step', async (_, thrown, text) => {
+  await main(action(() => Promise.reject(thrown)))
+  expect(failures).toEqual([expect.stringMatching(text)])
+  expect(process.exitCode).toBe(1)
+})
+
+test('a successful action does not fail the step', async () => {
+  await main(action(() => Promise.resolve()))
+  expect(failures).toEqual([])
+})
+
+test('without a runner nothing is printed as a workflow command, as a value may be a secret', async () => {
+  const mine = { ...process.env }
+  for (const name of ['GITHUB_ACTIONS', 'GITHUB_OUTPUT', 'GITHUB_ENV', 'GITHUB_STATE'])
+    delete process.env[name]
+  const run = async (_: unknown, kit: Kit) => {
+    kit.output('verdict', 'pass')
+    kit.exportVariable('KUBECONFIG', '/tmp/kubeconfig')
+    kit.state.save('token', 'K10-secret')
+  }
+  await main({ ...action(() => Promise.resolve()), run })
+  expect([commands, [...state], process.env['KUBECONFIG']]).toEqual([[], [], '/tmp/kubeconfig'])
+  process.env = mine
+})

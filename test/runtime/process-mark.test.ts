@@ -1,0 +1,27 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { expect, test } from '@jest/globals'
+import { lifeOf, mayLive, processMark } from '../../src/runtime/process-mark.ts'
+
+test('a process may be alive until it has ended', async () => {
+  const child = spawn('sleep', ['60'])
+  const mark = processMark(child.pid)
+  expect(mayLive(mark)).toBe(true)
+  child.kill('SIGKILL')
+  await once(child, 'close')
+  expect(mayLive(mark)).toBe(false)
+})
+
+test('another process with the same pid is not the same process', () => {
+  const [boot, namespace, pid] = processMark().split('/')
+  expect(lifeOf(processMark())).toBe('living')
+  expect(mayLive([boot, namespace, pid, '1'].join('/'))).toBe(false)
+})
+
+test.each([
+  ['of another machine', '0e9c4b8e-0000-4000-8000-000000000000/pid:[4026531836]/1/1'],
+  ['of another container', processMark().replace(/pid:\[\d+\]/, 'pid:[1]')],
+  ['without a mark', ''],
+])('a process %s may be alive', (_, mark) => {
+  expect([lifeOf(mark), mayLive(mark)]).toEqual(['unknown', true])
+})

@@ -1,0 +1,148 @@
+import { expect, test } from '@jest/globals'
+import { cis, cisManifest, evaluateCis, runOn } from '../../../src/verify/checks/cis.ts'
+import { gatherFacts } from '../../../src/verify/checks/probes/facts.ts'
+import { pollScript } from '../../../src/verify/checks/test-runs/test-run-scripts.ts'
+import { runCheck } from '../../../src/verify/checks/verdict/run-checks.ts'
+import { aCluster } from './a-cluster.ts'
+import { aContext, answersOf, type Reply } from './a-context.ts'
+import { ended, podApi } from './pod-api.ts'
+import { runScript } from './run-script.ts'
+
+const SERVER = runOn('server')
+
+/** What `kube-bench run --json` prints for these controls, as its type OverallControls has it. */
+function reportOf(...controls: readonly (readonly [id: string, text: string, status: string])[]): string {
+  const count = (status: string) => controls.filter(([, , one]) => one === status).length
+  const totals = {
+    total_pass: count('PASS'),
+    total_fail: count('FAIL'),
+    total_warn: count('WARN'),
+    total_info: count('INFO'),
+  }
+  const results = controls.map(([id, text, status]) => ({
+    test_number: id,
+    test_desc: text,
+    audit: '/bin/ps -ef | grep kube-apiserver',
+    type: '',
+    remediation: `Set what ${id} asks for,\nthen restart RKE2.\n`,
+    test_info: [],
+    status,
+    actual_value: '',
+    scored: true,
+    expected_result: '',
+  }))
+  const group = { section: '1.2', type: '', pass: 0, fail: 0, warn: 0, info: 0, desc: 'API server', results }
+  const part = { id: '1', version: 'rke2-cis-1.8', text: 'Servers', node_type: 'master', tests: [group] }
+  return JSON.stringify({ Controls: [{ ...part, ...totals }], Totals: totals })
+}
+
+const PASSED = ['1.2.1', 'Anonymous requests are refused', 'PASS'] as const
+const BY_HAND = ['1.2.21', 'The timeout of requests fits', 'WARN'] as const
+const OLD_LOGS = ['1.2.18', 'Audit logs are kept for 30 days', 'FAIL'] as const
+
+async function verdictOn(log: string, pod: object = ended('Succeeded', 0)) {
+  const { answer } = await runScript(pollScript(SERVER, 0), podApi(SERVER, pod, { log }))
+  return evaluateCis(answer, SERVER, 'kube-bench')
+}
+
+test('controls that pass, after a warning of kube-bench', async () => {
+  expect(await verdictOn(`W0601 no kubelet in PATH\n${reportOf(PASSED, BY_HAND)}`)).toMatchObject({
+    status: 'pass',
+    detail: '1 control passed on pr-42-agent-1',
+    evidence: ['pr-42-agent-1: 1 more is to be checked by hand'],
+  })
+})
+
+test('a failed control has its number, its name and the fix, and can be a known failure', async () => {
+  expect(await verdictOn(reportOf(PASSED, OLD_LOGS))).toMatchObject({
+    status: 'fail',
+    detail: '1 of 2 controls failed on pr-42-agent-1 (1.2.18 Audit logs are kept for 30 days)',
+    evidence: [
+      'pr-42-agent-1: 1.2.18 Audit logs are kept for 30 days: Set what 1.2.18 asks for, then restart RKE2.',
+      expect.stringContaining('by hand'),
+    ],
+    failures: ['1.2.18 Audit logs are kept for 30 days'],
+  })
+})
+
+test.each([
+  ['no control was tested', reportOf(BY_HAND), 'Succeeded', /^could not run: .*no control was tested/],
+  ['an empty report', reportOf(), 'Succeeded', /^could not run/],
+  ['a report that ends early', reportOf(PASSED).slice(0, -9), 'Succeeded', /^could not run/],
+  ['an error', 'unable to get benchmark version', 'Failed', /^could not run: pod Failed, exit code 1/],
+])('%s is a failure', async (_name, log, phase, detail) => {
+  const verdict = await verdictOn(log, ended(phase, phase === 'Failed' ? 1 : 0))
+  expect(verdict).toMatchObject({ status: 'fail', detail: expect.stringMatching(detail) })
+  expect(verdict).not.toHaveProperty('failures')
+})
+
+test('the pod sees the node’s processes, and only reads its files', () => {
+  const [namespace, , pod] = cisManifest(runOn('agent'), 'agent', 'registry.example.com/kube-bench:v0.15.6')
+  expect(namespace?.metadata).toMatchObject({
+    labels: { 'pod-security.kubernetes.io/enforce': 'privileged' },
+  })
+  expect(pod).toMatchObject({
+    spec: {
+      hostPID: true,
+      automountServiceAccountToken: false,
+      containers: [
+        {
+          image: 'registry.example.com/kube-bench:v0.15.6',
+          command: expect.arrayContaining(['--benchmark=rke2-cis-1.8', '--targets=node']),
+          volumeMounts: [{ readOnly: true }],
+        },
+      ],
+    },
+  })
+})
+
+/** The check on a cluster whose pods end with these lines on a server, and on an agent. */
+async function checkWith(lines: Readonly<Record<string, readonly string[]>>, change: object = {}) {
+  const reply: Reply = (script, node) => {
+    if (script.name === 'check-cis-stop') return { end: true }
+    if (script.name !== 'check-cis-start') return answersOf(aCluster(3, 3))(script, node)
+    const role = script.settings['NAMESPACE']?.split('-').at(-1) ?? ''
+    const counts = { total: 0, done: 0, failed: 0, continued: false, cleaned: true, end: true }
+    return {
+      phase: 'Succeeded',
+      reason: '',
+      node: `pr-42-${role}-1`,
+      lines: lines[role],
+      ...counts,
+      ...change,
+    }
+  }
+  return (await runCheck(cis, gatherFacts(aContext(reply)))).verdict
+}
+const GOOD = ['TOTAL 70: 60 passed, 0 failed, 10 to check by hand']
+const BAD = [
+  'TOTAL 20: 18 passed, 1 failed, 1 to check by hand',
+  'FAIL 4.2.12 Ciphers',
+  'FIX 4.2.12 Set them.',
+]
+
+test('a server and an agent are tested, and one verdict tells of both', async () => {
+  expect(await checkWith({ server: GOOD, agent: GOOD })).toMatchObject({
+    status: 'pass',
+    detail: '60 controls passed on pr-42-server-1; 60 controls passed on pr-42-agent-1',
+  })
+  expect(await checkWith({ server: GOOD, agent: BAD })).toMatchObject({
+    status: 'fail',
+    detail: '1 of 19 controls failed on pr-42-agent-1 (4.2.12 Ciphers)',
+    failures: ['4.2.12 Ciphers'],
+  })
+  // The same on both is one failure.
+  expect(await checkWith({ server: BAD, agent: BAD })).toMatchObject({ failures: ['4.2.12 Ciphers'] })
+})
+
+test('without its image it could not run, and says how to provide one', async () => {
+  const missing = { phase: 'Missing', reason: 'ErrImagePull' }
+  expect(await checkWith({ server: [], agent: [] }, missing)).toMatchObject({
+    status: 'fail',
+    detail: 'could not run: pod Missing, ErrImagePull',
+    undecided: true,
+    remedy: expect.stringMatching(
+      /^Nodes can’t pull docker\.io\/aquasec\/kube-bench:\S+\. Set cis-image to a copy/,
+    ),
+  })
+})

@@ -1,0 +1,212 @@
+import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, test } from '@jest/globals'
+import { pullFailure } from '../../../local-cloud/src/rke2/kubelet/images.ts'
+import {
+  CILIUM_CLI_IMAGE,
+  connectivityTest,
+  connectivityTestManifest,
+} from '../../../src/verify/checks/connectivity-test.ts'
+import { gatherFacts } from '../../../src/verify/checks/probes/facts.ts'
+import { CONNECTIVITY_TEST_RUNS } from '../../../src/verify/checks/test-runs/connectivity-test-modes.ts'
+import { evaluateConnectivityTest } from '../../../src/verify/checks/test-runs/evaluate-connectivity-test.ts'
+import { pollScript, stopScript } from '../../../src/verify/checks/test-runs/test-run-scripts.ts'
+import { applyKnownFailures } from '../../../src/verify/checks/verdict/known-failures.ts'
+import { runCheck } from '../../../src/verify/checks/verdict/run-checks.ts'
+import { aContext, healthy } from './a-context.ts'
+import { ended, podApi } from './pod-api.ts'
+import { runScript } from './run-script.ts'
+
+const { smoke: SMOKE, offline: OFFLINE, full: FULL } = CONNECTIVITY_TEST_RUNS
+const NAMESPACE = `${SMOKE.namespace}-1`
+
+/** What the node reports about a pod with this log, and the verdict on it. */
+async function verdictOn(pod: object, log: string) {
+  const { answer } = await runScript(pollScript(SMOKE, 0), podApi(SMOKE, pod, { log }))
+  return { answer, verdict: evaluateConnectivityTest(answer, SMOKE) }
+}
+
+// The lines and marks of cilium-cli 0.19.
+const START = `ℹ️  Single-node environment detected, enabling single-node connectivity test
+✨ [] Creating namespace ${NAMESPACE} for connectivity check...
+⌛ [] Waiting for deployment ${NAMESPACE}/client to become ready...
+ℹ️  Cilium version: 1.19.3
+🏃[${NAMESPACE}] Running 113 tests ...
+[=] [${NAMESPACE}] Test [no-policies] [1/113]
+`
+const CLIENT = `${NAMESPACE}/client-645b68dcf7-s5mdb (10.42.3.7)`
+const ECHO = `${NAMESPACE}/echo-other-node-5d7f9c8f4c-2x7kq (10.42.4.9:8080)`
+const FAILING = `${START}..
+  ❌ command "curl --silent http://10.42.4.9:8080/" failed: command terminated with exit code 28
+[=] [${NAMESPACE}] Skipping test [no-policies-from-outside] [2/113] (Feature node-without-cilium is disabled)
+[=] [${NAMESPACE}] Test [health] [3/113]
+`
+const FAILED = `${FAILING}
+📋 Test Report [${NAMESPACE}]
+❌ 2/66 tests failed (2/581 actions), 47 tests skipped, 1 scenarios skipped:
+Test [no-policies]:
+  🟥 no-policies/pod-to-pod:curl-ipv4-1: ${CLIENT} -> ${ECHO}: command "curl" failed: exit code 28
+Test [health]:
+  ❌ health/cilium-health:cilium-health-0
+[${NAMESPACE}] 2 tests failed
+`
+
+test('all tests pass', async () => {
+  const { verdict, answer } = await verdictOn(
+    ended('Succeeded', 0),
+    `${START}\n✅ [${NAMESPACE}] All 66 tests (581 actions) successful, 47 tests skipped, 1 scenarios skipped.`,
+  )
+  expect(verdict).toMatchObject({
+    status: 'pass',
+    detail: '66 tests passed, 47 skipped',
+    figures: [{ name: 'tests passed', value: 66 }],
+  })
+  expect(answer.cleaned).toBe(true)
+})
+
+test('each failed test is named with what it means, and can be a known failure', async () => {
+  const { verdict } = await verdictOn(ended('Failed', 1), FAILED)
+  expect(verdict).toMatchObject({
+    status: 'fail',
+    detail: 'tests failed: 2 of 66 (no-policies; health)',
+    evidence: expect.arrayContaining([
+      expect.stringMatching(/^no-policies: pods, services and nodes don’t all reach one another/),
+      expect.stringMatching(/^health: a Cilium agent/),
+      expect.stringMatching(/^no-policies\/pod-to-pod:curl-ipv4-1: .*-> .*echo-other-node/),
+    ]),
+  })
+  const known = (pattern: string) =>
+    ({ check: 'connectivity-test', pattern, reason: 'ticket 4711', until: '2027-02-01' }) as const
+  const apply = (...patterns: string[]) =>
+    applyKnownFailures(verdict, patterns.map(known), Date.parse('2026-12-22')).status
+  expect(apply('no-policies/pod-to-pod', 'health/*')).toBe('warn')
+  expect(apply('health/*')).toBe('fail')
+})
+
+test('progress, while it runs', async () => {
+  const running = { status: { phase: 'Running', containerStatuses: [{ state: { running: {} } }] } }
+  expect((await verdictOn(running, FAILING)).answer).toMatchObject({
+    total: 113,
+    done: 3,
+    failed: 1,
+    lines: [],
+  })
+})
+
+test.each([
+  [
+    'no test ran',
+    ended('Succeeded', 0),
+    `✅ [${NAMESPACE}] All 0 tests (0 actions) successful, 113 tests skipped, 0 scenarios skipped.`,
+    /^could not run: no test ran/,
+    /skipped every test/,
+    /All 0 tests/,
+  ],
+  [
+    'the test pods have no images',
+    ended('Failed', 1),
+    `timeout reached waiting for deployment ${NAMESPACE}/client to become ready (last error: only 0 of 1 replicas are available)`,
+    /^could not run: pod Failed, exit code 1/,
+    /images from quay\.io/,
+    /^timeout reached/,
+  ],
+  [
+    'its own image is missing',
+    {
+      status: {
+        phase: 'Pending',
+        containerStatuses: [
+          {
+            state: {
+              waiting: { reason: 'ImagePullBackOff', message: pullFailure(CILIUM_CLI_IMAGE) },
+            },
+          },
+        ],
+      },
+    },
+    '',
+    /^could not run: pod Pending, ImagePullBackOff/,
+    /can’t pull/,
+    // In the lightweight local cloud.
+    /lookup quay\.io: no such host.*does not support pulling images from registries/,
+  ],
+])('could not run: %s', async (_name, pod, log, detail, remedy, line) => {
+  const { verdict, answer } = await verdictOn(pod, log)
+  expect(verdict).toMatchObject({
+    status: 'fail',
+    detail: expect.stringMatching(detail),
+    remedy: expect.stringMatching(remedy),
+    evidence: expect.arrayContaining(answer.lines),
+  })
+  expect(answer.lines).toEqual([expect.stringMatching(line)])
+})
+
+test('what it created is deleted, its rights first', async () => {
+  const home = await mkdtemp(join(tmpdir(), 'check-'))
+  await runScript(stopScript(FULL), podApi(FULL, undefined), home)
+  const deleted = (await readFile(join(home, 'deleted'), 'utf8')).trim().split('\n')
+  expect(deleted[0]).toMatch(/clusterrolebindings\/rke2-action-connectivity-test-full$/)
+  expect(deleted.join()).toMatch(/test-full-1,.*cilium-test-ccnp2,.*allow-egress-specific-namespace-ccnp/)
+  await rm(home, { recursive: true })
+})
+
+/** As cilium-cli reads `--test` (Parameters.testEnabled). */
+const selects = ({ tests }: typeof SMOKE, name: string) => {
+  const matches = (test: string) => new RegExp(test.replace(/^!/, '')).test(name)
+  const [left, run] = [true, false].map((is) => tests.filter((test) => test.startsWith('!') === is))
+  return !left?.some(matches) && (!run?.length || run.some(matches))
+}
+test.each([
+  ['no-policies/pod-to-pod', true, true, true],
+  ['all-ingress-deny/pod-to-pod', false, true, true],
+  ['no-policies/pod-to-world', false, false, true],
+  ['to-cidr-external/pod-to-cidr', false, false, true],
+  ['no-policies/pod-to-hostport', false, false, false],
+  ['check-log-errors/no-errors-in-logs', false, false, false],
+])('%s: smoke %s, offline %s, full %s', (name, ...expected) => {
+  expect([SMOKE, OFFLINE, FULL].map((run) => selects(run, name))).toEqual(expected)
+})
+
+test('with one node for test pods, cilium-cli gets --single-node, as it would wait for another one', async () => {
+  const manifests: string[] = []
+  const verdictWith = async (taints: string[][], taintCounts: number[]) => {
+    const context = aContext((script, node) => {
+      if (script.name === 'check-cluster')
+        return { ...(healthy(script, node) as object), taints, taintCounts }
+      if (script.name === 'check-connectivity-test-stop') return { end: true }
+      if (script.name !== 'check-connectivity-test-start') return healthy(script, node)
+      manifests.push(script.settings['MANIFEST'] ?? '')
+      const last = `All 3 tests (40 actions) successful, 110 tests skipped`
+      const state = { reason: '', node: 'n', total: 3, done: 3, failed: 0, continued: false }
+      return { ...state, phase: 'Succeeded', lines: [last], cleaned: true, end: true }
+    })
+    return (await runCheck(connectivityTest, gatherFacts(context))).verdict.status
+  }
+  const server = ['CriticalAddonsOnly']
+  expect(await verdictWith([[], server], [3, 3])).toBe('pass')
+  expect(await verdictWith([[], server], [1, 3])).toBe('pass')
+  // Its only other agent is for special pods.
+  expect(await verdictWith([[], server, ['gpu']], [1, 3, 1])).toBe('pass')
+  expect(await verdictWith([[], ['gpu']], [3, 1])).toBe('pass')
+  expect(await verdictWith([[], ['node.cilium.io/agent-not-ready']], [1, 1])).toBe('pass')
+  expect(manifests.map((text) => text.includes('--single-node'))).toEqual([false, true, true, false, false])
+})
+
+test('its pod can run in a cluster with restricted pods, and the tests in namespaces without', () => {
+  const objects = connectivityTestManifest(SMOKE, { singleNode: false })
+  expect(objects.slice(0, 3)).toEqual(
+    [NAMESPACE, 'cilium-test-ccnp1', 'cilium-test-ccnp2'].map((name) =>
+      expect.objectContaining({
+        metadata: {
+          name,
+          labels: expect.objectContaining({ 'pod-security.kubernetes.io/enforce': 'privileged' }),
+        },
+      }),
+    ),
+  )
+  expect(objects.at(-1)).toMatchObject({
+    metadata: { namespace: SMOKE.namespace },
+    spec: { containers: [{ securityContext: { runAsNonRoot: true }, workingDir: '/tmp' }] },
+  })
+})

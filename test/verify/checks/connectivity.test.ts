@@ -1,0 +1,106 @@
+import { expect, test } from '@jest/globals'
+import { evaluateConnectivity } from '../../../src/verify/checks/connectivity.ts'
+import type { Verdict } from '../../../src/verify/checks/verdict/check.ts'
+import { aCluster, aNode } from './a-cluster.ts'
+import { probe, three } from './a-probe.ts'
+import { cases } from './verdict-cases.ts'
+
+const unreached = (path: 'host' | 'pod' | 'unknown', why = 'no answer', to = ['pr-42-server-1']) => ({
+  path,
+  why,
+  count: to.length,
+  to,
+})
+const off = { node: aNode('server', 1), reason: 'the machine is stopped' }
+cases('connectivity', [
+  ['healthy', () => evaluateConnectivity(three(), true), 'pass', /^6 of 6 node pairs/],
+  [
+    'one way closed',
+    () => evaluateConnectivity(three({ reached: 1, failed: [unreached('pod')] }), true),
+    'fail',
+    /^5 of 6 pairs reached; pr-42-agent-2 → pr-42-server-1$/,
+  ],
+  [
+    'an agent without answer',
+    () =>
+      evaluateConnectivity(three({ reached: 0, error: 'no cilium-agent container is running here' }), true),
+    'fail',
+    /^4 of 6 pairs reached; pr-42-agent-2 → every other node$/,
+  ],
+  [
+    'a node that is off',
+    () => evaluateConnectivity([...three().slice(1), off], true),
+    'fail',
+    /4 of 6 pairs reached; pr-42-server-1 → every other node/,
+  ],
+  [
+    'more broken than an answer holds',
+    () => evaluateConnectivity(three({ reached: 0 }), true),
+    'fail',
+    /4 of 6/,
+  ],
+  ['one node', () => evaluateConnectivity([probe('server', 1)], true), 'skip', /only one node/],
+  ['no node', () => evaluateConnectivity([], true), 'fail', /no nodes/],
+])
+
+test.each([
+  ['a closed pod network', unreached('pod'), false, /Open UDP 8472 \(VXLAN\) between/],
+  ['a closed pod network, with WireGuard', unreached('pod'), true, /Open UDP 51871 \(WireGuard/],
+  ['closed hosts', unreached('host'), true, /Open TCP 4240 /],
+  ['a node that starts', unreached('pod', 'connection refused'), true, /still starting/],
+  [
+    'a node that Cilium does not know',
+    unreached('unknown', 'Cilium does not know it'),
+    true,
+    /See the cilium check/,
+  ],
+  ['no health endpoints', unreached('pod', 'Cilium reports no address'), true, /endpointHealthChecking/],
+] as const)('connectivity: what to do about %s', (_name, failed, wireguard, remedy) => {
+  const verdict = evaluateConnectivity(three({ reached: 1, failed: [failed] }), wireguard)
+  expect(verdict).toMatchObject({ status: 'fail', remedy: expect.stringMatching(remedy) })
+})
+
+test('the report has the pairs without a connection, and examples of them if nodes are many', () => {
+  const report = ({ unreached }: Verdict) => unreached
+  expect(report(evaluateConnectivity(three(), true))).toEqual([])
+  const failing = three({ reached: 0, error: 'no cilium-agent container is running here' })
+  expect(report(evaluateConnectivity(failing, true))).toEqual([
+    {
+      from: 'pr-42-agent-2',
+      to: ['pr-42-server-1', 'pr-42-agent-1'],
+      count: 2,
+      path: 'unknown',
+      why: 'no cilium-agent container is running here',
+    },
+  ])
+  const many = Array.from({ length: 60 }, (_, at) => ({ node: aNode('agent', at + 1), reason: 'no answer' }))
+  expect(report(evaluateConnectivity(many, true))?.[0]).toMatchObject({ count: 59, to: { length: 5 } })
+})
+
+test('connectivity: a stopped machine is not reported as a closed port', () => {
+  const results = three({ reached: 1, failed: [unreached('host'), unreached('pod')] }).slice(1)
+  expect(evaluateConnectivity([...results, off], false)).toMatchObject({
+    remedy: expect.stringMatching(/^Bring back the nodes/),
+  })
+})
+
+test('connectivity: a thousand nodes without pod network fit into a few lines', () => {
+  const all = aCluster(3, 1000)
+  const nodes = [...all.servers, ...all.agents]
+  const results = nodes.map((node) => {
+    const to = nodes.slice(0, 7).map(({ name }) => name)
+    return {
+      ...probe(node.role, node.index, {
+        reached: 0,
+        failed: [{ ...unreached('pod', 'no answer', to), count: 1002 }],
+      }),
+    }
+  })
+  const verdict = evaluateConnectivity(results, false)
+  expect(verdict.detail).toBe(
+    '0 of 1005006 pairs reached; pr-42-server-1 to pr-42-server-3, pr-42-agent-1 to pr-42-agent-1000 → every other node',
+  )
+  expect(verdict.evidence).toEqual([
+    'pr-42-server-1 to pr-42-server-3, pr-42-agent-1 to pr-42-agent-1000 → every other node (pod): no answer',
+  ])
+})

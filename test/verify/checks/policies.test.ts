@@ -1,0 +1,101 @@
+import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { expect, test } from '@jest/globals'
+import { parseAllDocuments } from 'yaml'
+import { commandLine } from '../../../src/platform/nodes/script.ts'
+import { evaluatePolicies, policies } from '../../../src/verify/checks/policies.ts'
+import { gatherFacts } from '../../../src/verify/checks/probes/facts.ts'
+import { ISOLATION_POLICY } from '../../../src/verify/checks/probes/isolation-policy.ts'
+import { policiesScript } from '../../../src/verify/checks/probes/policies-script.ts'
+import { runCheck } from '../../../src/verify/checks/verdict/run-checks.ts'
+import { aContext, healthy } from './a-context.ts'
+
+test.each([
+  ['enforced', [true, false, false], 'pass', /^isolated pods can reach only each other/],
+  ['not enforced', [true, true, true], 'fail', /succeeded: other → production-1, production-1 → other$/],
+  ['one direction only', [true, false, true], 'fail', /succeeded: production-1 → other$/],
+  ['too strict', [false, false, false], 'fail', /failed: production-1 → production-2$/],
+])('%s', (_name, connected, status, detail) => {
+  const verdict = evaluatePolicies({ connected, end: true })
+  expect(verdict).toMatchObject({ status, detail: expect.stringMatching(detail) })
+  expect('remedy' in verdict).toBe(status === 'fail')
+})
+
+test('nothing is measured if policies are turned off on purpose', async () => {
+  const context = aContext((script, node) => {
+    const answer = healthy(script, node) as { cilium: object }
+    return script.name === 'check-cluster'
+      ? { ...answer, cilium: { ...answer.cilium, enforces: false } }
+      : answer
+  })
+  expect((await runCheck(policies, gatherFacts(context))).verdict).toMatchObject({ status: 'skip' })
+  expect(context.scripts).toEqual(['check-cluster'])
+})
+
+test('if a server can’t measure it, the next one is tried; without any the check fails', async () => {
+  const run = async (working: readonly string[]) => {
+    const context = aContext((script, node) =>
+      script.name !== 'check-policies'
+        ? healthy(script, node)
+        : working.includes(node.name)
+          ? { connected: [true, false, false], end: true }
+          : new Error('pod production-1: Pending ErrImagePull'),
+    )
+    return (await runCheck(policies, gatherFacts(context))).verdict
+  }
+  expect(await run(['pr-42-server-1'])).toMatchObject({ status: 'pass' })
+  expect(await run([])).toMatchObject({
+    status: 'fail',
+    detail: expect.stringMatching(/^could not run: pr-42-server-1 to pr-42-server-3: .*ErrImagePull/),
+  })
+})
+
+test('the example in the documentation is the tested policy', () => {
+  const [, yaml = ''] =
+    /## Network policies[\s\S]*?```yaml\n([\s\S]*?)```/.exec(
+      readFileSync('docs/cluster-settings.md', 'utf8'),
+    ) ?? []
+  const [isolation] = parseAllDocuments(yaml).map((document) => document.toJS())
+  expect(isolation).toMatchObject({ kind: ISOLATION_POLICY.kind, metadata: ISOLATION_POLICY.metadata })
+  expect(isolation.spec).toMatchObject({
+    ...ISOLATION_POLICY.spec,
+    egress: expect.arrayContaining(ISOLATION_POLICY.spec.egress),
+  })
+  expect(commandLine(policiesScript('pr-42-server-1'))).toMatch(/^exec bash/)
+})
+
+/** The result of free-namespace.py on an API with these answers, and the requests. */
+function freeNamespace(answers) {
+  const program = `${readFileSync('src/verify/checks/scripts/free-namespace.py', 'utf8')}
+answers, asked = json.loads(${JSON.stringify(JSON.stringify(answers))}), []
+def api(method, path, body=None):
+    name = body['metadata']['name'] if body else path.split('/')[-1]
+    asked.append(method + ' ' + name)
+    status, text = answers.get(method + ' ' + name, [201, ''])
+    return status, json.dumps(text)
+print(json.dumps([*free_namespace(api, 'ns'), asked]))`
+  return JSON.parse(execFileSync('python3', ['-ISc', program], { encoding: 'utf8' }))
+}
+
+test('a namespace that can’t be deleted does not stop the next run, and the API behind it is named', () => {
+  const message =
+    'Discovery failed for some groups, 1 failing: unable to retrieve the complete list of server APIs: metrics.k8s.io/v1beta1: the server is currently unable to handle the request'
+  const terminating = {
+    metadata: { creationTimestamp: '2026-01-01T00:00:00Z', deletionTimestamp: '2026-01-01T00:01:00Z' },
+    status: { conditions: [{ type: 'NamespaceDeletionDiscoveryFailure', status: 'True', message }] },
+  }
+  const [name, broken, asked] = freeNamespace({ 'POST ns': [409, {}], 'GET ns': [200, terminating] })
+  expect(name).toMatch(/^ns-[0-9a-f]+$/)
+  expect(broken).toEqual(['metrics.k8s.io/v1beta1'])
+  expect(asked).toEqual(['POST ns', 'GET ns', `POST ${name}`])
+  expect(evaluatePolicies({ connected: [true, false, false], broken, end: true })).toMatchObject({
+    status: 'warn',
+    detail: expect.stringMatching(/because metrics.k8s.io\/v1beta1 does not respond$/),
+  })
+})
+
+test('a namespace is used alone, and one of a killed run is deleted', () => {
+  expect(freeNamespace({})).toEqual(['ns', [], ['POST ns']])
+  const left = { metadata: { creationTimestamp: '2026-01-01T00:00:00Z' } }
+  expect(freeNamespace({ 'POST ns': [409, {}], 'GET ns': [200, left] })[2]).toContain('DELETE ns')
+})

@@ -1,0 +1,62 @@
+import { expect, test } from '@jest/globals'
+import { partitionScript, partitionServer } from '../../../src/verify/drills/partition-server.ts'
+import { createMachine } from '../../platform/nodes/scripts/machine.ts'
+import { aCluster } from '../checks/a-cluster.ts'
+import { aContext, healthy } from '../checks/a-context.ts'
+
+/** `answer` is the answer of the server that was cut off. */
+function aPartition(answer: object | Error) {
+  const requests: string[] = []
+  const context = aContext((script, node) => {
+    if (script.name !== 'partition-server') return healthy(script, node)
+    requests.push(`${node.name}: ${script.settings['PEERS']}`)
+    return answer
+  })
+  return { context, requests }
+}
+
+test('the leader is cut off from the other servers only', async () => {
+  const { context, requests } = aPartition({ accepted: false, end: true })
+  expect(await partitionServer.run(context, 20)).toMatchObject({
+    status: 'pass',
+    detail:
+      'pr-42-server-1 was cut off from the other servers for 30 s: writes failed for 6.0 s (limit 20 s), and the isolated server accepted none',
+  })
+  expect(requests).toEqual(['pr-42-server-1: 172.31.0.12 172.31.0.13'])
+  expect(context.scripts.at(-1)).toBe('drill-writer-stop')
+})
+
+test.each<[string, object | Error, number, RegExp]>([
+  [
+    'a write that only one server has',
+    { accepted: true, end: true },
+    20,
+    /accepted a write while it was cut off/,
+  ],
+  ['a long outage', { accepted: false, end: true }, 5, /^writes failed for 6.0 s \(limit 5 s\)/],
+  ['a server without nft', new Error('there is no nft on this server'), 20, /^could not measure: .*no nft/],
+])('fails: %s', async (_, answer, limit, why) => {
+  expect(await partitionServer.run(aPartition(answer).context, limit)).toMatchObject({
+    status: 'fail',
+    detail: expect.stringMatching(why),
+  })
+})
+
+test('a cluster with one server has no peers', async () => {
+  const context = aContext(healthy, { nodes: async () => aCluster(1, 1) })
+  expect(await partitionServer.run(context, 20)).toMatchObject({
+    status: 'fail',
+    detail: 'not started: a cluster with 1 server can’t survive a server failure',
+  })
+})
+
+test('packets of the peers are dropped for a while, and the rules are removed afterwards', () => {
+  // The rules exist while the server tries to write.
+  const { run, calls } = createMachine({ kubectl: 'nft list ruleset >>"$FAKE/calls"; exit 1' })
+  expect(run(partitionScript(['172.31.0.12', '172.31.0.13'], 1)).answer).toEqual({
+    accepted: false,
+    end: true,
+  })
+  expect(calls()).toMatch(/hook input .*\n\s*ip saddr \{ 172\.31\.0\.12, 172\.31\.0\.13 \} drop/)
+  expect(calls()).toMatch(/hook output .*\n\s*ip daddr \{ 172\.31\.0\.12, 172\.31\.0\.13 \} drop/)
+})

@@ -1,0 +1,72 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, test } from '@jest/globals'
+import { processMark } from '../../src/runtime/process-mark.ts'
+import { finishVerification } from '../../src/verify/finish-verification.ts'
+import { VERIFICATION_STATE } from '../../src/verify/start-verification.ts'
+import { createFiles, logOf, writeOutcome, writeProcess } from '../../src/verify/verification-files.ts'
+import { stepKit } from '../operations/step-kit.ts'
+import { recordedCluster } from '../phases/recorded-cluster.ts'
+
+let tempDirectory = ''
+beforeEach(async () => {
+  tempDirectory = await mkdtemp(join(tmpdir(), 'finish-'))
+})
+afterEach(() => rm(tempDirectory, { recursive: true }))
+
+const REQUEST = {
+  cluster: 'pr-42',
+  region: 'eu-west-1',
+  whenBusy: { onBusy: 'fail', timeout: 90 },
+  wanted: { servers: 3, agents: 0 },
+  startedAt: 0,
+  reachedAt: 0,
+  options: { checks: [], profile: 'standard', skipChecks: [], knownFailures: [], drills: [], settleTime: 0 },
+  paths: {},
+}
+
+/** The post step of a job with a verification in the background, on a clock that waits for nothing. */
+async function postStep() {
+  const directory = await createFiles(REQUEST, tempDirectory)
+  const { kit } = stepKit()
+  kit.state.save(VERIFICATION_STATE, directory)
+  let now = 0
+  const clock = {
+    now: () => now,
+    async sleep(ms: number) {
+      now += ms
+    },
+  }
+  return { directory, finish: () => finishVerification({ ...kit, clock, tempDirectory }) }
+}
+
+test('a verification that does not end is stopped, and the error says what it was doing', async () => {
+  const { directory, finish } = await postStep()
+  const child = spawn('sleep', ['60'])
+  const ended = once(child, 'exit')
+  await writeProcess(directory, { pid: child.pid, mark: processMark(child.pid), log: logOf(directory) })
+  await writeFile(
+    logOf(directory),
+    '2026-12-22T19:28:17.935Z 0.7s  verify-ha              running checks: etcd\n',
+  )
+  await expect(finish()).rejects.toThrow(
+    'timed out after 90 s waiting for the verdict on pr-42, still missing: running checks: etcd',
+  )
+  expect(await ended).toEqual([null, 'SIGTERM'])
+})
+
+test('without its files there is no verdict', async () => {
+  const { directory, finish } = await postStep()
+  await rm(directory, { recursive: true })
+  await expect(finish()).rejects.toThrow(`there is no verdict: a step of this job has deleted ${directory}`)
+})
+
+test('a cluster that was deleted meanwhile is not called unhealthy', async () => {
+  await recordedCluster()
+  const { directory, finish } = await postStep()
+  await writeOutcome(directory, async () => ({ verdict: 'fail', findings: [], topology: [] }))
+  await expect(finish()).rejects.toThrow('pr-42 was deleted before it was verified, so there is no verdict')
+})

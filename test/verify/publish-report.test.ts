@@ -1,0 +1,111 @@
+import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, test } from '@jest/globals'
+import { silentLog } from '../../src/runtime/log.ts'
+import { publishReport } from '../../src/verify/publish-report.ts'
+import { type Report, reportSchema } from '../../src/verify/report/report.ts'
+
+let directory: string
+beforeEach(async () => {
+  directory = await mkdtemp(join(tmpdir(), 'report-'))
+})
+afterEach(async () => {
+  await rm(directory, { recursive: true, force: true })
+})
+
+const report = (status: 'pass' | 'fail'): Report => ({
+  version: 1,
+  cluster: 'pr-42',
+  region: 'eu-west-1',
+  rke2Version: 'v1.35.4+rke2r1',
+  verdict: status,
+  startedAt: '2026-11-21T15:00:00.000Z',
+  seconds: 12.3,
+  findings: [
+    {
+      kind: 'check',
+      name: 'etcd',
+      claim: 'C.',
+      status,
+      detail: 'quorum lost',
+      remedy: 'Bring back 1.',
+      evidence: [],
+      figures: [],
+      seconds: 1,
+    },
+  ],
+  topology: [],
+})
+
+function publishing() {
+  const outputs: Record<string, string> = {}
+  const summaries: string[] = []
+  const kit = {
+    log: silentLog,
+    tempDirectory: directory,
+    output: (name: string, value: string) => {
+      outputs[name] = value
+    },
+    summary: async (markdown: string) => {
+      summaries.push(markdown)
+    },
+  }
+  return { kit, outputs, summaries }
+}
+
+test('writes file, outputs and summary', async () => {
+  const { kit, outputs, summaries } = publishing()
+  await publishReport(report('pass'), kit)
+  expect(outputs).toEqual({
+    verdict: 'pass',
+    'report-path': join(directory, 'ha-report.json'),
+    'html-path': join(directory, 'ha-report.html'),
+  })
+  expect(await readFile(join(directory, 'ha-report.html'), 'utf8')).toContain('quorum lost')
+  expect(reportSchema.parse(JSON.parse(await readFile(join(directory, 'ha-report.json'), 'utf8')))).toEqual(
+    report('pass'),
+  )
+  expect(summaries).toHaveLength(1)
+})
+
+test('a failed report is written everywhere before it fails the step', async () => {
+  const { kit, outputs, summaries } = publishing()
+  const path = join(directory, 'mine.json')
+  await expect(publishReport(report('fail'), kit, { 'report-path': path })).rejects.toThrow(
+    'pr-42 is not highly available: etcd',
+  )
+  expect(outputs).toEqual({
+    verdict: 'fail',
+    'report-path': path,
+    'html-path': join(directory, 'mine.html'),
+  })
+  expect(summaries[0]).toMatch(/Bring back 1/)
+})
+
+test('as JUnit too, in a directory that is created', async () => {
+  const { kit } = publishing()
+  const path = join(directory, 'results/junit.xml')
+  await publishReport(report('pass'), kit, { 'junit-path': path })
+  expect(await readFile(path, 'utf8')).toMatch(/^<\?xml .*<testcase classname="pr-42.check" name="etcd"/s)
+})
+
+test('a path that can’t be written fails the step, after everything else was written', async () => {
+  const { kit, outputs, summaries } = publishing()
+  const paths = { 'report-path': directory, 'junit-path': join(directory, 'junit.xml') }
+  await expect(publishReport(report('pass'), kit, paths)).rejects.toThrow(
+    /^the report could not be written to .*EISDIR/,
+  )
+  expect(outputs).toEqual({ verdict: 'pass', 'html-path': join(directory, 'ha-report.html') })
+  expect(summaries).toHaveLength(1)
+  expect(await readFile(paths['junit-path'], 'utf8')).toContain('etcd')
+})
+
+test('the command line hides findings in the log only if it can print them from the file', async () => {
+  const { kit } = publishing()
+  const events: unknown[] = []
+  const log = { ...silentLog, info: (_: string, event?: unknown) => void events.push(event) }
+  for (const path of [join(directory, 'a.json'), '/dev/null'])
+    await publishReport(report('pass'), { ...kit, log }, { 'report-path': path })
+  expect(events.filter((event) => event !== undefined)).toHaveLength(1)
+})
