@@ -1,10 +1,13 @@
 /** An error that the user can fix. It says what failed and the likely cause; the hint says what to do. */
 export class UserError extends Error {
+  /** Names the kind of error in kebab-case, such as `cluster-protected`. It stays the same when the wording changes. */
+  readonly code: string | undefined
   readonly hint: string | undefined
 
-  constructor(message: string, options: { hint?: string | undefined; cause?: unknown } = {}) {
+  constructor(message: string, options: { code?: string; hint?: string | undefined; cause?: unknown } = {}) {
     super(message, options.cause === undefined ? undefined : { cause: options.cause })
     this.name = 'UserError'
+    this.code = options.code
     this.hint = options.hint
   }
 }
