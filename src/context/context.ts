@@ -7,7 +7,7 @@ import type { RunIdentity } from '../platform/github/run-identity.ts'
 import type { NodeRunner } from '../platform/nodes/node-runner.ts'
 import type { Clock } from '../runtime/clock.ts'
 import type { Log } from '../runtime/log.ts'
-import type { SettingChanges } from './keep-settings.ts'
+import type { SettingChanges } from './resolve-settings.ts'
 
 /** What a run needs to find a cluster, and to keep, report or delete it. */
 export type ClusterRef = Pick<ClusterSpec, 'clusterName'>

@@ -255,7 +255,7 @@ export function permitRecovery({ spec }: Context, confirm: string | undefined) {
   return { resetMembers, dropData }
 }
 
-/** A member of etcd whose data is proven to be gone already, so that its removal destroys nothing. Only `goneMembers` makes one. */
+/** A member of etcd whose data is proven to be gone already, so that its removal destroys nothing. Only `findLostMembers` makes one. */
 export type LostMember = EtcdMember & { readonly isLost: true }
 
 export const removeLostMember = ({ id, name, address }: LostMember) =>

@@ -6,8 +6,8 @@ import { beginCopy } from '../features/saves/context/copy-source.ts'
 import { ensureSecret, listParameters, readSecret, replaceSecret } from '../platform/aws/parameters.ts'
 import { DETAIL } from '../runtime/events.ts'
 import type { Context } from './context.ts'
-import { storeSettings } from './keep-settings.ts'
 import { ownerTags } from './ownership.ts'
+import { storeSettings } from './resolve-settings.ts'
 import { tokenSecret, warnAboutSharedToken } from './token-secret.ts'
 
 /** The secrets that servers and agents join with. They are generated here and stored in Parameter Store only, and so are the settings of the cluster. */

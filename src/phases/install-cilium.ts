@@ -25,7 +25,7 @@ import { step } from '../runtime/next-step.ts'
 import { pluralizeAll } from '../runtime/pluralize.ts'
 import { awaitJoined, probeServers, secondsToProbe } from './nodes/await-nodes.ts'
 import { settledNodes } from './nodes/await-ready.ts'
-import { deleteGoneNodes } from './nodes/gone-machines.ts'
+import { deleteOrphanedNodes } from './nodes/lost-machines.ts'
 import { retireManifests } from './nodes/retire-manifests.ts'
 
 /**
@@ -112,7 +112,7 @@ async function awaitRollout(
       last = status
       if (status?.done) return { done: status.desired }
       if (status && status.desired > nodeCount)
-        nodeCount = machines + (await deleteGoneNodes(context, server)).length
+        nodeCount = machines + (await deleteOrphanedNodes(context, server)).length
       if (status?.unready.some((line) => NEVER.test(line)))
         throw rolloutFailure('cannot run on these machines', status)
       // With `abort`, a chart that failed by chance, such as while a server joined etcd, is only tried again on request.

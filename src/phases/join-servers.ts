@@ -19,8 +19,8 @@ import { UserError } from '../runtime/errors.ts'
 import { nodesAre, progressOf } from '../runtime/events.ts'
 import { assertNoForeignData, awaitJoined, isDown, isUp, probeServers } from './nodes/await-nodes.ts'
 import { noMachines, settledNodes } from './nodes/await-ready.ts'
-import { goneMembers } from './nodes/gone-machines.ts'
 import { installOn, storePolicies } from './nodes/install-on.ts'
+import { findLostMembers } from './nodes/lost-machines.ts'
 import { deleteNodesByName, mayRegister } from './nodes/nodes-by-name.ts'
 import { passToJoined } from './nodes/pass-to-joined.ts'
 import { awaitCaHash, type Entrance, startServers } from './nodes/start-joining.ts'
@@ -44,7 +44,7 @@ export const joinServers: Phase = {
     const plan = joinPlan(states, stopped, context.spec.join)
     if ('error' in plan) throw new UserError(plan.error, { hint: plan.hint })
     await restart(context, plan.start)
-    const gone = await goneMembers(context, plan.remove, { servers, states })
+    const gone = await findLostMembers(context, plan.remove, { servers, states })
     for (const member of gone) await removeStaleMember(context, plan.seed, member)
     if (plan.waves.length) {
       const [caHash] = await runTogether(context, [

@@ -1,7 +1,7 @@
 import type { Context } from '../context/context.ts'
 import { permitRemoval, reasonToRemove } from '../context/destroy.ts'
-import { storeSettings } from '../context/keep-settings.ts'
 import type { Phase } from '../context/phase.ts'
+import { storeSettings } from '../context/resolve-settings.ts'
 import { machineRequests } from '../decisions/machines/plan.ts'
 import {
   launchedFor,
@@ -25,7 +25,7 @@ import { step, thisStep } from '../runtime/next-step.ts'
 import { waitFor } from '../runtime/wait-for.ts'
 import { isUp, probeServers } from './nodes/await-nodes.ts'
 import { uncordonNodes } from './nodes/drain-node.ts'
-import { deleteGoneNodes } from './nodes/gone-machines.ts'
+import { deleteOrphanedNodes } from './nodes/lost-machines.ts'
 import { readPlacement } from './nodes/read-placement.ts'
 import { assertConfirmed, type RemovalTerms } from './nodes/vacate-node.ts'
 import { removalObstacles, removeNode, tagMachines } from './remove-node.ts'
@@ -158,7 +158,7 @@ export const removeNodes = (terms: RemovalTerms): Phase => ({
 
 /** A run that was killed may have left the Node of a machine that it had terminated, or have drained one that stays now. */
 async function tidyNodes(context: Context, seed: ClusterNode): Promise<void> {
-  await deleteGoneNodes(context, seed)
+  await deleteOrphanedNodes(context, seed)
   await uncordonNodes(context, seed)
 }
 

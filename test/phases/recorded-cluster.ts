@@ -8,8 +8,8 @@ import { createWorld, type World } from '../../local-cloud/src/world/world.ts'
 import { directHandler } from '../../local-cloud/test/wire/direct-handler.ts'
 import { startWireServer } from '../../local-cloud/test/wire/wire-server.ts'
 import type { Context } from '../../src/context/context.ts'
-import { keepSettings } from '../../src/context/keep-settings.ts'
 import { openContext } from '../../src/context/open-context.ts'
+import { resolveSettings } from '../../src/context/resolve-settings.ts'
 import { keptNames } from '../../src/decisions/settings/kept-settings.ts'
 import { clusterSpec } from '../../src/decisions/settings/spec.ts'
 import { prepareRestore } from '../../src/features/backups/phases/prepare-restore.ts'
@@ -85,14 +85,14 @@ export async function recordedCluster(
   /** What another run with only these settings works with. */
   const nextRun = async (more: Record<string, unknown> = {}): Promise<Context> => {
     const { context, requested } = open(more, {})
-    const next = await keepSettings(context, requested)
+    const next = await resolveSettings(context, requested)
     reportChanges(next)
     return next
   }
   const restoreRun = async (more: Record<string, unknown>) => {
     const { context, requested } = open(more, {})
     const prepared = await prepareRestore(context, requested)
-    return { context: await keepSettings(context, prepared), restore: prepared.restore }
+    return { context: await resolveSettings(context, prepared), restore: prepared.restore }
   }
   /** From now on this operation fails. */
   const failCall = (operation: string, fault: () => AwsFault) => refusals.set(operation, fault)

@@ -1,5 +1,5 @@
 import type { Context } from '../../context/context.ts'
-import { storeSettings } from '../../context/keep-settings.ts'
+import { storeSettings } from '../../context/resolve-settings.ts'
 import type { Operation, Plan } from '../../operations/frame/operation.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { OUTCOME } from '../../runtime/events.ts'

@@ -1,5 +1,5 @@
-import { storeSettings } from '../../context/keep-settings.ts'
 import { runPhases } from '../../context/phase.ts'
+import { storeSettings } from '../../context/resolve-settings.ts'
 import type { Operation, Plan } from '../../operations/frame/operation.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { openImages } from './phases/check-images.ts'

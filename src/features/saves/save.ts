@@ -1,7 +1,7 @@
 import type { Context } from '../../context/context.ts'
 import { permitDeletion } from '../../context/destroy.ts'
-import { keepSettings } from '../../context/keep-settings.ts'
 import { readRequest } from '../../context/read-spec.ts'
+import { resolveSettings } from '../../context/resolve-settings.ts'
 import type { TeardownContext } from '../../context/teardown-context.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { endJob } from '../../operations/frame/end-job.ts'
@@ -66,7 +66,7 @@ export const endSave = (kit: Kit<string>, ended: EndedStep): Promise<void> =>
   endJob(kit, ended, async ({ clusterName: cluster, awsRegion, timeout }) => {
     const { spec, requested } = readRequest({ 'cluster-name': cluster, 'aws-region': awsRegion, timeout })
     await withClusterLease(spec, { ...kit, log: kit.log.scoped('save') }, async (context) =>
-      undoInterruptedSave(await keepSettings(context, requested)),
+      undoInterruptedSave(await resolveSettings(context, requested)),
     ).catch((cause: unknown) => {
       throw new JobFailure(`${cluster} may still be stopped: ${firstLineOf(cause)}`, {
         cause,

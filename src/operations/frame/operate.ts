@@ -9,7 +9,7 @@ import { withRenewedCredentials } from '../../context/with-renewed-credentials.t
 import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import { isSameRun } from '../../decisions/state/lease.ts'
 import { allNodes } from '../../decisions/state/nodes.ts'
-import { withoutExpiry } from '../../features/expiry/phases/ensure-expiry.ts'
+import { withExpiryExtended } from '../../features/expiry/phases/ensure-expiry.ts'
 import { holdOnFailure } from '../../features/expiry/phases/hold.ts'
 import { askEarly } from '../../phases/nodes/ask-early.ts'
 import { callerIdentity } from '../../platform/aws/identity.ts'
@@ -65,7 +65,7 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
       if ('logs-of' in inputs.given) note({ logsOf: spec.logsOf })
       const outputs =
         operation.reportsCluster === false ? async () => {} : () => setClusterOutputs(context, kit)
-      await withoutExpiry(context, () =>
+      await withExpiryExtended(context, () =>
         runSteps([
           outputs,
           () => Promise.all([runPhases(work.phases, { ...context, runner }), work.alongside?.(context)]),

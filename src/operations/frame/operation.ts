@@ -1,7 +1,7 @@
 import type { Context } from '../../context/context.ts'
-import { keepSettings } from '../../context/keep-settings.ts'
 import type { Phases } from '../../context/phase.ts'
 import type { Requested } from '../../context/read-spec.ts'
+import { resolveSettings } from '../../context/resolve-settings.ts'
 import { describeUnapplied } from '../../decisions/settings/desired-settings.ts'
 import { hostPortFaults } from '../../decisions/settings/exposed-ports.ts'
 import { settingsError } from '../../decisions/settings/settings.ts'
@@ -82,7 +82,7 @@ export async function planOperation<Options, Planned extends Plan>(
   if (faults.length) throw settingsError(faults)
   if (!planner.mayBeMissing) await assertClusterExists(opened)
   const requested = (await planner.prepare?.(opened, given)) ?? given
-  const context = await keepSettings(opened, requested, planner.restarts)
+  const context = await resolveSettings(opened, requested, planner.restarts)
   await checkUnfinished(planner.name, context, requested)
   const log = planner.name === 'cluster' ? context.log : context.log.scoped(planner.name)
   const plan = await planner.plan({ ...context, log }, options, requested)

@@ -8,7 +8,7 @@ import { inputsFor } from '../../decisions/settings/inputs.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { statesOf } from '../../phases/join-servers.ts'
 import { findUnregistered } from '../../phases/nodes/await-agents.ts'
-import { goneMembers } from '../../phases/nodes/gone-machines.ts'
+import { findLostMembers } from '../../phases/nodes/lost-machines.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { runningNodes } from '../../platform/nodes/upgrade-scripts.ts'
 import type { Kit } from '../../runtime/define-action.ts'
@@ -120,7 +120,7 @@ async function planRepairs(context: Context): Promise<string[]> {
     context.spec.join,
   )
   if ('error' in plan) throw new UserError(plan.error)
-  const gone = await goneMembers(context, plan.remove, { servers, states })
+  const gone = await findLostMembers(context, plan.remove, { servers, states })
   const joining = (await findUnregistered(context, agents, 0)).map(({ node }) => node)
   const [running] = answersOf(await context.runner.run(runningNodes(), [plan.seed]))
   const registered = running?.groups.flatMap(({ names }) => names) ?? []

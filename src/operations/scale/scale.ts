@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { Context } from '../../context/context.ts'
-import { assertLaunchable } from '../../context/keep-settings.ts'
 import { runPhases } from '../../context/phase.ts'
+import { assertLaunchable } from '../../context/resolve-settings.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
 import { withPresent } from '../../decisions/machines/scale-plan.ts'
 import { volumeName, volumesOn } from '../../decisions/placement/local-volumes.ts'

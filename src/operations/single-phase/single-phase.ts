@@ -1,5 +1,5 @@
 import type { Context } from '../../context/context.ts'
-import { storeSettings } from '../../context/keep-settings.ts'
+import { storeSettings } from '../../context/resolve-settings.ts'
 import { passOnImages } from '../../features/container-images/phases/load-images.ts'
 import { inviteMachines } from '../../features/own-machines/phases/invite-machines.ts'
 import { undoInterruptedSave } from '../../features/saves/phases/resume-original.ts'

@@ -10,7 +10,7 @@ import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { upgradeRke2 } from '../../platform/nodes/upgrade-scripts.ts'
 import { nodesAre } from '../../runtime/events.ts'
 import { awaitBack, awaitCalm, awaitStillCalm } from './await-settled.ts'
-import { withWayBack } from './take-back.ts'
+import { withRollback } from './rollback.ts'
 
 export interface StepOptions {
   /** Exact. */
@@ -28,7 +28,7 @@ export interface StepOptions {
  * Restarts one server, or some agents, with a version and its settings, and waits until the next node may follow.
  * A server is out of the load balancer meanwhile.
  * @param seed a server whose API shows the nodes
- * @throws UserError if a node does not come back; TakenBack if it does with its former settings
+ * @throws UserError if a node does not come back; RolledBackError if it does with its former settings
  */
 export async function restartNodes(
   context: Context,
@@ -55,7 +55,7 @@ export async function restartNodes(
       leaves: role === 'server' && servers.length > 1,
     })
     answersOf(await runner.run(script, nodes))
-    await withWayBack(context, nodes, role, (bounded) => awaitBack(bounded, nodes, { version, seed }))
+    await withRollback(context, nodes, role, (bounded) => awaitBack(bounded, nodes, { version, seed }))
   }
   await (server ? withoutTraffic(context, server, restart) : restart())
   // The restart may have interrupted a chart, which needs another attempt.

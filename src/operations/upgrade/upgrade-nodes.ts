@@ -1,6 +1,6 @@
 import type { Context } from '../../context/context.ts'
 import { permitSnapshot } from '../../context/destroy.ts'
-import { storeSettings } from '../../context/keep-settings.ts'
+import { storeSettings } from '../../context/resolve-settings.ts'
 import { nodesOf, type RunningNode, type UpgradeStep } from '../../decisions/machines/upgrade-plan.ts'
 import { type ClusterNode, nodeNamesOf } from '../../decisions/state/nodes.ts'
 import { compareVersions } from '../../decisions/values/compare-versions.ts'
@@ -17,7 +17,7 @@ import { pluralize } from '../../runtime/pluralize.ts'
 import { awaitCalm } from './await-settled.ts'
 import { snapshotName, stoppedAt, stoppedBetween, takenBackAt } from './describe-stop.ts'
 import type { StepOptions } from './restart-nodes.ts'
-import { keepFormerSettings, TakenBack } from './take-back.ts'
+import { keepFormerSettings, RolledBackError } from './rollback.ts'
 import { upgradeStep } from './upgrade-step.ts'
 
 export interface Upgrade {
@@ -88,7 +88,7 @@ export async function upgradeNodes(
       )
     } catch (error) {
       if (error === given.reason) throw stoppedBetween(error, stop)
-      if (!(error instanceof TakenBack)) throw new AggregateError([error, stoppedAt(names, stop)])
+      if (!(error instanceof RolledBackError)) throw new AggregateError([error, stoppedAt(names, stop)])
       const isPending = done.length > 0 || !(await forgetNewSettings(context))
       throw new AggregateError([error.cause, takenBackAt(names, stop, isPending)])
     }

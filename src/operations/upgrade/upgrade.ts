@@ -1,5 +1,5 @@
-import { storeSettings } from '../../context/keep-settings.ts'
 import type { Phases } from '../../context/phase.ts'
+import { storeSettings } from '../../context/resolve-settings.ts'
 import type { ClusterNode, Role } from '../../decisions/state/nodes.ts'
 import { returnToBalancer } from '../../features/load-balancer/phases/out-of-balancer.ts'
 import { findSeed } from '../../phases/join-agents.ts'

@@ -1,7 +1,7 @@
 import type { Context } from '../../context/context.ts'
-import { withStoredSettings } from '../../context/keep-settings.ts'
 import { openContext } from '../../context/open-context.ts'
 import { type Requested, readRequest } from '../../context/read-spec.ts'
+import { withStoredSettings } from '../../context/resolve-settings.ts'
 import { withRenewedCredentials } from '../../context/with-renewed-credentials.ts'
 import { allNodes, isOwnMachine } from '../../decisions/state/nodes.ts'
 import { timeTag } from '../../decisions/state/tags.ts'

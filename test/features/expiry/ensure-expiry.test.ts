@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../../local-cloud/src/wire/service.ts'
-import { confirmExpiry, withoutExpiry } from '../../../src/features/expiry/phases/ensure-expiry.ts'
+import { confirmExpiry, withExpiryExtended } from '../../../src/features/expiry/phases/ensure-expiry.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { recordedCluster } from '../../phases/recorded-cluster.ts'
 
@@ -15,14 +15,14 @@ async function provisioned() {
 
 test('a cluster outlives a run that takes longer than its ttl', async () => {
   const { context } = await provisioned()
-  await withoutExpiry(context, () => context.clock.sleep(45_000))
+  await withExpiryExtended(context, () => context.clock.sleep(45_000))
   const { servers } = await context.nodes()
   expect(servers[0].expiresAt).toBeGreaterThan(Date.now())
 })
 
 test('an expiry that can’t be extended during a run is a warning, and the run goes on', async () => {
   const { context, failCall, lines } = await provisioned()
-  await withoutExpiry(context, () => {
+  await withExpiryExtended(context, () => {
     failCall('DescribeInstances', denied)
     return context.clock.sleep(30_000)
   })

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../../local-cloud/src/wire/service.ts'
-import { storeSettings } from '../../../src/context/keep-settings.ts'
 import { runPhases } from '../../../src/context/phase.ts'
+import { storeSettings } from '../../../src/context/resolve-settings.ts'
 import { inviteMachines } from '../../../src/features/own-machines/phases/invite-machines.ts'
 import { listClusters } from '../../../src/operations/list/list-clusters.ts'
 import { listLines, listOutput, listsOf } from '../../../src/operations/list/tables.ts'

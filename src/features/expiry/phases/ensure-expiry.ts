@@ -48,7 +48,7 @@ export const confirmExpiry = (context: Context): Promise<number> =>
   })
 
 /** Does `work` while the cluster can't expire. */
-export async function withoutExpiry(context: Context, work: () => Promise<void>): Promise<void> {
+export async function withExpiryExtended(context: Context, work: () => Promise<void>): Promise<void> {
   const { clock, log, spec } = context
   const over = new AbortController()
   const signal = anySignal(context.signal, over.signal)

@@ -42,7 +42,7 @@ export interface SettingChanges extends Omit<Desired, 'spec' | 'faults'> {
  * @param restarts whether the run restarts RKE2 on the nodes
  * @throws UserError when the settings of the run don't fit those of the cluster
  */
-export async function keepSettings(
+export async function resolveSettings(
   context: Context,
   { chosen, names: inputs }: Requested,
   restarts = false,

@@ -14,7 +14,7 @@ type Server = ClusterNode & { readonly probed: ServerState | undefined }
  * Those of `members` whose machines are proven to be gone, or have lost their data. A member that only isn't found is not: its machine may
  * have another address, or lack a tag. For each of these there is a warning.
  */
-export async function goneMembers(
+export async function findLostMembers(
   context: Context,
   members: readonly EtcdMember[],
   { servers, states }: { servers: readonly ClusterNode[]; states: readonly ServerState[] },
@@ -60,7 +60,10 @@ async function holderOf(
  * @param seed a server whose API is ready
  * @returns the Nodes that belong to no machine of the cluster and stay: they are not ours, or may still have a machine
  */
-export async function deleteGoneNodes(context: Context, seed: ClusterNode): Promise<readonly OtherNode[]> {
+export async function deleteOrphanedNodes(
+  context: Context,
+  seed: ClusterNode,
+): Promise<readonly OtherNode[]> {
   const known = nodeNamesOf(allNodes(await context.nodes()))
   const prefix = seed.vpcId ? `${seed.prefix ?? context.spec.clusterName}-` : ''
   const script = () => otherNodes(prefix, known)

@@ -6,7 +6,7 @@ import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { keepSettings, takeBackSettings } from '../../platform/nodes/upgrade-scripts.ts'
 
 /** Nodes did not start with new settings, and run with their former ones again. `cause` is the failure. */
-export class TakenBack extends Error {}
+export class RolledBackError extends Error {}
 
 const changesSettings = ({ changes }: Context) => Boolean(changes?.pending.length)
 
@@ -21,9 +21,9 @@ const START_SECONDS = 300
 
 /**
  * Waits for restarted nodes. If they have new settings and don't come back, they get their former settings and restart again.
- * @throws TakenBack if that works; the error of `awaitBack` if no setting has changed; AggregateError of both attempts
+ * @throws RolledBackError if that works; the error of `awaitBack` if no setting has changed; AggregateError of both attempts
  */
-export async function withWayBack(
+export async function withRollback(
   context: Context,
   nodes: readonly ClusterNode[],
   role: Role,
@@ -45,6 +45,6 @@ export async function withWayBack(
     } catch (error) {
       throw new AggregateError([cause, error])
     }
-    throw new TakenBack('the settings were rolled back', { cause })
+    throw new RolledBackError('the settings were rolled back', { cause })
   }
 }
