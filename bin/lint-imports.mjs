@@ -27,13 +27,11 @@ const DESTRUCTIVE = {
     'DeleteSnapshotCommand',
   ],
   'features/saves/platform/saves.ts': ['deleteSave', 'deleteImage'],
-  'aws/s3.ts': ['deleteObject'],
+  'platform/aws/s3.ts': ['deleteObject'],
   'platform/aws/cluster-bucket.ts': ['deleteClusterBucket', 'deleteObject'],
-  'platform/nodes/scripts.ts': [
-    'removeMember',
-    'moveExpiry',
-    'remove-member.py',
-    'move-expiry.sh',
+  'platform/nodes/scripts.ts': ['removeMember', 'remove-member.py'],
+  'features/expiry/platform/move-expiry.ts': ['moveExpiry', 'move-expiry.sh'],
+  'features/machine-images/platform/bake-scripts.ts': [
     'importImages',
     'import-images.sh',
     'forgetMachine',

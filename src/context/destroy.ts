@@ -11,7 +11,9 @@ import { isArchiveOf } from '../features/container-images/decisions/loaded-image
 import { userArchives } from '../features/container-images/platform/image-lists.ts'
 import { type AgeLimit, isPastLimit } from '../features/expiry/decisions/age-limit.ts'
 import { latestTime, NEVER } from '../features/expiry/decisions/expiry.ts'
+import { moveExpiry } from '../features/expiry/platform/move-expiry.ts'
 import { type BakedImage, decideImage, orphans } from '../features/machine-images/decisions/baked-image.ts'
+import { forgetMachine, importImages } from '../features/machine-images/platform/bake-scripts.ts'
 import {
   deleteImage,
   deleteSnapshot,
@@ -31,7 +33,7 @@ import { deleteObject } from '../platform/aws/s3.ts'
 import { findSecurityGroups } from '../platform/aws/security-groups.ts'
 import { leaveEtcd } from '../platform/nodes/drain-scripts.ts'
 import { dropData, resetMembers } from '../platform/nodes/recovery-scripts.ts'
-import { forgetMachine, importImages, moveExpiry, removeMember } from '../platform/nodes/scripts.ts'
+import { removeMember } from '../platform/nodes/scripts.ts'
 import { firstLineOf, UserError } from '../runtime/errors.ts'
 import { step } from '../runtime/next-step.ts'
 import type { Context } from './context.ts'

@@ -6,10 +6,10 @@ test.each([
   "import {\n  findSaves,\n  deleteSave as forget,\n} from '../platform/aws/saves.ts'",
   "import { DeleteVolumeCommand } from '@aws-sdk/client-ec2'",
   "import * as scripts from '../platform/nodes/drain-scripts.ts'",
-  "const { moveExpiry } = await import('../platform/nodes/scripts.ts')",
+  "const { moveExpiry } = await import('../features/expiry/platform/move-expiry.ts')",
   "import body from './scripts/remove-member.py'",
   "import { restoreSnapshot } from '../platform/nodes/restore-scripts.ts'",
-  "import { forgetMachine } from '../platform/nodes/scripts.ts'",
+  "import { forgetMachine } from '../features/machine-images/platform/bake-scripts.ts'",
   "import body from './scripts/uninstall-rke2.sh'",
   'await tagFound(aws, found, { [tagKeys.expiresAt]: timeTag(0) })',
 ])('only the door may have %j', (text) => {

@@ -12,8 +12,8 @@ import { userTagsIn } from '../../decisions/state/user-tags.ts'
 import { findOwnVpc } from '../../platform/aws/own-vpc.ts'
 import { findSecurityGroups } from '../../platform/aws/security-groups.ts'
 import { readCiliumValues } from '../../platform/nodes/cilium-scripts.ts'
-import { launchSettings } from '../../platform/nodes/scripts.ts'
 import { settingsInTags } from '../decisions/applied-settings.ts'
+import { launchSettings } from '../platform/launch-settings.ts'
 
 /** The settings of a cluster whose release stored hashes of them only, and no hash of what `topology` selected: from AWS and the nodes. */
 export async function earlierSettings(

@@ -1,10 +1,5 @@
 import * as z from 'zod'
-import launchSettingsBody from '../../compat/platform/scripts/launch-settings.sh'
 import { LIFETIME_KEYS, type Tags } from '../../decisions/state/tags.ts'
-import moveExpiryBody from '../../features/expiry/platform/scripts/move-expiry.sh'
-import timer from '../../features/expiry/platform/scripts/timer.sh'
-import forgetMachineBody from '../../features/machine-images/platform/scripts/forget-machine.sh'
-import importImagesBody from '../../features/machine-images/platform/scripts/import-images.sh'
 import { defineScript, pythonFunction, pythonProgram } from './define-script.ts'
 import type { NodeAddress } from './node-runner.ts'
 import { preparationFor } from './prepare-machine.ts'
@@ -20,7 +15,6 @@ import failedManifestsBody from './scripts/rke2/failed-manifests.py'
 import fetchRke2Body from './scripts/rke2/fetch-rke2.sh'
 import install from './scripts/rke2/install.sh'
 import installRke2Body from './scripts/rke2/install-rke2.sh'
-import isImported from './scripts/rke2/is-imported.sh'
 import joinBody from './scripts/rke2/join.sh'
 import keepRoutes from './scripts/rke2/keep-routes.sh'
 import otherData from './scripts/rke2/other-data.sh'
@@ -35,7 +29,6 @@ import startFirstServerBody from './scripts/rke2/start-first-server.sh'
 import startServerBody from './scripts/rke2/start-server.sh'
 import writeConfig from './scripts/rke2/write-config.sh'
 import writeFilesBody from './scripts/rke2/write-files.sh'
-import containerdAlone from './scripts/shared/containerd-alone.sh'
 import parameterStore from './scripts/shared/parameter-store.py'
 import signRequest from './scripts/shared/sign-request.py'
 import ssmEndpoint from './scripts/shared/ssm-endpoint.py'
@@ -108,24 +101,6 @@ export const ready = () =>
     cacheable: true,
   })
 
-/** What an EC2 instance was launched with. Empty if its user data does not say. */
-export const launchSettings = () =>
-  defineScript({
-    name: 'launch-settings',
-    body: launchSettingsBody,
-    answer: z.object({ artifactsUrl: z.string() }),
-  })
-
-/** Changes when the machine stops itself. `expiresAt` is in milliseconds since the epoch. */
-export const moveExpiry = (expiresAt: number) =>
-  defineScript({
-    name: 'move-expiry',
-    body: `${timer}\n${moveExpiryBody}`,
-    answer: z.object({ moved: z.literal(true) }),
-    settings: { EXPIRES_AT: String(Math.ceil(expiresAt / 1000)) },
-    timeoutSeconds: 30,
-  })
-
 export interface Release {
   /** Exact. */
   readonly version: string
@@ -160,26 +135,6 @@ export const fetchRke2 = (release: Release) =>
     body: `${install}\n${fetchRke2Body}`,
     answer: started,
     settings: releaseSettings(release),
-  })
-
-/** Imports the container images of RKE2 on a machine whose disk becomes an image, and deletes their archives. RKE2 must be installed. */
-export const importImages = () =>
-  defineScript({
-    name: 'import-images',
-    body: `${install}\n${isImported}\n${containerdAlone}\n${importImagesBody}`,
-    answer: z.object({ images: z.number() }),
-    timeoutSeconds: 900,
-  })
-
-/**
- * Removes what identifies a machine, before its disk becomes an image: it must be the last script on it, and the machine must be stopped
- * next. Fails if RKE2 has left more there than images.
- */
-export const forgetMachine = () =>
-  defineScript({
-    name: 'forget-machine',
-    body: forgetMachineBody,
-    answer: z.object({ forgotten: z.literal(true) }),
   })
 
 interface FirstServer extends Configured {

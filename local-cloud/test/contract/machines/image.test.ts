@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
+import { forgetMachine } from '../../../../src/features/machine-images/platform/bake-scripts.ts'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
-import { forgetMachine } from '../../../../src/platform/nodes/scripts.ts'
 import { machineSpec, startTestHypervisor, type TestHypervisor } from './test-hypervisor.ts'
 
 let hypervisor: TestHypervisor
