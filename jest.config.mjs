@@ -1,8 +1,8 @@
 process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED = 'true'
 
 const transform = {
-  '\\.ts$': '<rootDir>/src/build/esbuild-transform.mjs',
-  '\\.(sh|py)$': '<rootDir>/src/build/text-transform.mjs',
+  '\\.ts$': '<rootDir>/bin/build/esbuild-transform.mjs',
+  '\\.(sh|py)$': '<rootDir>/bin/build/text-transform.mjs',
 }
 /** Each request that an SDK client is given is held against AWS's service model. */
 const VALIDATE_REQUESTS = '<rootDir>/test/aws/model/validate-requests.ts'
