@@ -5,7 +5,7 @@ const transform = {
   '\\.(sh|py)$': '<rootDir>/bin/build/text-transform.mjs',
 }
 /** Each request that an SDK client is given is held against AWS's service model. */
-const VALIDATE_REQUESTS = '<rootDir>/test/aws/model/validate-requests.ts'
+const VALIDATE_REQUESTS = '<rootDir>/test/platform/aws/model/validate-requests.ts'
 const common = {
   testEnvironment: '<rootDir>/test/runner/environment.mjs',
   // A timeout is for a test that hangs, so no test sets a shorter one.
