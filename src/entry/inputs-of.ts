@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { flag } from '../decisions/values/values.ts'
 import type { Fault } from '../decisions/settings/settings.ts'
 import { setupFaults } from '../decisions/settings/setup-faults.ts'
 import { validateSettings } from '../decisions/settings/spec.ts'
@@ -8,6 +9,11 @@ import { type InputRules, inputRules } from '../runtime/inputs.ts'
 import { isJobFile, textOrFile } from '../runtime/read-text-file.ts'
 import { trafficFaults } from '../verify/traffic-inputs.ts'
 import { hasDrills, verifyFaults } from '../verify/verify-inputs.ts'
+
+export const dryRunInput = flag.prefault('false').meta({ shortHelp: 10 })
+
+/** The cluster's name once more, to allow a loss of data. */
+export const confirmInput = z.string().optional().meta({ valueName: 'CLUSTER', shortHelp: 11 })
 
 /**
  * The inputs of an action as one schema that also validates `config` and rules across several inputs, so that all errors are

@@ -15,6 +15,7 @@ const percent = text(/^(100|\d{1,2}(\.\d{1,3})?) ?%$/, 'must be a percentage, su
 export const changeLimitInputs = {
   'max-failed-writes': percent
     .optional()
+    .meta({ valueName: 'PERCENT' })
     .describe(
       `Share of API writes that may fail, such as 0.5%. Default: ${FAILED_PERCENT}%, but at least ${WRITE_GAP_SECONDS * WRITES_A_SECOND} writes; no limit with a single server or without a load balancer.`,
     ),

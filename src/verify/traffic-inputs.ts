@@ -44,6 +44,7 @@ export const trafficInputs = {
     .describe('Limit for the p99 latency of API writes, such as 500ms.'),
   probe: probeUrl
     .optional()
+    .meta({ valueName: 'URL' })
     .describe(
       'Application URL that two nodes request ten times a second during a drill, upgrade or scale, such as http://SERVICE.NAMESPACE/health.',
     ),

@@ -23,6 +23,7 @@ const oneOf = (names: readonly string[], kind: string) => (item: string) =>
 export const verifyInputs = {
   checks: list((item) => (item === 'all' ? undefined : oneOf(CHECK_NAMES, 'check')(item)))
     .prefault('all')
+    .meta({ shortHelp: 12 })
     .describe(`Checks to run: all, or any of ${CHECK_NAMES.join(', ')}. !name excludes a check.`),
   profile: z
     .enum(PROFILES, {
@@ -62,6 +63,7 @@ export const verifyInputs = {
     ),
   drills: list(oneOf(DRILL_NAMES, 'drill'))
     .prefault('none')
+    .meta({ shortHelp: 13 })
     .describe(
       `Failures to cause, measure and repair once all checks pass: none, or any of ${DRILL_NAMES.join(', ')}.`,
     ),
@@ -79,7 +81,10 @@ export const verifyInputs = {
     .string()
     .optional()
     .describe('Path of the HTML report. Default: ha-report.html next to report-path.'),
-  'compare-with': reportFile.optional().describe('An earlier ha-report.json to compare the report with.'),
+  'compare-with': reportFile
+    .optional()
+    .meta({ valueName: 'FILE' })
+    .describe('An earlier ha-report.json to compare the report with.'),
   'junit-path': z.string().optional().describe('Path of an additional JUnit XML report.'),
 }
 

@@ -19,6 +19,7 @@ export const accessSettings = {
       'How kubectl reaches the API. session: through Systems Manager, so the API stays private. balancer: through the load balancer. none: no kubeconfig is written.',
     onChange: 'not-kept',
     actions: ['upgrade'],
+    inCopy: 'free',
   },
   balancer: {
     schema: choice('nlb', 'nginx', 'none').optional(),
@@ -26,6 +27,7 @@ export const accessSettings = {
       'Load balancer for the API. nlb: a network load balancer. nginx: two of your own machines, sharing balancer-address. none: the kubeconfig points to one server. Default: nlb on EC2, nginx with topology: datacenter, otherwise none.',
     onChange: NEW_CLUSTER,
     actions: ['provision-nodes', 'local'],
+    inCopy: 'free',
   },
   'balancer-address': {
     schema: checked((value) =>
@@ -57,6 +59,7 @@ export const accessSettings = {
     only: { machines: 'ec2' },
     onChange: NEW_CLUSTER,
     actions: ['provision-nodes'],
+    inCopy: 'public',
   },
   'allowed-cidrs': {
     schema: clientRanges.prefault(''),
@@ -69,6 +72,7 @@ export const accessSettings = {
         'new ranges are added. To remove old ranges, revoke their rules in the load balancer’s security group',
     },
     actions: ['provision-nodes'],
+    inCopy: 'public',
   },
   expose: {
     schema: exposedPorts.prefault(''),
@@ -80,6 +84,8 @@ export const accessSettings = {
         'new ports are added. To close old ports, delete their listeners and target groups from the load balancer',
     },
     actions: ['provision-nodes', 'local'],
+    valueName: 'PORTS',
+    inCopy: 'free',
   },
   'expose-cidrs': {
     schema: clientRanges.prefault(''),
@@ -90,6 +96,7 @@ export const accessSettings = {
         'new ranges are added. To remove old ranges, revoke their rules in the load balancer’s security group',
     },
     actions: ['provision-nodes'],
+    inCopy: 'public',
   },
   'address-url': {
     schema: httpUrl.prefault('https://checkip.amazonaws.com'),
@@ -103,5 +110,6 @@ export const accessSettings = {
     description: 'Extra names and addresses for the API certificate, besides the load balancer’s.',
     onChange: RESTART,
     actions: [...SERVER_PHASES, 'upgrade', 'local'],
+    valueName: 'HOSTS',
   },
 } as const satisfies Record<string, Setting>

@@ -16,6 +16,7 @@ export const accountSettings = {
         'only new resources get the new tags. Change those of existing resources by hand, or create a new cluster',
     },
     actions: ['invite-machines', 'provision-nodes', 'bake-image'],
+    inCopy: 'free',
   },
   'instance-profile': {
     schema: text(/^[\w+=,.@-]{1,128}$/, 'must be the name of an instance profile').optional(),
@@ -24,6 +25,8 @@ export const accountSettings = {
     only: { machines: 'ec2' },
     onChange: NEW_MACHINES,
     actions: ['provision-nodes', 'bake-image'],
+    valueName: 'NAME',
+    inCopy: 'free',
   },
   'permissions-boundary': {
     schema: text(
@@ -33,6 +36,8 @@ export const accountSettings = {
     description: 'Permissions boundary for the nodes’ IAM roles.',
     onChange: NEW_CLUSTER,
     actions: ['invite-machines', 'provision-nodes', 'bake-image'],
+    valueName: 'ARN',
+    inCopy: 'free',
   },
   'iam-path': {
     schema: text(
@@ -43,6 +48,7 @@ export const accountSettings = {
       'IAM path for the nodes’ roles and instance profiles. See policies/README.md to adapt the policies.',
     onChange: NEW_CLUSTER,
     actions: ['invite-machines', 'provision-nodes', 'bake-image'],
+    inCopy: 'free',
   },
   'kms-key': {
     schema: text(
@@ -53,6 +59,7 @@ export const accountSettings = {
       'ARN of the KMS key for the cluster’s tokens, kubeconfig and settings. Default: the key from `rke2-action setup`, otherwise aws/ssm, which the whole account can use.',
     onChange: NEW_CLUSTER,
     actions: ['invite-machines', 'provision-nodes', 'bake-image'],
+    inCopy: 'free',
   },
   'metadata-hop-limit': {
     schema: count(1, 64, 'hops').prefault('1'),
@@ -64,5 +71,6 @@ export const accountSettings = {
         'existing machines are not changed. Use aws ec2 modify-instance-metadata-options, or launch new machines',
     },
     actions: ['provision-nodes'],
+    inCopy: 'free',
   },
 } as const satisfies Record<string, Setting>

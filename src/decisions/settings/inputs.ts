@@ -6,7 +6,7 @@ import { accountSettings } from './account.ts'
 import { machineSettings } from './machines.ts'
 import { networkSettings } from './network.ts'
 import { rke2Settings } from './rke2.ts'
-import type { Action, Setting } from './setting.ts'
+import type { Setting } from './setting.ts'
 
 const all = {
   ...machineSettings,
@@ -31,12 +31,17 @@ export const inputs = Object.fromEntries(
   names.map((name) => [name, entries[name].schema.describe(entries[name].description)]),
 ) as { [Name in InputName]: All[Name]['schema'] }
 
-type NamesOf<Of extends Action> = {
-  [Name in InputName]: Of extends All[Name]['actions'][number] ? Name : never
+type NamesOf<Of extends string> = {
+  [Name in InputName]: [Of & All[Name]['actions'][number]] extends [never] ? never : Name
 }[InputName]
 
-/** The inputs of an action, as their entries say. */
-export const inputsFor = <Of extends Action>(action: Of): Pick<typeof inputs, NamesOf<Of>> =>
+/**
+ * The inputs whose entries name one of these actions. `on-cluster` stands for any action that works on a cluster by its name, and may have to
+ * wait for it.
+ */
+export const inputsFor = <Of extends string>(...actions: Of[]): Pick<typeof inputs, NamesOf<Of>> =>
   Object.fromEntries(
-    names.filter((name) => entries[name].actions.includes(action)).map((name) => [name, inputs[name]]),
+    names
+      .filter((name) => actions.some((action) => entries[name].actions.includes(action)))
+      .map((name) => [name, inputs[name]]),
   ) as Pick<typeof inputs, NamesOf<Of>>

@@ -5,7 +5,7 @@ import { checked, choice, cidr, count, flag, httpUrl, instanceTypes, text } from
 import { capacityType, nodeGroups } from './agent-groups.ts'
 import { clusterName } from './cluster-name.ts'
 import { setupScript } from './node-setup.ts'
-import { NEW_CLUSTER, NEW_MACHINES, ON_CLUSTER, PHASES, SERVER_PHASES, type Setting } from './setting.ts'
+import { NEW_CLUSTER, NEW_MACHINES, PHASES, SERVER_PHASES, type Setting } from './setting.ts'
 
 const servers = z
   .union([z.number(), z.string()], { error: 'must be 1, 3, 5 or 7' })
@@ -22,13 +22,16 @@ export const machineSettings = {
     description:
       'Name of the cluster, and the tag on all its resources. Without a name, a GitHub job gets a temporary cluster, which its later steps use.',
     onChange: 'not-kept',
-    actions: [...ON_CLUSTER, 'kubeconfig', 'node-logs'],
+    actions: ['on-cluster', 'kubeconfig', 'node-logs'],
+    inCopy: 'free',
   },
   'aws-region': {
     schema: text(/^[a-z]{2,}(-[a-z]+)+-\d$/, 'must be an AWS region, such as eu-west-1').optional(),
     description: 'AWS region. Default: AWS_REGION.',
     onChange: 'not-kept',
-    actions: [...ON_CLUSTER, 'bake-image', 'kubeconfig', 'list', 'sweep', 'node-logs'],
+    actions: ['on-cluster', 'bake-image', 'kubeconfig', 'list', 'sweep', 'node-logs'],
+    shortHelp: 9,
+    inCopy: 'free',
   },
   config: {
     schema: z.string().optional(),
@@ -36,6 +39,7 @@ export const machineSettings = {
       'Settings as YAML or a file path, with input names as keys. An input that you set overrides the file.',
     onChange: 'not-kept',
     actions: [...PHASES, 'verify-ha', 'local'],
+    shortHelp: 6,
   },
   from: {
     schema: clusterName.optional(),
@@ -44,6 +48,7 @@ export const machineSettings = {
     only: { machines: 'ec2' },
     onChange: NEW_CLUSTER,
     actions: [],
+    valueName: 'SAVED-CLUSTER',
   },
   topology: {
     schema: choice('cloud', 'datacenter', 'edge').prefault('cloud'),
@@ -74,6 +79,7 @@ export const machineSettings = {
     only: { machines: 'own' },
     onChange: NEW_CLUSTER,
     actions: ['provision-nodes'],
+    valueName: 'CIDR',
   },
   mesh: {
     schema: choice('none', 'tailscale').optional(),
@@ -92,6 +98,7 @@ export const machineSettings = {
     only: { mesh: 'tailscale' },
     onChange: 'applied',
     actions: ['invite-machines', 'provision-nodes'],
+    valueName: 'PARAMETER',
   },
   'tailscale-server': {
     schema: httpUrl.optional(),
@@ -101,6 +108,7 @@ export const machineSettings = {
       advice: 'existing machines stay logged in where they are. The change only applies to new machines',
     },
     actions: ['provision-nodes'],
+    valueName: 'URL',
   },
   servers: {
     schema: servers.optional(),
@@ -115,6 +123,7 @@ export const machineSettings = {
       'scale',
       'local',
     ],
+    shortHelp: 1,
   },
   agents: {
     schema: count(0, 1000, 'agents').optional(),
@@ -122,6 +131,7 @@ export const machineSettings = {
       'Number of agents (workers), 0 to 1000. More than 256 nodes need a larger cluster-cidr. Default: 3, or 2 with topology: edge.',
     onChange: 'applied',
     actions: ['invite-machines', 'provision-nodes', ...SERVER_PHASES, 'install-cilium', 'scale', 'local'],
+    shortHelp: 2,
   },
   'server-instance-type': {
     schema: instanceTypes.prefault('t3.large'),
@@ -130,6 +140,7 @@ export const machineSettings = {
     only: { machines: 'ec2' },
     onChange: { ...NEW_MACHINES, when: 'removed' },
     actions: ['provision-nodes', 'local'],
+    inCopy: 'free',
   },
   'agent-instance-type': {
     schema: instanceTypes.prefault('t3.large'),
@@ -138,6 +149,7 @@ export const machineSettings = {
     only: { machines: 'ec2' },
     onChange: { ...NEW_MACHINES, when: 'removed' },
     actions: ['provision-nodes', 'local'],
+    inCopy: 'free',
   },
   'agent-capacity-type': {
     schema: capacityType.prefault('on-demand'),
@@ -153,6 +165,7 @@ export const machineSettings = {
     only: { machines: 'ec2' },
     onChange: { ...NEW_MACHINES, when: 'edited' },
     actions: ['provision-nodes', 'join-agents', 'verify-ha', 'scale', 'local'],
+    valueName: 'YAML',
   },
   'node-setup': {
     schema: setupScript.prefault(''),
@@ -161,6 +174,8 @@ export const machineSettings = {
     // It reaches existing machines on which RKE2 has not started. setUpNodes warns about the others.
     onChange: 'applied',
     actions: ['provision-nodes', 'scale', 'recover', 'local'],
+    valueName: 'FILE|SCRIPT',
+    shortHelp: 5,
   },
   'volume-size': {
     schema: count(20, 16_384, 'GiB').prefault('30'),
@@ -169,6 +184,7 @@ export const machineSettings = {
     only: { machines: 'ec2' },
     onChange: NEW_MACHINES,
     actions: ['provision-nodes', 'bake-image'],
+    valueName: 'GIB',
   },
   image: {
     schema: checked(imageFault).prefault('ubuntu-24.04'),
@@ -185,5 +201,6 @@ export const machineSettings = {
     only: { machines: 'ec2' },
     onChange: NEW_MACHINES,
     actions: ['provision-nodes'],
+    inCopy: 'free',
   },
 } as const satisfies Record<string, Setting>

@@ -18,6 +18,7 @@ export const networkSettings = {
     only: { machines: 'ec2' },
     onChange: 'applied',
     actions: ['provision-nodes', 'bake-image'],
+    inCopy: 'network',
   },
   'subnet-ids': {
     schema: list((id) =>
@@ -28,6 +29,7 @@ export const networkSettings = {
     only: { machines: 'ec2' },
     onChange: NEW_MACHINES,
     actions: ['provision-nodes', 'bake-image'],
+    inCopy: 'network',
   },
   'security-group-ids': {
     schema: list((id) => (/^sg-[0-9a-f]{8,17}$/.test(id) ? undefined : `"${id}" is not a security group id`))
@@ -39,6 +41,7 @@ export const networkSettings = {
     only: { machines: 'ec2' },
     onChange: NEW_MACHINES,
     actions: ['provision-nodes', 'bake-image'],
+    inCopy: 'network',
   },
   'ports-between-nodes': {
     schema: portsBetweenNodes,
@@ -50,6 +53,8 @@ export const networkSettings = {
       advice: 'new ports are opened. To close old ports, revoke their rules in the nodes’ security group',
     },
     actions: ['provision-nodes'],
+    valueName: 'PORTS',
+    inCopy: 'free',
   },
   'create-vpc': {
     schema: flag.prefault('false'),
@@ -77,6 +82,7 @@ export const networkSettings = {
     only: { machines: 'ec2' },
     onChange: { when: 'removed', advice: 'existing endpoints stay until the cluster is deleted' },
     actions: ['provision-nodes', 'bake-image'],
+    inCopy: 'network',
   },
   'min-zones': {
     schema: count(1, 6, 'zones').prefault('3'),
@@ -100,6 +106,7 @@ export const networkSettings = {
     only: { machines: 'ec2' },
     onChange: NEW_CLUSTER,
     actions: ['provision-nodes'],
+    inCopy: 'free',
   },
   'cluster-cidr': {
     schema: cidr.prefault('10.42.0.0/16'),

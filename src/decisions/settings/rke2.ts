@@ -15,18 +15,21 @@ export const rke2Settings = {
       'RKE2 version: stable, latest, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). The v is optional, and v1.35.4 means v1.35.4+rke2r1.',
     onChange: 'not-kept',
     actions: ['provision-nodes', 'bake-image', 'local'],
+    shortHelp: 3,
   },
   'channel-url': {
     schema: httpUrl.prefault('https://update.rke2.io/v1-release/channels'),
     description: 'URL of RKE2’s release channels.',
     onChange: 'applied',
     actions: ['provision-nodes', 'upgrade', 'bake-image'],
+    inCopy: 'free',
   },
   'artifact-url': {
     schema: httpUrl.prefault(RELEASES),
     description: 'Where nodes download RKE2, as <version>/<file>. Use a mirror for air-gapped clusters.',
     onChange: 'applied',
     actions: ['provision-nodes', ...SERVER_PHASES, 'join-agents', 'upgrade', 'bake-image'],
+    inCopy: 'free',
   },
   'server-taints': {
     schema: taints.prefault('CriticalAddonsOnly=true:NoExecute'),
@@ -107,6 +110,7 @@ export const rke2Settings = {
       'Manifests for RKE2 to apply at startup: a directory, a file or YAML. A HelmChartConfig customizes a bundled chart.',
     onChange: 'not-kept',
     actions: ['bootstrap-first-server', 'local'],
+    valueName: 'PATH|YAML',
   },
   storage: {
     schema: choice('local', 'ebs', 'none').prefault('local'),

@@ -1,8 +1,16 @@
 import type * as z from 'zod'
 import type { ChosenMachines } from './topology.ts'
 
+/** How `--help` shows an input. An input of a single action gives these in `.meta()`. */
+export interface HelpFields {
+  /** What to call its value, such as `PORTS`, if neither its schema nor its name says so. */
+  readonly valueName?: string
+  /** Its position in the short help, from 1. Without one it is listed there only if it is required or in an example. */
+  readonly shortHelp?: number
+}
+
 /** An input of a cluster, with all that the program knows about it. */
-export interface Setting {
+export interface Setting extends HelpFields {
   /** Its default is written as a user would type it. */
   readonly schema: z.ZodType
   /** For action.yml, the docs and `--help`. */
@@ -10,8 +18,14 @@ export interface Setting {
   /** What the cluster must have. Without it the setting has no effect, and is an error. */
   readonly only?: Partial<ChosenMachines>
   readonly onChange: OnChange
-  /** The root action and `plan` have every setting. */
-  readonly actions: readonly Action[]
+  /** The ids of the actions that accept it, and `local` for that command. The root action and `plan` have every setting. */
+  readonly actions: readonly string[]
+  /**
+   * How a copy of a saved cluster treats it. By default the copy must keep the saved value.
+   * - `free`: the copy may have another value, because nothing on the disks depends on it.
+   * - `network`, `public`: it describes the original's network, or who may reach it. The copy neither inherits nor accepts it.
+   */
+  readonly inCopy?: 'free' | 'network' | 'public'
 }
 
 /**
@@ -63,26 +77,3 @@ export const PHASES = [
   'join-agents',
   'install-cilium',
 ] as const
-
-/** The actions that hold the lease of a cluster, and verify-ha. */
-export const ON_CLUSTER = [
-  ...PHASES,
-  'load-images',
-  'backup',
-  'verify-ha',
-  'upgrade',
-  'scale',
-  'recover',
-  'save',
-  'teardown',
-] as const
-
-/** Actions with some of the settings, and the command `local`. */
-export type Action =
-  | (typeof ON_CLUSTER)[number]
-  | 'bake-image'
-  | 'list'
-  | 'kubeconfig'
-  | 'sweep'
-  | 'node-logs'
-  | 'local'

@@ -39,16 +39,22 @@ export const localCloud = defineAction({
       .string()
       .optional()
       .describe('URL of a mirror with `<version>/<file>` for `rke2`. Default: RKE2’s releases on GitHub.'),
-    artifacts: z.string().optional().describe('The same as `rke2` with a directory or the URL of a release.'),
+    artifacts: z
+      .string()
+      .optional()
+      .meta({ valueName: 'DIRECTORY|URL' })
+      .describe('The same as `rke2` with a directory or the URL of a release.'),
     'ssm-agent': z
       .string()
       .optional()
+      .meta({ valueName: 'DIRECTORY' })
       .describe(
         'Directory with the real SSM agent’s binaries, to run on every machine instead of the simulated agent.',
       ),
     'iam-policy': z
       .string()
       .optional()
+      .meta({ valueName: 'FILE' })
       .describe(
         'Path of an IAM policy to enforce, such as policies/deploy.json. Default: all calls are allowed.',
       ),

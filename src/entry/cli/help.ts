@@ -6,7 +6,6 @@ import { globalOptions, type Option, optionsOf } from './options.ts'
 import { wrap } from './screen/wrap.ts'
 import { sentencesOf } from './terminal-description.ts'
 import { typedCommand } from './typed-command.ts'
-import { valueName } from './value-names.ts'
 
 const INDENT = 6
 
@@ -51,20 +50,32 @@ ${wrap(more, columns).join('\n')}
 `
 }
 
+/** The names of values, by patterns of an option's name and description. The first match wins. */
+const BY_TEXT: readonly (readonly [RegExp, string])[] = [
+  [/^\S+-(latency|gap) /, 'TIME'],
+  [/^(\S+-)?(tags|labels) /, 'KEY=VALUE,…'],
+  [/^(servers|agents|speed|min-\S+|max-failed-\S+|\S+-(keep|limit|seed)) /, 'N'],
+  [/as YAML or a file path|^(\S+-)?config /, 'FILE|YAML'],
+  [/^\S+-taints /, 'KEY=VALUE:EFFECT,…'],
+]
+
+/** The name of an option's value in the help: `TIME`, `nlb|none`, or the last word of its name, such as `URL`. */
+function valueNameOf({ name, valueName, description, choices, isDuration }: Option): string {
+  if (choices.length) return choices.join('|')
+  if (isDuration) return 'TIME'
+  const byText = BY_TEXT.find(([pattern]) => pattern.test(`${name} ${description}`))?.[1]
+  return valueName ?? byText ?? name.replace(/.*-/, '').toUpperCase()
+}
+
 const heading = (option: Option): string => {
   const { name, fallback, isSwitch, bare } = option
-  const word = valueName(option)
+  const word = valueNameOf(option)
   const value = isSwitch ? '' : ` ${bare === undefined ? word : `[${word}]`}`
   const isShown = fallback && fallback.length <= 40 && !(isSwitch && fallback === 'false')
   const shown = isShown ? ` (default ${fallback})` : ''
   return `  --${name}${value}${shown}`
 }
 
-/** The short help has these, and those that a command requires or has in its examples. */
-const COMMON = [
-  ...['servers', 'agents', 'rke2-version', 'images', 'node-setup', 'config', 'ttl', 'teardown', 'aws-region'],
-  ...['dry-run', 'confirm', 'checks', 'drills', 'restart', 'instance-type'],
-]
 /** A command with no more options needs no short help. */
 const FEW_OPTIONS = 8
 /** With more, titles help to find one. */
@@ -106,8 +117,8 @@ function describeCommon(command: Command, options: readonly Option[], columns: n
   const inExamples = command.examples.flatMap((example) => example.split(' '))
   const common = options
     .filter(({ name }) => name !== command.word)
-    .filter(({ name, isRequired }) => isRequired || COMMON.includes(name) || inExamples.includes(`--${name}`))
-    .toSorted((a, b) => COMMON.indexOf(a.name) - COMMON.indexOf(b.name))
+    .filter(({ name, isRequired, shortHelp }) => isRequired || shortHelp || inExamples.includes(`--${name}`))
+    .toSorted((a, b) => (a.shortHelp ?? 0) - (b.shortHelp ?? 0))
     .map((option) => ({ ...option, description: summaryOf(option.description) }))
   const topics = groupOptions(command, options).map(topicOf).join(', ')
   const more = `--help all lists all ${options.length} options, and --help OPTION explains one. --help GROUP lists a group: ${topics}.`

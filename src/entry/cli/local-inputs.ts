@@ -37,6 +37,7 @@ export const localInputs = {
   ...localCloud.inputs.shape,
   rke2: localCloud.inputs.shape.rke2.meta({
     bare: 'stable',
+    valueName: 'VERSION',
     description:
       'Run real RKE2, so that kubectl create, helm install, Services and volumes work. Without a value, the stable release is downloaded once (1 GB). Or set a channel (v1.35), a version (v1.35.4+rke2r1), a release URL, or a directory with the tarball, images and checksums in <version>/. Requires sudo, and 1.6 GiB of memory per server and 0.7 GiB per agent.',
   }),
@@ -46,6 +47,7 @@ export const localInputs = {
   kubernetes: z
     .string()
     .optional()
+    .meta({ valueName: 'DIRECTORY' })
     .describe('Directory with kube-apiserver, kube-controller-manager and kube-scheduler.'),
   'fault-seed': count(0, Number.MAX_SAFE_INTEGER, 'faults')
     .optional()

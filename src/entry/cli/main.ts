@@ -83,9 +83,7 @@ const versionOf = (): string =>
   z
     .object({ version: z.string() })
     .parse(
-      JSON.parse(
-        readFileSync(new URL('../../../package.json', pathToFileURL(process.argv[1] ?? '')), 'utf8'),
-      ),
+      JSON.parse(readFileSync(new URL('../../package.json', pathToFileURL(process.argv[1] ?? '')), 'utf8')),
     ).version
 
 async function runCommand(command: Command, args: readonly string[]): Promise<number> {

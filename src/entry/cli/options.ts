@@ -1,9 +1,11 @@
 import type * as z from 'zod'
+import { entries, type InputName } from '../../decisions/settings/inputs.ts'
+import type { HelpFields } from '../../decisions/settings/setting.ts'
 import { durationOrNone, flag } from '../../decisions/values/values.ts'
 import { terminalDescription } from './terminal-description.ts'
 
 /** An action's input as a command line option. */
-export interface Option {
+export interface Option extends HelpFields {
   readonly name: string
   readonly description: string
   /** The default, as a user would type it; undefined if there is none. */
@@ -52,8 +54,14 @@ export const optionsOf = ({ 'job-status': _, ...inputs }: z.ZodRawShape): Option
     const outer = layers.find((layer) => layer.def.type === 'prefault' || layer.def.type === 'optional')
     const fallback = outer?.def.defaultValue
     const { description = '', bare } = (schema as z.ZodType).meta() ?? {}
+    const { valueName, shortHelp }: HelpFields = Object.assign(
+      { ...entries[name as InputName] },
+      ...layers.map((layer) => (layer.schema as z.ZodType).meta()),
+    )
     return {
       name,
+      ...(valueName && { valueName }),
+      ...(shortHelp && { shortHelp }),
       description: terminalDescription(name, description),
       fallback: fallback === undefined || fallback === '' ? undefined : String(fallback),
       isRequired: fallback === undefined && !layers.some((layer) => layer.def.type === 'optional'),

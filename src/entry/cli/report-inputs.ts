@@ -3,7 +3,9 @@ import { verifyInputs } from '../../verify/verify-inputs.ts'
 
 /** Options of the command `report`. */
 export const reportInputs = {
-  report: reportFile.describe('Path of an ha-report.json from this or an earlier release.'),
+  report: reportFile
+    .meta({ valueName: 'FILE' })
+    .describe('Path of an ha-report.json from this or an earlier release.'),
   'html-path': verifyInputs['html-path'].describe(
     'Path of the HTML report. Default: ha-report.html next to the JSON report.',
   ),

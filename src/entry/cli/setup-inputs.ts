@@ -14,12 +14,15 @@ export const setupInputs = {
   repository: text(
     /^(?=.{3,200}$)(?!.*\.git$)\w[\w.-]*(\/[\w.-]+)+$/,
     'must be the owner and name of a repository, without .git: acme/shop',
-  ).describe('The repository that may use the roles, as OWNER/NAME. AWS is case-sensitive.'),
+  )
+    .meta({ valueName: 'OWNER/NAME' })
+    .describe('The repository that may use the roles, as OWNER/NAME. AWS is case-sensitive.'),
   branch: text(whole(BRANCH_PATTERN), 'must be the name of a branch, such as master')
     .optional()
     .describe(`The default branch. Default: ${DEFAULT_BRANCH}, or the stack’s current value.`),
   gitlab: text(/^(?=.{1,100}$)[a-z0-9-]+(\.[a-z0-9-]+)+$/, 'must be a host name, such as gitlab.com')
     .optional()
+    .meta({ valueName: 'HOST' })
     .describe('GitLab host of the repository, such as gitlab.com. Default: the repository is on GitHub.'),
   'backup-bucket': text(
     whole(BUCKET_PATTERN),

@@ -10,7 +10,7 @@ export const backup = defineAction({
   description:
     'Backs up etcd to S3 with everything a restore needs, now and on a schedule, and verifies the backup.',
   icon: 'archive',
-  inputs: inputsOf(inputsFor('backup')),
+  inputs: inputsOf(inputsFor('on-cluster', 'backup')),
   outputs: {
     backup: 'URL of the snapshot, for restore-from. Without backup-to, its path on the server.',
     objects: 'Number of Kubernetes objects in the snapshot.',

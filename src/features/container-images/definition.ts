@@ -17,7 +17,7 @@ export const loadImages = defineAction({
   description:
     'Loads container images from Docker, Podman or archives into every node, without a registry. Nodes that join later get them too.',
   icon: 'upload',
-  inputs: inputsOf({ ...inputsFor('load-images'), images }),
+  inputs: inputsOf({ ...inputsFor('on-cluster', 'load-images'), images }),
   outputs: {},
   run: (given, kit): Promise<unknown> => runs().then((all) => all.operate(all.load, given, kit)),
   post: endJob,

@@ -18,9 +18,11 @@ export const bakeImage = defineAction({
     image: inputs.image.describe(
       'Operating system: ubuntu-24.04, ubuntu-22.04, amazon-linux-2023, or the id of an AMI with the SSM agent.',
     ),
-    'instance-type': inputs['server-instance-type'].describe(
-      'Instance types for the temporary machine, in order of preference. They determine the image’s architecture.',
-    ),
+    'instance-type': inputs['server-instance-type']
+      .meta({ shortHelp: 15 })
+      .describe(
+        'Instance types for the temporary machine, in order of preference. They determine the image’s architecture.',
+      ),
     'image-ttl': duration
       .refine((seconds) => seconds >= SHORTEST_TTL, {
         error: 'must be at least 1d, because no machine starts from an image that expires within an hour',

@@ -11,10 +11,12 @@ export const save = defineAction({
     'Stops a cluster and saves it with its applications and data, so that copies of it can be started.',
   icon: 'save',
   inputs: inputsOf({
-    ...inputsFor('save'),
-    as: inputs['cluster-name'].describe(
-      'Name of the saved cluster, for use with from. A completed save replaces any earlier save of that name.',
-    ),
+    ...inputsFor('on-cluster', 'save'),
+    as: inputs['cluster-name']
+      .meta({ valueName: 'NAME' })
+      .describe(
+        'Name of the saved cluster, for use with from. A completed save replaces any earlier save of that name.',
+      ),
     // biome-ignore lint/suspicious/noThenProperty: it is no function, so nothing takes the inputs for a promise
     then: choice('start', 'delete')
       .prefault('start')

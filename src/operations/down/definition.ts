@@ -1,6 +1,6 @@
 import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
 import { flag } from '../../decisions/values/values.ts'
-import { inputsOf } from '../../entry/inputs-of.ts'
+import { dryRunInput, inputsOf } from '../../entry/inputs-of.ts'
 import { runs } from '../../entry/runs.ts'
 import { jobStatusInput } from '../../features/expiry/decisions/lifetime-settings.ts'
 import { defineAction } from '../../runtime/define-action.ts'
@@ -12,10 +12,10 @@ export const teardown = defineAction({
     'Deletes everything with the cluster’s tags, and checks that nothing is left. Needs no output from an earlier step.',
   icon: 'trash-2',
   inputs: inputsOf({
-    ...inputsFor('teardown'),
+    ...inputsFor('on-cluster', 'teardown'),
     timeout: inputs.timeout.describe('Timeout for the whole deletion. Most clusters take 3 minutes.'),
     protect: inputs.protect.describe('Set to false to delete a protected cluster.'),
-    'dry-run': flag.prefault('false').describe('Only show what would be deleted.'),
+    'dry-run': dryRunInput.describe('Only show what would be deleted.'),
     'keep-existing': flag
       .prefault('false')
       .describe(

@@ -13,6 +13,7 @@ export const execInputs = {
     .string()
     .transform((text) => text.split(/[\s,]+/).filter(Boolean))
     .refine((words) => words.length > 0, { error: 'must name at least one node' })
+    .meta({ valueName: 'NODES' })
     .describe(
       'Nodes to run on, separated by commas: all, servers, agents, a node group, or names such as demo-agent-1 or agent-1.',
     ),

@@ -15,6 +15,7 @@ export const list = defineAction({
     ...inputsFor('list'),
     backups: checked((text) => s3UrlFault(text)?.concat('. To list the clusters, omit this value'))
       .optional()
+      .meta({ valueName: 'S3-URL' })
       .describe('List the backups in s3://BUCKET/FOLDER and its direct subfolders, instead of the clusters.'),
   }),
   outputs: {

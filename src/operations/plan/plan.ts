@@ -76,7 +76,7 @@ async function planSteps(opened: Context, context: Context, { chosen }: Requeste
   const version = 'rke2-version' in chosen ? context.spec.rke2Version : undefined
   const stepsOf = async (name: 'scale' | 'upgrade') => {
     const planner = name === 'scale' ? scalePlanner : upgradePlanner
-    const names = Object.keys(inputsFor(name))
+    const names = Object.keys(inputsFor('on-cluster', name))
     const requested = {
       names,
       chosen: Object.fromEntries(Object.entries(chosen).filter(([key]) => names.includes(key))),

@@ -1,7 +1,5 @@
-import * as z from 'zod'
 import { inputsFor } from '../../decisions/settings/inputs.ts'
-import { flag } from '../../decisions/values/values.ts'
-import { inputsOf } from '../../entry/inputs-of.ts'
+import { confirmInput, dryRunInput, inputsOf } from '../../entry/inputs-of.ts'
 import { clusterOutputs, reportOutputs } from '../../entry/outputs.ts'
 import { endJob, runs } from '../../entry/runs.ts'
 import { defineAction } from '../../runtime/define-action.ts'
@@ -15,14 +13,11 @@ export const recover = defineAction({
     'Recovers a cluster that has lost most of its servers, from the server with the newest data, and replaces the others.',
   icon: 'life-buoy',
   inputs: inputsOf({
-    ...inputsFor('recover'),
-    confirm: z
-      .string()
-      .optional()
-      .describe(
-        'Repeat the cluster’s name to give up its lost servers. Without it, nothing changes. In a terminal, the command prompts for it.',
-      ),
-    'dry-run': flag.prefault('false').describe('Only show the plan, and what would be lost.'),
+    ...inputsFor('on-cluster', 'recover'),
+    confirm: confirmInput.describe(
+      'Repeat the cluster’s name to give up its lost servers. Without it, nothing changes. In a terminal, the command prompts for it.',
+    ),
+    'dry-run': dryRunInput.describe('Only show the plan, and what would be lost.'),
     ...verifyInputs,
   }).refine((given) => [undefined, given['cluster-name']].includes(given.confirm), {
     path: ['confirm'],

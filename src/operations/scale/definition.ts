@@ -1,7 +1,6 @@
-import * as z from 'zod'
 import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
-import { duration, flag } from '../../decisions/values/values.ts'
-import { inputsOf } from '../../entry/inputs-of.ts'
+import { duration } from '../../decisions/values/values.ts'
+import { confirmInput, dryRunInput, inputsOf } from '../../entry/inputs-of.ts'
 import { clusterOutputs, reportOutputs } from '../../entry/outputs.ts'
 import { endJob, runs } from '../../entry/runs.ts'
 import { defineAction } from '../../runtime/define-action.ts'
@@ -21,7 +20,7 @@ export const scale = defineAction({
   icon: 'maximize-2',
   inputs: inputsOf(
     {
-      ...inputsFor('scale'),
+      ...inputsFor('on-cluster', 'scale'),
       servers: inputs.servers.describe(`Number of servers: 1, 3, 5 or 7. ${KEPT}`),
       agents: inputs.agents.describe(`Number of agents. ${KEPT}`),
       'drain-timeout': duration
@@ -29,13 +28,10 @@ export const scale = defineAction({
         .describe(
           'How long draining a node may take. If a PodDisruptionBudget blocks it for longer, the run fails and the node stays.',
         ),
-      confirm: z
-        .string()
-        .optional()
-        .describe(
-          'Repeat the cluster’s name to remove nodes even if their local volumes are lost, or their pods fit nowhere else. Without it, such a run changes nothing.',
-        ),
-      'dry-run': flag.prefault('false').describe('Only show the plan.'),
+      confirm: confirmInput.describe(
+        'Repeat the cluster’s name to remove nodes even if their local volumes are lost, or their pods fit nowhere else. Without it, such a run changes nothing.',
+      ),
+      'dry-run': dryRunInput.describe('Only show the plan.'),
       ...trafficInputs,
       ...changeLimitInputs,
       'report-path': verifyInputs['report-path'].describe(

@@ -7,7 +7,7 @@ import { jobStatusInput } from '../../features/expiry/decisions/lifetime-setting
 import { type ActionDefinition, defineAction, type Kit } from '../../runtime/define-action.ts'
 import type { PhaseName } from './single-phase.ts'
 
-type Inputs<Name extends PhaseName> = z.ZodObject<ReturnType<typeof inputsFor<Name>>>
+type Inputs<Name extends PhaseName> = z.ZodObject<ReturnType<typeof inputsFor<'on-cluster' | Name>>>
 
 /** An action that is one phase of the chain. */
 const phaseAction = <Name extends PhaseName>(metadata: {
@@ -18,7 +18,7 @@ const phaseAction = <Name extends PhaseName>(metadata: {
 }): ActionDefinition<Inputs<Name>, keyof typeof clusterOutputs> =>
   defineAction({
     ...metadata,
-    inputs: inputsOf(inputsFor(metadata.id)),
+    inputs: inputsOf(inputsFor<'on-cluster' | Name>('on-cluster', metadata.id)),
     outputs: clusterOutputs,
     run: (given, kit): Promise<unknown> =>
       runs().then((all) => all.operate(all.singlePhase(metadata.id), given, kit as Kit<string>)),
@@ -41,7 +41,7 @@ export const provisionNodes = defineAction({
     'Creates the machines, the load balancer and the security groups of a cluster in your AWS account.',
   icon: 'server',
   inputs: inputsOf({
-    ...inputsFor('provision-nodes'),
+    ...inputsFor('on-cluster', 'provision-nodes'),
     'job-status': jobStatusInput['job-status'].describe(
       'Don’t set this. GitHub fills it in, so that a failed job can be explained.',
     ),

@@ -1,6 +1,6 @@
 import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
-import { flag, list } from '../../decisions/values/values.ts'
-import { inputsOf } from '../../entry/inputs-of.ts'
+import { list } from '../../decisions/values/values.ts'
+import { dryRunInput, inputsOf } from '../../entry/inputs-of.ts'
 import { runs } from '../../entry/runs.ts'
 import { defineAction } from '../../runtime/define-action.ts'
 
@@ -14,10 +14,11 @@ export const sweep = defineAction({
     timeout: inputs.timeout.describe('Timeout for deleting each cluster.'),
     'delete-saved': list((name) => inputs['cluster-name'].safeParse(name).error?.issues[0]?.message)
       .prefault('')
+      .meta({ valueName: 'NAMES' })
       .describe(
         'Names of saved clusters to delete now, even if they have not expired. Their copies keep running.',
       ),
-    'dry-run': flag.prefault('false').describe('Only show what would be deleted.'),
+    'dry-run': dryRunInput.describe('Only show what would be deleted.'),
   }),
   outputs: {
     swept: 'Names of the clusters that were (or, in a dry run, would be) deleted, as a JSON list.',

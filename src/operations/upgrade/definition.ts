@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
 import { duration, flag } from '../../decisions/values/values.ts'
-import { inputsOf } from '../../entry/inputs-of.ts'
+import { dryRunInput, inputsOf } from '../../entry/inputs-of.ts'
 import { clusterOutputs, reportOutputs } from '../../entry/outputs.ts'
 import { endJob, runs } from '../../entry/runs.ts'
 import { defineAction } from '../../runtime/define-action.ts'
@@ -17,7 +17,7 @@ export const upgrade = defineAction({
   icon: 'chevrons-up',
   inputs: inputsOf(
     {
-      ...inputsFor('upgrade'),
+      ...inputsFor('on-cluster', 'upgrade'),
       'rke2-version': inputs['rke2-version']
         .unwrap()
         .optional()
@@ -32,6 +32,7 @@ export const upgrade = defineAction({
         ),
       restart: flag
         .prefault('false')
+        .meta({ shortHelp: 14 })
         .describe(
           'Restart RKE2 one node at a time, even if there is nothing to upgrade. This renews certificates that expire within 120 days.',
         ),
@@ -40,7 +41,7 @@ export const upgrade = defineAction({
         .describe(
           'How long draining an agent may take before the upgrade stops. Default: 10m, or timeout if shorter.',
         ),
-      'dry-run': flag.prefault('false').describe('Only show the plan.'),
+      'dry-run': dryRunInput.describe('Only show the plan.'),
       ...verifyInputs,
       ...changeLimitInputs,
     },

@@ -13,7 +13,7 @@ export const verifyHa = defineAction({
     'Checks etcd, the API, the load balancer, leases, nodes and Cilium, and runs a conformance test. On request it powers off a server, measures the outage, and restores the server.',
   icon: 'check-circle',
   inputs: inputsOf({
-    ...inputsFor('verify-ha'),
+    ...inputsFor('on-cluster', 'verify-ha'),
     'cluster-name': inputs['cluster-name']
       .optional()
       .describe(

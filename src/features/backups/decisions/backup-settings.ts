@@ -12,6 +12,7 @@ export const backupSettings = {
       'Where to store backups: s3://BUCKET/FOLDER, with a subfolder per cluster. Default: a server’s disk.',
     onChange: 'applied',
     actions: ['backup'],
+    valueName: 'S3-URL',
   },
   'backup-every': {
     schema: durationOrNone
@@ -33,6 +34,7 @@ export const backupSettings = {
       'Create the cluster from an etcd snapshot: a file, s3://BUCKET/KEY, or the newest in an S3 folder.',
     onChange: NEW_CLUSTER,
     actions: [],
+    valueName: 'FILE|S3-URL',
   },
   'restore-token-file': {
     schema: z.string().optional(),

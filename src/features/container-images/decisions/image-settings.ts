@@ -16,6 +16,7 @@ export const containerImageSettings = {
       'Container images to load into every node: names in Docker or Podman (shop:pr), or archives (app.tar).',
     onChange: 'not-kept',
     actions: ['load-images', 'local'],
+    shortHelp: 4,
   },
   'images-bucket': {
     schema: checked(s3UrlFault).optional(),

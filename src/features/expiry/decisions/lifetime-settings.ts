@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { ON_CLUSTER, PHASES, type Setting } from '../../../decisions/settings/setting.ts'
+import { PHASES, type Setting } from '../../../decisions/settings/setting.ts'
 import { choice, duration, flag, list } from '../../../decisions/values/values.ts'
 
 /** How long the cluster and its runs last. */
@@ -10,6 +10,8 @@ export const lifetimeSettings = {
       'When to delete the cluster at the end of the job: never, always or on-failure. on-failure applies if this job fails, times out or is cancelled (continue-on-error steps don’t count), and keeps a cluster that worked before. See also hold-on-failure. Default: always without cluster-name, otherwise never.',
     onChange: 'not-kept',
     actions: [],
+    shortHelp: 8,
+    inCopy: 'free',
   },
   ttl: {
     schema: duration.prefault('4h'),
@@ -17,6 +19,8 @@ export const lifetimeSettings = {
       'Lifetime of the cluster, counted from the last run that sets it. At expiry the machines shut down, and sweep deletes the cluster.',
     onChange: 'applied',
     actions: ['invite-machines', 'provision-nodes'],
+    shortHelp: 7,
+    inCopy: 'free',
   },
   protect: {
     schema: flag.optional(),
@@ -24,6 +28,7 @@ export const lifetimeSettings = {
       'Keep the cluster and its disks from expiring or being deleted, also by a shutdown or in the EC2 console, until a run sets false. Requires cluster-name. Default: unchanged, or false for a new cluster.',
     onChange: 'not-kept',
     actions: ['provision-nodes', 'teardown'],
+    inCopy: 'free',
   },
   'hold-on-failure': {
     schema: duration.optional(),
@@ -31,6 +36,7 @@ export const lifetimeSettings = {
       'If the step fails, keep the cluster at least this long for debugging, and print how to open a shell. With teardown, later steps count too. A cancelled job keeps nothing.',
     onChange: 'not-kept',
     actions: [...PHASES],
+    inCopy: 'free',
   },
   'logs-of': {
     schema: list((name) =>
@@ -44,18 +50,22 @@ export const lifetimeSettings = {
       'Namespaces whose pod logs, current and previous, are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Only obvious secrets are masked, and anyone who can see the run can read them.',
     onChange: 'not-kept',
     actions: ['provision-nodes', 'node-logs'],
+    valueName: 'NAMESPACES',
+    inCopy: 'free',
   },
   'on-busy': {
     schema: choice('fail', 'wait').prefault('fail'),
     description: 'If another run is using the cluster: fail, or wait up to timeout.',
     onChange: 'not-kept',
-    actions: [...ON_CLUSTER, 'bake-image'],
+    actions: ['on-cluster', 'bake-image'],
+    inCopy: 'free',
   },
   timeout: {
     schema: duration.prefault('20m'),
     description: 'Timeout for each wait. A phase may have several.',
     onChange: 'not-kept',
-    actions: [...ON_CLUSTER, 'bake-image', 'sweep'],
+    actions: ['on-cluster', 'bake-image', 'sweep'],
+    inCopy: 'free',
   },
 } as const satisfies Record<string, Setting>
 

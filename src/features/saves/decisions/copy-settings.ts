@@ -1,4 +1,5 @@
-import type { InputName } from '../../../decisions/settings/inputs.ts'
+import type { Setting } from '../../../decisions/settings/setting.ts'
+import { entries } from '../../../decisions/settings/inputs.ts'
 import { type KnownSettings, parseSettings } from '../../../decisions/settings/kept-settings.ts'
 import type { Fault } from '../../../decisions/settings/settings.ts'
 import { defaults } from '../../../decisions/settings/spec.ts'
@@ -7,13 +8,12 @@ import { excludes } from '../../../decisions/values/version.ts'
 import { backupSettings } from '../../backups/decisions/backup-settings.ts'
 import type { CopySource } from './saved-cluster.ts'
 
-const NETWORK: readonly string[] = [
-  'vpc-id',
-  'subnet-ids',
-  'security-group-ids',
-  'create-endpoints',
-] satisfies InputName[]
-const PUBLIC: readonly string[] = ['load-balancer', 'allowed-cidrs', 'expose-cidrs'] satisfies InputName[]
+const settingsThatAre = (kind: Setting['inCopy']) =>
+  Object.entries(entries).flatMap(([name, { inCopy }]) => (inCopy === kind ? name : []))
+
+const NETWORK = settingsThatAre('network')
+const PUBLIC = settingsThatAre('public')
+const FREE = settingsThatAre('free')
 
 /** They belong to the original: its network, who may reach it, its backups, and its end. */
 const NOT_INHERITED: readonly string[] = [...NETWORK, ...PUBLIC, ...Object.keys(backupSettings), 'ttl']
@@ -26,35 +26,6 @@ export function settingsForCopies(
   const inherited = Object.entries(withoutBucket(original)).filter(([name]) => !NOT_INHERITED.includes(name))
   return { ...Object.fromEntries(inherited), ...own, 'create-vpc': true }
 }
-
-/** Nothing on the disks depends on these. */
-const FREE: readonly string[] = [
-  'cluster-name',
-  'aws-region',
-  'server-instance-type',
-  'agent-instance-type',
-  'baked-image',
-  'teardown',
-  'ttl',
-  'protect',
-  'hold-on-failure',
-  'logs-of',
-  'on-busy',
-  'timeout',
-  'api-access',
-  'balancer',
-  'expose',
-  'health-check',
-  'ports-between-nodes',
-  'tags',
-  'instance-profile',
-  'permissions-boundary',
-  'iam-path',
-  'kms-key',
-  'metadata-hop-limit',
-  'channel-url',
-  'artifact-url',
-] satisfies InputName[]
 
 /** The chosen settings that a new copy can't have. */
 export function copyFaults(
