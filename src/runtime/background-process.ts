@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import * as z from 'zod'
 import { systemClock } from './clock.ts'
-import { mayLive } from './process-mark.ts'
+import { mayBeRunning } from './process-mark.ts'
 
 /** A process that keeps running after its step. The later steps of the job use this to find it. */
 export const backgroundProcess = z.object({
@@ -26,7 +26,7 @@ export function lastLinesOf(file: string, lines = LAST_LINES): string {
 type Process = Omit<BackgroundProcess, 'log'>
 
 export function isRunning({ pid, mark }: Process): boolean {
-  if (mark) return mayLive(mark)
+  if (mark) return mayBeRunning(mark)
   try {
     return process.kill(pid, 0)
   } catch {

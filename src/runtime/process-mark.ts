@@ -26,4 +26,4 @@ export function lifeOf(mark: string): Life {
 }
 
 /** False only when the process ran on this machine and has ended. */
-export const mayLive = (mark: string): boolean => lifeOf(mark) !== 'ended'
+export const mayBeRunning = (mark: string): boolean => lifeOf(mark) !== 'ended'

@@ -1,21 +1,21 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { expect, test } from '@jest/globals'
-import { lifeOf, mayLive, processMark } from '../../src/runtime/process-mark.ts'
+import { lifeOf, mayBeRunning, processMark } from '../../src/runtime/process-mark.ts'
 
 test('a process may be alive until it has ended', async () => {
   const child = spawn('sleep', ['60'])
   const mark = processMark(child.pid)
-  expect(mayLive(mark)).toBe(true)
+  expect(mayBeRunning(mark)).toBe(true)
   child.kill('SIGKILL')
   await once(child, 'close')
-  expect(mayLive(mark)).toBe(false)
+  expect(mayBeRunning(mark)).toBe(false)
 })
 
 test('another process with the same pid is not the same process', () => {
   const [boot, namespace, pid] = processMark().split('/')
   expect(lifeOf(processMark())).toBe('living')
-  expect(mayLive([boot, namespace, pid, '1'].join('/'))).toBe(false)
+  expect(mayBeRunning([boot, namespace, pid, '1'].join('/'))).toBe(false)
 })
 
 test.each([
@@ -23,5 +23,5 @@ test.each([
   ['of another container', processMark().replace(/pid:\[\d+\]/, 'pid:[1]')],
   ['without a mark', ''],
 ])('a process %s may be alive', (_, mark) => {
-  expect([lifeOf(mark), mayLive(mark)]).toEqual(['unknown', true])
+  expect([lifeOf(mark), mayBeRunning(mark)]).toEqual(['unknown', true])
 })

@@ -12,7 +12,7 @@ import { deleteLeases, readLeases, renewLease } from '../../platform/aws/leases.
 import { anySignal } from '../../runtime/any-signal.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import { firstLineOf, UserError } from '../../runtime/errors.ts'
-import { mayLive } from '../../runtime/process-mark.ts'
+import { mayBeRunning } from '../../runtime/process-mark.ts'
 import {
   acquireLease,
   describeHolder,
@@ -60,7 +60,7 @@ export const hasLease = async (context: LeaseContext): Promise<boolean> =>
 export async function releaseLeases(context: LeaseContext): Promise<void> {
   const { cluster, aws } = context
   const own = await ownLeases(context)
-  const done = own.filter(({ text }) => text.state === 'idle' || !mayLive(text.process))
+  const done = own.filter(({ text }) => text.state === 'idle' || !mayBeRunning(text.process))
   await deleteLeases(
     aws.ssm,
     cluster,

@@ -20,11 +20,12 @@ export function ciliumSettings(
   const ours = ciliumValues({ ...cluster, hubble, wireguard, ciliumValues: {} })
   const own = difference(values, ours)
   // One replica was enough before the second node joined.
-  if (at(own, 'operator.replicas') === 1) return { hubble, wireguard, ciliumValues: without(own) }
+  if (at(own, 'operator.replicas') === 1)
+    return { hubble, wireguard, ciliumValues: withoutOperatorReplicas(own) }
   return { hubble, wireguard, ciliumValues: own }
 }
 
-function without({ operator, ...rest }: YamlObject): YamlObject {
+function withoutOperatorReplicas({ operator, ...rest }: YamlObject): YamlObject {
   const { replicas: _, ...others } = isObject(operator) ? operator : {}
   return Object.keys(others).length ? { ...rest, operator: others } : rest
 }

@@ -10,19 +10,19 @@ const REVISIONS: Readonly<Record<string, number>> = { 'v1.33.7': 3, 'v1.33.13': 
  * the Cilium of a release is not known well enough to tell.
  * @param to exact, or a minor for its newest patch
  */
-export function ciliumStop(
+export function ciliumBlocker(
   from: string,
   to: string,
-): { why: string; via: string; isBack: boolean } | undefined {
+): { why: string; via: string; isDowngrade: boolean } | undefined {
   const [[oldest, present], [wanted, newest]] = [chartMinors(from), chartMinors(to)]
   if (newest < oldest) {
     const why = `Cilium would be downgraded from 1.${oldest} to 1.${newest}`
-    return { why, via: `v1.${numbersOf(to).minor}`, isBack: true }
+    return { why, via: `v1.${numbersOf(to).minor}`, isDowngrade: true }
   }
   if (wanted <= present + 1) return undefined
   const why = `Cilium would go from 1.${present} to 1.${wanted}, but can only be upgraded one minor version at a time`
   const via = lastWith(present + 1, from) ?? lastWith(present + 1, to)
-  return via ? { why, via, isBack: false } : undefined
+  return via ? { why, via, isDowngrade: false } : undefined
 }
 
 /** The last known release with this minor of Cilium, in the minor of RKE2 that `version` belongs to. */

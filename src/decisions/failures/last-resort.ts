@@ -8,9 +8,9 @@ import { type ClusterNode, isLockedByUs } from '../state/nodes.ts'
 export const showsEveryMachine = (machines: readonly Pick<ClusterNode, 'instanceId'>[]): boolean =>
   machines.length > 0 && machines.every(({ instanceId }) => instanceId.startsWith('i-'))
 
-/** What to do when most members of etcd no longer exist. @param gone names of their nodes */
-export const recoverAdvice = (gone: readonly string[]): string =>
-  `The machines of ${gone.join(', ')} no longer exist, so the quorum can’t be restored. Run ${step('recover')}. It shows what would be lost, and once you confirm, continues from the server with the newest data.`
+/** What to do when most members of etcd no longer exist. @param lost names of their nodes */
+export const recoverAdvice = (lost: readonly string[]): string =>
+  `The machines of ${lost.join(', ')} no longer exist, so the quorum can’t be restored. Run ${step('recover')}. It shows what would be lost, and once you confirm, continues from the server with the newest data.`
 
 /** How an owner gives that proof for machines that only the owner can know to be lost. No sentence without machines. */
 export function giveUpAdvice(
@@ -25,5 +25,5 @@ export function giveUpAdvice(
 }
 
 /** What to do about Nodes that stay after their machines. */
-export const leftoverNodesAdvice = (gone: readonly string[]): string =>
-  `Their machines no longer exist: kubectl delete node ${gone.join(' ')}.`
+export const leftoverNodesAdvice = (lost: readonly string[]): string =>
+  `Their machines no longer exist: kubectl delete node ${lost.join(' ')}.`

@@ -108,13 +108,13 @@ function wavesOf(joining: readonly ClusterNode[], join: 'parallel' | 'serial'): 
 }
 
 /** Only a recovery asks every member, so only that can say that machines are gone for good. */
-export const askRecover = (): string =>
+export const runRecoverHint = (): string =>
   `Run ${step('recover')}. It shows whether the quorum can be restored or what would be lost, and changes nothing until you confirm.`
 
 const withoutQuorum = (stopped: readonly ClusterNode[]) =>
   stopped.length
     ? `Run ${step('provision-nodes')}, which starts stopped machines. Once a majority is running, etcd recovers by itself. If machines no longer exist, run ${step('recover')}, which continues without them.`
-    : `No server is stopped. ${askRecover()}`
+    : `No server is stopped. ${runRecoverHint()}`
 
 function errorWithoutSeed(states: readonly ServerState[], stopped: readonly ClusterNode[]): JoinPlan {
   const members = Math.max(0, ...states.map((state) => state.members.length))

@@ -133,7 +133,7 @@ export function removalFaults(health: readonly ServerHealth[], next: ClusterNode
 }
 
 /** `spec` with at least as many machines as exist: surplus ones leave after all others have joined. */
-export const withPresent = (spec: ClusterSpec, { servers, agents }: ClusterNodes): ClusterSpec => ({
+export const withExistingMachines = (spec: ClusterSpec, { servers, agents }: ClusterNodes): ClusterSpec => ({
   ...spec,
   servers: Math.max(spec.servers, stayingOf(servers).length),
   agents: Math.max(spec.agents, stayingOf(agents).length),

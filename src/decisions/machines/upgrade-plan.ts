@@ -1,9 +1,8 @@
 import { formatNames } from '../../runtime/name-ranges.ts'
 import { step } from '../../runtime/next-step.ts'
-import { ciliumStop } from '../cilium/cilium-steps.ts'
+import { ciliumBlocker } from '../cilium/cilium-steps.ts'
 import { type Placement, UNKNOWN_PLACEMENT } from '../placement/placement.ts'
 import { numbersOf } from '../rke2/rke2-releases.ts'
-import { stopBetween } from '../rke2/upgrade-rules.ts'
 import type { ClusterNode } from '../state/nodes.ts'
 import { isOlder } from '../values/compare-versions.ts'
 import { type AgentStep, agentSteps } from './agent-steps.ts'
@@ -79,13 +78,13 @@ function findRefusal(
   const [oldest] = byAge
   if (!oldest) return undefined
   // The newest server has applied its chart of Cilium.
-  const ciliumStopBefore = (target: string) => ciliumStop((byAge.at(-1) ?? oldest).version, target)
+  const ciliumBlockerFor = (target: string) => ciliumBlocker((byAge.at(-1) ?? oldest).version, target)
   const runFirst = (target: string) =>
-    `Run ${step('upgrade', { 'rke2-version': ciliumStopBefore(target)?.via ?? target })} first.`
-  const stop = stopBetween(oldest.version, version)
+    `Run ${step('upgrade', { 'rke2-version': ciliumBlockerFor(target)?.via ?? target })} first.`
+  const stop = etcdBlocker(oldest.version, version)
   if (wanted > minorOf(oldest) + 1) {
     const next = `v1.${minorOf(oldest) + 1}`
-    const via = stopBetween(oldest.version, `${next}.0+rke2r1`)?.via ?? next
+    const via = etcdBlocker(oldest.version, `${next}.0+rke2r1`)?.via ?? next
     return {
       error: `${describeVersions(servers)}, and an upgrade to ${version} would skip a minor version`,
       hint: `RKE2 must be upgraded one minor version at a time. ${runFirst(via)}`,
@@ -96,11 +95,11 @@ function findRefusal(
       error: `${describeVersions(servers)}, and can’t be upgraded directly to ${version}: ${stop.why}`,
       hint: runFirst(stop.via),
     }
-  const cilium = ciliumStopBefore(version)
+  const cilium = ciliumBlockerFor(version)
   if (cilium)
     return {
       error: `${describeVersions(servers)}, and can’t be upgraded directly to ${version}: ${cilium.why}`,
-      hint: cilium.isBack ? `Choose a newer patch: ${cilium.via} is the newest.` : runFirst(version),
+      hint: cilium.isDowngrade ? `Choose a newer patch: ${cilium.via} is the newest.` : runFirst(version),
     }
   const behind = nodes.filter((one) => wanted - minorOf(one) > KUBELET_MINORS)
   if (!behind.length) return undefined
@@ -133,3 +132,37 @@ export const describeSteps = (steps: readonly UpgradeStep[]): string[] =>
       : 'drained first'
     return `${names}, ${how}${isFirst && steps.length > at + 1 ? '; the others follow only if this succeeds' : ''}`
   })
+
+/** A release that can't be passed over, because of etcd. */
+interface RequiredRelease {
+  /** The first release that needs it. */
+  readonly before: string
+  /** Servers that run this release or a newer one have passed it. */
+  readonly passed: string
+  /** What to upgrade to first. */
+  readonly via: string
+  readonly why: string
+}
+
+/**
+ * etcd 3.6 needs members that ran 3.5.26, as older ones may bring removed members back (etcd-io/etcd#20793), and 3.7 needs 3.6.11 (etcd's upgrade
+ * guide). The releases are from rancher/rke2, scripts/version.sh at each tag.
+ */
+const REQUIRED_RELEASES: readonly RequiredRelease[] = [
+  {
+    before: 'v1.33.11+rke2r1',
+    passed: 'v1.33.7+rke2r2',
+    via: 'v1.33.10+rke2r3',
+    why: 'etcd 3.6 requires members to have run 3.5.26',
+  },
+  {
+    before: 'v1.37.0-rc1+rke2r1',
+    passed: 'v1.36.2+rke2r1',
+    via: 'v1.36',
+    why: 'etcd 3.7 requires members to have run 3.6.11',
+  },
+]
+
+/** The stop between two versions, if there is one. */
+const etcdBlocker = (from: string, to: string): Pick<RequiredRelease, 'via' | 'why'> | undefined =>
+  REQUIRED_RELEASES.find(({ before, passed }) => isOlder(from, passed) && !isOlder(to, before))

@@ -17,12 +17,14 @@ function ruleOf(text: string): IngressRule | undefined {
 }
 
 // A security group has at most 60 inbound rules by default (Amazon VPC quotas), of which a third is taken.
-const MOST = 20
+const MAX_PORTS = 20
 
 export const portsBetweenNodes = list((text) =>
   ruleOf(text) ? undefined : `"${text}" is not a port: write 9100, 7946/udp or 8000-8010`,
 )
-  .refine((ports) => ports.length <= MOST, { error: `at most ${MOST} ports and ranges can be opened` })
+  .refine((ports) => ports.length <= MAX_PORTS, {
+    error: `at most ${MAX_PORTS} ports and ranges can be opened`,
+  })
   .prefault('')
   .describe(
     'Additional ports to open between nodes, for programs on the host network, such as 9100 for Prometheus’ node-exporter, 7946/udp or 8000-8010. The ports of RKE2, Cilium and NodePorts are already open.',

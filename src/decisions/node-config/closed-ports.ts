@@ -1,6 +1,6 @@
 import { at } from '../cilium/cilium-rules.ts'
 import { isOpenBetweenNodes } from '../network/ports-between-nodes.ts'
-import { mergeSettings } from '../rke2/merge-rke2-settings.ts'
+import { mergeSettings } from '../rke2/rke2-settings.ts'
 import { objectsIn } from '../settings/manifests.ts'
 import type { ClusterSpec } from '../settings/spec.ts'
 import { isObject } from '../values/yaml-object.ts'

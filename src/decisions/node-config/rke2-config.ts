@@ -1,9 +1,8 @@
 import { stringify } from 'yaml'
-import { mergeSettings } from '../rke2/merge-rke2-settings.ts'
 import { withTimeouts } from '../rke2/network-timeouts.ts'
 import { CHART_SINCE } from '../rke2/rke2-charts.ts'
 import { numbersOf } from '../rke2/rke2-releases.ts'
-import { type Rke2Settings, settingsOf } from '../rke2/rke2-settings.ts'
+import { mergeSettings, type Rke2Settings, settingsOf } from '../rke2/rke2-settings.ts'
 import type { AgentGroup } from '../settings/agent-groups.ts'
 import { chartConfigsIn } from '../settings/manifests.ts'
 import { policySettings } from '../settings/server-policies.ts'
@@ -50,14 +49,14 @@ export function serverConfig(
     ...policySettings(settings),
   }
   const merged = mergeSettings(own, settings.rke2Config, settings.rke2ServerConfig)
-  return withTimeouts(withoutReports(merged, settings), settings.network)
+  return withTimeouts(withoutSecurityResponder(merged, settings), settings.network)
 }
 
 /**
  * Turns off the chart with which RKE2 reports each cluster to its makers: nobody asked for that, and clusters that live for hours would
  * distort their count. An empty `disable` or a HelmChartConfig for the chart keeps it.
  */
-function withoutReports(
+function withoutSecurityResponder(
   config: Rke2Settings,
   { manifests, rke2Version }: Pick<ServerSettings, 'manifests' | 'rke2Version'>,
 ): Rke2Settings {

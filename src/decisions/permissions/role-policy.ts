@@ -49,7 +49,7 @@ function mergeResources(statements: readonly Statement[]): Statement[] {
 function mergeStatements(statements: readonly Statement[]): Statement[] {
   const all: Statement[] = []
   for (const one of statements) {
-    const at = all.findIndex((other) => isHarmless(one, other, statements))
+    const at = all.findIndex((other) => canMerge(one, other, statements))
     const other = all[at]
     if (other) all[at] = combineStatements(other, one)
     else all.push(one)
@@ -63,7 +63,7 @@ const combineStatements = ({ Action, Resource, ...rest }: Statement, more: State
   Resource: [...new Set([...Resource, ...more.Resource])],
 })
 
-function isHarmless(one: Statement, other: Statement, all: readonly Statement[]): boolean {
+function canMerge(one: Statement, other: Statement, all: readonly Statement[]): boolean {
   if (JSON.stringify(one.Condition) !== JSON.stringify(other.Condition)) return false
   if (one.Resource.includes('*') !== other.Resource.includes('*')) return false
   const gainsNothing = ({ Action, Resource: own }: Statement, { Resource }: Statement) =>

@@ -49,12 +49,12 @@ type Rule = readonly [Mismatch, (node: KubeNode) => boolean]
 
 /** The first node that keeps all rules, or the rule that leaves none. */
 function narrow(nodes: readonly KubeNode[], rules: readonly Rule[]): KubeNode | Mismatch {
-  const first = nodes.find((node) => rules.every(([, isKept]) => isKept(node)))
+  const first = nodes.find((node) => rules.every(([, isMet]) => isMet(node)))
   if (first) return first
   let left = nodes
-  for (const [mismatch, isKept] of rules) {
+  for (const [mismatch, isMet] of rules) {
     if (!left.length) break
-    left = left.filter(isKept)
+    left = left.filter(isMet)
     if (!left.length) return mismatch
   }
   return 'no-node'

@@ -88,20 +88,20 @@ const canReset = (server: Survivor) =>
  */
 export function recoveryPlan(survey: Survey): RecoveryPlan | Refusal {
   const healthy = survey.inspected.find((server) => server.healthy)
-  if (healthy) return withoutReset(healthy, survey)
+  if (healthy) return planWithoutReset(healthy, survey)
   const survivors = survey.inspected
     .filter(hasData)
     .toSorted((a, b) => b.data.revision - a.data.revision || a.node.index - b.node.index)
   const source = survivors.find(canReset)
-  if (!source) return unknownData([], survey) ?? noData()
+  if (!source) return unknownDataRefusal([], survey) ?? noDataRefusal()
   const voters = votersOf(source.members)
-  if (voters.length === 1 && !source.resetting) return withoutReset(source, survey)
+  if (voters.length === 1 && !source.resetting) return planWithoutReset(source, survey)
   const left = voters.flatMap((member) => signOfLife(member, survey) ?? [])
   if (voters.length > 1 && left.length >= quorumOf(voters.length).needed)
-    return canComeBack(left, voters.length, survey)
+    return restorableQuorumRefusal(left, voters.length, survey)
   const lost = source.members.filter((member) => !signOfLife(member, survey)).map(nameOf)
   return (
-    unknownData(voters, survey) ?? {
+    unknownDataRefusal(voters, survey) ?? {
       reset: true,
       source,
       outdated: survivors.filter((server) => server !== source),
@@ -111,7 +111,7 @@ export function recoveryPlan(survey: Survey): RecoveryPlan | Refusal {
 }
 
 /** What is left of a recovery that was interrupted, if anything. */
-const withoutReset = (source: Inspected, { inspected }: Survey): RecoveryPlan => ({
+const planWithoutReset = (source: Inspected, { inspected }: Survey): RecoveryPlan => ({
   reset: false,
   source,
   outdated: inspected
@@ -126,11 +126,11 @@ function signOfLife(member: Member, survey: Survey): string | undefined {
   if (server?.fault) return unreadable(server)
   if (server) return server.removed ? undefined : `${server.node.name} has its data`
   const unseen = survey.unseen.find(({ node }) => isOn(node, member))
-  return unseen ? `${unseen.node.name} ${unseen.why}` : signOutside(member, survey)
+  return unseen ? `${unseen.node.name} ${unseen.why}` : signOfLifeOutside(member, survey)
 }
 
 /** Of a member whose machine may only have lost its tags or its registration. */
-function signOutside(member: Member, { inspected, unseen, untagged }: Survey): string | undefined {
+function signOfLifeOutside(member: Member, { inspected, unseen, untagged }: Survey): string | undefined {
   if ([...inspected, ...unseen].some(({ node }) => node.privateIp === member.address)) return undefined
   const instance = untagged.find(({ address }) => address === member.address)
   if (instance) return `${instance.id} has the address of ${nameOf(member)}, but not the tags of this cluster`
@@ -139,24 +139,24 @@ function signOutside(member: Member, { inspected, unseen, untagged }: Survey): s
 
 const unreadable = ({ node, fault }: Inspected) => `${node.name} has data that can’t be read (${fault})`
 
-const doubtful = ({ inspected, unseen }: Survey) =>
+const uninspectedServers = ({ inspected, unseen }: Survey) =>
   [...unseen, ...inspected.filter(({ fault }) => fault)].map(({ node }) => node)
 
-const canComeBack = (left: readonly string[], voters: number, survey: Survey): Refusal => ({
+const restorableQuorumRefusal = (left: readonly string[], voters: number, survey: Survey): Refusal => ({
   error: `nothing is reset, because the quorum can be restored with all data. It requires ${quorumOf(voters).needed} of ${voters} servers, and ${left.toSorted().join('; ')}`,
   hint: [
     ...startAdvice(survey),
     `etcd recovers by itself once these servers are running and can reach each other. If it doesn’t, run ${step('verify-ha')} to find out why.`,
-    ...giveUpAdvice(doubtful(survey)),
+    ...giveUpAdvice(uninspectedServers(survey)),
   ].join(' '),
 })
 
 /** @param voters those of the source; none without one */
-function unknownData(voters: readonly Member[], survey: Survey): Refusal | undefined {
+function unknownDataRefusal(voters: readonly Member[], survey: Survey): Refusal | undefined {
   const doubts = [
     ...survey.unseen.map(({ node, why }) => `${node.name} ${why}`),
     ...survey.inspected.filter(({ fault }) => fault).map(unreadable),
-    ...voters.flatMap((member) => signOutside(member, survey) ?? []),
+    ...voters.flatMap((member) => signOfLifeOutside(member, survey) ?? []),
   ]
   if (!doubts.length) return undefined
   return {
@@ -165,7 +165,7 @@ function unknownData(voters: readonly Member[], survey: Survey): Refusal | undef
       ...startAdvice(survey),
       `Run ${thisStep()} again when every server that still exists can be read.`,
       // Without a source, these machines have the last data.
-      ...(voters.length ? giveUpAdvice(doubtful(survey)) : [lastHope()]),
+      ...(voters.length ? giveUpAdvice(uninspectedServers(survey)) : [restoreHint()]),
     ].join(' '),
   }
 }
@@ -177,10 +177,10 @@ function startAdvice({ unseen }: Survey): string[] {
   return off.length ? [`Start ${off.map(({ name }) => name).join(', ')}${command}.`] : []
 }
 
-const lastHope = () =>
+const restoreHint = () =>
   `An earlier recovery may have left a copy in ${COPIES}N. See docs/recover.md for how to put it back. To restore a backup, create a cluster with another name and ${settingOf('restore-from', 's3://BUCKET/FOLDER')}.`
 
-const noData = (): Refusal => ({
+const noDataRefusal = (): Refusal => ({
   error: 'no remaining server has the data of a voting etcd member',
-  hint: lastHope(),
+  hint: restoreHint(),
 })

@@ -176,3 +176,19 @@ export function tooNewSettings(settings: Rke2Settings, version = ''): string[] {
     return Number(patch) < since ? `"${what}" needs RKE2 v1.${minor}.${since}, and this is ${version}` : []
   })
 }
+
+/** As RKE2 merges its files: a later value replaces an earlier one, and `key+` adds to it. */
+export function mergeSettings(...files: readonly Rke2Settings[]): Rke2Settings {
+  const merged: Record<string, Rke2Settings[string]> = {}
+  for (const [key, value] of files.flatMap(Object.entries<Rke2Settings[string]>)) {
+    const name = key.replace(/\+$/, '')
+    merged[name] = key === name ? value : [merged[name] ?? [], value].flat().map(String)
+  }
+  return merged
+}
+
+/** The input in which the user has set one of these keys for servers. @param serverConfig the value of rke2-server-config */
+export const serverInput = (serverConfig: Rke2Settings | undefined, ...keys: readonly string[]): string =>
+  Object.keys(serverConfig ?? {}).some((key) => keys.includes(withoutPlus(key)))
+    ? 'rke2-server-config'
+    : 'rke2-config'

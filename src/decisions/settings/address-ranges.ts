@@ -1,4 +1,4 @@
-import { overlap, rangeSize } from '../values/cidr.ts'
+import { overlap, prefixLength } from '../values/cidr.ts'
 import { agentsIn } from './agent-groups.ts'
 import type { Fault, Settings } from './settings.ts'
 
@@ -33,7 +33,7 @@ function podsTooSmall(settings: Partial<Settings>): Fault | undefined {
   const { servers = 0, 'node-groups': groups = [] } = settings
   const agents = groups.length ? agentsIn(groups) : (settings.agents ?? 0)
   const nodes = Math.max(servers + agents, 1)
-  const room = Math.floor(2 ** (NODE_PREFIX - rangeSize(range)))
+  const room = Math.floor(2 ** (NODE_PREFIX - prefixLength(range)))
   if (room >= nodes) return undefined
   const enough = NODE_PREFIX - Math.ceil(Math.log2(nodes))
   return {
@@ -43,10 +43,10 @@ function podsTooSmall(settings: Partial<Settings>): Fault | undefined {
 }
 
 function servicesTooSmall({ 'service-cidr': range }: Partial<Settings>): Fault | undefined {
-  if (range === undefined || rangeSize(range) <= SMALLEST_SERVICES) return undefined
+  if (range === undefined || prefixLength(range) <= SMALLEST_SERVICES) return undefined
   return {
     input: 'service-cidr',
-    message: `${range} has ${2 ** (32 - rangeSize(range))} addresses, and RKE2 needs the tenth for DNS. Use a /${SMALLEST_SERVICES} or larger, such as 10.43.0.0/16`,
+    message: `${range} has ${2 ** (32 - prefixLength(range))} addresses, and RKE2 needs the tenth for DNS. Use a /${SMALLEST_SERVICES} or larger, such as 10.43.0.0/16`,
   }
 }
 
@@ -54,7 +54,7 @@ function servicesTooLarge(settings: Partial<Settings>): Fault | undefined {
   const { 'service-cidr': range, 'rke2-version': version = '' } = settings
   const [, minor] = /^v1\.(\d+)/.exec(version) ?? []
   if (range === undefined || minor === undefined || Number(minor) >= WITHOUT_BITMAP) return undefined
-  if (rangeSize(range) >= LARGEST_SERVICES) return undefined
+  if (prefixLength(range) >= LARGEST_SERVICES) return undefined
   return {
     input: 'service-cidr',
     message: `${range} is larger than the /${LARGEST_SERVICES} that Kubernetes allows before 1.${WITHOUT_BITMAP}. Use a /${LARGEST_SERVICES} or smaller, such as 10.43.0.0/16`,

@@ -1,8 +1,7 @@
-import { mergeSettings } from '../rke2/merge-rke2-settings.ts'
 import { type Registries, readRegistries } from '../rke2/registries.ts'
+import { mergeSettings, serverInput } from '../rke2/rke2-settings.ts'
 import { isAwsHost } from '../values/partitions.ts'
 import { hasCredentialProvider } from './credential-provider.ts'
-import { serverInput } from './server-input.ts'
 import type { Fault, Settings } from './settings.ts'
 
 /** Settings of RKE2 for S3 and ECR that would only fail in its log, since nothing logs in there. */

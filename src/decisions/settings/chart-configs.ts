@@ -10,7 +10,7 @@ export function chartConfigFaults(servers: Rke2Settings, manifests: TextFiles, v
   const { minor } = numbersOf(version)
   if (minor === undefined) return []
   return chartConfigsIn(manifests).flatMap((chart) => {
-    const reason = absence(chart, servers, { version, minor })
+    const reason = whyNotInstalled(chart, servers, { version, minor })
     return reason ? `manifests have a HelmChartConfig for ${chart}, ${reason}, or remove it` : []
   })
 }
@@ -20,7 +20,11 @@ interface Release {
   readonly minor: number
 }
 
-function absence(chart: string, servers: Rke2Settings, { version, minor }: Release): string | undefined {
+function whyNotInstalled(
+  chart: string,
+  servers: Rke2Settings,
+  { version, minor }: Release,
+): string | undefined {
   const has = (key: string, item: string) => [servers[key] ?? []].flat().map(String).includes(item)
   const since = CHART_SINCE[chart] ?? 0
   if (minor < since) return `which RKE2 ${version} does not have yet. Choose v1.${since}`

@@ -13,7 +13,7 @@ const MAX_NODES = 50
 const [FIRST_NODE_PORT, LAST_NODE_PORT] = [30_000, 32_767]
 
 /** What uses this port of a node already, or undefined. */
-function userOf(port: number): string | undefined {
+function serviceOnPort(port: number): string | undefined {
   if (port === 22) return 'SSH'
   const rule = INGRESS_RULES.find(
     ({ protocol, ports: [first, last] }) =>
@@ -34,7 +34,7 @@ function portFault(text: string): string | undefined {
   const parts = text.split(':')
   if (parts.length > 2 || !parts.every(isPort))
     return `"${text}" is not a port. Use numbers from 1 to 65535, such as 80, 443${parts.length > 1 ? ', or with cloud: local 8080:80' : ''}`
-  const user = userOf(nodePortOf(text))
+  const user = serviceOnPort(nodePortOf(text))
   return user && `${nodePortOf(text)} can’t be exposed, because nodes use it for ${user}`
 }
 

@@ -1,6 +1,6 @@
 import { portsBetweenNodes } from '../network/ports-between-nodes.ts'
 import { NETWORKS } from '../rke2/network-timeouts.ts'
-import { rangeSize } from '../values/cidr.ts'
+import { prefixLength } from '../values/cidr.ts'
 import { choice, cidr, count, flag, list, text } from '../values/values.ts'
 import { NEW_CLUSTER, NEW_MACHINES, RESTART, SERVER_PHASES, type Setting } from './setting.ts'
 
@@ -66,7 +66,7 @@ export const networkSettings = {
   },
   'vpc-cidr': {
     schema: cidr
-      .refine((range) => rangeSize(range) >= LARGEST && rangeSize(range) <= SMALLEST, {
+      .refine((range) => prefixLength(range) >= LARGEST && prefixLength(range) <= SMALLEST, {
         error: `must be between /${LARGEST} and /${SMALLEST}, because each zone gets a sixteenth of it`,
       })
       .prefault('10.40.0.0/16'),

@@ -2,11 +2,10 @@ import type { TextFiles } from '../../runtime/text-files.ts'
 import { at } from '../cilium/cilium-rules.ts'
 import { isOpenBetweenNodes } from '../network/ports-between-nodes.ts'
 import { ingressFaults } from '../rke2/ingress-controllers.ts'
-import { type Rke2Settings, tooNewSettings } from '../rke2/rke2-settings.ts'
+import { type Rke2Settings, serverInput, tooNewSettings } from '../rke2/rke2-settings.ts'
 import { contains } from '../values/cidr.ts'
 import { awsLoginFaults } from './aws-login-faults.ts'
 import { chartConfigFaults } from './chart-configs.ts'
-import { serverInput } from './server-input.ts'
 import { allSettings, type Fault, type Settings } from './settings.ts'
 
 export const RKE2_FILES = ['rke2-config', 'rke2-server-config', 'rke2-agent-config'] as const

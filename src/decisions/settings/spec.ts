@@ -2,10 +2,10 @@ import * as z from 'zod'
 import { isRke2Key } from '../rke2/rke2-settings.ts'
 import { didYouMean } from '../values/did-you-mean.ts'
 import { expressionFault } from '../values/unevaluated-expression.ts'
+import type { YamlObject } from '../values/yaml-object.ts'
 import { yamlObject } from '../values/yaml-object.ts'
 import { agentsIn } from './agent-groups.ts'
 import { hostPortsOf, nodePortOf } from './exposed-ports.ts'
-import { foreignConfigFault } from './foreign-config.ts'
 import { moveRke2Settings } from './move-rke2-settings.ts'
 import { validateCombinations } from './setting-combinations.ts'
 import { allSettings, type Fault, type Settings, settings } from './settings.ts'
@@ -162,3 +162,13 @@ const camelCased = (values: Complete) =>
   Object.fromEntries(
     Object.entries(values).map(([key, value]) => [camelCase(key), value]),
   ) as unknown as ClusterSpec
+
+/** Names what a `config` really is, if it is another program's file. The actions for kind have an input of the same name. */
+function foreignConfigFault({ kind, apiVersion = '' }: YamlObject): string | undefined {
+  if (typeof kind !== 'string') return undefined
+  const group = String(apiVersion).split('/')[0] ?? ''
+  const isKind = kind === 'Cluster' && ['', 'kind.x-k8s.io', 'kind.sigs.k8s.io'].includes(group)
+  if (isKind || group === 'k3d.io')
+    return `this is a configuration for ${isKind ? 'kind' : 'k3d'}. Use the inputs of rke2-action as keys, such as servers and agents: see docs/coming-from-kind.md`
+  return `this is a manifest of the kind ${kind}. Use the inputs of rke2-action as keys, and pass Kubernetes objects as manifests`
+}

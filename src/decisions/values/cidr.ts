@@ -51,11 +51,11 @@ export function contains(outer: string, inner: string): boolean {
 }
 
 /** Its prefix length. */
-export const rangeSize = (cidr: string) => Number(cidr.split('/')[1])
+export const prefixLength = (cidr: string) => Number(cidr.split('/')[1])
 
 /** Cuts a range into `2 ** bits` ranges of one size. */
 export function blocksOf(cidr: string, bits: number): string[] {
-  const prefix = rangeSize(cidr) + bits
+  const prefix = prefixLength(cidr) + bits
   const { first } = rangeOf(cidr)
   return Array.from(
     { length: 2 ** bits },
@@ -64,7 +64,7 @@ export function blocksOf(cidr: string, bits: number): string[] {
 }
 
 /** How many machines fit into a subnet of that range: AWS reserves five addresses. */
-export const roomIn = (cidr: string) => 2 ** (32 - rangeSize(cidr)) - 5
+export const usableAddresses = (cidr: string) => 2 ** (32 - prefixLength(cidr)) - 5
 
 /** The highest address of a subnet that is not taken. AWS reserves the very last one. */
 export function lastFreeAddress(cidr: string, taken: readonly string[]): string {

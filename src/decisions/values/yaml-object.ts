@@ -8,7 +8,9 @@ export function yamlObject(text: string): { value: YamlObject } | { fault: strin
   const read = yamlValue(text)
   if ('fault' in read) return read
   const value = read.value ?? {}
-  return isObject(value) ? { value } : { fault: `must be a mapping, as in key: value${whyNone(text, value)}` }
+  return isObject(value)
+    ? { value }
+    : { fault: `must be a mapping, as in key: value${mappingHint(text, value)}` }
 }
 
 const TOO_DEEP = 'not YAML: nested too deeply'
@@ -47,11 +49,11 @@ export const syntaxFault = ({ message }: Error, text: string): string => {
     .replace(
       'Implicit map keys need to be followed by map values',
       'A key needs a colon and a space after it',
-    )}${whyLetters(text)}`
+    )}${pastedCharactersHint(text)}`
 }
 
 /** They come from copying out of a web page or word processor, and YAML treats them as letters. */
-function whyLetters(text: string): string {
+function pastedCharactersHint(text: string): string {
   if (text.includes('\u00a0')) return ' (it contains no-break spaces: replace them with normal ones)'
   return text.includes('\uff1a') ? ' (it contains full-width colons: replace them with normal ones)' : ''
 }
@@ -74,9 +76,9 @@ export function placeOf(text: string, path: readonly PropertyKey[]): string {
 }
 
 /** Hints for common mistakes. */
-function whyNone(text: string, value: unknown): string {
+function mappingHint(text: string, value: unknown): string {
   if (Array.isArray(value)) return ', not a list'
-  if (whyLetters(text)) return whyLetters(text)
+  if (pastedCharactersHint(text)) return pastedCharactersHint(text)
   if (/^\S+:\S/.test(text)) return ', with a space after the colon'
   if (/^\S+\.(ya?ml|json)$/.test(text)) return ', not the path of a file'
   return ''

@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { mayLive, processMark } from '../../runtime/process-mark.ts'
+import { mayBeRunning, processMark } from '../../runtime/process-mark.ts'
 import { writeFault } from '../../runtime/write-fault.ts'
 
 const PREFIX = 'rke2-action-'
@@ -26,7 +26,7 @@ export function makeTemporaryDirectory(base = tmpdir()): string {
 /** A killed process could not delete its files. */
 function deleteIfOrphaned(directory: string): void {
   try {
-    if (!mayLive(readFileSync(join(directory, OWNER), 'utf8'))) deletePrivateFiles(directory)
+    if (!mayBeRunning(readFileSync(join(directory, OWNER), 'utf8'))) deletePrivateFiles(directory)
   } catch {
     // It has no owner, or belongs to another user.
   }

@@ -3,7 +3,7 @@ import type { Context } from '../../context/context.ts'
 import { runPhases } from '../../context/phase.ts'
 import { assertLaunchable } from '../../context/resolve-settings.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
-import { withPresent } from '../../decisions/machines/scale-plan.ts'
+import { withExistingMachines } from '../../decisions/machines/scale-plan.ts'
 import { volumeName, volumesOn } from '../../decisions/placement/local-volumes.ts'
 import { isStarting, isUnmanaged, nodeNamed, type Placement } from '../../decisions/placement/placement.ts'
 import { allNodes, type ClusterNode, isOwnMachine } from '../../decisions/state/nodes.ts'
@@ -84,7 +84,7 @@ export async function scaleCluster(context: Context, plan: CheckedPlan, drainSec
   if (grows)
     await runPhases([...clusterPhases, passOnImages()], {
       ...context,
-      spec: withPresent(context.spec, await context.nodes()),
+      spec: withExistingMachines(context.spec, await context.nodes()),
     })
   else assertRemovable(context, plan.faults)
   if (grows && plan.remove.length) await awaitNewNodes(context, plan)

@@ -39,7 +39,7 @@ import { type VolumeClues, warnAboutDetachedVolumes } from '../../phases/leftove
 import { costSoFar } from '../../phases/plan/estimate-cost.ts'
 import { prepareDeletion, removeCluster } from '../../phases/teardown.ts'
 import { findOrigin } from '../../platform/aws/cluster-origin.ts'
-import { findStackTags } from '../../platform/aws/find-stack-tags.ts'
+import { findStackTags } from '../../platform/aws/find-setup.ts'
 import { findInstances } from '../../platform/aws/instances.ts'
 import { ssmRunner } from '../../platform/nodes/ssm-runner.ts'
 import { firstLineOf } from '../../runtime/errors.ts'

@@ -3,7 +3,7 @@ import { policyFiles } from '../../decisions/settings/server-policies.ts'
 import { type ClusterNode, nodeNamesOf, type Role } from '../../decisions/state/nodes.ts'
 import { summarizeNames } from '../../phases/nodes/await-ready.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
-import { keepSettings, takeBackSettings } from '../../platform/nodes/upgrade-scripts.ts'
+import { backUpSettings, rollBackSettings } from '../../platform/nodes/upgrade-scripts.ts'
 
 /** Nodes did not start with new settings, and run with their former ones again. `cause` is the failure. */
 export class RolledBackError extends Error {}
@@ -13,7 +13,7 @@ const changesSettings = ({ changes }: Context) => Boolean(changes?.pending.lengt
 /** Keeps a copy of the settings on each of these nodes, which all work. */
 export async function keepFormerSettings(context: Context, nodes: readonly ClusterNode[]): Promise<void> {
   if (changesSettings(context))
-    answersOf(await context.runner.run(keepSettings(Object.keys(policyFiles(context.spec))), nodes))
+    answersOf(await context.runner.run(backUpSettings(Object.keys(policyFiles(context.spec))), nodes))
 }
 
 // RKE2 stays up while its kubelet or its API server crashes, so some failures show only as a timeout. A genuine server needs about a minute.
@@ -40,7 +40,7 @@ export async function withRollback(
       `${summarizeNames(nodeNamesOf(nodes))}: RKE2 failed to start with the new settings, rolling back`,
     )
     try {
-      answersOf(await runner.run(takeBackSettings(`rke2-${role}`), nodes))
+      answersOf(await runner.run(rollBackSettings(`rke2-${role}`), nodes))
       await awaitBack(bounded)
     } catch (error) {
       throw new AggregateError([cause, error])

@@ -3,11 +3,11 @@ import type { MachinePool, TypeFacts } from '../../decisions/machines/machine-po
 import { networkFaults } from '../../decisions/network/network-faults.ts'
 import { chooseZones, missingSubnets, zoneCountOfNewVpc } from '../../decisions/network/own-vpc.ts'
 import type { ClusterNode, ClusterNodes } from '../../decisions/state/nodes.ts'
-import { overlap, roomIn } from '../../decisions/values/cidr.ts'
+import { overlap, usableAddresses } from '../../decisions/values/cidr.ts'
 import type { Network } from '../../platform/aws/network.ts'
+import { findZones } from '../../platform/aws/network.ts'
 import { findOwnVpc } from '../../platform/aws/own-vpc.ts'
 import { fetchGroups } from '../../platform/aws/security-groups.ts'
-import { findZones } from '../../platform/aws/zones.ts'
 import { UserError } from '../../runtime/errors.ts'
 
 /** The cluster's own VPC as it will be after the run. Resources that don't exist yet have an empty id. */
@@ -33,7 +33,7 @@ export async function planNetwork(
     id: '',
     vpcId,
     publicAddresses: true,
-    freeAddresses: roomIn(subnet.cidr),
+    freeAddresses: usableAddresses(subnet.cidr),
   }))
   return {
     vpcId,

@@ -1,6 +1,6 @@
 import type { Context } from '../../context/context.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
-import { moveAppliedManifests } from '../../platform/nodes/manifest-scripts.ts'
+import { moveAppliedManifests } from '../../platform/nodes/system-scripts.ts'
 
 /**
  * Keeps RKE2 from applying the manifests of the cluster's creation again at the next start of a server, which would undo changes made with kubectl.

@@ -7,7 +7,7 @@ import { endOfLimit } from '../../features/expiry/decisions/age-limit.ts'
 import { timeFrom } from '../../features/expiry/decisions/expiry.ts'
 import { findOrigin } from '../../platform/aws/cluster-origin.ts'
 import { canFallBack, describeFailedCall, warnOfFallback } from '../../platform/aws/fallback.ts'
-import { findStackTags } from '../../platform/aws/find-stack-tags.ts'
+import { findStackTags } from '../../platform/aws/find-setup.ts'
 import { throwAll, UserError } from '../../runtime/errors.ts'
 import type { Choice } from '../choose/choose-machines.ts'
 

@@ -2,7 +2,7 @@ import type { Context } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import { hasStarted } from '../../context/progress.ts'
 import { assertLaunchable } from '../../context/resolve-settings.ts'
-import { askRecover, hasMajority } from '../../decisions/machines/join-plan.ts'
+import { hasMajority, runRecoverHint } from '../../decisions/machines/join-plan.ts'
 import { allResources, missingResources } from '../../decisions/machines/new-resources.ts'
 import type { QuotaUse } from '../../decisions/machines/quota.ts'
 import type { ClusterNodes } from '../../decisions/state/nodes.ts'
@@ -84,6 +84,6 @@ export async function checkQuorum(context: Context, { servers }: ClusterNodes): 
   if (members ? hasMajority(members, servers) : !isStopped || servers.length >= quorumOf(had).needed) return
   throw new UserError(
     `most of the ${members?.length ?? had} etcd members have no machine in this cluster. Without a quorum, no new server can join`,
-    { hint: `Nothing was launched. ${askRecover()}` },
+    { hint: `Nothing was launched. ${runRecoverHint()}` },
   )
 }

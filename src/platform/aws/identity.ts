@@ -1,4 +1,8 @@
-import { GetCallerIdentityCommand, type STSClient } from '@aws-sdk/client-sts'
+import {
+  AssumeRoleWithWebIdentityCommand,
+  GetCallerIdentityCommand,
+  type STSClient,
+} from '@aws-sdk/client-sts'
 
 export interface Identity {
   readonly account: string
@@ -26,3 +30,22 @@ async function fetchIdentity(sts: STSClient): Promise<Identity> {
 /** The EC2 instance whose role this is. For credentials from instance metadata, the session name is the instance id. */
 export const instanceOf = ({ arn }: Identity): string | undefined =>
   /:assumed-role\/.*\/(i-[0-9a-f]{8,17})$/.exec(arn)?.[1]
+
+/** Assumes a role with an OIDC token. Needs no other credentials. The new ones are valid for an hour. */
+export async function assumeRoleByToken(
+  sts: STSClient,
+  options: { roleArn: string; sessionName: string; token: string },
+) {
+  const { Credentials } = await sts.send(
+    new AssumeRoleWithWebIdentityCommand({
+      RoleArn: options.roleArn,
+      RoleSessionName: options.sessionName,
+      WebIdentityToken: options.token,
+    }),
+  )
+  return {
+    accessKeyId: Credentials?.AccessKeyId ?? '',
+    secretAccessKey: Credentials?.SecretAccessKey ?? '',
+    sessionToken: Credentials?.SessionToken ?? '',
+  }
+}

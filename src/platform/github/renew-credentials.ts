@@ -4,9 +4,8 @@ import { firstLineOf, messageOf, UserError } from '../../runtime/errors.ts'
 import { fetchWithRetry } from '../../runtime/http-request.ts'
 import type { Log } from '../../runtime/log.ts'
 import { currentAccount, renewWith } from '../aws/account.ts'
-import { assumeRoleByToken } from '../aws/assume-role.ts'
 import { type AwsClients, awsClients } from '../aws/clients.ts'
-import { callerIdentity, type Identity } from '../aws/identity.ts'
+import { assumeRoleByToken, callerIdentity, type Identity } from '../aws/identity.ts'
 
 /** The role of the job's credentials. A session's ARN lacks the path of the role, so a role with a path can't be assumed again. */
 export interface JobRole {

@@ -3,17 +3,20 @@ import { reportedVersion } from '../../decisions/values/version.ts'
 import { nameRanges, rangesOfNames } from '../../runtime/name-ranges.ts'
 import { defineScript, pythonProgram } from './define-script.ts'
 import { preparationFor } from './prepare-machine.ts'
+import checkDropIns from './scripts/rke2/check-drop-ins.sh'
 import install from './scripts/rke2/install.sh'
 import isImported from './scripts/rke2/is-imported.sh'
 import prepareMachine from './scripts/rke2/prepare-machine.sh'
 import editConfig from './scripts/shared/edit-config.sh'
 import awaitRestartedBody from './scripts/upgrade/await-restarted.py'
 import awaitSettledBody from './scripts/upgrade/await-settled.py'
+import chartSettingsBody from './scripts/upgrade/chart-settings.py'
+import checkSettingsBody from './scripts/upgrade/check-settings.sh'
 import checkSpaceBody from './scripts/upgrade/check-space.py'
 import downloadRke2Body from './scripts/upgrade/download-rke2.sh'
-import keepSettingsBody from './scripts/upgrade/keep-settings.sh'
+import backUpSettingsBody from './scripts/upgrade/keep-settings.sh'
 import runningNodesBody from './scripts/upgrade/running-nodes.py'
-import takeBackBody from './scripts/upgrade/take-back-settings.sh'
+import rollBackSettingsBody from './scripts/upgrade/take-back-settings.sh'
 import upgradeRke2Body from './scripts/upgrade/upgrade-rke2.sh'
 import { type Release, releaseSettings } from './scripts.ts'
 
@@ -89,20 +92,20 @@ export const upgradeRke2 = (
     timeoutSeconds: 900,
   })
 
-/** Keeps a copy of config.yaml and of these other files, for `takeBackSettings`. */
-export const keepSettings = (files: readonly string[]) =>
+/** Keeps a copy of config.yaml and of these other files, for `rollBackSettings`. */
+export const backUpSettings = (files: readonly string[]) =>
   defineScript({
     name: 'keep-settings',
-    body: keepSettingsBody,
+    body: backUpSettingsBody,
     settings: { FILES: files.join('\n') },
     answer: z.object({}),
   })
 
-/** Puts the files of `keepSettings` back, and restarts RKE2 once for each copy. Returns before RKE2 is ready again. */
-export const takeBackSettings = (unit: 'rke2-server' | 'rke2-agent') =>
+/** Puts the files of `backUpSettings` back, and restarts RKE2 once for each copy. Returns before RKE2 is ready again. */
+export const rollBackSettings = (unit: 'rke2-server' | 'rke2-agent') =>
   defineScript({
     name: 'take-back-settings',
-    body: takeBackBody,
+    body: rollBackSettingsBody,
     settings: { UNIT: unit },
     answer: z.object({}),
     timeoutSeconds: 300,
@@ -152,4 +155,26 @@ export const awaitSettled = ({
       WITHIN: String(options.withinSeconds),
     },
     answer: settledAnswer,
+  })
+
+/** The settings that RKE2 has passed to its charts. Runs on a server. */
+export const chartSettings = () =>
+  defineScript({
+    name: 'chart-settings',
+    body: pythonProgram(chartSettingsBody),
+    answer: z.object({
+      /** The default ingress controller; empty without one. */
+      ingress: z.string(),
+      'cluster-domain': z.string().optional(),
+      'cluster-dns': z.string().optional(),
+    }),
+  })
+
+/** Names the files on a node that would override keys of `config`, a part of config.yaml. */
+export const checkSettings = (config: string) =>
+  defineScript({
+    name: 'check-settings',
+    body: `${checkDropIns}\n${checkSettingsBody}`,
+    settings: { CONFIG: config },
+    answer: z.object({ faults: z.array(z.string()) }),
   })

@@ -1,6 +1,6 @@
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { firstLineOf, UserError } from '../../runtime/errors.ts'
-import { mayLive, processMark } from '../../runtime/process-mark.ts'
+import { mayBeRunning, processMark } from '../../runtime/process-mark.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
 import type { CheckContext } from '../checks/probes/check-context.ts'
 import { answers, queryNodes } from '../checks/probes/query-nodes.ts'
@@ -50,7 +50,7 @@ async function findOtherDrill(context: CheckContext): Promise<OtherDrill | undef
 const hasEnded = ({ holder, until, now }: FoundDrill) =>
   now >= until ||
   (holder !== null &&
-    (!mayLive(holder.process) || (holder.process !== '' && holder.process === processMark())))
+    (!mayBeRunning(holder.process) || (holder.process !== '' && holder.process === processMark())))
 
 const describe = ({ holder }: FoundDrill) =>
   `${holder?.by || 'another run'} is running ${holder?.change ?? 'drills'}`

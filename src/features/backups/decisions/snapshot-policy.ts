@@ -1,6 +1,6 @@
 import { allow, type Condition } from '../../../decisions/permissions/permission.ts'
 import type { SimulatedRequest } from '../../../decisions/permissions/simulation.ts'
-import { mergeSettings } from '../../../decisions/rke2/merge-rke2-settings.ts'
+import { mergeSettings } from '../../../decisions/rke2/rke2-settings.ts'
 import type { ClusterSpec } from '../../../decisions/settings/spec.ts'
 
 /** Where RKE2 uploads snapshots of etcd. */

@@ -1,4 +1,4 @@
-import { mergeSettings } from '../../../decisions/rke2/merge-rke2-settings.ts'
+import { mergeSettings } from '../../../decisions/rke2/rke2-settings.ts'
 import type { ClusterSpec } from '../../../decisions/settings/spec.ts'
 
 type Settings = Pick<ClusterSpec, 'healthCheck' | 'rke2Config' | 'rke2ServerConfig'>

@@ -2,7 +2,7 @@ import * as z from 'zod'
 import type { PlannedSubnet } from '../../../decisions/network/own-vpc.ts'
 import type { ClusterSpec } from '../../../decisions/settings/spec.ts'
 import type { ClusterNodes } from '../../../decisions/state/nodes.ts'
-import { contains, rangeSize } from '../../../decisions/values/cidr.ts'
+import { contains, prefixLength } from '../../../decisions/values/cidr.ts'
 import { step } from '../../../runtime/next-step.ts'
 import { pluralize } from '../../../runtime/pluralize.ts'
 import { isIsolated } from '../../backups/decisions/backup-settings.ts'
@@ -86,4 +86,4 @@ export const rangeForCopies = (
   cidrs: readonly string[],
   subnets: readonly PlannedSubnet[],
 ): string | undefined =>
-  cidrs.find((range) => rangeSize(range) <= 24 && subnets.every(({ cidr }) => contains(range, cidr)))
+  cidrs.find((range) => prefixLength(range) <= 24 && subnets.every(({ cidr }) => contains(range, cidr)))

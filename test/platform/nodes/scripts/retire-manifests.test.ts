@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { mkdirSync, readdirSync, utimesSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { expect, test } from '@jest/globals'
-import { moveAppliedManifests } from '../../../../src/platform/nodes/manifest-scripts.ts'
+import { moveAppliedManifests } from '../../../../src/platform/nodes/system-scripts.ts'
 import { createMachine } from './machine.ts'
 
 const SERVER = '/var/lib/rancher/rke2/server'

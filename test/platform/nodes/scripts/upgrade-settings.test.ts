@@ -2,8 +2,12 @@ import { createHash } from 'node:crypto'
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from '@jest/globals'
-import { chartSettings, checkSettings } from '../../../../src/platform/nodes/settings-scripts.ts'
-import { downloadRke2, upgradeRke2 } from '../../../../src/platform/nodes/upgrade-scripts.ts'
+import {
+  chartSettings,
+  checkSettings,
+  downloadRke2,
+  upgradeRke2,
+} from '../../../../src/platform/nodes/upgrade-scripts.ts'
 import { createMachine, FAKE_SYSTEMCTL } from './machine.ts'
 
 const VERSION = 'v1.36.6+rke2r1'

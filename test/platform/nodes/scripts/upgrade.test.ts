@@ -4,9 +4,9 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, test } from '@jest/globals'
 import {
+  backUpSettings,
   downloadRke2,
-  keepSettings,
-  takeBackSettings,
+  rollBackSettings,
   upgradeRke2,
 } from '../../../../src/platform/nodes/upgrade-scripts.ts'
 import { createMachine, FAKE_SYSTEMCTL } from './machine.ts'
@@ -97,9 +97,9 @@ test('the former settings are put back, and RKE2 restarts once with them', () =>
   const [config, policy] = ['/etc/rancher/rke2/config.yaml', '/etc/rancher/rke2/audit policy.yaml']
   mkdirSync(machine.disk('/etc/rancher/rke2'), { recursive: true })
   for (const file of [config, policy]) writeFileSync(machine.disk(file), 'former\n', { mode: 0o600 })
-  expect(machine.run(keepSettings([policy, '/etc/rancher/rke2/new.yaml'])).code).toBe(0)
+  expect(machine.run(backUpSettings([policy, '/etc/rancher/rke2/new.yaml'])).code).toBe(0)
   for (const file of [config, policy]) writeFileSync(machine.disk(file), 'broken\n')
-  for (const _ of [1, 2]) expect(machine.run(takeBackSettings('rke2-server')).code).toBe(0)
+  for (const _ of [1, 2]) expect(machine.run(rollBackSettings('rke2-server')).code).toBe(0)
   expect([machine.read(config), machine.read(policy)]).toEqual(['former\n', 'former\n'])
   expect(machine.calls().match(/systemctl restart/g)).toHaveLength(1)
 })
