@@ -132,6 +132,36 @@ export function directionFaults(file, text) {
     )
 }
 
+/** Questions that an interface answers. `askedIn` has the files that choose its implementation. */
+const QUESTIONS = [
+  {
+    what: 'whose machines these are',
+    pattern: /\bisOwnMachine\b|(?:[mM]achines|instanceType)(?:'\])? [!=]== '(?:own|ec2)'|\('mi-'\)/,
+    askedIn: [
+      /^platform\/machines\/|^phases\/machine-lifecycle\.ts$|^decisions\/state\/nodes\.ts$|^compat\//,
+      // Rules for which settings may be combined name the setting.
+      /^decisions\/settings\/|\/decisions\/[\w-]+-faults\.ts$/,
+    ],
+    instead: 'MachineSource in src/platform/machines, or MachineLifecycle in src/phases',
+  },
+  {
+    what: 'which cloud this is',
+    pattern: /currentAccount\(\)\.local\b|\blocal\b[^=\n]*\} = currentAccount\(\)/,
+    askedIn: [/^platform\/aws\/cloud\.ts$/],
+    instead: 'Cloud in src/platform/aws/cloud.ts',
+  },
+]
+/** These still ask for themselves. */
+const NOT_CONVERTED =
+  /^entry\/|^operations\/(up\/|single-phase\/|frame\/(operate|operation|on-local-mirror)\.ts)/
+
+/** A line for each question that a file of `src` asks itself, though an interface answers it. */
+export const providerFaults = (file, text) =>
+  QUESTIONS.filter(
+    ({ pattern, askedIn }) =>
+      pattern.test(text) && ![...askedIn, NOT_CONVERTED].some((one) => one.test(file)),
+  ).map(({ what, instead }) => `src/${file} asks ${what}: use or add a member of ${instead}`)
+
 /** What is wrong with the imports of `src`, a line for each. Biome finds cycles. */
 export function importFaults() {
   const source = join(root, 'src')
@@ -139,7 +169,7 @@ export function importFaults() {
   return files.flatMap((file) => {
     const text = readFileSync(join(source, file), 'utf8')
     return file.endsWith('.ts')
-      ? [...directionFaults(file, text), ...doorFaults(file, text)]
+      ? [...directionFaults(file, text), ...doorFaults(file, text), ...providerFaults(file, text)]
       : scriptFaults(file, text)
   })
 }

@@ -1,7 +1,7 @@
 import type { EtcdMember } from '../decisions/machines/join-plan.ts'
 import { isSameRun } from '../decisions/state/lease.ts'
 import { names } from '../decisions/state/names.ts'
-import { type ClusterNode, idsOf, isOwnMachine, nodeOfMember } from '../decisions/state/nodes.ts'
+import { type ClusterNode, idsOf, nodeOfMember } from '../decisions/state/nodes.ts'
 import { NOBODY, type Tags, tagKeys, timeOfTag, timeTag } from '../decisions/state/tags.ts'
 import { type S3Location, s3Url } from '../decisions/values/s3-url.ts'
 import { installBackup } from '../features/backups/platform/backup-scripts.ts'
@@ -31,6 +31,7 @@ import { parameterTags } from '../platform/aws/parameters.ts'
 import { retryOutage } from '../platform/aws/retry.ts'
 import { deleteObject } from '../platform/aws/s3.ts'
 import { findSecurityGroups } from '../platform/aws/security-groups.ts'
+import { sourceOf } from '../platform/machines/find-machines.ts'
 import { leaveEtcd } from '../platform/nodes/drain-scripts.ts'
 import { dropData, resetMembers } from '../platform/nodes/recovery-scripts.ts'
 import { removeMember } from '../platform/nodes/scripts.ts'
@@ -246,7 +247,7 @@ export function permitRestore({ spec }: Context) {
 
 /** The scripts that wipe a machine for its image. @throws Error if it is the user's own, or its cluster has ever started */
 export function permitBaking({ changes }: Context, machine: ClusterNode) {
-  if (isOwnMachine(machine) || (changes?.progress ?? 'new') !== 'new')
+  if (!sourceOf(machine).isDisposable || (changes?.progress ?? 'new') !== 'new')
     throw new Error(`${machine.name} was not launched for an image`)
   return { importImages, forgetMachine }
 }

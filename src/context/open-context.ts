@@ -1,8 +1,8 @@
 import type { ClusterSpec } from '../decisions/settings/spec.ts'
 import { clusterNodes } from '../decisions/state/nodes.ts'
 import { findBalancer } from '../features/load-balancer/platform/find-balancer.ts'
-import { currentAccount } from '../platform/aws/account.ts'
 import { awsClients } from '../platform/aws/clients.ts'
+import { currentCloud } from '../platform/aws/cloud.ts'
 import { credentialHint, regionHint } from '../platform/aws/credential-hints.ts'
 import { callerIdentity, instanceOf } from '../platform/aws/identity.ts'
 import { runIdentity } from '../platform/github/run-identity.ts'
@@ -17,7 +17,7 @@ export type ContextKit = Pick<Kit, 'log' | 'clock' | 'signal' | 'env'>
 
 /** The region of the input `aws-region`, or of the job. @throws UserError when neither is set */
 export function regionOf(input: string | undefined, env: Kit['env']): string {
-  const own = currentAccount().local?.region
+  const own = currentCloud().region
   if (own && input && input !== own)
     throw new UserError(`aws-region: the local cloud has only the region ${own}`, {
       hint: 'Remove aws-region.',

@@ -1,11 +1,12 @@
 import { names } from '../decisions/state/names.ts'
-import { allNodes, type ClusterNodes, isOwnMachine } from '../decisions/state/nodes.ts'
+import { allNodes, type ClusterNodes } from '../decisions/state/nodes.ts'
 import { clusterTags, type Ownership, type Tags, tagKeys, timeOfTag } from '../decisions/state/tags.ts'
 import { userTags, userTagsIn } from '../decisions/state/user-tags.ts'
 import { latestTime, timeFrom } from '../features/expiry/decisions/expiry.ts'
 import { ignoreErrors } from '../platform/aws/errors.ts'
 import { ownInstanceProfile } from '../platform/aws/own-instance-profile.ts'
 import { findSecurityGroups } from '../platform/aws/security-groups.ts'
+import { sourceOf } from '../platform/machines/find-machines.ts'
 import type { Context } from './context.ts'
 
 /**
@@ -35,7 +36,7 @@ export const ownerTags = async (context: Context): Promise<Tags> => clusterTags(
  */
 export async function readExpiry(context: Context, nodes: ClusterNodes) {
   const timers = allNodes(nodes)
-    .filter((node) => !isOwnMachine(node))
+    .filter((node) => sourceOf(node).hasTimers)
     .map(({ expiresAt }) => expiresAt)
   const all = [(await ownership(context)).expiresAt, ...timers]
   const latest = all.reduce(latestTime)

@@ -11,6 +11,7 @@ import { findCopySource } from '../features/saves/context/copy-source.ts'
 import { ignoreErrors } from '../platform/aws/errors.ts'
 import { parameterTags, readSecret } from '../platform/aws/parameters.ts'
 import { readSettings, writeSettings } from '../platform/aws/settings.ts'
+import { sourceFor } from '../platform/machines/find-machines.ts'
 import { UserError } from '../runtime/errors.ts'
 import { step } from '../runtime/next-step.ts'
 import type { Context } from './context.ts'
@@ -49,8 +50,7 @@ export async function resolveSettings(
 ): Promise<Context> {
   const { aws, clock } = context
   const { stored: own, text, nodes, exists, progress, copy, wasProtected } = await readStored(context, chosen)
-  // Own machines may have been invited.
-  const isNew = !exists && progress === 'new' && own.settings['machines'] !== 'own'
+  const isNew = !exists && progress === 'new' && !sourceFor(own.settings).isInvited
   const { stored, boundary } = await withSetupDefaults(context, { stored: own, chosen, isNew })
 
   const {
@@ -122,8 +122,8 @@ async function readStored(context: Context, chosen: KnownSettings) {
   let stored = parseStored(text)
   if (exists && (text === undefined || `${tagKeys.settings}-1` in tags))
     stored = withEarlier(stored, await earlierSettings(context, nodes, { tags, chosen }))
-  // After a run that failed before there were machines, the next one may leave out what made it fail. Own machines may have been invited.
-  else if (!exists && progress === 'new' && stored.settings['machines'] !== 'own') stored = parseStored()
+  // After a run that failed before there were machines, the next one may leave out what made it fail. Invited machines may exist already.
+  else if (!exists && progress === 'new' && !sourceFor(stored.settings).isInvited) stored = parseStored()
   const copy = await findCopySource(context, chosen, exists ? stored.settings : undefined)
   return {
     stored: copy && !exists ? parseStored(copy.settings) : stored,

@@ -13,9 +13,10 @@ import {
 import { type Placement, UNKNOWN_PLACEMENT } from '../decisions/placement/placement.ts'
 import { plannedNodes, type Risk, removalRisks } from '../decisions/placement/removal-risks.ts'
 import { parseSettings } from '../decisions/settings/kept-settings.ts'
-import { allNodes, type ClusterNode, type ClusterNodes, isOwnMachine } from '../decisions/state/nodes.ts'
+import { allNodes, type ClusterNode, type ClusterNodes, idsOf } from '../decisions/state/nodes.ts'
 import { tagKeys } from '../decisions/state/tags.ts'
 import { blocksPods } from '../decisions/values/labels.ts'
+import { sourceOf } from '../platform/machines/find-machines.ts'
 import { findLeader } from '../platform/nodes/drain-scripts.ts'
 import { answersOf } from '../platform/nodes/node-failure.ts'
 import { allOf } from '../runtime/all-of.ts'
@@ -23,12 +24,13 @@ import { UserError } from '../runtime/errors.ts'
 import { progressOf } from '../runtime/events.ts'
 import { step, thisStep } from '../runtime/next-step.ts'
 import { waitFor } from '../runtime/wait-for.ts'
+import { lifecycleOf } from './machine-lifecycle.ts'
 import { isUp, probeServers } from './nodes/await-nodes.ts'
 import { uncordonNodes } from './nodes/drain-node.ts'
 import { deleteOrphanedNodes } from './nodes/lost-machines.ts'
 import { readPlacement } from './nodes/read-placement.ts'
 import { assertConfirmed, type RemovalTerms } from './nodes/vacate-node.ts'
-import { removalObstacles, removeNode, tagMachines } from './remove-node.ts'
+import { removeNode } from './remove-node.ts'
 
 /** For `up`, which has no setting for it. */
 const DRAIN_SECONDS = 300
@@ -75,15 +77,13 @@ export async function planScale(context: Context): Promise<CheckedPlan> {
   const plan = bySize.remove.length && asked ? planWith(await readPlacement(context, asked)) : bySize
   await allOf(plan.remove.slice(-1).map((node) => permitRemoval(context, node)))
   const seed = health.find(({ node, healthy }) => healthy && !plan.remove.includes(node))?.node
-  if (!plan.remove.length) return { ...plan, seed, joining, faults: [], risks: [] }
-  const obstacles = await removalObstacles(context, plan.remove)
+  const [first] = plan.remove
+  if (!first) return { ...plan, seed, joining, faults: [], risks: [] }
+  const obstacles = (await lifecycleOf(first).removalObstacles?.(context, plan.remove)) ?? []
   if (obstacles.length) throw new UserError(obstacles.join('\n'), { hint: `Then run ${thisStep()} again.` })
-  const offline = plan.remove.filter((node) => isOwnMachine(node) && node.state !== 'running')
   const faults = [
     ...removalFaults(health, firstServer(plan.remove)),
-    ...offline.map(
-      ({ name }) => `${name} is offline, so what the cluster installed could not be removed from it`,
-    ),
+    ...plan.remove.flatMap((node) => lifecycleOf(node).removalFault?.(node) ?? []),
   ]
   return { ...plan, seed, joining, faults, risks: risksOf(context, plan) }
 }
@@ -178,10 +178,8 @@ async function storeSize(context: Context, going: readonly ClusterNode[]): Promi
       !going.some((node) => node.instanceId === instanceId) &&
       (wanted?.servers !== spec.servers || wanted.agents !== spec.agents),
   )
-  await tagMachines(context, changed, {
-    [tagKeys.servers]: String(spec.servers),
-    [tagKeys.agents]: String(spec.agents),
-  })
+  const tags = { [tagKeys.servers]: String(spec.servers), [tagKeys.agents]: String(spec.agents) }
+  if (changed[0]) await sourceOf(changed[0]).tag(context.aws, idsOf(changed), tags)
 }
 
 async function removeAll(

@@ -1,6 +1,6 @@
 import type { Context } from '../context/context.ts'
-import { allNodes, isOwnMachine } from '../decisions/state/nodes.ts'
-import { instancesById } from '../platform/aws/instances.ts'
+import { allNodes, idsOf } from '../decisions/state/nodes.ts'
+import { sourceOf } from '../platform/machines/find-machines.ts'
 import { BATCH } from '../platform/nodes/node-runner.ts'
 import { readStartTimes, type StartTimes } from '../platform/nodes/start-times.ts'
 import { firstLineOf } from '../runtime/errors.ts'
@@ -35,19 +35,15 @@ export async function measureStartup(context: Context, startedAt: number): Promi
   }
 }
 
-/** Enough for a picture, in one command. EC2 gives the time of a launch in whole seconds, and none for other machines. */
+/** The machines that this run has started, as many as one command reaches. Without launch times, all machines count. */
 async function startedMachines(context: Context, startedAt: number) {
   const nodes = allNodes(await context.nodes())
     .filter(({ state }) => state === 'running')
     .slice(0, BATCH)
-  const inEc2 = nodes.filter((node) => !isOwnMachine(node)).map(({ instanceId }) => instanceId)
-  const instances = inEc2.length ? await instancesById(context.aws.ec2, inEc2) : []
+  const times = nodes[0] && (await sourceOf(nodes[0]).launchTimes?.(context.aws, idsOf(nodes)))
   return nodes
-    .map((node) => ({
-      node,
-      launchedAt: instances.find(({ id }) => id === node.instanceId)?.launchedAt ?? 0,
-    }))
-    .filter(({ node, launchedAt }) => isOwnMachine(node) || launchedAt >= startedAt - 1000)
+    .map((node) => ({ node, launchedAt: times?.find(({ id }) => id === node.instanceId)?.launchedAt ?? 0 }))
+    .filter(({ launchedAt }) => !times || launchedAt >= startedAt - 1000)
 }
 
 /** A step that ended earlier was done already: a baked image has RKE2. */

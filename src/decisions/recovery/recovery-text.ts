@@ -28,12 +28,12 @@ function describeOther(name: string, behind: number): string {
 /** The steps before the verification, to read. @param missing how many other servers are lost or not healthy */
 export function describeRecovery(
   { reset, source, outdated }: RecoveryPlan,
-  { missing, isOwn }: { missing: number; isOwn: boolean },
+  { missing, isInvited }: { missing: number; isInvited: boolean },
 ): string[] {
   const { name } = source.node
   const copy = (server: Survivor) =>
     `stop RKE2 and all pods on ${server.node.name}, and copy its data to ${copyOf(server)}`
-  const from = isOwn ? `, waiting for your own machines (${step('invite-machines')})` : ''
+  const from = isInvited ? `, waiting for your own machines (${step('invite-machines')})` : ''
   return [
     ...(reset ? [...[source, ...outdated].map(copy), `make ${name} the only member of etcd`] : []),
     ...(source.healthy ? [] : [`start ${name}: the cluster accepts writes again`]),

@@ -3,10 +3,9 @@ import { dirname, join } from 'node:path'
 import type { Context } from '../../context/context.ts'
 import { readApiAddress } from '../../context/read-api-address.ts'
 import { type ApiAddress, formatKubeconfig } from '../../decisions/state/kubeconfig.ts'
-import { findOwnMachines } from '../../features/own-machines/platform/hybrid-nodes.ts'
-import { currentAccount } from '../../platform/aws/account.ts'
-import { findRelays } from '../../platform/aws/local-cloud-api.ts'
+import { currentCloud } from '../../platform/aws/cloud.ts'
 import { runIdentity } from '../../platform/github/run-identity.ts'
+import { findSource } from '../../platform/machines/find-machines.ts'
 import { findApiFault } from '../../platform/nodes/session/api-ready.ts'
 import { hasEvents, startSession } from '../../platform/nodes/session/start-session.ts'
 import {
@@ -71,21 +70,14 @@ export async function exportAccess(
   const relayed = await openRelay(access, kubeconfig, kit)
   if (relayed) return publish(relayed, relayed, kit)
   const missingAtBalancer = findApiFault(kubeconfig.api, BALANCER_MS)
-  const isOwn = (await findOwnMachines(access.aws.ssm, access.spec.clusterName)).length > 0
-  if (access.spec.apiAccess === 'session' && !isOwn) {
+  const source = await findSource(access.aws, access.spec.clusterName)
+  if (access.spec.apiAccess === 'session' && source.hasSessions) {
     const local = await openSession(access, kubeconfig, kit)
     // The output keeps the load balancer's address where it works: a container of the job can't use the session on loopback.
     return publish(local, (await missingAtBalancer) ? local : kubeconfig.path, kit)
   }
   const missing = await missingAtBalancer
-  if (missing)
-    throw isOwn
-      ? new UserError(`this machine cannot reach the API at ${kubeconfig.api.server} (${missing})`, {
-          hint: 'Run this from the network of your machines, or join this machine to their tailnet. Systems Manager has no free sessions for them.',
-        })
-      : new UserError(`this machine cannot reach the load balancer (${missing})`, {
-          hint: 'Set api-access: session, or allow this machine with load-balancer and allowed-cidrs.',
-        })
+  if (missing) throw source.unreachableApi(kubeconfig.api.server, missing)
   publish(kubeconfig.path, kubeconfig.path, kit)
 }
 
@@ -95,9 +87,8 @@ async function openRelay(
   { api }: KubeconfigFile,
   kit: AccessKit,
 ): Promise<string | undefined> {
-  const { endpoint, local } = currentAccount()
   const { hostname, port } = new URL(api.server)
-  const relay = endpoint && local && (await findRelays(endpoint, hostname))[Number(port)]
+  const relay = (await currentCloud().findRelays?.(hostname))?.[Number(port)]
   if (!relay) return undefined
   const relayed = { ...api, server: `https://${relay}` }
   await waitFor({

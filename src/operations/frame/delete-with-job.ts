@@ -20,6 +20,7 @@ import { teardownUnlessKept } from '../../phases/teardown-unless-kept.ts'
 import { credentialHint } from '../../platform/aws/credential-hints.ts'
 import { credentialFault } from '../../platform/aws/errors.ts'
 import { callerIdentity } from '../../platform/aws/identity.ts'
+import { sourceFor } from '../../platform/machines/find-machines.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { describeError, JobFailure } from '../../runtime/errors.ts'
 import { step } from '../../runtime/next-step.ts'
@@ -92,7 +93,7 @@ async function credentialsMismatch(
   { account, machines }: JobRecord,
   { isWholeJob }: Pick<Kit, 'isWholeJob'>,
 ): Promise<string | undefined> {
-  const remains = `${spec.clusterName} was not deleted${machines === 'own' ? '' : ' and costs money'}`
+  const remains = `${spec.clusterName} was not deleted${sourceFor({ machines }).isCharged ? ' and costs money' : ''}`
   try {
     const now = await callerIdentity(aws.sts)
     if (!account || now.account === account) return undefined

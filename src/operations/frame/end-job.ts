@@ -10,8 +10,9 @@ import { timeTag } from '../../decisions/state/tags.ts'
 import { userTags } from '../../decisions/state/user-tags.ts'
 import { jobStatusInput } from '../../features/expiry/decisions/lifetime-settings.ts'
 import { hold } from '../../features/expiry/phases/hold.ts'
-import { currentAccount, renewNow } from '../../platform/aws/account.ts'
+import { renewNow } from '../../platform/aws/account.ts'
 import { awsClients } from '../../platform/aws/clients.ts'
+import { currentCloud } from '../../platform/aws/cloud.ts'
 import { credentialFault } from '../../platform/aws/errors.ts'
 import { callerIdentity } from '../../platform/aws/identity.ts'
 import { allowRenewal, mayRenew } from '../../platform/github/renew-credentials.ts'
@@ -47,7 +48,9 @@ export async function endJob(
     if (!ended && record.heldLease) await undo?.(record)
     const failed = record.failed || failure !== undefined
     if (hasFailed({ ...job, failed })) await explainFailure(record, kit)
-    if (!endsWithCloud(kit)) await finishCluster({ ...record, failed }, lease, job, kit)
+    // A command ends sooner than the job, and so sooner than the job's cloud.
+    if (!currentCloud().endsWithJob || kit.isWholeJob)
+      await finishCluster({ ...record, failed }, lease, job, kit)
   } finally {
     await releaseLeases(lease).catch((error: unknown) =>
       kit.log.warning(
@@ -57,9 +60,6 @@ export async function endJob(
   }
   if (failure) throw failure
 }
-
-/** The job's local cloud ends with all that is in it. A command ends sooner than the job. */
-const endsWithCloud = ({ isWholeJob }: Kit) => currentAccount().local?.endsWithJob && !isWholeJob
 
 type Ending = Pick<EndedJob, 'ended' | 'status'>
 

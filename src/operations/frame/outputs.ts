@@ -3,8 +3,7 @@ import { describeBursting, HOURS_A_MONTH, usdText } from '../../decisions/price/
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { type Estimate, estimateCost } from '../../phases/plan/estimate-cost.ts'
-import { currentAccount } from '../../platform/aws/account.ts'
-import { findRelays } from '../../platform/aws/local-cloud-api.ts'
+import { currentCloud } from '../../platform/aws/cloud.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 
 export type ClusterOutput = 'cluster' | 'rke2-version' | 'expires-at'
@@ -37,8 +36,7 @@ export async function setClusterOutputs(context: Context, kit: Kit<ClusterOutput
 /** `host:port` for each exposed port; undefined without one. */
 async function exposedAddresses(ports: readonly number[], host: string) {
   if (!ports.length) return undefined
-  const { endpoint, local } = currentAccount()
-  const relays = endpoint && local ? await findRelays(endpoint, host) : undefined
+  const relays = await currentCloud().findRelays?.(host)
   return Object.fromEntries(ports.map((port) => [port, relays ? relays[port] : `${host}:${port}`]))
 }
 
@@ -67,7 +65,6 @@ export function reportCost(estimate: Estimate, { log, output }: CostKit): void {
 
 /** Estimates the cost and reports it. Never throws. */
 export const estimateAndReportCost = async (context: Context, kit: CostKit): Promise<void> =>
-  // The local cloud's prices are invented.
-  currentAccount().local
-    ? kit.output('cost-estimate-usd', usdText(0))
-    : reportCost(await estimateCost(context), kit)
+  currentCloud().hasPrices
+    ? reportCost(await estimateCost(context), kit)
+    : kit.output('cost-estimate-usd', usdText(0))

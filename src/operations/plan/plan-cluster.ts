@@ -16,12 +16,12 @@ import { timeTag } from '../../decisions/state/tags.ts'
 import type { Image } from '../../features/machine-images/platform/find-image.ts'
 import { chooseMachines } from '../../phases/choose/choose-machines.ts'
 import { findConflictingResources } from '../../phases/choose/conflicting-resources.ts'
+import { lifecycleFor } from '../../phases/machine-lifecycle.ts'
 import { type Estimate, estimateCost } from '../../phases/plan/estimate-cost.ts'
 import { planBudget } from '../../phases/plan/plan-budget.ts'
 import { planPermissions, type TriedCall } from '../../phases/plan/plan-permissions.ts'
 import { planQuotas, type Quotas } from '../../phases/plan/plan-quotas.ts'
 import { planResources } from '../../phases/plan/plan-resources.ts'
-import { UserError } from '../../runtime/errors.ts'
 import { type SimulatedRights, simulateRights, withoutRefuted } from './simulate-rights.ts'
 
 /** What a run would do. Written to a JSON file, so its keys stay as they are. It contains no secret. */
@@ -58,11 +58,8 @@ export interface Plan {
  * @throws UserError with every invalid setting, as the run itself would
  */
 export async function planCluster(context: Context): Promise<Plan> {
-  if (context.spec.machines === 'own')
-    throw new UserError('machines: own: plan does not support your own machines yet', {
-      hint: 'In AWS they need only a role and parameters, which are free. provision-nodes checks the machines before it installs anything.',
-    })
   const { spec, aws } = context
+  lifecycleFor(spec).assertPlannable?.()
   const choice = await chooseMachines(context)
   const [owner, others, cost, strangers] = await Promise.all([
     ownership(context),

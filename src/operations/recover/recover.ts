@@ -6,6 +6,7 @@ import { type RecoveryPlan, recoveryPlan } from '../../decisions/recovery/recove
 import { describeLoss, describeRecovery } from '../../decisions/recovery/recovery-text.ts'
 import { passOnImages } from '../../features/container-images/phases/load-images.ts'
 import { clusterPhases } from '../../phases/cluster.ts'
+import { sourceFor } from '../../platform/machines/find-machines.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
@@ -75,7 +76,7 @@ async function planRecovery(context: Context) {
   if ('error' in recovery) throw new UserError(recovery.error, { hint: recovery.hint })
   const working = survey.inspected.filter((server) => server.healthy || server === recovery.source)
   const missing = context.spec.servers - working.length - recovery.outdated.length
-  const steps = describeRecovery(recovery, { missing, isOwn: context.spec.machines === 'own' })
+  const steps = describeRecovery(recovery, { missing, isInvited: sourceFor(context.spec).isInvited })
   const { servers, agents } = await context.nodes()
   const lost = context.spec.agents - agents.filter(({ leaving }) => !leaving).length
   if (lost > 0) steps.push(`replace ${pluralize(lost, 'agent')}`)

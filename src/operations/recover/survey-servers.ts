@@ -4,6 +4,7 @@ import type { Inspected, Survey } from '../../decisions/recovery/recovery-plan.t
 import type { ClusterNode, ClusterNodes } from '../../decisions/state/nodes.ts'
 import { awsCode } from '../../platform/aws/errors.ts'
 import { instancesWithAddress } from '../../platform/aws/instances.ts'
+import { sourceOf } from '../../platform/machines/find-machines.ts'
 import type { NodeAddress, Outcome } from '../../platform/nodes/node-runner.ts'
 import { inspectData, type RecoveryScript } from '../../platform/nodes/recovery-scripts.ts'
 
@@ -18,8 +19,7 @@ export async function surveyServers(context: Context): Promise<Survey> {
 
 /** One command for each: Run Command refuses all targets if one is not registered. */
 async function inspect(context: Context, node: ClusterNode): Promise<Inspected | Survey['unseen'][number]> {
-  if (node.state !== 'running')
-    return { node, why: `is ${node.instanceType === 'own' ? 'offline' : node.state}` }
+  if (node.state !== 'running') return { node, why: `is ${sourceOf(node).wording.down(node)}` }
   try {
     const outcome = await runWhenFree(context, inspectData(), node)
     return outcome.ok ? { node, ...outcome.answer } : { node, why: `did not answer (${outcome.reason})` }

@@ -6,16 +6,17 @@ import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
 import { withExistingMachines } from '../../decisions/machines/scale-plan.ts'
 import { volumeName, volumesOn } from '../../decisions/placement/local-volumes.ts'
 import { isStarting, isUnmanaged, nodeNamed, type Placement } from '../../decisions/placement/placement.ts'
-import { allNodes, type ClusterNode, isOwnMachine } from '../../decisions/state/nodes.ts'
+import { allNodes, type ClusterNode } from '../../decisions/state/nodes.ts'
 import { passOnImages } from '../../features/container-images/phases/load-images.ts'
-import { assertEnoughStay, awaitedMachines } from '../../features/own-machines/phases/registered-machines.ts'
 import { clusterPhases } from '../../phases/cluster.ts'
 import { installCilium } from '../../phases/install-cilium.ts'
 import { findSeed } from '../../phases/join-agents.ts'
 import { readSurvivingNodes } from '../../phases/known-clusters.ts'
+import { lifecycleFor } from '../../phases/machine-lifecycle.ts'
 import { probePlacement } from '../../phases/nodes/read-placement.ts'
 import { listRisks } from '../../phases/nodes/vacate-node.ts'
 import { assertRemovable, type CheckedPlan, planScale, removeNodes } from '../../phases/remove-nodes.ts'
+import { sourceFor, sourceOf } from '../../platform/machines/find-machines.ts'
 import { UserError } from '../../runtime/errors.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { firstLines, formatNames } from '../../runtime/name-ranges.ts'
@@ -35,12 +36,12 @@ export const scalePlanner: Planner<unknown, Plan & CheckedPlan> = {
     const plan = await planScale(context)
     if (plan.add.servers + plan.add.agents) assertLaunchable(context)
     if (!isGrowing(plan)) assertRemovable(context, plan.faults)
-    const isOwn = context.spec.machines === 'own'
-    if (isOwn) await assertEnoughStay(context)
-    const awaited = isOwn && isGrowing(plan) ? await awaitedMachines(context) : []
+    const lifecycle = lifecycleFor(context.spec)
+    await lifecycle.assertEnoughStay?.(context)
+    const awaited = (isGrowing(plan) && (await lifecycle.awaitedMachines?.(context))) || []
     const steps = [
       ...awaited.map((machines) => `wait for ${machines} to run the command from the invitation`),
-      ...describeScale(plan, isOwn ? 'install RKE2 on' : 'create'),
+      ...describeScale(plan, sourceFor(context.spec).wording.add),
     ]
     const size = `${clusterName} already has ${pluralize(servers, 'server')} and ${pluralize(agents, 'agent')}`
     const risks = firstLines(
@@ -137,7 +138,7 @@ const stepsOf = ({ name, role, state, instanceId }: ClusterNode, { nodes }: Plac
       ? [nodes.some((one) => one.name === name && !one.ready) ? 'cordon it (it is not Ready)' : 'drain it']
       : []),
     ...(role === 'server' ? ['remove it from etcd'] : []),
-    isOwnMachine({ instanceId }) ? 'uninstall the cluster’s RKE2 with its data' : 'terminate its machine',
+    sourceOf({ instanceId }).wording.remove,
     'unregister it',
   ].join(', ')
 

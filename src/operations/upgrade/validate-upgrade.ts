@@ -9,6 +9,7 @@ import { unknownRelease } from '../../decisions/rke2/rke2-releases.ts'
 import { mergeSettings, serverInput } from '../../decisions/rke2/rke2-settings.ts'
 import type { Role } from '../../decisions/state/nodes.ts'
 import { versionFaults } from '../../phases/choose/validate-for-version.ts'
+import { sourceFor } from '../../platform/machines/find-machines.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { chartSettings, checkSettings, checkSpace } from '../../platform/nodes/upgrade-scripts.ts'
 import { advice } from '../../runtime/advice.ts'
@@ -120,7 +121,7 @@ function warnOfEffects({ spec, log }: Context, { running, version, config }: Pro
   const hasOwn = own.some((settings) => Object.keys(settings).length)
   const unknown = running.some((one) => one.version !== version) && unknownRelease(version, hasOwn)
   if (unknown) log.warning(`rke2-version: ${unknown}`)
-  if (spec.machines === 'ec2' && config.server.keys.length)
+  if (sourceFor(spec).hasSecurityGroups && config.server.keys.length)
     for (const closed of closedPorts(spec)) log.warning(closed)
   if (config.server.values['profile'] === 'cis' && !spec.podSecurity)
     log.warning(

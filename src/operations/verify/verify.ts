@@ -3,11 +3,12 @@ import { openContext } from '../../context/open-context.ts'
 import { type Requested, readRequest } from '../../context/read-spec.ts'
 import { withStoredSettings } from '../../context/resolve-settings.ts'
 import { withRenewedCredentials } from '../../context/with-renewed-credentials.ts'
-import { allNodes, isOwnMachine } from '../../decisions/state/nodes.ts'
+import { allNodes } from '../../decisions/state/nodes.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { formatAge } from '../../decisions/values/format-age.ts'
 import { timeFrom } from '../../features/expiry/decisions/expiry.ts'
 import { assertClusterExists } from '../../phases/known-clusters.ts'
+import { sourceOf } from '../../platform/machines/find-machines.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
@@ -58,7 +59,7 @@ const DRILL_SECONDS = 600
 
 /** A role that verifies may not move the expiry. @throws UserError if the cluster would expire while a machine is powered off, or during a long suite */
 async function assertTimeLeft({ clock, nodes, spec }: Context, options: VerifyOptions): Promise<void> {
-  const all = allNodes(await nodes()).filter((node) => !isOwnMachine(node))
+  const all = allNodes(await nodes()).filter((node) => sourceOf(node).hasTimers)
   const seconds =
     suiteSeconds(options) +
     (hasDrills(options) || all.some(({ underDrill }) => underDrill) ? DRILL_SECONDS : 0)

@@ -27,6 +27,7 @@ import { describeFailedCall, isUnexpectedRefusal } from '../../platform/aws/fall
 import { ANY_STATE, findInstances } from '../../platform/aws/instances.ts'
 import { endpointInterfaces } from '../../platform/aws/network-leftovers.ts'
 import { readPrice } from '../../platform/aws/prices.ts'
+import { sourceFor } from '../../platform/machines/find-machines.ts'
 import { UserError } from '../../runtime/errors.ts'
 import type { Choice } from '../choose/choose-machines.ts'
 import { chargedNetwork, dataDisksGib } from './charged-resources.ts'
@@ -40,7 +41,7 @@ export type Estimate = { readonly cost: Cost } | { readonly unknown: string; rea
  */
 export async function estimateCost(context: Context, chosen?: Choice): Promise<Estimate> {
   const { aws, clock, spec } = context
-  if (spec.machines === 'own') return { cost: costOf([], 0) }
+  if (!sourceFor(spec).isCharged) return { cost: costOf([], 0) }
   return withPriceList(aws.region, async (price) => {
     const [nodes, owner, dataGib] = await Promise.all([
       context.nodes(),

@@ -1,4 +1,5 @@
 import { type ClusterNode, isOwnMachine } from '../../decisions/state/nodes.ts'
+import { findOwnMachines } from '../../features/own-machines/platform/hybrid-nodes.ts'
 import { ownMachines } from '../../features/own-machines/platform/own-machines.ts'
 import type { AwsClients } from '../aws/clients.ts'
 import { ec2Machines } from './ec2.ts'
@@ -12,3 +13,13 @@ export async function findMachines(aws: AwsClients, cluster: string): Promise<Cl
 
 export const sourceOf = (node: Pick<ClusterNode, 'instanceId'>): MachineSource =>
   isOwnMachine(node) ? ownMachines : ec2Machines
+
+/** The source that the setting `machines` chooses. */
+export const sourceFor = ({ machines }: { readonly machines?: unknown }): MachineSource =>
+  machines === 'own' ? ownMachines : ec2Machines
+
+/** The source of an existing cluster, for a caller that has neither its settings nor its nodes. */
+export const findSource = async (
+  { ssm }: Pick<AwsClients, 'ssm'>,
+  cluster: string,
+): Promise<MachineSource> => ((await findOwnMachines(ssm, cluster)).length ? ownMachines : ec2Machines)

@@ -13,7 +13,7 @@ import { UserError } from '../../runtime/errors.ts'
 import { silentLog } from '../../runtime/log.ts'
 import { thisStep } from '../../runtime/next-step.ts'
 import { FIRST_PAUSE_MS, waitFor } from '../../runtime/wait-for.ts'
-import { currentAccount } from '../aws/account.ts'
+import { currentCloud } from '../aws/cloud.ts'
 import { awsCode, isRetryable } from '../aws/errors.ts'
 import { errorHint } from '../aws/explain-error.ts'
 import { retryOutage } from '../aws/retry.ts'
@@ -172,6 +172,7 @@ async function waitForEnd(
 ): Promise<Map<string, CommandInvocation>> {
   const within = DELIVERY_SECONDS + script.timeoutSeconds + GRACE_SECONDS
   const deadline = clock.now() + within * 1000
+  const { maxPauseMs } = currentCloud()
   // The list is still empty for a second or two after SendCommand.
   await clock.sleep(FIRST_PAUSE_MS, signal)
   return await waitFor({
@@ -181,8 +182,7 @@ async function waitForEnd(
     clock,
     log: silentLog,
     signal,
-    // The local cloud throttles nobody.
-    ...(currentAccount().local && { maxPauseMs: 2 * FIRST_PAUSE_MS }),
+    ...(maxPauseMs && { maxPauseMs }),
     probe: async () => {
       const ended = await endedInvocations(ssm, commandId, abortSignal)
       if (ended.size >= nodes.length || clock.now() >= deadline) return { done: ended }

@@ -2,13 +2,13 @@ import { expect, test } from '@jest/globals'
 import { reportText } from '../../../src/entry/cli/screen/report-text.ts'
 import type { StandIn } from '../../../src/platform/aws/stand-ins.ts'
 import { createLog, formatEntry, type Level } from '../../../src/runtime/log.ts'
+import { withStandIns } from '../../../src/verify/mark-stand-ins.ts'
 import { conclusionOf } from '../../../src/verify/report/conclusion.ts'
 import { reportHtml } from '../../../src/verify/report/html.ts'
 import { reportJunit } from '../../../src/verify/report/junit.ts'
 import { logReport } from '../../../src/verify/report/log-report.ts'
 import { reportMarkdown } from '../../../src/verify/report/markdown.ts'
 import { type Finding, NOT_CHOSEN, type Report, verdictOf } from '../../../src/verify/report/report.ts'
-import { withStandIns } from '../../../src/verify/report/simulation.ts'
 
 const finding = (change: Partial<Finding> = {}): Finding => ({
   kind: 'check',

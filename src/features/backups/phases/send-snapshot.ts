@@ -2,11 +2,12 @@ import { createReadStream } from 'node:fs'
 import type { Context } from '../../../context/context.ts'
 import { ownerTags } from '../../../context/ownership.ts'
 import { names } from '../../../decisions/state/names.ts'
-import { type ClusterNode, isOwnMachine } from '../../../decisions/state/nodes.ts'
+import type { ClusterNode } from '../../../decisions/state/nodes.ts'
 import { parseS3Url, type S3Location } from '../../../decisions/values/s3-url.ts'
 import { sendStream } from '../../../phases/nodes/send-stream.ts'
 import { replaceSecret, writeSecret } from '../../../platform/aws/parameters.ts'
 import { getObject, presignGet } from '../../../platform/aws/s3.ts'
+import { sourceOf } from '../../../platform/machines/find-machines.ts'
 import { answersOf } from '../../../platform/nodes/node-failure.ts'
 import { describeFailure } from '../../../platform/nodes/outcome.ts'
 import { thisStep } from '../../../runtime/next-step.ts'
@@ -52,7 +53,7 @@ async function download(context: Context, location: S3Location, sha256: string, 
   // A deployment may not delete parameters. The URL expires anyway.
   await replaceSecret(aws.ssm, { ...parameter, value: 'used' }).catch(() => undefined)
   const failure = outcomes.find((outcome) => !outcome.ok)
-  if (failure && isOwnMachine(server)) answersOf(outcomes)
+  if (failure && !sourceOf(server).hasSessions) answersOf(outcomes)
   if (failure)
     log.warning(
       `${server.name} could not download the snapshot, so the snapshot is sent through Session Manager, which is slower: ${describeFailure(failure)}`,

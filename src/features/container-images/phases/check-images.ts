@@ -1,11 +1,9 @@
 import type { Context } from '../../../context/context.ts'
-import { machinePools } from '../../../decisions/machines/machine-pools.ts'
 import { shortImageName } from '../../../decisions/values/image-name.ts'
 import { parseS3Url } from '../../../decisions/values/s3-url.ts'
-import { currentAccount } from '../../../platform/aws/account.ts'
 import { ignoreErrors } from '../../../platform/aws/errors.ts'
-import { describeTypes } from '../../../platform/aws/instance-types.ts'
 import { listObjects } from '../../../platform/aws/s3.ts'
+import { sourceFor } from '../../../platform/machines/find-machines.ts'
 import { allOf } from '../../../runtime/all-of.ts'
 import { throwAll, UserError } from '../../../runtime/errors.ts'
 import { findMismatches, type Mismatch } from '../decisions/choose-platforms.ts'
@@ -30,11 +28,12 @@ export async function openImages(context: Context): Promise<ImageSource[]> {
  * @throws UserError if none of them can run one of the images
  */
 export async function checkPlatforms(
-  context: Context,
+  { aws, spec }: Context,
   sources: readonly ImageSource[],
 ): Promise<string[] | undefined> {
-  if (context.spec.machines !== 'ec2') return undefined
-  const platforms = (await findArchitectures(context)).map((architecture) => `linux/${architecture}`)
+  const architectures = await sourceFor(spec).architectures?.(aws, spec)
+  if (!architectures) return undefined
+  const platforms = architectures.map((architecture) => `linux/${architecture}`)
   const isWrong = ({ known }: ImageSource) => findMismatches(known, platforms).some(({ isTotal }) => isTotal)
   // Docker may have more platforms than it shows.
   if (sources.some(isWrong))
@@ -42,16 +41,6 @@ export async function checkPlatforms(
       findMismatches((await Promise.all(sources.map((source) => source.read()))).flat(), platforms),
     )
   return platforms
-}
-
-async function findArchitectures({ aws, spec }: Context): Promise<string[]> {
-  // Whatever their instance type, its machines run on this host.
-  if (currentAccount().local) return [process.arch === 'x64' ? 'amd64' : process.arch]
-  const types = await describeTypes(
-    aws.ec2,
-    machinePools(spec).flatMap(({ instanceTypes }) => instanceTypes),
-  )
-  return [...new Set([...types.values()].flatMap(({ architecture }) => architecture ?? []))]
 }
 
 /** A bucket that the role may not list may still take uploads. */

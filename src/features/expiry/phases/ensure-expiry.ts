@@ -1,11 +1,12 @@
 import type { ClusterRef, Context } from '../../../context/context.ts'
 import { permitExpiry, type Reason } from '../../../context/destroy.ts'
 import { readExpiry } from '../../../context/ownership.ts'
-import { allNodes, type ClusterNode, idsOf, isOwnMachine } from '../../../decisions/state/nodes.ts'
+import { allNodes, type ClusterNode, idsOf } from '../../../decisions/state/nodes.ts'
 import { type Tags, tagKeys, timeOfTag, timeTag } from '../../../decisions/state/tags.ts'
 import { hybridNodes } from '../../../phases/leftovers/access.ts'
 import { type Found, findAll, tagFound, withCurrentExpiry } from '../../../phases/leftovers/find-resources.ts'
 import { onlineInstances } from '../../../platform/aws/managed-nodes.ts'
+import { sourceOf } from '../../../platform/machines/find-machines.ts'
 import type { Script } from '../../../platform/nodes/node-runner.ts'
 import { anySignal } from '../../../runtime/any-signal.ts'
 import { describeError, firstLineOf, messageOf, UserError } from '../../../runtime/errors.ts'
@@ -114,7 +115,7 @@ export async function keepUntil(
       { ...tags, ...permit.tags },
     ).catch(noteFault)
   const due = allNodes(await context.nodes()).filter(
-    (node) => !isOwnMachine(node) && node.expiresAt !== move.to,
+    (node) => sourceOf(node).hasTimers && node.expiresAt !== move.to,
   )
   // A sweep's role may not tag the user's own machines, so their kind takes no tags.
   for (const { id } of found.find(({ kind }) => kind === hybridNodes)?.resources ?? [])

@@ -1,7 +1,7 @@
 import type { Context } from '../../../context/context.ts'
 import { isBalanced } from '../../../decisions/network/port-matrix.ts'
 import { names } from '../../../decisions/state/names.ts'
-import { currentAccount } from '../../../platform/aws/account.ts'
+import { currentCloud } from '../../../platform/aws/cloud.ts'
 import { awsCode } from '../../../platform/aws/errors.ts'
 import { canFallBack, describeFailedCall, warnOfFallback } from '../../../platform/aws/fallback.ts'
 import { readSecret } from '../../../platform/aws/parameters.ts'
@@ -38,6 +38,5 @@ export async function updateHealthChecks(context: Context, balancer: Balancer): 
     return log.notice(`${keeps}. HTTPS checks need this release’s policies/deploy.json: ${messageOf(error)}`)
   }
   log.info(`the load balancer checks the API servers with ${protocol}`, DETAIL)
-  // Only AWS's checker is on trial, which would hold a local cluster for 35 s.
-  if (protocol === 'HTTPS' && !currentAccount().local) await noteSwitch(context, balancer)
+  if (protocol === 'HTTPS' && currentCloud().hasUnprovenHealthChecks) await noteSwitch(context, balancer)
 }

@@ -9,6 +9,8 @@ import { clusterTags, type Tags, tagKeys } from '../../../decisions/state/tags.t
 import { artifactsUrl } from '../../../decisions/values/version.ts'
 import { chooseVersion } from '../../../phases/choose/choose-version.ts'
 import { takeOver } from '../../../phases/leftovers/cluster-owner.ts'
+import type { MachineLifecycle } from '../../../phases/machine-lifecycle.ts'
+import { deleteNodesByName } from '../../../phases/nodes/nodes-by-name.ts'
 import { setUpNodes } from '../../../phases/nodes/set-up-nodes.ts'
 import { ec2Machines } from '../../../platform/machines/ec2.ts'
 import { answersOf } from '../../../platform/nodes/node-failure.ts'
@@ -36,18 +38,42 @@ import { checkMachine } from '../platform/machine-scripts.ts'
 import { ensureHybridRoles } from './ensure-hybrid-roles.ts'
 import { joinTailnet } from './join-tailnet.ts'
 import {
+  assertEnoughStay,
+  awaitedMachines,
   invitationAdvice,
   type RegisteredMachine,
   registeredMachines,
   wantedMachines,
 } from './registered-machines.ts'
+import { restoreOne } from './restore-machines.ts'
+
+export const ownLifecycle: MachineLifecycle = {
+  provision,
+  async remove(context, node, permit, seed) {
+    // The Node goes first: once the machine is deregistered, a later run could not find it.
+    await deleteNodesByName(context, [node.name], seed)
+    await restoreOne(context, node, permit)
+  },
+  removalFault: ({ name, state }) =>
+    state === 'running'
+      ? undefined
+      : `${name} is offline, so what the cluster installed could not be removed from it`,
+  awaitedMachines,
+  assertEnoughStay,
+  assertPlannable() {
+    throw new UserError('machines: own: plan does not support your own machines yet', {
+      code: 'plan-unsupported',
+      hint: 'In AWS they need only a role and parameters, which are free. provision-nodes checks the machines before it installs anything.',
+    })
+  },
+}
 
 /**
  * Waits until enough of the user's own machines have joined, checks them, and adds them to the cluster by tags. Installs nothing until
  * all checks pass, so that the user can fix problems first.
  * @throws UserError with the problems of all machines
  */
-export async function provisionOwnMachines(context: Context): Promise<void> {
+async function provision(context: Context): Promise<void> {
   const { aws, spec, log } = context
   const [instances, existing] = await Promise.all([
     ec2Machines.find(aws, spec.clusterName),

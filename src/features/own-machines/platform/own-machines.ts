@@ -1,32 +1,42 @@
 import type { ClusterNode, MachineRole } from '../../../decisions/state/nodes.ts'
 import { nodeOfTags, tagKeys } from '../../../decisions/state/tags.ts'
 import type { AwsClients } from '../../../platform/aws/clients.ts'
-import { awsCode } from '../../../platform/aws/errors.ts'
+import { ignoreErrors } from '../../../platform/aws/errors.ts'
 import type { MachineSource } from '../../../platform/machines/machine-source.ts'
-import { type HybridNode, ownMachinesWithTags } from './hybrid-nodes.ts'
+import { UserError } from '../../../runtime/errors.ts'
+import { type HybridNode, ownMachinesWithTags, tagHybridNode } from './hybrid-nodes.ts'
 
 /** The user's own machines: hybrid nodes of Systems Manager that provision-nodes has checked and tagged. */
 export const ownMachines: MachineSource = {
   find: async (aws, cluster) =>
     (await findOwn(aws, cluster, ['server', 'agent'])).flatMap((machine) => toNode(machine) ?? []),
+  async tag({ ssm }, ids, tags) {
+    for (const id of ids) await tagHybridNode(ssm, id, tags)
+  },
   // Session Manager needs the advanced tier of hybrid nodes, which is not free.
   hasSessions: false,
+  hasTimers: false,
+  hasSecurityGroups: false,
+  hasAwsBalancer: false,
+  isCharged: false,
+  isDisposable: false,
+  isInvited: true,
+  wording: {
+    add: 'install RKE2 on',
+    remove: 'uninstall the cluster’s RKE2 with its data',
+    down: () => 'offline',
+  },
+  unreachableApi: (server, cause) =>
+    new UserError(`this machine cannot reach the API at ${server} (${cause})`, {
+      code: 'api-unreachable',
+      hint: 'Run this from the network of your machines, or join this machine to their tailnet. Systems Manager has no free sessions for them.',
+    }),
 }
 
 /** The user's own machines with these roles, with their tags. */
-export async function findOwn(
-  { ssm }: AwsClients,
-  cluster: string,
-  roles: readonly MachineRole[],
-): Promise<HybridNode[]> {
-  try {
-    return await ownMachinesWithTags(ssm, cluster, roles)
-  } catch (error) {
-    // A role for EC2 machines only doesn't need this permission.
-    if (awsCode(error) === 'AccessDenied') return []
-    throw error
-  }
-}
+export const findOwn = async ({ ssm }: AwsClients, cluster: string, roles: readonly MachineRole[]) =>
+  // A role for EC2 machines only doesn't need this permission.
+  (await ignoreErrors(['AccessDenied'], ownMachinesWithTags(ssm, cluster, roles))) ?? []
 
 /** Undefined until provision-nodes has added the machine to the cluster. */
 function toNode({ id, hostname, address, online, tags }: HybridNode): ClusterNode | undefined {

@@ -1,5 +1,5 @@
 import { quorumOf, votersOf } from '../../../decisions/state/quorum.ts'
-import { currentAccount } from '../../../platform/aws/account.ts'
+import { currentCloud } from '../../../platform/aws/cloud.ts'
 import { formatNames } from '../../../runtime/name-ranges.ts'
 import { step } from '../../../runtime/next-step.ts'
 import type { NodeAnswer } from '../probes/query-nodes.ts'
@@ -143,8 +143,7 @@ export function warnings(views: readonly View[], members: readonly Member[]): Ve
       `etcd versions differ: ${versions.join(', ')}`,
       'Finish the upgrade. Mixed versions are only supported during an upgrade.',
     )
-  // With `cloud: local` one server is the default, and more would fail with the same host.
-  if (members.length === 1 && !currentAccount().local)
+  if (members.length === 1 && currentCloud().hasSeparateHosts)
     return warn('if the only server fails, the cluster goes down', 'Use 3 servers for high availability.')
   return undefined
 }

@@ -1,0 +1,27 @@
+import type { Context } from '../context/context.ts'
+import type { Permit } from '../context/destroy.ts'
+import { type ClusterNode, isOwnMachine } from '../decisions/state/nodes.ts'
+import { ownLifecycle } from '../features/own-machines/phases/provision-own.ts'
+import { ec2Lifecycle } from './provision/ec2-lifecycle.ts'
+
+/** How machines enter and leave a cluster: the part of a `MachineSource` that needs phases. A check is missing if it would always pass. */
+export interface MachineLifecycle {
+  provision(context: Context): Promise<void>
+  /** Ends a machine that is drained and has left etcd. @param seed a server that stays */
+  remove(context: Context, node: ClusterNode, permit: Permit, seed: ClusterNode): Promise<void>
+  /** What AWS would refuse only after these machines were drained: a sentence each, with its remedy. */
+  removalObstacles?(context: Context, nodes: readonly ClusterNode[]): Promise<string[]>
+  /** Why a machine can't be removed in its present state. */
+  removalFault?(node: ClusterNode): string | undefined
+  /** The machines that the user still has to add, such as `2 agents`. @throws UserError if they could not join */
+  awaitedMachines?(context: Context): Promise<string[]>
+  /** @throws UserError if the requested size counts on a machine that is leaving */
+  assertEnoughStay?(context: Context): Promise<void>
+  /** @throws UserError if `plan` can't predict what `provision` does */
+  assertPlannable?(): void
+}
+
+export const lifecycleOf = (node: ClusterNode) => (isOwnMachine(node) ? ownLifecycle : ec2Lifecycle)
+
+export const lifecycleFor = ({ machines }: Context['spec']) =>
+  machines === 'own' ? ownLifecycle : ec2Lifecycle

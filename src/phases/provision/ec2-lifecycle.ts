@@ -1,0 +1,154 @@
+import type { Context } from '../../context/context.ts'
+import type { Permit } from '../../context/destroy.ts'
+import { ensureToken } from '../../context/ensure-token.ts'
+import { reportCaller } from '../../context/open-context.ts'
+import { ownership } from '../../context/ownership.ts'
+import { awaitWithinTimeout, retryUntilVisible } from '../../context/retry-until-visible.ts'
+import { isBalanced } from '../../decisions/network/port-matrix.ts'
+import { exposedNodes } from '../../decisions/settings/exposed-ports.ts'
+import {
+  allNodes,
+  type ClusterNode,
+  type ClusterNodes,
+  idsOf,
+  isLockedByUs,
+} from '../../decisions/state/nodes.ts'
+import { clusterTags, tagKeys } from '../../decisions/state/tags.ts'
+import { confirmExpiry } from '../../features/expiry/phases/ensure-expiry.ts'
+import { ensureProtection } from '../../features/expiry/phases/ensure-protection.ts'
+import { findProtections } from '../../features/expiry/platform/instance-protection.ts'
+import { ensureBalancer, ensureTargets } from '../../features/load-balancer/phases/ensure-balancer.ts'
+import type { TargetGroup } from '../../features/load-balancer/platform/network-balancer.ts'
+import type { Image } from '../../features/machine-images/platform/find-image.ts'
+import { tryTagging, tryUnlocking } from '../../platform/aws/dry-run.ts'
+import { ignoreErrors } from '../../platform/aws/errors.ts'
+import { runTogether } from '../../platform/nodes/run-together.ts'
+import { allOf } from '../../runtime/all-of.ts'
+import { nodesAre } from '../../runtime/events.ts'
+import { step, thisStep } from '../../runtime/next-step.ts'
+import { pluralize } from '../../runtime/pluralize.ts'
+import { chooseMachines } from '../choose/choose-machines.ts'
+import { assertNoConflicts } from '../choose/conflicting-resources.ts'
+import { takeOver } from '../leftovers/cluster-owner.ts'
+import type { MachineLifecycle } from '../machine-lifecycle.ts'
+import { awaitReady } from '../nodes/await-ready.ts'
+import { setUpNodes } from '../nodes/set-up-nodes.ts'
+import { checkBudget } from '../plan/plan-budget.ts'
+import { ensureEndpoints } from './ensure-endpoints.ts'
+import { ensureMachines } from './ensure-machines.ts'
+import { ensureNetwork } from './ensure-network.ts'
+import { ensureProfiles } from './ensure-profile.ts'
+import { ensureSecurityGroups } from './ensure-security-groups.ts'
+import { checkLaunches, checkQuorum, checkQuotas } from './preflight.ts'
+
+export const ec2Lifecycle: MachineLifecycle = { provision, remove: terminate, removalObstacles }
+
+/** Creates everything that the cluster needs in AWS. */
+async function provision(context: Context): Promise<void> {
+  const chosen = await chooseMachines(context)
+  await allOf([
+    reportCaller(context),
+    assertNoConflicts(context, chosen),
+    checkQuotas(context, chosen),
+    // EC2 would only repeat it, in less clear words.
+    checkBudget(context, chosen).then(() => checkLaunches(context, chosen)),
+    checkQuorum(context, chosen.existing),
+  ])
+  const owner = await ownership(context)
+  const ofRun = await takeOver(context, owner)
+  // Existing machines come first, as a launch may fail.
+  const expiresAt = context.changes?.expiresAt ?? owner.expiresAt
+  await ensureProtection(context, allNodes(chosen.existing), expiresAt)
+  const tags = clusterTags(owner)
+  const network = await ensureNetwork(context, chosen.network, tags)
+  const choice = { ...chosen, network }
+  const groups = await ensureSecurityGroups(context, choice, tags)
+  // Machines come last: AWS may refuse anything else to an account, and only they cost more than cents.
+  const [balancer, instanceProfiles] = await runTogether(context, [
+    (own) =>
+      groups.balancer ? ensureBalancer(own, { network, securityGroup: groups.balancer, tags }) : undefined,
+    (own) => ensureProfiles(own, { tags, existing: chosen.existing }),
+    // An SSM agent that starts before its role or the endpoints are ready waits for minutes.
+    (own) => ensureEndpoints(own, choice, { nodesGroup: groups.nodes, tags }),
+    (own) => ensureToken(own, { ...tags, ...ofRun }, chosen.existing),
+  ])
+  const nodes = await ensureMachines(context, {
+    choice,
+    securityGroup: groups.nodes,
+    instanceProfiles,
+    balancer: balancer?.dnsName,
+    tags,
+    expiresAt: owner.expiresAt,
+  })
+  const known = new Set(idsOf(allNodes(chosen.existing)))
+  const launched = allNodes(nodes).filter(({ instanceId }) => !known.has(instanceId))
+  await ensureProtection(context, launched, expiresAt)
+  const images = chosen.pools.map(({ imageFound }) => imageFound)
+  await registerAndAwait(context, balancer ? balancer.targetGroups : [], { nodes, images })
+  await confirmExpiry(context)
+  warnAboutExtraMachines(context, nodes)
+  await setUpNodes(context, allNodes(nodes))
+}
+
+/** Registers the nodes with the load balancer while all machines boot. */
+async function registerAndAwait(
+  context: Context,
+  targetGroups: readonly TargetGroup[],
+  { nodes, images }: { nodes: ClusterNodes; images: readonly Image[] },
+): Promise<void> {
+  const exposed = exposedNodes(context.spec, nodes)
+  await runTogether(context, [
+    ...targetGroups.map(
+      (group) => (own: Context) =>
+        retryUntilVisible(own, `the target group of ${group.port}`, () =>
+          ensureTargets(own, group, isBalanced(group) ? nodes.servers : exposed),
+        ),
+    ),
+    (own: Context) => awaitReady(own, allNodes(nodes), images),
+  ])
+}
+
+function warnAboutExtraMachines({ spec, log }: Context, nodes: ClusterNodes): void {
+  const roles = (['servers', 'agents'] as const).filter((role) => nodes[role].length > spec[role])
+  const more = roles.map((role) => pluralize(nodes[role].length - spec[role], `more ${role.slice(0, -1)}`))
+  if (more.length)
+    log.warning(
+      `the cluster has ${more.join(' and ')} than requested. To remove the extra machines, run ${step('scale', Object.fromEntries(roles.map((role) => [role, spec[role]])))}`,
+    )
+}
+
+async function terminate(context: Context, node: ClusterNode, permit: Permit): Promise<void> {
+  context.log.info(`terminating ${node.name} (${node.instanceId})`, nodesAre('deleting', [node]))
+  await permit.terminate([node.instanceId])
+  await awaitWithinTimeout(context, {
+    what: `${node.name} to terminate`,
+    next: `Check whether the instance is protected from termination, then run ${thisStep()} again.`,
+    probe: async () => {
+      const left = allNodes(await context.nodes()).find(({ instanceId }) => instanceId === node.instanceId)
+      return left ? { notYet: `it is ${left.state}` } : { done: undefined }
+    },
+  })
+}
+
+async function removalObstacles({ aws }: Context, instances: readonly ClusterNode[]): Promise<string[]> {
+  const tags = { [tagKeys.leaving]: 'true', [tagKeys.servers]: '1', [tagKeys.agents]: '1' }
+  const obstacles: string[] = []
+  if (instances[0] && (await tryTagging(aws.ec2, instances[0].instanceId, tags)).allowed === false)
+    obstacles.push(
+      'the role may not tag machines for removal. Update its policy to this release’s policies/deploy.json',
+    )
+  for (const node of instances) {
+    const { name, instanceId } = node
+    const unlocks = isLockedByUs(node) && (await tryUnlocking(aws.ec2, instanceId)).allowed === true
+    // The policies of 2e1b13ca don't allow this. Then the error of the termination has the same command.
+    const commands = await ignoreErrors(
+      ['UnauthorizedOperation'],
+      findProtections(aws.ec2, instanceId, { unlocks }),
+    )
+    if (commands?.length)
+      obstacles.push(
+        `${name} is protected from termination. To remove the protection: ${commands.join(' && ')}`,
+      )
+  }
+  return obstacles
+}

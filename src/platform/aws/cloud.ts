@@ -1,0 +1,47 @@
+import { FIRST_PAUSE_MS } from '../../runtime/wait-for.ts'
+import { type Account, currentAccount } from './account.ts'
+import { findRelays } from './local-cloud-api.ts'
+
+/** Where clusters run: in AWS, or in a local cloud that runs workloads. One that stands in for AWS in a test counts as AWS. */
+export interface Cloud {
+  /** The only region, if there is no choice. */
+  readonly region?: string
+  /** The CPU architecture of all machines, if their instance types don't decide it. */
+  readonly architecture?: string
+  /** The longest pause between two polls, if the cloud doesn't throttle. */
+  readonly maxPauseMs?: number
+  /** Whether its price list is real. */
+  readonly hasPrices: boolean
+  /** Whether machines fail independently, so that more servers are safer. */
+  readonly hasSeparateHosts: boolean
+  /** Whether HTTPS health checks may fail a ready server, so that they must be watched after a switch. */
+  readonly hasUnprovenHealthChecks: boolean
+  /** Whether a post step stops the cloud, so that clusters need no teardown. */
+  readonly endsWithJob: boolean
+  /** The loopback addresses that forward to a load balancer's listeners, by port. Missing if clients connect directly. */
+  findRelays?(host: string): Promise<Record<number, string>>
+}
+
+const aws: Cloud = {
+  hasPrices: true,
+  hasSeparateHosts: true,
+  hasUnprovenHealthChecks: true,
+  endsWithJob: false,
+}
+
+const localCloud = ({ region, endsWithJob }: NonNullable<Account['local']>, endpoint?: string): Cloud => ({
+  region,
+  architecture: process.arch === 'x64' ? 'amd64' : process.arch,
+  maxPauseMs: 2 * FIRST_PAUSE_MS,
+  hasPrices: false,
+  hasSeparateHosts: false,
+  // Watching them would delay a local cluster by 35 s.
+  hasUnprovenHealthChecks: false,
+  endsWithJob,
+  ...(endpoint && { findRelays: (host) => findRelays(endpoint, host) }),
+})
+
+export function currentCloud(): Cloud {
+  const { endpoint, local } = currentAccount()
+  return local ? localCloud(local, endpoint) : aws
+}

@@ -1,0 +1,29 @@
+import { expect, test } from '@jest/globals'
+import { providerFaults } from '../../bin/lint-imports.mjs'
+
+test.each([
+  "if (spec.machines === 'own') return",
+  "const isEc2 = stored.settings['machines'] !== 'own'",
+  "machines === 'ec2' ? 1 : 0",
+  'nodes.filter(isOwnMachine)',
+  "node.instanceType === 'own'",
+  "instanceId.startsWith('mi-')",
+])('only the choice of a source and the rules for settings may have %j', (text) => {
+  for (const file of ['phases/tidy.ts', 'decisions/price/tidy.ts', 'features/own-machines/phases/tidy.ts'])
+    expect(providerFaults(file, text)).toEqual([expect.stringContaining('MachineSource')])
+  expect(providerFaults('platform/machines/find-machines.ts', text)).toEqual([])
+  expect(providerFaults('features/backups/decisions/backup-faults.ts', text)).toEqual([])
+})
+
+test.each(['currentAccount().local?.region', 'const { endpoint, local } = currentAccount()'])(
+  'only the choice of a cloud may have %j',
+  (text) => {
+    expect(providerFaults('platform/machines/ec2.ts', text)).toEqual([expect.stringContaining('Cloud')])
+    expect(providerFaults('platform/aws/cloud.ts', text)).toEqual([])
+  },
+)
+
+test.each(['sourceOf(node).hasTimers', 'currentCloud().hasPrices', 'const { endpoint } = currentAccount()'])(
+  'any file may have %j',
+  (text) => expect(providerFaults('phases/tidy.ts', text)).toEqual([]),
+)
