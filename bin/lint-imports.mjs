@@ -7,10 +7,10 @@ const LAYERS = ['runtime', 'decisions', 'platform', 'context', 'phases', 'verify
 
 /**
  * The layer of a file of `src`, or undefined if it is in an unknown folder. A feature and `compat` have folders that are named after the layers.
- * Files directly in a feature are its operation, and an operation's `definition.ts` is an entry point.
+ * Files directly in a feature are its operation, and an operation's `definition.ts` and `command.ts` are entry points.
  */
 function layerOf(file) {
-  if (file.endsWith('/definition.ts') || !file.includes('/')) return 'entry'
+  if (/\/(definition|command)\.ts$/.test(file) || !file.includes('/')) return 'entry'
   const [first, ...rest] = file.replace(/^(features\/[^/]+|compat)\//, '').split('/')
   return rest.length ? LAYERS.find((layer) => layer === first) : 'operations'
 }

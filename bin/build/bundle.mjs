@@ -104,12 +104,15 @@ export async function bundle({ entry, file }) {
   )
 }
 
-/** The modules that are loaded with a module; with `later`, also its dynamic imports. */
+/** The modules that are loaded with a module; with `later`, also its dynamic imports, except the commands of the command line. */
 function reachedFrom(entry, getModuleInfo, { later = false, reached = new Set() } = {}) {
   if (reached.has(entry)) return reached
   reached.add(entry)
   const { importedIds = [], dynamicallyImportedIds = [] } = getModuleInfo(entry) ?? {}
-  for (const id of [...importedIds, ...(later ? dynamicallyImportedIds : [])])
+  for (const id of [
+    ...importedIds,
+    ...(later ? dynamicallyImportedIds.filter((one) => !/command\.ts$/.test(one)) : []),
+  ])
     reachedFrom(id, getModuleInfo, { later, reached })
   return reached
 }

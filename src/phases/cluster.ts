@@ -54,7 +54,7 @@ export const clusterPhases: readonly Phase[] = [provisionNodes, bootstrapBeside(
  * agent asks for its configuration every 5 to 10 s, forever (k3s, pkg/agent/config/config.go, Get), and a server imports its images and then
  * waits for etcd. The phases that join them then only wait.
  */
-async function startOthers(context: Context, first: ClusterNode): Promise<void> {
+export async function startOthers(context: Context, first: ClusterNode): Promise<void> {
   const [balancer, nodes] = await Promise.all([context.balancer(), context.nodes()])
   // The balancer on the user's own machines gets the first server when that is ready. Without a connection, a server exits.
   const isLater = context.spec.join === 'serial' || balancer?.joinAddress !== undefined

@@ -1,6 +1,5 @@
 import type { Context } from '../context/context.ts'
 import type { Requested } from '../context/read-spec.ts'
-import { PHASES } from '../decisions/settings/setting.ts'
 import type { ClusterNode } from '../decisions/state/nodes.ts'
 import { UserError } from '../runtime/errors.ts'
 import { formatNames } from '../runtime/name-ranges.ts'
@@ -16,10 +15,8 @@ interface State {
 interface Mark {
   /** What is unfinished; falsy if nothing is. */
   find(state: State): string | false | undefined
-  /** The operations that finish it. Messages name the first one. */
-  readonly finishedBy: readonly [StepName, ...StepName[]]
-  /** Those that can work beside it, with a warning. All others refuse. */
-  readonly toleratedBy?: readonly StepName[]
+  /** The operation that a message recommends. */
+  readonly finishWith: StepName
 }
 
 const machinesThat =
@@ -31,62 +28,66 @@ const machinesThat =
  * Two more marks can only be read on a node, and block nothing. `up`, `scale` and `upgrade` end a cordon that has our label. `recover` continues from its
  * file on a server, and `up` names it when there is no quorum.
  */
-const MARKS: readonly Mark[] = [
-  {
+const MARKS = {
+  save: {
     find: machinesThat(({ saving }) => saving, 'a save was interrupted after stopping RKE2 on'),
-    finishedBy: ['cluster', 'provision-nodes', 'save'],
+    finishWith: 'cluster',
   },
-  {
+  copy: {
     find: ({ context: { copy } }) => copy && `copying from ${copy.id} is not finished`,
-    finishedBy: ['cluster'],
+    finishWith: 'cluster',
   },
-  {
+  // No operation is listed as finishing it: a run with restore-from has checked the snapshot, and then doesn't find this mark.
+  restore: {
     find: ({ context: { spec, changes }, requested }) =>
-      spec.restoreFrom && changes?.progress !== 'started' && !requested.restore && RESTORE,
-    finishedBy: ['cluster'],
-    toleratedBy: ['invite-machines'],
+      spec.restoreFrom &&
+      changes?.progress !== 'started' &&
+      !requested.restore &&
+      'the restore is not finished',
+    finishWith: 'cluster',
   },
-  {
+  creation: {
     find: ({ context: { changes }, nodes }) =>
       changes?.progress === 'new' && nodes.length > 0 && 'its creation is not finished',
-    finishedBy: ['cluster', ...PHASES, 'bake-image'],
-    toleratedBy: ['recover'],
+    finishWith: 'cluster',
   },
-  {
+  removal: {
     find: machinesThat(({ leaving }) => leaving, 'scale was interrupted before terminating'),
-    finishedBy: ['cluster', 'scale', 'recover'],
-    toleratedBy: [...PHASES, 'backup', 'load-images'],
+    finishWith: 'cluster',
   },
-  {
+  drill: {
     find: machinesThat(({ underDrill }) => underDrill, 'a drill was interrupted after powering off'),
-    finishedBy: ['cluster', 'provision-nodes'],
-    toleratedBy: [...PHASES, 'backup', 'load-images', 'scale', 'recover'],
+    finishWith: 'cluster',
   },
-  {
+  settings: {
     find: ({ context: { changes } }) =>
       changes?.pending.some((name) => !changes.unapplied.includes(name)) &&
       `not all nodes have the new ${changes.pending.join(', ')}`,
-    finishedBy: ['upgrade'],
-    toleratedBy: ['cluster', ...PHASES, 'backup', 'load-images', 'scale', 'recover', 'save'],
+    finishWith: 'upgrade',
   },
-]
+} satisfies Record<string, Mark>
 
-/** Only a run that has checked the snapshot can continue. */
-const RESTORE = 'the restore is not finished'
+/** How an operation treats each kind of unfinished work. It refuses to run beside any that it doesn't list. */
+export interface Tolerance {
+  readonly finishes?: readonly (keyof typeof MARKS)[]
+  /** It runs anyway, with a warning. */
+  readonly tolerates?: readonly (keyof typeof MARKS)[]
+}
 
 /** Warns about unfinished work that an operation does not finish. @throws UserError if it can't work beside it */
 export async function checkUnfinished(
-  operation: StepName,
+  { finishes = [], tolerates = [] }: Tolerance,
   context: Context,
   requested: Requested,
 ): Promise<void> {
   const { clusterName, restoreFrom = '' } = context.spec
   const { servers, agents } = await context.nodes()
-  for (const { find, finishedBy, toleratedBy } of MARKS) {
+  for (const kind of Object.keys(MARKS) as (keyof typeof MARKS)[]) {
+    const { find, finishWith } = MARKS[kind]
     const what = find({ context, nodes: [...servers, ...agents], requested })
-    if (!what || (finishedBy.includes(operation) && what !== RESTORE)) continue
-    const finish = `To finish, run ${step(finishedBy[0], what === RESTORE ? { 'restore-from': restoreFrom } : {})}`
-    if (!toleratedBy?.includes(operation))
+    if (!what || finishes.includes(kind)) continue
+    const finish = `To finish, run ${step(finishWith, kind === 'restore' ? { 'restore-from': restoreFrom } : {})}`
+    if (!tolerates.includes(kind))
       throw new UserError(`${clusterName}: ${what}`, { hint: `Nothing was changed. ${finish}.` })
     context.log.warning(`${clusterName}: ${what}. ${finish}`)
   }

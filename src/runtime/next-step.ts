@@ -1,27 +1,5 @@
-/** The actions that a message can tell its reader to run. */
-export type StepName =
-  | 'cluster'
-  | 'provision-nodes'
-  | 'bootstrap-first-server'
-  | 'join-servers'
-  | 'join-agents'
-  | 'install-cilium'
-  | 'verify-ha'
-  | 'upgrade'
-  | 'scale'
-  | 'kubeconfig'
-  | 'recover'
-  | 'teardown'
-  | 'sweep'
-  | 'plan'
-  | 'list'
-  | 'load-images'
-  | 'backup'
-  | 'save'
-  | 'node-logs'
-  | 'exec'
-  | 'invite-machines'
-  | 'bake-image'
+/** The id of an action that a message tells its reader to run, or `cluster` for the root action. A test finds misspelled ones. */
+export type StepName = string
 
 /** Inputs of a step, by their names. */
 export type StepSettings = Readonly<Record<string, string | number | boolean>>

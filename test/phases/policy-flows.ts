@@ -24,7 +24,7 @@ import { reportRunningCluster } from '../../src/operations/frame/delete-with-job
 import { planCluster } from '../../src/operations/plan/plan-cluster.ts'
 import { scaleCluster } from '../../src/operations/scale/scale.ts'
 import { sweep } from '../../src/operations/sweep/sweep-clusters.ts'
-import { restorePhases } from '../../src/operations/up/up.ts'
+import { startPhases } from '../../src/operations/up/up.ts'
 import { clusterPhases } from '../../src/phases/cluster.ts'
 import { startStopped } from '../../src/phases/provision/switch-machines.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
@@ -290,7 +290,7 @@ async function restoreAndBackUp(cluster: Cluster): Promise<void> {
     balancer: 'none',
     timeout: 600,
   })
-  await runPhases(restore ? restorePhases(restore) : [], context)
+  await runPhases(restore ? startPhases({ restore }) : [], context)
   await configureBackups(cluster.contextOf({ 'backup-to': 's3://acme' }))
 }
 

@@ -70,3 +70,6 @@ export function skippedByCtrlC(warn: (() => void) | undefined, lastWords: string
   })
   return controller.signal
 }
+
+/** What a command prints after Ctrl-C, unless it has words of its own. */
+export const RESUME = 'Run the same command again to resume.'

@@ -17,7 +17,7 @@ export interface Syntax {
   readonly word?: string | undefined
   /** The option that further arguments fill, as a list. */
   readonly moreWords?: string | undefined
-  readonly takesCommand: boolean
+  readonly takesCommand?: boolean
 }
 
 /**

@@ -1,41 +1,18 @@
-import { quote } from '../../platform/nodes/quote.ts'
+import { shellWord } from '../../platform/nodes/quote.ts'
 import type { StepName, Wording } from '../../runtime/next-step.ts'
+import { allActions } from '../all-actions.ts'
 import { typedCommand } from './typed-command.ts'
 
-/** The commands that do the same as the actions. */
-const COMMANDS: Readonly<Record<StepName, string>> = {
-  cluster: 'up',
-  'provision-nodes': 'up',
-  'bootstrap-first-server': 'up',
-  'join-servers': 'up',
-  'join-agents': 'up',
-  'install-cilium': 'up',
-  'verify-ha': 'verify',
-  upgrade: 'upgrade',
-  scale: 'scale',
-  kubeconfig: 'kubeconfig',
-  recover: 'recover',
-  teardown: 'down',
-  sweep: 'sweep',
-  plan: 'plan',
-  list: 'list',
-  'load-images': 'load',
-  backup: 'backup',
-  save: 'save',
-  'node-logs': 'logs',
-  exec: 'exec',
-  'invite-machines': 'invite',
-  'bake-image': 'bake-image',
+const definitionOf = (name: StepName) => allActions.find(({ id }) => id === name)?.command
+
+/** The command that does the same as an action, with the cluster's name if it takes one. */
+function commandOf(name: StepName, cluster = 'NAME'): string {
+  // The root action and its phases.
+  const { name: command, word } = definitionOf(name) ?? { name: 'up', word: 'cluster-name' }
+  return word === 'cluster-name' ? `${command} ${cluster}` : command
 }
-const LOCAL = 'local'
-/** Its machines are gone with it, unless it keeps them. */
-const LOCAL_KEPT = 'local --keep'
-const WITHOUT_CLUSTER = ['list', 'sweep', 'bake-image', LOCAL, LOCAL_KEPT]
 
-const localCommand = (name: StepName) => (name === 'node-logs' || name === 'exec' ? LOCAL_KEPT : LOCAL)
-
-/** In quotes only if a shell needs them. */
-export const shellWord = (text: string): string => (/^[\w./:@=,+-]+$/.test(text) ? text : quote(text))
+const localCommandOf = (name: StepName) => (definitionOf(name)?.needsKeptCluster ? 'local --keep' : 'local')
 
 const option = (name: string, value: string | number | boolean) =>
   typeof value === 'boolean' ? `--${name}${value ? '' : '=false'}` : `--${name} ${shellWord(`${value}`)}`
@@ -48,14 +25,10 @@ export const commandWording = (
 ): Wording => ({
   steps: (names, settings) => {
     const options = Object.entries(settings).map(([name, value]) => option(name, value))
-    const commands = [
-      ...new Set(names.map((name) => (command === LOCAL ? localCommand(name) : COMMANDS[name]))),
-    ]
-    return commands
-      .map((name) =>
-        typed([name, ...(WITHOUT_CLUSTER.includes(name) ? [] : [cluster ?? 'NAME']), ...options].join(' ')),
-      )
-      .join(', then ')
+    const commands = names.map((name) =>
+      command === 'local' ? localCommandOf(name) : commandOf(name, cluster),
+    )
+    return [...new Set(commands)].map((one) => typed([one, ...options].join(' '))).join(', then ')
   },
   setting: option,
   thisStep: 'the same command',

@@ -12,6 +12,7 @@ import { takeBackup } from './phases/take-backup.ts'
 /** Takes a backup now. The cluster keeps its place and schedule. */
 export const backup: Operation<Parsed, Plan, 'backup' | 'objects'> = {
   name: 'backup',
+  tolerates: ['removal', 'drill', 'settings'],
   reportsCluster: false,
   plan: (context) => assertBucketExists(context).then(() => ({ steps: [] })),
   work: (_plan, _inputs, kit) => ({

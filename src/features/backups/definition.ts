@@ -1,10 +1,9 @@
 import { inputsFor } from '../../decisions/settings/inputs.ts'
+import { defineOperation, endJob, runInFrame } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
-import { endJob, runs } from '../../entry/runs.ts'
-import { defineAction } from '../../runtime/define-action.ts'
 
 /** Backs up a running cluster. */
-export const backup = defineAction({
+export const backup = defineOperation({
   id: 'backup',
   name: 'Back up an RKE2 cluster',
   description:
@@ -15,6 +14,13 @@ export const backup = defineAction({
     backup: 'URL of the snapshot, for restore-from. Without backup-to, its path on the server.',
     objects: 'Number of Kubernetes objects in the snapshot.',
   },
-  run: (given, kit): Promise<unknown> => runs().then((all) => all.operate(all.backup, given, kit)),
+  run: async (given, kit): Promise<unknown> => runInFrame((await import('./backup.ts')).backup, given, kit),
   post: endJob,
+  command: {
+    name: 'backup',
+    position: 50,
+    summary: 'Back up a cluster to S3, now and on a schedule. Restore with up --restore-from.',
+    examples: ['backup prod --backup-to s3://acme-backups', 'backup prod --backup-every 6h'],
+    word: 'cluster-name',
+  },
 })

@@ -1,8 +1,7 @@
 import * as z from 'zod'
 import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
+import { defineOperation, endJob, runInFrame } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
-import { endJob, runs } from '../../entry/runs.ts'
-import { defineAction } from '../../runtime/define-action.ts'
 
 const images = z
   .string()
@@ -11,7 +10,7 @@ const images = z
   .describe(inputs.images.description ?? '')
 
 /** Loads container images into a running cluster. */
-export const loadImages = defineAction({
+export const loadImages = defineOperation({
   id: 'load-images',
   name: 'Load images into an RKE2 cluster',
   description:
@@ -19,6 +18,14 @@ export const loadImages = defineAction({
   icon: 'upload',
   inputs: inputsOf({ ...inputsFor('on-cluster', 'load-images'), images }),
   outputs: {},
-  run: (given, kit): Promise<unknown> => runs().then((all) => all.operate(all.load, given, kit)),
+  run: async (given, kit): Promise<unknown> => runInFrame((await import('./load.ts')).load, given, kit),
   post: endJob,
+  command: {
+    name: 'load',
+    position: 20,
+    summary: 'Load container images from Docker, Podman or archives into every node.',
+    examples: ['load pr-42 shop:pr app.tar'],
+    word: 'cluster-name',
+    moreWords: 'images',
+  },
 })

@@ -9,6 +9,7 @@ import type { ImageSource } from './platform/image-sources.ts'
 /** Loads container images into every node of a running cluster. */
 export const load: Operation<Parsed, Plan & { sources: readonly ImageSource[] }> = {
   name: 'load-images',
+  tolerates: ['removal', 'drill', 'settings'],
   reportsCluster: false,
   plan: async (context) => ({ steps: [], sources: await openImages(context) }),
   work: ({ sources }) => ({

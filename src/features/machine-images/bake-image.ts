@@ -52,6 +52,7 @@ export async function runBakeImage(inputs: Inputs, kit: Kit<Output>): Promise<vo
   }
   const operation: Operation<Parsed, Plan> = {
     name: 'bake-image',
+    finishes: ['creation'],
     mayBeMissing: true,
     reportsCluster: false,
     plan: async () => ({ steps: [] }),

@@ -1,13 +1,12 @@
 import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
 import { duration, flag } from '../../decisions/values/values.ts'
+import { defineOperation, endJob } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
-import { endJob, runs } from '../../entry/runs.ts'
-import { defineAction } from '../../runtime/define-action.ts'
 
 // Seconds.
 const SHORTEST_TTL = 86_400
 
-export const bakeImage = defineAction({
+export const bakeImage = defineOperation({
   id: 'bake-image',
   name: 'Bake an image with RKE2',
   description:
@@ -45,6 +44,16 @@ export const bakeImage = defineAction({
     'rke2-version': 'The image’s exact RKE2 version, such as v1.35.4+rke2r1.',
     'expires-at': 'The image’s expiry in UTC, such as 2026-11-21T19:00:00Z.',
   },
-  run: async (given, kit): Promise<unknown> => (await runs()).runBakeImage(given, kit),
+  run: async (given, kit): Promise<unknown> => (await import('./bake-image.ts')).runBakeImage(given, kit),
   post: endJob,
+  command: {
+    name: 'bake-image',
+    position: 170,
+    summary: 'Build a machine image with RKE2, so that new clusters start faster.',
+    examples: ['bake-image --rke2-version v1.35'],
+    onCancel: () => [
+      'Deleting the temporary machine. Press Ctrl-C again to leave it for the next sweep.',
+      'The temporary machine stays, and costs money, until you run rke2-action sweep.',
+    ],
+  },
 })

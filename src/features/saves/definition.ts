@@ -1,10 +1,10 @@
 import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
 import { choice, duration } from '../../decisions/values/values.ts'
+import { defineOperation } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
-import { runs } from '../../entry/runs.ts'
-import { defineAction } from '../../runtime/define-action.ts'
+import { step } from '../../runtime/next-step.ts'
 
-export const save = defineAction({
+export const save = defineOperation({
   id: 'save',
   name: 'Save an RKE2 cluster',
   description:
@@ -37,6 +37,17 @@ export const save = defineAction({
     'image-ids': 'The image of each machine, as a JSON list.',
     'expires-at': 'The saved cluster’s expiry in UTC, such as 2026-11-28T19:00:00Z.',
   },
-  run: async (given, kit): Promise<unknown> => (await runs()).runSave(given, kit),
-  post: async (kit, step): Promise<void> => (await runs()).endSave(kit, step),
+  run: async (given, kit): Promise<unknown> => (await import('./save.ts')).runSave(given, kit),
+  post: async (kit, step): Promise<void> => (await import('./save.ts')).endSave(kit, step),
+  command: {
+    name: 'save',
+    position: 180,
+    summary: 'Save a cluster with its applications and data. Copy it with up --from.',
+    examples: ['save demo --as shop', 'save demo --as shop --then delete'],
+    word: 'cluster-name',
+    onCancel: (name): [string, string] => [
+      `Starting ${name} again, if it is stopped. Press Ctrl-C again to skip this.`,
+      `${name} may be stopped. Run the same command again to finish the save, or ${step('cluster')} to start it.`,
+    ],
+  },
 })

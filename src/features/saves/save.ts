@@ -28,6 +28,8 @@ const deletionOf = (context: Context): TeardownContext => ({
 
 const save: Operation<Inputs, Plan, Output> = {
   name: 'save',
+  finishes: ['save'],
+  tolerates: ['settings'],
   // Its deletion may have been interrupted.
   mayBeMissing: true,
   reportsCluster: false,

@@ -1,11 +1,11 @@
 import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
 import { flag } from '../../decisions/values/values.ts'
+import { describeUnknown } from '../../entry/cli/kept-cluster.ts'
+import { defineOperation } from '../../entry/define-operation.ts'
 import { dryRunInput, inputsOf } from '../../entry/inputs-of.ts'
-import { runs } from '../../entry/runs.ts'
 import { jobStatusInput } from '../../features/expiry/decisions/lifetime-settings.ts'
-import { defineAction } from '../../runtime/define-action.ts'
 
-export const teardown = defineAction({
+export const teardown = defineOperation({
   id: 'teardown',
   name: 'Tear an RKE2 cluster down',
   description:
@@ -35,5 +35,14 @@ export const teardown = defineAction({
       'Remaining resources, as JSON by kind. The step fails if any remain, unless the cluster was kept on purpose (hold-on-failure, only-own, keep-existing), which a notice explains.',
     removed: 'What was deleted (or would be, in a dry run), as JSON by kind.',
   },
-  run: async (given, kit): Promise<unknown> => (await runs()).runTeardown(given, kit),
+  run: async (given, kit): Promise<unknown> => (await import('./down.ts')).runTeardown(given, kit),
+  command: {
+    name: 'down',
+    position: 150,
+    summary: 'Delete a cluster, and check that nothing is left.',
+    examples: ['down pr-42 --dry-run', 'down pr-42'],
+    word: 'cluster-name',
+    run: async (call): Promise<number> => (await import('./command.ts')).downCommand(teardown, call),
+    onCancel: (name, { values }): [string] => [describeUnknown(name, values['aws-region'])],
+  },
 })

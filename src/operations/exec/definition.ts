@@ -2,12 +2,11 @@ import * as z from 'zod'
 import { inputs } from '../../decisions/settings/inputs.ts'
 import { scriptFault } from '../../decisions/values/script.ts'
 import { duration } from '../../decisions/values/values.ts'
+import { defineOperation } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
-import { runs } from '../../entry/runs.ts'
-import { defineAction } from '../../runtime/define-action.ts'
 
 /** The inputs that the action and the command share. */
-export const execInputs = {
+const execInputs = {
   'cluster-name': inputs['cluster-name'],
   on: z
     .string()
@@ -21,7 +20,7 @@ export const execInputs = {
   'aws-region': inputs['aws-region'],
 }
 
-export const exec = defineAction({
+export const exec = defineOperation({
   id: 'exec',
   name: 'Run a script on RKE2 nodes',
   description: 'Runs a script as root on nodes of a cluster, without SSH, and shows the output of each node.',
@@ -44,5 +43,18 @@ export const exec = defineAction({
     stdout: 'The standard output of all nodes, concatenated, without node names.',
     'results-path': 'Path of a JSON list with node, status, exitCode, stdout and stderr for each node.',
   },
-  run: async (given, kit): Promise<unknown> => (await runs()).runExec(given, kit),
+  run: async (given, kit): Promise<unknown> => (await import('./run-exec.ts')).runExec(given, kit),
+  command: {
+    name: 'exec',
+    position: 80,
+    summary: 'Run a command as root on nodes.',
+    examples: ['exec pr-42 --on agents -- df -h', 'exec pr-42 --on server-1 -- crictl ps'],
+    inputs: execInputs,
+    word: 'cluster-name',
+    takesCommand: true,
+    run: async (call): Promise<number> => (await import('./command.ts')).execCommand(execInputs, call),
+    needsKeptCluster: true,
+  },
 })
+
+export type ExecInputs = typeof execInputs

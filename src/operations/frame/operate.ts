@@ -10,7 +10,6 @@ import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import { isSameRun } from '../../decisions/state/lease.ts'
 import { allNodes } from '../../decisions/state/nodes.ts'
 import { withExpiryExtended } from '../../features/expiry/phases/ensure-expiry.ts'
-import { holdOnFailure } from '../../features/expiry/phases/hold.ts'
 import { askEarly } from '../../phases/nodes/ask-early.ts'
 import { callerIdentity } from '../../platform/aws/identity.ts'
 import { hasIdentityToken, jobRoleOf } from '../../platform/github/renew-credentials.ts'
@@ -46,7 +45,7 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
   const kit = { ...(given as Kit<string>), signal: deferred.signal, deferred }
   const plan = async (opened: Context) => {
     const planned = await planOperation(operation, opened, { options: inputs, requested })
-    if ('dry-run' in inputs) kit.output('steps', JSON.stringify(planned.plan.steps))
+    if (operation.reportsSteps) kit.output('steps', JSON.stringify(planned.plan.steps))
     return planned
   }
   if (inputs['dry-run']) return (await plan(openContext(spec, kit))).plan
@@ -54,28 +53,27 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
   return withClusterLease(spec, kit, async (opened, note) => {
     const run = async () => {
       const startedAt = kit.clock.now()
-      // Only for the phases of `up`: checks, drills and changes must see how the nodes change.
-      const runner = operation.name === 'cluster' ? cacheProbes(opened.runner) : opened.runner
+      // Only the phases get the cache: checks, drills and changes must see how the nodes change.
+      const runner = operation.cachesProbes ? cacheProbes(opened.runner) : opened.runner
       if (runner !== opened.runner) void askEarly({ ...opened, runner })
       const { context, plan: planned } = await plan(opened)
       const work = operation.work(planned, inputs, { ...kit, note })
-      // Only now: a run that is refused, as for the name of another cluster by mistake, must not end with its teardown.
+      // Register the teardown after planning, so that a mistyped name can't delete another cluster.
       note({ heldLease: true, ...(await prepareTeardown(context, work)) })
-      // Only the step that begins a cluster has this input, so a failed job is explained once.
-      if ('logs-of' in inputs.given) note({ logsOf: spec.logsOf })
+      if (work.explainsFailure) note({ logsOf: spec.logsOf })
       const outputs =
         operation.reportsCluster === false ? async () => {} : () => setClusterOutputs(context, kit)
       await withExpiryExtended(context, () =>
         runSteps([
           outputs,
-          () => Promise.all([runPhases(work.phases, { ...context, runner }), work.alongside?.(context)]),
+          () => Promise.all([runPhases(work.phases, { ...context, runner }), work.duringPhases?.(context)]),
           { if: 'always', run: () => outputs().catch(() => undefined) },
           () =>
-            (work.beside ?? ((rest) => rest()))(() =>
+            (work.aroundChange ?? ((rest) => rest()))(() =>
               changeAndVerify(context, work, { kit, startedAt, outputs }),
             ),
           async () => work.onSuccess?.(context),
-          ...('hold-on-failure' in inputs.given ? holdOnFailure(context) : []),
+          ...(work.onFailure?.(context) ?? []),
         ]),
       )
       return planned

@@ -1,5 +1,5 @@
 import type { Context } from '../../context/context.ts'
-import type { Phases } from '../../context/phase.ts'
+import type { Phases, Step } from '../../context/phase.ts'
 import type { Requested } from '../../context/read-spec.ts'
 import { resolveSettings } from '../../context/resolve-settings.ts'
 import { describeUnapplied } from '../../decisions/settings/desired-settings.ts'
@@ -9,11 +9,11 @@ import { defaults } from '../../decisions/settings/spec.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { NEVER } from '../../features/expiry/decisions/expiry.ts'
 import { assertClusterExists } from '../../phases/known-clusters.ts'
-import { checkUnfinished } from '../../phases/unfinished.ts'
+import { checkUnfinished, type Tolerance } from '../../phases/unfinished.ts'
 import { currentAccount } from '../../platform/aws/account.ts'
 import type { DeferredAbort } from '../../runtime/defer-abort.ts'
 import type { Kit } from '../../runtime/define-action.ts'
-import { type StepName, step } from '../../runtime/next-step.ts'
+import { step } from '../../runtime/next-step.ts'
 import type { Change } from '../../verify/measure-change.ts'
 import type { Verification } from '../../verify/verify-run.ts'
 import type { Note } from './job-record.ts'
@@ -27,8 +27,9 @@ export interface Plan {
 }
 
 /** The half of an operation that changes nothing. `plan`, a dry run and the run itself all use it. */
-export interface Planner<Options, Planned extends Plan> {
-  readonly name: StepName
+export interface Planner<Options, Planned extends Plan> extends Tolerance {
+  /** The scope of its lines in the log. Undefined if its phases are the scopes. */
+  readonly name?: string
   /** Whether it works on a cluster without machines. */
   readonly mayBeMissing?: boolean
   /** Whether it restarts RKE2, and so applies pending settings. */
@@ -43,13 +44,17 @@ export interface Planner<Options, Planned extends Plan> {
 export interface Work {
   /** Runs last, if the phases and the verification have passed. */
   readonly onSuccess?: (context: Context) => Promise<void>
+  /** Steps that follow all others, also after a failure. */
+  readonly onFailure?: (context: Context) => readonly Step[]
+  /** Whether the post step explains a failed job. Only the step that begins a cluster does, so that it happens once. */
+  readonly explainsFailure?: boolean
   readonly phases: Phases
   /** Runs at the same time as `phases`. */
-  readonly alongside?: ((context: Context) => Promise<void>) | undefined
+  readonly duringPhases?: ((context: Context) => Promise<void>) | undefined
   /** Phases that follow, while requests measure what the cluster's users notice. */
   readonly change?: (Change & { readonly phases: Phases }) | undefined
-  /** Runs something of the user's beside the change and the verification. */
-  readonly beside?: (work: () => Promise<void>) => Promise<void>
+  /** Wraps the change and the verification, to run the user's command at the same time. */
+  readonly aroundChange?: (work: () => Promise<void>) => Promise<void>
   readonly verify?: Verification
   /** Whether `teardown` applies at the end of the job. */
   readonly mayDelete?: boolean
@@ -60,6 +65,10 @@ export interface Operation<Inputs, Planned extends Plan, Output extends string =
   extends Planner<Inputs, Planned> {
   /** Whether it has the outputs `cluster`, `rke2-version` and `expires-at` of the cluster. Default true. */
   readonly reportsCluster?: boolean
+  /** Whether it has the output `steps`. */
+  readonly reportsSteps?: boolean
+  /** Whether its phases share the answers of scripts that only read, which are also requested early. */
+  readonly cachesProbes?: boolean
   /** Whether it ends before the job's credentials do. */
   isShort?(inputs: Inputs, kit: Kit): boolean
   work(
@@ -83,8 +92,8 @@ export async function planOperation<Options, Planned extends Plan>(
   if (!planner.mayBeMissing) await assertClusterExists(opened)
   const requested = (await planner.prepare?.(opened, given)) ?? given
   const context = await resolveSettings(opened, requested, planner.restarts)
-  await checkUnfinished(planner.name, context, requested)
-  const log = planner.name === 'cluster' ? context.log : context.log.scoped(planner.name)
+  await checkUnfinished(planner, context, requested)
+  const log = planner.name ? context.log.scoped(planner.name) : context.log
   const plan = await planner.plan({ ...context, log }, options, requested)
   reportChanges(context)
   for (const line of [...(plan.notes ?? []), ...numbered(plan.steps)]) log.info(line, { type: 'plan' })

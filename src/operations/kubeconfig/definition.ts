@@ -1,11 +1,10 @@
 import { inputsFor } from '../../decisions/settings/inputs.ts'
 import { choice } from '../../decisions/values/values.ts'
+import { defineOperation } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
-import { runs } from '../../entry/runs.ts'
-import { defineAction } from '../../runtime/define-action.ts'
 
 /** Connects to a cluster that another job or workflow has created. */
-export const kubeconfig = defineAction({
+export const kubeconfig = defineOperation({
   id: 'kubeconfig',
   name: 'Connect to an RKE2 cluster',
   description:
@@ -23,6 +22,16 @@ export const kubeconfig = defineAction({
     'kubeconfig-path':
       'Path of the admin kubeconfig, readable in this job only. It has the load balancer’s address if this machine can reach it. Otherwise it is the same file as KUBECONFIG.',
   },
-  run: async (given, kit): Promise<unknown> => (await runs()).runKubeconfig(given, kit),
-  post: async (kit, { jobStatus }): Promise<void> => (await runs()).closeApiAccess(kit, jobStatus),
+  run: async (given, kit): Promise<unknown> => (await import('./kubeconfig.ts')).runKubeconfig(given, kit),
+  post: async (kit, { jobStatus }): Promise<void> =>
+    (await import('../frame/api-access.ts')).closeApiAccess(kit, jobStatus),
+  command: {
+    name: 'kubeconfig',
+    position: 70,
+    summary: 'Connect to a cluster’s API, for one command or until Ctrl-C.',
+    examples: ['kubeconfig pr-42 -- kubectl get nodes', 'kubeconfig pr-42'],
+    word: 'cluster-name',
+    takesCommand: true,
+    run: async (call): Promise<number> => (await import('./command.ts')).kubeconfigCommand(kubeconfig, call),
+  },
 })

@@ -1,11 +1,10 @@
 import { inputsFor } from '../../decisions/settings/inputs.ts'
 import { s3UrlFault } from '../../decisions/values/s3-url.ts'
 import { checked } from '../../decisions/values/values.ts'
+import { defineOperation } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
-import { runs } from '../../entry/runs.ts'
-import { defineAction } from '../../runtime/define-action.ts'
 
-export const list = defineAction({
+export const list = defineOperation({
   id: 'list',
   name: 'List RKE2 clusters',
   description:
@@ -26,5 +25,17 @@ export const list = defineAction({
     backups:
       'With the input backups, a JSON list: url (for restore-from), takenAt and bytes. By folder, then the oldest first.',
   },
-  run: async (given, kit): Promise<unknown> => (await runs()).runList(given, kit),
+  run: async (given, kit): Promise<unknown> => (await import('./list.ts')).runList(given, kit),
+  command: {
+    name: 'list',
+    position: 110,
+    summary: 'List a region’s clusters with their expiry and cost so far, or the backups in S3.',
+    examples: ['list s3://acme-backups', 'list'],
+    word: 'backups',
+    run: async (call): Promise<number> =>
+      (await import('../../entry/cli/run-command.ts')).runCommand(list, {
+        ...call,
+        output: call.output === 'json' ? 'json' : 'bare',
+      }),
+  },
 })

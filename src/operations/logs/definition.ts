@@ -1,10 +1,9 @@
 import { inputsFor } from '../../decisions/settings/inputs.ts'
+import { defineOperation } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
-import { runs } from '../../entry/runs.ts'
-import { defineAction } from '../../runtime/define-action.ts'
 
 /** Collects the logs for the composite action `diagnose`. */
-export const nodeLogs = defineAction({
+export const nodeLogs = defineOperation({
   id: 'node-logs',
   name: 'Fetch logs and state of every node',
   description: 'Saves the logs and state of every machine to files, without secrets.',
@@ -15,5 +14,13 @@ export const nodeLogs = defineAction({
     directory: 'Directory with summary.txt, and for each node <node>/node.log, pods.log and machine.json.',
     archive: 'Path of a .tar.gz of all the files, for a bug report.',
   },
-  run: async (given, kit): Promise<unknown> => (await runs()).runNodeLogs(given, kit),
+  run: async (given, kit): Promise<unknown> => (await import('./logs.ts')).runNodeLogs(given, kit),
+  command: {
+    name: 'logs',
+    position: 120,
+    summary: 'Fetch every node’s logs and state.',
+    examples: ['logs pr-42'],
+    word: 'cluster-name',
+    needsKeptCluster: true,
+  },
 })

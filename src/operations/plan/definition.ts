@@ -1,10 +1,9 @@
 import { inputs } from '../../decisions/settings/inputs.ts'
+import { defineOperation } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
 import { costOutput } from '../../entry/outputs.ts'
-import { runs } from '../../entry/runs.ts'
-import { defineAction } from '../../runtime/define-action.ts'
 
-export const plan = defineAction({
+export const plan = defineOperation({
   id: 'plan',
   name: 'Plan an RKE2 cluster',
   description: 'Shows what a run would create in your AWS account, and what already exists. Creates nothing.',
@@ -19,5 +18,12 @@ export const plan = defineAction({
     obstacles:
       'What would make a run fail, as a JSON list of sentences: missing permissions, quotas that would be exceeded.',
   },
-  run: async (given, kit): Promise<unknown> => (await runs()).runPlan(given, kit),
+  run: async (given, kit): Promise<unknown> => (await import('./plan.ts')).runPlan(given, kit),
+  command: {
+    name: 'plan',
+    position: 130,
+    summary: 'Show what up would create, and what it would cost.',
+    examples: ['plan pr-42 --servers 5'],
+    word: 'cluster-name',
+  },
 })

@@ -1,12 +1,11 @@
 import { inputsFor } from '../../decisions/settings/inputs.ts'
+import { defineOperation, endJob } from '../../entry/define-operation.ts'
 import { confirmInput, dryRunInput, inputsOf } from '../../entry/inputs-of.ts'
 import { clusterOutputs, reportOutputs } from '../../entry/outputs.ts'
-import { endJob, runs } from '../../entry/runs.ts'
-import { defineAction } from '../../runtime/define-action.ts'
 import { verifyInputs } from '../../verify/verify-inputs.ts'
 
 /** Brings back a cluster that has lost its quorum for good. */
-export const recover = defineAction({
+export const recover = defineOperation({
   id: 'recover',
   name: 'Recover an RKE2 cluster',
   description:
@@ -29,6 +28,14 @@ export const recover = defineAction({
       'What was done (or planned, in a dry run), as a JSON list of sentences. Empty if all servers are healthy.',
     ...reportOutputs,
   },
-  run: async (given, kit): Promise<unknown> => (await runs()).runRecover(given, kit),
+  run: async (given, kit): Promise<unknown> => (await import('./recover.ts')).runRecover(given, kit),
   post: endJob,
+  command: {
+    name: 'recover',
+    position: 100,
+    summary: 'Recover from the loss of most servers. Shows what would be lost, and asks first.',
+    examples: ['recover pr-42 --confirm pr-42', 'recover pr-42'],
+    word: 'cluster-name',
+    run: async (call): Promise<number> => (await import('./command.ts')).recoverCommand(recover, call),
+  },
 })

@@ -31,6 +31,9 @@ export async function runRecover(inputs: Inputs, kit: Kit): Promise<void> {
   const { confirm, confirmedSteps, 'dry-run': dryRun } = inputs
   const recover: Operation<Inputs, Plan & { recovery: RecoveryPlan }> = {
     name: 'recover',
+    finishes: ['removal'],
+    tolerates: ['creation', 'drill', 'settings'],
+    reportsSteps: true,
     async plan(context) {
       const plan = await runPhase('recover', context, planRecovery)
       const { notes, steps } = plan

@@ -1,9 +1,9 @@
 import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
 import { duration } from '../../decisions/values/values.ts'
+import { RESUME } from '../../entry/cli/cancel.ts'
+import { defineOperation, endJob, runInFrame } from '../../entry/define-operation.ts'
 import { confirmInput, dryRunInput, inputsOf } from '../../entry/inputs-of.ts'
 import { clusterOutputs, reportOutputs } from '../../entry/outputs.ts'
-import { endJob, runs } from '../../entry/runs.ts'
-import { defineAction } from '../../runtime/define-action.ts'
 import { changeLimitInputs } from '../../verify/change-limits.ts'
 import { trafficInputs } from '../../verify/traffic-inputs.ts'
 import { verifyInputs } from '../../verify/verify-inputs.ts'
@@ -12,7 +12,7 @@ import { verifyInputs } from '../../verify/verify-inputs.ts'
 const KEPT = 'Default: the cluster’s current setting.'
 
 /** Adds and removes machines of a running cluster. */
-export const scale = defineAction({
+export const scale = defineOperation({
   id: 'scale',
   name: 'Scale an RKE2 cluster',
   description:
@@ -49,6 +49,14 @@ export const scale = defineAction({
     steps:
       'What was done (or planned, in a dry run), as a JSON list of sentences. Empty if the size is already right.',
   },
-  run: (given, kit): Promise<unknown> => runs().then((all) => all.operate(all.scale, given, kit)),
+  run: async (given, kit): Promise<unknown> => runInFrame((await import('./scale.ts')).scale, given, kit),
   post: endJob,
+  command: {
+    name: 'scale',
+    position: 90,
+    summary: 'Add or remove servers and agents. Nodes are drained before removal.',
+    examples: ['scale pr-42 --agents 2 --dry-run', 'scale pr-42 --servers 5 --agents 2'],
+    word: 'cluster-name',
+    onCancel: () => [RESUME, `A node may be partly removed. ${RESUME}`],
+  },
 })

@@ -30,6 +30,8 @@ type Inputs = Parsed<TrafficInputs & ReportPaths & { 'drain-timeout': number; co
 
 export const scalePlanner: Planner<unknown, Plan & CheckedPlan> = {
   name: 'scale',
+  finishes: ['removal'],
+  tolerates: ['drill', 'settings'],
   async plan(context) {
     const { clusterName, servers, agents } = context.spec
     await readSurvivingNodes(context)
@@ -54,6 +56,7 @@ export const scalePlanner: Planner<unknown, Plan & CheckedPlan> = {
 /** Changes the size of a cluster. */
 export const scale: Operation<Inputs, Plan & CheckedPlan> = {
   ...scalePlanner,
+  reportsSteps: true,
   work(plan, inputs, { log, tempDirectory }) {
     if (plan.risks.length && !inputs.confirm) throw unconfirmed(plan, String(inputs.given['cluster-name']))
     const phases = [(context: Context) => scaleCluster(context, plan, inputs['drain-timeout'])]

@@ -1,10 +1,16 @@
 import type * as z from 'zod'
 import { inputsFor } from '../../decisions/settings/inputs.ts'
+import {
+  type CommandDefinition,
+  defineOperation,
+  endJob,
+  type OperationDefinition,
+  runInFrame,
+} from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
 import { clusterOutputs, costOutput, nameOutput } from '../../entry/outputs.ts'
-import { endJob, runs } from '../../entry/runs.ts'
 import { jobStatusInput } from '../../features/expiry/decisions/lifetime-settings.ts'
-import { type ActionDefinition, defineAction, type Kit } from '../../runtime/define-action.ts'
+import type { Kit } from '../../runtime/define-action.ts'
 import type { PhaseName } from './single-phase.ts'
 
 type Inputs<Name extends PhaseName> = z.ZodObject<ReturnType<typeof inputsFor<'on-cluster' | Name>>>
@@ -15,13 +21,14 @@ const phaseAction = <Name extends PhaseName>(metadata: {
   name: string
   description: string
   icon: string
-}): ActionDefinition<Inputs<Name>, keyof typeof clusterOutputs> =>
-  defineAction({
+  command?: CommandDefinition
+}): OperationDefinition<Inputs<Name>, keyof typeof clusterOutputs> =>
+  defineOperation({
     ...metadata,
     inputs: inputsOf(inputsFor<'on-cluster' | Name>('on-cluster', metadata.id)),
     outputs: clusterOutputs,
-    run: (given, kit): Promise<unknown> =>
-      runs().then((all) => all.operate(all.singlePhase(metadata.id), given, kit as Kit<string>)),
+    run: async (given, kit): Promise<unknown> =>
+      runInFrame((await import('./single-phase.ts')).singlePhases[metadata.id], given, kit as Kit<string>),
     post: endJob,
   })
 
@@ -32,9 +39,16 @@ export const inviteMachines = phaseAction({
   description:
     'Prints the commands that register your own servers, agents and load balancers with AWS Systems Manager, so that a cluster can be created on them.',
   icon: 'user-plus',
+  command: {
+    name: 'invite',
+    position: 140,
+    summary: 'Print the commands that join your own machines to a cluster.',
+    examples: ['invite berlin --servers 3 --agents 2 --ttl 30d'],
+    word: 'cluster-name',
+  },
 })
 
-export const provisionNodes = defineAction({
+export const provisionNodes = defineOperation({
   id: 'provision-nodes',
   name: 'Provision nodes for RKE2',
   description:
@@ -48,8 +62,8 @@ export const provisionNodes = defineAction({
   }),
   withoutName: 'create',
   outputs: { ...nameOutput, ...clusterOutputs, ...costOutput },
-  run: (given, kit): Promise<unknown> =>
-    runs().then((all) => all.operate(all.singlePhase('provision-nodes'), given, kit)),
+  run: async (given, kit): Promise<unknown> =>
+    runInFrame((await import('./single-phase.ts')).singlePhases['provision-nodes'], given, kit),
   post: endJob,
 })
 

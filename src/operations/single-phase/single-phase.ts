@@ -1,6 +1,9 @@
 import type { Context } from '../../context/context.ts'
+import type { Phases } from '../../context/phase.ts'
 import { storeSettings } from '../../context/resolve-settings.ts'
+import type { PHASES } from '../../decisions/settings/setting.ts'
 import { passOnImages } from '../../features/container-images/phases/load-images.ts'
+import { holdOnFailure } from '../../features/expiry/phases/hold.ts'
 import { inviteMachines } from '../../features/own-machines/phases/invite-machines.ts'
 import { undoInterruptedSave } from '../../features/saves/phases/resume-original.ts'
 import { bootstrapFirstServer } from '../../phases/bootstrap-first-server.ts'
@@ -15,63 +18,64 @@ import { step } from '../../runtime/next-step.ts'
 import type { Operation, Plan } from '../frame/operation.ts'
 import { type CostOutput, estimateAndReportCost } from '../frame/outputs.ts'
 
-const PHASES = {
-  'invite-machines': inviteMachines,
-  'provision-nodes': provisionNodes,
-  'bootstrap-first-server': bootstrapFirstServer,
-  'join-servers': joinServers,
-  'join-agents': joinAgents,
-  'install-cilium': installCilium,
-} as const
-
-export type PhaseName = keyof typeof PHASES
+export type PhaseName = (typeof PHASES)[number]
+type SinglePhase = Operation<Parsed, Plan, CostOutput>
 
 /** A single phase of `up`, as an action. */
-export const singlePhase = (name: PhaseName): Operation<Parsed, Plan, CostOutput> => ({
+const singlePhase = (name: string, phases: Phases): SinglePhase => ({
   name,
   mayBeMissing: true,
+  finishes: ['creation'],
+  tolerates: ['removal', 'drill', 'settings'],
   isShort: () => true,
-  async plan(context, inputs) {
-    const { log, spec } = context
-    if (name === 'provision-nodes') await readSurvivingNodes(context)
-    if (spec.teardown !== 'never' && !hasTeardown(inputs))
-      log.notice(
-        `teardown: ${spec.teardown} applies only to the root action. Use actions/teardown to delete this cluster`,
-      )
-    return { steps: [] }
-  },
-  work(_plan, inputs, kit) {
-    // It stores the settings itself, after its checks.
-    if (name === 'provision-nodes')
-      return {
-        phases: [undoInterruptedSave, provisionNodes],
-        alongside: (context) => estimateAndReportCost(context, kit),
-        mayDelete: hasTeardown(inputs),
-      }
-    if (name === 'invite-machines') return { phases: [inviteMachines, warnWithoutKey, storeSettings] }
-    if (name === 'join-servers' || name === 'join-agents')
-      return {
-        phases: [storeIfStarted, PHASES[name], passOnImages(name === 'join-agents' ? 'agent' : 'server')],
-      }
-    // Some settings of the first server can't be changed later, so those that it fails with are not stored.
-    return {
-      phases:
-        name === 'bootstrap-first-server' ? [PHASES[name], storeSettings] : [storeIfStarted, PHASES[name]],
-    }
-  },
+  plan: planPhase,
+  work: () => ({ phases, onFailure: holdOnFailure }),
 })
 
-/** Only `provision-nodes` without a name has, as its cluster goes with the job. */
+export const singlePhases: Record<PhaseName, SinglePhase> = {
+  'invite-machines': {
+    ...singlePhase('invite-machines', [inviteMachines, warnWithoutKey, storeSettings]),
+    tolerates: ['restore', 'removal', 'drill', 'settings'],
+  },
+  'provision-nodes': {
+    ...singlePhase('provision-nodes', []),
+    finishes: ['save', 'creation', 'drill'],
+    plan: (context, inputs) => readSurvivingNodes(context).then(() => planPhase(context, inputs)),
+    work: (_plan, inputs, kit) => ({
+      // provisionNodes stores the settings itself, after its checks.
+      phases: [undoInterruptedSave, provisionNodes],
+      duringPhases: (context) => estimateAndReportCost(context, kit),
+      onFailure: holdOnFailure,
+      explainsFailure: true,
+      mayDelete: hasTeardown(inputs),
+    }),
+  },
+  // Some settings of the first server can't be changed later, so they are stored only once it has started with them.
+  'bootstrap-first-server': singlePhase('bootstrap-first-server', [bootstrapFirstServer, storeSettings]),
+  'join-servers': singlePhase('join-servers', [storeIfStarted, joinServers, passOnImages('server')]),
+  'join-agents': singlePhase('join-agents', [storeIfStarted, joinAgents, passOnImages('agent')]),
+  'install-cilium': singlePhase('install-cilium', [storeIfStarted, installCilium]),
+}
+
+async function planPhase({ log, spec }: Context, inputs: Parsed): Promise<Plan> {
+  if (spec.teardown !== 'never' && !hasTeardown(inputs))
+    log.notice(
+      `teardown: ${spec.teardown} applies only to the root action. Use actions/teardown to delete this cluster`,
+    )
+  return { steps: [] }
+}
+
+/** True for an unnamed `provision-nodes` step, whose cluster is deleted when the job ends. */
 const hasTeardown = ({ given }: Parsed) => 'teardown' in given
 
-/** For the next step, which may not have the same inputs. A mistyped name must leave nothing. */
+/** Stores the settings for the next step, which may not have the same inputs. Not without a server: a mistyped name must leave nothing. */
 async function storeIfStarted(context: Context): Promise<void> {
   if (!(await context.nodes()).servers.length) return
   await storeSettings(context)
   await storeRegistries(context)
 }
 
-/** The machines would find out only after they have joined. */
+/** Warns now, because the machines would notice the missing key only after they have joined. */
 async function warnWithoutKey({ spec, log }: Context): Promise<void> {
   if (spec.mesh !== 'tailscale' || spec.tailscaleKey) return
   log.warning(

@@ -1,10 +1,9 @@
 import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
 import { list } from '../../decisions/values/values.ts'
+import { defineOperation } from '../../entry/define-operation.ts'
 import { dryRunInput, inputsOf } from '../../entry/inputs-of.ts'
-import { runs } from '../../entry/runs.ts'
-import { defineAction } from '../../runtime/define-action.ts'
 
-export const sweep = defineAction({
+export const sweep = defineOperation({
   id: 'sweep',
   name: 'Sweep expired RKE2 clusters',
   description: 'Deletes the region’s expired clusters, saved clusters and images. Run it on a schedule.',
@@ -28,5 +27,11 @@ export const sweep = defineAction({
     report:
       'Every cluster that was found, as a JSON list: name, decision (keep, mark, remove), why, removed, expiresAt, run, repository, resources, usd (its cost so far) and found (its resources by kind). fate and stood are aliases of decision and found.',
   },
-  run: async (given, kit): Promise<unknown> => (await runs()).runSweep(given, kit),
+  run: async (given, kit): Promise<unknown> => (await import('./sweep.ts')).runSweep(given, kit),
+  command: {
+    name: 'sweep',
+    position: 160,
+    summary: 'Delete a region’s expired clusters.',
+    examples: ['sweep --dry-run'],
+  },
 })

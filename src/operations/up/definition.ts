@@ -1,14 +1,13 @@
 import { inputs } from '../../decisions/settings/inputs.ts'
 import { cloudInput } from '../../decisions/settings/on-local-cloud.ts'
+import { defineOperation, endJob, runInFrame } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
 import { clusterOutputs, costOutput, nameOutput, reportOutputs } from '../../entry/outputs.ts'
-import { endJob, runs } from '../../entry/runs.ts'
 import { jobStatusInput } from '../../features/expiry/decisions/lifetime-settings.ts'
-import { defineAction } from '../../runtime/define-action.ts'
 import { verifyInputs, waitForInput } from '../../verify/verify-inputs.ts'
 
 /** The root action: brings the whole cluster up in one process, and proves that it is highly available. */
-export const cluster = defineAction({
+export const cluster = defineOperation({
   id: '.',
   name: 'Highly available RKE2 cluster',
   description:
@@ -24,6 +23,19 @@ export const cluster = defineAction({
     ...reportOutputs,
     verdict: 'pass or fail; pending with wait-for: nodes.',
   },
-  run: (given, kit): Promise<unknown> => runs().then((all) => all.operate(all.up, given, kit)),
+  run: async (given, kit): Promise<unknown> => runInFrame((await import('./up.ts')).up, given, kit),
   post: endJob,
+  command: {
+    name: 'up',
+    position: 10,
+    summary: 'Create and verify a cluster, and optionally run a command against it.',
+    examples: ['up pr-42 --agents 2', 'up pr-42 --teardown always -- npm test'],
+    // The exit code of the user's command replaces job-status, and the command `local` replaces cloud.
+    omit: ['job-status', 'cloud'],
+    // A missing name could mean the job's cluster as well as a new one.
+    withoutName: 'refuse',
+    word: 'cluster-name',
+    takesCommand: true,
+    run: async (call): Promise<number> => (await import('./command.ts')).upCommand(cluster, call),
+  },
 })

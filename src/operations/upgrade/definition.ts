@@ -1,15 +1,15 @@
 import * as z from 'zod'
 import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
 import { duration, flag } from '../../decisions/values/values.ts'
+import { RESUME } from '../../entry/cli/cancel.ts'
+import { defineOperation, endJob, runInFrame } from '../../entry/define-operation.ts'
 import { dryRunInput, inputsOf } from '../../entry/inputs-of.ts'
 import { clusterOutputs, reportOutputs } from '../../entry/outputs.ts'
-import { endJob, runs } from '../../entry/runs.ts'
-import { defineAction } from '../../runtime/define-action.ts'
 import { changeLimitInputs } from '../../verify/change-limits.ts'
 import { verifyInputs } from '../../verify/verify-inputs.ts'
 
 /** Brings a cluster to another version of RKE2, one node after another. */
-export const upgrade = defineAction({
+export const upgrade = defineOperation({
   id: 'upgrade',
   name: 'Upgrade an RKE2 cluster',
   description:
@@ -54,6 +54,21 @@ export const upgrade = defineAction({
     steps: 'What was done (or planned, in a dry run), as a JSON list of sentences.',
     'exit-code': 'Exit code of run.',
   },
-  run: (given, kit): Promise<unknown> => runs().then((all) => all.operate(all.upgrade, given, kit)),
+  run: async (given, kit): Promise<unknown> => runInFrame((await import('./upgrade.ts')).upgrade, given, kit),
   post: endJob,
+  command: {
+    name: 'upgrade',
+    position: 40,
+    summary: 'Upgrade RKE2 one node at a time, optionally while your tests run.',
+    examples: [
+      'upgrade pr-42 --rke2-version v1.36 --dry-run',
+      'upgrade pr-42 --rke2-version v1.36 -- npm test',
+    ],
+    // The user's command stands after `--`.
+    omit: ['run'],
+    word: 'cluster-name',
+    takesCommand: true,
+    run: async (call): Promise<number> => (await import('./command.ts')).upgradeCommand(upgrade, call),
+    onCancel: () => [RESUME, `A node may be in the middle of its upgrade. ${RESUME}`],
+  },
 })

@@ -32,6 +32,7 @@ type UpgradePlan = Plan & { readonly upgrade: Upgrade; readonly writer: ClusterN
 
 export const upgradePlanner: Planner<Options, UpgradePlan> = {
   name: 'upgrade',
+  finishes: ['settings'],
   restarts: true,
   async plan(context, options) {
     const { log, spec } = context
@@ -62,6 +63,7 @@ export const upgrade: Operation<
   ReportOutput | 'rke2-version' | 'kubeconfig-path' | 'exit-code'
 > = {
   ...upgradePlanner,
+  reportsSteps: true,
   work({ upgrade: plan, writer }, inputs, kit) {
     const env = { ...kit.env }
     const exportVariable = (name: string, value: string) => {
@@ -78,12 +80,12 @@ export const upgrade: Operation<
       renewKubeconfig,
       (context) => openApiAccess(context, { ...kit, exportVariable }),
     ]
-    const beside = (work: () => Promise<void>) =>
+    const aroundChange = (work: () => Promise<void>) =>
       (inputs.run === undefined
         ? work()
         : runBeside(work, inputs.run, { ...kit, env, signal: kit.deferred.given })
       ).then(() => kit.output('rke2-version', plan.version))
-    if (!plan.steps.length) return { phases: [...first, settle], beside, verify: inputs }
+    if (!plan.steps.length) return { phases: [...first, settle], aroundChange, verify: inputs }
     return {
       phases: [
         ...first,
@@ -106,7 +108,7 @@ export const upgrade: Operation<
           renewKubeconfig,
         ],
       },
-      beside,
+      aroundChange,
       verify: inputs,
     }
   },

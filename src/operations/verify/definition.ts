@@ -1,12 +1,11 @@
 import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
+import { defineOperation } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
 import { reportOutputs } from '../../entry/outputs.ts'
-import { runs } from '../../entry/runs.ts'
 import { selectionInputs } from '../../platform/machines/selection.ts'
-import { defineAction } from '../../runtime/define-action.ts'
 import { verifyInputs } from '../../verify/verify-inputs.ts'
 
-export const verifyHa = defineAction({
+export const verifyHa = defineOperation({
   id: 'verify-ha',
   name: 'Prove that an RKE2 cluster is highly available',
   description:
@@ -27,5 +26,12 @@ export const verifyHa = defineAction({
     timeout: inputs.timeout.describe('How long to wait for another run, with on-busy: wait.'),
   }),
   outputs: reportOutputs,
-  run: async (given, kit): Promise<unknown> => (await runs()).runVerifyHa(given, kit),
+  run: async (given, kit): Promise<unknown> => (await import('./verify.ts')).runVerifyHa(given, kit),
+  command: {
+    name: 'verify',
+    position: 30,
+    summary: 'Verify that a cluster is highly available, and report the evidence.',
+    examples: ['verify pr-42', 'verify pr-42 --drills lose-one-server'],
+    word: 'cluster-name',
+  },
 })

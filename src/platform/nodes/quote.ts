@@ -10,3 +10,6 @@ export function exportLines(settings: Readonly<Record<string, string>>): string 
     })
     .join('')
 }
+
+/** A word for a shell, in quotes only if it needs them. */
+export const shellWord = (text: string): string => (/^[\w./:@=,+-]+$/.test(text) ? text : quote(text))

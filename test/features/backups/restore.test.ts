@@ -4,7 +4,8 @@ import { runPhases } from '../../../src/context/phase.ts'
 import { restoredSettings } from '../../../src/features/backups/decisions/restored-settings.ts'
 import { snapshotContent } from '../../../src/features/backups/decisions/snapshot-content.ts'
 import { restoreSnapshot } from '../../../src/features/backups/platform/restore-scripts.ts'
-import { restorePhases } from '../../../src/operations/up/up.ts'
+import { upPlanner } from '../../../src/operations/up/plan-up.ts'
+import { startPhases } from '../../../src/operations/up/up.ts'
 import { checkUnfinished } from '../../../src/phases/unfinished.ts'
 import { readSecret } from '../../../src/platform/aws/parameters.ts'
 import { describeError } from '../../../src/runtime/errors.ts'
@@ -55,7 +56,9 @@ test('a restore closes the network first, and after a failure only continues wit
     stdout: `internet: ${[...world.instances.values()].map((one) => reachesInternet(world, one))}`,
   })
   const { context, restore } = await cluster.restoreRun({ ...FOREIGN, servers: 1, balancer: 'none' })
-  await expect(runPhases(restore ? restorePhases(restore) : [], context)).rejects.toThrow(/internet: false$/)
+  await expect(runPhases(restore ? startPhases({ restore }) : [], context)).rejects.toThrow(
+    /internet: false$/,
+  )
   expect(await readSecret(context.aws.ssm, '/rke2-action/pr-42/token')).toBe('example')
 
   await bucket.put('prod/etcd-snapshot-n1-1700000001', 'newer')
@@ -64,7 +67,7 @@ test('a restore closes the network first, and after a failure only continues wit
     /already exists/,
   )
   await expect(
-    checkUnfinished('cluster', await cluster.nextRun(), { chosen: {}, names: [] }),
+    checkUnfinished(upPlanner, await cluster.nextRun(), { chosen: {}, names: [] }),
   ).rejects.toThrow(/is not finished/)
 })
 

@@ -9,7 +9,8 @@ import { resumeOriginal } from '../../../src/features/saves/phases/resume-origin
 import { saveCluster } from '../../../src/features/saves/save-cluster.ts'
 import { listSaves } from '../../../src/operations/list/list.ts'
 import { cluster as rootAction } from '../../../src/operations/up/definition.ts'
-import { upPlanner } from '../../../src/operations/up/up.ts'
+import { upPlanner } from '../../../src/operations/up/plan-up.ts'
+import { startPhases } from '../../../src/operations/up/up.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { readSecret } from '../../../src/platform/aws/parameters.ts'
 import { describeError } from '../../../src/runtime/errors.ts'
@@ -22,7 +23,7 @@ const SHOP = { name: 'shop', lifetime: 86_400 }
 const COPY = { 'cluster-name': 'copy', from: 'shop' }
 
 const up = async (context: Context) =>
-  runPhases((await upPlanner.plan(context, {}, { chosen: {}, names: [] })).phases, context)
+  runPhases(startPhases(await upPlanner.plan(context, {}, { chosen: {}, names: [] })), context)
 const nodesOf = async (context: Context) => Object.values(await context.nodes()).flat()
 const later = (context: Context, hours: number) => ({
   ...context,

@@ -10,9 +10,11 @@ import type { World } from '../../../local-cloud/src/world/world.ts'
 import type { Context } from '../../../src/context/context.ts'
 import { acquireLease } from '../../../src/context/lease/acquire-lease.ts'
 import { releaseLeases } from '../../../src/context/lease/with-lease.ts'
+import { holdOnFailure } from '../../../src/features/expiry/phases/hold.ts'
 import { endJob, leaseContext } from '../../../src/operations/frame/end-job.ts'
 import { operate } from '../../../src/operations/frame/operate.ts'
 import { cluster } from '../../../src/operations/up/definition.ts'
+import { up } from '../../../src/operations/up/up.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { JobFailure } from '../../../src/runtime/errors.ts'
 import { readInputs } from '../../../src/runtime/inputs.ts'
@@ -41,11 +43,11 @@ async function job({ settings, status = 'success', ended = true, work, undo, mea
   const { kit, lines, summaries, state } = stepKit({ 'INPUT_JOB-STATUS': status })
   const phases = [provisionNodes, async (context) => work?.(context)]
   const operation = {
-    name: 'cluster',
-    mayBeMissing: true,
+    ...up,
+    prepare: undefined,
     isShort: () => true,
     plan: async () => ({ steps: [] }),
-    work: () => ({ phases, mayDelete: true }),
+    work: () => ({ phases, mayDelete: true, onFailure: holdOnFailure }),
   }
   const { clusterName, rke2Version, artifactUrl } = room.context.spec
   const given = {

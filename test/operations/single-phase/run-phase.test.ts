@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { operate } from '../../../src/operations/frame/operate.ts'
-import { singlePhase } from '../../../src/operations/single-phase/single-phase.ts'
+import { singlePhases } from '../../../src/operations/single-phase/single-phase.ts'
 import { recordedCluster } from '../../phases/recorded-cluster.ts'
 import { stepKit } from '../step-kit.ts'
 
@@ -11,7 +11,7 @@ test.each([
   await recordedCluster()
   const { kit, lines } = stepKit()
   await operate(
-    singlePhase('invite-machines'),
+    singlePhases['invite-machines'],
     { given: { 'cluster-name': 'shops', topology: 'edge', ...more } },
     kit,
   )

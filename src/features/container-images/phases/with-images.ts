@@ -10,12 +10,12 @@ import { loadImages, PHASE_NAME, passOnImages, readSources } from './load-images
 import { createUploader } from './upload-image.ts'
 
 /**
- * Checks the input `images`, and adds their loading to the phases that bring a cluster up. For a new cluster, the images are saved and
- * uploaded while its machines boot. An existing one may have them already.
+ * Checks the input `images`, and returns a function that adds their loading to the phases that bring a cluster up. For a new cluster,
+ * the images are saved and uploaded while its machines boot. An existing one may have them already.
  * @throws UserError if an image is missing, broken, or built for other machines
  */
-export async function withImagesLoaded(planning: Context, phases: Phases): Promise<Phases> {
-  if (!planning.spec.images.length) return [...phases, passOnImages()]
+export async function planImages(planning: Context): Promise<(phases: Phases) => Phases> {
+  if (!planning.spec.images.length) return (phases) => [...phases, passOnImages()]
   const sources = await openImages(planning)
   const platforms = await checkPlatforms(planning, sources)
   const isNew = !(await planning.nodes()).servers.length && !planning.copy
@@ -28,7 +28,7 @@ export async function withImagesLoaded(planning: Context, phases: Phases): Promi
     const chosen = choosePlatforms(images, platforms)
     for (const image of chosen) await upload(context, image, chosen)
   }
-  return [
+  return (phases) => [
     async (context) => {
       try {
         await runTogether(context, [(own) => runPhases(phases, own), uploadEarly])

@@ -5,16 +5,14 @@ import { currentAccount } from '../../platform/aws/account.ts'
 import { addRelease } from '../../platform/aws/local-cloud-api.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
-import { operate as operateOnAws } from './operate.ts'
 
 const SOURCES = ['channel-url', 'artifact-url'] as const
 
-/** The frame of every operation. On a local cloud with a genuine RKE2, releases come through the local cloud's mirror. */
-export const operate: typeof operateOnAws = async (operation, inputs, kit) =>
-  operateOnAws(operation, await withLocalMirror(inputs, kit), kit)
-
-/** @throws UserError if the release can't be had, or the inputs don't fit the way in which the local cloud was started */
-async function withLocalMirror<Inputs extends Parsed>(
+/**
+ * Points the inputs to the mirror of a local cloud that has a real RKE2.
+ * @throws UserError if the release can't be had, or the inputs don't fit the way in which the local cloud was started
+ */
+export async function withLocalMirror<Inputs extends Parsed>(
   inputs: Inputs,
   { log, signal }: Pick<Kit, 'log' | 'signal'>,
 ): Promise<Inputs> {

@@ -1,15 +1,15 @@
-import { teardown } from '../../operations/down/definition.ts'
+import { cancelledBySignals } from '../../entry/cli/cancel.ts'
+import type { Call } from '../../entry/cli/commands.ts'
+import { exitCodes } from '../../entry/cli/exit-codes.ts'
+import { isLive, print } from '../../entry/cli/output.ts'
+import { createKit } from '../../entry/cli/run-action.ts'
+import { runCommand } from '../../entry/cli/run-command.ts'
+import { newSession } from '../../entry/cli/run-with-end.ts'
+import { quietScreen } from '../../entry/cli/screen/screen.ts'
 import { systemClock } from '../../runtime/clock.ts'
 import { parseInputs } from '../../runtime/inputs.ts'
-import { runs } from '../runs.ts'
-import { cancelledBySignals } from './cancel.ts'
-import type { Call } from './commands.ts'
-import { exitCodes } from './exit-codes.ts'
-import { isLive, print } from './output.ts'
-import { createKit } from './run-action.ts'
-import { runCommand } from './run-commands.ts'
-import { newSession } from './run-with-end.ts'
-import { quietScreen } from './screen/screen.ts'
+import type { teardown } from './definition.ts'
+import { describeLongLived } from './describe-long-lived.ts'
 
 const GRACE_SECONDS = 10
 
@@ -17,8 +17,8 @@ const GRACE_SECONDS = 10
  * Deletes a cluster. A person at a terminal first gets time to notice that it is a long-lived one. A question instead would block scripts
  * that run in a terminal, as all of Buildkite's do, and leave their machines running.
  */
-export async function downCommand(call: Call): Promise<number> {
-  const inputs = parseInputs(teardown.inputs, call.values)
+export async function downCommand(action: typeof teardown, call: Call): Promise<number> {
+  const inputs = parseInputs(action.inputs, call.values)
   if (isLive(call) && !inputs['dry-run']) {
     const signal = cancelledBySignals('Nothing was deleted.')
     const kit = createKit(
@@ -26,7 +26,7 @@ export async function downCommand(call: Call): Promise<number> {
       quietScreen(() => {}),
       signal,
     )
-    const warning = await (await runs()).describeLongLived(inputs, kit)
+    const warning = await describeLongLived(inputs, kit)
     if (warning && !signal.aborted) {
       print(call, `${warning} Deleting it in ${GRACE_SECONDS} s. Press Ctrl-C to keep it.`)
       await systemClock.sleep(GRACE_SECONDS * 1000, signal).catch(() => undefined)
@@ -36,5 +36,5 @@ export async function downCommand(call: Call): Promise<number> {
       return exitCodes.cancelled
     }
   }
-  return await runCommand(teardown, call)
+  return await runCommand(action, call)
 }

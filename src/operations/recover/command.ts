@@ -1,27 +1,27 @@
 import { createInterface } from 'node:readline'
-import { recover } from '../../operations/recover/definition.ts'
+import type { Call } from '../../entry/cli/commands.ts'
+import { exitCodeOf, exitCodes } from '../../entry/cli/exit-codes.ts'
+import { print } from '../../entry/cli/output.ts'
+import { startRun } from '../../entry/cli/run-command.ts'
+import { conclude, runPrinted, runWithEnd } from '../../entry/cli/run-with-end.ts'
 import { parseInputs } from '../../runtime/inputs.ts'
-import type { Call } from './commands.ts'
-import { exitCodeOf, exitCodes } from './exit-codes.ts'
-import { print } from './output.ts'
-import { startRun } from './run-commands.ts'
-import { conclude, runPrinted, runWithEnd } from './run-with-end.ts'
+import type { recover } from './definition.ts'
 
 /** Recovers a cluster. A person at a terminal sees what would be lost, and is asked. */
-export async function recoverCommand(call: Call): Promise<number> {
-  const inputs = parseInputs(recover.inputs, call.values)
-  const run = startRun(recover, call)
+export async function recoverCommand(action: typeof recover, call: Call): Promise<number> {
+  const inputs = parseInputs(action.inputs, call.values)
+  const run = startRun(action, call)
   const { session, signal } = run
   const canAsk = process.stdin.isTTY && process.stdout.isTTY && call.output !== 'json'
   if (inputs.confirm || inputs['dry-run'] || !canAsk)
-    return conclude(run, await runWithEnd(recover, inputs, run))
+    return conclude(run, await runWithEnd(action, inputs, run))
 
-  const shown = await runPrinted(recover, { ...inputs, 'dry-run': true }, run)
+  const shown = await runPrinted(action, { ...inputs, 'dry-run': true }, run)
   const confirmedSteps = session.outputs.get('steps')
   if (shown.failed || signal.aborted || confirmedSteps === '[]') return exitCodeOf(shown, session, signal)
   const confirm = await ask(`\nTo continue, type the cluster’s name (${inputs['cluster-name']}): `, signal)
   if (confirm === inputs['cluster-name'])
-    return conclude(run, await runWithEnd(recover, { ...inputs, confirm, confirmedSteps }, run))
+    return conclude(run, await runWithEnd(action, { ...inputs, confirm, confirmedSteps }, run))
   print(call, '\nNot confirmed. Nothing was changed.')
   return signal.aborted ? exitCodes.cancelled : exitCodes.failed
 }

@@ -1,15 +1,13 @@
-import { afterEach, expect, jest, test } from '@jest/globals'
+import { afterEach, expect, test } from '@jest/globals'
+import { withLocalMirror } from '../../../src/operations/frame/local-mirror.ts'
 import { useAccount } from '../../../src/platform/aws/account.ts'
-
-jest.unstable_mockModule('../../../src/operations/frame/operate.ts', () => ({ operate: async () => 'ran' }))
-const { operate } = await import('../../../src/operations/frame/on-local-mirror.ts')
 
 afterEach(() => useAccount({}))
 
 function runWith(given: object, { isPreinstalled = true } = {}) {
   const local = { region: 'eu-west-1', mirror: {}, sources: {}, endsWithJob: true, isPreinstalled }
   useAccount({ endpoint: 'http://127.0.0.1:1', local })
-  return operate({}, { given: { 'cluster-name': 'shop', ...given } }, {})
+  return withLocalMirror({ given: { 'cluster-name': 'shop', ...given } }, {})
 }
 
 test('a later step can’t set what the shared installation of RKE2 can’t do', async () => {
@@ -21,6 +19,8 @@ test('a later step can’t set what the shared installation of RKE2 can’t do',
 })
 
 test('it can where each node has its own, and can always turn such a setting off', async () => {
-  expect(await runWith({ 'rke2-config': { snapshotter: 'native' } }, { isPreinstalled: false })).toBe('ran')
-  expect(await runWith({ 'rke2-server-config': { 'embedded-registry': false } })).toBe('ran')
+  const own = { 'rke2-config': { snapshotter: 'native' } }
+  expect(await runWith(own, { isPreinstalled: false })).toMatchObject({ given: own })
+  const off = { 'rke2-server-config': { 'embedded-registry': false } }
+  expect(await runWith(off)).toMatchObject({ given: off })
 })

@@ -1,29 +1,23 @@
 import * as z from 'zod'
 import type { ContextKit } from '../../context/open-context.ts'
 import { MAX_SCRIPT_BYTES } from '../../decisions/values/script.ts'
-import { execInputs } from '../../operations/exec/definition.ts'
-import type { ExecOptions } from '../../operations/exec/exec.ts'
-import {
-  describeFailures,
-  EXIT_CODES,
-  exitCodeOfAll,
-  type NodeResult,
-} from '../../operations/exec/node-results.ts'
+import { cancelledBySignals } from '../../entry/cli/cancel.ts'
+import type { Call } from '../../entry/cli/commands.ts'
+import { printOutput, write } from '../../entry/cli/exec-output.ts'
+import { exitCodes } from '../../entry/cli/exit-codes.ts'
+import { isLive, openScreen } from '../../entry/cli/output.ts'
+import { printError } from '../../entry/cli/printer.ts'
+import { readStdin } from '../../entry/cli/read-stdin.ts'
+import { createKit, openSession } from '../../entry/cli/run-action.ts'
 import { describeError, UserError } from '../../runtime/errors.ts'
 import { parseInputs } from '../../runtime/inputs.ts'
-import { runs } from '../runs.ts'
-import { cancelledBySignals } from './cancel.ts'
-import type { Call } from './commands.ts'
-import { printOutput, write } from './exec-output.ts'
-import { exitCodes } from './exit-codes.ts'
-import { isLive, openScreen } from './output.ts'
-import { printError } from './printer.ts'
-import { readStdin } from './read-stdin.ts'
-import { createKit, openSession } from './run-action.ts'
+import type { ExecInputs } from './definition.ts'
+import { type ExecOptions, execOnNodes } from './exec.ts'
+import { describeFailures, EXIT_CODES, exitCodeOfAll, type NodeResult } from './node-results.ts'
 
 /** Runs a program on nodes, and exits with the highest of their exit codes. */
-export async function execCommand(call: Call): Promise<number> {
-  const inputs = parseCall(call)
+export async function execCommand(options: ExecInputs, call: Call): Promise<number> {
+  const inputs = parseCall(options, call)
   const signal = cancelledBySignals(
     'Stopping the command on the nodes.',
     'The command may continue on the nodes until its timeout.',
@@ -65,12 +59,12 @@ export async function execCommand(call: Call): Promise<number> {
 async function runWithStdin(call: Call, options: ExecOptions, kit: ContextKit): Promise<NodeResult[]> {
   const { input, putBack } = await readStdin(kit)
   const isCopy = !process.stdout.isTTY && call.output !== 'json'
-  const nodes = await (await runs())
-    .execOnNodes(options, { arguments: call.command, input, isCopy }, kit)
-    .catch((error: unknown) => {
+  const nodes = await execOnNodes(options, { arguments: call.command, input, isCopy }, kit).catch(
+    (error: unknown) => {
       putBack()
       throw error
-    })
+    },
+  )
   if (!nodes.some(({ readInput }) => readInput) && !putBack())
     kit.log.warning(
       'the command did not read its input, which is now used up. In a loop that reads stdin, add </dev/null to exec',
@@ -79,8 +73,8 @@ async function runWithStdin(call: Call, options: ExecOptions, kit: ContextKit): 
 }
 
 /** @throws UserError with all faults */
-function parseCall({ values, command }: Call) {
-  const schema = z.object(execInputs).superRefine(
+function parseCall(options: ExecInputs, { values, command }: Call) {
+  const schema = z.object(options).superRefine(
     (_, context) => {
       if (!command.length) context.addIssue('the command is missing. Put it after --, as in -- uptime')
       if (Buffer.byteLength(JSON.stringify(command)) > MAX_SCRIPT_BYTES)

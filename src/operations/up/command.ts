@@ -1,0 +1,65 @@
+import { previewSpec } from '../../context/read-spec.ts'
+import { cancelledBySignals } from '../../entry/cli/cancel.ts'
+import type { Call } from '../../entry/cli/commands.ts'
+import { exitCodeOf } from '../../entry/cli/exit-codes.ts'
+import { describeKeptCluster, describeStays, describeUnknown } from '../../entry/cli/kept-cluster.ts'
+import { print } from '../../entry/cli/output.ts'
+import { nameOf, reportMissingProgram, reportUnusedAccess } from '../../entry/cli/run-command.ts'
+import { NO_PROGRAM } from '../../entry/cli/run-program.ts'
+import {
+  conclude,
+  newSession,
+  runPrinted,
+  runWithEnd,
+  type Use,
+  useProgram,
+} from '../../entry/cli/run-with-end.ts'
+import type { InputsOf, KitOf } from '../../runtime/define-action.ts'
+import { firstLineOf } from '../../runtime/errors.ts'
+import { parseInputs } from '../../runtime/inputs.ts'
+import { finishVerification } from '../../verify/finish-verification.ts'
+import type { cluster } from './definition.ts'
+
+/** Creates a cluster, runs the user's command with it, and then the action's post step. */
+export async function upCommand(action: typeof cluster, call: Call): Promise<number> {
+  const name = nameOf(call)
+  const inputs = parseInputs(action.inputs, {
+    ...call.values,
+    // Without a command nothing would use the connection.
+    ...(call.command.length ? {} : { 'api-access': 'none' }),
+  })
+  if (reportMissingProgram(call)) return NO_PROGRAM
+  reportUnusedAccess(call)
+  const { teardown, machines, awsRegion: region } = previewSpec(inputs.given)
+  const lastWords = describeUnknown(name, region, machines === 'ec2')
+  const signal = cancelledBySignals(
+    teardown === 'never'
+      ? 'Checking what exists.'
+      : `Deleting ${name} now${teardown === 'always' ? '' : ', unless it worked before'} (teardown: ${teardown}). Press Ctrl-C again to skip this.`,
+    lastWords,
+  )
+  const run = { call, session: newSession(), signal, use: useThenVerify(action, inputs), lastWords }
+  const end = await runWithEnd(action, inputs, run)
+  const { error, left, costs } = end
+  // The last lines: what failed, then what costs money.
+  if (error && (call.command.length || teardown !== 'never')) print(call, `\n${error}`)
+  const expiresAt = run.session.outputs.get('expires-at')
+  if (left === 'unknown') print(call, `\n${lastWords}`)
+  else if (typeof left === 'object') print(call, describeStays(left, { region, failed: !signal.aborted }))
+  else if (!left && expiresAt && !end.failed && !signal.aborted)
+    print(call, describeKeptCluster(name, { expiresAt, region, costs }))
+  return conclude(run, end)
+}
+
+/** Runs the user's command. With `wait-for: nodes` the verdict comes after it, before the cluster is deleted. */
+const useThenVerify =
+  (action: typeof cluster, inputs: InputsOf<typeof cluster>): Use =>
+  async (run) => {
+    const used = await useProgram(run)
+    if (inputs['wait-for'] === 'verified' || run.signal.aborted) return used
+    const verify = { ...action, run: (_: unknown, kit: KitOf<typeof cluster>) => finishVerification(kit) }
+    const ending = await runPrinted(verify, inputs, run)
+    if (!ending.failed) return used
+    const exitCode = used.exitCode || exitCodeOf(ending, run.session, run.signal)
+    return { exitCode, error: used.error ?? firstLineOf(ending.error) }
+  }

@@ -1,0 +1,84 @@
+import type { Context } from '../../context/context.ts'
+import { protectedCluster } from '../../context/destroy.ts'
+import type { Phases } from '../../context/phase.ts'
+import type { KnownSettings } from '../../decisions/settings/kept-settings.ts'
+import type { ClusterNodes } from '../../decisions/state/nodes.ts'
+import { isTypoOf } from '../../decisions/values/did-you-mean.ts'
+import type { Restore } from '../../features/backups/decisions/restore-faults.ts'
+import { assertBucketExists } from '../../features/backups/phases/configure-backups.ts'
+import { prepareRestore } from '../../features/backups/phases/prepare-restore.ts'
+import { planImages } from '../../features/container-images/phases/with-images.ts'
+import { clustersIn, NEVER } from '../../features/expiry/decisions/expiry.ts'
+import { assertEnoughStay } from '../../features/own-machines/phases/registered-machines.ts'
+import type { CopySource } from '../../features/saves/decisions/saved-cluster.ts'
+import { readSurvivingNodes } from '../../phases/known-clusters.ts'
+import { assertGroupsDefined } from '../../phases/nodes/start-joining.ts'
+import { assertRoomForPods } from '../../phases/remove-nodes.ts'
+import { findInstances } from '../../platform/aws/instances.ts'
+import { isByHand } from '../../platform/github/run-identity.ts'
+import { UserError } from '../../runtime/errors.ts'
+import { settingOf } from '../../runtime/next-step.ts'
+import type { Plan, Planner } from '../frame/operation.ts'
+
+export interface UpPlan extends Plan {
+  readonly restore?: Restore | undefined
+  readonly copy?: CopySource | undefined
+  /** Adds the loading of container images to phases. */
+  readonly withImages: (phases: Phases) => Phases
+  readonly mayDelete: boolean
+}
+
+/** Checks that `up` can run, and finds out whether it restores a backup, starts a copy, or creates or repairs a cluster. */
+export const upPlanner: Planner<unknown, UpPlan> = {
+  finishes: ['save', 'copy', 'creation', 'removal', 'drill'],
+  tolerates: ['settings'],
+  mayBeMissing: true,
+  prepare: prepareRestore,
+  async plan(context, _, { restore, chosen }) {
+    const { changes, copy, log, spec } = context
+    const nodes = await (restore ? context.nodes() : readSurvivingNodes(context))
+    await assertMachinesFit(context, nodes)
+    if (spec.teardown === 'always' && spec.protect)
+      throw new UserError(
+        `${settingOf('protect', true)} keeps ${spec.clusterName}, but ${settingOf('teardown', 'always')} would delete it`,
+        { hint: 'Nothing was changed. Remove one of them.' },
+      )
+    if (spec.teardown === 'always' && (changes?.expiresAt ?? changes?.formerExpiry) === NEVER)
+      throw protectedCluster(spec.clusterName)
+    if (changes?.progress === 'new' && !changes.stored && !nodes.servers.length)
+      await checkName(context, chosen)
+    if (spec.backupTo) await assertBucketExists(context)
+    const wasRestored = !restore && 'restore-from' in chosen
+    if (wasRestored)
+      log.warning(
+        `nothing is restored, because ${spec.clusterName} was already restored from ${spec.restoreFrom} and keeps its current data`,
+      )
+    return { steps: [], restore, copy, withImages: await planImages(context), mayDelete: !wasRestored }
+  },
+}
+
+/** @throws UserError if the settings don't fit the machines that exist */
+async function assertMachinesFit(context: Context, nodes: ClusterNodes): Promise<void> {
+  const { changes, copy, spec } = context
+  if (spec.machines === 'own') await assertEnoughStay(context)
+  assertRoomForPods(context, nodes)
+  // No agent has joined yet, and none can without its group.
+  if (changes?.progress === 'new' && !copy) assertGroupsDefined(spec, nodes.agents)
+}
+
+const SIZES = ['servers', 'agents', 'node-groups', 'from', 'restore-from']
+
+/** `up stagin --ttl 30d` would create a second cluster. @throws UserError for a likely typo outside of CI, unless the run gives a size */
+async function checkName(
+  { aws, log, run, spec: { clusterName: name } }: Context,
+  chosen: KnownSettings,
+): Promise<void> {
+  const meant = clustersIn(await findInstances(aws.ec2, {})).find((one) => isTypoOf(name, one.name))
+  if (!meant) return
+  const suggestion = `: did you mean "${meant.name}"?`
+  const message = `there is no cluster ${name}, so this creates a new one${suggestion}`
+  if (!isByHand(run) || SIZES.some((size) => size in chosen)) return log.warning(message)
+  throw new UserError(`there is no cluster ${name}${suggestion}`, {
+    hint: `Nothing was created. To create ${name}, specify its size: ${settingOf('servers', 3)}.`,
+  })
+}

@@ -1,0 +1,35 @@
+import { expect, test } from '@jest/globals'
+import { entries } from '../../src/decisions/settings/inputs.ts'
+import { allActions } from '../../src/entry/all-actions.ts'
+import { commands } from '../../src/entry/cli/commands.ts'
+import { filesOf, textOf } from '../docs/examples.ts'
+
+// Lower layers may not import the list of operations, so the type checker can't find these mistakes.
+
+const ids = allActions.map(({ id }) => (id === '.' ? 'cluster' : id))
+
+/** The actions that the advice in some code names. */
+const advisedIn = (code: string) =>
+  [...code.matchAll(/(?:\bstep\(|finishWith: )\s*('[\w-]+'|\[[^\]]*\])/g)].flatMap(
+    ([, names = '']) => names.match(/(?<=')[\w-]+(?=')/g) ?? [],
+  )
+
+test('advice names only actions that exist', () => {
+  const advised = filesOf('src/*.ts')
+    .map(textOf)
+    .filter((code) => code.includes('/next-step.ts'))
+    .flatMap(advisedIn)
+  expect(advised.length).toBeGreaterThan(50)
+  expect(advised.filter((name) => !ids.includes(name))).toEqual([])
+  expect(advisedIn("step('down'), step(['up', 'load'], { ttl: '1h' })")).toEqual(['down', 'up', 'load'])
+})
+
+test('settings name only actions that exist', () => {
+  const named = Object.values(entries).flatMap(({ actions }) => actions)
+  expect(named.filter((name) => ![...ids, 'on-cluster', 'local'].includes(name))).toEqual([])
+})
+
+test('each command has its own name and position', () => {
+  expect(new Set(commands.map(({ name }) => name)).size).toBe(commands.length)
+  expect(new Set(commands.map(({ position }) => position)).size).toBe(commands.length)
+})
