@@ -11,7 +11,7 @@ import { actionYml, inputRows } from './action-yml.ts'
 import { iamPolicies, permissionTable } from './iam-policies.ts'
 import { awsRefusals, nodeMessages } from './known-messages.ts'
 import { checkTable, commandTable, exitCodeTable, groupedInputs, reportFields } from './program-tables.ts'
-import { outputTable, readmeTables, withTables } from './readme-tables.ts'
+import { firstReadme, outputTable, readmeTables, withTables } from './readme-tables.ts'
 import { PICTURE, RECORDING, runPicture } from './run-picture.ts'
 
 /** Leaves a file alone that is up to date, as linters may be reading it. */
@@ -37,7 +37,9 @@ function writeMetadata(action: ActionDefinition, entry: string, folder = folderO
   write(join(folder, 'action.yml'), actionYml(action, entry))
   // docs/inputs.md describes the root action.
   if (action.id === '.') return
-  writePart(join(folder, 'README.md'), 'inputs and outputs', readmeTables(action, inputRows(cluster.inputs)))
+  const readme = join(folder, 'README.md')
+  if (!existsSync(readme)) write(readme, firstReadme(action))
+  writePart(readme, 'inputs and outputs', readmeTables(action, inputRows(cluster.inputs)))
 }
 
 /** The rest of the page is written by hand. */

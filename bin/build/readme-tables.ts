@@ -74,3 +74,7 @@ export function withTables(page: string, tables: string, file: string, what = 'i
   if (start < 0 || end < 0) throw new Error(`${file} needs the marks ${mark} and ${END}`)
   return `${page.slice(0, start + mark.length)}\n\n${tables}\n\n${page.slice(end)}`
 }
+
+/** The README of a new action, for its author to extend. */
+export const firstReadme = ({ id, description }: ActionDefinition): string =>
+  `# ${id}\n\n${description}\n\n${startOf('inputs and outputs')}\n${END}\n`

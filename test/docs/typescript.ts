@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { transformSync } from 'esbuild'
 import { root } from '../workflows/repositories.ts'
 
-/** The paths of the examples in CONTRIBUTING.md: a new check, and its test. */
-const FOLDERS = ['src/verify/checks', 'test/verify/checks']
+/** The paths of the examples in CONTRIBUTING.md: a new check, its test, and an operation. */
+const FOLDERS = ['src/verify/checks', 'test/verify/checks', 'src/operations/count']
 
 const IMPORT = /^import \{ (.*) \} from '(\.[^']+)'$/gm
 
