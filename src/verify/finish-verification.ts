@@ -42,6 +42,7 @@ export async function finishVerification(given: ReportKit): Promise<void> {
   try {
     if (!request)
       throw new UserError(`there is no verdict: a step of this job has deleted ${directory}`, {
+        code: 'verification-deleted',
         hint: `Keep that directory, or set wait-for: verified. To verify the cluster now, run ${step('verify-ha')}.`,
       })
     await runSteps([() => publishVerdict(directory, request, kit), ...holdOnFailure(contextOf(request, kit))])
@@ -58,6 +59,7 @@ async function publishVerdict(
   const report = await reportOf(directory, request, kit)
   if (report.verdict === 'fail' && !allNodes(await contextOf(request, kit).nodes()).length)
     throw new UserError(`${request.cluster} was deleted before it was verified, so there is no verdict`, {
+      code: 'cluster-deleted',
       hint: 'Another run or a person deleted it. This run’s own teardown waits for the verdict.',
     })
   await publishReport(report, kit, request.paths)

@@ -89,7 +89,10 @@ export async function measureChange(
     await whileWriting(checks, writer, writing, recordWork)
   } catch (error) {
     if (!course.traffic?.logs.length) throw error
-    const stopped = fail(`stopped: ${firstLineOf(error)}`, 'The error message says how to continue.')
+    const stopped = fail('change-stopped')(
+      `stopped: ${firstLineOf(error)}`,
+      'The error message says how to continue.',
+    )
     await publishFiles(await report(stopped, false), kit, paths)
     throw error
   }

@@ -41,13 +41,17 @@ export async function publishReport(
   for (const fault of unwritten) kit.log.error(fault)
   if (report.verdict === 'pass')
     throw new UserError(unwritten.join('\n'), {
+      code: 'report-unwritable',
       hint: 'The cluster passed. Set report-path, html-path and junit-path to files in a directory that this run may write to.',
     })
   throw errorOf(report)
 }
 
 const failedVerdict = (report: Report) =>
-  new UserError(headlineOf(report), { hint: 'The findings above give the cause and what to do.' })
+  new UserError(headlineOf(report), {
+    code: 'verification-failed',
+    hint: 'The findings above give the cause and what to do.',
+  })
 
 /** Writes the files of a report and the job summary, and sets the outputs with their paths. */
 export async function publishFiles(report: Report, kit: ReportKit, paths: ReportPaths) {

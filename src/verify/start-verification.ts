@@ -101,7 +101,9 @@ export async function runVerificationProcess(): Promise<void> {
   const over = new AbortController()
   setMaxListeners(0, over.signal)
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
-    process.on(name, () => over.abort(new UserError(`The verification was stopped (${name}).`)))
+    process.on(name, () =>
+      over.abort(new UserError(`The verification was stopped (${name}).`, { code: 'cancelled' })),
+    )
   const kit = { log, clock: systemClock, signal: over.signal, env: process.env }
   try {
     await verifyInBackground(directory, kit, (report, { paths }) =>

@@ -5,7 +5,7 @@ import readReport from './scripts/check-cis-report.py'
 import { runTests, type TestRun } from './test-runs/test-run.ts'
 import { LABELS, longestLife, privilegedNamespace } from './test-runs/test-run-manifest.ts'
 import type { TestProgress } from './test-runs/test-run-scripts.ts'
-import { type Check, fail, pass, type Verdict } from './verdict/check.ts'
+import { type Check, fail, noServers, pass, type Verdict } from './verdict/check.ts'
 
 export const cis: Check = {
   name: 'cis',
@@ -14,10 +14,7 @@ export const cis: Check = {
   ifHardened: true,
   async run({ context, nodes }) {
     const { servers, agents } = await nodes()
-    if (!servers.length)
-      return fail('could not run: the cluster has no servers', 'Create the cluster first.', {
-        undecided: true,
-      })
+    if (!servers.length) return noServers()
     const image = context.cisImage ?? KUBE_BENCH
     const roles = agents.length ? (['server', 'agent'] as const) : (['server'] as const)
     const verdicts = roles.map((role) => {
@@ -135,8 +132,10 @@ export function evaluateCis(
       ?.map(Number) ?? []
   if (phase !== 'Succeeded' || !(passed + failed)) {
     const because = reason ? `, ${reason}` : phase === 'Succeeded' ? ', but no control was tested' : ''
-    return fail(`could not run: pod ${phase}${because}`, remedyFor(reason, namespace, image), {
-      evidence: [`pod ${phase}${node && ` on ${node}`}`, ...lines],
+    const evidence = [`pod ${phase}${node && ` on ${node}`}`, ...lines]
+    const remedy = remedyFor(reason, namespace, image)
+    return fail('tests-not-run')(`could not run: pod ${phase}${because}`, remedy, {
+      evidence,
       undecided: true,
     })
   }
@@ -149,7 +148,7 @@ export function evaluateCis(
     const start = `FIX ${control.split(' ')[0]} `
     return lines.find((line) => line.startsWith(start))?.slice(start.length) ?? ''
   }
-  return fail(
+  return fail('tests-failed')(
     `${failed} of ${pluralize(passed + failed, 'control')} failed on ${node} (${shorten(controls)})`,
     'The evidence lists a fix for each control. Most require profile: cis in rke2-config, which takes effect when a node joins.',
     {
@@ -176,10 +175,10 @@ function combine(verdicts: readonly Verdict[]): Verdict {
     figures: verdicts.flatMap(({ figures = [] }) => figures),
   }
   const describe = (some: readonly Verdict[]) => [...new Set(some.map(({ detail }) => detail))].join('; ')
-  if (!failed.length) return pass(describe(verdicts), more)
+  if (!failed[0]) return pass(describe(verdicts), more)
   const failures = failed.flatMap((one) => one.failures ?? [])
   const areAllListed = failed.every((one) => one.failures)
-  return fail(describe(failed), [...new Set(failed.map(({ remedy }) => remedy))].join(' '), {
+  return fail(failed[0].code)(describe(failed), [...new Set(failed.map(({ remedy }) => remedy))].join(' '), {
     ...more,
     ...(areAllListed ? { failures: [...new Set(failures)] } : {}),
     ...(failed.every((one) => one.undecided) ? { undecided: true } : {}),

@@ -3,7 +3,7 @@ import { CONFORMANCE_RUNS, type ConformanceRun } from './test-runs/conformance-m
 import { evaluateConformance } from './test-runs/evaluate-conformance.ts'
 import { runTests } from './test-runs/test-run.ts'
 import { testRunManifest } from './test-runs/test-run-manifest.ts'
-import { type Check, fail, skip } from './verdict/check.ts'
+import { type Check, noServers, skip } from './verdict/check.ts'
 
 export const conformance: Check = {
   name: 'conformance',
@@ -12,10 +12,7 @@ export const conformance: Check = {
   async run({ context, nodes, clusterAtOnce }) {
     const { servers } = await nodes()
     const version = kubernetesVersion(servers[0]?.rke2Version ?? '')
-    if (!version)
-      return fail('could not run: the cluster has no servers', 'Create the cluster first.', {
-        undecided: true,
-      })
+    if (!version) return noServers()
     const taints = permanentTaints((await clusterAtOnce()).taints)
     if (taints.everywhere) return skip(describeUntolerated(taints.keys))
     const run = CONFORMANCE_RUNS[context.conformance?.mode ?? 'smoke']

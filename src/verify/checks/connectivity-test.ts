@@ -7,7 +7,7 @@ import {
 import { evaluateConnectivityTest } from './test-runs/evaluate-connectivity-test.ts'
 import { runTests } from './test-runs/test-run.ts'
 import { privilegedNamespace, testRunManifest } from './test-runs/test-run-manifest.ts'
-import { type Check, fail, skip } from './verdict/check.ts'
+import { type Check, noServers, skip } from './verdict/check.ts'
 
 export const connectivityTest: Check = {
   name: 'connectivity-test',
@@ -15,10 +15,7 @@ export const connectivityTest: Check = {
   onRequest: true,
   async run({ context, nodes, clusterAtOnce }) {
     const { servers } = await nodes()
-    if (!servers.length)
-      return fail('could not run: the cluster has no servers', 'Create the cluster first.', {
-        undecided: true,
-      })
+    if (!servers.length) return noServers()
     const probe = await clusterAtOnce()
     const taints = permanentTaints(probe.taints)
     if (taints.everywhere) return skip(describeUntolerated(taints.keys))

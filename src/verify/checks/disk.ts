@@ -45,18 +45,18 @@ export function evaluateDisk(
     ...firstLines(space),
   ]
   const full = disks.filter(({ freePercent }) => freePercent < FULL_PERCENT)
-  if (full.length) return fail(shorten(full.map(describeSpace)), makeSpace(), { evidence })
+  if (full.length) return fail('disk-full')(shorten(full.map(describeSpace)), makeSpace(), { evidence })
   if (incomplete) return incomplete
   const silent = answers(servers).filter(({ answer }) => !answer.latency.fsync.count)
   if (silent.length)
-    return fail(
+    return fail('no-metrics')(
       `etcd reports no metrics on ${silent.map(({ node }) => node.name).join(', ')}`,
       'A running etcd serves its metrics at http://127.0.0.1:2381/metrics. See the etcd check.',
       { evidence, on: silent.map(({ node }) => node.name) },
     )
   const slow = measured.filter(({ ms, limitMs }) => ms > limitMs)
   if (slow.length)
-    return warn(
+    return warn('etcd-slow')(
       shorten(
         slow.map(
           ({ name, what, ms, limitMs }) =>
@@ -67,7 +67,8 @@ export function evaluateDisk(
       { evidence },
     )
   const [least] = disks
-  if (least && least.freePercent < LOW_PERCENT) return warn(shorten(space), makeSpace(), { evidence })
+  if (least && least.freePercent < LOW_PERCENT)
+    return warn('disk-low')(shorten(space), makeSpace(), { evidence })
   if (!measured.length) return skip('there is no server whose writes could be measured')
   const slowest = Math.max(...measured.flatMap(({ of, ms }) => (of === 'fsync' ? [ms] : [])))
   return pass(`etcd write latency ${slowest} ms; every disk is at least ${least?.freePercent} % free`, {

@@ -44,17 +44,18 @@ export function evaluateNodes(
   ]
   const versions = [...new Set(groups.map(({ version }) => version))]
   if (!machines.length)
-    return fail(
+    return fail('no-nodes')(
       'the cluster has no machines',
       'Check cluster-name and aws-region, or create the cluster first.',
     )
+  const remedy = missing.faults.length ? missing.remedy : remedyFor(remarks)
   if (faults.length)
-    return fail(shorten(faults, SHOWN), missing.faults.length ? missing.remedy : remedyFor(remarks), {
+    return fail('nodes-faulty')(shorten(faults, SHOWN), remedy, {
       evidence: [...evidence, ...missing.faults, ...groupedEvidence(remarks)],
       ...originOf(remarks, missing),
     })
   if (versions.length > 1)
-    return warn(
+    return warn('versions-differ')(
       `versions differ: ${versions.join(', ')}`,
       'Finish the upgrade. Agents may only be older than servers during an upgrade.',
       { evidence },
@@ -113,7 +114,7 @@ function remedyFor(faults: readonly NodeFault[]): string {
 function originOf(
   faults: readonly NodeFault[],
   missing: ReturnType<typeof missingMachines>,
-): Parameters<typeof fail>[2] {
+): Parameters<ReturnType<typeof fail>>[2] {
   const of = (...kinds: readonly NodeFault['kind'][]) => [
     ...new Set(faults.filter(({ kind }) => kinds.includes(kind)).map(({ name }) => name)),
   ]
@@ -147,12 +148,10 @@ function faultsOfAll(
     const group = registered.get(name)
     const remedy = isForeign ? 'readJournal' : role === 'server' ? 'registerServer' : 'registerAgent'
     if (!group) return [{ name, what: 'is not registered', kind: 'away', remedy }]
+    const wrong = faultsOf(group, machine, agentRoles, expectedOf.get(name))
     return [
       ...absenceOf(group, machine).map((fault) => ({ name, kind: 'away' as const, ...fault })),
-      ...faultsOf(group, machine, agentRoles, expectedOf.get(name)).map((fault) => ({
-        ...{ name, kind: 'wrong' as const },
-        ...fault,
-      })),
+      ...wrong.map((fault) => ({ name, kind: 'wrong' as const, ...fault })),
     ]
   })
   const names = new Set(machines.map(({ name }) => name))
@@ -162,16 +161,10 @@ function faultsOfAll(
     ...unexpected.map(([name, { ready, stale, roles }]): NodeFault => {
       const isServer = roles.includes('control-plane')
       if (isForeign) return { name, what: 'was not selected', kind: 'unselected', remedy: 'select', isServer }
-      const registered = 'is registered, but'
+      const but = 'is registered, but'
       return stale && ready !== 'True' && showsEveryMachine(machines)
-        ? {
-            ...{ name, what: `${registered} its machine no longer exists` },
-            ...{ kind: 'gone', remedy: 'removeLeftovers' },
-          }
-        : {
-            ...{ name, what: `${registered} matches no machine in this cluster` },
-            ...{ kind: 'gone', remedy: 'findMachine' },
-          }
+        ? { name, what: `${but} its machine no longer exists`, kind: 'gone', remedy: 'removeLeftovers' }
+        : { name, what: `${but} matches no machine in this cluster`, kind: 'gone', remedy: 'findMachine' }
     }),
   ]
 }

@@ -29,6 +29,8 @@ const REFUSED =
   'The chart shows which server was down while writes failed. Check that the load balancer stops sending requests to that server. If no server was down, the servers were too busy to respond within 3 s. To allow more failures, set max-failed-writes.'
 const SERVER =
   'Read journalctl -u rke2-server and the kubelet’s log on that server for the time of the outage. If the machine or the registry is just slow, raise longest-server-outage.'
+const INCOMPLETE =
+  'Check that these nodes are running and have free disk space, and that this run was not suspended.'
 const APPLICATION =
   'Give the application replicas on several nodes, a PodDisruptionBudget, a readiness probe, and a preStop sleep of a few seconds. The request log shows when each request failed.'
 
@@ -51,12 +53,11 @@ export function evaluateTraffic(verdict: Verdict, traffic: Traffic, limits: Traf
   }
   const found = exceeded.map(describeExcess)
   if (verdict.status === 'fail') return { ...all, detail: [verdict.detail, ...found].join('; ') }
-  if (exceeded.length)
-    return { ...all, ...fail(found.join('; '), [...new Set(exceeded.map(({ remedy }) => remedy))].join(' ')) }
+  const remedies = [...new Set(exceeded.map(({ remedy }) => remedy))]
+  if (exceeded.length) return { ...all, ...fail('limit-exceeded')(found.join('; '), remedies.join(' ')) }
   if (!unknown.length) return all
-  const remedy =
-    'Check that these nodes are running and have free disk space, and that this run was not suspended.'
-  return { ...all, ...fail(`could not measure: ${unknown.join('; ')}`, remedy, { undecided: true }) }
+  const detail = `could not measure: ${unknown.join('; ')}`
+  return { ...all, ...fail('not-measured')(detail, INCOMPLETE, { undecided: true }) }
 }
 
 /** `31 of 2074 writes failed (1.5 %), longest gap 1.3 s`; empty without writes. */

@@ -15,20 +15,22 @@ export async function findLeader(
   return (
     whyNotReady(servers) ??
     leaderOf(await queryNodes(context, serverScript({ atOnce: true }), servers)) ??
-    fail('not started: no etcd leader found', 'Run the drill again when the etcd check passes.')
+    fail('no-leader')('not started: no etcd leader found', 'Run the drill again when the etcd check passes.')
   )
 }
+
+export const tooFewServers = (reason: string): Verdict =>
+  fail('too-few-servers')(`not started: ${reason}`, 'This drill needs at least 3 servers.')
 
 /** Checks that the remaining servers would keep the quorum. */
 export function whyNotReady(servers: readonly ClusterNode[]): Verdict | undefined {
   const running = servers.filter(({ state }) => state === 'running')
   if (!quorumOf(servers.length).tolerated)
-    return fail(
-      `not started: a cluster with ${pluralize(servers.length, 'server')} can’t survive a server failure`,
-      'This drill needs at least 3 servers.',
+    return tooFewServers(
+      `a cluster with ${pluralize(servers.length, 'server')} can’t survive a server failure`,
     )
   if (running.length < servers.length)
-    return fail(
+    return fail('servers-stopped')(
       `not started: only ${running.length} of ${servers.length} servers are running`,
       'Start the other servers first.',
     )

@@ -10,7 +10,7 @@ import { fail, pass, type Verdict } from '../checks/verdict/check.ts'
 import type { Drill } from './drill.ts'
 import { requestEvidence } from './evaluate-loss.ts'
 import { secondsFigure } from './expected-figures.ts'
-import { findLeader } from './find-leader.ts'
+import { findLeader, tooFewServers } from './find-leader.ts'
 import { whilePoweredOff, whyNoPower } from './lose-machines.ts'
 import { runSafely } from './run-safely.ts'
 import body from './scripts/drill-view.sh'
@@ -59,7 +59,7 @@ async function loseMajority(context: CheckContext): Promise<Verdict> {
   const { tolerated } = quorumOf(servers.length)
   const outage: Outage = { victims: [leader, ...others.slice(0, tolerated)] }
   const survivor = others[tolerated]
-  if (!survivor) return fail('not started: no server would be left', 'This drill needs at least 3 servers.')
+  if (!survivor) return tooFewServers('no server would be left')
   return await runSafely(context, survivor, {
     victims: outage.victims,
     measure: (writing) => measure(context, survivor, writing, outage),
@@ -118,19 +118,19 @@ function judge(
     figures: secondsFigure('cluster recovered after', restoredSeconds),
   }
   if (restoredSeconds === undefined)
-    return fail(
+    return fail('not-recovered')(
       `the cluster has not recovered from the loss of ${names}: ${error ?? 'unknown reason'}`,
       'Start these servers, and read journalctl -u rke2-server on each. etcd recovers once it has a quorum. The disks are untouched, and the drill’s snapshot is on the remaining server.',
       more,
     )
   if (error || !writes || !during || !before)
-    return fail(
+    return fail('not-measured')(
       `could not measure: ${error ?? 'there was no answer'}`,
       'The cluster has recovered. Run the drill again.',
       more,
     )
   if (during.containers < before.containers)
-    return fail(
+    return fail('containers-exited')(
       `${before.containers - during.containers} of ${before.containers} containers exited while etcd had no quorum`,
       'Read their logs in /var/log/pods. Containers should keep running without the API.',
       more,

@@ -57,6 +57,7 @@ const describe = ({ holder }: FoundDrill) =>
 
 const isBusy = ({ cluster }: CheckContext, drill: FoundDrill) =>
   new UserError(`${cluster} is in use by another run: ${describe(drill)}`, {
+    code: 'cluster-busy',
     hint: 'Wait for that run or cancel it, or set on-busy: wait.',
   })
 

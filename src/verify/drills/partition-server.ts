@@ -7,7 +7,7 @@ import { fail, pass, type Verdict } from '../checks/verdict/check.ts'
 import type { Drill } from './drill.ts'
 import { gapFault, remedyForGap, requestEvidence, requestFigures } from './evaluate-loss.ts'
 import { secondsFigure } from './expected-figures.ts'
-import { findLeader } from './find-leader.ts'
+import { findLeader, tooFewServers } from './find-leader.ts'
 import { runSafely } from './run-safely.ts'
 import body from './scripts/partition-server.sh'
 import { waitForRecovery } from './wait-for-recovery.ts'
@@ -53,7 +53,7 @@ async function partition(context: CheckContext, longestWriteGap: number): Promis
   if ('status' in victim) return victim
   const peers = servers.filter((server) => server !== victim)
   const [writer] = peers
-  if (!writer) return fail('not started: the leader has no peers', 'This drill needs at least 3 servers.')
+  if (!writer) return tooFewServers('the leader has no peers')
   const measured: Partition = {}
   return await runSafely(context, writer, {
     victims: [victim],
@@ -95,19 +95,19 @@ function judge(
     ],
   }
   if (accepted === undefined)
-    return fail(
+    return fail('not-measured')(
       `could not measure: ${error ?? 'no answer'}`,
       `Check on ${name} that nft list tables does not show rke2_action_drill.`,
       more,
     )
   if (accepted)
-    return fail(
+    return fail('split-brain')(
       `${name} accepted a write while it was cut off from the other servers`,
       'Either the nftables rules had no effect, or the cluster’s datastore is not etcd. Compare the members in the evidence of the etcd check.',
       more,
     )
   if (error || !writes)
-    return fail(
+    return fail('not-recovered')(
       `the cluster has not recovered from the partition of ${name}: ${error ?? 'there were no writes'}`,
       `Read journalctl -u rke2-server on ${name}.`,
       more,

@@ -49,6 +49,7 @@ export async function startProbes(
     },
     timeoutError: (missing) =>
       new UserError(`probe: ${url} did not respond within ${START_SECONDS} s: ${missing}`, {
+        code: 'probe-unanswered',
         hint: 'Check the URL (a Service is http://NAME.NAMESPACE:PORT/PATH), that its pods are ready, and that network policies allow requests from nodes.',
       }),
   })
@@ -65,6 +66,7 @@ async function findService(context: CheckContext, url: string, servers: readonly
   const { address } = await queryAnyNode(context, serviceAddress(service), servers)
   if (address !== 'None') return address
   throw new UserError(`probe: the Service ${hostname} is headless`, {
+    code: 'service-headless',
     hint: 'Use a Service that has a cluster IP.',
   })
 }

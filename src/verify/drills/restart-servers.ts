@@ -47,7 +47,10 @@ async function restartAll(context: CheckContext, longestWriteGap: number): Promi
   if (notReady) return notReady
   const [writer, ...others] = servers
   if (!writer)
-    return fail('not started: there are no servers', 'Run the drill again when the etcd check passes.')
+    return fail('no-servers')(
+      'not started: there are no servers',
+      'Run the drill again when the etcd check passes.',
+    )
   // The one that writes comes last, so that the others are measured if its own API does not stay.
   const restarts: Restarts = { servers: [...others, writer], seconds: [] }
   return await runSafely(context, writer, {
@@ -87,7 +90,7 @@ function judge(
     ],
   }
   if (error || !writes)
-    return fail(
+    return fail('not-recovered')(
       `${servers[seconds.length]?.name ?? 'the last server'} is not back: ${error ?? 'there were no writes'}`,
       'Read journalctl -u rke2-server there. The remaining servers were not restarted.',
       more,

@@ -35,7 +35,10 @@ export async function runSafely(context: CheckContext, writer: ClusterNode, step
     reason = describeError(error)
   }
   if (isStarted) return { ...steps.judge(reason), ...course }
-  return fail(`not started: ${reason}`, 'Nothing was broken. Fix the error and run the drill again.')
+  return fail('not-started')(
+    `not started: ${reason}`,
+    'Nothing was broken. Fix the error and run the drill again.',
+  )
 }
 
 /** Every drill that stops etcd members begins with a snapshot, on a server that stays up. @throws UserError if it can't be saved */

@@ -80,7 +80,8 @@ export const waitForWrites = (context: CheckContext, read: Writing['read']) => {
     probe: async (): Promise<Probe<Writes>> => {
       const offForMs = context.clock.now() - off
       const writes = await read()
-      if (!writes.running) throw new UserError('the writer stopped before writes resumed')
+      if (!writes.running)
+        throw new UserError('the writer stopped before writes resumed', { code: 'writer-stopped' })
       return writes.sinceLastMs < offForMs
         ? { done: writes }
         : { notYet: `none for ${(writes.sinceLastMs / 1000).toFixed(1)} s` }

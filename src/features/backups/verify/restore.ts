@@ -43,7 +43,8 @@ function withVolumes(verdict: Verdict, volumes: EmptyVolumes, isIsolated: boolea
   const named = { ...verdict, detail: `${verdict.detail}: ${text}` }
   if (isIsolated || named.status === 'fail') return named
   const advice = volumes.found.length ? EMPTY_VOLUME_ADVICE : 'Check that the pods with local volumes start.'
-  return { ...named, status: 'warn', remedy: named.status === 'warn' ? `${named.remedy} ${advice}` : advice }
+  if (named.status === 'warn') return { ...named, remedy: `${named.remedy} ${advice}` }
+  return { ...named, status: 'warn', code: 'volumes-empty', remedy: advice }
 }
 
 const OF_CONTROL_PLANE = [
@@ -80,7 +81,7 @@ export function evaluateRestore(found: Comparison, digests: readonly string[]): 
     ...(new Set(digests).size > 1 ? ['the servers have different objects at the same revision'] : []),
   ]
   if (faults.length)
-    return fail(
+    return fail('restore-differs')(
       faults.join('; '),
       'Don’t rely on this backup. Restore another backup under a new cluster name.',
       more,
@@ -90,7 +91,7 @@ export function evaluateRestore(found: Comparison, digests: readonly string[]): 
     : 'nothing is missing'
   const detail = `${found.objects} objects of ${found.kindCount} kinds restored in ${seconds.toFixed(0)} s from a backup that was ${formatAge(age)} old, the same on ${pluralizeAll(digests.length, 'server')}; ${missing}. Volume data is not stored in etcd`
   return found.missingCount
-    ? warn(
+    ? warn('objects-missing')(
         detail,
         'These objects are in the backup. If you did not delete them, a controller did. Check their owners in the original cluster.',
         more,

@@ -55,7 +55,10 @@ async function cutOff(context: CheckContext, longestWriteGap: number): Promise<V
   const writer = servers.find((server) => server.state === 'running')
   if (!victim) return skip('this drill requires an agent in a tailnet')
   if (!writer)
-    return fail('not started: no server is running', 'Run the drill again when the api check passes.')
+    return fail('servers-stopped')(
+      'not started: no server is running',
+      'Run the drill again when the api check passes.',
+    )
   const course: Course = { events: [] }
   try {
     const measured = await whileWriting(context, writer, { course, victims: [victim] }, (writing) =>
@@ -64,7 +67,10 @@ async function cutOff(context: CheckContext, longestWriteGap: number): Promise<V
     return { ...judge(victim, measured, longestWriteGap), ...course }
   } catch (error) {
     context.signal.throwIfAborted()
-    return fail(`could not measure: ${describeError(error)}`, `Run tailscale status on ${victim.name}.`)
+    return fail('not-measured')(
+      `could not measure: ${describeError(error)}`,
+      `Run tailscale status on ${victim.name}.`,
+    )
   }
 }
 
@@ -100,25 +106,25 @@ function judge(
     figures: [{ name: 'back after its link', value: seconds, unit: 's' as const }],
   }
   if (!back)
-    return fail(
+    return fail('not-recovered')(
       `${name} is not back ${seconds} s after its link was restored`,
       `Run tailscale status on ${name}, and read journalctl -u rke2-agent there.`,
       more,
     )
   if (kept < containers)
-    return fail(
+    return fail('containers-exited')(
       `${containers - kept} of ${containers} containers on ${name} exited while it was cut off`,
       'Read their logs with kubectl logs --previous. They may depend on a constant connection to another node.',
       more,
     )
   if (writes.longestGapMs > longestWriteGap * 1000)
-    return fail(
+    return fail('write-gap')(
       `the API accepted no writes for ${(writes.longestGapMs / 1000).toFixed(1)} s, although only an agent was cut off`,
       'See the api and disk checks.',
       more,
     )
   if (changedAgo < took)
-    return warn(
+    return warn('became-not-ready')(
       `${name} became NotReady within ${AWAY_SECONDS} s without a link`,
       'Create the cluster with network: edge, so that nodes stay Ready during a short outage.',
       more,

@@ -3,6 +3,10 @@ import { type ClusterNode, nodeOfMember } from '../../../decisions/state/nodes.t
 import { votersOf } from '../../../decisions/state/quorum.ts'
 import { answers, type NodeAnswer } from '../probes/query-nodes.ts'
 import type { EtcdProbe, ServerProbe } from '../probes/server-script.ts'
+import { fail, warn } from '../verdict/check.ts'
+
+/** The findings of etcd-rules.ts share one code. */
+export const [failRule, warnRule] = [fail('etcd-rule'), warn('etcd-rule')]
 
 export type Member = NonNullable<EtcdProbe['members']>[number]
 

@@ -80,7 +80,7 @@ export class NoAnswerError extends UserError {
   readonly nodes: readonly string[]
 
   constructor(message: string, nodes: readonly ClusterNode[], hint: string) {
-    super(message, { hint })
+    super(message, { code: 'no-answer', hint })
     this.nodes = nodes.map(({ name }) => name)
   }
 }

@@ -72,7 +72,10 @@ export function selectedNodes(
     if (found.length) return clusterNodes(found.map((node, at) => ({ ...node, index: at + 1 })))
     throw new UserError(
       `none of ${pluralize(machines.length, 'selected machine')} is an RKE2 node: ${silent[0] ?? `there is no RKE2 on ${formatNames(machines.map(({ name }) => name))}`}`,
-      { hint: 'Check the selection, and that Systems Manager can run commands on these machines.' },
+      {
+        code: 'no-nodes',
+        hint: 'Check the selection, and that Systems Manager can run commands on these machines.',
+      },
     )
   }
 }

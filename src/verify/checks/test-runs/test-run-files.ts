@@ -40,7 +40,8 @@ async function readPacked(
     (part, nodes) => runner.run(fileScript(run, name, part), nodes),
     [server],
   )
-  if (!file || file.fault) throw new UserError(`${server.name}: ${name}: ${file?.fault ?? 'no answer'}`)
+  if (!file || file.fault)
+    throw new UserError(`${server.name}: ${name}: ${file?.fault ?? 'no answer'}`, { code: 'file-unreadable' })
   // gzip's checksum shows whether anything is missing.
   return unpack(file.packed, 256)
 }

@@ -88,11 +88,17 @@ interface WarnOptions extends Origin, Single {
   readonly reducesAvailability?: true
 }
 
-/** `warn` and `fail` need a remedy. `skip` needs a reason, which is its detail. */
+interface Problem extends Details {
+  /** Names the kind of problem in kebab-case, such as `quorum-lost`. It outlasts changes of wording, and is not part of the report. */
+  readonly code: Lowercase<string>
+  readonly remedy: string
+}
+
+/** `skip` needs a reason, which is its detail. */
 export type Verdict =
   | (Details & { readonly status: 'pass' | 'skip' })
-  | (Details & FailOptions & { readonly status: 'fail'; readonly remedy: string })
-  | (Details & WarnOptions & { readonly status: 'warn'; readonly remedy: string })
+  | (Problem & FailOptions & { readonly status: 'fail' })
+  | (Problem & WarnOptions & { readonly status: 'warn' })
 
 type More = Omit<Details, 'detail'>
 
@@ -100,28 +106,35 @@ export const pass = (detail: string, more: More = {}): Verdict => ({ status: 'pa
 
 export const skip = (reason: string): Verdict => ({ status: 'skip', detail: reason })
 
-export const fail = (detail: string, remedy: string, more: More & FailOptions = {}): Verdict => ({
-  status: 'fail',
-  detail,
-  remedy,
-  ...more,
-})
+const problem =
+  <Options>(status: 'fail' | 'warn') =>
+  (code: Problem['code']) =>
+  (detail: string, remedy: string, more?: More & Options): Verdict => ({
+    status,
+    code,
+    detail,
+    remedy,
+    ...more,
+  })
 
-export const warn = (detail: string, remedy: string, more: More & WarnOptions = {}): Verdict => ({
-  status: 'warn',
-  detail,
-  remedy,
-  ...more,
-})
+/** The code comes first, in a call of its own: `fail('disk-full')(detail, remedy)`. */
+export const fail = problem<FailOptions>('fail')
+export const warn = problem<WarnOptions>('warn')
+
+/** The failure of a check that starts its tests through a server, in a cluster without any. */
+export const noServers = (): Verdict =>
+  fail('no-servers')('could not run: the cluster has no servers', 'Create the cluster first.', {
+    undecided: true,
+  })
 
 export const BRING_BACK = 'Bring back the nodes that don’t respond. The evidence shows the reason for each.'
 
 /** The failure of a check that needs an answer from each node, and lacks some; undefined if all have answered. */
 export function noAnswer(nodes: readonly NodeAnswer<unknown>[]): Verdict | undefined {
-  if (!nodes.length) return fail('the cluster has no nodes', 'Create the cluster first.')
+  if (!nodes.length) return fail('no-nodes')('the cluster has no nodes', 'Create the cluster first.')
   const silent = missingAnswers(nodes)
   if (!silent.length) return undefined
-  return fail(`no answer from ${formatNames(silent.map(({ name }) => name))}`, BRING_BACK, {
+  return fail('no-answer')(`no answer from ${formatNames(silent.map(({ name }) => name))}`, BRING_BACK, {
     evidence: groupedEvidence(silent),
     undecided: true,
     on: silent.map(({ name }) => name),
