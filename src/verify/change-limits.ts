@@ -31,21 +31,18 @@ export type ChangeLimitInputs = z.output<z.ZodObject<typeof changeLimitInputs>> 
 
 /**
  * The limits for the API during an upgrade or a change of size; times in ms.
- * @param servers how many there are both before and after the change
+ * @param change `servers` is the number of servers that exist both before and after the change
  */
 export function limitsOfChange(
   given: ChangeLimitInputs,
-  {
-    servers,
-    hasBalancer,
-    restartsServer,
-  }: { servers: number; hasBalancer: boolean; restartsServer: boolean },
+  change: { servers: number; hasBalancer: boolean; restartsServer: boolean },
 ): TrafficLimits {
+  const { servers, hasBalancer, restartsServer } = change
   const isSingle = servers < 2
   const gap = given['longest-write-gap'] ?? (isSingle && restartsServer ? RESTART_SECONDS : WRITE_GAP_SECONDS)
   const outage = given['longest-server-outage'] ?? (isSingle ? undefined : Math.max(gap, RESTART_SECONDS))
   const share = given['max-failed-writes']
-  // In a short run, one gap that is within its limit is a large share.
+  // In a short run, even one allowed gap is a large share of the writes, so there is a minimum.
   const usual = { percent: FAILED_PERCENT, atLeast: Math.max(gap, WRITE_GAP_SECONDS) * WRITES_A_SECOND }
   // Only a load balancer with another server behind it keeps writes away from a server that restarts.
   const byDefault = hasBalancer && !isSingle ? usual : undefined

@@ -96,7 +96,7 @@ export async function stopVerification({ state }: Pick<Kit, 'state'>): Promise<v
   const directory = state.get(VERIFICATION_STATE)
   if (!directory) return
   const started = readProcess(directory)
-  // On the command line it is this process, whose signal has stopped it.
+  // On the command line the verification runs in this process, whose signal has already stopped it.
   if (started?.pid === process.pid) await endsSoon(() => 'ended' in progressOf(directory))
   else if (started) await stopProcess(started)
   await rm(directory, { recursive: true, force: true })

@@ -3,20 +3,21 @@ import type { ClusterNode } from '../decisions/state/nodes.ts'
 import { compareVersions } from '../decisions/values/compare-versions.ts'
 import type { Kit } from '../runtime/define-action.ts'
 import { firstLineOf } from '../runtime/errors.ts'
-import type { RunEvent } from '../runtime/events.ts'
+import type { NodeState, RunEvent } from '../runtime/events.ts'
+import type { Log } from '../runtime/log.ts'
+import { formatNames } from '../runtime/name-ranges.ts'
 import { type ChangeLimitInputs, limitsOfChange } from './change-limits.ts'
-import { marksOf, type NodeEvent, withListener } from './change-marks.ts'
 import { checkContextOf } from './checks/probes/check-context-of.ts'
 import { fail, pass, type Verdict } from './checks/verdict/check.ts'
 import { describeWrites } from './drills/evaluate-traffic.ts'
-import { type Course, whileWriting } from './drills/while-writing.ts'
+import { type Timeline, whileWriting } from './drills/while-writing.ts'
 import { publishFiles, type ReportOutput, type ReportPaths } from './publish-report.ts'
-import type { Report } from './report/report.ts'
+import type { Finding, Report } from './report/report.ts'
 import { type TrafficInputs, trafficOptions } from './traffic-inputs.ts'
 import { measuredFinding, reportOf } from './verify-cluster.ts'
 
 interface Versions {
-  /** The version on each node before. */
+  /** The version on each node before the upgrade. */
   readonly running: readonly { readonly version: string }[]
   readonly to: string
   /** How many nodes are to be restarted. */
@@ -30,7 +31,7 @@ export interface Change {
   readonly leaving?: readonly ClusterNode[]
   readonly inputs: TrafficInputs & ChangeLimitInputs & ReportPaths
   readonly restartsServer?: boolean
-  /** Of an upgrade. */
+  /** Only an upgrade has versions. */
   readonly versions?: Versions
   /** Where the report goes if the change fails. */
   readonly paths: ReportPaths
@@ -60,14 +61,14 @@ export async function measureChange(
   }
   const measured = options.probe ? 'the API and the application' : 'the API'
   const claim = `No accepted write is lost, and ${measured} ${options.probe ? 'stay' : 'stays'} within the limits.`
-  const course: Course = { events: [] }
+  const timeline: Timeline = { events: [] }
   const nodeEvents: NodeEvent[] = []
   const startedAt = context.clock.now()
 
   async function report(result: Verdict, isComplete: boolean): Promise<Report> {
-    const verdict = { ...result, ...course, events: marksOf(nodeEvents, versions ? 'restart' : 'join') }
+    const verdict = { ...result, ...timeline, events: marksOf(nodeEvents, versions ? 'restart' : 'join') }
     const finding = await measuredFinding(checks, { name, claim, verdict, startedAt }, { ...options, limits })
-    const detail = [finding.detail, course.traffic && describeWrites(course.traffic)]
+    const detail = [finding.detail, timeline.traffic && describeWrites(timeline.traffic)]
       .filter(Boolean)
       .join('; ')
     return {
@@ -85,10 +86,10 @@ export async function measureChange(
   }
 
   try {
-    const writing = { balancer, course, victims: leaving, servers: staying, change: name }
+    const writing = { balancer, timeline, victims: leaving, servers: staying, change: name }
     await whileWriting(checks, writer, writing, recordWork)
   } catch (error) {
-    if (!course.traffic?.logs.length) throw error
+    if (!timeline.traffic?.logs.length) throw error
     const stopped = fail('change-stopped')(
       `stopped: ${firstLineOf(error)}`,
       'The error message says how to continue.',
@@ -108,3 +109,40 @@ function upgradeOf(
   const back = new Set(untilStop?.flatMap(({ state, nodes }) => (state === 'joined' ? nodes : [])))
   return { from, to, nodes: running.length, done: running.length - (untilStop ? restarts - back.size : 0) }
 }
+
+/** A log that also passes each event to `listen`, in all its scopes. */
+const withListener = (log: Log, listen: (event: RunEvent) => void): Log => ({
+  ...log,
+  info(message, event) {
+    log.info(message, event)
+    if (event) listen(event)
+  },
+  scoped: (name) => withListener(log.scoped(name), listen),
+})
+
+/** Nodes that reached a state, `after` so many seconds. */
+interface NodeEvent {
+  readonly after: number
+  readonly state: NodeState
+  readonly nodes: readonly string[]
+}
+
+const ENDS: Partial<Record<NodeState, NodeState>> = { joining: 'joined', deleting: 'deleted' }
+
+/**
+ * The marks in the chart of a change: one for each time that nodes restarted, joined or were terminated, until the last of them was done.
+ * A mark that has not ended has no `seconds`.
+ * @param start what to call a start of RKE2 on a node
+ */
+const marksOf = (events: readonly NodeEvent[], start: 'restart' | 'join'): NonNullable<Finding['events']> =>
+  events.flatMap(({ after, state, nodes }, at) => {
+    const end = ENDS[state]
+    if (!end) return []
+    const ends = nodes.map(
+      (name) => events.slice(at).find((one) => one.state === end && one.nodes.includes(name))?.after,
+    )
+    const what = `${state === 'deleting' ? 'termination' : start} of ${formatNames(nodes)}`
+    return ends.every((time) => time !== undefined)
+      ? { after, what, seconds: Math.max(after, ...ends) - after }
+      : { after, what }
+  })

@@ -33,7 +33,7 @@ export async function publishReport(
   const report = compare(found, paths['compare-with'])
   kit.output('verdict', report.verdict)
   const { path, fault, faults } = await publishFiles(report, kit, paths)
-  // It may have gone to /dev/stdout, which can't be read again.
+  // The report may have gone to /dev/stdout, which can't be read again.
   const isFile = !fault && (await stat(path)).isFile()
   logReport(report, kit.log, isFile)
   const unwritten = [...(fault ? [fault] : []), ...faults]

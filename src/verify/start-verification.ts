@@ -43,18 +43,18 @@ export async function startVerification(
   )
 }
 
-/** In this process, which lives until the end: its signals and credentials apply. */
+/** Verifies in this process, which lives until the job ends, so its signals and credentials apply. */
 async function verifyHere(directory: string, kit: Kit): Promise<void> {
   const log = logOf(directory)
   await writeProcess(directory, { pid: process.pid, mark: processMark(), log })
   const inFile = fileLog((line) => appendFileSync(log, line))
-  // It ends with its outcome, also after an error. If that can't be written, the disk is full or its directory deleted.
+  // The verification writes its outcome even after an error. If that fails, the disk is full or its directory deleted.
   void verifyInBackground(directory, { ...kit, log: inFile }).catch(() => undefined)
 }
 
 async function startProcess(directory: string, program: string): Promise<void> {
   const log = logOf(directory)
-  // With the output of the step, the runner would wait for the process to end.
+  // If the process inherited the step's output, the runner would wait for it to end.
   const output = await withPath(log, () => openSync(log, 'w', 0o600))
   const child = spawn(process.execPath, [program], {
     detached: true,
@@ -73,7 +73,7 @@ const VERIFICATION_DIRECTORY = 'RKE2_ACTION_VERIFICATION'
 
 /**
  * Carries out the verification of a directory, and writes its outcome there.
- * @param publish is called before, with a report
+ * @param publish is called with the report, before the outcome is written
  */
 async function verifyInBackground(
   directory: string,
@@ -92,7 +92,7 @@ async function verifyInBackground(
   else log.info(`verdict: ${outcome.report.verdict}`)
 }
 
-/** The process that verifies a cluster while the next steps of the job run. They may read its report as soon as it is there. */
+/** The process that verifies a cluster while the next steps of the job run. Those steps may read its report as soon as it is there. */
 export async function runVerificationProcess(): Promise<void> {
   // The disk of its log may be full.
   surviveLostOutput()

@@ -25,7 +25,7 @@ const probeUrl = z
 
 export const WRITE_GAP_SECONDS = 20
 /**
- * How long the API of a server may be away while it restarts. With a genuine RKE2 and a new image of etcd, an API server that hung was away for
+ * How long the API of a server may be away while it restarts. With a real RKE2 and a new image of etcd, an API server that hung was away for
  * more than 150 s, and one that was ended in time for about 20 s. The rest is reserve for a machine under load.
  */
 export const RESTART_SECONDS = 120
@@ -76,9 +76,9 @@ export function trafficFaults(given: Partial<TrafficInputs>, measures: boolean):
 
 export interface TrafficOptions {
   readonly probe?: string | undefined
-  /** Without that of the write gap, which each drill applies in its own way. */
+  /** Excludes the write-gap limit, which each drill applies in its own way. */
   readonly limits: TrafficLimits
-  /** For the raw logs. */
+  /** Where the raw request logs go. */
   readonly directory: string
 }
 

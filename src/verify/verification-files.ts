@@ -33,14 +33,14 @@ export async function createFiles(request: VerificationRequest, base: string): P
   return directory
 }
 
-/** Undefined if a step of the job has deleted it. */
+/** Undefined if a step of the job has deleted the request. */
 export const readRequest = (directory: string): VerificationRequest | undefined =>
   readJson(join(directory, REQUEST)) as VerificationRequest | undefined
 
 export const writeProcess = (directory: string, started: BackgroundProcess): Promise<void> =>
   writeTextFile(join(directory, PROCESS), JSON.stringify(started))
 
-/** Undefined if it did not start. */
+/** Undefined if the process did not start. */
 export const readProcess = (directory: string): BackgroundProcess | undefined =>
   backgroundProcess.safeParse(readJson(join(directory, PROCESS))).data
 
@@ -56,12 +56,12 @@ export async function writeOutcome(directory: string, verify: () => Promise<Repo
   return outcome
 }
 
-/** How it ended, or what it is doing. */
+/** How a verification ended, or what it is doing. */
 export type Progress = { readonly ended: Outcome | undefined } | { readonly now: string }
 
 /** `ended` is undefined when its process was killed, or has crashed. */
 export function progressOf(directory: string): Progress {
-  // In this order, as it may end in between.
+  // The process is checked before the outcome is read, because it may end in between.
   const started = readProcess(directory)
   const runs = started !== undefined && isRunning(started)
   const outcome = readJson(join(directory, OUTCOME)) as Outcome | undefined

@@ -1,6 +1,5 @@
 import type { Context } from '../context/context.ts'
-import type { ContextKit } from '../context/open-context.ts'
-import { openContext } from '../context/open-context.ts'
+import { type ContextKit, openContext } from '../context/open-context.ts'
 import { readRequest } from '../context/read-spec.ts'
 import { withStoredSettings } from '../context/resolve-settings.ts'
 import { withRenewedCredentials } from '../context/with-renewed-credentials.ts'

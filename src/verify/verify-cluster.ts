@@ -1,7 +1,6 @@
 import { join } from 'node:path'
 import type { Context } from '../context/context.ts'
-import type { ClusterNodes, MachineCounts } from '../decisions/state/nodes.ts'
-import { allNodes } from '../decisions/state/nodes.ts'
+import { allNodes, type ClusterNodes, type MachineCounts } from '../decisions/state/nodes.ts'
 import { isIsolated } from '../features/backups/decisions/backup-settings.ts'
 import { ifWithoutPods, restoreCheck } from '../features/backups/verify/restore.ts'
 import { redactSecrets } from '../platform/nodes/redact-secrets.ts'
@@ -13,6 +12,7 @@ import { checkContextOf } from './checks/probes/check-context-of.ts'
 import { type Check, fail, skip, type Verdict } from './checks/verdict/check.ts'
 import { followCauses } from './checks/verdict/follow-causes.ts'
 import { type KnownFailure, withKnownFailures } from './checks/verdict/known-failures.ts'
+import { type CheckResult, runChecks } from './checks/verdict/run-checks.ts'
 import {
   ifApplicable,
   type Selection,
@@ -22,13 +22,11 @@ import {
 import { drillsOf, selectDrills } from './drills/all-drills.ts'
 import type { Drill } from './drills/drill.ts'
 import { evaluateTraffic } from './drills/evaluate-traffic.ts'
-import { healKilledDrill } from './drills/heal-killed-drill.ts'
-import { awaitOtherDrill } from './drills/other-drill.ts'
+import { awaitOtherDrill, healKilledDrill } from './drills/other-drill.ts'
 import { withStandIns } from './mark-stand-ins.ts'
 import { type Finding, NOT_CHOSEN, type Report, verdictOf } from './report/report.ts'
 import { trafficCsv } from './report/traffic.ts'
 import { writeText } from './report/write-views.ts'
-import { runUndisturbed } from './run-undisturbed.ts'
 import type { TrafficOptions } from './traffic-inputs.ts'
 
 export interface VerifyOptions
@@ -37,7 +35,7 @@ export interface VerifyOptions
   readonly knownFailures: readonly KnownFailure[]
   /** Names of drills; empty is none. */
   readonly drills: readonly string[]
-  /** Whether the cluster has just been restored. Later it has moved on from its backup, unless it is isolated. */
+  /** Whether the cluster has just been restored. Later on, only an isolated cluster still matches its backup. */
   readonly restored?: boolean | undefined
   /** Seconds. */
   readonly settleTime: number
@@ -56,7 +54,7 @@ export async function verifyCluster(
   wanted?: MachineCounts,
 ): Promise<Report> {
   const { conformance, connectivityTest, cisImage } = options
-  // Advice repeats these, and callers pass the whole spec.
+  // Only the two counts are copied, because advice prints this object and callers pass the whole spec.
   const counts = wanted && { servers: wanted.servers, agents: wanted.agents }
   const checkContext = { ...checkContextOf(context, counts), conformance, connectivityTest, cisImage }
   if (!options.restored && !isIsolated(context.spec)) return verifyWith(checkContext, options)
@@ -64,11 +62,8 @@ export async function verifyCluster(
   const restore = restoreCheck(isIsolated(context.spec))
   const checks = [restore, ...(isIsolated(context.spec) ? usual.map(ifWithoutPods) : usual)]
   const hasNames = options.checks.some((item) => !item.startsWith('!'))
-  return verifyWith(
-    checkContext,
-    hasNames ? { ...options, checks: [restore.name, ...options.checks] } : options,
-    checks,
-  )
+  const withRestore = hasNames ? { ...options, checks: [restore.name, ...options.checks] } : options
+return verifyWith(checkContext, withRestore, checks)
 }
 
 /** Verifies any cluster, also outside of AWS. */
@@ -143,7 +138,7 @@ async function runDrill(
 
   async function run(): Promise<Verdict> {
     try {
-      // It chooses its machines by the state of the cluster.
+      // A drill chooses its machines by the state of the cluster, which another run's drill would distort.
       await awaitOtherDrill(context)
       return await drill.run({ ...context, probe: traffic?.probe }, longestWriteGap)
     } catch (error) {
@@ -213,5 +208,34 @@ function toFinding(
     ...(unreached && { unreached: unreached.map((one) => ({ ...one, why: redactSecrets(one.why) })) }),
     ...(requests && { requests }),
     ...(events && { events: events.map((event) => ({ ...event, what: redactSecrets(event.what) })) }),
+  }
+}
+
+/**
+ * Runs checks like `runChecks`. The drill of another run makes some of them fail: with `on-busy: wait` these run again after it, and otherwise
+ * a warning names that run.
+ */
+async function runUndisturbed(
+  context: CheckContext,
+  checks: readonly Check[],
+  settleSeconds: number,
+): Promise<CheckResult[]> {
+  const results = await runChecks(context, checks, settleSeconds)
+  const failed = results.filter(({ verdict }) => verdict.status === 'fail').map(({ check }) => check.name)
+  if (!failed.length || !(await waitedForDrill(context))) return results
+  context.log.info(`running ${failed.join(', ')} again because another run’s drill was in progress`)
+  const retried = checks.filter(({ name }) => failed.includes(name))
+const again = await runChecks(context, retried, settleSeconds)
+  return results.map((result) => again.find(({ check }) => check.name === result.check.name) ?? result)
+}
+
+/** The results so far must not get lost, so a drill that goes on is no error here. */
+async function waitedForDrill(context: CheckContext): Promise<boolean> {
+  try {
+    return await awaitOtherDrill(context)
+  } catch (error) {
+    context.signal.throwIfAborted()
+    context.log.warning(`checks may have failed because of a drill: ${firstLineOf(error)}`)
+    return false
   }
 }

@@ -148,11 +148,9 @@ export function verifyOptions(
   { tempDirectory }: { tempDirectory: string },
 ): VerifyOptions {
   const { 'report-path': report = join(tempDirectory, 'ha-report.json') } = given
+  const suites = SUITES.filter((suite) => given[suite])
   return {
-    checks: withSuites(
-      given.checks,
-      SUITES.filter((suite) => given[suite]),
-    ),
+    checks: withSuites(given.checks, suites),
     profile: given.profile,
     skipChecks: given['skip-checks'],
     knownFailures: given['known-failures'],

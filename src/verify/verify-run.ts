@@ -33,7 +33,7 @@ export async function verifyRun(
       'wait-for: nodes has no effect here, because nothing would collect the verdict later. Verifying now.',
     )
   }
-  // Beside the checks, so that it delays nobody.
+  // Start-up times are measured while the checks run, so that this adds no delay.
   const startup = inputs['wait-for'] && measureStartup(context, startedAt)
   const report = await verifyCluster({ ...context, log: kit.log }, options, context.spec)
   const findings = [...report.findings, ...(during?.findings ?? [])]

@@ -35,7 +35,7 @@ export const CHECK_NAMES = Object.keys(CHECKS)
 
 export async function loadChecks(): Promise<Check[]> {
   const checks: Check[] = []
-  // They share modules, which jest can't load for several at once.
+  // Checks are loaded one at a time: they share modules, which jest can't load concurrently.
   for (const load of Object.values(CHECKS)) checks.push(await load())
   return checks
 }

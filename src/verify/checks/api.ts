@@ -12,7 +12,7 @@ export const api: Check = {
   run: async (facts) => evaluateApi(await facts.servers()),
 }
 
-/** etcd and the API server keep running without it, so nothing else on that server shows it. */
+/** etcd and the API server keep running when RKE2 stops, so only its systemd unit shows that it has. */
 const isStopped = ({ unit }: ServerProbe) => unit === 'inactive' || unit === 'failed'
 
 export function evaluateApi(servers: readonly NodeAnswer<ServerProbe>[]): Verdict {
@@ -44,7 +44,7 @@ export function evaluateApi(servers: readonly NodeAnswer<ServerProbe>[]): Verdic
   const broken = [...stopped, ...unready].map(({ node }) => node.name)
   return fail('api-not-ready')(faults.join('; '), remedy, {
     evidence,
-    // Nothing else stops RKE2, whatever state the machine is in.
+    // No deeper fault explains a stopped RKE2, whatever state the machine is in.
     on: stopped.length ? [] : [...broken, ...silent.map(({ name }) => name)],
     ...(stopped.length
       ? { cause: 'rke2', breaks: stopped.map(({ node }) => node.name) }

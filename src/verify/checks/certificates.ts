@@ -13,7 +13,7 @@ export const certificates: Check = {
   run: async (facts) => evaluateCertificates(await facts.network()),
 }
 
-// RKE2 warns from then on (pkg/certmonitor of k3s).
+// RKE2 starts to warn this many days before a CA certificate expires (pkg/certmonitor of k3s).
 const AUTHORITY_DAYS = 365
 
 const DAY_SECONDS = 86_400

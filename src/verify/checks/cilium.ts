@@ -23,8 +23,8 @@ export const cilium: Check = {
 
 /**
  * @param agents one per machine of the cluster, to notice a node that the DaemonSet does not count
- * @param others nodes without a known machine, which it counts too
- * @param unregistered machines without a Node, which it does not count
+ * @param others nodes without a known machine, which the DaemonSet counts too
+ * @param unregistered machines without a Node, which the DaemonSet does not count
  * @param away nodes that do not report, whose pods count as unavailable
  */
 export function evaluateCilium(
@@ -72,7 +72,7 @@ export function evaluateCilium(
   const missing = Math.max(
     ...[daemonset, operator].map((one) => (one ? one.desired - one.available : Number.POSITIVE_INFINITY)),
   )
-  // A pod that is away may be the one of such a node.
+  // An unavailable pod may be on a node that does not report.
   const on = missing > bad.length ? [...new Set([...bad, ...away])] : bad
   const isCovered =
     missing <= on.length && daemonset?.desired === agents.length + others.length - unregistered.length

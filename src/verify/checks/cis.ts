@@ -35,18 +35,18 @@ export const cis: Check = {
 
 const KUBE_BENCH = 'docker.io/aquasec/kube-bench:v0.15.6'
 
-/** kube-bench's newest benchmark for RKE2. Its files of tests are `targets`; that of policies has only manual controls. */
+/** kube-bench's newest benchmark for RKE2. It calls its test files `targets`; the `policies` target has only manual controls. */
 const BENCHMARK = 'rke2-cis-1.8'
 type Role = 'server' | 'agent'
 const TARGETS: Readonly<Record<Role, string>> = { server: 'master,etcd,controlplane,node', agent: 'node' }
 
 /**
- * 1.1.8 is about the manifest of etcd's pod, but this benchmark looks at etcd's own configuration. With `profile: cis` that belongs to the
+ * 1.1.8 is about the manifest of etcd's pod, but this benchmark looks at etcd's own configuration. With `profile: cis` that file belongs to the
  * user etcd, as 1.1.12 asks for (rancher/rke2, pkg/executor/staticpod).
  */
-const MISTAKEN = '1.1.8'
+const FAULTY_CONTROL = '1.1.8'
 
-/** The lines are those of check-cis-report.py. */
+/** The log patterns match the lines that check-cis-report.py prints. */
 export const runOn = (role: Role): TestRun => ({
   suite: {
     name: 'cis',
@@ -76,7 +76,7 @@ export function cisManifest(run: TestRun, role: Role, image: string) {
   const nodes = { matchExpressions: [{ key: 'node-role.kubernetes.io/control-plane', operator }] }
   return [
     privilegedNamespace(namespace),
-    // The namespace's own one may not exist yet when the pod is created.
+    // The namespace's default ServiceAccount may not exist yet when the pod is created.
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata },
     {
       apiVersion: 'v1',
@@ -103,10 +103,10 @@ export function cisManifest(run: TestRun, role: Role, image: string) {
               'run',
               `--benchmark=${BENCHMARK}`,
               `--targets=${TARGETS[role]}`,
-              `--skip=${MISTAKEN}`,
+              `--skip=${FAULTY_CONTROL}`,
               '--json',
             ],
-            // Without this SELinux hides the files.
+            // Without this type, SELinux hides RKE2's files.
             securityContext: { seLinuxOptions: { type: 'spc_t' } },
             volumeMounts: [{ name: 'rke2', mountPath: '/var/lib/rancher', readOnly: true }],
           },

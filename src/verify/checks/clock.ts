@@ -14,7 +14,7 @@ export const clock: Check = {
   },
 }
 
-// etcd warns from then on (rafthttp).
+// etcd warns about a larger clock difference (rafthttp).
 const LIMIT_MS = 1_000
 // An API server rejects tokens that another one has issued "later" than this: "token is not valid yet" (the leeway of go-jose).
 const TOKEN_LIMIT_MS = 60_000
@@ -30,11 +30,11 @@ export function evaluateClock(
     ms: aheadOfOthers(node.privateIp, servers),
   }))
   const ofAgents = answers(agents).map(({ node, answer }) => ({ name: node.name, ms: answer.clockMs }))
-  // A single server has no other to compare it with.
+  // A single server has no other server to compare its clock with.
   const all = [...(servers.length > 1 ? ofServers : []), ...ofAgents]
   const evidence = groupedEvidence(all.map(toRemark))
   const wrongServers = wrong(ofServers)
-  // If a server's clock is wrong, those of agents look wrong too.
+  // If a server's clock is wrong, the agents' clocks look wrong too.
   const off = wrongServers.length ? wrongServers : wrong(ofAgents)
   const detail = groupLines(off.map(toRemark)).slice(0, SHOWN).join('; ')
   if (wrongServers.some(({ ms }) => Math.abs(ms ?? 0) > TOKEN_LIMIT_MS))

@@ -31,7 +31,7 @@ export const conformance: Check = {
 
 /**
  * The Kubernetes version in a release of RKE2. v1.36.4-rc1+rke2r1 also has v1.36.4: RKE2's release candidates contain a released
- * Kubernetes, and only those have an image.
+ * Kubernetes, and only released versions have a conformance image.
  */
 export const kubernetesVersion = (rke2Version: string): string => rke2Version.replace(/(-rc\d+)?\+.*/, '')
 

@@ -20,7 +20,7 @@ export const connectivityTest: Check = {
     const taints = permanentTaints(probe.taints)
     if (taints.everywhere) return skip(describeUntolerated(taints.keys))
     const run = CONNECTIVITY_TEST_RUNS[context.connectivityTest?.mode ?? 'smoke']
-    // cilium-cli only knows the taint of kubeadm's servers. Without this it waits for pods that no second node accepts.
+    // cilium-cli only knows the taint of kubeadm's servers. Without --single-node it waits for pods that no second node accepts.
     const singleNode = countOpenNodes(probe) === 1
     return await runTests({
       context,
@@ -42,11 +42,11 @@ export const connectivityTestManifest = (
   run: ConnectivityTestRun,
   { singleNode }: { readonly singleNode: boolean },
 ): object[] => [
-  // cilium-cli uses namespaces that exist. Its pods need rights that the Pod Security Standards keep back.
+  // cilium-cli reuses existing namespaces. Its pods need privileges that the Pod Security Standards deny.
   ...namespacesOf(run.namespace).map(privilegedNamespace),
   ...testRunManifest(run, {
     image: CILIUM_CLI_IMAGE,
-    // The one of the image can only be entered by root.
+    // Only root can enter the image's own working directory.
     workingDir: '/tmp',
     command: [
       'cilium',

@@ -79,10 +79,10 @@ const exampleOf = (nodes: number) => (one: Unreached) => ({
   to: one.to.slice(0, nodes > 50 ? 5 : nodes),
 })
 
-// The single pairs are not known.
+// Above this many failed pairs, the individual pairs are not known.
 const MAX_LISTED = 1_000
 
-/** `pr-42-agent-1 → pr-42-agent-2 (pod): no answer`. Nothing if not all pairs are listed. */
+/** `pr-42-agent-1 → pr-42-agent-2 (pod): no answer`. Returns no failures unless all pairs are listed. */
 function failuresIn(unreached: readonly Unreached[], pairs: number): { failures?: readonly string[] } {
   if (pairs > MAX_LISTED) return {}
   const listed = unreached.flatMap(({ from, to, path, why }) =>

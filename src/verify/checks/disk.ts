@@ -15,7 +15,7 @@ export const disk: Check = {
   },
 }
 
-/** The limit for 99 of 100 writes from etcd's documentation, and that for round trips from its alert rules. */
+/** The p99 limits for writes come from etcd's documentation, and the limit for round trips from its alert rules. */
 const LIMITS = [
   { of: 'fsync', what: 'log write', limitMs: 10 },
   { of: 'commit', what: 'database write', limitMs: 25 },
@@ -55,17 +55,11 @@ export function evaluateDisk(
       { evidence, on: silent.map(({ node }) => node.name) },
     )
   const slow = measured.filter(({ ms, limitMs }) => ms > limitMs)
-  if (slow.length)
-    return warn('etcd-slow')(
-      shorten(
-        slow.map(
-          ({ name, what, ms, limitMs }) =>
-            `${name}: ${ms} ms for a ${what} (recommended limit ${limitMs} ms)`,
-        ),
-      ),
-      slow.some(({ of }) => of !== 'peers') ? fasterDisk() : NEARER_SERVERS,
-      { evidence },
-    )
+  const lines = slow.map(
+    ({ name, what, ms, limitMs }) => `${name}: ${ms} ms for a ${what} (recommended limit ${limitMs} ms)`,
+  )
+  const remedy = slow.some(({ of }) => of !== 'peers') ? fasterDisk() : NEARER_SERVERS
+  if (slow.length) return warn('etcd-slow')(shorten(lines), remedy, { evidence })
   const [least] = disks
   if (least && least.freePercent < LOW_PERCENT)
     return warn('disk-low')(shorten(space), makeSpace(), { evidence })
@@ -77,8 +71,8 @@ export function evaluateDisk(
   })
 }
 
-// etcd's first minutes are slow: RKE2 unpacks its images, and connections are new. Until that is less than one write in a hundred, the
-// median is used, and at first nothing.
+// etcd's first minutes are slow: RKE2 unpacks its images, and connections are new. Until those minutes hold under 1 % of the writes,
+// the median is used instead of p99. The first few writes are not judged at all.
 const FEW = 100
 const MANY = 100_000
 

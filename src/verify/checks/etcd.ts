@@ -12,7 +12,7 @@ import {
   oneLeader,
   warnings,
 } from './etcd/etcd-rules.ts'
-import { describeView, isLate, type Member, statesOfVoters, type View } from './etcd/etcd-view.ts'
+import { describeView, isTimeout, type Member, statesOfVoters, type View } from './etcd/etcd-view.ts'
 import { answers, missingAnswers, type NodeAnswer } from './probes/query-nodes.ts'
 import type { ServerProbe } from './probes/server-script.ts'
 import { BRING_BACK, type Check, fail, pass, type Verdict } from './verdict/check.ts'
@@ -41,13 +41,11 @@ export function evaluateEtcd(
   const members = views.find(({ etcd }) => etcd.members)?.etcd.members
   if (!members) return { ...withoutMembers(servers, views), evidence }
   const voters = statesOfVoters(members, servers, isForeign)
+  const names = servers.map(({ node }) => node.name)
   const verdict =
     oneCluster(views) ??
     noAlarm(views) ??
-    majority(
-      voters,
-      servers.map(({ node }) => node.name),
-    ) ??
+    majority(voters, names) ??
     membership(servers, members, voters, isForeign) ??
     oneLeader(views, members) ??
     allHealthy(voters) ??
@@ -63,7 +61,7 @@ function withoutMembers(servers: readonly NodeAnswer<ServerProbe>[], views: read
   const on = servers.map(({ node }) => node.name)
   const more = { on, cause: 'etcd', breaks: on } as const
   const isRunning = servers.some(({ node }) => node.state === 'running')
-  const isUnknown = views.every(({ etcd }) => etcd.errors.some(isLate))
+  const isUnknown = views.every(({ etcd }) => etcd.errors.some(isTimeout))
   if (servers.length && isRunning && isUnknown)
     return fail('etcd-timeout')(`the etcd query timed out on ${formatNames(on)}`, BRING_BACK, {
       ...more,

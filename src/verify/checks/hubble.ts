@@ -13,7 +13,7 @@ export const hubble: Check = {
   },
 }
 
-/** Only warnings, since workloads don't need it. @param agents names of the nodes that a relay without one is waiting for */
+/** Never fails, since workloads don't need Hubble. @param agents names of the nodes that an unscheduled relay is waiting for */
 export function evaluateHubble(
   found: ClusterProbe['cilium']['hubble'],
   agents: readonly string[] = [],

@@ -22,7 +22,7 @@ export const ingress: Check = {
   },
 }
 
-/** Without an ingress controller nothing does, however long the check is retried. */
+/** Without an ingress controller no node will answer, however long the check is retried. */
 const mayAnswerSoon = (facts: Facts): Promise<boolean> =>
   facts.cluster().then(
     ({ ingress }) => ingress !== false,

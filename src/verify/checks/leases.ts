@@ -17,13 +17,10 @@ export const leases: Check = {
     const answered = fromServers.flatMap((one) =>
       'answer' in one ? [[one.answer.hostname, one.node.name] as const] : [],
     )
-    // Of a server that did not answer, the host name is unknown. Of a selection, some servers may be missing.
+    // The host name of a server that did not answer is unknown, and a user's selection may leave out servers.
     const isComplete = answered.length === servers.length && !facts.context.isForeign
-    return evaluateLeases(
-      probe,
-      servers.map(({ name }) => name),
-      { names: new Map(answered), isComplete },
-    )
+    const serverNames = servers.map(({ name }) => name)
+    return evaluateLeases(probe, serverNames, { names: new Map(answered), isComplete })
   },
 }
 
@@ -37,7 +34,7 @@ interface Hosts {
   readonly isComplete: boolean
 }
 
-/** A lease can't have two holders, and who renews it is alive, whatever its Node says. */
+/** A lease can't have two holders, and a holder that renews it is alive, whatever its Node says. */
 export function evaluateLeases(
   { leases: read }: Pick<ClusterProbe, 'leases'>,
   servers: readonly string[],
@@ -61,17 +58,14 @@ export function evaluateLeases(
   const registered = `${pluralize(read.apiServers.length, 'API server')} ${read.apiServers.length === 1 ? 'has' : 'have'} registered for ${pluralize(servers.length, 'server')}`
   const nameOf = (host: string) => hosts.names.get(host) ?? host
   const present = read.apiServers.map(nameOf)
+  const remedy = 'Check the API server on the server that is missing from the evidence.'
   if (read.apiServers.length < servers.length)
-    return warn('api-server-missing')(
-      registered,
-      'Check the API server on the server that is missing from the evidence.',
-      {
-        evidence,
-        on: servers.filter((name) => !present.includes(name)),
-        // When an API server starts, Kubernetes 1.35 deletes its old identity before it creates the new one.
-        temporary: true,
-      },
-    )
+    return warn('api-server-missing')(registered, remedy, {
+      evidence,
+      on: servers.filter((name) => !present.includes(name)),
+      // When an API server starts, Kubernetes 1.35 deletes its old identity before it creates the new one.
+      temporary: true,
+    })
   if (read.apiServers.length > servers.length && hosts.isComplete)
     return warn('api-server-extra')(
       registered,

@@ -4,7 +4,7 @@ import { defineScript } from '../../platform/nodes/define-script.ts'
 import { formatNames, groupedEvidence } from '../../runtime/name-ranges.ts'
 import { step } from '../../runtime/next-step.ts'
 import { isOrAre, pluralize } from '../../runtime/pluralize.ts'
-import { isLate } from './etcd/etcd-view.ts'
+import { isTimeout } from './etcd/etcd-view.ts'
 import type { NodeProbe } from './probes/node-script.ts'
 import { answers, missingAnswers, type NodeAnswer, queryNodes } from './probes/query-nodes.ts'
 import type { ServerProbe } from './probes/server-script.ts'
@@ -17,7 +17,7 @@ export const machines: Check = {
   settles: true,
   async run(facts) {
     const [nodes, servers] = await Promise.all([facts.network(), facts.servers()])
-    const late = lateNodes(nodes, servers)
+    const late = slowNodes(nodes, servers)
     return evaluateMachines(nodes, late.length ? await queryNodes(facts.context, loadScript(), late) : [])
   },
 }
@@ -34,20 +34,20 @@ export type LoadProbe = z.output<typeof loadProbe>
 export const loadScript = () =>
   defineScript({ name: 'check-load', body, answer: loadProbe, timeoutSeconds: 60 })
 
-/** Without a container of Cilium nobody was asked, as after a stop of RKE2. An agent that says nothing had no time. */
+/** A Cilium agent that says nothing has timed out, unless it has no container to ask, as after RKE2 was stopped. */
 const messageOf = ({ agent, error }: NodeProbe) =>
   agent || error.startsWith('no cilium-agent container') ? error : 'timed out'
 
-/** Requests that a member of etcd answers by itself. */
+/** Whether the error is from a request that an etcd member answers without its peers. */
 const isLocal = (error: string) => /^(health|status): (?!etcdserver)/.test(error)
 
 /** Running machines that did not answer, or on which a request timed out. */
-export function lateNodes(
+export function slowNodes(
   nodes: readonly NodeAnswer<NodeProbe>[],
   servers: readonly NodeAnswer<ServerProbe>[],
 ): ClusterNode[] {
   const isSlow = (one: NodeAnswer<unknown>, ...messages: readonly string[]) =>
-    one.node.state === 'running' && ('reason' in one || messages.some(isLate))
+    one.node.state === 'running' && ('reason' in one || messages.some(isTimeout))
   const slow = [
     ...nodes.filter((one) => isSlow(one, ...('answer' in one ? [messageOf(one.answer)] : []))),
     // Without a quorum, other requests to etcd and the API time out too.
@@ -58,7 +58,7 @@ export function lateNodes(
   return nodes.map(({ node }) => node).filter(({ name }) => slow.includes(name))
 }
 
-// Waiting for a processor for half of the time, or that many processes for each, is more than a short peak.
+// CPU pressure for half of the time, or this many processes per processor, is more than a short peak.
 const BUSY_PERCENT = 50
 const BUSY_LOAD = 4
 
@@ -66,8 +66,8 @@ const isBusy = ({ load, processors, waiting }: LoadProbe) =>
   waiting === null ? load >= BUSY_LOAD * processors : waiting >= BUSY_PERCENT
 
 /**
- * A busy machine is only a fault if something was late on it.
- * @param loads of the machines on which something was
+ * A busy machine is only a fault if a request timed out on it.
+ * @param loads the load of the machines on which a request timed out
  */
 export function evaluateMachines(
   nodes: readonly NodeAnswer<unknown>[],

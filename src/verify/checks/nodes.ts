@@ -40,7 +40,7 @@ export function evaluateNodes(
   const complete = new Set(groups.flatMap(({ names, lacks }) => (lacks.length ? [] : names)))
   const evidence = [
     ...firstLines(groups.map(describe)),
-    ...firstLines(expected.flatMap((some) => describeMarks(some, complete))),
+    ...firstLines(expected.flatMap((some) => describeRequested(some, complete))),
   ]
   const versions = [...new Set(groups.map(({ version }) => version))]
   if (!machines.length)
@@ -67,14 +67,14 @@ export function evaluateNodes(
 }
 
 /**
- * What a fault of a node is:
+ * The kinds of a node's faults:
  * - unselected: its machine was not selected
- * - gone: its machine does not exist, or not in this cluster
+ * - deleted: its machine does not exist, or not in this cluster
  * - away: it does not report, for which the machine or RKE2 may be the reason
  * - wrong: anything else
  */
 interface NodeFault extends Remark {
-  readonly kind: 'unselected' | 'gone' | 'away' | 'wrong'
+  readonly kind: 'unselected' | 'deleted' | 'away' | 'wrong'
   readonly remedy: Remedy
   readonly isServer?: boolean
 }
@@ -82,7 +82,7 @@ interface NodeFault extends Remark {
 const NEVER_JOINED =
   'If the machine never joined, read its journalctl -u rke2-agent (or rke2-server). The usual causes are the token, port 9345 and the node name.'
 
-/** The first one that a fault has is shown: it may mend the others too. */
+/** Only the first remedy that applies is shown, since it may fix the other faults too. */
 const REMEDIES = {
   select: () => 'Select the machines of all nodes, so that they can be checked.',
   removeLeftovers: leftoverNodesAdvice,
@@ -127,8 +127,8 @@ function originOf(
       breaks: [...of('unselected'), ...servers],
       ...(faults.every(({ kind }) => kind === 'unselected') ? { undecided: true } : {}),
     }
-  if (missing.faults.length || of('gone').length)
-    return { cause: 'machine', breaks: [...of('gone'), ...servers] }
+  if (missing.faults.length || of('deleted').length)
+    return { cause: 'machine', breaks: [...of('deleted'), ...servers] }
   return { on: wrong.length ? [] : of('away'), cause: 'kubelet', breaks: of('away') }
 }
 
@@ -163,8 +163,8 @@ function faultsOfAll(
       if (isForeign) return { name, what: 'was not selected', kind: 'unselected', remedy: 'select', isServer }
       const but = 'is registered, but'
       return stale && ready !== 'True' && showsEveryMachine(machines)
-        ? { name, what: `${but} its machine no longer exists`, kind: 'gone', remedy: 'removeLeftovers' }
-        : { name, what: `${but} matches no machine in this cluster`, kind: 'gone', remedy: 'findMachine' }
+        ? { name, what: `${but} its machine no longer exists`, kind: 'deleted', remedy: 'removeLeftovers' }
+        : { name, what: `${but} matches no machine in this cluster`, kind: 'deleted', remedy: 'findMachine' }
     }),
   ]
 }
@@ -175,7 +175,7 @@ type Fault = Pick<NodeFault, 'what' | 'remedy'>
 function absenceOf({ ready, stale }: NodeGroup, { state }: ClusterNode): Fault[] {
   const faults: Fault[] = []
   if (state !== 'running') faults.push({ what: `is ${state}`, remedy: 'describe' })
-  // A kubelet that runs says False itself; Unknown is what others say of a silent one.
+  // A running kubelet reports False itself; Kubernetes sets Unknown when the kubelet is silent.
   if (ready !== 'True')
     faults.push({
       what: `is not Ready (${ready})`,
@@ -212,7 +212,7 @@ const describe = ({ names, ready, version, roles }: NodeGroup) =>
   `${formatNames(names)}: ${ready === 'True' ? 'Ready' : `Ready ${ready}`}, ${version}, roles ${roles.join('+') || 'none'}`
 
 /** The requested labels and taints, of those nodes that have them all. */
-function describeMarks(nodes: ExpectedNodes, complete: ReadonlySet<string>): string[] {
+function describeRequested(nodes: ExpectedNodes, complete: ReadonlySet<string>): string[] {
   const marks = describeLabelsAndTaints(nodes).join(', ')
   const names = nodes.names.filter((name) => complete.has(name))
   return marks && names.length

@@ -12,7 +12,7 @@ export const ports: Check = {
   run: async (facts) => evaluatePorts(await facts.network()),
 }
 
-/** Ports by node on which it accepts connections. */
+/** The ports on which each node accepts connections, by node name. */
 type Listening = ReadonlyMap<string, readonly number[]>
 
 export function evaluatePorts(nodes: readonly NodeAnswer<NodeProbe>[]): Verdict {
@@ -59,7 +59,7 @@ interface Blocked {
   readonly why: string
 }
 
-// Nodes can't work without these. The other ports are for metrics and flows.
+// Nodes can't work without these ports. The other ports are for metrics and flows.
 const ESSENTIAL: readonly number[] = [...NEEDED_PORTS['on servers'], ...NEEDED_PORTS['between servers']]
 
 /** A port is only blocked if the other node listens there: otherwise there is nothing to reach. */

@@ -10,7 +10,7 @@ export const secrets: Check = {
   run: async (facts) => evaluateSecrets(await facts.servers()),
 }
 
-// A start fetches the newest keys, which RKE2 keeps in etcd.
+// When RKE2 starts, it fetches the newest keys from etcd.
 const RESTART = 'restart RKE2 on the servers, one at a time: systemctl restart rke2-server'
 
 export function evaluateSecrets(servers: readonly NodeAnswer<ServerProbe>[]): Verdict {

@@ -18,7 +18,7 @@ const DRILLS: Readonly<Record<string, () => Promise<Drill>>> = {
 }
 
 export const DRILL_NAMES = Object.keys(DRILLS)
-/** A server is away during them, so others have to take over. */
+/** These drills take a server down, so they need other servers to take over. */
 export const NEEDS_PEERS = [
   'lose-one-server',
   'lose-leader',
@@ -43,7 +43,7 @@ export function drillsOf(
 
 export async function loadDrills(): Promise<Drill[]> {
   const drills: Drill[] = []
-  // They share modules, which jest can't load for several at once.
+  // Drills are loaded one at a time: they share modules, which jest can't load concurrently.
   for (const load of Object.values(DRILLS)) drills.push(await load())
   return drills
 }

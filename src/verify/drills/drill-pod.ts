@@ -52,7 +52,7 @@ const DEPLOYMENT = {
 }
 
 const placed = z.object({
-  /** Where it is ready; empty if nowhere. */
+  /** The node on which the pod is ready; empty if there is none. */
   node: z.string(),
   /** The status of the victim's condition Ready: True, False or Unknown. */
   victimReady: z.string(),

@@ -13,9 +13,9 @@ export interface Loss {
   writes?: Writes
   healthy?: number
   newLeader?: string
-  /** Until the API answered through every address of the load balancer; also undefined if there is none. */
+  /** Seconds until the API answered through every address of the load balancer; also undefined without a load balancer. */
   balancerSeconds?: number | undefined
-  /** Until the load balancer removed the lost machines; undefined if it has no health checks of its own. */
+  /** Seconds until the load balancer removed the lost machines; undefined if it has no health checks of its own. */
   removedSeconds?: number | undefined
   restoredSeconds?: number
   /** Why the drill ended early. */
@@ -45,7 +45,7 @@ export function evaluateLoss(loss: Loss, longestWriteGap: number): Verdict {
       more,
     )
   return (
-    gapFault(writes, longestWriteGap, remedyForGap(writes), more) ??
+    failIfGapTooLong(writes, longestWriteGap, remedyForGap(writes), more) ??
     pass(
       `${victim} was powered off: writes failed for ${(writes.longestGapMs / 1000).toFixed(1)} s (limit ${longestWriteGap} s), and the cluster recovered ${restoredSeconds.toFixed(0)} s after its restart`,
       more,
@@ -57,7 +57,7 @@ export function evaluateLoss(loss: Loss, longestWriteGap: number): Verdict {
 const USUAL_ELECTION_MS = 10_000
 const AFTERWARDS_MS = 5_000
 
-/** What to look at, as the measurements say how long the election was, and what came after it. */
+/** The advice depends on how much of the gap was the election, and how much came after it. */
 export function remedyForGap({ electionMs, longestGapMs }: Writes): string {
   if (electionMs === null)
     return 'etcd kept its leader, so an election was not the cause. Check the load on the servers, and /var/log/pods/kube-system_kube-apiserver-*.'
@@ -70,7 +70,7 @@ export function remedyForGap({ electionMs, longestGapMs }: Writes): string {
 }
 
 /** Fails if there were no writes for longer than allowed. */
-export function gapFault(
+export function failIfGapTooLong(
   { longestGapMs }: Writes,
   longestWriteGap: number,
   remedy: string,

@@ -3,7 +3,7 @@ import { type Figure, fail, type Verdict } from '../checks/verdict/check.ts'
 import { formatFigure } from '../report/conclusion.ts'
 import { gapsOf, logsOf, longestOutage, type Request, type Traffic } from '../report/traffic.ts'
 
-/** What users may notice; times in ms. One that is not set is only measured. */
+/** Limits on what users may notice; times in ms. A value without a limit is only measured. */
 export type TrafficLimits = {
   readonly [Name in
     | 'writeGap'
@@ -44,7 +44,7 @@ export function evaluateTraffic(verdict: Verdict, traffic: Traffic, limits: Traf
   const exceeded = measured.filter(({ value, limit = Infinity }) => value > limit)
   const unknown = [...new Set([...traffic.faults, ...endedEarly(traffic)])]
   const { figures = [], evidence = [] } = verdict
-  // A drill has some of them already, with the values that it expects.
+  // A drill has some of these figures already, with the values that it expects.
   const added = measured.filter(({ name }) => !figures.some((figure) => figure.name === name))
   const all = {
     ...verdict,
@@ -127,7 +127,7 @@ function summarize(traffic: Traffic, kind: Request['kind']) {
     ok: bySpeed.length,
     no: those('no').length,
     lost: those('lost').length,
-    // Of the node that fared worst: the success of another one does not help its users.
+    // The worst node's gap counts: the success of another node does not help its users.
     gap: Math.max(0, ...logs.map((log) => gapsOf(log)[0]?.ms ?? 0)),
     slowest: bySpeed[Math.floor(bySpeed.length * 0.99)]?.ms ?? 0,
   }

@@ -60,6 +60,6 @@ export const figure = (
   expectation: Expectation | undefined = EXPECTATIONS[name],
 ): Figure => ({ name, value, unit, ...expectation })
 
-/** None if the drill ended before it was measured. */
+/** Returns no figure if the drill ended before the value was measured. */
 export const secondsFigure = (name: string, value: number | undefined): Figure[] =>
   value === undefined ? [] : [figure(name, value, 's')]

@@ -13,7 +13,7 @@ export async function findLeader(
   servers: readonly ClusterNode[],
 ): Promise<ClusterNode | Verdict> {
   return (
-    whyNotReady(servers) ??
+    failIfNotReady(servers) ??
     leaderOf(await queryNodes(context, serverScript({ atOnce: true }), servers)) ??
     fail('no-leader')('not started: no etcd leader found', 'Run the drill again when the etcd check passes.')
   )
@@ -23,7 +23,7 @@ export const tooFewServers = (reason: string): Verdict =>
   fail('too-few-servers')(`not started: ${reason}`, 'This drill needs at least 3 servers.')
 
 /** Checks that the remaining servers would keep the quorum. */
-export function whyNotReady(servers: readonly ClusterNode[]): Verdict | undefined {
+export function failIfNotReady(servers: readonly ClusterNode[]): Verdict | undefined {
   const running = servers.filter(({ state }) => state === 'running')
   if (!quorumOf(servers.length).tolerated)
     return tooFewServers(

@@ -8,7 +8,7 @@ import type { Drill } from './drill.ts'
 import { drillPod, type PlacedPod, TOLERATION_SECONDS } from './drill-pod.ts'
 import { requestEvidence, requestFigures } from './evaluate-loss.ts'
 import { secondsFigure } from './expected-figures.ts'
-import { whilePoweredOff, whyNoPower } from './lose-machines.ts'
+import { skipIfNoPowerControl, whilePoweredOff } from './lose-machines.ts'
 import { runSafely } from './run-safely.ts'
 import { waitForRecovery } from './wait-for-recovery.ts'
 import type { Writing } from './while-writing.ts'
@@ -20,9 +20,9 @@ export const loseAgent: Drill = {
   run: lose,
 }
 
-// An image may have to be pulled, in clusters without RKE2's own ones.
+// An image may have to be pulled, in clusters without RKE2's bundled images.
 const START_SECONDS = 60
-/** Twice as long as it should take: 50 s until the node counts as lost, and the pod's toleration. */
+/** Twice as long as the pod's move should take: 50 s until the node counts as lost, and the pod's toleration. */
 const MOVE_SECONDS = 180
 
 /** The measurements of the drill. Fields are missing if it ended earlier. */
@@ -41,7 +41,7 @@ async function lose(context: CheckContext, longestWriteGap: number): Promise<Ver
   const { servers, agents } = await context.nodes()
   const running = agents.filter((agent) => agent.state === 'running')
   const [writer] = servers
-  const noPower = whyNoPower(context, agents)
+  const noPower = skipIfNoPowerControl(context, agents)
   if (noPower) return noPower
   if (running.length < 2 || !writer) return skip('with fewer than 2 agents, pods have nowhere to go')
   const move: Move = {}

@@ -10,8 +10,8 @@ import { evaluateLoss, type Loss } from './evaluate-loss.ts'
 import { findLeader } from './find-leader.ts'
 import { runSafely } from './run-safely.ts'
 import {
-  healthyOf,
-  returnPower,
+  countHealthy,
+  restorePower,
   waitForBalancer,
   waitForNewLeader,
   waitForPowerOff,
@@ -25,7 +25,7 @@ import type { Writing } from './while-writing.ts'
 export interface Target {
   /** For the report: the name of the machine or zone. */
   readonly name: string
-  /** For the log: what it is. */
+  /** For the log: what the target is, such as `the etcd leader`. */
   readonly what: string
   readonly machines: readonly ClusterNode[]
 }
@@ -39,7 +39,7 @@ interface Scene {
 /**
  * Cuts the power of some machines, measures what users of the API notice, and starts the machines again. Refuses if the servers that
  * stay would not have a majority.
- * @param choose picks them, or says why it can't. Pure
+ * @param choose a pure function that picks the machines, or says why it can't
  */
 export async function loseMachines(
   context: CheckContext,
@@ -48,7 +48,7 @@ export async function loseMachines(
 ): Promise<Verdict> {
   const nodes = await context.nodes()
   const { servers } = nodes
-  const noPower = whyNoPower(context, servers)
+  const noPower = skipIfNoPowerControl(context, servers)
   if (noPower) return noPower
   const leader = await findLeader(context, servers)
   if ('status' in leader) return leader
@@ -83,8 +83,11 @@ async function lose(context: CheckContext, scene: Scene, writing: Writing, loss:
   loss.writes = await writing.read()
 }
 
-/** Whether there is a machine whose power this action can't cut. */
-export const whyNoPower = (context: CheckContext, nodes: readonly ClusterNode[]): Verdict | undefined =>
+/** Skips the drill if this action can't cut the power of one of these machines. */
+export const skipIfNoPowerControl = (
+  context: CheckContext,
+  nodes: readonly ClusterNode[],
+): Verdict | undefined =>
   nodes.every((node) => context.canCutPower(node))
     ? undefined
     : skip('rke2-action can’t power off your own machines')
@@ -102,7 +105,7 @@ export async function whilePoweredOff(
     await allOf(machines.map(({ instanceId }) => context.cutPower(instanceId)))
     await watch()
   } finally {
-    await returnPower(context, machines)
+    await restorePower(context, machines)
     note(`starting ${name} again`, nodesAre('joining', machines))
   }
 }
@@ -130,7 +133,7 @@ async function watch(
     loss.writes = await waitForWrites(own, read)
     note('writes are accepted')
     const results = await waitForNewLeader(own, survivors, loss.voters)
-    loss.healthy = healthyOf(results)
+    loss.healthy = countHealthy(results)
     loss.newLeader = leaderOf(results)?.name ?? ''
     loss.balancerSeconds = await waitForBalancer(own)
   }

@@ -2,7 +2,7 @@ import type { Drill } from './drill.ts'
 import { loseLeader } from './lose-leader.ts'
 import { loseMachines } from './lose-machines.ts'
 
-/** The worst case: the leader. */
+/** This drill tests the worst case, the loss of the leader. */
 export const loseOneServer: Drill = {
   name: 'lose-one-server',
   claim:
@@ -10,7 +10,7 @@ export const loseOneServer: Drill = {
   run: loseLeader.run,
 }
 
-/** What `lose-one-server` is in a run that loses the leader as well. */
+/** Replaces `lose-one-server` in a run that also has `lose-leader`. */
 export const loseFollower: Drill = {
   name: loseOneServer.name,
   claim:

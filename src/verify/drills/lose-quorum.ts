@@ -11,7 +11,7 @@ import type { Drill } from './drill.ts'
 import { requestEvidence } from './evaluate-loss.ts'
 import { secondsFigure } from './expected-figures.ts'
 import { findLeader, tooFewServers } from './find-leader.ts'
-import { whilePoweredOff, whyNoPower } from './lose-machines.ts'
+import { skipIfNoPowerControl, whilePoweredOff } from './lose-machines.ts'
 import { runSafely } from './run-safely.ts'
 import body from './scripts/drill-view.sh'
 import { namesOf, waitForPowerOff, waitForRecovery } from './wait-for-recovery.ts'
@@ -41,7 +41,7 @@ export const viewScript = () => defineScript({ name: 'drill-view', body, answer:
 /** The measurements of the drill. Fields are missing if it ended earlier. */
 interface Outage {
   readonly victims: readonly ClusterNode[]
-  /** On the server that stayed. */
+  /** What the remaining server showed before and during the outage. */
   before?: View
   during?: View
   /** Writes during the outage. */
@@ -51,7 +51,7 @@ interface Outage {
 
 async function loseMajority(context: CheckContext): Promise<Verdict> {
   const { servers } = await context.nodes()
-  const noPower = whyNoPower(context, servers)
+  const noPower = skipIfNoPowerControl(context, servers)
   if (noPower) return noPower
   const leader = await findLeader(context, servers)
   if ('status' in leader) return leader

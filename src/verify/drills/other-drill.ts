@@ -1,9 +1,10 @@
-import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { allNodes, type ClusterNode } from '../../decisions/state/nodes.ts'
 import { firstLineOf, UserError } from '../../runtime/errors.ts'
 import { mayBeRunning, processMark } from '../../runtime/process-mark.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
 import type { CheckContext } from '../checks/probes/check-context.ts'
 import { answers, queryNodes } from '../checks/probes/query-nodes.ts'
+import { restorePower, waitForRecovery } from './wait-for-recovery.ts'
 import { type FoundDrill, findDrill, KEEP_SECONDS, stopWriter } from './writer-scripts.ts'
 
 interface OtherDrill extends FoundDrill {
@@ -22,7 +23,7 @@ export async function awaitOtherDrill(context: CheckContext): Promise<boolean> {
   const killed = await waitFor({
     ...context,
     what: `another run’s drill on ${context.cluster}`,
-    // A run that was killed counts as running for so long.
+    // A killed run still counts as running for KEEP_SECONDS.
     withinSeconds: onBusy === 'wait' ? Math.max(timeout, KEEP_SECONDS) : 2 * KEEP_SECONDS,
     next: 'Wait for that run to end, or cancel it.',
     probe: async () => {
@@ -30,7 +31,7 @@ export async function awaitOtherDrill(context: CheckContext): Promise<boolean> {
       if (!drill || hasEnded(drill)) return { done: drill }
       const before = seen.get(drill.run) ?? drill.until
       seen.set(drill.run, drill.until)
-      // Only a run that lives puts it off.
+      // Only a run that is alive extends its deadline.
       if (onBusy === 'fail' && drill.until > before) throw isBusy(context, drill)
       return { notYet: describe(drill) }
     },
@@ -46,7 +47,7 @@ async function findOtherDrill(context: CheckContext): Promise<OtherDrill | undef
   return drills.find((drill) => !hasEnded(drill)) ?? drills.find(({ stopped }) => !stopped)
 }
 
-/** Whether its writer is no longer needed. This process has one drill at a time, and is about to start the next one. */
+/** Whether a drill's writer is no longer needed. This process runs one drill at a time, and is about to start the next one. */
 const hasEnded = ({ holder, until, now }: FoundDrill) =>
   now >= until ||
   (holder !== null &&
@@ -69,4 +70,26 @@ async function stopKilled(context: CheckContext, { run, holder, node }: OtherDri
       ? `${what} was interrupted, and its test data could not be deleted: ${firstLineOf(result.reason)}`
       : `${what} was interrupted. Its test writes have now been stopped`,
   )
+}
+
+/**
+ * Starts machines that a drill stopped and could not start again because its run was killed. This comes before the checks, so that
+ * they see the cluster as it was before the drill.
+ * @throws UserError if the drill is still running, see {@link awaitOtherDrill}
+ */
+export async function healKilledDrill(context: CheckContext): Promise<void> {
+  if (!(await findVictims(context)).length) return
+  await awaitOtherDrill(context)
+  const victims = await findVictims(context)
+  if (!victims.length) return
+  for (const { name, state } of victims)
+    context.log.warning(`starting ${name}, which an interrupted drill left ${state}`)
+  await restorePower(context, victims)
+  await waitForRecovery(context)
+  // Without an API, what the drill had created could not be deleted.
+  await awaitOtherDrill(context)
+}
+
+async function findVictims(context: CheckContext): Promise<ClusterNode[]> {
+  return allNodes(await context.nodes()).filter(({ underDrill }) => underDrill)
 }

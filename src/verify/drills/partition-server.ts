@@ -5,7 +5,7 @@ import type { CheckContext } from '../checks/probes/check-context.ts'
 import { queryAnyNode } from '../checks/probes/query-nodes.ts'
 import { fail, pass, type Verdict } from '../checks/verdict/check.ts'
 import type { Drill } from './drill.ts'
-import { gapFault, remedyForGap, requestEvidence, requestFigures } from './evaluate-loss.ts'
+import { failIfGapTooLong, remedyForGap, requestEvidence, requestFigures } from './evaluate-loss.ts'
 import { secondsFigure } from './expected-figures.ts'
 import { findLeader, tooFewServers } from './find-leader.ts'
 import { runSafely } from './run-safely.ts'
@@ -113,7 +113,7 @@ function judge(
       more,
     )
   return (
-    gapFault(writes, longestWriteGap, remedyForGap(writes), more) ??
+    failIfGapTooLong(writes, longestWriteGap, remedyForGap(writes), more) ??
     pass(
       `${name} was cut off from the other servers for ${AWAY_SECONDS} s: writes failed for ${(writes.longestGapMs / 1000).toFixed(1)} s (limit ${longestWriteGap} s), and the isolated server accepted none`,
       more,

@@ -6,7 +6,7 @@ import type { CheckContext } from '../checks/probes/check-context.ts'
 import { missingAnswers, queryAnyNode, queryNodes } from '../checks/probes/query-nodes.ts'
 import { serviceAddress, startProbe } from './probe-scripts.ts'
 
-// The step before may have deployed it just now.
+// The step before may have deployed the application just now.
 const START_SECONDS = 60
 
 /** The writer and one more node that stays, an agent if possible: servers and agents may differ in what they reach. */
@@ -58,7 +58,7 @@ export async function startProbes(
   )
 }
 
-/** Nodes reach cluster IPs, but don't use the cluster's DNS. @returns empty if the host is no Service */
+/** Nodes reach cluster IPs, but don't use the cluster's DNS. @returns empty if the host is not a Service */
 async function findService(context: CheckContext, url: string, servers: readonly ClusterNode[]) {
   const { hostname } = new URL(url)
   const service = serviceOf(hostname)

@@ -23,7 +23,7 @@ export const serviceAddress = (service: { name: string; namespace: string }) =>
     timeoutSeconds: 40,
   })
 
-/** Fails with the reason if the first request does. @param address empty if the node resolves the name */
+/** Starts to request a URL. Fails with the reason if the first request fails. @param address empty if the node resolves the name */
 export const startProbe = (url: string, address: string): Script<unknown> =>
   defineScript({
     name: 'probe-start',

@@ -8,9 +8,9 @@ import type { CheckContext } from '../checks/probes/check-context.ts'
 import { queryAnyNode } from '../checks/probes/query-nodes.ts'
 import { fail, pass, type Verdict } from '../checks/verdict/check.ts'
 import type { Drill } from './drill.ts'
-import { gapFault, requestEvidence, requestFigures } from './evaluate-loss.ts'
+import { failIfGapTooLong, requestEvidence, requestFigures } from './evaluate-loss.ts'
 import { figure } from './expected-figures.ts'
-import { whyNotReady } from './find-leader.ts'
+import { failIfNotReady } from './find-leader.ts'
 import { runSafely } from './run-safely.ts'
 import body from './scripts/restart-server.sh'
 import { waitForRecovery } from './wait-for-recovery.ts'
@@ -29,7 +29,7 @@ const restartScript = () =>
     name: 'restart-server',
     body,
     answer: z.object({ seconds: z.number(), end }),
-    // After a power loss RKE2 was measured to need 132 s; this is a lot easier.
+    // After a power loss RKE2 was measured to need 132 s; a restart is much less work.
     timeoutSeconds: 600,
   })
 
@@ -43,7 +43,7 @@ interface Restarts {
 
 async function restartAll(context: CheckContext, longestWriteGap: number): Promise<Verdict> {
   const { servers } = await context.nodes()
-  const notReady = whyNotReady(servers)
+  const notReady = failIfNotReady(servers)
   if (notReady) return notReady
   const [writer, ...others] = servers
   if (!writer)
@@ -51,7 +51,7 @@ async function restartAll(context: CheckContext, longestWriteGap: number): Promi
       'not started: there are no servers',
       'Run the drill again when the etcd check passes.',
     )
-  // The one that writes comes last, so that the others are measured if its own API does not stay.
+  // The writer restarts last, so that the others are measured even if its own API goes down.
   const restarts: Restarts = { servers: [...others, writer], seconds: [] }
   return await runSafely(context, writer, {
     victims: [],
@@ -65,7 +65,7 @@ async function restart(context: CheckContext, { read, note }: Writing, restarts:
     context.log.info(...progressOf([server.name], restarts.seconds.length, restarts.servers.length))
     note(`restarting RKE2 on ${server.name}`)
     const { seconds } = await queryAnyNode(context, restartScript(), [server])
-    // The next one must not stop before this one counts again.
+    // The next server must not stop before this one has recovered.
     await waitForRecovery(context)
     restarts.seconds.push(seconds)
     restarts.writes = await read()
@@ -96,7 +96,7 @@ function judge(
       more,
     )
   return (
-    gapFault(
+    failIfGapTooLong(
       writes,
       longestWriteGap,
       'etcd and the API server should keep running while RKE2 restarts. Their logs in /var/log/pods show why they exited.',

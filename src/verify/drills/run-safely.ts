@@ -4,7 +4,7 @@ import { describeError } from '../../runtime/errors.ts'
 import type { CheckContext } from '../checks/probes/check-context.ts'
 import { queryAnyNode } from '../checks/probes/query-nodes.ts'
 import { fail, type Verdict } from '../checks/verdict/check.ts'
-import { type Course, type Writing, whileWriting } from './while-writing.ts'
+import { type Timeline, type Writing, whileWriting } from './while-writing.ts'
 
 interface Steps {
   /** Nodes that may be lost or cut off. */
@@ -20,13 +20,13 @@ interface Steps {
  * @param writer a server that stays
  */
 export async function runSafely(context: CheckContext, writer: ClusterNode, steps: Steps): Promise<Verdict> {
-  const course: Course = { events: [] }
+  const timeline: Timeline = { events: [] }
   let isStarted = false
   let reason: string | undefined
   try {
     await saveSnapshot(context, writer)
     const balancer = await context.balancer()
-    await whileWriting(context, writer, { balancer, course, victims: steps.victims }, (writing) => {
+    await whileWriting(context, writer, { balancer, timeline, victims: steps.victims }, (writing) => {
       isStarted = true
       return steps.measure(writing)
     })
@@ -34,7 +34,7 @@ export async function runSafely(context: CheckContext, writer: ClusterNode, step
     context.signal.throwIfAborted()
     reason = describeError(error)
   }
-  if (isStarted) return { ...steps.judge(reason), ...course }
+  if (isStarted) return { ...steps.judge(reason), ...timeline }
   return fail('not-started')(
     `not started: ${reason}`,
     'Nothing was broken. Fix the error and run the drill again.',

@@ -20,11 +20,11 @@ import type { Writes } from './writer-scripts.ts'
 
 // EC2's forced stop takes up to a few minutes.
 const STOP_SECONDS = 300
-// Election 5 to 10 s with RKE2's timers, and as long again when the vote is split.
+// An election takes 5 to 10 s with RKE2's timers, and as long again when the vote is split.
 const RESUME_SECONDS = 120
 // The load balancer drops a dead target after 30 s × 3 at the latest.
 const BALANCER_SECONDS = 180
-// If one in three connections still went to the dead server, all of these would succeed once in 130 times. A failed one takes 5 s.
+// If one in three connections still went to the dead server, this many would all succeed only once in 130 times. A failed connection takes 5 s.
 const CONNECTIONS = 12
 // After a power loss RKE2 was measured to need 92 to 132 s, and EC2 needs some minutes more.
 const RESTORE_SECONDS = 600
@@ -59,14 +59,14 @@ export const waitForNewLeader = (context: CheckContext, survivors: readonly Clus
       const results = await queryNodes(context, serverScript({ atOnce: true }), survivors)
       const leader = leaderOf(results)?.name
       const { needed } = quorumOf(voters)
-      const healthy = healthyOf(results)
+      const healthy = countHealthy(results)
       if (leader && healthy >= needed) return { done: results }
       return { notYet: `${healthy} of ${needed} needed voters healthy, leader ${leader ?? 'unknown'}` }
     },
   })
 
 /** How many servers report a healthy etcd member. */
-export const healthyOf = (results: readonly NodeAnswer<ServerProbe>[]) =>
+export const countHealthy = (results: readonly NodeAnswer<ServerProbe>[]) =>
   answers(results).filter(({ answer }) => answer.etcd.healthy).length
 
 /** Waits for a write that is accepted from now on. The leader is off, so only a new leader can accept it. */
@@ -120,7 +120,7 @@ export async function waitForBalancer(context: CheckContext): Promise<number | u
 /**
  * Waits until the load balancer no longer uses any of these machines.
  * @param isOver whether to stop waiting
- * @returns seconds; undefined if it was over before, or there are no health checks that AWS shows
+ * @returns seconds; undefined if `isOver` became true first, or there are no health checks that AWS shows
  */
 export function waitForRemoval(
   context: CheckContext,
@@ -147,7 +147,7 @@ export function waitForRemoval(
  * Starts the machines again. EC2 refuses that while they are still stopping. Ignores the run's signal: a cancelled drill must repair the
  * cluster too.
  */
-export async function returnPower(context: CheckContext, victims: readonly ClusterNode[]): Promise<void> {
+export async function restorePower(context: CheckContext, victims: readonly ClusterNode[]): Promise<void> {
   await allOf(
     victims.map(({ name, instanceId }) =>
       waitFor({
@@ -179,7 +179,7 @@ export async function waitForRecovery(context: CheckContext): Promise<number> {
     next: 'Read journalctl -u rke2-server on the server that was stopped.',
     probe: async (secondsLeft): Promise<Probe<true>> => {
       const facts = gatherFacts(context, { atOnce: true })
-      // The cheapest first, because scripts put load on a server that is starting. At the deadline, the checks name the cause.
+      // The cheapest checks come first, because scripts put load on a server that is starting. At the deadline, the checks name the cause.
       const notYet =
         (secondsLeft ? await unhealthyTarget(facts) : undefined) ??
         (await firstFailure([etcd, api], facts)) ??

@@ -4,17 +4,17 @@ import type { Script } from '../../platform/nodes/node-runner.ts'
 import { unpack } from '../../platform/nodes/node-text.ts'
 import { describeError, firstLineOf } from '../../runtime/errors.ts'
 import type { RunEvent } from '../../runtime/events.ts'
+import { groupedEvidence } from '../../runtime/name-ranges.ts'
 import { printableText } from '../../runtime/printable-text.ts'
 import { processMark } from '../../runtime/process-mark.ts'
 import { type Probe, waitFor } from '../../runtime/wait-for.ts'
 import type { CheckContext } from '../checks/probes/check-context.ts'
-import { queryAnyNode, queryNodes } from '../checks/probes/query-nodes.ts'
+import { answers, missingAnswers, queryAnyNode, queryNodes } from '../checks/probes/query-nodes.ts'
 import type { Finding } from '../report/report.ts'
 import { curvesOf, parseRequestLog, type RequestLog, type Traffic } from '../report/traffic.ts'
 import { awaitOtherDrill } from './other-drill.ts'
 import { chooseProbers, startProbes } from './probe-application.ts'
-import { keepRequests, type RequestSource, requestLog } from './probe-scripts.ts'
-import { stillInCluster, watchServers } from './watch-servers.ts'
+import { keepRequests, type RequestSource, requestLog, startWatch } from './probe-scripts.ts'
 import {
   KEEP_SECONDS,
   readWrites,
@@ -24,13 +24,13 @@ import {
   type Writes,
 } from './writer-scripts.ts'
 
-// After this many the writer has a steady pace.
+// After this many writes, the writer has a steady pace.
 const ENOUGH_WRITES = 10
-/** The writer of a killed run has ended by then, and its ConfigMap is old. */
+/** After this time, the writer of a killed run has ended and its ConfigMap is stale. */
 const OTHER_DRILL_SECONDS = 3 * KEEP_SECONDS
 
 /** The requests of a drill over time, and what happened meanwhile. The report shows it. */
-export interface Course {
+export interface Timeline {
   requests?: NonNullable<Finding['requests']>
   traffic?: Traffic
   readonly events: NonNullable<Finding['events']>
@@ -39,30 +39,30 @@ export interface Course {
 export interface Writing {
   /** Summarizes the requests since the writer had a steady pace. */
   read(): Promise<Writes>
-  /** Adds an event to the course of the drill, and logs it. */
+  /** Adds an event to the timeline of the drill, and logs it. */
   note(what: string, event?: RunEvent): void
 }
 
 interface WhileOptions extends Pick<WriterOptions, 'address' | 'balancer'> {
   /** Filled in meanwhile. */
-  readonly course: Course
+  readonly timeline: Timeline
   /** Nodes that may be lost or cut off, so that they can't request the application. */
   readonly victims?: readonly ClusterNode[]
   /** Servers whose outages are measured. */
   readonly servers?: readonly ClusterNode[]
-  /** What is measured, if it is no drill. */
+  /** The name of the change that is measured; undefined for a drill. */
   readonly change?: string
 }
 
 /**
  * Writes to the API, reads from it, and requests the user's application, while `measure` runs. Meanwhile no other run can start a drill.
- * @param writer the server that does it
+ * @param writer the server that sends the requests
  * @throws UserError if another run has a drill on this cluster, or the application does not answer at the start
  */
 export async function whileWriting<Result>(
   context: CheckContext,
   writer: ClusterNode,
-  { course, victims = [], servers = [], change, ...options }: WhileOptions,
+  { timeline, victims = [], servers = [], change, ...options }: WhileOptions,
   measure: (writing: Writing) => Promise<Result>,
 ): Promise<Result> {
   const run = String(context.clock.now())
@@ -92,13 +92,13 @@ export async function whileWriting<Result>(
         read: () => query(readWrites(now)),
         note(what, event) {
           context.log.info(what, event)
-          course.events.push({ after: (context.clock.now() - since) / 1000, what })
+          timeline.events.push({ after: (context.clock.now() - since) / 1000, what })
         },
       })
     } finally {
       watched = await stillInCluster(context, watched)
-      course.traffic = await readTraffic(context, { writer, probers, watched, since: now })
-      course.requests = curvesOf(course.traffic, now)
+      timeline.traffic = await readTraffic(context, { writer, probers, watched }, now)
+      timeline.requests = curvesOf(timeline.traffic, now)
     }
   } finally {
     clearInterval(keepAlive)
@@ -160,8 +160,8 @@ async function readTraffic(
     writer,
     probers,
     watched,
-    since,
-  }: { writer: ClusterNode; since: number } & Record<'probers' | 'watched', readonly ClusterNode[]>,
+  }: { writer: ClusterNode } & Record<'probers' | 'watched', readonly ClusterNode[]>,
+  since: number,
 ): Promise<Traffic> {
   const read = async (source: RequestSource, node: ClusterNode, from = 0): Promise<RequestLog | string> => {
     const unread = (why: string) => `the request log of ${node.name} could not be read: ${why}`
@@ -182,4 +182,27 @@ async function readTraffic(
     logs: results.filter((result) => typeof result !== 'string'),
     faults: results.filter((result) => typeof result === 'string'),
   }
+}
+
+/**
+ * Lets each server request its own API and etcd all the time. Warns about a server that is already down, such as one that `scale` is
+ * about to repair.
+ * @returns the servers that are being watched
+ */
+async function watchServers(context: CheckContext, servers: readonly ClusterNode[]): Promise<ClusterNode[]> {
+  const results = await queryNodes(context, startWatch(), servers)
+  const missing = groupedEvidence(missingAnswers(results))
+  if (missing.length)
+    context.log.warning(`the outages of these servers are not measured: ${missing.join('; ')}`)
+  return answers(results).map(({ node }) => node)
+}
+
+/** Leaves out servers that were removed meanwhile: `scale` chooses again once its new machines have joined. Never throws. */
+async function stillInCluster(
+  context: CheckContext,
+  watched: readonly ClusterNode[],
+): Promise<readonly ClusterNode[]> {
+  if (!watched.length) return watched
+  const { servers } = await context.nodes().catch(() => ({ servers: watched }))
+  return watched.filter(({ instanceId }) => servers.some((one) => one.instanceId === instanceId))
 }

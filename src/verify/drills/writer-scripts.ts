@@ -36,7 +36,7 @@ export type Writes = z.output<typeof writes>
 
 /** How long the writer continues after its run last read the results, in seconds. */
 export const KEEP_SECONDS = 40
-/** The writer changes its ConfigMap all the time. Only an outage as long as this makes it look like that of a killed run. */
+/** The writer changes its ConfigMap all the time. Only an outage this long makes the ConfigMap look like a killed run's. */
 const STALE_SECONDS = 20
 // An API server without etcd keeps a request open much longer than this.
 const REQUEST_TIMEOUT_SECONDS = 3
@@ -47,11 +47,11 @@ const THROUGH_BALANCER_SECONDS = 0.7
 
 /** Who runs a drill, as other runs read it. */
 const holder = z.object({
-  /** Page of the run, or its name. */
+  /** The URL or name of the run. */
   by: z.string(),
-  /** Its process; empty if unknown. */
+  /** The run's process; empty if unknown. */
   process: z.string(),
-  /** `upgrade` or `scale`, if it measures that instead of a drill. Then it only writes, and only through `balancer`. */
+  /** `upgrade` or `scale`, if the run measures that instead of a drill. Then the writer only writes, and only through `balancer`. */
   change: z.string().optional(),
 })
 type DrillHolder = z.output<typeof holder>
@@ -100,13 +100,13 @@ export const readWrites = (since: number) =>
   })
 
 const foundDrill = z.object({
-  /** Empty if there is none. */
+  /** The id of the drill; empty if there is no drill. */
   run: z.string(),
-  /** Null if the run has not said it. */
+  /** Null if the run has not recorded who it is. */
   holder: holder.nullable(),
-  /** It has ended, and its run may start the next one. */
+  /** The drill has ended, and its run may start the next one. */
   stopped: z.boolean(),
-  /** Its run is dead if it has not put this off by then. By the clock of the node, in seconds since the epoch, as `now`. */
+  /** The run counts as dead unless it extends this deadline. Like `now`, it is in seconds since the epoch, by the node's clock. */
   until: z.number(),
   now: z.number(),
   end,

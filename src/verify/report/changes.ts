@@ -48,17 +48,17 @@ function outageChanges({ kind, name, figures }: Finding, before: Finding | undef
 export function describeChanges({ rke2Version, checks, nodes, outages }: Changes, report: Report): string[] {
   const line = (label: string, names: readonly string[]) =>
     names.length ? [`${label}: ${formatNames(names)}`] : []
-  const those = (label: string, which: (change: Changes['checks'][number]) => boolean) =>
+  const checksLine = (label: string, which: (change: Changes['checks'][number]) => boolean) =>
     line(
       label,
       checks.filter(which).map(({ name }) => name),
     )
   const lines = [
-    ...those('newly failing', ({ after }) => after === 'fail'),
-    ...those('new warnings', ({ after }) => after === 'warn'),
-    ...those('fixed', ({ before, after }) => after === 'pass' && before !== 'skip'),
-    ...those('no longer checked', ({ after }) => after === 'skip'),
-    ...those('checked again', ({ before, after }) => after === 'pass' && before === 'skip'),
+    ...checksLine('newly failing', ({ after }) => after === 'fail'),
+    ...checksLine('new warnings', ({ after }) => after === 'warn'),
+    ...checksLine('fixed', ({ before, after }) => after === 'pass' && before !== 'skip'),
+    ...checksLine('no longer checked', ({ after }) => after === 'skip'),
+    ...checksLine('checked again', ({ before, after }) => after === 'pass' && before === 'skip'),
     ...(rke2Version ? [`RKE2 ${rke2Version} → ${report.rke2Version}`] : []),
     ...line('removed nodes', nodes.gone),
     ...line('new nodes', nodes.added),

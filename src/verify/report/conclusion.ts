@@ -4,7 +4,7 @@ import { simulationPrefix } from './simulation.ts'
 
 export const MARKS = { pass: '✓', warn: '!', fail: '✗', skip: '-' } as const
 
-/** In one line. */
+/** The most names of unchecked checks that the headline lists. */
 const MOST_NAMES = 5
 
 /** The verdict in one line, such as "In a simulation, demo is highly available". */
@@ -40,7 +40,7 @@ function healthOf({ verdict, findings, topology }: Report): string {
   if (verdict === 'fail') {
     if (failed.length && findings.every(({ status, undecided }) => status !== 'fail' || undecided))
       return `could not be verified: ${failed.join(', ')}`
-    // Without that check a failure is about something else, such as the CIS benchmark.
+    // Without the etcd check, a failure is about something else, such as the CIS benchmark.
     const result = unchecked.includes('etcd') ? 'failed the selected checks' : 'is not highly available'
     return `${result}: ${failed.join(', ') || 'nothing was checked'}`
   }
@@ -91,7 +91,7 @@ function sizeOf(topology: Report['topology']): string {
 /** The cluster that was checked, and how long it took. */
 export function describeScope(report: Report): string {
   const { topology, rke2Version, region, seconds, upgrade, verdict } = report
-  // The heading of an upgrade that has passed does not say it.
+  // The heading of an upgrade that has passed does not mention the cluster's health.
   const health = upgrade && verdict === 'pass' ? `The cluster ${healthOf(report)}. ` : ''
   const isMixed = upgrade && upgrade.from !== upgrade.to && upgrade.done < upgrade.nodes
   const versions = isMixed ? `between ${upgrade.from} and ${upgrade.to}` : rke2Version

@@ -27,7 +27,7 @@ export function reportJunit({ cluster, findings, seconds, startedAt, simulated }
 
 function testCase(cluster: string, finding: Finding): string[] {
   const { kind, name, claim, status, remedy, evidence, seconds } = finding
-  // Not in the name, by which tools follow a test from run to run.
+  // The simulation mark stays out of the name, by which tools follow a test from run to run.
   const detail = `${finding.detail}${simulationMark(finding)}`
   const text = [detail, ...(remedy ? [`→ ${remedy}`] : []), `Expected: ${claim}`, ...evidence].join('\n')
   const result = {

@@ -9,7 +9,7 @@ import { describeSimulation, simulationMark } from './simulation.ts'
 
 /**
  * Logs the report, a line for each finding. Failures and warnings become annotations. With `cloud: local`, checks that pass share one line.
- * @param isWritten whether the report has a file: the command line prints that one instead of the lines with events
+ * @param isWritten whether the report has a file: the command line prints that file instead of the lines with events
  */
 export function logReport(report: Report, log: Log, isWritten = true): void {
   const routine = isLocalJob() ? report.findings.filter(isRoutine) : []

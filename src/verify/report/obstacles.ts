@@ -7,11 +7,11 @@ import { settingOf } from '../../runtime/next-step.ts'
 interface Explanation {
   readonly title: string
   readonly details: readonly string[]
-  /** Listed, but not named as a cause. */
+  /** The obstacle is listed, but not named as a cause. */
   readonly mayBeFine?: boolean
 }
 
-/** What is wrong with each object and what to change, without what has passed by itself. */
+/** What is wrong with each object and what to change, leaving out obstacles that have cleared by themselves. */
 export const explainObstacles = (obstacles: readonly Obstacle[]): Explanation[] =>
   obstacles
     .filter(({ state, message }) => !(state === 'overcome' && refusalOf(message).mayPass))
@@ -57,7 +57,7 @@ function explainRefusal({ state, message }: Obstacle): Explanation {
 
 function serviceAdvice({ className, message }: Obstacle): string {
   if (className) return `Remove spec.loadBalancerClass, or check the controller for ${className}.`
-  // A controller has taken it up, and says more than we know.
+  // A controller has picked up the Service, and its message says more than we know.
   if (/^\w*LoadBalancer\w*:/.test(message)) return ''
   return advice({
     aws: `On AWS, type: LoadBalancer needs a cluster that was created with ${settingOf('cloud-provider', 'aws')}. Otherwise set spec.type to ClusterIP or NodePort.`,

@@ -90,7 +90,7 @@ export function logTitle({ namespace, pod, container, previous, text, cut, fault
   return `${namespace}/${pod}, container ${container}${previous ? ', before its last restart' : ''}${note}`
 }
 
-/** With a mark before each line, so that none can be taken for a line of this program or a command to the runner. */
+/** Prefixes each line of a pod's log, so that none can be taken for a line of this program or a command to the runner. */
 export const logText = (log: PodLog): string =>
   [`log of ${logTitle(log)}`, ...linesOf(log.text).map((line) => `  | ${line}`)].join('\n')
 

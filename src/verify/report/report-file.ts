@@ -3,7 +3,7 @@ import { parseJson } from '../../runtime/parse-json.ts'
 import { readTextFile } from '../../runtime/read-text-file.ts'
 import { type Report, reportSchema } from './report.ts'
 
-/** Reports of thousands of nodes, of which none reaches another, are smaller. */
+/** Even a report of thousands of nodes that can't reach each other is smaller than this. */
 const LIMIT = { mebibytes: 64, of: 'reports' }
 
 /** An input: the path of an ha-report.json of this release or an earlier one, which is read and checked. */

@@ -8,7 +8,7 @@ const whole = z
   .transform(Number)
 
 const request = z.object({
-  /** When it ended, by its node's clock, in ms since the epoch. */
+  /** When the request ended, by its node's clock, in ms since the epoch. */
   at: whole,
   /** `api` and `etcd` are requests of a server to itself. */
   kind: z.enum(['write', 'read', 'balancer', 'probe', 'api', 'etcd']),
@@ -23,9 +23,9 @@ export type Request = z.output<typeof request>
 /** The requests that one node has sent. */
 export interface RequestLog {
   readonly node: string
-  /** By time. */
+  /** Sorted by time. */
   readonly requests: readonly Request[]
-  /** When it was read, by the node's clock. */
+  /** When the log was read, by the node's clock. */
   readonly until: number
 }
 

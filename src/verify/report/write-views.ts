@@ -6,9 +6,9 @@ import { reportJunit } from './junit.ts'
 import type { Report } from './report.ts'
 
 export interface ViewPaths {
-  /** For the report as a web page. Default is beside ha-report.json. */
+  /** Path of the report as a web page. Default is beside ha-report.json. */
   readonly 'html-path'?: string | undefined
-  /** For the report as JUnit's XML, which is only written if it is set. */
+  /** Path of the report as JUnit XML, which is only written if this is set. */
   readonly 'junit-path'?: string | undefined
 }
 

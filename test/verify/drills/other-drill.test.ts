@@ -1,8 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { silentLog } from '../../../src/runtime/log.ts'
 import { processMark } from '../../../src/runtime/process-mark.ts'
-import { healKilledDrill } from '../../../src/verify/drills/heal-killed-drill.ts'
-import { awaitOtherDrill } from '../../../src/verify/drills/other-drill.ts'
+import { awaitOtherDrill, healKilledDrill } from '../../../src/verify/drills/other-drill.ts'
 import { aCluster, aNode } from '../checks/a-cluster.ts'
 import { aContext, healthy } from '../checks/a-context.ts'
 

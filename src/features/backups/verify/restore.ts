@@ -12,7 +12,7 @@ import { ISOLATED } from '../../../verify/report/report.ts'
 import { type Comparison, compareRestored, digestObjects } from '../platform/restore-scripts.ts'
 
 /**
- * Part of every verification of a restored cluster, and of no other.
+ * This check is added to every verification of a restored cluster, and runs nowhere else.
  * @param isIsolated whether the cluster runs no pods, so that none needs its volume
  */
 export const restoreCheck = (isIsolated: boolean): Check => ({
@@ -47,7 +47,7 @@ function withVolumes(verdict: Verdict, volumes: EmptyVolumes, isIsolated: boolea
   return { ...named, status: 'warn', code: 'volumes-empty', remedy: advice }
 }
 
-const OF_CONTROL_PLANE = [
+const CONTROL_PLANE_CHECKS = [
   'machines',
   'etcd',
   'api',
@@ -62,9 +62,9 @@ const OF_CONTROL_PLANE = [
 
 /** An isolated cluster has no node for pods and can't pull their images. */
 export const ifWithoutPods = (check: Check): Check =>
-  OF_CONTROL_PLANE.includes(check.name) ? check : { ...check, run: async () => skip(ISOLATED) }
+  CONTROL_PLANE_CHECKS.includes(check.name) ? check : { ...check, run: async () => skip(ISOLATED) }
 
-/** @param digests of all objects, one from each server */
+/** @param digests each server's digest of all objects */
 export function evaluateRestore(found: Comparison, digests: readonly string[]): Verdict {
   const age = Math.max(0, found.startedAt - found.takenAt) / 1000
   const seconds = (found.endedAt - found.startedAt) / 1000
@@ -102,23 +102,17 @@ export function evaluateRestore(found: Comparison, digests: readonly string[]): 
 const describeKind = ({ kind, count, restored, same, hash }: Comparison['kinds'][number]) =>
   `${kind}: ${restored} of ${count} restored, ${same ? `same hash ${hash}` : 'different hash'}`
 
-const evidenceOf = ({
-  place,
-  takenAt,
-  hasList,
-  kinds,
-  kindCount,
-  replaced,
-  missing,
-  volumes,
-}: Comparison) => [
-  `${place}, taken ${new Date(takenAt).toISOString()}`,
-  hasList
-    ? 'compared with the backup’s .json record'
-    : 'compared with the snapshot itself, because the backup has no .json record',
-  `not restored: the content of ${pluralize(volumes, 'PersistentVolume')}`,
-  `removed as expected, such as the old Nodes and their pods: ${pluralize(replaced, 'object')}`,
-  ...missing.map((key) => `missing: ${key}`),
-  ...kinds.map(describeKind),
-  ...(kindCount > kinds.length ? [`and ${kindCount - kinds.length} smaller kinds`] : []),
-]
+function evidenceOf(found: Comparison): string[] {
+  const { place, takenAt, hasList, kinds, kindCount, replaced, missing, volumes } = found
+  return [
+    `${place}, taken ${new Date(takenAt).toISOString()}`,
+    hasList
+      ? 'compared with the backup’s .json record'
+      : 'compared with the snapshot itself, because the backup has no .json record',
+    `not restored: the content of ${pluralize(volumes, 'PersistentVolume')}`,
+    `removed as expected, such as the old Nodes and their pods: ${pluralize(replaced, 'object')}`,
+    ...missing.map((key) => `missing: ${key}`),
+    ...kinds.map(describeKind),
+    ...(kindCount > kinds.length ? [`and ${kindCount - kinds.length} smaller kinds`] : []),
+  ]
+}

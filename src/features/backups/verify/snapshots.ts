@@ -38,7 +38,7 @@ function evaluateOnDisks(found: readonly Snapshots[]): Verdict {
     return warn('snapshot-broken')(
       broken.map(({ name, newest, fault }) => `${name}: the newest snapshot, ${newest}, ${fault}`).join('; '),
       `Check the free space on that disk, and take another snapshot: ${SAVE}`,
-      // RKE2 may still be compressing it.
+      // RKE2 may still be compressing the snapshot.
       { evidence, temporary: true },
     )
   const scheduled = found.filter(({ disabled }) => !disabled)
@@ -59,7 +59,7 @@ function evaluateOnDisks(found: readonly Snapshots[]): Verdict {
       { evidence },
     )
   const overdue = scheduled.filter((one) => isOverdue(one, gaps.get(one.schedule)))
-  // Every server takes its own, and one is enough to restore the cluster.
+  // Every server takes its own snapshots, and one is enough to restore the cluster.
   if (scheduled.length && overdue.length === scheduled.length)
     return warn('snapshot-overdue')(
       newest
@@ -69,12 +69,10 @@ function evaluateOnDisks(found: readonly Snapshots[]): Verdict {
       { evidence },
     )
   const where = scheduled.some(({ s3 }) => s3) ? 'copies go to S3' : 'only on the servers’ own disks'
+  const total = found.reduce((sum, { count }) => sum + count, 0)
   return pass(
     newest
-      ? `the newest of ${pluralize(
-          found.reduce((sum, { count }) => sum + count, 0),
-          'snapshot',
-        )} is ${formatAge(newest.ageSeconds)} old; ${where}`
+      ? `the newest of ${pluralize(total, 'snapshot')} is ${formatAge(newest.ageSeconds)} old; ${where}`
       : 'no snapshot is due yet because etcd has just started',
     { evidence },
   )
@@ -88,17 +86,8 @@ function isOverdue({ count, ageSeconds, upSeconds }: Snapshots, gapSeconds = 0):
   return upSeconds > limit && (!count || ageSeconds > limit)
 }
 
-function describe({
-  name,
-  disabled,
-  schedule,
-  directory,
-  s3,
-  count,
-  newest,
-  ageSeconds,
-  bytes,
-}: Snapshots): string {
+function describe(found: Snapshots): string {
+  const { name, disabled, schedule, directory, s3, count, newest, ageSeconds, bytes } = found
   const plan = disabled ? 'turned off' : `schedule ${schedule}${s3 ? ', copied to S3' : ''}`
   const last = count
     ? `; newest: ${newest}, ${formatAge(ageSeconds)} old, ${(bytes / 1_000_000).toFixed(1)} MB`
@@ -108,8 +97,8 @@ function describe({
 
 type Backups = NonNullable<ServerProbe['snapshots']['backup']> & { readonly name: string }
 
-// The last of seven servers steps in after half an hour.
-const MOST_LATE_SECONDS = 3600
+// If the others don't take a backup, the last of seven servers does so after half an hour.
+const MAX_DELAY_SECONDS = 3600
 
 /** What the servers know of backups. Undefined if none of them was ever asked for one. */
 export function evaluateBackups(servers: readonly Backups[]): Verdict | undefined {
@@ -131,7 +120,7 @@ export function evaluateBackups(servers: readonly Backups[]): Verdict | undefine
       remedy,
     )
   const age = newest?.ageSeconds ?? Math.max(...servers.map(({ ageSeconds }) => ageSeconds))
-  if (every && age > every + Math.min(every, MOST_LATE_SECONDS))
+  if (every && age > every + Math.min(every, MAX_DELAY_SECONDS))
     return warn('backup-overdue')(`${detail}; the next backup is overdue`, remedy)
   // Servers that have only seen the newest backup in the bucket know nothing of its error.
   const tidyError = servers.find((one) => one.tidyError && one.place === newest?.place)?.tidyError

@@ -159,7 +159,7 @@ function describeTarget(target: TargetHealth, servers: readonly ClusterNode[]): 
 const describeAddress = ({ ip, api, supervisor, error }: BalancerProbe['addresses'][number]) =>
   `${ip}: 6443 ${api || 'no answer'}, 9345 ${supervisor || 'no answer'}${error ? ` (${error})` : ''}`
 
-/** What keeps one of the two machines of a load balancer from replacing the other; undefined if nothing does. */
+/** Fails if one of the load balancer's two machines could not take over from the other; otherwise undefined. */
 function evaluateSides(sides: readonly BalancerSide[]): Verdict | undefined {
   const namesOf = (is: (side: BalancerSide) => boolean) => sides.filter(is).map(({ name }) => name)
   const [first = ''] = namesOf(() => true)

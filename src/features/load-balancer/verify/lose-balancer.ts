@@ -3,7 +3,7 @@ import { type Probe, waitFor } from '../../../runtime/wait-for.ts'
 import type { CheckContext } from '../../../verify/checks/probes/check-context.ts'
 import { fail, pass, skip, type Verdict } from '../../../verify/checks/verdict/check.ts'
 import type { Drill } from '../../../verify/drills/drill.ts'
-import { type Course, type Writing, whileWriting } from '../../../verify/drills/while-writing.ts'
+import { type Timeline, type Writing, whileWriting } from '../../../verify/drills/while-writing.ts'
 import type { Writes } from '../../../verify/drills/writer-scripts.ts'
 import type { BalancerSide } from '../platform/balancer.ts'
 import { loseSide } from '../platform/balancer-scripts.ts'
@@ -31,12 +31,12 @@ async function loseActive(context: CheckContext, longestWriteGap: number): Promi
       'Run the drill again when the balancer check passes.',
     )
   const address = state.dnsName
-  const course: Course = { events: [] }
+  const timeline: Timeline = { events: [] }
   try {
-    const measured = await whileWriting(context, writer, { address, course }, (writing) =>
+    const measured = await whileWriting(context, writer, { address, timeline }, (writing) =>
       measure(context, { victim, address }, writing),
     )
-    return { ...judge(victim, successor, measured, longestWriteGap), ...course }
+    return { ...judge(victim, successor, measured, longestWriteGap), ...timeline }
   } catch (error) {
     context.signal.throwIfAborted()
     return fail('not-measured')(

@@ -6,7 +6,7 @@ import type { CheckContext } from '../../../verify/checks/probes/check-context.t
 import { queryAnyNode } from '../../../verify/checks/probes/query-nodes.ts'
 import { fail, pass, skip, type Verdict, warn } from '../../../verify/checks/verdict/check.ts'
 import type { Drill } from '../../../verify/drills/drill.ts'
-import { type Course, type Writing, whileWriting } from '../../../verify/drills/while-writing.ts'
+import { type Timeline, type Writing, whileWriting } from '../../../verify/drills/while-writing.ts'
 import type { Writes } from '../../../verify/drills/writer-scripts.ts'
 import awaitNodeBody from './scripts/await-node.sh'
 import loseLinkBody from './scripts/lose-link.sh'
@@ -36,7 +36,7 @@ export const loseLinkScript = (seconds: number) =>
 const returned = z.object({
   back: z.boolean(),
   seconds: z.number(),
-  /** Seconds since the node became Ready, or stopped to be. */
+  /** Seconds since the node last changed between Ready and NotReady. */
   changedAgo: z.number(),
 })
 
@@ -59,12 +59,12 @@ async function cutOff(context: CheckContext, longestWriteGap: number): Promise<V
       'not started: no server is running',
       'Run the drill again when the api check passes.',
     )
-  const course: Course = { events: [] }
+  const timeline: Timeline = { events: [] }
   try {
-    const measured = await whileWriting(context, writer, { course, victims: [victim] }, (writing) =>
+    const measured = await whileWriting(context, writer, { timeline, victims: [victim] }, (writing) =>
       measure(context, { victim, writer }, writing),
     )
-    return { ...judge(victim, measured, longestWriteGap), ...course }
+    return { ...judge(victim, measured, longestWriteGap), ...timeline }
   } catch (error) {
     context.signal.throwIfAborted()
     return fail('not-measured')(

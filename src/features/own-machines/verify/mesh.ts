@@ -1,6 +1,5 @@
 import * as z from 'zod'
-import type { ClusterNode } from '../../../decisions/state/nodes.ts'
-import { allNodes } from '../../../decisions/state/nodes.ts'
+import { allNodes, type ClusterNode } from '../../../decisions/state/nodes.ts'
 import { defineScript, end, pythonFunction } from '../../../platform/nodes/define-script.ts'
 import { firstLines, formatNames, shorten } from '../../../runtime/name-ranges.ts'
 import { step } from '../../../runtime/next-step.ts'
@@ -54,7 +53,7 @@ const meshProbe = z.object({
   /** Names of nodes behind a relay, and of those that don't answer: eight at most. */
   relayed: z.array(z.string()),
   silent: z.array(z.string()),
-  /** Nodes at whose pods large packets don't arrive, and how many where they do. */
+  /** The nodes whose pods don't receive large packets, and the number of nodes whose pods do. */
   lost: z.array(z.string()),
   whole: z.number(),
   /** Size of those packets. */

@@ -19,7 +19,7 @@ export function unreachedFrom(
   return [{ from, to, count: to.length, path: 'unknown', why }]
 }
 
-/** RKE2's own port, which every node needs on every server. Unlike Cilium's, it is never closed on purpose. */
+/** RKE2's own port, which every node needs on every server. Unlike Cilium's ports, it is never closed on purpose. */
 const SUPERVISOR = 9345
 
 /** Nodes that can reach no server and, if they are servers, are reached by no other node, while Systems Manager still reaches them. */
@@ -46,7 +46,7 @@ export function cutOffNodes(nodes: readonly NodeAnswer<NodeProbe>[]): string[] {
     .map(({ name }) => name)
 }
 
-// A report of more would take too much memory, and then only the nodes that tried are named.
+// More pairs would take too much memory. Above this limit, only the source nodes are named.
 const MOST_PAIRS = 20_000
 
 /** The two ends of each failed connection, either of which may be the reason. */
@@ -64,7 +64,7 @@ const NO_ADDRESS = 'Cilium reports no address'
 /**
  * No answer at all means a closed port. "Connection refused" or "no route" means that the port is open, but Cilium does not listen yet.
  * With WireGuard all pod traffic between nodes uses its port, with VXLAN inside (Cilium 1.17 to 1.20, bpf/lib/wireguard.h).
- * @param nodes to ignore those that did not answer, which are not reached for another reason
+ * @param nodes all answers: a node that did not answer is ignored, since it is unreachable for another reason
  */
 export function remedyFor(
   unreached: readonly Unreached[],

@@ -6,8 +6,8 @@ import { BRING_BACK, fail, type Verdict } from '../verdict/check.ts'
 import { namesIn, type Voter } from './etcd-view.ts'
 
 /**
- * There is a quorum. One healthy voter proves it, whatever is known of the others.
- * @param servers all of them: without a quorum, no API server works
+ * Fails without a quorum. One healthy voter proves that there is one, whatever is known of the others.
+ * @param servers the names of all servers: without a quorum, no API server works
  */
 export function majority(all: readonly Voter[], servers: readonly string[]): Verdict | undefined {
   if (namesIn(all, 'healthy').length) return undefined
@@ -56,7 +56,7 @@ function remedyForLoss(all: readonly Voter[]): string {
   ].join(' ')
 }
 
-/** Every voter is healthy: with a bare majority the cluster works, but can't lose another one. */
+/** Fails unless every voter is healthy: with a bare majority the cluster works, but can't lose another one. */
 export function allHealthy(all: readonly Voter[]): Verdict | undefined {
   const healthy = namesIn(all, 'healthy')
   if (healthy.length === all.length) return undefined

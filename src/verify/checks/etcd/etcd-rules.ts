@@ -4,16 +4,7 @@ import { formatNames } from '../../../runtime/name-ranges.ts'
 import { step } from '../../../runtime/next-step.ts'
 import type { NodeAnswer } from '../probes/query-nodes.ts'
 import type { Verdict } from '../verdict/check.ts'
-import {
-  distinct,
-  failRule as fail,
-  isMember,
-  type Member,
-  namesIn,
-  type View,
-  type Voter,
-  warnRule as warn,
-} from './etcd-view.ts'
+import { distinct, fail, isMember, type Member, namesIn, type View, type Voter, warn } from './etcd-view.ts'
 import { DEFRAGMENT, etcdctlLine, MAKE_ROOM } from './etcdctl.ts'
 import { MISSING_SERVERS } from './missing-machines.ts'
 

@@ -3,10 +3,10 @@ import { type ClusterNode, nodeOfMember } from '../../../decisions/state/nodes.t
 import { votersOf } from '../../../decisions/state/quorum.ts'
 import { answers, type NodeAnswer } from '../probes/query-nodes.ts'
 import type { EtcdProbe, ServerProbe } from '../probes/server-script.ts'
-import { fail, warn } from '../verdict/check.ts'
+import * as verdict from '../verdict/check.ts'
 
 /** The findings of etcd-rules.ts share one code. */
-export const [failRule, warnRule] = [fail('etcd-rule'), warn('etcd-rule')]
+export const [fail, warn] = [verdict.fail('etcd-rule'), verdict.warn('etcd-rule')]
 
 export type Member = NonNullable<EtcdProbe['members']>[number]
 
@@ -41,7 +41,7 @@ export const distinct = <T>(values: readonly T[]): T[] => [...new Set(values)]
  * - stopped: its machine does not run
  * - silent: it did not answer in time, which says nothing about its state
  * - gone: its machine no longer exists
- * - unknown: its machine was not selected, or is none that AWS shows
+ * - unknown: its machine was not selected, or AWS does not list it
  */
 type VoterState = 'healthy' | 'unhealthy' | 'down' | 'stopped' | 'silent' | 'gone' | 'unknown'
 
@@ -77,9 +77,9 @@ function stateOf(server: NodeAnswer<ServerProbe>): VoterState {
   const { healthy, status, reason, errors } = server.answer.etcd
   if (healthy && status?.leader) return 'healthy'
   if (status?.leader === '') return 'unhealthy'
-  if (isLate(reason) || (!status && errors.some(isLate))) return 'silent'
+  if (isTimeout(reason) || (!status && errors.some(isTimeout))) return 'silent'
   return status ? 'unhealthy' : 'down'
 }
 
 /** Whether this is the message of a request that timed out. */
-export const isLate = (message: string): boolean => /timed? ?out|deadline exceeded/i.test(message)
+export const isTimeout = (message: string): boolean => /timed? ?out|deadline exceeded/i.test(message)

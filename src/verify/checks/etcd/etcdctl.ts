@@ -7,10 +7,10 @@ const SETUP = [
 /** A shell command for a user who is root on a server. RKE2 installs no etcdctl, but the etcd pod has one, with the certificates. */
 export const etcdctlLine = (...commands: readonly string[]): string => [...SETUP, ...commands].join('; ')
 
-/** One member after another. Writes wait while it runs. */
+/** Defragments one member after another. Writes wait meanwhile. */
 export const DEFRAGMENT = 'etcdctl defrag --cluster'
 
-/** From etcd's maintenance guide. The API server can't compact by itself, since that begins with a write, which is refused. */
+/** These commands free space, following etcd's maintenance guide. The API server can't compact by itself, since that begins with a write, which is refused. */
 export const MAKE_ROOM = [
   `etcdctl compact $(etcdctl endpoint status -w json | grep -o '"revision":[0-9]*' | head -n 1 | cut -d : -f 2)`,
   DEFRAGMENT,

@@ -2,7 +2,7 @@ import type { ClusterNodes, MachineCounts, Role } from '../../../decisions/state
 import { step } from '../../../runtime/next-step.ts'
 import { isOrAre, pluralize } from '../../../runtime/pluralize.ts'
 
-/** Stands for servers that do not exist, and so have no name, where a finding lists what it is about. */
+/** A placeholder in a finding's `on` and `breaks` for servers that do not exist, and so have no name. */
 export const MISSING_SERVERS = 'missing servers'
 
 interface Missing {
@@ -26,7 +26,7 @@ export function missingMachines({ servers, agents }: ClusterNodes, wanted?: Mach
       ([role, count, of]) => `${pluralize(of - count, role)} of ${of} ${isOrAre(of - count)} missing`,
     ),
     lacksServers: short.some(([role]) => role === 'server'),
-    // With both numbers, as the command line has defaults for them.
+    // The advice names both counts, because the command line would otherwise use its defaults.
     remedy: `Run ${step(['provision-nodes', ...short.map(([role]) => `join-${role}s` as const)], { ...wanted })} to create and join the missing machines.`,
   }
 }

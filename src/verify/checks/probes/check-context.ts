@@ -14,12 +14,12 @@ export interface CheckContext {
   readonly region: string
   /** Whether another tool may have created it, with other names, labels and another network plugin. */
   readonly isForeign?: boolean
-  /** What the local cloud simulates. Known once `nodes` has answered. */
+  /** What the local cloud simulates. It is only known after `nodes` has returned. */
   standIns?(): readonly StandIn[]
   /** Labels and taints that nodes should have. */
   readonly labelsAndTaints: RequestedLabelsAndTaints
   readonly wireguard: boolean
-  /** What should connect the nodes, as the cluster was last set up; undefined if unknown, as for one of another tool. */
+  /** The network settings that the cluster was last set up with; undefined if unknown, as for a cluster that another tool created. */
   links?(): Promise<{ readonly mesh?: unknown; readonly wireguard?: unknown } | undefined>
   /** How many machines there should be, if this run knows it. Otherwise their tags are used. */
   readonly wanted?: MachineCounts | undefined
@@ -35,7 +35,7 @@ export interface CheckContext {
   readonly clock: Clock
   readonly log: Log
   readonly signal: AbortSignal
-  /** Page of this run, or its name, for other runs that find its drill. */
+  /** The URL or name of this run, shown to other runs that find its drill. */
   readonly runUrl: string
   /** What to do while another run has a drill on this cluster. The timeout is in seconds. */
   readonly whenBusy: Pick<ClusterSpec, 'onBusy' | 'timeout'>
@@ -46,6 +46,6 @@ export interface CheckContext {
   canCutPower(node: ClusterNode): boolean
   /** Simulates a power loss: EC2 StopInstances with SkipOsShutdown, after tagging the machine as under a drill. */
   cutPower(instanceId: string): Promise<void>
-  /** EC2 StartInstances, then removes the tag. EC2 refuses it while the instance is still stopping. */
+  /** EC2 StartInstances, then removes the tag. EC2 refuses to start it while the instance is still stopping. */
   restorePower(instanceId: string): Promise<void>
 }

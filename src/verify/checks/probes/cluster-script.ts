@@ -18,7 +18,7 @@ const nodeGroup = z.object({
   lacks: z.array(z.number()),
   /** Status of the condition EtcdIsVoter; empty if the node has none. */
   voter: z.string(),
-  /** Conditions that should be False and are True. Those of a node that does not report are Unknown, which says nothing. */
+  /** Conditions that should be False and are True. A node that does not report has Unknown conditions, which are not listed. */
   problems: z.array(z.string()),
   cordoned: z.boolean(),
   /** Whether the kubelet's lease has expired. It shows a dead kubelet sooner than Ready, which stays True for 50 s. */
@@ -41,7 +41,7 @@ const clusterProbe = z.object({
   hardened: z.boolean().optional(),
   /** Whether there is an ingress controller, or RKE2 installs one. */
   ingress: z.boolean().optional(),
-  /** Keys of taints that keep pods away: each set that some node has, with an empty one for nodes without. */
+  /** Keys of taints that keep pods away: each distinct set that a node has, including the empty set. */
   taints: z.array(z.array(z.string())),
   /** How many nodes have each of these sets. */
   taintCounts: z.array(z.number()),
@@ -56,7 +56,7 @@ const clusterProbe = z.object({
   cilium: z.object({
     daemonset: z.object({ desired: z.number(), updated: z.number(), available: z.number() }).nullable(),
     operator: z.object({ desired: z.number(), updated: z.number(), available: z.number() }).nullable(),
-    /** Why pods of either are not ready, one line per reason: `cilium-operator-x on no node: Unschedulable …`. */
+    /** Why agent or operator pods are not ready, one line per reason: `cilium-operator-x on no node: Unschedulable …`. */
     unready: z.array(z.string()),
     /** Whether agents encrypt, which decides which port carries the pod network. */
     wireguard: z.boolean(),
@@ -70,9 +70,9 @@ const clusterProbe = z.object({
       nodes: z.array(z.string()),
       unready: z.array(z.string()),
       answers: z.boolean(),
-      /** Number of flows that it can show. */
+      /** Number of flows that the relay can show. */
       flows: z.number(),
-      /** Number of nodes whose flows it gets, and names of those that it can't reach, at most ten. */
+      /** Number of nodes whose flows the relay gets, and the names of at most ten that it can't reach. */
       connected: z.number(),
       unavailable: z.array(z.string()),
       error: z.string(),

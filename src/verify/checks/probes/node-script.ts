@@ -14,9 +14,9 @@ const certificateFiles = z.object({
   count: z.number(),
   /** Names of files that hold no readable certificate. */
   broken: z.array(z.string()),
-  /** When the last of them became valid, in seconds since the epoch. */
+  /** When the newest certificate became valid, in seconds since the epoch. */
   since: z.number(),
-  /** The first that expires, and when. */
+  /** The certificate that expires first, and when. */
   next: z.string(),
   until: z.number(),
 })
@@ -36,7 +36,7 @@ const nodeProbe = z.object({
       path: z.enum(['host', 'pod', 'unknown']),
       why: z.string(),
       count: z.number(),
-      /** All of them, or examples if they are many. */
+      /** The names of these nodes, or examples if there are many. */
       to: nameRanges,
     }),
   ),
@@ -50,14 +50,14 @@ const nodeProbe = z.object({
     /** This node's clock, in seconds since the epoch: it decides what has expired here. */
     now: z.number(),
     own: certificateFiles,
-    /** Only servers have them. */
+    /** CA certificates, which only servers have. */
     authorities: certificateFiles,
   }),
   /** How far this node's clock is ahead of an API server's; 0 within a second, null if unknown. */
   clockMs: z.number().nullable(),
   /** The fullest of the disks with RKE2's data. */
   disk: z.object({ freePercent: z.number(), path: z.string() }),
-  /** How Cilium encrypts pod traffic to other nodes: Disabled, IPsec, Wireguard, or empty if unknown. WireGuard has a peer for each. */
+  /** How Cilium encrypts pod traffic to other nodes: Disabled, IPsec, Wireguard, or empty if unknown. WireGuard has one peer per node. */
   encryption: z.object({ mode: z.string(), peers: z.number() }),
   end,
 })

@@ -24,7 +24,7 @@ const policiesProbe = z.object({
 })
 export type PoliciesProbe = z.output<typeof policiesProbe>
 
-// On an idle node it takes 5 s.
+// On an idle node the measurement takes 5 s.
 const WITHIN_SECONDS = 60
 
 /** Runs on a server, and cleans up even if the run is killed. @param node name of that server */
@@ -48,7 +48,7 @@ export const policiesScript = (node: string) =>
     timeoutSeconds: WITHIN_SECONDS + 30,
   })
 
-/** The script adds the image. */
+/** The pod has no image yet: the script adds it. */
 const sleepingPod = (name: string, nodeName: string, env: string) => ({
   apiVersion: 'v1',
   kind: 'Pod',
@@ -59,7 +59,7 @@ const sleepingPod = (name: string, nodeName: string, env: string) => ({
     automountServiceAccountToken: false,
     restartPolicy: 'Never',
     terminationGracePeriodSeconds: 0,
-    // If the script is killed too.
+    // Ends the pod even if the script is killed.
     activeDeadlineSeconds: 5 * WITHIN_SECONDS,
     containers: [
       {

@@ -75,7 +75,7 @@ export async function firstAnswer<Answer>(
   return { reasons }
 }
 
-/** No node could answer. A deeper fault of these nodes explains it. */
+/** No node could answer. A deeper fault of these nodes may explain the error. */
 export class NoAnswerError extends UserError {
   readonly nodes: readonly string[]
 
@@ -102,7 +102,7 @@ export async function queryAnyNode<Answer>(
 }
 
 /**
- * Runs a script that reads the Kubernetes API on the first server, or on another one whose API server is ready. Without a quorum none is, and each
+ * Runs a script that reads the Kubernetes API on the first server, or on another one whose API server is ready. Without a quorum none is ready, and each
  * attempt would take long.
  * @throws NoAnswerError with the reason of each server that was tried
  */

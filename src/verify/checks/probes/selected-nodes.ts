@@ -26,7 +26,7 @@ export function selectedContextOf(
   const nodes = selectedNodes(base, () => findSelected(context.aws, selection))
   return {
     ...base,
-    labelsAndTaints: withoutOurs(base.labelsAndTaints),
+    labelsAndTaints: withoutOurTaint(base.labelsAndTaints),
     links: async () => undefined,
     nodes,
     balancer: async () => findBalancerOf(context.aws, (await nodes()).servers),
@@ -36,7 +36,7 @@ export function selectedContextOf(
 /** This taint is the default of an input, and only our own servers have it. */
 const OUR_TAINT = 'CriticalAddonsOnly=true:NoExecute'
 
-const withoutOurs = (wanted: RequestedLabelsAndTaints): RequestedLabelsAndTaints => ({
+const withoutOurTaint = (wanted: RequestedLabelsAndTaints): RequestedLabelsAndTaints => ({
   ...wanted,
   servers: { ...wanted.servers, taints: wanted.servers.taints.filter((taint) => taint !== OUR_TAINT) },
 })
@@ -44,7 +44,7 @@ const withoutOurs = (wanted: RequestedLabelsAndTaints): RequestedLabelsAndTaints
 type Identity = Pick<ClusterNode, 'name' | 'role' | 'rke2Version'>
 
 /**
- * Finds out which machines are nodes, and their roles. Those that don't answer are looked up in the API of the others. Each machine is
+ * Finds out which machines are nodes, and their roles. Machines that don't answer are looked up in the API of the others. Each machine is
  * queried once.
  * @param find the machines as they are now
  * @returns a function that throws a UserError if none of them is a node
@@ -53,7 +53,7 @@ export function selectedNodes(
   context: CheckContext,
   find: () => Promise<ClusterNode[]>,
 ): () => Promise<ClusterNodes> {
-  // Undefined for a machine that is no node.
+  // Undefined for a machine that is not a node.
   const known = new Map<string, Identity | undefined>()
   return async () => {
     const machines = await find()
@@ -104,7 +104,7 @@ async function findInCluster(
 ): Promise<void> {
   const script = findNodes(silent.map(({ privateIp }) => privateIp))
   const rke2Version = servers[0]?.rke2Version ?? ''
-  // Without an API, the checks report that.
+  // The error is ignored, because the checks report an API that is down.
   const nodes = await queryAnyNode(context, script, servers).catch(() => undefined)
   for (const { instanceId, name, privateIp } of nodes ? silent : []) {
     const node = nodes?.find(({ address }) => address === privateIp)
@@ -114,7 +114,7 @@ async function findInCluster(
   }
 }
 
-// It is passed on to scripts on servers.
+// The name is validated because it is passed on to scripts on servers.
 const nodeName = z.string().regex(/^([a-z0-9][a-z0-9.-]{0,252})?$/)
 
 const identity = z.object({
@@ -133,7 +133,7 @@ const nodesFound = z.array(
   z.object({ address: z.string(), name: nodeName, role: z.enum(['server', 'agent']) }),
 )
 
-/** Runs on a server. */
+/** Finds the nodes that have these addresses. Runs on a server. */
 export const findNodes = (addresses: readonly string[]) =>
   defineScript({
     name: 'find-nodes',

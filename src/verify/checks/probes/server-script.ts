@@ -19,7 +19,7 @@ const etcdStatus = z.object({
 
 const etcdMember = z.object({ id: z.string(), name: z.string(), peer: z.string(), learner: z.boolean() })
 
-/** Since the start of etcd; 0 if it has measured none. */
+/** Latencies since etcd started; 0 if it has measured none. */
 const latency = z.object({ count: z.number(), medianMs: z.number(), p99Ms: z.number() })
 export type Latency = z.output<typeof latency>
 
@@ -56,7 +56,7 @@ const serverProbe = z.object({
     fault: z.string(),
     /** How long etcd has been running here. */
     upSeconds: z.number(),
-    /** The newest backup that it knows, and its own last failure. Without a place, the age is that of the schedule. */
+    /** The newest backup that this server knows, and its own last failure. If `place` is empty, `ageSeconds` is the schedule's age. */
     backup: z
       .object({
         everySeconds: z.number(),
@@ -74,7 +74,7 @@ const serverProbe = z.object({
     enabled: z.boolean(),
     /** Type, name and fingerprint of each key. If encryption is enabled, the first one encrypts. */
     keys: z.array(z.string()),
-    /** How far a change of keys is: `start` if there was none, or `prepare`, `rotate`, `reencrypt_finished`. */
+    /** The stage of a key rotation: `start` if there was none, or `prepare`, `rotate`, `reencrypt_finished`. */
     stage: z.string(),
     /** Why the configuration can't be read; empty if it can. */
     error: z.string(),
@@ -97,7 +97,7 @@ export type EtcdProbe = ServerProbe['etcd']
 
 /**
  * A request takes 8 s at most. Without a quorum several take that long, in parallel.
- * @param atOnce leaves out the clocks of the other members: one that is off delays the answer by 3 s
+ * @param atOnce leaves out the clocks of the other members: a member that is down delays the answer by 3 s
  */
 export const serverScript = ({ atOnce = false }: { atOnce?: boolean } = {}) =>
   defineScript({

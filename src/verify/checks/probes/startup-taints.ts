@@ -6,14 +6,14 @@ import type { ClusterProbe } from './cluster-script.ts'
 
 // Taints of nodes that are not ready for pods, by who removes them.
 
-/** Removed in every cluster: by Kubernetes' node lifecycle controller, the cloud controller manager and Cilium's operator. */
+/** These taints are removed in every cluster: by Kubernetes' node lifecycle controller, the cloud controller manager and Cilium's operator. */
 const ALWAYS_REMOVED = [
   /^node\.kubernetes\.io\/(not-ready|unreachable|network-unavailable|unschedulable|(memory|disk|pid)-pressure)$/,
   /^node\.cloudprovider\.kubernetes\.io\/uninitialized$/,
   /^node\.cilium\.io\/agent-not-ready$/,
 ]
 
-/** Removed by add-ons, such as ebs.csi.aws.com and autoscalers, which may be installed only after the cluster was verified. */
+/** These taints are removed by add-ons, such as ebs.csi.aws.com and autoscalers, which may be installed only after the cluster was verified. */
 const REMOVED_BY_ADDONS = [
   /\/agent-not-ready$/,
   /^(startup|ignore)-taint\.cluster-autoscaler\.kubernetes\.io\//,
@@ -27,7 +27,7 @@ const isTemporaryTaint = (key: string): boolean => ALWAYS_REMOVED.some((known) =
 
 /**
  * The taints that will not be removed.
- * @param taints keys: each set that some node has, as in ClusterProbe
+ * @param taints each distinct set of taint keys that a node has, as in ClusterProbe
  */
 export function permanentTaints(taints: readonly (readonly string[])[]): {
   readonly keys: readonly string[]

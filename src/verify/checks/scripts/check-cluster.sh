@@ -24,7 +24,7 @@ get() {
 }
 
 first_at=$(date +%s%3N)
-# Alone, so that an API without a quorum takes one timeout, not one for each object.
+# Nodes come first, so that an API without a quorum takes one timeout, not one for each object.
 get 'nodes /api/v1/nodes'
 get 'leases /apis/coordination.k8s.io/v1/leases' \
   'daemonset /apis/apps/v1/namespaces/kube-system/daemonsets/cilium' \
@@ -69,7 +69,7 @@ def awaited(name):
 raise SystemExit(any(awaited(name) for name in os.environ["LEASES"].split()))'
 }
 
-# Who needs neither leases nor Hubble doesn't wait for them.
+# With AT_ONCE the caller needs neither leases nor Hubble.
 if [[ $AT_ONCE ]]; then
   second_at=$first_at
   cp "$dir/leases" "$dir/leases-again"

@@ -11,7 +11,7 @@ agent=$(timeout 15 crictl ps --label io.kubernetes.container.name=cilium-agent -
 if [[ $agent ]]; then
   timeout 20 crictl exec "$agent" cilium-dbg status --brief >"$dir/status" 2>&1 &
   timeout 20 crictl exec "$agent" cilium-dbg node list -o json >"$dir/nodes" 2>"$dir/error" &
-  # Without -o json, which Cilium 1.17 does not have here.
+  # In Cilium 1.17 this command has no -o json.
   timeout 20 crictl exec "$agent" cilium-dbg encrypt status >"$dir/encryption" 2>&1 &
   wait
 fi

@@ -10,7 +10,7 @@ if [[ ! $role && -d $RKE2_DATA/server/tls ]]; then
 elif [[ ! $role && -d $RKE2_DATA/agent ]]; then
   role=agent
 fi
-# The name under which the kubelet is registered, which need not be that of the machine.
+# The name under which the kubelet is registered, which may differ from the machine's.
 subject=$(openssl x509 -noout -subject -in "$RKE2_DATA/agent/client-kubelet.crt") || subject=
 [[ $subject =~ system:node:([a-z0-9.-]+) ]] && name=${BASH_REMATCH[1]} || name=
 [[ $(rke2 --version) =~ (v[0-9][0-9a-z.+-]*) ]] && version=${BASH_REMATCH[1]} || version=

@@ -21,10 +21,10 @@ export function focusOf(tests: readonly string[]): string {
 
 /** What to run of Kubernetes' conformance suite. */
 export interface ConformanceRun extends TestRun {
-  /** Regular expressions for ginkgo, of names of tests. */
+  /** Regular expressions that ginkgo matches against test names. */
   readonly focus: string
   readonly skip: string
-  /** Tests at the same time. The CNCF accepts only runs with one. */
+  /** How many tests run in parallel. The CNCF accepts only serial runs. */
   readonly processes: number
   /** The fewest tests that count as a run. */
   readonly leastTests: number

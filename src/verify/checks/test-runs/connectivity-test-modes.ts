@@ -25,14 +25,14 @@ const SUITE: TestSuite = {
 const NAMESPACE = 'rke2-action-connectivity-test'
 const MINUTE = 60
 
-// It fails on any warning in the logs of Cilium since its start, and a new cluster has some.
+// This test fails on any warning that Cilium has logged since it started, and a new cluster has some.
 const LOGS = '!^check-log-errors/'
-// It needs TCP 4000 between nodes, which neither RKE2 nor Cilium does.
+// This scenario needs TCP 4000 between nodes, which neither RKE2 nor Cilium does.
 const HOST_PORT = '!/pod-to-hostport'
 // The scenarios that connect to 1.1.1.1, one.one.one.one and k8s.io.
 const INTERNET = ['!/pod-to-world', '!/pod-to-cidr']
 
-// cilium-cli deletes them after each test, unless it is stopped in the middle of one (connectivity/builder/manifests).
+// cilium-cli deletes these objects after each test, unless it is stopped during a test (connectivity/builder/manifests).
 const CLUSTER_WIDE = [
   'cilium.io/v2/ciliumclusterwidenetworkpolicies/allow-egress-specific-namespace-ccnp',
   'cilium.io/v2/ciliumclusterwidenetworkpolicies/allow-ingress-specific-namespace-ccnp',

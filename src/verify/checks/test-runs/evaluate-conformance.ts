@@ -8,7 +8,7 @@ const RAN = /^Ran (\d+) of \d+ Specs in ([\d.]+) seconds/
 const TOTALS = /^(?:SUCCESS|FAIL)!(?: - (.+?))? -- (\d+) Passed \| (\d+) Failed/
 const FAILED = /^\[FAIL\] (.*)$/
 
-// It needs a host port on 127.0.0.1, which Cilium's replacement of kube-proxy does not offer (cilium/cilium#14287).
+// This test needs a host port on 127.0.0.1, which Cilium's replacement of kube-proxy does not offer (cilium/cilium#14287).
 const HOST_PORT_TEST = /HostPort.* same hostPort but different hostIP/
 const HOST_PORT_LIMIT =
   'The HostPort test always fails when Cilium serves host ports, because Cilium does not open them on 127.0.0.1 (cilium/cilium#14287). Certification requires the portmap plugin.'

@@ -42,7 +42,7 @@ export function evaluateConnectivityTest(
 
 interface FailedTest {
   readonly name: string
-  /** What failed in it; none if it could not begin. */
+  /** The test's failed actions; empty if the test could not start. */
   readonly actions: string[]
 }
 
@@ -82,7 +82,7 @@ function failedTests(lines: readonly string[]): FailedTest[] {
   return tests
 }
 
-/** By name of the test, the first that matches. */
+/** What a failure means, by the test's name. The first match applies. */
 const MEANINGS: readonly (readonly [RegExp, string])[] = [
   [/^no-policies/, 'pods, services and nodes don’t all reach one another, even without a network policy'],
   [/^health$/, 'a Cilium agent can’t reach every node'],

@@ -4,12 +4,12 @@ type Pod = Pick<TestProgress, 'phase' | 'reason' | 'lines'>
 
 // The image of the conformance tests has 900 MB.
 export const PENDING_SECONDS = 300
-// By then the kubelet has tried it four times.
+// After this time the kubelet has tried to pull the image four times.
 const PULL_FAILS_SECONDS = 120
-// By then it has tried it three times. The first answer may be of a mirror's fallback, while the mirror starts.
+// After this time the kubelet has tried three times. The first answer may come from a mirror's fallback, while the mirror starts.
 const REFUSED_SECONDS = 30
 
-/** Answers that stay the same: of the DNS for a missing domain, and of a registry for a missing image or missing rights. */
+/** Errors that a retry won't fix: DNS finds no such domain, or the registry has no such image or denies access. */
 const FINAL = /: no such host|: not found|pull access denied/
 
 /** containerd's reason why an image can't be pulled, which the kubelet repeats in the pod's state; undefined if it is not there. */
@@ -24,7 +24,7 @@ export function longestPending(pod: Pod): number {
   return FINAL.test(causeOf(pod) ?? '') ? REFUSED_SECONDS : PULL_FAILS_SECONDS
 }
 
-/** Adds to the reason why the image can't be pulled. */
+/** Appends containerd's cause to the pod's reason, if its image can't be pulled. */
 export function withPullCause<Some extends Pod>(pod: Some): Some {
   const cause = isPulling(pod) && causeOf(pod)
   return cause ? { ...pod, reason: `${pod.reason}: ${cause}` } : pod

@@ -1,7 +1,7 @@
 import { RESTRICTED } from '../probes/restricted.ts'
 import type { TestRun } from './test-run.ts'
 
-// This much longer than its tests, a pod pulls its image, and keeps its results for a run that continues.
+// A pod may live this much longer than its tests: to pull its image, and to keep its results for a later run that resumes.
 const RESERVE_SECONDS = 1200
 const LASTING_RESERVE_SECONDS = 7200
 
@@ -56,7 +56,7 @@ const SHARED = {
   securityContext: RESTRICTED,
 }
 
-// The kubelet deletes the files of a pod when its last container ends, so this one stays.
+// The kubelet deletes the files of a pod when its last container ends, so this container keeps running.
 const KEEPER = {
   name: 'results',
   image: 'registry.k8s.io/e2e-test-images/busybox:1.36.1-1',

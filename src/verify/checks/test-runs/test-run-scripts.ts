@@ -14,10 +14,10 @@ import { longestLife } from './test-run-manifest.ts'
 const progress = z.object({
   /** The pod's phase; Missing if there is no pod, Leftover while an earlier run is being deleted: then start again. */
   phase: z.string(),
-  /** Why it does not run: ImagePullBackOff, Unschedulable …; empty if it runs. */
+  /** Why the pod does not run: ImagePullBackOff, Unschedulable …; empty if it runs. */
   reason: z.string(),
   node: z.string(),
-  /** After its end: the lines of the summary, or the last lines of the log if there is none. Before: why its images are missing. */
+  /** After the pod has ended: the summary, or the log's last lines if there is none. Before that: why its images are missing. */
   lines: z.array(z.string()),
   /** Number of tests: selected, 0 until they start; run; and failed. */
   total: z.number(),
@@ -84,7 +84,7 @@ export const startScript = (
 export const pollScript = (run: TestRun, withinSeconds: number) =>
   script(run, 'poll', poll, waiting(run, withinSeconds), progress, TIMEOUT_SECONDS + withinSeconds)
 
-/** Reads a part of a file of a lasting run, packed by gzip. The first one, 0, has to be read first, and all on the same server. */
+/** Reads a part of a file of a lasting run, packed by gzip. Part 0 must be read first, and all parts on the same server. */
 export const fileScript = (run: TestRun, file: string, part: number) =>
   script(
     run,

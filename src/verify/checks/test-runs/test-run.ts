@@ -1,37 +1,41 @@
+import { mkdir } from 'node:fs/promises'
+import { join } from 'node:path'
 import type { ClusterNode } from '../../../decisions/state/nodes.ts'
-import { describeError, firstLineOf } from '../../../runtime/errors.ts'
+import { readFileParts } from '../../../platform/nodes/file-parts.ts'
+import { unpack } from '../../../platform/nodes/node-text.ts'
+import { describeError, firstLineOf, UserError } from '../../../runtime/errors.ts'
 import { step } from '../../../runtime/next-step.ts'
 import { type Probe, waitFor } from '../../../runtime/wait-for.ts'
+import { withPath, writeTextFile } from '../../../runtime/write-fault.ts'
 import type { CheckContext } from '../probes/check-context.ts'
 import { queryAnyNode } from '../probes/query-nodes.ts'
 import { fail, type Verdict } from '../verdict/check.ts'
 import { longestPending, PENDING_SECONDS, withPullCause } from './pull-failure.ts'
-import { copyResults } from './test-run-files.ts'
 import { longestLife } from './test-run-manifest.ts'
-import { pollScript, startScript, stopScript, type TestProgress } from './test-run-scripts.ts'
+import { fileScript, pollScript, startScript, stopScript, type TestProgress } from './test-run-scripts.ts'
 
-/** Tests of others that run as one pod in the cluster. */
+/** A third-party test suite that runs as one pod in the cluster. */
 export interface TestSuite {
   /** Name of the check and of its input, of the pod, and of its first container. */
   readonly name: string
-  /** In sentences: `conformance tests`. */
+  /** The suite's name in sentences, such as `conformance tests`. */
   readonly title: string
   readonly log: LogPatterns
   /** Results of a lasting run, below /tmp/results in the pod. */
   readonly files: readonly string[]
   /** The one of `files` that is the log of the pod, if the tests don't write it themselves. */
   readonly logFile?: string
-  /** Python that prints the log as lines, if it has none. Its argument is the path of the log. */
+  /** Python that converts a log that is not made of lines. Its argument is the path of the log. */
   readonly readLog?: string
 }
 
-/** How the log shows what has happened: regular expressions of Python. */
+/** Python regular expressions that find progress and results in the log. */
 interface LogPatterns {
-  /** Its first group is the number of selected tests. */
+  /** The first group captures the number of selected tests. */
   readonly total: string
-  /** Between what the log has of one test and of the next. */
+  /** Separates the output of one test from that of the next. */
   readonly next: string
-  /** Found in what the log has of a failed test. */
+  /** Matches the output of a failed test. */
   readonly failed: string
   /** Lines that count the results. */
   readonly summary: string
@@ -41,13 +45,11 @@ interface LogPatterns {
 
 export interface TestRun {
   readonly suite: TestSuite
-  /** Each mode has its own, so that a short run does not stop a long one. */
+  /** Each mode has its own namespace, so that a short run does not stop a long one. */
   readonly namespace: string
-  /** Until the tests are stopped. */
+  /** The time limit of the tests. */
   readonly testSeconds: number
-  /**
-   * It outlives a lost runner: the next run with the same mode continues to wait for it. Its files are copied from the cluster.
-   */
+  /** Whether the run outlives a lost runner: the next run in the same mode resumes waiting for it. Its files are copied from the cluster. */
   readonly lasting: boolean
   /** What the tests create outside of `namespace`, as paths of the API. It is deleted with the run. */
   readonly alsoCreated: readonly string[]
@@ -103,12 +105,8 @@ export async function runTests(options: Options): Promise<Verdict> {
 }
 
 /** The results matter less than the verdict: if they can't be copied, they stay in the cluster for the next run. */
-async function copyFiles({
-  context,
-  run,
-  servers,
-  directory,
-}: Options): Promise<{ paths: string[]; fault?: string }> {
+async function copyFiles(options: Options): Promise<{ paths: string[]; fault?: string }> {
+  const { context, run, servers, directory } = options
   const server = servers.find(({ state }) => state === 'running')
   if (!server || !directory) return { paths: [] }
   try {
@@ -139,7 +137,7 @@ const startRun = ({ context, run, servers, manifest, image }: Options) =>
     },
   })
 
-// Serial tests disturb the cluster, and so may the network between it and this job.
+// How long the servers may fail to answer: serial tests disturb the cluster, and the network to this job may fail too.
 const SILENCE_SECONDS = 600
 
 /** @returns the state of the pod at its end, or why it never ran, or why its state is unknown */
@@ -181,7 +179,7 @@ function describeProgress({ phase, reason, done, total, failed }: TestProgress):
   return total ? `${state}, ${done} of ${total} tests${failed ? `, ${failed} failed` : ''}` : state
 }
 
-/** A failure here must not hide the verdict. After a cancellation there is no time for it: then the server does it that started the run. */
+/** A failure here must not hide the verdict. A cancelled job has no time to clean up, so the server that started the run does it later. */
 async function cleanUp({ context, run, servers }: Options): Promise<void> {
   try {
     await queryAnyNode(context, stopScript(run), servers)
@@ -190,4 +188,41 @@ async function cleanUp({ context, run, servers }: Options): Promise<void> {
       `the ${run.suite.title} are still in the cluster. They will be deleted by the next run, or automatically in ${Math.round(longestLife(run) / 60)} minutes. Cleanup failed: ${describeError(error)}`,
     )
   }
+}
+
+/**
+ * Copies the results of a lasting run through one server to a directory of this machine, unchanged.
+ * @returns the paths
+ * @throws UserError if a part of a file can't be read
+ */
+async function copyResults(
+  context: CheckContext,
+  run: TestRun,
+  server: ClusterNode,
+  directory: string,
+): Promise<string[]> {
+  await withPath(directory, () => mkdir(directory, { recursive: true }))
+  const paths: string[] = []
+  for (const file of run.suite.files) {
+    const path = join(directory, file)
+    await writeTextFile(path, await readPacked(context, run, server, file))
+    paths.push(path)
+  }
+  return paths
+}
+
+async function readPacked(
+  { runner }: CheckContext,
+  run: TestRun,
+  server: ClusterNode,
+  name: string,
+): Promise<Buffer> {
+  const [file] = await readFileParts(
+    (part, nodes) => runner.run(fileScript(run, name, part), nodes),
+    [server],
+  )
+  if (!file || file.fault)
+    throw new UserError(`${server.name}: ${name}: ${file?.fault ?? 'no answer'}`, { code: 'file-unreadable' })
+  // gzip's checksum shows whether anything is missing.
+  return unpack(file.packed, 256)
 }

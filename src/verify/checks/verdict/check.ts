@@ -15,13 +15,13 @@ export interface Check {
   readonly claim: string
   /** A retry a little later may help: a node may still be starting. */
   readonly settles?: true
-  /** Anything it throws means that it could not run, which is a failure. */
+  /** If this throws, the check could not run, which is a failure. */
   run(facts: Facts): Promise<Verdict>
-  /** Starts pods, so the profile `quick` leaves it out. */
+  /** The check starts pods, so the profile `quick` leaves it out. */
   readonly slow?: true
-  /** Only runs if it is named, and is not missed in the report otherwise. */
+  /** The check only runs if it is named. Otherwise the report does not list it as skipped. */
   readonly onRequest?: true
-  /** The profile `full` includes it too, for clusters with `profile: cis`. */
+  /** The profile `full` includes the check too, for clusters with `profile: cis`. */
   readonly ifHardened?: true
 }
 
@@ -34,7 +34,7 @@ interface Details extends Partial<Pick<Finding, 'unreached' | 'requests' | 'even
   /** The facts behind it, one per line. */
   readonly evidence?: readonly string[]
   readonly figures?: readonly Figure[]
-  /** Of a drill: every request that it has sent. */
+  /** Every request that a drill has sent. */
   readonly traffic?: Traffic
   /** Other warnings for the log, such as outdated settings of the check. */
   readonly notes?: readonly string[]
@@ -56,33 +56,33 @@ export const CAUSES = [
   'cilium',
 ] as const
 
-/** By this a finding can follow from another one, so that one cause gives one finding. */
+/** These fields link a finding to the deeper one that explains it, so that one cause gives one finding. */
 interface Origin {
   /**
-   * The nodes that it is about, if a deeper fault of all of them would explain it entirely. An entry with several nodes is explained by any one of
+   * The nodes that the finding is about, if a deeper fault of all of them would explain it entirely. An entry with several nodes is explained by any one of
    * them, such as a connection by its two ends.
    */
   readonly on?: readonly (string | readonly string[])[]
-  /** What it explains itself: shallower findings about the nodes in `breaks`, which are those in `on` by default. */
+  /** The kind of fault. The finding explains shallower findings about the nodes in `breaks`, which defaults to `on`. */
   readonly cause?: (typeof CAUSES)[number]
   readonly breaks?: readonly string[]
 }
 
 /** What `known-failures` can explain. */
-interface Single {
+interface ListedFailures {
   /** Every single failure, to compare with known failures. Undefined if the list would not be complete. */
   readonly failures?: readonly string[]
 }
 
-interface FailOptions extends Origin, Single {
-  /** It found no fault, but could not find out whether there is one. */
+interface FailOptions extends Origin, ListedFailures {
+  /** The check found no fault, but could not find out whether there is one. */
   readonly undecided?: true
-  /** Seconds that this may take to pass by itself. It is retried for at least that long. */
+  /** Seconds that the failure may take to clear by itself. The check is retried for at least that long. */
   readonly settlesWithin?: number
 }
 
-interface WarnOptions extends Origin, Single {
-  /** It usually goes away by itself, so it is retried like a failure of a check that settles. */
+interface WarnOptions extends Origin, ListedFailures {
+  /** The warning usually clears by itself, so it is retried like a failure of a check that settles. */
   readonly temporary?: true
   /** The cluster works, but may not survive a loss that it should. Without this a warning is advice only. */
   readonly reducesAvailability?: true

@@ -1,7 +1,7 @@
 import { CAUSES, type Verdict } from './check.ts'
 import type { CheckResult } from './run-checks.ts'
 
-/** A check's result, and the names of those that explain it. */
+/** A check's result, and the names of the checks that explain it. */
 export interface Explained extends CheckResult {
   readonly follows?: readonly string[]
 }
@@ -11,7 +11,7 @@ const isUndecided = (verdict: Verdict) => verdict.status === 'fail' && verdict.u
 const originOf = (verdict: Verdict) =>
   verdict.status === 'fail' || verdict.status === 'warn' ? verdict : undefined
 
-/** Shallower than all of `CAUSES`, for findings that explain nothing. */
+/** The position in `CAUSES`. A finding that explains nothing is shallower than all of them. */
 const depthOf = (verdict: Verdict): number => {
   const cause = originOf(verdict)?.cause
   return cause ? CAUSES.indexOf(cause) : CAUSES.length
@@ -34,7 +34,7 @@ export function followCauses(results: readonly CheckResult[]): Explained[] {
     const follows = rootsOf(result).map(({ check }) => check.name)
     const { detail, evidence = [], notes = [] } = result.verdict
     const because = `follows from ${follows.join(' and ')}`
-    // That there was no answer is no news then.
+    // A missing answer adds nothing to the deeper failure, so it moves to the evidence.
     const verdict = isUndecided(result.verdict)
       ? { detail: because, evidence: [detail, ...evidence] }
       : { detail: `${because}: ${detail}`, evidence }

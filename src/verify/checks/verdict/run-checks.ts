@@ -11,13 +11,13 @@ import { followCauses } from './follow-causes.ts'
 export interface CheckResult {
   readonly check: Pick<Check, 'name' | 'claim'>
   readonly verdict: Verdict
-  /** When it began, in ms since the epoch. */
+  /** When the check began, in ms since the epoch. */
   readonly startedAt: number
   readonly seconds: number
 }
 
 /**
- * Runs checks in parallel. Those that settle are retried with fresh facts, for at most `settleSeconds`, while they fail or give a
+ * Runs checks in parallel. Checks with `settles` are retried with fresh facts, for at most `settleSeconds`, while they fail or give a
  * temporary warning.
  * @returns one result per check, in the order of `checks`, whatever happens
  */

@@ -63,11 +63,11 @@ const withNote = (check: Check, expired: SkippedCheck | undefined): Check =>
       }
     : check
 
-const OF_CILIUM = ['cilium', 'connectivity', 'encryption', 'hubble', 'policies', 'connectivity-test']
+const CILIUM_CHECKS = ['cilium', 'connectivity', 'encryption', 'hubble', 'policies', 'connectivity-test']
 
 /** Skips a check if the cluster was created by another tool and has no Cilium: RKE2's default is Canal. */
 export const ifApplicable = (check: Check): Check =>
-  OF_CILIUM.includes(check.name)
+  CILIUM_CHECKS.includes(check.name)
     ? {
         ...check,
         run: async (facts) => {

@@ -5,7 +5,7 @@ source lib/kube.sh
 
 dir=$OWN_DATA/drill
 if [[ -s $dir/run && $(<"$dir/run") == "$RUN" ]]; then
-  # The writer has its own process group. Once it has ended by itself, its number may be that of another program.
+  # The writer has its own process group. Once it has ended by itself, another program may have its PID.
   if [[ -s $dir/pid ]] && (($(date +%s) <= $(<"$dir/until") + 2)); then kill -- "-$(<"$dir/pid")" 2>/dev/null || true; fi
   kube --request-timeout=15s -n kube-system delete configmap "$CONFIG_MAP" --ignore-not-found
   find "$dir" -type f ! -name run ! -name holder -delete

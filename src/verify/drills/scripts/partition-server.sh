@@ -6,7 +6,7 @@ source lib/kube.sh
 command -v nft >/dev/null || fail 'there is no nft on this server. Install the nftables package'
 
 table=rke2_action_drill
-# In a session of its own, and before the cut, so that the connection also comes back if this script is killed. A restart ends the cut too.
+# The timer starts first, in its own session, so the connection comes back even if this script is killed. A restart ends the cut too.
 setsid sh -c "sleep $AWAY; nft delete table inet $table" </dev/null >/dev/null 2>&1 3>&- &
 nft -f - <<RULES
 table inet $table {

@@ -19,7 +19,7 @@ status() {
   curl -sS -m 5 -o /dev/null -w '%{http_code}' --cacert "$ca" "${@:4}" --resolve "$BALANCER:$2:$1" \
     "https://$BALANCER:$2$3" >"$dir/$1.$2" 2>>"$dir/$1.error" || true
 }
-# Without a certificate the API server returns 401, even without a quorum. Every node has that of its kubelet.
+# Without a certificate the API server returns 401, even without a quorum. Every node has its kubelet's.
 own=(--cert "$RKE2_DATA/agent/client-kubelet.crt" --key "$RKE2_DATA/agent/client-kubelet.key")
 for ip in "${addresses[@]}"; do
   status "$ip" 6443 /readyz "${own[@]}" &
@@ -39,7 +39,7 @@ connections=0 refused=0
 while ((${#addresses[@]} && connections < CONNECTIONS && ${#certificates[@]} < SERVERS)); do
   ip=${addresses[connections % ${#addresses[@]}]}
   connections=$((connections + 1))
-  # Without a CA it would parse all public ones, for each connection.
+  # Without -CAfile, openssl parses all public CAs for each connection.
   shown=$(timeout 5 openssl s_client -CAfile "$ca" -connect "$ip:6443" -servername "$BALANCER" </dev/null 2>/dev/null) || true
   certificate=${shown#*-----BEGIN CERTIFICATE-----}
   if [[ $certificate != "$shown" ]]; then certificates[${certificate%%-----END*}]=1; else refused=$((refused + 1)); fi

@@ -8,7 +8,7 @@ containers() { timeout 15 crictl ps --state Running --quiet | sort; }
 process=$(systemctl show tailscaled --property MainPID --value)
 [ "${process:-0}" != 0 ] || fail "tailscaled is not running"
 before=$(containers)
-# In a session of its own, so that the link also comes back if this script is killed.
+# The timer has its own session, so the link comes back even if this script is killed.
 setsid sh -c "sleep $AWAY; kill -CONT $process" </dev/null >/dev/null 2>&1 3>&- &
 kill -STOP "$process"
 wait

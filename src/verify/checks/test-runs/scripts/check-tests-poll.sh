@@ -39,7 +39,7 @@ fi
 # If the log can't be read there is no summary, and a run that has ended counts as failed.
 code=$(api GET "$pod/log?container=$POD" "$dir/log")
 [[ $code == 200 ]] || : >"$dir/log"
-# Defined for tests whose log is not made of lines.
+# read_log exists if the tests' log is not made of lines.
 if declare -F read_log >/dev/null && read_log "$dir/log" >"$dir/lines"; then mv "$dir/lines" "$dir/log"; fi
 cleaned=false
 if [[ ! $KEEP ]] && ended && delete_run; then cleaned=true; fi

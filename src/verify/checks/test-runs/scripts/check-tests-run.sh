@@ -8,7 +8,7 @@ server=https://127.0.0.1:6443
 # api METHOD PATH FILE: prints the HTTP status, 000 if there was no answer; writes the body to FILE
 api() { "${as_admin[@]}" -m 20 -X "$1" -o "$3" -w '%{http_code}' "$server$2" || true; }
 
-# Without its rights, the pod creates nothing while the rest is deleted.
+# The role binding goes first, so the pod creates nothing meanwhile.
 delete_run() {
   local path
   for path in "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/$NAMESPACE" \

@@ -13,7 +13,7 @@ continues() {
     [[ $earlier == "$IMAGE Running" || $earlier == "$IMAGE Pending" ]]
 }
 
-# In a session of its own it survives the end of this script. It ends soon after the run or an uninstallation of RKE2, and leaves a later run alone.
+# The timer has its own session, to outlive this script. It ends soon after the run or an uninstallation of RKE2, and leaves a later run alone.
 delete_later() {
   # shellcheck disable=SC2016
   setsid bash -c "$(declare -p as_admin server); $(declare -f api kube delete_run)"'
