@@ -63,7 +63,7 @@ export async function verifyCluster(
   const checks = [restore, ...(isIsolated(context.spec) ? usual.map(ifWithoutPods) : usual)]
   const hasNames = options.checks.some((item) => !item.startsWith('!'))
   const withRestore = hasNames ? { ...options, checks: [restore.name, ...options.checks] } : options
-return verifyWith(checkContext, withRestore, checks)
+  return verifyWith(checkContext, withRestore, checks)
 }
 
 /** Verifies any cluster, also outside of AWS. */
@@ -225,7 +225,7 @@ async function runUndisturbed(
   if (!failed.length || !(await waitedForDrill(context))) return results
   context.log.info(`running ${failed.join(', ')} again because another run’s drill was in progress`)
   const retried = checks.filter(({ name }) => failed.includes(name))
-const again = await runChecks(context, retried, settleSeconds)
+  const again = await runChecks(context, retried, settleSeconds)
   return results.map((result) => again.find(({ check }) => check.name === result.check.name) ?? result)
 }
 

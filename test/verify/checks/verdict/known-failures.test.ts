@@ -24,6 +24,7 @@ test('only known failures: a warning that still reduces availability, with the r
   const verdict = lost('x-agent-1 → x-server-1 (pod): no answer', 'x-agent-2 → x-server-1 (pod): no answer')
   expect(applyKnownFailures(verdict, [known('agent-* → *-server-1 (pod)')], NOW)).toEqual({
     status: 'warn',
+    code: 'known-failures',
     detail: 'known failures only: 2 pairs lost',
     remedy: 'Open it.',
     figures: [],
