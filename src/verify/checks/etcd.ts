@@ -63,7 +63,7 @@ function withoutMembers(servers: readonly NodeAnswer<ServerProbe>[], views: read
   const isRunning = servers.some(({ node }) => node.state === 'running')
   const isUnknown = views.every(({ etcd }) => etcd.errors.some(isTimeout))
   if (servers.length && isRunning && isUnknown)
-    return fail('etcd-timeout')(`the etcd query timed out on ${formatNames(on)}`, BRING_BACK, {
+    return fail('etcd-query-timeout')(`the etcd query timed out on ${formatNames(on)}`, BRING_BACK, {
       ...more,
       undecided: true,
     })
