@@ -12,7 +12,7 @@ export const isLocalJob = (): boolean => isLocal
 /** The advice for the cloud that this step uses. */
 export const advice = ({ aws, local }: { aws: string; local: string }): string => (isLocal ? local : aws)
 
-/** Advice that only AWS's users can follow. Those of the local cloud are told where to look instead. */
+/** Advice that only AWS's users can follow. Users of the local cloud get a pointer to its logs instead. */
 export const onAws = (aws: string): string =>
   advice({
     aws,

@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events'
 
-/** Aborted as soon as one of them is. Every wait listens to it, and Node would report more than ten listeners as a memory leak. */
+/** A signal that is aborted as soon as one of `signals` is. Every wait listens to it, and Node would report more than ten listeners as a memory leak. */
 export function anySignal(...signals: readonly AbortSignal[]): AbortSignal {
   const signal = AbortSignal.any([...signals])
   setMaxListeners(0, signal)

@@ -34,7 +34,7 @@ export function isRunning({ pid, mark }: Process): boolean {
   }
 }
 
-// Its last calls to AWS take up to 4 s. A cancelled job only has a few seconds, and other things to do.
+// The last calls to AWS of a stopping process take up to 4 s. A cancelled job only has a few seconds, and other things to do.
 const CLOSE_TIMEOUT_MS = 5_000
 const POLL_EVERY_MS = 50
 

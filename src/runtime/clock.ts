@@ -1,4 +1,4 @@
-/** Passed in, so that a test can wait for an hour in a millisecond. */
+/** The clock is passed in, so that a test can wait for an hour in a millisecond. */
 export interface Clock {
   /** Milliseconds since the epoch. */
   now(): number

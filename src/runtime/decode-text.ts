@@ -14,7 +14,7 @@ export function decodeText(bytes: Uint8Array): TextRead {
   const encoding = unicodeOf(start)
   if (encoding === 'utf-32') return { fault: 'is in UTF-32. Save it as UTF-8' }
   try {
-    // It drops the byte-order mark.
+    // TextDecoder drops the byte-order mark.
     const text = normalText(new TextDecoder(encoding, { fatal: true }).decode(bytes))
     const control = text.search(CONTROL)
     return control < 0

@@ -2,7 +2,7 @@ import { setMaxListeners } from 'node:events'
 
 export interface DeferredAbort {
   readonly given: AbortSignal
-  /** Aborted like the given one, but not during `finish`. */
+  /** Aborted when `given` is, but not during `finish`. */
   readonly signal: AbortSignal
   /**
    * Does work that must not stop in the middle.

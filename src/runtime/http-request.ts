@@ -10,14 +10,14 @@ export interface HttpAnswer {
   readonly status: number
   /** The target of a redirect. Redirects are not followed. */
   readonly location: string
-  /** The header, or empty. */
+  /** The Retry-After header, or empty. */
   readonly retryAfter: string
   readonly text: string
 }
 
 interface HttpOptions {
   readonly method: string
-  /** For one attempt. */
+  /** The timeout of one attempt. */
   readonly timeoutMs: number
   readonly headers?: Readonly<Record<string, string>>
   readonly body?: string

@@ -3,7 +3,7 @@ import { printableText } from './printable-text.ts'
 
 /** The log of a run. Each line carries the name of its phase, because phases overlap, which GitHub's log groups don't support. */
 export interface Log {
-  /** @param event the same as data, for screens and programs */
+  /** @param event the message as data, for screens and programs */
   info(message: string, event?: RunEvent): void
   /** What the run waits for, and what is still missing. Logged again only when that changes. */
   waiting(what: string, missing: string): void
@@ -19,7 +19,7 @@ export type Level = 'info' | 'notice' | 'warning' | 'error'
 
 export interface LogEntry {
   readonly level: Level
-  /** Since the run began. */
+  /** Seconds since the run began. */
   readonly seconds: number
   /** The name of the phase; empty outside of phases. */
   readonly phase: string

@@ -1,5 +1,5 @@
 /**
- * Keeps the process alive when its output is lost: a pipe's reader or a terminal has gone, or a log's disk is full. Otherwise Node.js ends
+ * Keeps the process alive when its output is lost: a pipe's reader or a terminal has closed, or a log's disk is full. Otherwise Node.js ends
  * the process at its next line, before it can clean up.
  * @param onLost called at the first failed write to each stream
  */

@@ -108,7 +108,7 @@ function toRunnerFile(file: RunnerFile, write: () => void): void {
  */
 function abortedByRunner(): AbortSignal {
   const controller = new AbortController()
-  // Every wait listens to it, and phases overlap.
+  // Every wait listens to this signal, and phases overlap.
   setMaxListeners(0, controller.signal)
   const cancel = (why: string) =>
     controller.abort(

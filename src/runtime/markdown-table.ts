@@ -1,7 +1,7 @@
 /** The name of a column; `right` for a column of numbers, aligned to the right. */
 export type Column = string | { readonly right: string }
 
-/** A table in GitHub's Markdown. Text can't break out of its cell, but its markup is rendered: escape text of others with `plain`. */
+/** A table in GitHub's Markdown. Text can't break out of its cell, but its markup is rendered: escape untrusted text with `plain`. */
 export function table(columns: readonly Column[], rows: readonly (readonly string[])[]): string {
   const names = columns.map((column) => cell(typeof column === 'string' ? column : column.right))
   return [
@@ -11,10 +11,10 @@ export function table(columns: readonly Column[], rows: readonly (readonly strin
   ].join('\n')
 }
 
-// Also within backticks: GitHub splits cells before it parses code.
+// Pipes are escaped even within backticks: GitHub splits cells before it parses code.
 const cell = (text: string) => text.replaceAll('|', '\\|').replaceAll(/\s+/g, ' ')
 
-/** Escapes text of others: one line without tags, code or links. */
+/** Escapes untrusted text: one line without tags, code or links. */
 export const plain = (text: string) =>
   text
     .replaceAll(/\s+/g, ' ')

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util'
 
-/** Text from a node, without anything that steers a terminal. A carriage return, as in a progress bar, begins a new line. */
+/** Text from a node, without terminal control sequences. A carriage return, as in a progress bar, begins a new line. */
 export const printableText = (text: string): string =>
   stripVTControlCharacters(text)
     .replaceAll(/\r\n?/g, '\n')

@@ -1,7 +1,7 @@
 import { systemClock } from './clock.ts'
 import { messageOf, UserError } from './errors.ts'
 
-// The one policy for requests to the internet. Nodes have the same in nodes/lib/retry.sh.
+// The one policy for requests to the internet. Nodes have the same in platform/nodes/lib/retry.sh.
 
 /** The pauses between six attempts. */
 export const PAUSES_SECONDS = [1, 2, 4, 8, 16] as const
@@ -40,7 +40,7 @@ export interface RetryOptions {
 
 /**
  * Repeats a request until it succeeds: six times in half a minute, or in up to five minutes if the server sends Retry-After.
- * @param name of the request in the log, usually its URL
+ * @param name the request's name in the log, usually its URL
  * @param attempt must be safe to repeat
  * @throws a UserError of `attempt`, and the reason of `signal`, at once; else an Error with the last cause
  */

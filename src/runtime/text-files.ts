@@ -8,7 +8,7 @@ export type TextFiles = Readonly<Record<string, string>>
 /**
  * An input that is text, the path of a file, or that of a directory. Subdirectories are not read.
  * @param name the file name for an input that is text
- * @param ending of the files that count in a directory
+ * @param ending matches the names of the files to read in a directory
  */
 export function textFiles(
   input: string,

@@ -4,7 +4,7 @@ import { UserError } from './errors.ts'
 const FULL = 'Free some disk space, and try again.'
 const DENIED = 'Choose another path, or give this user write permission.'
 
-/** Cause and next step, by the code of Node.js. */
+/** Cause and next step, by Node.js's error code. */
 const FAULTS: Readonly<Record<string, readonly [fault: string, hint: string]>> = {
   ENOSPC: ['this machine’s disk is full', FULL],
   EDQUOT: ['this user’s disk quota is used up', FULL],

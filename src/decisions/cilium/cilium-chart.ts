@@ -22,7 +22,7 @@ export function chartMinors(version: string | undefined): ChartMinors {
 }
 
 interface ChartKey {
-  /** Minors that have it. */
+  /** The minors of Cilium that have this key. */
   readonly minors: ChartMinors
   /** Empty for a value, and for a map with arbitrary keys. */
   readonly below: ChartKeys

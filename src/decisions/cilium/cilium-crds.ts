@@ -5,15 +5,15 @@ import { at } from './cilium-rules.ts'
 import { isMet } from './value-conditions.ts'
 
 /**
- * What Cilium itself does without CRDs is only in its source (cilium/cilium), which `CILIUM_CRDS` follows up to this minor. `npm run upstream`
- * reports a newer one, and API groups that its roles allow and `READ_GROUPS` lacks.
+ * Only Cilium's source (cilium/cilium) shows how it behaves without CRDs. `CILIUM_CRDS` matches that source up to this minor. `npm run upstream`
+ * reports a newer minor, and API groups that Cilium's roles allow but `READ_GROUPS` lacks.
  */
 export const SOURCE_MINOR = 20
 export const READ_GROUPS = ['gateway.networking.k8s.io', 'multicluster.x-k8s.io', 'policy.networking.k8s.io']
 
 /**
- * In the form of `CHART_CRDS`. The operator ends at once without those of the Multi-Cluster Services API, which it creates itself since 1.19
- * (pkg/clustermesh/mcsapi/cell.go). Agents wait for those of ClusterNetworkPolicy, and never become ready.
+ * In the form of `CHART_CRDS`. The operator exits at once without the CRDs of the Multi-Cluster Services API, which it creates itself since 1.19
+ * (pkg/clustermesh/mcsapi/cell.go). Agents wait for the CRDs of ClusterNetworkPolicy, and never become ready.
  */
 const CILIUM_CRDS = `
 17,18 multicluster.x-k8s.io cluster.id clustermesh.enableMCSAPISupport
@@ -43,7 +43,7 @@ export const crdsOfMinor = (text: string, minor: number): string[] =>
 /**
  * Values with which Cilium can't be installed, or does not start, in a cluster without further CRDs:
  * `prometheus.serviceMonitor.enabled needs the CRDs of the Prometheus operator`
- * @param values the user's and ours
+ * @param values the user's values merged with ours
  */
 export function missingCrds(values: YamlObject, version: string): string[] {
   const [, minor] = chartMinors(version)

@@ -3,12 +3,12 @@ import { isObject, type YamlObject } from '../values/yaml-object.ts'
 import { at } from './cilium-rules.ts'
 import { type CiliumOptions, ciliumValues } from './cilium-values.ts'
 
-/** Our own mark, which changes with every other value. */
+/** Our annotation with the hash of the values. It changes whenever any other value does. */
 const MARK = 'rke2-action/values'
 
 /**
  * The settings behind the values of a running cluster, so that a run changes only what the user asks for.
- * @param valuesContent of its HelmChartConfig
+ * @param valuesContent from the cluster's HelmChartConfig
  */
 export function ciliumSettings(
   valuesContent: string,
@@ -30,7 +30,7 @@ function withoutOperatorReplicas({ operator, ...rest }: YamlObject): YamlObject 
   return Object.keys(others).length ? { ...rest, operator: others } : rest
 }
 
-/** What `values` has, and `base` has not or differently. */
+/** The entries of `values` that are missing or different in `base`. */
 function difference(values: YamlObject, base: YamlObject): YamlObject {
   const differing: YamlObject = {}
   for (const [key, value] of Object.entries(values)) {

@@ -1,7 +1,7 @@
 import { KNOWN_RELEASES, numbersOf } from '../rke2/rke2-releases.ts'
 import { chartMinors } from './cilium-chart.ts'
 
-/** The last revisions of patches that are named as a step. Others are named with their first one. v1.33.7+rke2r1 has too old an etcd for the next step. */
+/** The last revision of patches that are suggested as an intermediate step; other patches get rke2r1. The etcd of v1.33.7+rke2r1 is too old for the next step. */
 const REVISIONS: Readonly<Record<string, number>> = { 'v1.33.7': 3, 'v1.33.13': 2 }
 
 /**

@@ -30,7 +30,7 @@ const CHART = 'rke2-cilium'
 // Helm reads YAML 1.1, where yes is true, and a text "yes" needs its quotes.
 const HELM = { version: '1.1' } as const
 
-// On the pods of agents and operator, so that a new value restarts them. A changed ConfigMap alone does not (rollOutCiliumPods is false).
+// This annotation is on the agent and operator pods, so that a new value restarts them. A changed ConfigMap alone does not (rollOutCiliumPods is false).
 const ANNOTATION = 'rke2-action/values'
 
 /**
@@ -89,7 +89,7 @@ function baseValues(options: CiliumOptions): YamlObject {
   return merge(merge(values, impliedValues(options)), options.ciliumValues)
 }
 
-/** What the chart demands besides some of the user's values. */
+/** Values that the chart requires once the user has set certain others. */
 const impliedValues = ({ ciliumValues: own, clusterName }: CiliumOptions): YamlObject => ({
   ...(at(own, 'cluster.id') && clusterName ? { cluster: { name: clusterName } } : {}),
   ...(at(own, 'authentication.mutual.spire.enabled') === true ? { authentication: { enabled: true } } : {}),
@@ -174,7 +174,7 @@ function helmObject(text: string): ReturnType<typeof yamlObject> {
   return 'fault' in read ? read : { value: (parse(text, HELM) as YamlObject | null) ?? {} }
 }
 
-/** YAML that is a single text is the path of a file. With a colon it rather lacks the space after a key. */
+/** YAML that is a single text is the path of a file. If it has a colon, it is more likely a key without the space after it. */
 function readValues(given: string): ReturnType<typeof yamlObject> {
   if (/[:\uff1a\n]/.test(given)) return helmObject(given)
   const read = yamlValue(given)

@@ -2,12 +2,12 @@ import type { YamlObject } from '../values/yaml-object.ts'
 import { at } from './cilium-rules.ts'
 
 /**
- * What a value of a chart must be: `a.b` true or not empty, `!a.b` false or empty, `a.b=text` this text. With `?` at its end the chart's own
- * value is so, and only the user can change it.
+ * A condition on a value of a chart: `a.b` true or not empty, `!a.b` false or empty, `a.b=text` this text. A trailing `?` means that the chart's default
+ * meets the condition, so only a value of the user can break it.
  */
 export type Condition = string
 
-/** @param values the user's and ours, without the chart's own */
+/** @param values the user's values merged with ours, without the chart's defaults */
 export function isMet(condition: Condition, values: YamlObject): boolean {
   const [, not, path = '', wanted, byDefault] = /^(!?)([^=?]+)(?:=([^?]*))?(\??)$/.exec(condition) ?? []
   const value = at(values, path)

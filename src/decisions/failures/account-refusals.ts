@@ -1,7 +1,7 @@
 import { settingOf, thisStep } from '../../runtime/next-step.ts'
 import { QUOTAS, type QuotaName } from '../machines/quota.ts'
 
-/** AWS validates an account at its first launch in a region: nothing else helps than to wait (EC2 API, common client errors). */
+/** AWS validates an account at its first launch in a region: only waiting helps (EC2 API, common client errors). */
 export const isBeingVerified = (code: string): boolean => code === 'PendingVerification'
 
 /**

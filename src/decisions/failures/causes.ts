@@ -3,7 +3,7 @@ import { step, thisStep } from '../../runtime/next-step.ts'
 export interface Cause {
   readonly cause: string
   readonly change: string
-  /** The line of the log, from the known words on, if the cause refers to it. */
+  /** The log line, starting at the match, if the cause refers to it. */
   readonly message?: string
 }
 
@@ -360,7 +360,7 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
     cause: 'the machine already has the other role',
     change: 'use another machine for this role',
   },
-  // Last, as a node can work without that manifest.
+  // This entry is last, because a node can work without that manifest.
   {
     pattern: /Failed to process config: failed to process /,
     cause: 'RKE2 can’t apply a manifest. The message names the manifest and the reason',
@@ -370,7 +370,7 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
   },
 ]
 
-/** The log without what the journal has before RKE2's last successful start: a server that waits for its turn to join logs errors too. */
+/** Drops the journal lines before RKE2's last successful start: a server that waits for its turn to join logs errors too. */
 function sinceStart(log: string): string {
   const started = [...log.matchAll(/rke2 (agent )?is up and running/g)].at(-1)?.index ?? 0
   const section = log.lastIndexOf('\n== ', started) + 1

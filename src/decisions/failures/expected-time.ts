@@ -33,7 +33,7 @@ const NEXT_ONE_BY_ONE = 36
 export const TARGETS_HEALTHY_SECONDS: Seconds = [60, 300]
 
 /**
- * How long a new cluster takes until all checks of verify-ha can pass. Without downloads and drills. Targets of the load balancer
+ * How long a new cluster takes until all checks of verify-ha can pass. Downloads and drills are not included. Targets of the load balancer
  * become healthy while the machines start and join.
  */
 export function expectedTime({

@@ -2,9 +2,9 @@ import { step } from '../../runtime/next-step.ts'
 import { type ClusterNode, isLockedByUs } from '../state/nodes.ts'
 
 // Advice that gives up members of a cluster or their data. It is written here and nowhere else; a test searches the source for such commands.
-// Whoever asks for it has proof that the machines no longer exist. A machine that does not answer, or was not selected, is no proof.
+// Callers must have proof that the machines no longer exist. A machine that does not answer, or was not selected, is no proof.
 
-/** Whether a machine that AWS does not show no longer exists. One outside EC2 may still run. */
+/** Whether all machines are in EC2, so that one which AWS does not list no longer exists. A machine outside EC2 may still be running. */
 export const showsEveryMachine = (machines: readonly Pick<ClusterNode, 'instanceId'>[]): boolean =>
   machines.length > 0 && machines.every(({ instanceId }) => instanceId.startsWith('i-'))
 
@@ -12,7 +12,7 @@ export const showsEveryMachine = (machines: readonly Pick<ClusterNode, 'instance
 export const recoverAdvice = (lost: readonly string[]): string =>
   `The machines of ${lost.join(', ')} no longer exist, so the quorum can’t be restored. Run ${step('recover')}. It shows what would be lost, and once you confirm, continues from the server with the newest data.`
 
-/** How an owner gives that proof for machines that only the owner can know to be lost. No sentence without machines. */
+/** How an owner proves that machines are lost, if only the owner can know that. Empty if there are no machines. */
 export function giveUpAdvice(
   machines: readonly Pick<ClusterNode, 'instanceId' | 'name' | 'protection'>[],
 ): string[] {

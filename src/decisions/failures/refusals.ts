@@ -1,13 +1,13 @@
 interface Refusal {
   readonly rule: string
   readonly next?: string
-  /** Also happens for a moment while a sound application is installed or rolled out. */
+  /** Whether this refusal also occurs briefly while a healthy application is installed or rolled out. */
   readonly mayPass?: boolean
 }
 
 const FOLLOW_POLICY = 'Change the pod template as the message says, or exempt it from that policy.'
 
-// An event has no code for who refused. Webhooks and policies come first, because their text may quote any of the others.
+// An event has no code that says who refused the pod. Webhooks and policies come first, because their text may quote any of the others.
 const REFUSALS: readonly (Refusal & { readonly sign: RegExp })[] = [
   { sign: /admission webhook "[^"]*" denied the request/, rule: 'admission webhook', next: FOLLOW_POLICY },
   { sign: /policy ['"].* denied request: /i, rule: 'admission policy', next: FOLLOW_POLICY },

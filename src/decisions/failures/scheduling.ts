@@ -15,7 +15,7 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
   [/free ports/, 'Change hostPort. RKE2’s ingress controller takes 80 and 443.'],
   [/node affinity\/selector/, 'Change nodeSelector or affinity.nodeAffinity, or label a node.'],
   [/unbound immediate PersistentVolumeClaims/, 'Check storageClassName of its claims.'],
-  // Last, because tainted servers appear beside every other reason.
+  // This entry is last, because tainted servers appear beside every other reason.
   [/untolerated taint/, 'Check that the nodes are healthy. If their taints are intended, set tolerations.'],
 ]
 

@@ -16,9 +16,9 @@ export interface AgentStep {
 const BATCH_SHARE = 0.1
 
 /**
- * The order in which agents restart. Broken and cordoned ones are first, as they have least to lose. Those that can't be drained follow,
+ * The order in which agents restart. Broken and cordoned agents are first, as they have least to lose. Agents that can't be drained follow,
  * before other drains bring them more pods. All of these restart alone: before Kubernetes 1.35 a kubelet that starts reports its pods as not
- * ready until it has probed them (KEP-4781). The first step always has one agent, in case that it does not come back.
+ * ready until it has probed them (KEP-4781). The first step always has one agent, in case it does not come back.
  * @param total how many agents the cluster has
  */
 export function agentSteps(due: readonly ClusterNode[], total: number, found: Placement): AgentStep[] {
@@ -29,7 +29,7 @@ export function agentSteps(due: readonly ClusterNode[], total: number, found: Pl
   }
   const size = Math.max(1, Math.floor(total * BATCH_SHARE))
   const nodes = new Map(found.nodes.map((node) => [node.name, node]))
-  // A prediction reads all pods. If agents can be drained together, none needs its own.
+  // A prediction reads all pods. If a batch can be drained together, its agents need no prediction of their own.
   const singles = batches(due, size).flatMap((batch) =>
     stepOf(batch).undrained
       ? batch.map((agent) => stepOf([agent]))
@@ -57,7 +57,7 @@ export function whyNotDrain(placement: Placement, agents: readonly ClusterNode[]
   const names = agents.map(({ name }) => name)
   const broken = placement.nodes.find(({ name, ready }) => !ready && names.includes(name))
   if (broken) return `${broken.name} is not Ready`
-  // Such a pod can come back at once, as Cilium's operator does.
+  // A pod that tolerates the cordon, as Cilium's operator does, can come back to the same node at once.
   const obstacles = findObstacles(placement, names, (pod) => tolerates(pod, CORDON))
   // Users know their own workloads better than RKE2's.
   const isSystem = (text: string) => Number(text.includes(' kube-system/'))

@@ -29,9 +29,9 @@ export type FirstServerPlan =
   | { error: string; hint: string }
   /** The cluster exists. */
   | { member: ClusterNode }
-  /** These have the data of a cluster that is down: they restart it, instead of starting a new one. */
+  /** These servers have the data of a cluster that is down: they restart it, instead of starting a new one. */
   | { resume: readonly ClusterNode[] }
-  /** RKE2 runs on it with its data, but it did not confirm its vote, as happens under load. It needs time, not an installation. */
+  /** RKE2 runs on this server with its data, but has not confirmed its vote, as happens under load. It needs time, not an installation. */
   | { wait: ClusterNode }
   | { start: ClusterNode }
 
@@ -59,7 +59,7 @@ export type JoinPlan =
 
 /**
  * Decides which servers join, and through which one. Refuses to make etcd less fault tolerant than it is.
- * @param states of the servers whose machines are running
+ * @param states the states of the servers whose machines are running
  * @param stopped servers whose machines are not running
  */
 export function joinPlan(
@@ -107,7 +107,7 @@ function wavesOf(joining: readonly ClusterNode[], join: 'parallel' | 'serial'): 
   return join === 'serial' ? joining.map((node) => [node]) : [[...joining]]
 }
 
-/** Only a recovery asks every member, so only that can say that machines are gone for good. */
+/** Only `recover` queries every member, so only it can tell that machines are permanently lost. */
 export const runRecoverHint = (): string =>
   `Run ${step('recover')}. It shows whether the quorum can be restored or what would be lost, and changes nothing until you confirm.`
 
@@ -141,7 +141,7 @@ function errorWithDeadVoters(dead: readonly ClusterNode[], joining: readonly Clu
 /**
  * Decides whether a server must start a new cluster. If one exists, even if only on the disks of machines that are still booting, an
  * empty server would start a second one.
- * @param states of the servers whose machines are running
+ * @param states the states of the servers whose machines are running
  * @param first the server with index 1
  * @param stopped servers whose machines are not running
  */
@@ -153,7 +153,7 @@ export function firstServerPlan(
   const voters = states.filter((state) => state.voter)
   const member = voters.find(({ unit }) => unit === 'up') ?? voters.find(({ unit }) => unit === 'down')
   if (member) return { member: member.node }
-  // Its unit is starting, or keeps failing. It has its data, so it starts no new cluster; it may need a new configuration.
+  // This voter's unit is starting, or keeps failing. It has its data, so it starts no new cluster; it may need a new configuration.
   if (voters[0]) return { start: voters[0].node }
   const error = errorWithoutQuorum(states, stopped)
   if (error) return error
@@ -179,7 +179,7 @@ export function hasMajority(members: readonly EtcdMember[], machines: readonly C
   return present.length >= quorumOf(voters.length).needed
 }
 
-/** Fewer voters than the quorum have a running machine, so waiting would not help. */
+/** The error if too few voters have a running machine for a quorum, in which case waiting would not help. */
 function errorWithoutQuorum(
   states: readonly FirstServerState[],
   stopped: readonly ClusterNode[],

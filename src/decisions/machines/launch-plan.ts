@@ -17,7 +17,7 @@ export interface PlannedLaunch {
   /** Name of the node, or of the group if there are several. */
   readonly name: string
   readonly role: Role
-  /** For agents only. */
+  /** The group of an agent; undefined for servers. */
   readonly group: string | undefined
   readonly firstIndex: number
   readonly count: number
@@ -37,7 +37,7 @@ export interface PoolRequest {
   readonly group: string | undefined
   readonly count: number
   readonly capacity: PoolCapacity
-  /** In a new copy of a saved cluster: the machines that it has to have. */
+  /** In a new copy of a saved cluster: the machines that the pool must have. */
   readonly copied?: readonly CopiedMachine[]
 }
 

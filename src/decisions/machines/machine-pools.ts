@@ -40,10 +40,10 @@ export function machinePools(spec: ClusterSpec): MachinePool[] {
 
 /** An instance type, as it is offered in a region. */
 export interface TypeFacts {
-  /** Undefined if RKE2 does not support it. */
+  /** Undefined if RKE2 does not support the type's architecture. */
   readonly architecture: Architecture | undefined
   readonly spot: boolean
-  /** Zones that offer it. Undefined if EC2 has not said: then each is tried. */
+  /** Zones that offer the type. Undefined if EC2 has not listed them: then every zone is tried. */
   readonly zones: readonly string[] | undefined
 }
 

@@ -15,7 +15,7 @@ export interface NewResources {
   readonly gateways: number
   readonly roles: number
   readonly profiles: number
-  /** In this VPC. */
+  /** Interface endpoints in the VPC `vpcId`. */
   readonly interfaceEndpoints: number
   readonly vpcId: string
   readonly gatewayEndpoints: number
@@ -27,7 +27,7 @@ interface Options {
   readonly launches: readonly PlannedMachines[]
   readonly network: { readonly vpcId: string; readonly cidrs: readonly string[] }
   readonly endpoints: { readonly services: readonly string[]; readonly gateways: readonly string[] }
-  /** Outside the VPC, for the API and for exposed ports. */
+  /** Client ranges outside the VPC, for the API and for exposed ports. */
   readonly ranges: { readonly allowed: readonly string[]; readonly exposed: readonly string[] }
 }
 

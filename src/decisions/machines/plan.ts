@@ -48,7 +48,7 @@ export const toPlanRow = ({ kind, name, count, change, detail }: PlannedResource
 /** The requested machines of a pool. */
 export interface MachineRequest {
   readonly role: Role
-  /** For agents only. */
+  /** The group of an agent; undefined for servers. */
   readonly group: string | undefined
   readonly count: number
   /** In order of preference. */

@@ -10,7 +10,7 @@ import { type MachineRequest, nodesOf } from './plan.ts'
 export interface ScalePlan {
   /** How many machines are missing. */
   readonly add: { readonly servers: number; readonly agents: number }
-  /** The same for each pool. `group` is undefined for servers. */
+  /** How many machines each pool is missing. `group` is undefined for servers. */
   readonly missing: readonly { readonly group: string | undefined; readonly count: number }[]
   /** Machines that leave, in this order: first those that an interrupted run was removing, then agents, then servers. */
   readonly remove: readonly ClusterNode[]
@@ -19,7 +19,7 @@ export interface ScalePlan {
 /** What decides which machines go first and last. */
 interface Facts {
   readonly placement: Placement
-  /** Names of servers that are no healthy members of etcd. Each is a vote less than the others need. */
+  /** Names of servers that are not healthy etcd members. Each is a missing vote for the quorum. */
   readonly sick: readonly string[]
   /** Name of the server that leads etcd: each change of the leader interrupts writes. */
   readonly leader: string | undefined
@@ -59,7 +59,7 @@ export function scalePlan(
   }
 }
 
-/** Those that are worth least go first, and of equals the newest one of the fullest zone. */
+/** The machines to remove: the least valuable first, and among equals the newest one in the fullest zone. */
 function surplusOf(present: readonly ClusterNode[], count: number, facts: Facts): ClusterNode[] {
   if (present.length <= count) return []
   const worths = new Map(present.map((node) => [node, worthOf(node, facts)]))
@@ -105,7 +105,7 @@ const membersOf = (health: readonly ServerHealth[]): ServerHealth['members'] =>
   health.find(({ healthy }) => healthy)?.members ?? []
 
 /**
- * Why no machine may leave now, a line for each reason. A server takes its vote along, so all others must be there.
+ * Why no machine may leave now, a line for each reason. Removing a server removes its vote, so all other servers must be healthy.
  * @param next the server that leaves first; undefined if only agents leave
  */
 export function removalFaults(health: readonly ServerHealth[], next: ClusterNode | undefined): string[] {
@@ -115,7 +115,7 @@ export function removalFaults(health: readonly ServerHealth[], next: ClusterNode
   const isMember = ({ privateIp }: ClusterNode) => members.some(({ address }) => address === privateIp)
   return [
     ...others
-      // An interrupted run may have taken it out of etcd already.
+      // An interrupted run may have removed a leaving server from etcd already.
       .filter(({ node, healthy }) => !healthy && (!node.leaving || isMember(node)))
       .map(({ node: { name, state } }) =>
         state === 'running' ? `${name} is not a healthy etcd member` : `${name} is ${state}`,
@@ -142,7 +142,7 @@ export const withExistingMachines = (spec: ClusterSpec, { servers, agents }: Clu
 const stayingOf = (nodes: readonly ClusterNode[]) => nodes.filter(({ leaving }) => !leaving)
 
 /**
- * Machines that a run has launched for this size, and that may not have joined. The older ones keep the smaller size in their tags until all
+ * Machines that a run has launched for this size, and that may not have joined. Older machines keep the smaller size in their tags until all new ones
  * have.
  */
 export function launchedFor(size: MachineCounts, { servers, agents }: ClusterNodes): ClusterNode[] {

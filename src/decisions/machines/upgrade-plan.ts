@@ -133,9 +133,9 @@ export const describeSteps = (steps: readonly UpgradeStep[]): string[] =>
     return `${names}, ${how}${isFirst && steps.length > at + 1 ? '; the others follow only if this succeeds' : ''}`
   })
 
-/** A release that can't be passed over, because of etcd. */
+/** A release that an upgrade can't skip, because of etcd. */
 interface RequiredRelease {
-  /** The first release that needs it. */
+  /** The first release that requires this intermediate step. */
   readonly before: string
   /** Servers that run this release or a newer one have passed it. */
   readonly passed: string
@@ -163,6 +163,6 @@ const REQUIRED_RELEASES: readonly RequiredRelease[] = [
   },
 ]
 
-/** The stop between two versions, if there is one. */
+/** The release that etcd requires between two versions, if there is one. */
 const etcdBlocker = (from: string, to: string): Pick<RequiredRelease, 'via' | 'why'> | undefined =>
   REQUIRED_RELEASES.find(({ before, passed }) => isOlder(from, passed) && !isOlder(to, before))

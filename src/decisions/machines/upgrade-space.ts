@@ -1,12 +1,12 @@
 /** What a node reports before an upgrade, in bytes. */
 export interface Space {
-  /** The archives of images of the release that it runs. That of the next release is unknown before the download, and similar. */
+  /** The size of the image archives of the running release. The size for the next release is similar, but unknown before the download. */
   readonly release: number
-  /** The disk with containerd's images comes first, and then that for downloads, if it is another. */
+  /** The disk with containerd's images comes first, then the disk for downloads if that is a different one. */
   readonly disks: readonly { readonly path: string; readonly free: number; readonly size: number }[]
 }
 
-/** The archives, their layers in containerd, and those unpacked: a node had 2.4 GB with a release of 0.3 GB, and 4.6 GB with one of 0.64 GB. */
+/** Covers the archives, their layers in containerd, and the unpacked layers: a node had 2.4 GB with a release of 0.3 GB, and 4.6 GB with one of 0.64 GB. */
 const RELEASES_IN_CONTAINERD = 6
 /** Below this share the kubelet evicts pods (RKE2's eviction-hard). */
 const RESERVE = 0.05

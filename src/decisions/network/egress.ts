@@ -9,7 +9,7 @@ export interface RouteTable {
   readonly subnetIds: readonly string[]
   /** Target of the default route (igw-…, nat-…, tgw-…); undefined if there is none, or if its target was deleted. */
   readonly egress: string | undefined
-  /** Where it leads to other networks of the company (tgw-…, pcx-…), without a default route. */
+  /** The target of a route to other networks of the company (tgw-…, pcx-…), which matters if there is no default route. */
   readonly company?: string
 }
 
@@ -44,7 +44,7 @@ export const AGENT_SERVICES = ['ssm', 'ssmmessages'] as const
 export interface Isolation {
   /** Subnets without internet access. */
   readonly subnets: readonly Subnet[]
-  /** Those of them with a route to an internet gateway: machines only lack a public address. */
+  /** Isolated subnets that have a route to an internet gateway: their machines only lack a public address. */
   readonly withoutAddress: readonly Subnet[]
   /** Short names of the services for which an endpoint is missing. */
   readonly missing: readonly string[]
@@ -115,7 +115,7 @@ export function unreachableArtifacts(
   { subnets }: Isolation,
   { artifactUrl, image }: { artifactUrl: string; image: string },
 ): string | undefined {
-  // The user's own image may already contain them.
+  // The user's own image may already contain RKE2's files.
   if (!subnets.length || image.startsWith('ami-') || new URL(artifactUrl).hostname !== 'github.com')
     return undefined
   return `artifact-url: machines in ${subnets.map(({ id }) => id).join(', ')} have no internet access, so they can’t download RKE2 from github.com: use a mirror that they can reach`

@@ -44,7 +44,7 @@ export function chooseZones(
 
 const byName = (a: string, b: string) => a.localeCompare(b)
 
-/** The missing subnets: those of `fixed` as they are, each other one in the next free block of the VPC. */
+/** The missing subnets: those in `fixed` keep their range, and each other one gets the next free block of the VPC. */
 export function missingSubnets(
   vpcCidr: string,
   zones: readonly string[],

@@ -7,7 +7,7 @@ export interface IngressRule {
   readonly ports: readonly [number, number]
   readonly from: Peer
   readonly why: string
-  /** On which nodes others need it, if they listen there. Absent for ports on which nothing of RKE2 and Cilium listens by TCP. */
+  /** On which nodes the port must be reachable, if something listens there. Absent for ports on which nothing of RKE2 and Cilium listens by TCP. */
   readonly needed?: Needed
 }
 

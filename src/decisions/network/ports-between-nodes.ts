@@ -16,7 +16,7 @@ function ruleOf(text: string): IngressRule | undefined {
   }
 }
 
-// A security group has at most 60 inbound rules by default (Amazon VPC quotas), of which a third is taken.
+// A security group has at most 60 inbound rules by default (Amazon VPC quotas), and our own rules take a third of them.
 const MAX_PORTS = 20
 
 export const portsBetweenNodes = list((text) =>

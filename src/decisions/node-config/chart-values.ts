@@ -1,7 +1,7 @@
 import { ingressControllers } from '../rke2/ingress-controllers.ts'
 import type { Rke2Settings } from '../rke2/rke2-settings.ts'
 
-/** Asks every second, and tolerates failures about as long as the chart's own probe does (rancher/rke2-charts, values.yaml). */
+/** A readiness probe that runs every second, and tolerates failures about as long as the chart's own probe does (rancher/rke2-charts, values.yaml). */
 const probe = (toleratedSeconds: number) => ({
   readinessProbe: { initialDelaySeconds: 0, periodSeconds: 1, failureThreshold: toleratedSeconds },
 })

@@ -4,7 +4,7 @@ import { agentGroups } from '../settings/agent-groups.ts'
 import type { ClusterSpec } from '../settings/spec.ts'
 import { isObject, type YamlObject } from '../values/yaml-object.ts'
 
-// RKE2 no longer sets it since v1.34.
+// Since v1.34, RKE2 no longer sets the label node-role.kubernetes.io/master.
 const LAST_WITH_MASTER = 33
 
 type Labels = Readonly<Record<string, string>>

@@ -28,7 +28,7 @@ export function closedPorts(
     )
 }
 
-// Their metrics. By default they only listen on loopback.
+// The metrics ports of these components, which listen only on loopback by default.
 const CONTROL_PLANE = { 'kube-controller-manager-arg': 10_257, 'kube-scheduler-arg': 10_259 }
 
 function settingListeners(servers: ReturnType<typeof mergeSettings>): Listener[] {

@@ -18,7 +18,7 @@ const RULES = [
   { apiGroups: ['coordination.k8s.io'], resources: ['leases'], verbs: ['create', 'get', 'update'] },
 ]
 
-/** RKE2’s own cloud controller still manages the nodes, so a cluster works without this one. It also uses the default port. */
+/** RKE2’s own cloud controller still manages the nodes, so a cluster works without AWS’s. RKE2’s controller also occupies the default port. */
 const ARGUMENTS = [
   '--cloud-provider=aws',
   '--cloud-config=/etc/aws/cloud.conf',

@@ -2,7 +2,7 @@ import type { Rke2Settings } from '../rke2/rke2-settings.ts'
 import type { ClusterSpec } from '../settings/spec.ts'
 import { agentConfig, configText, serverConfig } from './rke2-config.ts'
 
-/** A change of the configuration on existing nodes. Other keys stay as they are there, also those that somebody has changed by hand. */
+/** A change of the configuration on existing nodes. Other keys stay as they are there, even if somebody has changed them by hand. */
 export interface ConfigChange {
   /** Top-level keys that are replaced or removed. */
   readonly keys: readonly string[]
@@ -24,7 +24,7 @@ function configChange(befores: readonly Rke2Settings[], after: Rke2Settings): Co
   }
 }
 
-/** What a newer release needs in addition to a list: RKE2 adds the values of `key+`. */
+/** The list items that a newer release needs in addition: RKE2 adds the values of `key+`. */
 function additions(before: Rke2Settings, after: Rke2Settings): ConfigChange {
   const added = Object.entries(after).flatMap(([key, value]) => {
     const known = [before[key] ?? []].flat().map(String)
@@ -38,11 +38,11 @@ interface Target {
   /** Exact versions. */
   readonly from: string
   readonly to: string
-  /** As for `serverConfig`. */
+  /** Names for the servers' certificates, as in `serverConfig`. */
   readonly names: readonly (string | undefined)[]
 }
 
-/** How the configuration of servers and agents changes with these settings and this version. @param formers what a node may have now */
+/** How the configuration of servers and agents changes with these settings and this version. @param formers the settings that a node may have now */
 export function configChanges(
   formers: readonly ClusterSpec[],
   spec: ClusterSpec,

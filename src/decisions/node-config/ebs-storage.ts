@@ -10,19 +10,19 @@ const yaml = (values: object) => stringify(values, { version: '1.1', lineWidth: 
 const CHART = 'aws-ebs-csi-driver'
 const VERSION = '2.64.0'
 
-/** Its volumes are created in the zone of the pod that uses them first: the chart sets WaitForFirstConsumer. */
+/** The StorageClass for EBS. Its volumes are created in the zone of the pod that uses them first: the chart sets WaitForFirstConsumer. */
 export const EBS_CLASS = 'gp3'
 
 /** What the driver has to know of AWS. */
 export interface CloudPlace {
   readonly region: string
-  /** For each volume, so that teardown and sweep find it. */
+  /** Tags for each volume, so that teardown and sweep find it. */
   readonly tags: Tags
 }
 
 /**
  * The EBS CSI driver, which RKE2 installs with Helm. Its pods get credentials from the instance metadata service: those on the nodes use
- * the host’s network, for which the chart has no setting in its controller. So that one runs on servers, which allow it more hops.
+ * the host’s network, but the chart has no such setting for its controller. So the controller runs on servers, which allow more hops.
  */
 export const ebsStorage = (
   { clusterName, servers }: Pick<ClusterSpec, 'clusterName' | 'servers'>,
@@ -34,7 +34,7 @@ export const ebsStorage = (
   kind: 'HelmChart',
   metadata: { name: CHART, namespace: 'kube-system' },
   spec: {
-    // Only then the job that installs it tolerates the servers' taints, and works if every agent has some (k3s-io/helm-controller, chart.go).
+    // Only with `bootstrap` does the install job tolerate the servers' taints, and work if every agent has some (k3s-io/helm-controller, chart.go).
     bootstrap: true,
     failurePolicy,
     repo: `https://kubernetes-sigs.github.io/${CHART}`,
@@ -68,7 +68,7 @@ export const ebsStorage = (
   },
 })
 
-// An answer of the metadata service passes Cilium on its way to a pod: 2 are too few (cilium/cilium#25232).
+// An answer of the metadata service passes Cilium on its way to a pod: 2 hops are too few (cilium/cilium#25232).
 const HOPS_TO_PODS = 3
 
 /** How far answers of the instance metadata service travel on machines of this role. */

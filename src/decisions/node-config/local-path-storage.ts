@@ -9,7 +9,7 @@ const ACCOUNT = `${PROVISIONER}-service-account`
 const ROLE = `${PROVISIONER}-role`
 const BINDING = `${PROVISIONER}-bind`
 
-/** The images that nodes pull for it, without a registry. */
+/** The provisioner's images, without the name of a registry. */
 const IMAGES = {
   provisioner: 'rancher/local-path-provisioner:v0.0.37',
   helper: 'rancher/mirrored-library-busybox:1.37.0',
@@ -102,7 +102,7 @@ const deployment = (image: string) => ({
       metadata: { labels: { app: PROVISIONER } },
       spec: {
         serviceAccountName: ACCOUNT,
-        // With taints on all agents it runs on a server.
+        // If all agents have taints, the provisioner runs on a server.
         tolerations: SERVER_TOLERATIONS,
         containers: [{ name: PROVISIONER, image, command: [PROVISIONER, 'start'] }],
       },
@@ -112,7 +112,7 @@ const deployment = (image: string) => ({
 
 /**
  * rancher/local-path-provisioner as the default StorageClass: a volume is a directory on the disk of the node where its first pod runs.
- * @param registry to pull its images from
+ * @param registry the registry to pull its images from
  */
 export const localPathStorage = (registry: string): object[] => [
   {

@@ -31,7 +31,7 @@ export type ServerSettings = Pick<
  * `/etc/rancher/rke2/config.yaml` for servers, the same on all of them. Each node adds its own `node-name`, `node-ip`, `token` and, to
  * join, `server`.
  * @param settings with the exact version of the machines
- * @param names of the load balancer, and of servers in a tailnet: the certificate of every server must include them
+ * @param names the names of the load balancer, and of servers in a tailnet: the certificate of every server must include them
  */
 export function serverConfig(
   settings: ServerSettings,

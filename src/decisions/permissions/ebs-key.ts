@@ -6,7 +6,7 @@ const VIA_EC2: Condition = {
 
 /**
  * What EC2 asks of KMS in the caller's name, if the account's default key for EBS is not aws/ebs (EBS user guide, "Requirements for Amazon
- * EBS encryption"). Only through EC2, so a role reads no volume that its other policies don't allow.
+ * EBS encryption"). These actions are allowed only through EC2, so a role reads no volume that its other policies don't allow.
  */
 export const EBS_KEY_USES: readonly { readonly actions: readonly string[]; readonly condition: Condition }[] =
   [

@@ -13,7 +13,7 @@ const CONTROLLERS = resourceTag(controllerTag(CLUSTER))
 
 const GROUPS = ['ec2:RevokeSecurityGroupIngress', 'ec2:DeleteSecurityGroup']
 
-/** For resources that Kubernetes' controllers created inside a cluster, which don't have our tag. */
+/** Permissions for resources that Kubernetes' controllers created inside a cluster, which don't have our tag. */
 export const kubernetesResources: readonly Permission[] = [
   ...[OWNED, CONTROLLERS].flatMap((whose) => [
     ...on(

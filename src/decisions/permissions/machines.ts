@@ -17,7 +17,7 @@ import {
   verify,
 } from './permission.ts'
 
-/** The same call can also replace an instance's user data, which runs as root. AWS's examples spell these names in two ways. */
+/** Limits ModifyInstanceAttribute, which could also replace an instance's user data, which runs as root. AWS's examples spell these names in two ways. */
 const onlyAttributes = (...attributes: string[]): Condition => ({
   ...OURS,
   StringEqualsIgnoreCase: { 'ec2:Attribute': attributes },

@@ -93,7 +93,7 @@ export function nodeRights(needs: NodeNeeds, role: Role = 'server'): string {
 }
 
 /**
- * The IAM policy of a cluster's servers, or of its other machines. The first includes the second. The controllers for volumes and
+ * The IAM policy of a cluster's servers, or of its other machines. The servers' policy includes the other one. The controllers for volumes and
  * load balancers run on servers, so only servers get their rights.
  */
 export function nodePolicy(place: Place, needs: NodeNeeds = {}, role: Role = 'server'): string {
@@ -130,7 +130,7 @@ function readable(place: Place, { balancer, tailscaleKey }: NodeNeeds, role: Rol
 const writable = (place: Place) =>
   [names.kubeconfig(place.cluster), names.balancerIdentity(place.cluster)].map((name) => arnOf(name, place))
 
-/** The sweep believes the tags of any resource, so a server may neither set a time nor name another cluster. */
+/** The sweep trusts the tags of any resource, so a server may neither set a time nor name another cluster. */
 const writeStatements = (place: Place): object[] => [
   allow('ssm:PutParameter', writable(place)),
   allow('ssm:AddTagsToResource', writable(place), {

@@ -62,7 +62,7 @@ export const keepAndRemove = ['deploy', 'teardown', 'sweep'] as const
 export const sweep = ['sweep'] as const
 export const network = ['network'] as const
 
-/** Only for resources with our tag. */
+/** Limits an action to resources with our tag. */
 export const OURS: Condition = { Null: { [`aws:ResourceTag/${tagKeys.cluster}`]: 'false' } }
 /** Resources can only be created with our tag and an expiry. */
 export const TAGGED: Condition = {
@@ -85,7 +85,7 @@ export const KEEP: Condition = {
   'ForAllValues:StringEquals': { 'aws:TagKeys': [expiresAt, heldBy, cancelledAt, leaving, servers, agents] },
 }
 export const MARK: Condition = { ...OURS, 'ForAllValues:StringEquals': { 'aws:TagKeys': [tagKeys.markedAt] } }
-// The second one is EC2's service name in China.
+// ec2.amazonaws.com.cn is EC2's service name in China.
 export const TO_EC2: Condition = {
   StringEquals: { 'iam:PassedToService': ['ec2.amazonaws.com', 'ec2.amazonaws.com.cn'] },
 }
@@ -101,7 +101,7 @@ export const PARAMETER = `ssm:*:*:parameter${OWN_PATH}*`
 export const LEASE = `ssm:*:*:parameter${OWN_PATH}lease.*`
 export const OWN_ROLE = `iam::*:role${OWN_PATH}rke2-*`
 export const OWN_PROFILE = `iam::*:instance-profile${OWN_PATH}rke2-*`
-// If a role does not exist, IAM checks its ARN without the path. Reads need this one, which also matches those below our path.
+// If a role does not exist, IAM checks its ARN without the path. Reads need this pattern, which also matches roles below our path.
 export const NAMED_ROLE = 'iam::*:role/rke2-*'
 export const NAMED_PROFILE = 'iam::*:instance-profile/rke2-*'
 

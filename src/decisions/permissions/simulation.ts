@@ -24,11 +24,11 @@ interface RunPlace extends Place {
   readonly boundary?: string | undefined
 }
 
-// A run works without these, and reports it. The nodes' role has been read before the simulation.
+// A run works without these actions, and reports that they are missing. The nodes' role has been read before the simulation.
 const OPTIONAL =
   /^(pricing|servicequotas|ssmmessages):|^ssm:(\w+Session|CancelCommand)$|:(ModifyTargetGroup|(Describe|Modify)InstanceAttribute)$|^iam:(Simulate|GetPolicy|GetAccountSummary|GetRole$)/
 
-// Only the user's own machines need these, and a plan is for EC2.
+// Only the user's own machines need these actions, and a plan covers only EC2.
 const OUTSIDE_EC2 = ['ssm:DeleteActivation', 'ssm:DeregisterManagedInstance']
 
 /** What the caller must be allowed to do for a run: one request per statement of the generated policies. */
@@ -67,7 +67,7 @@ const byRegion = (actions: readonly string[]): string[][] =>
   [actions.filter(isIam), actions.filter((action) => !isIam(action))].filter((some) => some.length > 0)
 
 /**
- * What AWS knows of every request: policies of companies often have conditions on it, and the simulator takes a missing value for another
+ * The context keys that AWS sets on every request. Company policies often have conditions on them, and the simulator treats a missing value as a different
  * one.
  * @param caller ARN of the user or role, if it is known
  */
@@ -149,7 +149,7 @@ export interface PolicySource {
   readonly role?: string
 }
 
-/** Undefined for the root user. */
+/** The user or role whose policies apply to a caller; undefined for the root user. */
 export function policySource(callerArn: string): PolicySource | undefined {
   const session = /^(arn:[\w-]+):sts::(\d+):assumed-role\/([^/]+)\//.exec(callerArn)
   const [, partition, account, role] = session ?? []

@@ -18,7 +18,7 @@ const isLocal = ({ nodes }: Placement, volume: Volume): boolean =>
 export const localVolumes = (placement: Placement): Volume[] =>
   placement.volumes.filter((volume) => isLocal(placement, volume))
 
-/** The volumes whose data is on the disk of this machine, also if its Node was deleted. */
+/** The volumes whose data is on the disk of this machine, even if its Node was deleted. */
 export function volumesOn(placement: Placement, name: string): Volume[] {
   const node = nodeNamed(placement, name)
   return placement.volumes.filter(

@@ -17,7 +17,7 @@ export interface Obstacle {
 }
 
 /**
- * What stands against draining these nodes together. Pods on a node that is not Ready are no obstacle: they serve nobody.
+ * The obstacles to draining these nodes together. Pods on a node that is not Ready are no obstacle: they serve nobody.
  * @param mayStay whether a pod needs no other node
  */
 export function findObstacles(
@@ -98,7 +98,7 @@ function blockingBudgets(
   })
 }
 
-/** As getExpectedPodCount of Kubernetes' disruption controller, which rounds percentages up. */
+/** How many ready pods a budget needs. Follows getExpectedPodCount of Kubernetes' disruption controller, which rounds percentages up. */
 function neededBy({ minAvailable = 0, maxUnavailable }: Budget, expected: number): number {
   const count = (value: number | string) =>
     typeof value === 'number' ? value : Math.ceil((Number.parseInt(value, 10) * expected) / 100)

@@ -17,7 +17,7 @@ const labelsOf = ({ labels }: Pod): string[] => [
   ...Object.entries(labels).map((pair) => pair.join('=')),
 ]
 
-/** A label that every pod has which the term selects. */
+/** A label that all pods selected by the term have. */
 function labelOf({ labelSelector }: PodTerm): string {
   const single = labelSelector?.matchExpressions.find(
     ({ operator, values }) => operator === 'In' && values.length === 1,

@@ -43,7 +43,7 @@ const pod = z.object({
   ends: z.boolean().default(false),
   labels,
   nodeSelector: labels,
-  /** Of these three affinities only what is required. */
+  /** The three affinities below have only their required terms. */
   nodeTerms: list(nodeTerm),
   affinity: list(podTerm),
   antiAffinity: list(podTerm),
@@ -99,7 +99,7 @@ export type LabelSelector = z.output<typeof labelSelector>
 export type NodeTerm = z.output<typeof nodeTerm>
 export type PodTerm = z.output<typeof podTerm>
 
-/** For a cluster whose API can't be asked. */
+/** The placement of a cluster whose API can't be queried. */
 export const UNKNOWN_PLACEMENT: Placement = { nodes: [], pods: [], volumes: [], budgets: [], replicas: {} }
 
 /** A label of the Nodes that a drain of ours has cordoned. */

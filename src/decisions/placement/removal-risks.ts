@@ -13,7 +13,7 @@ export interface Risk {
   readonly remedy: string
 }
 
-/** A cause without a remedy stops no removal: a workload that has a replica on every node left keeps running, and so does Cilium's operator. */
+/** A cause without a remedy does not block a removal: a workload with a replica on every remaining node keeps running, and so does Cilium's operator. */
 const REMEDIES: Readonly<Record<Cause, string | undefined>> = {
   volume: 'Keep a node that can mount the volume.',
   'no-node': 'Keep one more node, or repair or uncordon a remaining node.',
@@ -46,7 +46,7 @@ export const removalRisks = (placement: Placement, leaving: readonly string[]): 
     .map(({ workload, text, cause }) => ({ subject: workload, text, remedy: REMEDIES[cause] ?? '' })),
 ]
 
-/** The Nodes that machines of a pool will have, before they are launched. @param group of agents; undefined for servers */
+/** The Nodes that machines of a pool will have, before they are launched. @param group the group of agents; undefined for servers */
 export function plannedNodes(spec: ClusterSpec, group: string | undefined, count: number): KubeNode[] {
   const { labels, taints } = agentGroups(spec).find(({ name }) => name === group) ?? {
     labels: spec.serverLabels,

@@ -6,9 +6,9 @@ import { matchesNodeTerms, selectsNode, selectsPod, tolerates } from './selector
 export type Mismatch = 'volume' | 'no-node' | 'selector' | 'taint' | 'replicas' | 'affinity' | 'room'
 
 /**
- * Gives each of the `moving` pods one of the nodes that are not `leaving`, by the rules that Kubernetes' scheduler must keep. Topology spread
+ * Gives each of the `moving` pods one of the nodes that are not `leaving`, by the hard constraints of Kubernetes' scheduler. Topology spread
  * constraints and preemption are left out.
- * @returns the pods that get none
+ * @returns the pods that get no node, each with the reason
  */
 export function reschedule(
   { nodes, pods, volumes }: Placement,
@@ -47,7 +47,7 @@ export function reschedule(
 
 type Rule = readonly [Mismatch, (node: KubeNode) => boolean]
 
-/** The first node that keeps all rules, or the rule that leaves none. */
+/** The first node that meets all rules, or the rule that leaves none. */
 function narrow(nodes: readonly KubeNode[], rules: readonly Rule[]): KubeNode | Mismatch {
   const first = nodes.find((node) => rules.every(([, isMet]) => isMet(node)))
   if (first) return first

@@ -1,6 +1,6 @@
 import type { KubeNode, LabelSelector, NodeTerm, Pod, PodTerm, Requirement, Taint } from './placement.ts'
 
-// As k8s.io/apimachinery/pkg/labels and k8s.io/component-helpers/scheduling/corev1 match them.
+// Matches selectors in the same way as k8s.io/apimachinery/pkg/labels and k8s.io/component-helpers/scheduling/corev1.
 
 type Labels = Readonly<Record<string, string>>
 
@@ -42,7 +42,7 @@ export const selectsNode = ({ nodeSelector, nodeTerms }: Pod, node: KubeNode): b
     nodeMeets(node, { key, operator: 'In', values: [value] }),
   ) && matchesNodeTerms(node, nodeTerms)
 
-/** Whether a term of `owner` means `other`. The labels of namespaces are not read, so a selector for them stands for all. */
+/** Whether a term of `owner` selects `other`. The labels of namespaces are not read, so a selector for them stands for all. */
 export const selectsPod = (owner: Pod, term: PodTerm, other: Pod): boolean =>
   (term.namespaceSelector !== undefined ||
     (term.namespaces.length

@@ -17,7 +17,7 @@ export interface ChargedSoFar {
   readonly endpoints: readonly { readonly createdAt: number; readonly interfaces: number }[]
 }
 
-/** The charges until `now`, in hours. Without volumes, public addresses, and machines with an unknown end. */
+/** The charges until `now`, in hours. Volumes, public addresses, and machines with an unknown end are not included. */
 export function chargesSoFar(
   { machines, balancers, endpoints }: ChargedSoFar,
   region: string,

@@ -59,7 +59,7 @@ export const addressRate = (regionCode: string): Rate => ({
   unit: 'Hrs',
 })
 
-/** Per interface endpoint and zone. Gateway endpoints are free. */
+/** The rate per interface endpoint and zone. Gateway endpoints are free. */
 export const endpointRate = (regionCode: string): Rate => ({
   what: 'interfaces of VPC endpoints',
   serviceCode: 'AmazonVPC',

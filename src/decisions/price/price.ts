@@ -39,7 +39,7 @@ interface Charged {
   readonly addresses: number
   /** Interfaces of the cluster's own VPC endpoints. */
   readonly interfaces: number
-  /** Load balancers; 1 unless said otherwise. */
+  /** The number of load balancers; default 1. */
   readonly balancers?: number
 }
 

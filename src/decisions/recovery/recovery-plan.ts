@@ -25,7 +25,7 @@ export const serverData = z.object({
   /** Its etcd reads through a majority. */
   healthy: z.boolean(),
   empty: z.boolean(),
-  /** Null if it is healthy or empty, or with a `fault`. */
+  /** Null if the server is healthy or empty, or has a `fault`. */
   data: content.nullable(),
   /** Why its data can't be read. */
   fault: z.string(),
@@ -60,7 +60,7 @@ export type RecoveryPlan = {
   readonly outdated: readonly Survivor[]
 } & (
   | { readonly reset: true; readonly source: Survivor }
-  /** The source has a quorum, or is one by itself. */
+  /** The source has a quorum, or is the only voter. */
   | { readonly reset: false; readonly source: Inspected }
 )
 
@@ -129,7 +129,7 @@ function signOfLife(member: Member, survey: Survey): string | undefined {
   return unseen ? `${unseen.node.name} ${unseen.why}` : signOfLifeOutside(member, survey)
 }
 
-/** Of a member whose machine may only have lost its tags or its registration. */
+/** The sign of life of a member whose machine is not in the cluster: it may only have lost its tags or its registration. */
 function signOfLifeOutside(member: Member, { inspected, unseen, untagged }: Survey): string | undefined {
   if ([...inspected, ...unseen].some(({ node }) => node.privateIp === member.address)) return undefined
   const instance = untagged.find(({ address }) => address === member.address)
@@ -151,7 +151,7 @@ const restorableQuorumRefusal = (left: readonly string[], voters: number, survey
   ].join(' '),
 })
 
-/** @param voters those of the source; none without one */
+/** Refuses while the data of any server is unknown. @param voters the source's voters; empty if there is no source */
 function unknownDataRefusal(voters: readonly Member[], survey: Survey): Refusal | undefined {
   const doubts = [
     ...survey.unseen.map(({ node, why }) => `${node.name} ${why}`),

@@ -25,7 +25,7 @@ function describeOther(name: string, behind: number): string {
   return `${name} ${behind ? `is ${pluralize(behind, 'write')} behind` : 'has the same data'}`
 }
 
-/** The steps before the verification, to read. @param missing how many other servers are lost or not healthy */
+/** Describes the steps before the verification. @param missing how many other servers are lost or not healthy */
 export function describeRecovery(
   { reset, source, outdated }: RecoveryPlan,
   { missing, isInvited }: { missing: number; isInvited: boolean },

@@ -4,7 +4,7 @@ import type { Rke2Settings } from './rke2-settings.ts'
 // rancher/rke2, pkg/cli/types.go: IngressItems.
 const TRAEFIK_SINCE = 36
 
-// rancher/rke2#11156: from then on only beside Traefik, as a last chance to migrate.
+// rancher/rke2#11156: later minors run ingress-nginx only beside Traefik, as a last chance to migrate.
 const NGINX_ALONE_UNTIL = 36
 
 const CHARTS = ['rke2-ingress-nginx', 'rke2-traefik']

@@ -30,7 +30,7 @@ const USUAL: Arguments = {
 }
 
 // Twice the time for a new etcd leader, as a lost packet delays several heartbeats. RKE2's heartbeat of 500 ms is right for round trips of
-// up to 500 ms (etcd, "Tuning"). Controllers keep their leases while etcd chooses.
+// up to 500 ms (etcd, "Tuning"). Controllers keep their leases during etcd's election.
 const PATIENT_LEASE = {
   'leader-elect-lease-duration': '30s',
   'leader-elect-renew-deadline': '20s',
@@ -48,7 +48,7 @@ const PRESETS: Readonly<Record<Network, Arguments>> = {
   wan: PATIENT,
   edge: {
     ...PATIENT,
-    // An outage of 60 s, and up to 45 s more until a kubelet gives up its dead connection (client-go, HTTP/2 health checks).
+    // Covers an outage of 60 s, and up to 45 s more until a kubelet gives up its dead connection (client-go, HTTP/2 health checks).
     [CONTROLLERS]: { ...PATIENT_LEASE, 'node-monitor-grace-period': '120s' },
     // Pods on a machine that can't be reached still run. They are replaced after 15 minutes instead of 5.
     [API_SERVER]: {
@@ -77,8 +77,8 @@ export function withTimeouts(config: Rke2Settings, network: Network): Rke2Settin
 }
 
 /**
- * Why the timeouts of a cluster can't work together, one line a reason. With `lan` only what keeps a program from starting.
- * @param config of the servers, without the timeouts for the network
+ * Why the timeouts of a cluster can't work together, one line a reason. With `lan`, only faults that keep a program from starting count.
+ * @param config the servers' configuration, without the timeouts for the network
  */
 export function timeoutFaults(config: Rke2Settings, network: Network): string[] {
   const effective = withTimeouts(config, network)

@@ -34,7 +34,7 @@ const registriesFile = z.strictObject({
   configs: z.record(z.string(), access.nullable(), mapping).nullish(),
 })
 
-// The largest parameter without a charge.
+// The size limit of a free parameter in Parameter Store.
 const MAX_BYTES = 4096
 
 /** @param isOwnText whether the user wrote this text, so that the numbers of its lines help */

@@ -8,7 +8,7 @@ const WITH_GATES = ['kubelet-arg', 'kube-apiserver-arg', 'kube-controller-manage
 
 /**
  * Arguments with which a program of this version exits at once: flags of the kubelet and feature gates that Kubernetes has removed, and gates
- * that it has locked. A name that is merely unknown is no fault.
+ * that it has locked. A name that is merely unknown is accepted.
  * @param version as far as it is known: v1.35.2+rke2r1, v1.35, stable
  */
 export function removedArguments(settings: Rke2Settings, version: string): string[] {

@@ -36,7 +36,7 @@ function readLines(text: string): Line[] | { fault: string } {
 /** In YAML 1.1, 0644 without quotes is the number 420, which is never intended. */
 const isOctal = ({ value, source = '' }: Scalar) => typeof value === 'number' && /^0\d/.test(source)
 
-/** RKE2 splits these at commas, some releases only for a part of what depends on them (rancher/rke2#11194). */
+/** RKE2 splits these settings at commas, but some releases do so only in part of the code that reads them (rancher/rke2#11194). */
 const SPLIT = ['cni', 'disable', 'ingress-controller']
 
 const convertValue = (key: string, value: unknown): Rke2Settings[string] => {

@@ -34,7 +34,7 @@ export function numbersOf(version: string): { minor?: number; patch?: number } {
 }
 
 /**
- * What to tell a user whose release was not compared with this code, or undefined. A newer patch matters only to settings that it may no
+ * The warning for a release that this code was not checked against, or undefined. A newer patch matters only to settings that it may no
  * longer have.
  * @param version exact
  * @param hasOwnSettings whether there are settings for RKE2 or Cilium

@@ -153,7 +153,7 @@ function unknownFault(name: string): string {
   return `is not an RKE2 setting${didYouMean(name, known, name.length < 5 ? 1 : 2) || ': remove it'}`
 }
 
-/** Values that a setting has only since a patch of these minors; later minors always had them. RKE2 ends with an error before. */
+/** Values that a setting has only since a patch of these minors; later minors always had them. Earlier patches exit with an error. */
 const NEW_VALUES: Readonly<Record<string, ReadonlyMap<number, number>>> = {
   // rancher/rke2, pkg/cli/cmds/profile_linux.go: validateProfile.
   'profile: etcd': new Map([

@@ -3,7 +3,7 @@ import { checked, choice, duration, httpUrl, list, serverNameFault } from '../va
 import { exposedPorts } from './exposed-ports.ts'
 import { NEW_CLUSTER, RESTART, SERVER_PHASES, type Setting } from './setting.ts'
 
-// Seconds.
+// In seconds.
 const SHORTEST_TIMEOUT = 600
 
 /** Stands for the caller's own address in `allowed-cidrs`. */

@@ -3,7 +3,7 @@ import { MAX_TAGS, tagFault } from '../state/user-tags.ts'
 import { count, pairList, text } from '../values/values.ts'
 import { NEW_CLUSTER, NEW_MACHINES, type Setting } from './setting.ts'
 
-/** What the AWS account asks for. */
+/** Settings that the rules of an AWS account may require. */
 export const accountSettings = {
   tags: {
     schema: pairList(tagFault)

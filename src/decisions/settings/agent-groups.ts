@@ -10,7 +10,7 @@ import type { ClusterSpec } from './spec.ts'
 export interface AgentGroup {
   readonly name: string
   readonly count: number
-  /** The preferred one first. */
+  /** Instance types in order of preference. */
   readonly instanceTypes: readonly string[]
   readonly architecture: Architecture | undefined
   readonly capacityType: CapacityType

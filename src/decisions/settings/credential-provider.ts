@@ -1,7 +1,7 @@
 import type { ClusterSpec } from './spec.ts'
 
 /**
- * Whether the kubelet has a program that logs in to registries with the machine’s role, such as ecr-credential-provider. It has to be in the
+ * Whether the kubelet has a program that logs in to registries with the machine’s role, such as ecr-credential-provider. That program has to be in the
  * user’s image.
  */
 export const hasCredentialProvider = ({

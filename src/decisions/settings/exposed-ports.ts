@@ -12,7 +12,7 @@ const MAX_NODES = 50
 
 const [FIRST_NODE_PORT, LAST_NODE_PORT] = [30_000, 32_767]
 
-/** What uses this port of a node already, or undefined. */
+/** The service that already uses this port on nodes, or undefined. */
 function serviceOnPort(port: number): string | undefined {
   if (port === 22) return 'SSH'
   const rule = INGRESS_RULES.find(
@@ -55,7 +55,7 @@ export const hostPortsOf = (all: readonly Exposed[]): Record<number, number> =>
     all.flatMap((one) => (typeof one === 'string' ? [[nodePortOf(one), hostPortOf(one)]] : [])),
   )
 
-/** For a cluster that does not run its workloads on this machine. */
+/** Rejects host ports, for a cluster that does not run its workloads on this machine. */
 export const hostPortFaults = ({ hostPorts }: Pick<ClusterSpec, 'hostPorts'>) =>
   Object.entries(hostPorts).map(([port, hostPort]) => ({
     input: 'expose',
@@ -105,7 +105,7 @@ export function describeExposed(
 
 /**
  * The nodes that get application traffic: agents without taints, since the ingress controller tolerates none. A Service with a NodePort
- * is reached through any of them. Without such agents all nodes, of which the load balancer uses the healthy ones.
+ * is reached through any of them. Without such agents, all nodes are targets, and the load balancer uses the healthy ones.
  */
 export function exposedNodes(spec: ClusterSpec, { servers, agents }: ClusterNodes): readonly ClusterNode[] {
   const tainted = agentGroups(spec)

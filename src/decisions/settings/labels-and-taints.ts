@@ -11,7 +11,7 @@ export interface LabelsAndTaints {
 /** The labels and taints that the settings request. */
 export interface RequestedLabelsAndTaints {
   readonly servers: LabelsAndTaints
-  /** For agents of a group that is not in the settings. */
+  /** Applies to agents of a group that is not in the settings. */
   readonly agents: LabelsAndTaints
   readonly groups: readonly (LabelsAndTaints & { readonly name: string })[]
 }
@@ -27,7 +27,7 @@ export interface ExpectedNodes extends LabelsAndTaints {
   readonly names: readonly string[]
 }
 
-/** Which nodes should have which labels and taints. Servers that were created for a cluster without agents have no taints, and keep it so. */
+/** Which nodes should have which labels and taints. Servers that were created for a cluster without agents have no taints, and get none later. */
 export function expectedNodes(
   wanted: RequestedLabelsAndTaints,
   { servers, agents }: ClusterNodes,

@@ -22,7 +22,7 @@ const TAKEN = [
   ...['rke2-cilium-config', 'rke2-action-storage', 'rke2-action-cloud-provider'],
 ]
 
-/** RKE2 keeps the objects of a file together in one named like this (k3s-io/k3s, pkg/deploy/controller.go). */
+/** RKE2 tracks the objects of a file in an Addon with this name (k3s-io/k3s, pkg/deploy/controller.go). */
 const addonOf = (file: string) => file.split('.')[0] ?? ''
 
 /** What is wrong with the manifests, as sentences that begin with the file's name. */
@@ -143,7 +143,7 @@ function chartConfigFault(name: string, config: YamlObject, charts: readonly str
   return 'fault' in read ? [`the HelmChartConfig ${name}: ${read.fault}`] : []
 }
 
-/** Files that fit into one command each time. */
+/** Splits files into batches that each fit into one command. */
 export function manifestBatches(files: TextFiles): [name: string, text: string][][] {
   const batches: [string, string][][] = []
   let room = 0

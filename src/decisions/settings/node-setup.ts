@@ -4,7 +4,7 @@ import { isFile, readTextFile } from '../../runtime/read-text-file.ts'
 import { scriptFault } from '../values/script.ts'
 import { userDataFault } from '../values/user-data.ts'
 
-/** A script, or the path of a file with one. Empty for `none`. It ends with a line break, so it is no path when it is stored. */
+/** A script, or the path of a file with one. Empty for `none`. The result ends with a line break, so a stored script is never mistaken for a path. */
 export const setupScript = z
   .string({
     error: 'must be a script, or the path of a file with one. YAML such as cloud-config can’t run here',

@@ -59,7 +59,7 @@ const policy = z.strictObject({
   rules: z.array(rule, { error: 'must be a list of rules' }).min(1, 'needs at least one rule'),
 })
 
-// It travels in a command, which also needs room for the script.
+// The policy travels in a command, which also needs room for the script.
 const MAX_BYTES = 28_000
 
 function faultsIn(text: string): string[] {
@@ -109,7 +109,7 @@ const policiesOf = ({ auditPolicy: audit, podSecurity }: Policies) =>
     },
   ].filter(({ text }) => text)
 
-/** Files that each server needs before it starts, by path: that in `rke2-config`, if it has one. */
+/** Files that each server needs before it starts, by path. A path in `rke2-config` replaces the default one. */
 export const policyFiles = (policies: Policies): TextFiles => {
   const config = { ...policies.rke2Config, ...policies.rke2ServerConfig }
   return Object.fromEntries(
@@ -121,7 +121,7 @@ export const policyFiles = (policies: Policies): TextFiles => {
 export const policySettings = (policies: Policies): Rke2Settings =>
   Object.fromEntries(policiesOf(policies).map(({ key, path }) => [key, path]))
 
-/** As RKE2's own, with another standard (rancher/rke2, pkg/rke2/psa.go). A label of a namespace takes precedence. */
+/** RKE2's own admission configuration, with another standard (rancher/rke2, pkg/rke2/psa.go). A label of a namespace takes precedence. */
 const admission = (standard: string) => ({
   apiVersion: 'apiserver.config.k8s.io/v1',
   kind: 'AdmissionConfiguration',

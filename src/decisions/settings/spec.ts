@@ -55,7 +55,7 @@ export const specOf = (valid: Partial<Settings>): ClusterSpec =>
 /**
  * Merges inputs and config. An input wins, also if it equals its default. Returns the valid settings, and what is wrong with the config or with combinations of settings.
  * @param invalid inputs that are already reported as invalid: they may be missing in `given`
- * @param assumed what combinations are validated with, where neither sets a value
+ * @param assumed values to validate combinations with, where neither the inputs nor the config set one
  */
 export function validateSettings(
   given: Values,
@@ -103,7 +103,7 @@ function withChoices(whole: Settings): Complete {
 }
 
 let known: Values | undefined
-/** Parsed once, as it takes as long as parsing all inputs. */
+/** The defaults of all settings. Parsed once, as that takes as long as parsing all inputs. */
 export function defaults(): Values {
   known ??= allSettings.parse({ 'cluster-name': 'x' })
   return known
@@ -113,7 +113,7 @@ export function defaults(): Values {
 const withAgentCount = (whole: Complete): Complete =>
   whole['node-groups'].length ? { ...whole, agents: agentsIn(whole['node-groups']) } : whole
 
-/** Without agents, workloads must run on the servers, which therefore get no taints. In an isolated cluster they must not run. */
+/** Without agents, workloads must run on the servers, which therefore get no taints. An isolated cluster keeps the taints, because workloads must not run in it. */
 const withoutUselessTaints = (whole: Complete): Complete =>
   whole.agents === 0 && !whole.isolate ? { ...whole, 'server-taints': [] } : whole
 

@@ -1,7 +1,7 @@
 import { type KnownSettings, UNKNOWN } from './kept-settings.ts'
 import { RKE2_FILES } from './rke2-faults.ts'
 
-/** A cluster's settings without RKE2's bucket, for one that is made from it: RKE2 would delete the original's snapshots there, to keep its own. */
+/** A cluster's settings without RKE2's bucket, for a cluster that is created from it: RKE2 would delete the original's snapshots there to keep its own. */
 export function withoutBucket(settings: KnownSettings): KnownSettings {
   const files = RKE2_FILES.filter((name) => settings[name] !== UNKNOWN).map((name) => [
     name,

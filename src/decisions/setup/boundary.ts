@@ -2,7 +2,7 @@ import { nodePolicy } from '../permissions/node-policy.ts'
 import type { Condition } from '../permissions/permission.ts'
 import { inOurSpelling } from './limits.ts'
 
-// Not all actions, because the simulator would then call every denial of the boundary unclear.
+// The denials list only these actions. With all actions, the simulator would report every denial by the boundary as unclear.
 const SET_TAGS = ['ec2:CreateVolume', 'ec2:CreateTags', 'ssm:PutParameter', 'ssm:AddTagsToResource']
 
 interface Scope {

@@ -23,7 +23,7 @@ const WITHOUT_LIMITS: readonly Pick<Excess, 'parameter' | 'value'>[] = [
   { parameter: 'PullRequestHours', value: '0' },
 ]
 
-/** The limits of the stack and how to change them, to read before it is deployed. */
+/** The limits of the stack and how to change them, for the user to read before deploying it. */
 export function describeBudget(): string {
   const gpu = {
     parameter: 'PullRequestInstanceTypes',
@@ -42,13 +42,13 @@ export function describeBudget(): string {
 
 /** What the pull requests of a stack are using. */
 export interface CurrentUse extends Usage {
-  /** In which their clusters have roles. */
+  /** The regions in which their clusters have roles. */
   readonly regions: readonly string[]
   /** The clusters in the stack's region, with times in milliseconds since the epoch. */
   readonly clusters: readonly { readonly name: string; readonly createdAt: number; readonly endsAt: number }[]
 }
 
-/** The warning for a stack without a budget: what the update takes away, and how to keep it. @param region that of the stack */
+/** The warning for a stack without a budget: what the update takes away, and how to keep it. @param region the stack's region */
 export function describeUpdate(use: CurrentUse, region: string): string {
   const elsewhere = use.regions.filter((one) => one !== region)
   const old = use.clusters.filter(({ createdAt, endsAt }) => endsAt > endOfLimit(createdAt, DEFAULT_BUDGET))

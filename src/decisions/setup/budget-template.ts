@@ -19,7 +19,7 @@ export const BUDGET_PARAMETERS = {
     // At most 2 vCPUs, and no GPU.
     Default: 't*.small,t*.medium,t*.large,c*.large,m*.large',
     AllowedPattern: listOf('[a-z0-9.*-]+'),
-    // That of a tag.
+    // The maximum length of a tag's value.
     MaxLength: 256,
     Description: 'Instance types for pull requests, separated by commas. A * stands for any text.',
   },
@@ -31,7 +31,7 @@ export const BUDGET_PARAMETERS = {
   },
   PullRequestVolumeIops: {
     Type: 'Number',
-    // What every gp3 volume has.
+    // The baseline of every gp3 volume.
     Default: 3000,
     MinValue: 3000,
     Description: 'The most IOPS of a disk for pull requests.',
@@ -78,7 +78,7 @@ const OUTSIDE_REGIONS = {
 
 const ec2 = (type: string) => `arn:*:ec2:*:*:${type}/*`
 
-/** Not tried on AWS, so a request that lacks the key is not denied. */
+/** A condition that matches other values of a key. It was never tried on AWS, so it does not deny a request that lacks the key. */
 const otherThan = (key: string, patterns: unknown, operator = 'StringNotLike') => ({
   Null: { [key]: 'false' },
   [operator]: { [key]: patterns },
@@ -103,12 +103,12 @@ function otherVpc(
   return onlyIf('HasVpc', deny(Sid, action, { Resource: ec2(type), Condition }))
 }
 
-/** Takes from the role for pull requests whatever exceeds the budget. */
+/** Denies the role for pull requests whatever exceeds the budget. */
 export const withinBudget = (): object[] => [
   {
     Sid: 'OtherRegions',
     Effect: 'Deny',
-    // Their endpoints are in other regions.
+    // These services have their endpoints in other regions.
     NotAction: ['iam:*', 'sts:*', 'pricing:*'],
     Resource: '*',
     Condition: OUTSIDE_REGIONS,
@@ -132,7 +132,7 @@ export const withinBudget = (): object[] => [
   otherVpc('OtherVpcs', 'ec2:CreateSecurityGroup', 'vpc', otherThan('ec2:VpcID', ref('PullRequestVpc'))),
 ]
 
-/** The same for the roles that a pull request creates. Their agent may talk to any region, which costs nothing. */
+/** The budget for the roles that a pull request creates. Their SSM agent may talk to any region, which costs nothing. */
 export const boundaryBudget = (): object[] => [
   deny('OtherRegions', ['ec2:CreateVolume', 'ssm:PutParameter'], {
     Resource: '*',

@@ -26,7 +26,7 @@ export const budgetOf = (tags: Tags): Budget | undefined =>
 /** What machines use, or would use. */
 export interface Usage {
   readonly instanceTypes: readonly string[]
-  /** Of the largest disk, in GiB. */
+  /** The size of the largest disk, in GiB. */
   readonly volumeSize: number
   /** Undefined for a VPC of the cluster's own. */
   readonly vpc?: string | undefined
@@ -72,7 +72,7 @@ export function excessOf(usage: Usage, budget: Budget): Excess[] {
   ]
 }
 
-/** As an argument of `--parameter-overrides`. */
+/** Formats a parameter as an argument of `--parameter-overrides`. */
 export const overrideOf = ({ parameter, value }: Pick<Excess, 'parameter' | 'value'>): string =>
   `'${parameter}=${value}'`
 

@@ -18,7 +18,7 @@ const chosenParameters = ({ branch, backupBucket }: Deployment) =>
  */
 export function deployCommand(deployment: Deployment): string {
   const { file, region } = deployment
-  // Also for IAM, where it selects the partition.
+  // The calls to IAM need the region too, because it selects the partition.
   const inRegion = region ? ` --region ${region}` : ''
   const chosen = chosenParameters(deployment).map(([name, value]) => ` '${name}=${value}'`)
   return [
@@ -31,7 +31,7 @@ export function deployCommand(deployment: Deployment): string {
   ].join('\n')
 }
 
-/** The same as a resource of Terraform. */
+/** The stack as a Terraform resource. */
 export function terraformResource(deployment: Deployment): string {
   const { stack } = setupNames(deployment)
   const chosen = chosenParameters(deployment).map(([name, value]) => `${name} = "${value}"`)
@@ -106,7 +106,7 @@ const gitlabSweep = (
       role-to-assume: ${role}
       aws-region: ${region}`
 
-// The steps of workflows/test-pull-request.yml. Those for the user's application are comments, so that the first run passes.
+// The steps of workflows/test-pull-request.yml. The steps for the user's application are commented out, so that the first run passes.
 const githubWorkflow = (role: string, region: string) => `name: test-pull-request
 on: pull_request
 permissions: {}

@@ -25,7 +25,7 @@ export const withinBoundaries = (boundaries: readonly string[]): object[] => [
 const PREFIX = 'rke2-action:'
 const LETTERS = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZ']
 
-/** Patterns for our tag keys with a capital letter: by the first one in the prefix, and by any after it. */
+/** Patterns for our tag keys with a capital letter: one for each position of the first capital in the prefix, and one for each capital after the prefix. */
 const OTHER_SPELLINGS = [
   ...[...PREFIX.matchAll(/[a-z]/g)].map(
     ({ 0: letter, index }) =>
@@ -40,7 +40,7 @@ export const inOurSpelling = (actions: string | readonly string[] = '*'): object
     Resource: '*',
     Condition: { 'ForAnyValue:StringLike': { 'aws:TagKeys': OTHER_SPELLINGS } },
   }),
-  // For letters beyond ASCII that IAM might take for ours.
+  // Covers letters beyond ASCII that IAM might take for ours.
   deny('ClusterTagAsWeSpellIt', actions, {
     Resource: '*',
     Condition: {
@@ -88,7 +88,7 @@ const ofOtherCluster = (key: string) => ({
   Condition: { Null: { [key]: 'false' }, StringNotLike: { [key]: OWN } },
 })
 
-/** Takes from the role for pull requests whatever reaches beyond clusters with its prefix. */
+/** Denies the role for pull requests whatever reaches beyond clusters with its prefix. */
 export const withinPrefix = (): object[] => [
   {
     Sid: 'OtherClusters',
@@ -112,7 +112,7 @@ export const withinPrefix = (): object[] => [
       StringNotLike: { [`aws:ResourceTag/${tagKeys.saved}`]: OWN },
     },
   }),
-  // IAM can't limit these to a cluster, and a pull request works without them. An endpoint could redirect the traffic of a shared VPC.
+  // IAM can't limit these actions to a cluster, and a pull request works without them. An endpoint could redirect the traffic of a shared VPC.
   deny(
     'WholeAccount',
     [

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 
-/** Whose jobs get the roles. */
+/** The repository whose jobs get the roles. */
 export interface Repository {
   /** `acme/shop`; on GitLab also with subgroups. */
   readonly path: string

@@ -11,9 +11,9 @@ export interface IamEntity {
   readonly tags: Tags
   /** Milliseconds since the epoch. */
   readonly createdAt: number
-  /** Of a role: the ARN of its permissions boundary. */
+  /** The ARN of a role's permissions boundary. */
   readonly boundary?: string | undefined
-  /** Of an instance profile: the name of the role in it. */
+  /** The name of the role in an instance profile. */
   readonly role?: string | undefined
 }
 

@@ -15,7 +15,7 @@ import { AUDIENCES, idKeyOf, trustCondition } from './trust.ts'
 
 export const DEFAULT_BRANCH = 'main'
 export const DEFAULT_BUCKET = 'rke2-backups-*'
-/** No wildcard of IAM, and nothing that a shell would read. */
+/** Allows no IAM wildcard, and no character that a shell would interpret. */
 export const BRANCH_PATTERN = '[A-Za-z0-9_][A-Za-z0-9_./+-]{0,199}'
 export const BUCKET_PATTERN = '[a-z0-9][a-z0-9.-]{2,62}[*]?'
 
@@ -56,7 +56,7 @@ const REPOSITORY_ID = {
 // The longest job on GitHub's runners. A job gets one hour unless it asks for more.
 const SESSION_SECONDS = 6 * 3600
 
-/** By this a later run recognizes its file. */
+/** A later run recognizes the template's file by this description. */
 export const templateDescription = (repository: Repository): string =>
   `Written by rke2-action setup, as the stack ${setupNames(repository).stack}.`
 
@@ -68,7 +68,7 @@ const managedPolicy = (PolicyDocument: object) => ({
 const numbered = (name: string, policies: readonly object[]) =>
   Object.fromEntries(policies.map((policy, at) => [`${name}${at + 1}`, managedPolicy(policy)]))
 
-// It leaves the decision to IAM. AWS's read-only policies, and those for Systems Manager, don't allow kms:Decrypt.
+// The key policy leaves the decision to IAM. AWS's read-only policies, and those for Systems Manager, don't allow kms:Decrypt.
 const KEY = {
   Type: 'AWS::KMS::Key',
   // Backups and saves outlive the stack, and can't be read without it.

@@ -1,6 +1,6 @@
 import { issuerOf, type Repository } from './repository.ts'
 
-/** The second one is for China. */
+/** The audiences of OIDC tokens. The second one is for China. */
 export const AUDIENCES = ['sts.amazonaws.com', 'sts.amazonaws.com.cn']
 
 /** The condition key with a repository's id. The Service Authorization Reference has none for a self-managed GitLab. */
@@ -10,7 +10,7 @@ export function idKeyOf(repository: Repository): string | undefined {
 }
 
 /**
- * The condition on the OIDC token of a job on `branch`, or without it of a pull request. GitLab's subject doesn't tell merge requests from
+ * The condition on the OIDC token of a job on `branch`, or of a pull request if `branch` is undefined. GitLab's subject doesn't tell merge requests from
  * other pipelines, so there it is any branch of the project.
  * @param id the repository's id, which nobody can take over with its name
  */

@@ -61,7 +61,7 @@ export function parseKubeconfig(text: string): ApiAddress {
   }
 }
 
-/** The parser's errors and warnings quote the text. */
+/** Suppresses the parser's errors and warnings, because they quote the text, which has a key. */
 function parseYaml(text: string): unknown {
   try {
     return parse(text, { logLevel: 'error' })
@@ -75,7 +75,7 @@ export const RENEW_DAYS = 120
 
 /**
  * When the administrator's certificate ends, if that is soon enough for RKE2 to renew it. Both times are in milliseconds since the epoch.
- * Undefined also if the certificate is unreadable: whoever connects with it reports that.
+ * Also undefined if the certificate is unreadable: the code that connects with it reports that.
  */
 export function impendingExpiry({ cert }: Pick<ApiAddress, 'cert'>, now: number): number | undefined {
   try {
@@ -87,7 +87,7 @@ export function impendingExpiry({ cert }: Pick<ApiAddress, 'cert'>, now: number)
 }
 
 export interface KubeconfigOptions {
-  /** Of the cluster, the user and the context. RKE2 calls them `default`. */
+  /** The name of the cluster, the user and the context. RKE2 calls them `default`. */
   readonly name?: string
   /** An earlier result, whose other contexts are kept with whatever the job has changed in them. Never text from a node. */
   readonly others?: string | undefined

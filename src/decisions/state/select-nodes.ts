@@ -21,7 +21,7 @@ export function selectNodes(
   for (const node of all) byWord.set(node.name, [node])
   byWord.set('all', all).set('servers', nodes.servers).set('agents', nodes.agents)
 
-  // agent-3 is no typo of agent-2.
+  // agent-3 is not a typo of agent-2.
   const suggest = (word: string) =>
     /\d$/.test(word)
       ? ''

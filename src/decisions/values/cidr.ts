@@ -50,7 +50,7 @@ export function contains(outer: string, inner: string): boolean {
   return a.first <= b.first && b.last <= a.last
 }
 
-/** Its prefix length. */
+/** `10.42.0.0/16` → 16. */
 export const prefixLength = (cidr: string) => Number(cidr.split('/')[1])
 
 /** Cuts a range into `2 ** bits` ranges of one size. */

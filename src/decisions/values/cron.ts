@@ -67,7 +67,7 @@ function readSchedule(schedule: string): Schedule | undefined {
     valuesOf(weekday, 0, 6, WEEKDAYS),
   ]
   if (fields.length !== 5 || !minutes || !hours || !days || !months || !weekdays) return undefined
-  // If both are restricted, either is enough.
+  // If both the day of the month and the weekday are restricted, a match of either is enough.
   const either = !/^[*?]/.test(day) && !/^[*?]/.test(weekday)
   return {
     times: hours.flatMap((one) => minutes.map((other) => one * 3600 + other * 60)),

@@ -13,7 +13,7 @@ export function didYouMean(word: string, known: readonly string[], most = 2): st
 }
 
 /**
- * Whether a cluster's name is likely a slip of the finger for another: one letter is missing, extra, wrong or swapped within a word. Names of
+ * Whether a cluster's name is probably a typo of another: one letter is missing, extra, wrong or swapped within a word. Names of
  * siblings differ in digits, in a short word (site-a, prod-eu), in the last letter (sitea), or by a whole word (prod, pre-prod).
  */
 export function isTypoOf(name: string, other: string): boolean {

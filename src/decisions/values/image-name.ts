@@ -17,7 +17,7 @@ export function fullImageName(text: string): string | undefined {
   return `${[registry, ...parts].join('/')}:${tag}`
 }
 
-/** As people write a full name. */
+/** Shortens a full name in the way that people write it: without docker.io/library. */
 export const shortImageName = (name: string): string =>
   name.replace(/^docker\.io\/(library\/(?=[^/]+$))?/, '')
 

@@ -60,7 +60,7 @@ const TOLERATED_BY_INSTALL = [
   /^node\.cloudprovider\.kubernetes\.io\/uninitialized=true:NoSchedule$/,
 ]
 
-/** For pods that run on servers: of the taints that these may have. */
+/** Tolerations for pods that run on servers, covering the taints that servers may have. */
 export const SERVER_TOLERATIONS = [
   'CriticalAddonsOnly',
   'node-role.kubernetes.io/control-plane',

@@ -1,6 +1,6 @@
 import { contains } from './cidr.ts'
 
-// The last one is also for the addresses of a tailnet (RFC 6598).
+// The last range also has the addresses of a tailnet (RFC 6598).
 const RANGES = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16', '100.64.0.0/10']
 
 // Reserved for private networks by ICANN (.internal), RFC 6762 and RFC 8375, or never in public use.

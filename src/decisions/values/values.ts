@@ -100,7 +100,7 @@ const taint = z
 /** Pairs `key=value`, or a mapping in a YAML file. */
 export const pairList = (faultOf: (item: string) => string | undefined) => list(faultOf, pairs)
 
-// They are in the script that configures a node, and Run Command allows 60 kB for it.
+// Labels and taints are in the script that configures a node, and Run Command allows 60 kB for it.
 const MAX_BYTES = 12_000
 const isShort = (items: readonly string[]) => Buffer.byteLength(items.join()) <= MAX_BYTES
 const tooLong = { error: `must not have more than ${MAX_BYTES} bytes in total` }

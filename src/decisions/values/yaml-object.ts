@@ -52,7 +52,7 @@ export const syntaxFault = ({ message }: Error, text: string): string => {
     )}${pastedCharactersHint(text)}`
 }
 
-/** They come from copying out of a web page or word processor, and YAML treats them as letters. */
+/** Names characters that come from copying out of a web page or word processor. YAML treats them as letters. */
 function pastedCharactersHint(text: string): string {
   if (text.includes('\u00a0')) return ' (it contains no-break spaces: replace them with normal ones)'
   return text.includes('\uff1a') ? ' (it contains full-width colons: replace them with normal ones)' : ''

@@ -104,7 +104,7 @@ const explainFailures: Middleware =
       throw explainError(error, commandName.replace(/Command$/, ''))
     })
 
-/** For messages. Callers tell errors by their class and fields, so the error stays the same object. */
+/** Adds the operation's name to an error, for messages. Callers recognize errors by their class and fields, so the error stays the same object. */
 const nameOperation: Middleware =
   (next, { commandName = '' }) =>
   (input) =>
@@ -130,7 +130,7 @@ const refuseWebPages: RequestMiddleware = (next) => async (call) => {
   return result
 }
 
-// For calls that a run can do without: if the network blocks them, they must not delay it.
+// Short timeouts for calls that a run can do without: if the network blocks them, they must not delay it.
 const optionalClientConfig = (region: string) => ({ ...clientConfig(region, 10, 3), maxAttempts: 2 })
 
 function withOperationNames<Client extends PricingClient | ServiceQuotasClient>(client: Client): Client {

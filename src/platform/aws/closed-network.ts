@@ -7,7 +7,7 @@ import {
 import { ignoreErrors } from './errors.ts'
 import { fetchGroups } from './security-groups.ts'
 
-/** Endpoints with private DNS need it, and a new VPC does not have it. */
+/** Endpoints with private DNS need DNS hostnames, which are off in a new VPC. */
 export async function enableDnsHostnames(ec2: EC2Client, VpcId: string): Promise<void> {
   await ec2.send(new ModifyVpcAttributeCommand({ VpcId, EnableDnsHostnames: { Value: true } }))
 }

@@ -24,7 +24,7 @@ export async function locateBucket({ aws }: S3Context, cluster: string): Promise
 }
 
 /**
- * Undefined if the bucket does not exist, which S3 tells callers without any rights too.
+ * The tags of a bucket; undefined if it does not exist, which S3 reveals even to callers without any rights.
  * @throws UserError, with AccessDenied if the caller may not read the tags
  */
 export async function fetchBucketTags(
@@ -72,7 +72,7 @@ export async function ensureClusterBucket(
   }
 }
 
-/** No teardown deletes a bucket without its tag, so this does if the tag never shows. S3 deletes only an empty bucket. */
+/** Creates a bucket, and deletes it again if its tag never appears, because no teardown would. S3 deletes only an empty bucket. */
 async function createTagged(
   context: S3Context & { readonly signal: AbortSignal },
   bucket: S3Location,

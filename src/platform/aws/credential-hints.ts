@@ -15,7 +15,7 @@ function loginHint(env: NodeJS.ProcessEnv): string {
   return 'Log in (aws sso login or aws login), and set AWS_PROFILE unless you use the default profile.'
 }
 
-/** Pure: what to do about credentials that are missing, expired or not valid, in the CI system or shell of `env`. */
+/** What to do about credentials that are missing, expired or not valid, in the CI system or shell of `env`. */
 export function credentialHint(fault: CredentialFault, env: NodeJS.ProcessEnv): string {
   const isGithub = Boolean(env['GITHUB_ACTIONS'])
   if (fault === 'missing') {
@@ -32,7 +32,7 @@ export function credentialHint(fault: CredentialFault, env: NodeJS.ProcessEnv): 
   return `The AWS credentials are not valid. ${again} The same error occurs if aws-region is not enabled for the account.`
 }
 
-/** Pure: where to say which region. */
+/** How to set the region, in the CI system or shell of `env`. */
 export const regionHint = (env: NodeJS.ProcessEnv): string =>
   env['GITHUB_ACTIONS']
     ? 'Set aws-region here, or in aws-actions/configure-aws-credentials before this step.'

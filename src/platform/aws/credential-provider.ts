@@ -7,7 +7,7 @@ import type { RequestHandler } from './request-handler.ts'
 type Properties = Parameters<ReturnType<typeof defaultProvider>>[0]
 type Found = Credentials & { expiration?: Date }
 
-/** The credentials of `currentAccount`, or those that the SDK finds. Its own clients for SSO would ignore the proxy and AWS_CA_BUNDLE. */
+/** The credentials of `currentAccount`, or those that the SDK finds. The SDK's own clients for SSO would ignore the proxy and AWS_CA_BUNDLE. */
 export function credentialProvider(handler: RequestHandler) {
   // The SDK reports a rejected certificate as missing credentials.
   let tlsError: UserError | undefined
@@ -32,7 +32,7 @@ export function credentialProvider(handler: RequestHandler) {
   }
 }
 
-/** Asking for the code would not do, because background processes need credentials too. */
+/** Explains a profile that needs MFA. Prompting for the code would not work, because background processes need credentials too. */
 function explainMfa(error: unknown): unknown {
   const [, profile] = /^Profile (.+) requires multi-factor authentication/.exec(messageOf(error)) ?? []
   if (!profile) return error

@@ -3,7 +3,7 @@ import { firstLineOf, UserError } from '../../runtime/errors.ts'
 import type { Log } from '../../runtime/log.ts'
 import { awsCode, credentialFault } from './errors.ts'
 
-// What a cluster can do without must not fail its run, because AWS may not behave as we believe. docs/aws-calls.md lists these calls.
+// An optional call must not fail a run, because AWS may not behave as we expect. docs/aws-calls.md lists these calls.
 
 /** Whether the run may go on without a call that has failed: it is not cancelled, and its credentials work. */
 export const canFallBack = (error: unknown, signal: AbortSignal | undefined): boolean =>
@@ -33,11 +33,11 @@ export const isUnexpectedRefusal = (error: unknown): boolean =>
   response.safeParse(rootOf(error)).data?.$metadata.httpStatusCode !== undefined &&
   !['AccessDenied', 'UnauthorizedOperation'].includes(awsCode(error))
 
-/** By the clients of a run: the fallbacks that it has reported. */
+/** The fallbacks that each run has reported, keyed by its clients. */
 const reported = new WeakMap<object, Set<string>>()
 
 /**
- * Warns once in a run that it takes the plain way.
+ * Warns once per run that it uses a fallback.
  * @param instead what the run does, and what that costs the user
  * @param cause from `describeFailedCall`, or what was unexpected
  */

@@ -8,7 +8,7 @@ import { callerIdentity } from './identity.ts'
 import { findRole } from './roles.ts'
 import { tagsOf } from './tag-list.ts'
 
-/** The ARNs of the boundary and the key that the caller's role has in its tags. Neither for a user, or a role that may not read itself. */
+/** The ARNs of the boundary and the key that the caller's role has in its tags. Empty for a user, and for a role that may not read itself. */
 export async function findSetup({
   iam,
   sts,

@@ -34,7 +34,7 @@ export async function authorizeHttpsFromNodes(
   await authorize(ec2, group, [{ IpProtocol: 'tcp', FromPort: 443, ToPort: 443, UserIdGroupPairs }])
 }
 
-/** Inbound rules by group id. Groups that no longer exist are missing. */
+/** Inbound rules by group id. Groups that no longer exist are left out. */
 export async function fetchIngressRules(
   ec2: EC2Client,
   ids: readonly string[],

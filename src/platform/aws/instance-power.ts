@@ -23,7 +23,7 @@ export async function cutPower(ec2: EC2Client, instanceId: string): Promise<void
 export const stopInstances = (ec2: EC2Client, InstanceIds: string[]) =>
   ec2.send(new StopInstancesCommand({ InstanceIds }))
 
-/** EC2 refuses this while one is still stopping. Does nothing to those that are running. */
+/** EC2 refuses this while an instance is still stopping. Running instances are not affected. */
 const startInstances = (ec2: EC2Client, InstanceIds: string[]) =>
   ec2.send(new StartInstancesCommand({ InstanceIds }))
 

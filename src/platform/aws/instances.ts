@@ -31,11 +31,11 @@ export interface TaggedInstance {
   readonly spot: boolean
   /** Time of its last start, in milliseconds since the epoch. */
   readonly launchedAt: number
-  /** Time of its first start, in milliseconds since the epoch. Of a terminated instance EC2 tells only the last one. */
+  /** Time of its first start, in milliseconds since the epoch. For a terminated instance, EC2 reports only the last start. */
   readonly firstLaunchedAt: number
   /** When it stopped running, in milliseconds since the epoch; undefined while it is running, NaN if EC2 doesn't say. */
   readonly endedAt: number | undefined
-  /** What EC2 knows of it, whoever launched it. */
+  /** What EC2 knows of the instance, even if it is not one of ours. */
   readonly machine: Pick<
     ClusterNode,
     'instanceId' | 'privateIp' | 'vpcId' | 'subnetId' | 'zone' | 'instanceType' | 'state'
@@ -93,7 +93,7 @@ export async function instancesWithAddress(
   return found
 }
 
-/** Instances by id, in any state. Those that EC2 does not show (yet) are missing. */
+/** Instances by id, in any state. Instances that EC2 does not show (yet) are left out. */
 export async function instancesById(ec2: EC2Client, ids: readonly string[]): Promise<TaggedInstance[]> {
   const found: TaggedInstance[] = []
   for (const Values of batches(ids, MAX_VALUES))
@@ -161,8 +161,8 @@ function endOf(state: InstanceState, reason = ''): number | undefined {
 }
 
 /**
- * The end of what a machine has written to its serial console, which shows why it does not boot. Only newer instance types give what they write
- * now; others keep what they wrote after their last start.
+ * The end of what a machine has written to its serial console, which shows why it does not boot. Only newer instance types return their current
+ * output; others return what they wrote after their last start.
  */
 export async function consoleOutput(ec2: EC2Client, InstanceId: string): Promise<string> {
   const { Output = '' } =

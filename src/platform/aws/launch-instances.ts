@@ -24,12 +24,12 @@ export interface Launch {
   readonly hopLimit: number
   readonly instanceType: string
   readonly subnetId: string
-  /** For one machine only. Default: EC2 chooses. */
+  /** Only valid when launching one machine. Default: EC2 chooses. */
   readonly privateIp?: string
   readonly securityGroupIds: readonly string[]
   readonly instanceProfile: string
   readonly userData: string
-  /** For a protected cluster. Spot instances can't. */
+  /** Whether a shutdown stops the machine instead of terminating it, as in a protected cluster. Spot instances don't support that. */
   readonly stopsOnShutdown?: boolean
   readonly tags: Tags
 }

@@ -28,7 +28,7 @@ function textOf(name: string, value: string): LeaseText {
   }
 }
 
-/** Creates a lease. Only one run can create the lease with a given number. @returns whether it was this run */
+/** Creates a lease. Only one run can create the lease with a given number. @returns whether this run created it */
 export const createLease = (
   ssm: SSMClient,
   cluster: string,

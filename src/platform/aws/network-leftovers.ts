@@ -75,7 +75,7 @@ export const deleteRouteTable = (ec2: EC2Client, RouteTableId: string) =>
 export const deleteVpc = (ec2: EC2Client, VpcId: string) =>
   tryDelete('InvalidVpcID.NotFound', ec2.send(new DeleteVpcCommand({ VpcId })))
 
-/** Detaches it first, which fails while the VPC has public addresses in use. */
+/** Detaches the gateway first, which fails while the VPC has public addresses in use. */
 export async function deleteGateway(ec2: EC2Client, id: string): Promise<boolean> {
   const vpcId = await attachedTo(ec2, id)
   if (vpcId !== undefined && !(await detach(ec2, id, vpcId))) return false

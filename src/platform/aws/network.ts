@@ -18,7 +18,7 @@ export interface Network {
   readonly cidrs: readonly string[]
   /** One per zone, sorted by zone. Ids are empty if the cluster's own VPC does not exist yet. */
   readonly subnets: readonly Subnet[]
-  /** Which ones were taken, if the VPC has more. */
+  /** A message that says which subnets were chosen, if the VPC has more. */
   readonly chosen?: string
 }
 
@@ -26,7 +26,7 @@ type NetworkSettings = Pick<ClusterSpec, 'vpcId' | 'subnetIds' | 'servers' | 'mi
 
 /**
  * Finds the network for a cluster: the given VPC, or that of the given subnets, or the region's default VPC.
- * @param inUse the subnets of its machines
+ * @param inUse the subnets of the cluster's machines
  * @throws UserError if it does not exist or has no subnets, or if the given subnets can't be used together
  */
 export async function findNetwork(
@@ -37,7 +37,7 @@ export async function findNetwork(
   const named = options.subnetIds.length ? await namedSubnets(ec2, options.subnetIds) : []
   const vpc = await findVpc(ec2, options.vpcId ?? named[0]?.vpcId)
   const vpcId = vpc.VpcId ?? ''
-  // Before the reduction to one subnet per zone, which could hide a wrong one.
+  // Validate before the reduction to one subnet per zone, which could hide a wrong one.
   const faults = namedSubnetFaults(vpcId, named)
   if (faults.length) throw new UserError(faults.join('\n'), { hint: 'Nothing was created.' })
   const associated = (vpc.CidrBlockAssociationSet ?? []).map((block) => block.CidrBlock ?? '')

@@ -31,7 +31,7 @@ export async function deleteOwnInstanceProfile(
   force = false,
 ): Promise<boolean> {
   const [foundRole, foundProfile] = await Promise.all([findRole(iam, name), findProfile(iam, name)])
-  // IAM may not show a new one yet, so only one that it shows with other tags is spared.
+  // IAM may not show a new role or profile yet, so a role or profile is spared only if IAM shows it with other tags.
   const isOwn = (found: { Tags?: Tag[] | undefined } | undefined) =>
     !found || tagsOf(found.Tags)[tagKeys.cluster] === cluster
   const [role, profile] = [isOwn(foundRole?.Role), isOwn(foundProfile?.InstanceProfile)]

@@ -1,4 +1,4 @@
-/** The items on all pages of an answer. @param field the one of a page that lists them */
+/** The items on all pages of an answer. @param field the field of a page that lists them */
 export async function allPages<
   Page extends { [Name in Field]?: unknown[] | undefined },
   Field extends keyof Page,

@@ -29,7 +29,7 @@ interface Secret extends Omit<NewParameter, 'type'> {
 
 /**
  * Creates a parameter. Only one of several callers can create the same one.
- * @returns whether it was this one; an existing parameter keeps its value
+ * @returns whether this caller created it; an existing parameter keeps its value
  */
 export async function createParameter(
   ssm: SSMClient,
@@ -72,7 +72,7 @@ export async function replaceSecret(
   )
 }
 
-/** Stores a secret, also over an existing one. */
+/** Stores a secret, and overwrites an existing one. */
 export async function writeSecret(ssm: SSMClient, secret: Secret): Promise<void> {
   if (!(await ensureSecret(ssm, secret))) await replaceSecret(ssm, secret)
 }

@@ -37,7 +37,7 @@ export async function findGateway(
   return id === undefined ? undefined : { id, isAttached: false }
 }
 
-/** Has no ClientToken, so a repeated call creates another one. */
+/** The call has no ClientToken, so repeating it creates another gateway. */
 export async function createGateway(ec2: EC2Client, { name, tags }: Options): Promise<void> {
   const TagSpecifications = tagSpecifications('internet-gateway', name, tags)
   await ec2.send(new CreateInternetGatewayCommand({ TagSpecifications }))

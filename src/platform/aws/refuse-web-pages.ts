@@ -17,7 +17,7 @@ export const WEB_PAGE = 'WebPage'
  */
 export async function refuseWebPage(response: Response): Promise<void> {
   if (!response.headers['content-type']?.includes('html')) return
-  // Some servers that stand in for AWS call their XML that.
+  // Some servers that stand in for AWS label their XML as HTML.
   const body = await buffer(response.body as Readable)
   response.body = body
   if (!/<(!doctype )?html\b/i.test(body.toString('latin1', 0, 2000))) return

@@ -7,7 +7,7 @@ export type RequestHandler = Pick<NodeHttpHandler, 'handle' | 'destroy'>
 /**
  * Timeouts and proxy of a client. The SDK has no timeout by default, so a lost response would block the run until the job times out.
  * With only `requestTimeout` it logs a warning and keeps waiting. It also ignores proxy variables and AWS_CA_BUNDLE.
- * @param seconds until the response begins, and between its parts
+ * @param seconds the timeout until the response begins, and between its parts
  * @throws UserError if AWS_CA_BUNDLE is not a file with certificates
  */
 export function requestHandler(seconds: number, connectSeconds: number): RequestHandler {

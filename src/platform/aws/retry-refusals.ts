@@ -50,7 +50,7 @@ export function retryRefusals({ now, sleep }: Clock = systemClock, signal?: Abor
   return (next, { commandName = '' }) =>
     async (call) => {
       const startedAt = now()
-      // Not waitFor: each error has its own deadline, and is itself what the caller gets after it.
+      // waitFor does not fit: each error has its own deadline, after which the caller gets that very error.
       for (let pause = FIRST_PAUSE_MS; ; pause *= 1.5) {
         try {
           const answer = await next(call)

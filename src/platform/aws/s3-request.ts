@@ -25,10 +25,10 @@ export interface S3Request {
   readonly retrySeconds?: number
 }
 
-/** What a run has opened and learned. */
+/** A run's connection to S3, and what it has learned about buckets. */
 interface Connection {
   readonly handler: AwsClients['ssm']['config']['requestHandler']
-  /** By bucket. */
+  /** The region of each bucket. */
   readonly regions: Map<string, string>
   /** By bucket: until when S3 may deny that it exists, in milliseconds since the epoch. */
   readonly newUntil: Map<string, number>

@@ -37,7 +37,7 @@ export async function uploadObject(
     await completeUpload(context, upload, etags, bytes)
     return bytes
   } catch (error) {
-    // Also after a cancellation, because S3 charges for the parts.
+    // Abort the upload even after a cancellation, because S3 charges for the parts.
     await abortUpload({ ...context, signal: AbortSignal.timeout(5_000) }, upload).catch((cause: unknown) =>
       context.log.warning(`parts of ${s3Url(location)} may be left: ${firstLineOf(cause)}`),
     )

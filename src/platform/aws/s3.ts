@@ -46,7 +46,7 @@ export const getObject = <T>(
   consume: (body: IncomingMessage) => Promise<T>,
 ): Promise<T> => callS3(context, location, {}, consume)
 
-/** Undefined if the object does not exist. S3 says so only to callers that may list the bucket, and denies the others. */
+/** The size of an object; undefined if it does not exist. S3 says so only to callers that may list the bucket, and denies the others. */
 export const headObject = (
   context: S3Context,
   location: S3Location,

@@ -93,7 +93,7 @@ async function findGroup(
   return group?.GroupId ? { id: group.GroupId, rules: group.IpPermissions ?? [] } : undefined
 }
 
-/** Groups that no longer exist are missing. */
+/** Groups that no longer exist are left out. */
 export async function fetchGroups(ec2: EC2Client, ids: readonly string[]): Promise<SecurityGroup[]> {
   if (!ids.length) return []
   const Filters = [{ Name: 'group-id', Values: [...new Set(ids)] }]

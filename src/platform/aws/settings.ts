@@ -4,7 +4,7 @@ import { names } from '../../decisions/state/names.ts'
 import type { Tags } from '../../decisions/state/tags.ts'
 import { readSecret, writeSecret } from './parameters.ts'
 
-// The largest parameter without a charge.
+// The size limit of a free parameter in Parameter Store.
 const LONGEST = 4096
 
 interface Parts {
@@ -38,7 +38,7 @@ export async function readParts(ssm: SSMClient, path: string): Promise<string | 
     const part = await readSecret(ssm, `${path}/${number}`)
     if (part === undefined) return text
     text = `${text ?? ''}${part}`
-    // Only the last part is shorter. Those after it are from longer settings of an earlier run.
+    // Only the last part is shorter. Any parts after it are left from longer settings of an earlier run.
     if (part.length < LONGEST) return text
   }
 }

@@ -88,7 +88,7 @@ const TYPES: Readonly<Record<string, ContextKeyTypeEnum>> = {
   'aws:EpochTime': 'numeric',
 }
 
-// A simulated request lacks these only if the real one sets no tags. The stack's roles have conditions on them for every action.
+// A simulated request lacks these keys only if the real one sets no tags. The stack's roles have conditions on them for every action.
 const OF_TAGGING = ['aws:tagkeys', `aws:requesttag/${tagKeys.cluster}`]
 
 /**

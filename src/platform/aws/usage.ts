@@ -91,7 +91,7 @@ interface QuotaUsage {
   readonly used: number
 }
 
-/** From IAM itself, since Service Quotas only has IAM's quotas in one region per partition. */
+/** Reads the quotas from IAM itself, since Service Quotas only has IAM's quotas in one region per partition. */
 export async function iamQuotas(iam: IAMClient): Promise<{ roles: QuotaUsage; profiles: QuotaUsage }> {
   const { SummaryMap: map = {} } = await iam.send(new GetAccountSummaryCommand({}))
   const of = (value: number | undefined, used: number | undefined): QuotaUsage => {

@@ -4,7 +4,7 @@ import { jobDirectory, jobOf } from './job-clusters.ts'
 
 type Env = Readonly<Record<string, string | undefined>>
 
-// A file, because the post steps of a job share no state.
+// The failure is recorded in a file, because the post steps of a job share no state.
 const FILE = 'cluster-failed'
 
 /** Tells the remaining post steps that a cluster itself has failed, and not only what runs on it. Never throws. */

@@ -19,7 +19,7 @@ const cloudFile = z.object({ job: z.string(), cloud: jobCloud.optional() })
 const fileOf = (directory: string) => join(directory, 'local-cloud.json')
 
 /**
- * Whether a step of this job has asked for the local cloud. `cloud` is missing if that did not start.
+ * Whether a step of this job has asked for the local cloud. `cloud` is missing if the local cloud did not start.
  * @throws Error if the file can't be read: unknown must not mean AWS
  */
 export function readJobCloud(env: Env): { cloud?: JobCloud | undefined } | undefined {
@@ -51,7 +51,7 @@ export function writeJobCloud(env: Env, cloud?: JobCloud): void {
 
 /**
  * Points this process at the job's local cloud, if there is one.
- * @throws UserError if that did not start, or has ended
+ * @throws UserError if the local cloud did not start, or has ended
  */
 export function enterJobCloud(env: Env): JobCloud | undefined {
   const found = readJobCloud(env)

@@ -65,7 +65,7 @@ export function allowRenewal(
   })
 }
 
-/** For a process that may run longer than the job's credentials are valid. The SDK renews credentials from a profile or a machine by itself. */
+/** Allows renewal in a process that may run longer than the job's credentials are valid. The SDK renews credentials from a profile or a machine by itself. */
 export async function allowRenewalOfCaller(
   { sts, region }: Pick<AwsClients, 'sts' | 'region'>,
   options: RenewalOptions,

@@ -9,7 +9,7 @@ export interface RunIdentity {
   readonly id: string
   /** "owner/name" on GitHub, the project or job elsewhere; "none" outside of CI. */
   readonly repository: string
-  /** The job, in systems that number each: it never runs two scripts at a time, but each in a container of its own. */
+  /** The job's id, in CI systems that have one. A job never runs two scripts at a time, but may run each in a container of its own. */
   readonly job?: string | undefined
 }
 

@@ -1,6 +1,6 @@
 import type { NodeAddress, NodeRunner, Outcome, Script } from './node-runner.ts'
 
-// Nodes change by themselves too.
+// Answers expire, because nodes also change by themselves.
 const VALID_MS = 20_000
 
 /**
@@ -24,7 +24,7 @@ export function cacheProbes(runner: NodeRunner): NodeRunner {
 
   return {
     async run(script, nodes, signal) {
-      // Others may wait for the same answer, and it takes a second.
+      // A probe ignores `signal`: other callers may be waiting for the same answer, and it takes only a second.
       if (script.cacheable) return await probe(script, nodes)
       if (script.keepsProbes) return await runner.run(script, nodes, signal)
       cache.clear()

@@ -61,7 +61,7 @@ const rolloutAnswer = z.object({
   done: z.boolean(),
   /** Whether agents and operator run with the requested values. */
   applied: z.boolean(),
-  /** Why the API did not show them. Then nothing is known about them. */
+  /** Why the API did not return the agents and the operator. Then nothing is known about them. */
   apiError: z.string().optional(),
   desired: z.number(),
   updated: z.number(),
@@ -80,9 +80,9 @@ export const ciliumRollout = (options: {
   withinSeconds: number
   nodeCount: number
   valuesHash: string
-  /** Is as good as `valuesHash`. */
+  /** Another hash that is accepted in place of `valuesHash`. */
   otherHash?: string | undefined
-  /** The values are not applied while the operator has so many replicas. */
+  /** The values don't count as applied while the operator has this many replicas. */
   formerReplicas?: number | undefined
 }) =>
   defineScript({

@@ -31,7 +31,7 @@ interface Options {
   readonly signal: AbortSignal
 }
 
-// After that no further part is read.
+// No further part is read after this time.
 const COPY_SECONDS = 300
 
 /** Collects up to 500 kB of packed logs from each node. A node that fails is a result, never an exception. */
@@ -92,7 +92,7 @@ const line = z.tuple([
 
 const MAX_MEGABYTES = 64
 const MAX_FILES = 2_000
-// The runner writes these into the same directory.
+// The runner writes these files into the same directory.
 const OWN_FILES = ['node.log', 'pods.log', 'console.log', 'machine.json']
 
 /** A path below a file can't be written, and the error would end the diagnosis of all nodes. */
@@ -103,7 +103,7 @@ function withoutConflicts(files: CollectedFiles['files']): CollectedFiles['files
   return files.filter(([path]) => !OWN_FILES.includes(path) && !isBelowFile(path))
 }
 
-/** Unpacks the files of a node. An incomplete archive has those that were packed first. */
+/** Unpacks the files of a node. An incomplete archive yields the files that were packed first. */
 function unpackFiles({ node, packed, fault }: NodeFile): CollectedFiles {
   if (!packed.length) return { node, files: [], fault }
   try {

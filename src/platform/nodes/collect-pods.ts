@@ -14,7 +14,7 @@ import packFiles from './scripts/shared/pack-files.sh'
 
 // Names become paths on the runner.
 const name = z.string().regex(/^[a-z0-9][a-z0-9.-]{0,252}$/)
-// Applications write it, and terminals show it.
+// Applications write this text and terminals show it, so control characters are removed.
 const text = z.string().transform((all) => stripVTControlCharacters(all).replaceAll(/[^\P{Cc}\t\n]/gu, ''))
 const line = text.transform((all) => all.replaceAll('\n', ' '))
 
@@ -25,11 +25,11 @@ const obstacle = z.object({
   kind: short,
   namespace: short,
   name: short,
-  /** Of an owner of pods: `refused` while it lacks them, `overcome` if it has created one since, else `earlier`. Of others, their phase or condition. */
+  /** For an owner of pods: `refused` while it lacks them, `overcome` if it has created one since, else `earlier`. For other objects: their phase or condition. */
   state: short,
   message: short,
   className: short.default(''),
-  /** Those that exist, if they could be read. */
+  /** The classes that exist, if they could be read. */
   classes: z.array(short).max(20).optional(),
 })
 /** What keeps an application from working, but shows in no pod's status. */
@@ -78,11 +78,11 @@ export type PodLog = PodReport['logs'][number]
 export interface PodQuery {
   /** Namespaces whose logs are read; `*` stands for all. */
   readonly logsOf: readonly string[]
-  /** Of each log. */
+  /** The most lines to read of each log. */
   readonly maxLines: number
   /** Bytes of the whole report, with gzip. Run Command returns 17 kB at a time. */
   readonly maxPacked: number
-  /** After that the server starts no further request to the API. */
+  /** After this time the server starts no further request to the API. */
   readonly withinSeconds: number
 }
 

@@ -8,9 +8,9 @@ import type { NodeLog } from './collect-logs.ts'
 /** State and logs of one machine. `log` and `pods` are empty if the machine could not be reached. */
 export interface Diagnosis extends Omit<NodeLog, 'node'> {
   machine: ClusterNode
-  /** What it wrote to its console, if it could not be reached. */
+  /** The machine's console output, if it could not be reached. */
   console: string
-  /** What the archive lacks of its whole logs, as a sentence without subject. */
+  /** Which of the machine's full logs the archive lacks, as a sentence without subject. */
   missing?: string | undefined
 }
 
@@ -43,7 +43,7 @@ const isStopped = ({ log }: Diagnosis) => /^ActiveState=(?!active$)/m.test(log)
 
 const MOST_WHOLE = 12
 
-/** The machines whose whole logs are worth their time: those that answered, servers first, then those with troubles, at most 12. */
+/** The machines whose whole logs are worth collecting: at most 12 of those that answered, servers first, then machines with problems. */
 export const chooseForWholeLogs = (found: readonly Diagnosis[]): ClusterNode[] =>
   found
     .filter(({ fault }) => !fault)

@@ -61,7 +61,7 @@ export const uncordonNodes = () =>
   })
 
 /**
- * Passes etcd's leadership from the server that it runs on to a member at one of these addresses. `led` is false if it had none, and `leader` is
+ * Passes etcd's leadership from the server that it runs on to a member at one of these addresses. `led` is false if that server was not the leader, and `leader` is
  * the name of the member that has it now. Fails if no other member takes it.
  */
 export const handOverLeadership = (to: readonly string[]) =>
@@ -73,7 +73,7 @@ export const handOverLeadership = (to: readonly string[]) =>
   })
 
 /**
- * Takes the etcd member at this address out. Runs on another server. `left` is false if there is none. Fails if a quorum still lists the member
+ * Removes the etcd member at this address. Runs on another server. `left` is false if there is none. Fails if a quorum still lists the member
  * after `withinSeconds`.
  */
 export const leaveEtcd = (address: string, withinSeconds = 30) =>

@@ -14,7 +14,7 @@ export const filePart = z.object({
 /** A packed file of one node. */
 export interface NodeFile {
   readonly node: NodeAddress
-  /** Its first parts, or all if there is no fault. */
+  /** The whole file, or only its first parts if there is a fault. */
   readonly packed: Buffer
   /** Why parts are missing, or undefined. */
   readonly fault: string | undefined
@@ -73,7 +73,7 @@ export async function readFileParts(
   }
 }
 
-/** What follows a missing part is useless. */
+/** Joins the parts up to the first missing one, since the rest is useless. */
 function joinParts(parts: readonly (string | undefined)[]): Buffer {
   const missing = Array.from(parts).indexOf(undefined)
   const whole = missing < 0 ? parts : parts.slice(0, missing)

@@ -8,7 +8,7 @@ import body from './scripts/exec/exec-input.sh'
 // The input of a command may be secret, and Run Command keeps its parameters. So the input is encrypted with a random password, and the password
 // with a key that each node creates for this command.
 
-// Twice in base64, it fits into a command.
+// A part of this size fits into a command after it is encoded in base64 twice.
 const PART_BYTES = 30_000
 
 function isRsaKey(key: string): boolean {
@@ -35,7 +35,7 @@ export const createInputKey = (id: string) =>
 export const writeInputPart = (id: string, at: number, part: Buffer) =>
   step('write-input-part', id, z.object({}), { PART: String(at), DATA: part.toString('base64') })
 
-/** For at most 50 nodes. The command gets its input only if all parts are there. */
+/** Decrypts the input on at most 50 nodes. The command gets its input only if all parts are there. */
 export const decryptInput = (
   id: string,
   parts: number,
@@ -46,7 +46,7 @@ export const decryptInput = (
     PASSWORDS: nodes.map(({ instanceId, password }) => `${instanceId} ${password}`).join('\n'),
   })
 
-/** As `gzip | openssl enc -aes-256-cbc -pbkdf2 -iter 1` does. More rounds would add nothing to a random password. */
+/** Encrypts like `gzip | openssl enc -aes-256-cbc -pbkdf2 -iter 1`. More rounds would add nothing to a random password. */
 export function encryptInput(bytes: Buffer) {
   const [password, salt] = [Buffer.from(randomBytes(32).toString('hex')), randomBytes(8)]
   const derived = pbkdf2Sync(password, salt, 1, 48, 'sha256')
@@ -56,7 +56,7 @@ export function encryptInput(bytes: Buffer) {
     parts: Array.from({ length: Math.ceil(all.length / PART_BYTES) }, (_, at) =>
       all.subarray(at * PART_BYTES, (at + 1) * PART_BYTES),
     ),
-    /** With RSA-OAEP. */
+    /** Encrypts the password for a node's public key, with RSA-OAEP. */
     passwordFor: (key: string) => publicEncrypt(key, password).toString('base64'),
   }
 }

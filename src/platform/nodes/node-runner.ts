@@ -23,9 +23,9 @@ export interface Script<Answer> {
   timeoutSeconds: number
   /** The runner cancels the script at this time, wherever it is. Milliseconds since the epoch. */
   deadline?: number
-  /** It changes nothing and doesn't wait, so its answer is valid until another script runs. */
+  /** Whether the script changes nothing and doesn't wait, so its answer is valid until another script runs. */
   cacheable?: boolean
-  /** It changes nothing that scripts with `cacheable` report, so their answers stay valid. */
+  /** Whether the script changes nothing that `cacheable` scripts report, so their answers stay valid. */
   keepsProbes?: boolean
 }
 

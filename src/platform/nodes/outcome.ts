@@ -49,7 +49,7 @@ export function outcomeOf<Answer>(
   return { node, ok: false, exitCode, reason: `${script.name} ${reason}`, output }
 }
 
-/** Undefined if it is not valid. A schema that unpacks the answer may throw, which must not end the run for the other nodes. */
+/** Undefined if the answer is not valid. A schema that unpacks the answer may throw, which must not end the run for the other nodes. */
 function parseAnswer<Answer>(script: Script<Answer>, line: string): { answer: Answer } | undefined {
   try {
     return { answer: script.answer.parse(parseNodeJson(line)) }

@@ -19,7 +19,7 @@ import resetMembersBody from './scripts/recovery/reset-members.sh'
 
 const busy = z.object({ busy: z.literal(true) })
 
-/** It does nothing, and answers `busy`, while another one runs on its server. */
+/** A recovery script does nothing, and answers `busy`, while another one runs on its server. */
 export type RecoveryScript<Answer = object> = Script<Answer | z.output<typeof busy>>
 
 const script = (name: string, body: string, settings: Record<string, string> = {}): RecoveryScript =>
@@ -38,7 +38,7 @@ export const inspectData = (): RecoveryScript<ServerData> => ({
     `${pythonFunction('inspect_data', etcdFile, inspectDataProgram)}${inspectDataBody}`,
     { COPIES },
   ),
-  // A server that hangs is waited for that long too.
+  // Kept short, because the caller waits this long for a server that hangs.
   timeoutSeconds: 90,
   answer: busy.or(serverData),
 })

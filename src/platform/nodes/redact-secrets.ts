@@ -1,18 +1,18 @@
-// The nodes use the same patterns in Python, so they keep to what both languages know. A group is kept.
+// The nodes use the same patterns in Python, so they use only syntax that both languages support. The text of a capture group is not redacted.
 
 const BY_SHAPE: readonly RegExp[] = [
   // A file that begins with `-----BEGIN`, in base64, unless it is a certificate.
   /\bLS0tLS1CRUdJTiB(?!DRVJUSUZJQ0FU)[\w+/=]+/g,
   // The cluster's full token: K10, the hash of the CA, and user:password.
   /\bK10[0-9a-f]{64}::\S+/g,
-  // Temporary and long-lived AWS key ids; the secret beside one is caught by its name above.
+  // Temporary and long-lived AWS key ids; the secret beside one is caught by its name below.
   /\b(?:AKIA|ASIA)[A-Z0-9]{16}\b/g,
   /\beyJ[\w-]+\.eyJ[\w-]+\.[\w-]+/g,
 ]
 
 /** Secrets in the logs and files of an RKE2 node. */
 const SECRETS: readonly RegExp[] = [
-  // Before the names below, as `private_key: -----BEGIN …` would lose its beginning.
+  // This pattern comes before those for names, as `private_key: -----BEGIN …` would lose its beginning.
   /-----BEGIN [A-Z ]*PRIVATE KEY-----[\s\S]*?(?:-----END [A-Z ]*PRIVATE KEY-----|$)/g,
   // The end of a key whose beginning was cut off with what preceded the text.
   /^[\s\S]*?-----END [A-Z ]*PRIVATE KEY-----/g,
@@ -27,7 +27,7 @@ const NAME = '(?:token|password|client-key-data|private[-_]?key|secret[-_]?(?:ac
 const VALUE = String.raw`[^\s"',]+`
 const QUOTE = String.raw`\\*["']`
 
-/** The same in the output of the user's programs, where a name is mostly followed by the cause of an error: "failed to get token: unauthorized". */
+/** Secrets in the output of the user's programs, where a name is mostly followed by the cause of an error: "failed to get token: unauthorized". */
 const USER_SECRETS: readonly RegExp[] = [
   // A whole key, or one that was cut at either end, but not a message that only mentions such a line.
   /-----BEGIN [A-Z ]*PRIVATE KEY-----(?:[\s\S]{0,8000}?-----END [A-Z ]*PRIVATE KEY-----|(?:(?:\s|\\n)+[A-Za-z0-9+/=]{16,})+)/g,

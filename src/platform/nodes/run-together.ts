@@ -14,7 +14,7 @@ type Steps<Context, Results extends readonly unknown[]> = {
 /**
  * Runs steps that change something at the same time. When one fails, the others are aborted, and only after all have ended this throws: so
  * nothing is created, and no script starts on a node, after a run has failed. For steps that only read, Promise.all is enough.
- * @param steps get a context of their own: they must use its signal and its runner
+ * @param steps each gets a context of its own, and must use its signal and its runner
  * @throws the failure, and those that don't follow from it
  */
 export async function runTogether<Context extends Stoppable, Results extends readonly unknown[]>(

@@ -44,7 +44,7 @@ export interface Published {
   readonly kmsKey?: string | undefined
 }
 
-/** For a script that stores a parameter. Without the expiry, which the servers' role may not set. */
+/** The settings of a script that stores a parameter. The tags leave out the expiry, which the servers' role may not set. */
 export const parameterSettings = ({ parameter, tags, kmsKey = '' }: Published) => ({
   PARAMETER: parameter,
   KMS_KEY: kmsKey,
@@ -102,7 +102,7 @@ export const ready = () =>
   })
 
 export interface Release {
-  /** Exact. */
+  /** An exact version, not a channel. */
   readonly version: string
   /** URL of the files of that version. */
   readonly artifactsUrl: string
@@ -142,7 +142,7 @@ interface FirstServer extends Configured {
   ciliumManifest: string
   /** The StorageClass of a new cluster; empty without one. */
   storageManifest?: string
-  /** For RKE2's own charts, by their names. */
+  /** Values for RKE2's own charts, by chart name. */
   chartValues?: Readonly<Record<string, object>>
 }
 
@@ -244,7 +244,7 @@ const agentStatus = z.object({
   restarts: z.number(),
   /** Whether a server has ever accepted this machine as a node. */
   joined: z.boolean(),
-  /** As for a server. */
+  /** Whether the RKE2 data on its disk is from another machine. */
   otherData: z.boolean().default(false),
   tail: z.string(),
 })

@@ -4,7 +4,7 @@ import report from './scripts/rke2/start-times.py'
 
 const time = z.number().optional()
 
-/** Seconds since the epoch, by the machine's own clock. What it does not know is missing. */
+/** Seconds since the epoch, by the machine's own clock. Times that the machine does not know are left out. */
 const startTimes = z.object({
   /** The boot script ran. */
   booted: time,

@@ -92,7 +92,7 @@ export const upgradeRke2 = (
     timeoutSeconds: 900,
   })
 
-/** Keeps a copy of config.yaml and of these other files, for `rollBackSettings`. */
+/** Backs up config.yaml and these other files, for `rollBackSettings`. */
 export const backUpSettings = (files: readonly string[]) =>
   defineScript({
     name: 'keep-settings',
@@ -101,7 +101,7 @@ export const backUpSettings = (files: readonly string[]) =>
     answer: z.object({}),
   })
 
-/** Puts the files of `backUpSettings` back, and restarts RKE2 once for each copy. Returns before RKE2 is ready again. */
+/** Restores the files that `backUpSettings` saved, and restarts RKE2 once for each copy. Returns before RKE2 is ready again. */
 export const rollBackSettings = (unit: 'rke2-server' | 'rke2-agent') =>
   defineScript({
     name: 'take-back-settings',

@@ -36,7 +36,7 @@ export const commandResult = z.object({
   code: exitCode,
   stdout: z.string().default(''),
   stderr: z.string().default(''),
-  /** Instead of the text, if a stream is not UTF-8. */
+  /** These replace the text if a stream is not UTF-8. */
   stdoutBase64: z.string().optional(),
   stderrBase64: z.string().optional(),
   omittedBytes: z.number().default(0),
@@ -46,7 +46,7 @@ export const commandResult = z.object({
 // Run Command gives up on a dead node only after the timeout of a script, so no script waits for long.
 const WAIT_SECONDS = 20
 
-/** Packed, because quotes and escapes could make a script several times as long. */
+/** Compresses a request, because quotes and escapes could make a script several times as long. */
 const encode = (request: object) =>
   deflateSync(JSON.stringify({ ...request, waitSeconds: WAIT_SECONDS })).toString('base64')
 

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Tells the RKE2 that our scripts have installed from one that the owner of the machine has.
+# Distinguishes the RKE2 that our scripts installed from one that the machine's owner installed.
 
 # The mark lies among RKE2's data, so it ends with that data, and never vouches for an RKE2 that is installed later.
 # It lists the shared directories that were in use before.

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Retries requests to the internet, with the pauses of kit/retry-request.ts.
+# Retries requests to the internet, with the pauses of runtime/retry-request.ts.
 
 # retry COMMAND...: at most ATTEMPTS times, by default six.
 retry() {

@@ -4,7 +4,7 @@
 unit_state() { systemctl is-active "$1" || true; }
 unit_property() { systemctl show -p "$2" --value "$1" || true; }
 
-# Runs RKE2 or containerd outside of a unit, with systemd's umask. With that of our scripts, only root could enter the root directory of a
+# Runs RKE2 or containerd outside of a unit, with systemd's umask. With our scripts' umask, only root could enter the root directory of a
 # container, and the sandbox of every pod, which runs as another user, would exit at once.
 as_unit() { (umask 022 && exec "$@"); }
 

@@ -34,7 +34,7 @@ export interface Channel {
 // AWS's plugin sleeps this long after each message (transferDataToServer in muxportforwarding.go). The service is reported to end
 // sessions that send faster (aws/session-manager-plugin, issue 145).
 const PAUSE_MS = 1
-// Enough for that pace up to a round trip of 250 ms. The agent accepts a hundred thousand messages.
+// This many unacknowledged messages sustain that pace up to a round trip of 250 ms. The agent accepts a hundred thousand messages.
 const WINDOW = 256
 // The agent and AWS's plugin start with 200 ms, and increase it up to a second.
 const RESEND_MS = 1_000

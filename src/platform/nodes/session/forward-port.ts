@@ -6,7 +6,7 @@ import type { Log } from '../../../runtime/log.ts'
 import type { SessionPool } from './session-pool.ts'
 
 export interface Forwarding {
-  /** On 127.0.0.1. It does not change when another server takes over. */
+  /** The local port on 127.0.0.1. It does not change when another server takes over. */
   readonly port: number
   /** Closes the port, but not the sessions. */
   close(): void
@@ -19,7 +19,7 @@ const LONGEST_PAUSE_MS = 15_000
 const CALM_MS = 30_000
 // How long a new connection waits while no server is available. kubectl gives up after 10 s.
 const MAX_WAIT_MS = 15_000
-// How long it waits for a session of its own, before it shares a busy one.
+// How long a connection waits for a session of its own, before it shares a busy one.
 const SESSION_WAIT_MS = 3_000
 
 /** Opens a local port that forwards connections to the current server, and fails over to another server if that one has a problem. */

@@ -8,7 +8,7 @@ export const sessionOptions = z.object({
   region: z.string(),
   /** AWS shows this with the session. */
   reason: z.string(),
-  /** Whether it ends with the process that started it, however that ends. */
+  /** Whether the session process ends with the process that started it, however that ends. */
   endsWithParent: z.boolean().default(false),
 })
 export type SessionOptions = z.input<typeof sessionOptions>

@@ -33,16 +33,16 @@ export interface SessionPool {
 
 const MAX_SESSIONS = 8
 const IDLE_MS = 60_000
-// A session is busy for this long after it got a connection, or transferred more than the events of a watch between two looks.
+// A session is busy for this long after it got a connection, or transferred more than the events of a watch between two checks.
 const BUSY_MS = 1_000
 const BUSY_BYTES = 32 * 1024
-// After AWS has refused a further session.
+// How long to stop opening sessions after AWS has refused one.
 const GROW_PAUSE_MS = 30_000
 
 interface Session<T> {
   readonly tunnel: Tunnel
   readonly target: T
-  /** Its connections, with the bytes that each had transferred at the last look. */
+  /** Its connections, with the bytes that each had transferred at the last check. */
   readonly sockets: Map<Socket, number>
   acceptedAt: number
   transferredAt: number
@@ -124,7 +124,7 @@ export function createSessionPool<T extends NodeAddress>({
     problem,
     accept(socket, mayWait) {
       if (problem()) return false
-      // The first one that fits, so that the later ones become idle.
+      // Take the first free session, so that the later ones become idle.
       const free = [...current].find((one) => !isBusy(one))
       if (!free && mayWait && (growing > 0 || room() > 0)) return false
       const session = free ?? [...current].reduce((a, b) => (b.sockets.size < a.sockets.size ? b : a))

@@ -19,7 +19,7 @@ import { openTunnel } from './tunnel.ts'
 const API_PORT = 6443
 const RETRY_MS = 1_000
 const HOUR_MS = 3_600_000
-// For a cluster without an expiry.
+// The lifetime of the process if the cluster has no expiry.
 const LONGEST_LIFE_MS = 24 * HOUR_MS
 // The post step waits a little longer than this.
 const CLOSE_TIMEOUT_MS = 4_000
@@ -31,12 +31,12 @@ const CONSEQUENCE =
  * servers left.
  */
 export async function runSession(): Promise<void> {
-  // The disk of its log may be full.
+  // The disk with this process's log may be full.
   surviveLostOutput()
   const { cluster, region, reason, endsWithParent } = sessionOptions.parse(
     JSON.parse(process.env[SESSION_OPTIONS] ?? '{}'),
   )
-  // It is a file that the steps of the job can read.
+  // stdout is a file that the steps of the job can read.
   const log = fileLog((line) => void process.stdout.write(line))
   const over = new AbortController()
   const { signal } = over

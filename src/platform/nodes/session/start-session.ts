@@ -42,7 +42,7 @@ export async function startSession(
     }
     throw new UserError(message.failure)
   } catch (error) {
-    // With SIGTERM it closes its sessions first.
+    // On SIGTERM the process closes its sessions first.
     child.kill('SIGTERM')
     if (child.connected) child.disconnect()
     throw error
@@ -74,7 +74,7 @@ async function firstMessage(child: ChildProcess, signal: AbortSignal, log: strin
   }
 }
 
-/** Whether more happened than the first connection: failures, or a change of the server. */
+/** Whether the log shows more than the first connection: failures, or a change of the server. */
 export function hasEvents({ log }: Pick<BackgroundProcess, 'log'>): boolean {
   return lastLinesOf(log).includes('\n')
 }

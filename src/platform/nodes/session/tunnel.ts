@@ -195,7 +195,7 @@ async function keepConnected(
     signal.addEventListener('abort', stop)
     if (signal.aborted) stop()
     channel.attach((bytes) => socket.send(bytes))
-    // Also after an error, which `once` would throw.
+    // Wait for `close` even after an error, on which `events.once` would throw.
     await new Promise((resolve) => socket.once('close', resolve))
     channel.attach(undefined)
     signal.removeEventListener('abort', stop)

@@ -85,7 +85,7 @@ prepare_rke2() {
   if [ "${fresh:?}" = false ]; then load_from_snapshot; fi
 }
 
-# Before install_expiry, which reloads systemd.
+# Must run before install_expiry, which reloads systemd.
 delay_apt || true
 install_expiry || true
 hold_updates </dev/null >/dev/null 2>&1 &

@@ -34,7 +34,7 @@ decrypt_input() {
       openssl enc -d -aes-256-cbc -pbkdf2 -iter 1 -md sha256 -pass file:<(password) | gunzip >input.new
     mv input.new input
     touch decrypted
-    # The command has ended without it.
+    # The command has already ended without its input.
     if [ -e result.json.gz ]; then rm -f input; fi
   fi
   answer '{}'

@@ -19,7 +19,7 @@ if [[ -d $db/etcd/member ]] && was_removed; then
   rke2-killall.sh
   moved=$db/etcd-removed-$(date +%s)
   mv "$db/etcd" "$moved"
-  # They must not count for the next member.
+  # These logs must not make the next member look removed.
   mv --backup=numbered "${logs[@]}" "$moved/" || true
 fi
 answer "{\"moved\":\"$moved\"}"

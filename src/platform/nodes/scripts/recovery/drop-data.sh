@@ -4,7 +4,7 @@
 [ -d "$COPY" ] || fail "there is no copy of the data in $COPY"
 if [ -d "$ETCD_DATA" ] && ! has_quorum; then
   stop_rke2
-  # In one step: RKE2 would take half of the files for a member.
+  # Rename first: RKE2 would mistake a half-deleted directory for a member.
   rm -rf "$ETCD_DATA.dropped"
   mv "$ETCD_DATA" "$ETCD_DATA.dropped"
 fi

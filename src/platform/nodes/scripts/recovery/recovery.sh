@@ -10,7 +10,7 @@ export RESETTING=$OWN_DATA/resetting
 export GIVEN_UP=$OWN_DATA/given-up
 RESET_LOG=$OWN_DATA/reset.log
 
-# The script of a run that was killed goes on.
+# The lock is needed because the script of a killed run keeps running.
 exec 9>"$OWN_DATA/recovery.lock"
 if ! flock -w 20 9; then
   answer '{"busy":true}'

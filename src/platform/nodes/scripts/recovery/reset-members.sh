@@ -12,7 +12,7 @@ if is_stopped; then
   # It also refuses with this file, which it writes before the reset and not after it (k3s, pkg/etcd/etcd.go, Reset).
   rm -f "$RKE2_DATA/server/db/reset-flag"
   sync -f "$OWN_DATA" "$CONFIG_FILE"
-  # Only its message tells a reset that has succeeded from one that was stopped.
+  # Only RKE2's log message distinguishes a successful reset from one that was stopped.
   as_unit timeout --foreground -k 10 600 rke2 server --cluster-reset >"$RESET_LOG" 2>&1 3>&- 9>&- || true
   stop_rke2
   grep -q 'membership has been reset' "$RESET_LOG" || fail "$(tail -n 8 "$RESET_LOG" | cut -c 1-300)

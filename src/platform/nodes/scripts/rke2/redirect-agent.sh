@@ -24,7 +24,7 @@ if [ -e "$CONFIG_FILE" ] && { ! finds_server || { [ "$REPAIR" ] && ! reaches_api
   sed -i "s|^server:.*|server: https://${SERVERS%% *}:9345|" "$CONFIG_FILE"
   rm -f "$RKE2_DATA"/agent/etc/rke2-*agent-load-balancer.json
   restart_rke2 rke2-agent
-  # If it takes longer, the caller waits for it.
+  # If the start takes longer, the caller waits for it.
   while [ "$(unit_state rke2-agent)" = activating ] && ((SECONDS < 60)); do sleep 0.3; done
   restarted=true
 fi

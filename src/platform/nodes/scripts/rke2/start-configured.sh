@@ -25,7 +25,7 @@ start_configured() {
       started=false
       return
     fi
-    # Only now, so that a run that was cancelled during the wait leaves the change to the next one.
+    # Place the config only after the wait, so that a run that was cancelled meanwhile leaves the change to the next one.
     place_config
     systemctl enable "$1"
     restart_rke2 "$1"

@@ -54,7 +54,7 @@ write_config() {
       # The CA does not exist before the first start, so the first server only gets the secret.
       printf 'token: "%s"\n' "$secret"
     fi
-    # Every server needs it, or it makes the servers' token the agents' password (k3s, pkg/daemons/control/deps/deps.go).
+    # Every server needs agent-token, or RKE2 makes the servers' token the agents' password (k3s, pkg/daemons/control/deps/deps.go).
     if [ "$agent_secret" != "$secret" ]; then printf 'agent-token: "%s%s"\n' "${JOIN_ADDRESS:+K10$CA_HASH::node:}" "$agent_secret"; fi
   } >"$CONFIG_FILE.new"
 }
@@ -74,7 +74,7 @@ place_config() {
   done
 }
 
-# With --no-block, since `start` would wait until RKE2 is ready, without a timeout.
+# Uses --no-block, since `start` would wait until RKE2 is ready, without a timeout.
 start_unit() {
   systemctl enable "$1"
   systemctl start --no-block "$1"

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Included at the end of scripts that return the file $packed in parts, with the number of this one in $PART.
 : "${packed:?}" "${PART:?}"
-# In base64 it fits into the 24,000 characters of an answer.
+# In base64, a part of this size fits into the 24,000 characters of an answer.
 BYTES=17000
 size=$(stat -c %s "$packed")
 part=$(dd if="$packed" bs=$BYTES skip="$PART" count=1 status=none | base64 -w 0)

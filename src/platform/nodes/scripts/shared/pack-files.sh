@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Packs files for `file-part.sh`. Not on the disk, which may be full.
+# Packs files for `file-part.sh`, in memory, as the disk may be full.
 source lib/kube.sh
 : "${ID:?}" "${PART:?}"
 packed=/dev/shm/rke2-action-$ID.gz

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Puts the files of keep-settings.sh back, and restarts UNIT. Without the copy, this script has run before.
+# Restores the files that keep-settings.sh saved, and restarts UNIT. Without the copy, this script has run before.
 source lib/unit.sh
 kept=$OWN_DATA/former-settings.tar
 if [ -e "$kept" ]; then

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Installs a version of RKE2, changes its configuration, and restarts UNIT. ORDER is another one for each restart that was asked for, so that it happens
+# Installs a version of RKE2, changes its configuration, and restarts UNIT. ORDER differs for each requested restart, so that the restart happens
 # once, even if this script runs twice.
 source lib/ownership.sh
 source lib/unit.sh
@@ -9,7 +9,7 @@ mark_own_rke2
 install_rke2
 order_file=$OWN_DATA/restarted
 if [ "$(cat "$order_file" 2>/dev/null)" != "$ORDER" ]; then
-  # First, so that a machine that can't be prepared keeps the settings that it can start with.
+  # Prepare first, so that a machine that can't be prepared keeps the settings that it can start with.
   prepare_machine "$UNIT"
   edit_config
   printf '%s' "$ORDER" >"$order_file"
