@@ -54,5 +54,9 @@ export function explainTlsError(error: unknown, host = 'the server'): unknown {
   const fault =
     FAULTS[code] ?? (/^(CERT_|CA_|EE_|INVALID_CA|INVALID_PURPOSE)/.test(code) ? OTHER_FAULT : undefined)
   if (!fault) return error
-  return new UserError(`${fault.what(host)}: ${messageOf(error)}`, { hint: fault.hint, cause: error })
+  return new UserError(`${fault.what(host)}: ${messageOf(error)}`, {
+    code: 'tls-failed',
+    hint: fault.hint,
+    cause: error,
+  })
 }

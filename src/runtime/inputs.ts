@@ -68,6 +68,7 @@ export function parseInputs<Inputs extends z.ZodObject>(
     return { ...parsed.data, given: Object.fromEntries(all) }
   }
   throw new UserError(describeFaults(parsed.error.issues), {
+    code: 'invalid-inputs',
     hint: `Nothing was created. Fix the ${inputNoun()}s above and try again.`,
   })
 }

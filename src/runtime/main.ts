@@ -113,6 +113,7 @@ function abortedByRunner(): AbortSignal {
   const cancel = (why: string) =>
     controller.abort(
       new UserError(`The run was cancelled (${why}).`, {
+        code: 'cancelled',
         hint: advice({
           aws: `To continue, run ${thisStep()} again. To delete the cluster instead, with all of its data, run ${step('teardown')}; a scheduled sweep deletes it after its expiry.`,
           local: 'The local cloud and its clusters end with this job.',

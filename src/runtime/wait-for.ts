@@ -38,6 +38,7 @@ export async function waitFor<T>({
   probe,
   timeoutError = (missing) =>
     new UserError(`timed out after ${withinSeconds} s waiting for ${what}, still missing: ${missing}`, {
+      code: 'timeout',
       hint: next,
     }),
   maxPauseMs = MAX_PAUSE_MS,

@@ -16,7 +16,9 @@ const FAULTS: Readonly<Record<string, readonly [fault: string, hint: string]>> =
 /** Node.js reports a full disk without the path. @returns an error that names both; any other error unchanged */
 export function writeFault(path: string, error: unknown): unknown {
   const [fault, hint] = FAULTS[(error as NodeJS.ErrnoException | undefined)?.code ?? ''] ?? []
-  return fault && hint ? new UserError(`${path} can’t be written: ${fault}`, { hint, cause: error }) : error
+  return fault && hint
+    ? new UserError(`${path} can’t be written: ${fault}`, { code: 'file-unwritable', hint, cause: error })
+    : error
 }
 
 /** Writes to `path`, and names it if that fails. @throws UserError if the disk is full, or the user may not write there */

@@ -48,10 +48,11 @@ test('polls after 0.2 s and backs off to 5 s', async () => {
 test('the timeout error says what was missing and what to do next', async () => {
   const { wait, clock } = setting(() => ({ notYet: '2 of 3 members' }), 60)
   await expect(wait).rejects.toThrow(UserError)
-  await expect(wait).rejects.toThrow(
-    'timed out after 60 s waiting for three voters, still missing: 2 of 3 members',
-  )
-  await expect(wait).rejects.toMatchObject({ hint: 'Look at server 2.' })
+  await expect(wait).rejects.toMatchObject({
+    code: 'timeout',
+    message: expect.stringMatching(/60 s .*three voters.*2 of 3 members/),
+    hint: 'Look at server 2.',
+  })
   expect(clock.now()).toBe(60_000)
 })
 

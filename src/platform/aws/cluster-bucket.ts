@@ -151,6 +151,7 @@ export async function deleteClusterBucket(context: S3Context, cluster: string): 
     if (awsCode(error) !== 'BucketNotEmpty') throw error
     if ((await listFiles()).length) return false
     throw new UserError(`${bucket.bucket} has old versions, or objects that rke2-action did not upload`, {
+      code: 'bucket-not-empty',
       hint: `They were not deleted. To see them: aws s3api list-object-versions --bucket ${bucket.bucket}. Move or delete them, and run ${step('teardown')} again.`,
     })
   }

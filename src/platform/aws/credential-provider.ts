@@ -37,6 +37,7 @@ function explainMfa(error: unknown): unknown {
   const [, profile] = /^Profile (.+) requires multi-factor authentication/.exec(messageOf(error)) ?? []
   if (!profile) return error
   return new UserError(`the AWS profile ${profile} needs an MFA code (mfa_serial)`, {
+    code: 'mfa-required',
     hint: 'Let the AWS CLI ask for the code: eval "$(aws configure export-credentials --format env)"; unset AWS_PROFILE',
     cause: error,
   })

@@ -34,6 +34,7 @@ export async function endpointServices(
     if (name)
       return { name, zones: details.find(({ ServiceName }) => ServiceName === name)?.AvailabilityZones }
     throw new UserError(`create-endpoints: ${region} has no VPC endpoints for ${short}`, {
+      code: 'endpoint-service-missing',
       hint: 'Add a NAT gateway for these subnets, or use public subnets.',
     })
   })

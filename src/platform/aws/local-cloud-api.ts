@@ -70,5 +70,7 @@ export async function addRelease(endpoint: string, requested: string, signal: Ab
     ),
   )
   if ('version' in answer) return answer.version
-  throw new UserError(`rke2-version: ${answer.error.replace(/^--rke2: /, '')}`)
+  throw new UserError(`rke2-version: ${answer.error.replace(/^--rke2: /, '')}`, {
+    code: 'release-unavailable',
+  })
 }

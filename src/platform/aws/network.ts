@@ -39,7 +39,8 @@ export async function findNetwork(
   const vpcId = vpc.VpcId ?? ''
   // Validate before the reduction to one subnet per zone, which could hide a wrong one.
   const faults = namedSubnetFaults(vpcId, named)
-  if (faults.length) throw new UserError(faults.join('\n'), { hint: 'Nothing was created.' })
+  if (faults.length)
+    throw new UserError(faults.join('\n'), { code: 'invalid-subnets', hint: 'Nothing was created.' })
   const associated = (vpc.CidrBlockAssociationSet ?? []).map((block) => block.CidrBlock ?? '')
   const cidrs = associated.length ? associated : [vpc.CidrBlock ?? '']
   if (named.length) return { vpcId, cidrs, subnets: named.toSorted((a, b) => a.zone.localeCompare(b.zone)) }
@@ -55,6 +56,7 @@ async function chooseFrom(
   const all = await subnetsOf(ec2, vpcId)
   if (!all.length)
     throw new UserError(`vpc-id: ${vpcId} has no subnets with IPv4 addresses`, {
+      code: 'vpc-without-subnets',
       hint: 'Create a subnet in each of three zones, use subnets of another VPC in subnet-ids, or set create-vpc: true.',
     })
   const { access, subnets } = chooseSubnets(all, await routeTablesOf(ec2, vpcId), options)
@@ -76,9 +78,11 @@ async function findVpc(ec2: EC2Client, id: string | undefined): Promise<Vpc> {
   if (vpc) return vpc
   if (id)
     throw new UserError(`vpc-id: ${id} does not exist in this region and account`, {
+      code: 'vpc-missing',
       hint: 'Also check aws-region.',
     })
   throw new UserError('vpc-id: this region has no default VPC', {
+    code: 'default-vpc-missing',
     hint: 'Set create-vpc: true, or subnet-ids with one subnet in each of three zones, or create a default VPC: aws ec2 create-default-vpc.',
   })
 }
@@ -89,6 +93,7 @@ async function namedSubnets(ec2: EC2Client, ids: readonly string[]): Promise<Sub
   const missing = ids.filter((id) => !found.some((subnet) => subnet.id === id))
   if (!missing.length) return found
   throw new UserError(`subnet-ids: ${missing.join(', ')} does not exist in this region and account`, {
+    code: 'subnet-missing',
     hint: 'Run aws ec2 describe-subnets to list the subnets. Also check aws-region.',
   })
 }

@@ -74,7 +74,8 @@ export function callS3<T>(
     what: s3Url(location),
     withinSeconds: request.retrySeconds ?? 120,
     next,
-    timeoutError: () => new UserError(`S3 keeps failing: ${messageOf(cause)}`, { hint: next, cause }),
+    timeoutError: () =>
+      new UserError(`S3 keeps failing: ${messageOf(cause)}`, { code: 's3-unavailable', hint: next, cause }),
   }
   const shouldRetry = (error: unknown) => {
     cause = error
@@ -220,5 +221,9 @@ export function toS3Error(
   // Only the cluster's own bucket has a known owner, and it has nothing to do with backups.
   const known = location.owner ? undefined : HINTS[name]
   const hint = known ?? errorHint(cause) ?? `Check that this works: aws s3 ls ${s3Url(location)}`
-  return new UserError(`${s3Url(location)}: ${name}: ${cause.message}`, { hint, cause })
+  return new UserError(`${s3Url(location)}: ${name}: ${cause.message}`, {
+    code: 's3-request-failed',
+    hint,
+    cause,
+  })
 }

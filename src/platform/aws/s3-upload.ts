@@ -98,7 +98,8 @@ async function* splitIntoParts(source: AsyncIterable<Uint8Array>, allocate: () =
   let body: Buffer | undefined
   for await (let chunk of source)
     while (chunk.length) {
-      if (number > MAX_PARTS) throw new UserError('the upload exceeds the limit of 80 GB')
+      if (number > MAX_PARTS)
+        throw new UserError('the upload exceeds the limit of 80 GB', { code: 'upload-too-large' })
       body ??= allocate()
       const taken = chunk.subarray(0, PART_BYTES - filled)
       body.set(taken, filled)

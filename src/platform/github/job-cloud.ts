@@ -37,6 +37,7 @@ export function writeJobCloud(env: Env, cloud?: JobCloud): void {
   const directory = jobDirectory(env)
   if (!directory)
     throw new UserError('cloud: local only works in a GitHub job, which stops the local cloud when it ends', {
+      code: 'local-cloud-outside-job',
       hint: 'Outside of GitHub, use rke2-action local --keep --rke2.',
     })
   const file = fileOf(directory)
@@ -58,9 +59,16 @@ export function enterJobCloud(env: Env): JobCloud | undefined {
   if (!found) return undefined
   const { cloud } = found
   const hint = 'Nothing was changed. After a step with cloud: local, rke2-action never uses AWS in that job.'
-  if (!cloud) throw new UserError('the local cloud of this job did not start', { hint })
+  if (!cloud)
+    throw new UserError('the local cloud of this job did not start', {
+      code: 'local-cloud-not-started',
+      hint,
+    })
   if (!isRunning(cloud.process))
-    throw new UserError(`the local cloud of this job has ended:\n${lastLinesOf(cloud.process.log)}`, { hint })
+    throw new UserError(`the local cloud of this job has ended:\n${lastLinesOf(cloud.process.log)}`, {
+      code: 'local-cloud-ended',
+      hint,
+    })
   useAccount(cloud.account)
   return cloud
 }

@@ -87,7 +87,9 @@ async function identityToken(env: NodeJS.ProcessEnv, audience: string): Promise<
   const url = `${env['ACTIONS_ID_TOKEN_REQUEST_URL']}&audience=${encodeURIComponent(audience)}`
   const headers = { authorization: `Bearer ${env['ACTIONS_ID_TOKEN_REQUEST_TOKEN']}` }
   const failure = (why: string) =>
-    new UserError(`GitHub returned no identity token at ${url.split('?')[0]}: ${why}`)
+    new UserError(`GitHub returned no identity token at ${url.split('?')[0]}: ${why}`, {
+      code: 'identity-token-unavailable',
+    })
   const { status, text } = await fetchWithRetry(url, { method: 'GET', timeoutMs: 10_000, headers }).catch(
     (error) => {
       throw failure(messageOf(error))

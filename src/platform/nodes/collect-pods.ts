@@ -126,13 +126,16 @@ export async function collectPods(
     const run = (part: number) =>
       runner.run(findPodsScript(query, id, part), [server], anySignal(signal, answered.signal))
     const [file] = await readFileParts(run, [server])
-    if (!file || file.fault) throw new UserError(`${server.name}: ${file?.fault}`)
+    if (!file || file.fault) throw new UserError(`${server.name}: ${file?.fault}`, { code: 'node-failed' })
     return podReport.parse(JSON.parse(unpack(file.packed, 128).toString()))
   })
   try {
     return await Promise.any(attempts)
   } catch (error) {
-    throw (error as AggregateError).errors[0] ?? new UserError('no server responds')
+    throw (
+      (error as AggregateError).errors[0] ??
+      new UserError('no server responds', { code: 'no-running-server' })
+    )
   } finally {
     answered.abort()
     await Promise.allSettled(attempts)

@@ -16,6 +16,7 @@ export function nodeFailure(failure: {
   // The name of a file may contain a terminal's control sequences.
   const log = stripVTControlCharacters(failure.log).trim() || '(its log is empty)'
   return new UserError(`${failure.node} ${failure.what}${because}\n${indent(log)}`, {
+    code: 'node-failed',
     hint: known
       ? upperFirst(known.change)
       : `The end of the node’s log is above. For all logs, run ${step('node-logs')}.`,

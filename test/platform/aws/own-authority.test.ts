@@ -110,7 +110,8 @@ async function logInBySso(url: string, profile = 'sso') {
 
 test('a profile with mfa_serial is told how to get credentials', async () => {
   await expect(logInBySso(urls['valid'] ?? '', 'mfa')).rejects.toMatchObject({
-    message: 'the AWS profile mfa needs an MFA code (mfa_serial)',
+    code: 'mfa-required',
+    message: expect.stringContaining('profile mfa '),
     hint: expect.stringContaining('aws configure export-credentials'),
   })
 })
@@ -166,9 +167,8 @@ test.each(CONNECTIONS)('%s say that the authority is unknown, and what to set', 
   const { host } = new URL(urls['valid'] ?? '')
   await expect(open(urls['valid'] ?? '')).rejects.toMatchObject({
     name: 'UserError',
-    message: expect.stringContaining(
-      `the certificate of ${host} is from an authority that this machine doesn’t trust`,
-    ),
+    code: 'tls-failed',
+    message: expect.stringContaining(`${host} is from an authority`),
     hint: expect.stringContaining('set AWS_CA_BUNDLE to a PEM file'),
   })
 })
@@ -181,7 +181,8 @@ test.each([
   trust('company.pem')
   const [[, open]] = CONNECTIONS as [(typeof CONNECTIONS)[number]]
   await expect(open(urls[name] ?? '')).rejects.toMatchObject({
-    message: expect.stringContaining(`the certificate of ${new URL(urls[name] ?? '').host} ${fault}`),
+    code: 'tls-failed',
+    message: expect.stringContaining(`${new URL(urls[name] ?? '').host} ${fault}`),
     hint: expect.stringContaining(hint),
   })
 })
@@ -201,6 +202,6 @@ test.each([
   if (content) writeFileSync(file(name), content)
   trust(name)
   expect(() => awsClients('eu-west-1')).toThrow(
-    expect.objectContaining({ message: expect.stringContaining(why) }),
+    expect.objectContaining({ code: 'invalid-ca-bundle', message: expect.stringContaining(why) }),
   )
 })

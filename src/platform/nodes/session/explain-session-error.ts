@@ -10,6 +10,7 @@ export function explainSessionError(error: unknown, name: string): unknown {
   const hint = hintOf(awsCode(error), error instanceof Error ? error.message : '')
   if (!hint) return error
   return new UserError(`can’t start a session with ${name}: ${(error as Error).message}`, {
+    code: 'session-refused',
     hint,
     cause: error,
   })

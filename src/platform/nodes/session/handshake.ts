@@ -21,6 +21,7 @@ export function answerHandshake(payload: Buffer): Buffer {
   const { AgentVersion, RequestedClientActions } = request.parse(JSON.parse(String(payload)))
   if (!isLater(AgentVersion, LAST_WITHOUT_STREAMS))
     throw new UserError(`its SSM agent ${AgentVersion} is too old to forward several connections`, {
+      code: 'ssm-agent-too-old',
       hint: `Update the agent to a version after ${LAST_WITHOUT_STREAMS} (document AWS-UpdateSSMAgent), or use a newer image.`,
     })
   const answers = (RequestedClientActions ?? []).map(({ ActionType }) =>

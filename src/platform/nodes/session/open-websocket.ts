@@ -95,5 +95,9 @@ function websocketError(host: string, status: number, throughProxy: boolean): Us
     ? 'AWS may be throttling this account, or having an outage. Try again later.'
     : 'Check that the role allows ssmmessages:OpenDataChannel (policies/access.json), and that its credentials are still valid.'
   const hint = `${throughProxy ? proxy : ''}${next}`
-  return new UserError(`the websocket to ${host} was refused with status ${status}`, { hint, cause })
+  return new UserError(`the websocket to ${host} was refused with status ${status}`, {
+    code: 'websocket-refused',
+    hint,
+    cause,
+  })
 }

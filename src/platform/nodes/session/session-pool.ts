@@ -51,6 +51,7 @@ interface Session<T> {
 
 const noServer = () =>
   new UserError('no server of the cluster is running', {
+    code: 'no-running-server',
     hint: 'Start a server, or run the cluster action again, which starts or replaces stopped servers.',
   })
 

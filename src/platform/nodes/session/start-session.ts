@@ -40,7 +40,7 @@ export async function startSession(
       else child.disconnect()
       return { ...started, port: message.port }
     }
-    throw new UserError(message.failure)
+    throw new UserError(message.failure, { code: 'session-failed' })
   } catch (error) {
     // On SIGTERM the process closes its sessions first.
     child.kill('SIGTERM')
@@ -57,6 +57,7 @@ async function firstMessage(child: ChildProcess, signal: AbortSignal, log: strin
   const timeout = AbortSignal.any([signal, over.signal, AbortSignal.timeout(READY_SECONDS * 1000)])
   const startError = (how: string) =>
     new UserError(`the connection to the API ${how}:\n${lastLinesOf(log)}`, {
+      code: 'session-failed',
       hint: `The full log is in ${log}.`,
     })
   try {

@@ -78,7 +78,12 @@ async function openOnce(options: TunnelOptions): Promise<Tunnel> {
   const address = await startPortSession(ssm(), { instanceId, port, reason })
   const { ready, tunnel } = createTunnel(address, options)
   const late = setTimeout(
-    () => ready.reject(new UserError(`its SSM agent did not respond within ${READY_MS / 1000} s`)),
+    () =>
+      ready.reject(
+        new UserError(`its SSM agent did not respond within ${READY_MS / 1000} s`, {
+          code: 'ssm-agent-unresponsive',
+        }),
+      ),
     READY_MS,
   )
   const cancel = () => ready.reject(signal?.reason)
@@ -112,7 +117,7 @@ function createTunnel(
     clearInterval(resending)
     clearInterval(keepingAlive)
     streams.destroy()
-    ready.reject(new UserError(reason))
+    ready.reject(new UserError(reason, { code: 'session-ended' }))
     ended.resolve(reason)
   }
   const fail = (error: unknown) => {

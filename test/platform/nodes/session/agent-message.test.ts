@@ -85,7 +85,9 @@ test('the handshake response is that of the plugin, with unsupported actions', (
 
 test('an agent that only supports one connection is rejected', () => {
   for (const version of ['3.0.196.0', '2.3.672.0', '3.0.99.9'])
-    expect(() => answerHandshake(request(version))).toThrow(`its SSM agent ${version} is too old`)
+    expect(() => answerHandshake(request(version))).toThrow(
+      expect.objectContaining({ code: 'ssm-agent-too-old', message: expect.stringContaining(version) }),
+    )
   for (const version of ['3.0.197.0', '3.1.0.0', '4.0.0.0'])
     expect(() => answerHandshake(request(version))).not.toThrow()
 })

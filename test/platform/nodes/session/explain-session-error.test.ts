@@ -17,7 +17,8 @@ test.each([
 ])('%s is explained with its cause and the next step', (name, message, hint) => {
   const explained = explainSessionError(refusal(name, message), 'demo-server-1')
   expect(explained).toMatchObject({
-    message: `can’t start a session with demo-server-1: ${message}`,
+    code: 'session-refused',
+    message: expect.stringContaining(`demo-server-1: ${message}`),
     hint: expect.stringMatching(hint),
   })
 })

@@ -124,7 +124,7 @@ test('after the end of a session the next server uses the same port', async () =
 
 test('without a running server there is an error', async () => {
   const { failures } = await forwarded()
-  expect(failures).toMatchObject([{ message: 'no server of the cluster is running' }])
+  expect(failures).toMatchObject([{ code: 'no-running-server' }])
 })
 
 const keeping = (): Machine => ({ ...machine('one'), keeps: true })

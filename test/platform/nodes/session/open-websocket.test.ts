@@ -58,7 +58,8 @@ test('uses the runner’s proxy', async () => {
 test('a proxy that refuses the websocket is mentioned in the error', async () => {
   allowed = false
   await expect(open()).rejects.toMatchObject({
-    message: 'the websocket to ssmmessages.test was refused with status 403',
+    code: 'websocket-refused',
+    message: expect.stringMatching(/ssmmessages\.test .*403/),
     hint: expect.stringMatching(
       /proxy: allow websockets to ssmmessages.test there, or add that host to NO_PROXY/,
     ),
