@@ -1,4 +1,4 @@
-import { type Rke2Settings, settingsOf } from '../rke2/rke2-settings.ts'
+import { type Rke2Settings, settingsOf, withoutPlus } from '../rke2/rke2-settings.ts'
 import type { Role } from '../state/nodes.ts'
 import type { Fault, Settings } from './settings.ts'
 
@@ -57,10 +57,8 @@ const inputsIn = (given: Values) =>
     ),
   )
 
-const plain = (key: string) => key.replace(/\+$/, '')
-
 const inputFor = (key: string, role: Role): keyof Settings | undefined =>
-  (INPUTS as Record<string, Partial<Record<Role, keyof Settings>>>)[plain(key)]?.[role]
+  (INPUTS as Record<string, Partial<Record<Role, keyof Settings>>>)[withoutPlus(key)]?.[role]
 
 const withoutInputs = (settings: Rke2Settings): Rke2Settings =>
-  Object.fromEntries(Object.entries(settings).filter(([key]) => !Object.hasOwn(INPUTS, plain(key))))
+  Object.fromEntries(Object.entries(settings).filter(([key]) => !Object.hasOwn(INPUTS, withoutPlus(key))))

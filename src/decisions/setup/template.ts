@@ -1,4 +1,3 @@
-import { boundaryPolicy } from './boundary.ts'
 import {
   AGE_LIMIT_TAGS,
   BUDGET_CONDITIONS,
@@ -9,7 +8,7 @@ import {
 } from './budget-template.ts'
 import { commonPermissions, mainPermissions, managedPolicies } from './grants.ts'
 import { isSet, ref, withSubstitutions } from './intrinsics.ts'
-import { inOurSpelling, withinBoundaries, withinPrefix } from './limits.ts'
+import { boundaryPolicy, inOurSpelling, withinBoundaries, withinPrefix } from './limits.ts'
 import { issuerOf, PULL_REQUEST_PREFIX, type Repository, setupNames, setupTags } from './repository.ts'
 import { AUDIENCES, idKeyOf, trustCondition } from './trust.ts'
 

@@ -14,7 +14,7 @@ import { balancerRequests } from '../../features/load-balancer/decisions/balance
 import { awsCode } from '../../platform/aws/errors.ts'
 import { canFallBack, describeFailedCall, warnOfFallback } from '../../platform/aws/fallback.ts'
 import { findSetup } from '../../platform/aws/find-setup.ts'
-import { policyDocument, roleInProfile } from '../../platform/aws/node-rights.ts'
+import { policyDocument, roleInProfile } from '../../platform/aws/roles.ts'
 import { simulateBoundary, simulatePrincipal, type Verdict } from '../../platform/aws/simulate.ts'
 import { messageOf, UserError } from '../../runtime/errors.ts'
 

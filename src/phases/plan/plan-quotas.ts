@@ -11,7 +11,6 @@ import {
 import { type AwsClients, quotasClient } from '../../platform/aws/clients.ts'
 import { awsCode } from '../../platform/aws/errors.ts'
 import { describeFailedCall, isUnexpectedRefusal } from '../../platform/aws/fallback.ts'
-import { readQuota } from '../../platform/aws/quotas.ts'
 import {
   countBalancers,
   countEndpoints,
@@ -21,6 +20,7 @@ import {
   countVpcs,
   cpusOfTypes,
   iamQuotas,
+  readQuota,
   runningByType,
   sizeOfGp3,
 } from '../../platform/aws/usage.ts'

@@ -15,8 +15,14 @@ import {
   paginateDescribeTargetGroups,
 } from '@aws-sdk/client-elastic-load-balancing-v2'
 import { GetAccountSummaryCommand, type IAMClient } from '@aws-sdk/client-iam'
-import type { ByMarket } from '../../decisions/machines/quota.ts'
+import {
+  GetAWSDefaultServiceQuotaCommand,
+  GetServiceQuotaCommand,
+  type ServiceQuotasClient,
+} from '@aws-sdk/client-service-quotas'
+import type { ByMarket, QuotaName } from '../../decisions/machines/quota.ts'
 import { batches } from '../../runtime/batches.ts'
+import { ignoreErrors } from './errors.ts'
 import { allPages } from './pages.ts'
 
 // EC2's maximum page size. The default is much smaller.
@@ -103,4 +109,16 @@ export async function iamQuotas(iam: IAMClient): Promise<{ roles: QuotaUsage; pr
     roles: of(map.RolesQuota, map.Roles),
     profiles: of(map.InstanceProfilesQuota, map.InstanceProfiles),
   }
+}
+
+/** The account's quota, or AWS's default if Service Quotas has no value for the account. */
+export async function readQuota(
+  client: ServiceQuotasClient,
+  { serviceCode, code }: QuotaName,
+): Promise<number> {
+  const which = { ServiceCode: serviceCode, QuotaCode: code }
+  const granted = await ignoreErrors(['NoSuchResource'], client.send(new GetServiceQuotaCommand(which)))
+  const { Quota: quota } = granted ?? (await client.send(new GetAWSDefaultServiceQuotaCommand(which)))
+  if (quota?.Value === undefined) throw new Error(`Service Quotas has no value for ${serviceCode}/${code}`)
+  return quota.Value
 }

@@ -1,8 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { jobDirectory, jobOf } from './job-clusters.ts'
-
-type Env = Readonly<Record<string, string | undefined>>
+import { type Env, jobDirectory, jobOf } from './job-clusters.ts'
 
 // The failure is recorded in a file, because the post steps of a job share no state.
 const FILE = 'cluster-failed'

@@ -6,9 +6,7 @@ import { UserError } from '../../runtime/errors.ts'
 import { parseJson } from '../../runtime/parse-json.ts'
 import { writeFault } from '../../runtime/write-fault.ts'
 import { account, useAccount } from '../aws/account.ts'
-import { jobDirectory, jobOf } from './job-clusters.ts'
-
-type Env = Readonly<Record<string, string | undefined>>
+import { type Env, jobDirectory, jobOf } from './job-clusters.ts'
 
 export const jobCloud = z.object({ process: backgroundProcess, account })
 /** The local cloud that a step with `cloud: local` has started. */

@@ -4,7 +4,7 @@ import * as z from 'zod'
 import { parseJson } from '../../runtime/parse-json.ts'
 import { writeFault } from '../../runtime/write-fault.ts'
 
-type Env = Readonly<Record<string, string | undefined>>
+export type Env = Readonly<Record<string, string | undefined>>
 
 const jobCluster = z.object({
   name: z.string(),

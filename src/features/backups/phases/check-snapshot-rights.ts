@@ -2,7 +2,7 @@ import type { Context } from '../../../context/context.ts'
 import { names } from '../../../decisions/state/names.ts'
 import { deniedActions } from '../../../phases/choose/check-node-rights.ts'
 import { awsCode } from '../../../platform/aws/errors.ts'
-import { roleInProfile } from '../../../platform/aws/node-rights.ts'
+import { roleInProfile } from '../../../platform/aws/roles.ts'
 import { findRoleArn, simulatePrincipal } from '../../../platform/aws/simulate.ts'
 import { snapshotBucket, snapshotRequests } from '../decisions/snapshot-policy.ts'
 
