@@ -4,10 +4,7 @@ export interface DeferredAbort {
   readonly given: AbortSignal
   /** Aborted when `given` is, but not during `finish`. */
   readonly signal: AbortSignal
-  /**
-   * Does work that must not stop in the middle.
-   * @param whenAborted called at once if the given signal is aborted meanwhile
-   */
+  /** Does work that must not stop in the middle. @param whenAborted called at once if the given signal is aborted meanwhile */
   finish<Result>(work: () => Promise<Result>, whenAborted: () => void): Promise<Result>
 }
 

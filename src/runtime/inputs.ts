@@ -48,10 +48,7 @@ export const inputValues = (inputs: z.ZodObject, env: Env): Record<string, strin
 export const readInputs = <Inputs extends z.ZodObject>(inputs: Inputs, env: Env): Parsed<z.output<Inputs>> =>
   parseInputs(inputs, inputValues(inputs, env))
 
-/**
- * Validates every input at once.
- * @throws UserError with all errors, a line for each with the name of its input
- */
+/** Validates every input at once. @throws UserError with all errors, a line for each with the name of its input */
 export function parseInputs<Inputs extends z.ZodObject>(
   inputs: Inputs,
   values: Readonly<Record<string, string>>,

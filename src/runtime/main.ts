@@ -18,9 +18,7 @@ import { withPath, writeFault } from './write-fault.ts'
 const secrets = createSecrets()
 const runnerLog = createRunnerLog(secrets)
 
-/**
- * The one place that reads inputs, sets outputs and decides the exit. Anything thrown, an Error or not, fails the step.
- */
+/** The one place that reads inputs, sets outputs and decides the exit. Anything thrown, an Error or not, fails the step. */
 export async function main(action: ActionDefinition, step: 'main' | 'post' = 'main'): Promise<void> {
   const kit = createKit()
   await (step === 'post' ? runPost(action, kit) : runAction(action, kit))

@@ -14,7 +14,7 @@ const forParameters = (name: string, why: string) =>
     },
   })
 
-/** Permissions for `kms-key` and for the key of disks. `kms-key` is usable only through Parameter Store, so a role reaches no more parameters than its other policies allow. */
+/** For disks, and for `kms-key`. That key works only through Parameter Store, so a role reaches no more parameters than its other policies allow. */
 export const keys: readonly Permission[] = [
   ...forParameters(`${OWN_PATH}*`, 'encrypt the secrets of clusters and saves'),
   ...forParameters(BACKUP_KEY, 'encrypt the key of backups'),

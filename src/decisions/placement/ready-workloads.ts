@@ -9,10 +9,7 @@ function countByWorkload(pods: readonly Pod[]): Map<string, number> {
   return counts
 }
 
-/**
- * The workloads that are meant to run on, and have ready pods.
- * @param without pods that don't count, as they will not come back
- */
+/** The workloads that are meant to run on, and have ready pods. @param without pods that don't count, as they will not come back */
 export function readyWorkloads({ nodes, pods }: Placement, without: readonly Pod[] = []): ReadyWorkloads {
   const ready = new Set(nodes.filter((node) => node.ready).map(({ name }) => name))
   return countByWorkload(

@@ -20,12 +20,12 @@ const PAGE = 500
 
 /** Volumes of a cluster that are not already being deleted. */
 export const findVolumes = (ec2: EC2Client, search: Search): Promise<Leftover[]> =>
-  searchEc2(search, async (filter) =>
-    (await findExistingVolumes(ec2, [filter])).map(({ VolumeId, CreateTime, Tags }) => ({
-      ...leftoverOf(VolumeId, Tags),
-      createdAt: CreateTime?.getTime(),
-    })),
-  )
+  searchEc2(search, async (filter) => (await findExistingVolumes(ec2, [filter])).map(toLeftoverVolume))
+
+const toLeftoverVolume = ({ VolumeId, CreateTime, Tags }: Volume): Leftover => ({
+  ...leftoverOf(VolumeId, Tags),
+  createdAt: CreateTime?.getTime(),
+})
 
 async function findExistingVolumes(client: EC2Client, Filters: Filter[]): Promise<Volume[]> {
   const found = await allPages(paginateDescribeVolumes({ client }, { Filters, MaxResults: PAGE }), 'Volumes')
@@ -54,12 +54,7 @@ export async function findUnownedVolumes(ec2: EC2Client): Promise<Leftover[]> {
     { Name: 'tag-key', Values: ['ebs.csi.aws.com/cluster'] },
     { Name: 'status', Values: ['available'] },
   ])
-  return found
-    .map(({ VolumeId, CreateTime, Tags }) => ({
-      ...leftoverOf(VolumeId, Tags),
-      createdAt: CreateTime?.getTime(),
-    }))
-    .filter(({ tags }) => !hasOwnerTag(tags))
+  return found.map(toLeftoverVolume).filter(({ tags }) => !hasOwnerTag(tags))
 }
 
 /** Ids of the account's snapshots that have the Kubernetes tag of the cluster, with any value. */

@@ -26,10 +26,7 @@ const entrySchema = z.object({
   }),
 })
 
-/**
- * The on-demand price of one unit, in USD.
- * @throws Error if the list has no such price, or several, or can't be read
- */
+/** The on-demand price of one unit, in USD. @throws Error if the list has no such price, or several, or can't be read */
 export async function readPrice(pricing: PricingClient, rate: Rate): Promise<number> {
   const found = new Set<number>()
   for (const entry of await entriesOf(pricing, rate))

@@ -42,10 +42,7 @@ export interface ExistingGroup {
   readonly rules: readonly IpPermission[]
 }
 
-/**
- * Finds a group by name, or creates it.
- * @throws InvalidGroup.NotFound if EC2 says that it exists, but does not show it yet
- */
+/** Finds a group by name, or creates it. @throws InvalidGroup.NotFound if EC2 says that it exists, but does not show it yet */
 export async function ensureSecurityGroup(
   ec2: EC2Client,
   options: { name: string; description: string; vpcId: string; tags: Tags },

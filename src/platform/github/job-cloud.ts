@@ -48,10 +48,7 @@ export function writeJobCloud(env: Env, cloud?: JobCloud): void {
   }
 }
 
-/**
- * Points this process at the job's local cloud, if there is one.
- * @throws UserError if the local cloud did not start, or has ended
- */
+/** Points this process at the job's local cloud, if there is one. @throws UserError if the local cloud did not start, or has ended */
 export function enterJobCloud(env: Env): JobCloud | undefined {
   const found = readJobCloud(env)
   if (!found) return undefined

@@ -40,10 +40,7 @@ export const collectNodeFiles = (
   nodes: readonly NodeAddress[],
 ): Promise<CollectedFiles[]> => collectFiles(options, 'pack-node', packNode, nodes)
 
-/**
- * Collects the state of the cluster from the first of `servers` whose API server answers.
- * @returns undefined if there is none
- */
+/** Collects the state of the cluster from the first of `servers` whose API server answers. @returns undefined if there is none */
 export async function collectClusterFiles(
   options: Options,
   servers: readonly NodeAddress[],

@@ -132,10 +132,8 @@ export async function collectPods(
   try {
     return await Promise.any(attempts)
   } catch (error) {
-    throw (
-      (error as AggregateError).errors[0] ??
-      new UserError('no server responds', { code: 'no-running-server' })
-    )
+    const [first] = (error as AggregateError).errors
+    throw first ?? new UserError('no server responds', { code: 'no-running-server' })
   } finally {
     answered.abort()
     await Promise.allSettled(attempts)

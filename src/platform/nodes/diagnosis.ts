@@ -14,10 +14,7 @@ export interface Diagnosis extends Omit<NodeLog, 'node'> {
   missing?: string | undefined
 }
 
-/**
- * One diagnosis per machine. A machine that is not running has a fault instead of a log.
- * @param consoles by instance id
- */
+/** One diagnosis per machine. A machine that is not running has a fault instead of a log. @param consoles by instance id */
 export function diagnoses(
   machines: readonly ClusterNode[],
   logs: readonly NodeLog[],

@@ -27,9 +27,7 @@ export function nodeFailure(failure: {
 const indent = (log: string) => log.replace(/^/gm, '    ')
 const upperFirst = (text: string) => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`
 
-/**
- * The answers of all nodes. @throws UserError for the node that failed, or AggregateError when several did.
- */
+/** The answers of all nodes. @throws UserError for the node that failed, or AggregateError when several did. */
 export function answersOf<Answer>(outcomes: readonly Outcome<Answer>[]): Answer[] {
   throwAll(outcomes.flatMap(failureOf))
   return outcomes.flatMap((outcome) => (outcome.ok ? [outcome.answer] : []))

@@ -10,10 +10,7 @@ export const parseNodeJson = (text: string): unknown =>
     return typeof value === 'string' ? printableText(value) : value
   })
 
-/**
- * Unpacks gzip from a node, which can be a thousand times as large.
- * @throws Error if it is damaged, or has more than `megabytes`
- */
+/** Unpacks gzip from a node, which can be a thousand times as large. @throws Error if it is damaged, or has more than `megabytes` */
 export function unpack(packed: Buffer, megabytes: number, options: ZlibOptions = {}): Buffer {
   try {
     return gunzipSync(packed, { ...options, maxOutputLength: megabytes * 1e6 })

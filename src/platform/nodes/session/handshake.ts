@@ -13,10 +13,7 @@ const LAST_WITHOUT_STREAMS = '3.0.196.0'
 const DONE = 1
 const UNSUPPORTED = 3
 
-/**
- * The answer to the agent's first message.
- * @throws UserError if the agent is too old to support more than one connection
- */
+/** The answer to the agent's first message. @throws UserError if the agent is too old to support more than one connection */
 export function answerHandshake(payload: Buffer): Buffer {
   const { AgentVersion, RequestedClientActions } = request.parse(JSON.parse(String(payload)))
   if (!isLater(AgentVersion, LAST_WITHOUT_STREAMS))

@@ -16,10 +16,7 @@ const TIMEOUT_MS = 10_000
 // The agent sends messages of about 1 kB.
 const MAX_BYTES = 1024 * 1024
 
-/**
- * Connects to a session's data channel and authenticates.
- * @throws UserError if the service or a proxy refuses
- */
+/** Connects to a session's data channel and authenticates. @throws UserError if the service or a proxy refuses */
 export async function openWebSocket(
   ssm: SSMClient,
   { url, token }: SessionAddress,

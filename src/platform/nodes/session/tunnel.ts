@@ -77,15 +77,8 @@ async function openOnce(options: TunnelOptions): Promise<Tunnel> {
   const { ssm, instanceId, port, reason, signal } = options
   const address = await startPortSession(ssm(), { instanceId, port, reason })
   const { ready, tunnel } = createTunnel(address, options)
-  const late = setTimeout(
-    () =>
-      ready.reject(
-        new UserError(`its SSM agent did not respond within ${READY_MS / 1000} s`, {
-          code: 'ssm-agent-unresponsive',
-        }),
-      ),
-    READY_MS,
-  )
+  const tooLate = `its SSM agent did not respond within ${READY_MS / 1000} s`
+  const late = setTimeout(() => ready.reject(new UserError(tooLate, { code: 'no-answer' })), READY_MS)
   const cancel = () => ready.reject(signal?.reason)
   signal?.addEventListener('abort', cancel)
   if (signal?.aborted) cancel()
