@@ -65,7 +65,7 @@ export function parseInputs<Inputs extends z.ZodObject>(
     return { ...parsed.data, given: Object.fromEntries(all) }
   }
   throw new UserError(describeFaults(parsed.error.issues), {
-    code: 'invalid-inputs',
+    code: 'inputs-invalid',
     hint: `Nothing was created. Fix the ${inputNoun()}s above and try again.`,
   })
 }

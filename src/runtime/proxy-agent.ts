@@ -61,7 +61,7 @@ function createContext(file: string): tls.SecureContext {
     return tls.createSecureContext({ ca: [...defaultAuthorities(), own] })
   } catch (cause) {
     throw new UserError(`AWS_CA_BUNDLE: can’t use ${file}: ${messageOf(cause)}`, {
-      code: 'invalid-ca-bundle',
+      code: 'ca-bundle-invalid',
       hint: 'Set the variable to a PEM file with the certificates of your authority, or remove it.',
       cause,
     })

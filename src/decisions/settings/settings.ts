@@ -19,5 +19,5 @@ export interface Fault {
 export const settingsError = (faults: readonly Fault[]): UserError =>
   new UserError(
     `Invalid settings:\n${faults.map(({ input, message }) => `  ${input}: ${message}`).join('\n')}`,
-    { code: 'invalid-settings', hint: 'Nothing was created. Fix the settings above and try again.' },
+    { code: 'settings-invalid', hint: 'Nothing was created. Fix the settings above and try again.' },
   )

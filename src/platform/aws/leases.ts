@@ -23,7 +23,7 @@ function textOf(name: string, value: string): LeaseText {
     return leaseText.parse(JSON.parse(value))
   } catch {
     throw new UserError(`the parameter ${name} does not contain a valid cluster lease`, {
-      code: 'invalid-lease',
+      code: 'lease-invalid',
       hint: 'Check who wrote it, and delete it if no run is using the cluster.',
     })
   }

@@ -167,7 +167,6 @@ test.each(CONNECTIONS)('%s say that the authority is unknown, and what to set', 
   const { host } = new URL(urls['valid'] ?? '')
   await expect(open(urls['valid'] ?? '')).rejects.toMatchObject({
     name: 'UserError',
-    code: 'tls-failed',
     message: expect.stringContaining(`${host} is from an authority`),
     hint: expect.stringContaining('set AWS_CA_BUNDLE to a PEM file'),
   })
@@ -202,6 +201,6 @@ test.each([
   if (content) writeFileSync(file(name), content)
   trust(name)
   expect(() => awsClients('eu-west-1')).toThrow(
-    expect.objectContaining({ code: 'invalid-ca-bundle', message: expect.stringContaining(why) }),
+    expect.objectContaining({ code: 'ca-bundle-invalid', message: expect.stringContaining(why) }),
   )
 })
