@@ -61,12 +61,15 @@ test('a verification that does not end is stopped, and the error says what it wa
 test('without its files there is no verdict', async () => {
   const { directory, finish } = await postStep()
   await rm(directory, { recursive: true })
-  await expect(finish()).rejects.toThrow(`there is no verdict: a step of this job has deleted ${directory}`)
+  await expect(finish()).rejects.toMatchObject({
+    code: 'verification-deleted',
+    message: expect.stringContaining(directory),
+  })
 })
 
 test('a cluster that was deleted meanwhile is not called unhealthy', async () => {
   await recordedCluster()
   const { directory, finish } = await postStep()
   await writeOutcome(directory, async () => ({ verdict: 'fail', findings: [], topology: [] }))
-  await expect(finish()).rejects.toThrow('pr-42 was deleted before it was verified, so there is no verdict')
+  await expect(finish()).rejects.toMatchObject({ code: 'cluster-deleted' })
 })

@@ -72,9 +72,10 @@ test('writes file, outputs and summary', async () => {
 test('a failed report is written everywhere before it fails the step', async () => {
   const { kit, outputs, summaries } = publishing()
   const path = join(directory, 'mine.json')
-  await expect(publishReport(report('fail'), kit, { 'report-path': path })).rejects.toThrow(
-    'pr-42 is not highly available: etcd',
-  )
+  await expect(publishReport(report('fail'), kit, { 'report-path': path })).rejects.toMatchObject({
+    code: 'verification-failed',
+    message: expect.stringMatching(/^pr-42 .*: etcd$/),
+  })
   expect(outputs).toEqual({
     verdict: 'fail',
     'report-path': path,
@@ -93,9 +94,10 @@ test('as JUnit too, in a directory that is created', async () => {
 test('a path that can’t be written fails the step, after everything else was written', async () => {
   const { kit, outputs, summaries } = publishing()
   const paths = { 'report-path': directory, 'junit-path': join(directory, 'junit.xml') }
-  await expect(publishReport(report('pass'), kit, paths)).rejects.toThrow(
-    /^the report could not be written to .*EISDIR/,
-  )
+  await expect(publishReport(report('pass'), kit, paths)).rejects.toMatchObject({
+    code: 'report-unwritable',
+    message: expect.stringContaining('EISDIR'),
+  })
   expect(outputs).toEqual({ verdict: 'pass', 'html-path': join(directory, 'ha-report.html') })
   expect(summaries).toHaveLength(1)
   expect(await readFile(paths['junit-path'], 'utf8')).toContain('etcd')

@@ -272,6 +272,7 @@ test('a machine that Run Command refuses does not affect the answers of others',
     status: 'fail',
     detail: expect.stringMatching(/^25 of 30 pairs/),
   })
+  expect(report.findings[0]).not.toHaveProperty('code')
 })
 
 test('a check that throws has failed', async () => {

@@ -83,12 +83,13 @@ test('token and settings open with their key only', () => {
 
 test.each([
   [{}, 'pass', '30 minutes old: s3://b/prod/1.db'],
-  [{ ageSeconds: 7300 }, 'warn', 'overdue'],
-  [{ place: '', ageSeconds: 7300 }, 'warn', 'no backup yet'],
-  [{ error: 'AccessDenied' }, 'warn', 'failed on s1: AccessDenied'],
+  [{ ageSeconds: 7300 }, 'warn: backup-overdue', 's3://b/prod/1.db'],
+  [{ place: '', ageSeconds: 7300 }, 'warn: backup-overdue', 'no backup yet'],
+  [{ error: 'AccessDenied' }, 'warn: backup-failed', 's1: AccessDenied'],
   [{ error: 'AccessDenied', errorAgeSeconds: 2000 }, 'pass', 'minutes old'],
   [{ place: '/var/1.db', everySeconds: 0 }, 'pass', 'only on s1'],
-])('backups with %j: %s', (change, status, detail) => {
+])('backups with %j: %s', (change, outcome, detail) => {
+  const [status, code] = outcome.split(': ')
   const known = {
     name: 's1',
     everySeconds: 3600,
@@ -99,6 +100,7 @@ test.each([
   }
   expect(evaluateBackups([{ ...known, ...change }])).toMatchObject({
     status,
+    ...(code && { code }),
     detail: expect.stringContaining(detail),
   })
 })
@@ -119,13 +121,20 @@ const restored: Comparison = {
 
 test.each<[Partial<Comparison>, string, string, RegExp]>([
   [{}, 'a', 'pass', /in 90 s .* 2 hours old.*nothing is missing.*Volume data is not stored in etcd/],
-  [{ kinds: [{ ...secrets, restored: 1, same: false }] }, 'a', 'fail', /secrets: 1 of 2 restored/],
-  [{ secretsFault: 'invalid padding' }, 'a', 'fail', /invalid padding/],
-  [{}, 'b', 'fail', /different objects/],
-  [{ missingCount: 1, missing: ['secrets/shop/db'] }, 'a', 'warn', /secrets\/shop\/db/],
-])('the proof with %j and digest %s: %s', (change, digest, status, detail) => {
+  [
+    { kinds: [{ ...secrets, restored: 1, same: false }] },
+    'a',
+    'fail: restore-differs',
+    /secrets: 1 of 2 restored/,
+  ],
+  [{ secretsFault: 'invalid padding' }, 'a', 'fail: restore-differs', /invalid padding/],
+  [{}, 'b', 'fail: restore-differs', /different objects/],
+  [{ missingCount: 1, missing: ['secrets/shop/db'] }, 'a', 'warn: objects-missing', /secrets\/shop\/db/],
+])('the proof with %j and digest %s: %s', (change, digest, outcome, detail) => {
+  const [status, code] = outcome.split(': ')
   expect(evaluateRestore({ ...restored, ...change }, ['a', digest])).toMatchObject({
     status,
+    ...(code && { code }),
     detail: expect.stringMatching(detail),
   })
 })

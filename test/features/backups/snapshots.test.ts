@@ -36,7 +36,7 @@ test.each([
     'pass',
     /1 hour old/,
   ],
-  ['old', [{ ...saved, ageSeconds: 60 * HOUR }], 'warn', /^the newest snapshot is 2 days old$/],
+  ['old', [{ ...saved, ageSeconds: 60 * HOUR }], 'warn: snapshot-overdue', /2 days old$/],
   [
     'old, after a weekend without power',
     [{ ...saved, ageSeconds: 60 * HOUR, upSeconds: HOUR }],
@@ -44,19 +44,26 @@ test.each([
     /2 days/,
   ],
   ['old, but as planned', [{ ...saved, schedule: '@weekly', ageSeconds: 90 * HOUR }], 'pass', /3 days old/],
-  ['missing', [{ upSeconds: 13 * HOUR }], 'warn', /^there is no snapshot, although one was due$/],
-  ['cut off', [{ ...saved, fault: 'is not complete' }], 'warn', /etcd-snapshot-a-1, is not complete$/],
-  ['never', [{ schedule: '0 0 31 2 *' }], 'warn', /"0 0 31 2 \*" never runs$/],
+  ['missing', [{ upSeconds: 13 * HOUR }], 'warn: snapshot-overdue', /no snapshot/],
+  [
+    'cut off',
+    [{ ...saved, fault: 'is not complete' }],
+    'warn: snapshot-broken',
+    /etcd-snapshot-a-1, is not complete$/,
+  ],
+  ['never', [{ schedule: '0 0 31 2 *' }], 'warn: schedule-never-runs', /"0 0 31 2 \*"/],
   ['turned off', [{ disabled: true, upSeconds: 90 * HOUR }], 'skip', /^snapshots are turned off/],
-] as const)('%s', (_, servers, status, detail) => {
+] as const)('%s', (_, servers, outcome, detail) => {
+  const [status, code] = outcome.split(': ')
   const verdict = evaluateSnapshots(servers.map((change, at) => server(at + 1, change)))
-  expect(verdict).toMatchObject({ status, detail: expect.stringMatching(detail) })
+  expect(verdict).toMatchObject({ status, ...(code && { code }), detail: expect.stringMatching(detail) })
 })
 
 test('a server that does not answer', () => {
   const off = { node: aNode('server', 2), reason: 'the machine is stopped' }
   expect(evaluateSnapshots([server(1), off])).toMatchObject({
     status: 'fail',
-    detail: 'no answer from pr-42-server-2',
+    code: 'no-answer',
+    detail: expect.stringMatching(/ pr-42-server-2$/),
   })
 })

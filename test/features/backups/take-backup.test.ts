@@ -61,6 +61,7 @@ test.each([
   expect([answer.tidyError, files]).toEqual([`${denied} is denied`, left])
   expect(evaluateBackups([{ name: 's1', ...status }])).toMatchObject({
     status: 'warn',
+    code: 'backup-cleanup-failed',
     detail: expect.stringContaining(
       `${answer.place}; older backups or snapshots could not be deleted: ${denied} is denied`,
     ),

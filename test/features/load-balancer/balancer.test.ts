@@ -55,13 +55,13 @@ cases('balancer', [
     'an unhealthy target',
     () =>
       evaluateNlb(targets({ state: 'unhealthy', reason: 'Target.FailedHealthChecks' }), through(), servers),
-    'fail',
+    'fail: target-unhealthy',
     /pr-42-server-3:6443 unhealthy \(Target.FailedHealthChecks\)/,
   ],
   [
     'a zone without subnet',
     () => evaluateNlb(targets({ state: 'unused', reason: 'Target.NotInUse' }), through(), servers),
-    'fail',
+    'fail: target-unhealthy',
     /unused/,
   ],
   [
@@ -73,33 +73,28 @@ cases('balancer', [
   [
     'a machine that is no server, and gets connections',
     () => evaluateNlb([...deleted('unhealthy'), ...targets()], through(), servers),
-    'fail',
-    /not healthy: i-0gone:6443 unhealthy/,
+    'fail: target-unhealthy',
+    /i-0gone:6443 unhealthy/,
   ],
   [
     'a server that is stopped',
     () => evaluateNlb(targets({ state: 'unused', reason: 'Target.InvalidState' }), through(), servers),
-    'fail',
+    'fail: target-unhealthy',
     /pr-42-server-3:6443 unused/,
   ],
   [
     'a server that is no target',
     () => evaluateNlb(targets().slice(1), through(), servers),
-    'fail',
-    /^not a target: pr-42-server-1:6443/,
+    'fail: target-missing',
+    /: pr-42-server-1:6443/,
   ],
-  ['no targets', () => evaluateNlb([], through(), servers), 'fail', /no targets/],
-  [
-    'no address',
-    () => evaluateNlb(targets(), through({ addresses: [] }), servers),
-    'fail',
-    /does not resolve/,
-  ],
+  ['no targets', () => evaluateNlb([], through(), servers), 'fail: no-targets'],
+  ['no address', () => evaluateNlb(targets(), through({ addresses: [] }), servers), 'fail: name-unresolved'],
   [
     'a dead address',
     () => evaluateNlb(targets(), address({ api: 0, error: 'timed out' }), servers),
-    'fail',
-    /bad response through 172.31.0.5/,
+    'fail: bad-response',
+    /172.31.0.5/,
   ],
   [
     'a wrong certificate',
@@ -109,32 +104,32 @@ cases('balancer', [
         address({ api: 0, error: 'SSL: no alternative certificate subject name' }),
         servers,
       ),
-    'fail',
+    'fail: bad-response',
     /172.31.0.5/,
   ],
   [
     'a broken supervisor',
     () => evaluateNlb(targets(), address({ supervisor: 503 }), servers),
-    'fail',
+    'fail: bad-response',
     /172.31.0.5/,
   ],
   [
     'an unhealthy API server',
     () => evaluateNlb(targets(), address({ api: 500 }), servers),
-    'fail',
+    'fail: bad-response',
     /172.31.0.5/,
   ],
   [
     'an API server that does not know the node',
     () => evaluateNlb(targets(), address({ api: 401 }), servers),
-    'fail',
-    /^bad response through 172.31.0.5$/,
+    'fail: bad-response',
+    / 172.31.0.5$/,
   ],
   [
     'only one server reached',
     () => evaluateNlb(targets(), through({ certificates: 1, connections: 30 }), servers),
-    'fail',
-    /only 1 of 3 servers responded in 30/,
+    'fail: servers-unreached',
+    /1 of 3 .* 30/,
   ],
 ])
 
@@ -173,37 +168,33 @@ cases('balancer pair', [
     'pass',
     /^2 addresses respond, 3 of 3 servers reached$/,
   ],
-  ['a machine that is off', () => ofPair(sideOf('lb-1'), { name: 'lb-2' }), 'fail', /^no answer from lb-2$/],
+  ['a machine that is off', () => ofPair(sideOf('lb-1'), { name: 'lb-2' }), 'fail: no-answer', / lb-2$/],
   [
     'a stopped program on the passive side',
     () => ofPair(sideOf('lb-1'), sideOf('lb-2', { nginx: false })),
-    'fail',
-    /is not running on lb-2/,
+    'fail: balancer-stopped',
+    /on lb-2/,
   ],
   [
     'two active sides',
     () => ofPair(sideOf('lb-1'), sideOf('lb-2', { active: true })),
-    'fail',
-    /lb-1 and lb-2 both have/,
+    'fail: both-active',
+    /lb-1 and lb-2/,
   ],
-  [
-    'no active side',
-    () => ofPair(sideOf('lb-1', { active: false }), sideOf('lb-2')),
-    'fail',
-    /no load balancer machine has the floating address/,
-  ],
+  ['no active side', () => ofPair(sideOf('lb-1', { active: false }), sideOf('lb-2')), 'fail: none-active'],
   [
     'a server that an upgrade has left out',
     () => ofPair(sideOf('lb-1'), sideOf('lb-2', { servers: addresses.slice(1) })),
-    'fail',
-    /^missing from the nginx configuration: \S+-server-1 on lb-2$/,
+    'fail: upstream-missing',
+    /: \S+-server-1 on lb-2$/,
   ],
-  ['a single machine', () => ofPair(sideOf('lb-1')), 'fail', /lb-1 is the only load balancer machine/],
+  ['a single machine', () => ofPair(sideOf('lb-1')), 'fail: no-standby', /^lb-1 /],
 ])
 
 test('a server that is still draining is named as missing', () => {
   expect(evaluateNlb(targets({ state: 'draining' }), through(), servers)).toMatchObject({
-    detail: expect.stringMatching(/^not a target: \S+-server-3:6443/),
+    code: 'target-missing',
+    detail: expect.stringMatching(/: \S+-server-3:6443/),
     remedy: expect.stringMatching(/interrupted upgrade/),
   })
 })

@@ -44,7 +44,8 @@ test('the active side falls silent, and the gap is measured through the floating
 test('a gap over the limit fails, and says where to look', async () => {
   expect(await loseBalancer.run(aPair().context, 5)).toMatchObject({
     status: 'fail',
-    detail: 'the API was unreachable for 6.0 s (limit 5 s)',
+    code: 'write-gap',
+    detail: expect.stringContaining('6.0 s (limit 5 s)'),
     remedy: expect.stringMatching(/^lb-2 .*gratuitous ARP/),
   })
 })
@@ -55,7 +56,8 @@ test('the other side must have taken over, not only answered in time', async () 
   )
   expect(await loseBalancer.run(context, 20)).toMatchObject({
     status: 'fail',
-    detail: 'lb-2 did not take over from lb-1',
+    code: 'no-takeover',
+    detail: expect.stringMatching(/^lb-2 .* lb-1$/),
   })
 })
 
@@ -65,7 +67,8 @@ test('a failure to measure names its cause, and the writer is stopped', async ()
   )
   expect(await loseBalancer.run(context, 20)).toMatchObject({
     status: 'fail',
-    detail: 'could not measure: lb-1: no such unit',
+    code: 'not-measured',
+    detail: expect.stringContaining('lb-1: no such unit'),
   })
   expect(context.scripts.at(-1)).toBe('drill-writer-stop')
 })
@@ -74,7 +77,7 @@ test('a pair without a ready standby is not changed', async () => {
   const { context } = aPair(healthy, [side('lb-1', true), side('lb-2', false, { nginx: false })])
   expect(await loseBalancer.run(context, 20)).toMatchObject({
     status: 'fail',
-    detail: expect.stringMatching(/^not started/),
+    code: 'no-standby',
   })
   expect(context.scripts).toEqual([])
 })

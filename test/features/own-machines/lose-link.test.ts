@@ -22,17 +22,22 @@ test.each([
     'pass',
     /^pr-42-agent-2 was cut off for 60 s: its 5 containers kept running, it stayed Ready, and it was back 4 s/,
   ],
-  [{ 'await-node': { back: true, seconds: 4, changedAgo: -1 } }, 'warn', /became NotReady/],
-  [{ 'await-node': { back: false, seconds: 90, changedAgo: 40 } }, 'fail', /not back 90 s after its link/],
-  [{ 'lose-link': { containers: 5, kept: 3 } }, 'fail', /^2 of 5 containers/],
+  [{ 'await-node': { back: true, seconds: 4, changedAgo: -1 } }, 'warn: became-not-ready', /^pr-42-agent-2 /],
+  [{ 'await-node': { back: false, seconds: 90, changedAgo: 40 } }, 'fail: not-recovered', / 90 s /],
+  [{ 'lose-link': { containers: 5, kept: 3 } }, 'fail: containers-exited', /^2 of 5 /],
   [
     { 'lose-link': new Error('tailscaled is not running') },
-    'fail',
-    /could not measure: .*tailscaled is not running/,
+    'fail: not-measured',
+    /tailscaled is not running/,
   ],
-])('%j: %s', async (change, status, detail) => {
+])('%j: %s', async (change, outcome, detail) => {
+  const [status, code] = outcome.split(': ')
   const context = anEdge(change)
-  expect(await loseLink.run(context, 20)).toMatchObject({ status, detail: expect.stringMatching(detail) })
+  expect(await loseLink.run(context, 20)).toMatchObject({
+    status,
+    ...(code && { code }),
+    detail: expect.stringMatching(detail),
+  })
   expect(context.scripts.at(-1)).toBe('drill-writer-stop')
 })
 

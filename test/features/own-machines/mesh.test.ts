@@ -18,16 +18,17 @@ const run = (answer: Partial<MeshProbe> | Error) => {
 
 test.each([
   [{}, 'pass', /^all 6 paths are direct, and packets of 1230 bytes arrive/],
-  [{ direct: 1, relayed: ['pr-42-agent-2'] }, 'warn', /^3 of 6 paths go through a relay/],
-  [
-    { lost: ['pr-42-agent-2'], whole: 1 },
-    'fail',
-    /^packets of 1230 bytes are lost .*server-1 → pr-42-agent-2/,
-  ],
-  [{ direct: 1, silent: ['pr-42-agent-2'] }, 'fail', /^no answer through the tailnet/],
-  [new Error('tailscaled is not running'), 'fail', /^no answer from/],
-])('%j: %s', async (answer, status, detail) => {
-  expect(await run(answer)).toMatchObject({ status, detail: expect.stringMatching(detail) })
+  [{ direct: 1, relayed: ['pr-42-agent-2'] }, 'warn: paths-relayed', /^3 of 6 /],
+  [{ lost: ['pr-42-agent-2'], whole: 1 }, 'fail: packets-lost', /1230 bytes .*server-1 → pr-42-agent-2/],
+  [{ direct: 1, silent: ['pr-42-agent-2'] }, 'fail: peers-unreached', /→ pr-42-agent-2/],
+  [new Error('tailscaled is not running'), 'fail: no-answer', /pr-42-/],
+])('%j: %s', async (answer, outcome, detail) => {
+  const [status, code] = outcome.split(': ')
+  expect(await run(answer)).toMatchObject({
+    status,
+    ...(code && { code }),
+    detail: expect.stringMatching(detail),
+  })
 })
 
 test('without a tailnet there is nothing to check', async () => {
@@ -38,7 +39,8 @@ test('machines outside of the tailnet that the cluster should use fail', async (
   const links = async () => ({ mesh: 'tailscale', wireguard: true })
   expect(await mesh.run(gatherFacts(aContext(healthy, { links })))).toMatchObject({
     status: 'fail',
-    detail: expect.stringMatching(/agent-3 are not in the cluster’s tailnet$/),
+    code: 'outside-tailnet',
+    detail: expect.stringContaining('agent-3 '),
   })
 })
 

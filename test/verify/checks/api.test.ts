@@ -37,23 +37,28 @@ cases('api', [
   [
     'etcd is down',
     () => evaluateApi([api(1), api(2, { ready: false, failed: ['etcd', 'etcd-readiness'] })]),
-    'fail',
+    'fail: api-not-ready',
     /^not ready: pr-42-server-2$/,
   ],
-  ['refused', () => evaluateApi([api(1, { ready: false, error: 'connection refused' })]), 'fail', /server-1/],
+  [
+    'refused',
+    () => evaluateApi([api(1, { ready: false, error: 'connection refused' })]),
+    'fail: api-not-ready',
+    /server-1/,
+  ],
   [
     'a server that is off',
     () => evaluateApi([api(1), { node: aNode('server', 2), reason: 'the machine is stopped' }]),
-    'fail',
+    'fail: api-not-ready',
     /server-2/,
   ],
   [
     'RKE2 stopped while its etcd and API keep running',
     () => evaluateApi([api(1), api(2, {}, 'inactive'), api(3, { ready: false })]),
-    'fail',
+    'fail: api-not-ready',
     /^RKE2 is stopped on pr-42-server-2; not ready: pr-42-server-3$/,
   ],
   ['a server that starts', () => evaluateApi([api(1), api(2, {}, 'activating')]), 'pass', /2 of 2/],
   ['the only one ready', () => evaluateApi([api(1)]), 'pass', /ok on 1 of 1 server$/],
-  ['no servers', () => evaluateApi([]), 'fail', /no servers/],
+  ['no servers', () => evaluateApi([]), 'fail: no-servers'],
 ])

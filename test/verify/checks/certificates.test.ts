@@ -41,27 +41,59 @@ test.each([
   [
     '119 days left',
     node('agent', 1, { until: inDays(119) }),
-    'warn',
+    'warn: certificate-expiring',
     /^pr-42-agent-1: .* in 119 days/,
     /^Rest/,
   ],
   ['120 days left', node('agent', 1, { until: inDays(120) }), 'pass', /at least 120 days/, undefined],
-  ['an authority with 364 days', node('server', 1, {}, { until: inDays(364) }), 'warn', /364/, /rotate-ca/],
-  ['an expired one', node('agent', 1, { until: now }), 'fail', /client-kubelet.crt has expired/, /^Restart/],
-  ['an expired authority', node('server', 1, {}, { until: now }), 'fail', /client-ca.crt has/, /rotate-ca/],
-  ['a clock in the past', node('agent', 1, { since: now + 9 }), 'fail', /not valid yet/, /clock/],
+  [
+    'an authority with 364 days',
+    node('server', 1, {}, { until: inDays(364) }),
+    'warn: certificate-expiring',
+    /364/,
+    /rotate-ca/,
+  ],
+  [
+    'an expired one',
+    node('agent', 1, { until: now }),
+    'fail: certificate-invalid',
+    /client-kubelet.crt has expired/,
+    /^Restart/,
+  ],
+  [
+    'an expired authority',
+    node('server', 1, {}, { until: now }),
+    'fail: certificate-invalid',
+    /client-ca.crt has/,
+    /rotate-ca/,
+  ],
+  [
+    'a clock in the past',
+    node('agent', 1, { since: now + 9 }),
+    'fail: certificate-invalid',
+    /not valid yet/,
+    /clock/,
+  ],
   [
     'an empty file',
     node('agent', 1, { broken: ['client-kubelet'] }),
-    'fail',
+    'fail: certificate-invalid',
     /in client-kubelet.crt/,
     /^Move/,
   ],
-  ['no file at all', node('agent', 1, { count: 0 }), 'fail', /: no certificates$/, /never started/],
-  ['a node without an answer', silent, 'fail', /^no answer from pr-42-agent-2$/, /Bring back/],
-] as const)('%s', (_, one, status, detail, remedy) => {
+  [
+    'no file at all',
+    node('agent', 1, { count: 0 }),
+    'fail: certificate-invalid',
+    /: no certificates$/,
+    /never started/,
+  ],
+  ['a node without an answer', silent, 'fail: no-answer', / pr-42-agent-2$/, /Bring back/],
+] as const)('%s', (_, one, outcome, detail, remedy) => {
+  const [status, code] = outcome.split(': ')
   expect(evaluateCertificates([node('server', 2), one])).toMatchObject({
     status,
+    ...(code && { code }),
     detail: expect.stringMatching(detail),
     ...(remedy ? { remedy: expect.stringMatching(remedy) } : {}),
   })

@@ -30,29 +30,34 @@ cases('cilium', [
     'pass',
     /^1 agent and 1 operator available, all OK$/,
   ],
-  ['not there', () => evaluateCilium({ ...rolled, daemonset: null }, three()), 'fail', /does not exist/],
+  [
+    'not there',
+    () => evaluateCilium({ ...rolled, daemonset: null }, three()),
+    'fail: cilium-unhealthy',
+    /does not exist/,
+  ],
   [
     'a node that the DaemonSet misses',
     () => evaluateCilium({ ...rolled, daemonset: { desired: 2, updated: 2, available: 2 } }, three()),
-    'fail',
+    'fail: cilium-unhealthy',
     /wants 2 agents for 3 nodes/,
   ],
   [
     'still rolling',
     () => evaluateCilium({ ...rolled, daemonset: { desired: 3, updated: 2, available: 2 } }, three()),
-    'fail',
+    'fail: cilium-unhealthy',
     /2 of 3 updated/,
   ],
   [
     'no operator',
     () => evaluateCilium({ ...rolled, operator: { desired: 2, updated: 2, available: 0 } }, three()),
-    'fail',
+    'fail: cilium-unhealthy',
     /operator: 2 of 2 updated, 0 available/,
   ],
   [
     'an unhealthy agent',
     () => evaluateCilium(rolled, three({ agent: 'kvstore: failure' })),
-    'fail',
+    'fail: cilium-unhealthy',
     /unhealthy on pr-42-agent-2/,
   ],
   [
@@ -62,7 +67,7 @@ cases('cilium', [
         ...three().slice(1),
         { node: aNode('server', 1), reason: 'check-node: Failed' },
       ]),
-    'fail',
+    'fail: cilium-unhealthy',
     /no answer from 1 node$/,
   ],
 ])

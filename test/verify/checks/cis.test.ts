@@ -56,7 +56,8 @@ test('controls that pass, after a warning of kube-bench', async () => {
 test('a failed control has its number, its name and the fix, and can be a known failure', async () => {
   expect(await verdictOn(reportOf(PASSED, OLD_LOGS))).toMatchObject({
     status: 'fail',
-    detail: '1 of 2 controls failed on pr-42-agent-1 (1.2.18 Audit logs are kept for 30 days)',
+    code: 'tests-failed',
+    detail: expect.stringMatching(/^1 of 2 .* pr-42-agent-1 \(1.2.18 Audit logs are kept for 30 days\)$/),
     evidence: [
       'pr-42-agent-1: 1.2.18 Audit logs are kept for 30 days: Set what 1.2.18 asks for, then restart RKE2.',
       expect.stringContaining('by hand'),
@@ -66,13 +67,17 @@ test('a failed control has its number, its name and the fix, and can be a known 
 })
 
 test.each([
-  ['no control was tested', reportOf(BY_HAND), 'Succeeded', /^could not run: .*no control was tested/],
-  ['an empty report', reportOf(), 'Succeeded', /^could not run/],
-  ['a report that ends early', reportOf(PASSED).slice(0, -9), 'Succeeded', /^could not run/],
-  ['an error', 'unable to get benchmark version', 'Failed', /^could not run: pod Failed, exit code 1/],
+  ['no control was tested', reportOf(BY_HAND), 'Succeeded', /no control was tested/],
+  ['an empty report', reportOf(), 'Succeeded', /pod Succeeded/],
+  ['a report that ends early', reportOf(PASSED).slice(0, -9), 'Succeeded', /pod Succeeded/],
+  ['an error', 'unable to get benchmark version', 'Failed', /Failed, exit code 1/],
 ])('%s is a failure', async (_name, log, phase, detail) => {
   const verdict = await verdictOn(log, ended(phase, phase === 'Failed' ? 1 : 0))
-  expect(verdict).toMatchObject({ status: 'fail', detail: expect.stringMatching(detail) })
+  expect(verdict).toMatchObject({
+    status: 'fail',
+    code: 'tests-not-run',
+    detail: expect.stringMatching(detail),
+  })
   expect(verdict).not.toHaveProperty('failures')
 })
 
@@ -128,7 +133,8 @@ test('a server and an agent are tested, and one verdict tells of both', async ()
   })
   expect(await checkWith({ server: GOOD, agent: BAD })).toMatchObject({
     status: 'fail',
-    detail: '1 of 19 controls failed on pr-42-agent-1 (4.2.12 Ciphers)',
+    code: 'tests-failed',
+    detail: expect.stringMatching(/^1 of 19 .* pr-42-agent-1 \(4.2.12 Ciphers\)$/),
     failures: ['4.2.12 Ciphers'],
   })
   // The same on both is one failure.
@@ -139,7 +145,8 @@ test('without its image it could not run, and says how to provide one', async ()
   const missing = { phase: 'Missing', reason: 'ErrImagePull' }
   expect(await checkWith({ server: [], agent: [] }, missing)).toMatchObject({
     status: 'fail',
-    detail: 'could not run: pod Missing, ErrImagePull',
+    code: 'tests-not-run',
+    detail: expect.stringContaining('Missing, ErrImagePull'),
     undecided: true,
     remedy: expect.stringMatching(
       /^Nodes can’t pull docker\.io\/aquasec\/kube-bench:\S+\. Set cis-image to a copy/,

@@ -37,40 +37,40 @@ test('a healthy cluster passes', async () => {
 })
 
 test.each([
-  ['one server ahead', [0, 1_400, 20], [0], 'warn', /^pr-42-server-2: 1.4 s ahead$/],
+  ['one server ahead', [0, 1_400, 20], [0], 'warn: clock-skew', /^pr-42-server-2: 1.4 s ahead$/],
   [
     'two servers apart',
     [0, -5_000, -5_000, 0, 0],
     [0],
-    'warn',
+    'warn: clock-skew',
     /^pr-42-server-2, pr-42-server-3: 5.0 s behind$/,
   ],
-  ['a server whose tokens others reject', [0, 0, 61_000], [], 'fail', /61.0 s ahead; API servers reject/],
+  ['a server whose tokens others reject', [0, 0, 61_000], [], 'fail: tokens-rejected', /61.0 s ahead/],
   [
     'a wrong server, which makes agents look wrong',
     [0, 9_000, 0],
     [-8_500, 0],
-    'warn',
+    'warn: clock-skew',
     /^pr-42-server-2: [^;]*$/,
   ],
-  ['an agent far behind', [0, 0, 0], [0, -400_000], 'warn', /^pr-42-agent-2: 400.0 s behind$/],
-  [
-    'an agent that reaches no API server',
-    [0, 0, 0],
-    [0, null],
-    'fail',
-    /^could not compare the clock of pr-42-agent-2/,
-  ],
+  ['an agent far behind', [0, 0, 0], [0, -400_000], 'warn: clock-skew', /^pr-42-agent-2: 400.0 s behind$/],
+  ['an agent that reaches no API server', [0, 0, 0], [0, null], 'fail: clock-unknown', /pr-42-agent-2/],
   ['one server', [0], [0], 'pass', /agree/],
   ['one node', [0], [], 'skip', /only one node/],
-] as const)('%s', (_, servers, agents, status, detail) => {
-  expect(evaluate([...servers], [...agents])).toMatchObject({ status, detail: expect.stringMatching(detail) })
+] as const)('%s', (_, servers, agents, outcome, detail) => {
+  const [status, code] = outcome.split(': ')
+  expect(evaluate([...servers], [...agents])).toMatchObject({
+    status,
+    ...(code && { code }),
+    detail: expect.stringMatching(detail),
+  })
 })
 
 test('a node that does not answer', () => {
   const off = { node: aNode('agent', 1), reason: 'the machine is stopped' }
   expect(evaluateClock([], [off, { ...off, node: aNode('server', 1) }])).toMatchObject({
     status: 'fail',
-    detail: 'no answer from pr-42-agent-1',
+    code: 'no-answer',
+    detail: expect.stringMatching(/ pr-42-agent-1$/),
   })
 })

@@ -73,7 +73,8 @@ test('after lost contact it continues in the cluster, and the verdict says how t
   const { run, context, notices } = certified([RUNNING, new Error('ExpiredTokenException')])
   expect(await run()).toMatchObject({
     status: 'fail',
-    detail: expect.stringMatching(/^could not wait for the end.*ExpiredTokenException/s),
+    code: 'tests-still-running',
+    detail: expect.stringContaining('ExpiredTokenException'),
     remedy: expect.stringMatching(/Run verify-ha again/),
   })
   expect(context.scripts).not.toContain('check-conformance-stop')
@@ -103,7 +104,8 @@ test('without its image the run fails, and is deleted', async () => {
   const { run, context } = certified([{ phase: 'Pending', reason: 'ImagePullBackOff', lines: [], total: 0 }])
   expect(await run()).toMatchObject({
     status: 'fail',
-    detail: 'could not run: pod Pending, ImagePullBackOff',
+    code: 'tests-not-run',
+    detail: expect.stringContaining('Pending, ImagePullBackOff'),
     undecided: true,
   })
   expect(context.scripts.at(-1)).toBe('check-conformance-stop')

@@ -69,7 +69,8 @@ test('each failed test is named with what it means, and can be a known failure',
   const { verdict } = await verdictOn(ended('Failed', 1), FAILED)
   expect(verdict).toMatchObject({
     status: 'fail',
-    detail: 'tests failed: 2 of 66 (no-policies; health)',
+    code: 'tests-failed',
+    detail: expect.stringContaining('2 of 66 (no-policies; health)'),
     evidence: expect.arrayContaining([
       expect.stringMatching(/^no-policies: pods, services and nodes don’t all reach one another/),
       expect.stringMatching(/^health: a Cilium agent/),
@@ -99,7 +100,7 @@ test.each([
     'no test ran',
     ended('Succeeded', 0),
     `✅ [${NAMESPACE}] All 0 tests (0 actions) successful, 113 tests skipped, 0 scenarios skipped.`,
-    /^could not run: no test ran/,
+    { code: 'too-few-tests' },
     /skipped every test/,
     /All 0 tests/,
   ],
@@ -107,7 +108,7 @@ test.each([
     'the test pods have no images',
     ended('Failed', 1),
     `timeout reached waiting for deployment ${NAMESPACE}/client to become ready (last error: only 0 of 1 replicas are available)`,
-    /^could not run: pod Failed, exit code 1/,
+    { code: 'tests-not-run', detail: expect.stringContaining('Failed, exit code 1') },
     /images from quay\.io/,
     /^timeout reached/,
   ],
@@ -126,16 +127,16 @@ test.each([
       },
     },
     '',
-    /^could not run: pod Pending, ImagePullBackOff/,
+    { code: 'tests-not-run', detail: expect.stringContaining('Pending, ImagePullBackOff') },
     /can’t pull/,
     // In the lightweight local cloud.
     /lookup quay\.io: no such host.*does not support pulling images from registries/,
   ],
-])('could not run: %s', async (_name, pod, log, detail, remedy, line) => {
+])('could not run: %s', async (_name, pod, log, expected, remedy, line) => {
   const { verdict, answer } = await verdictOn(pod, log)
   expect(verdict).toMatchObject({
     status: 'fail',
-    detail: expect.stringMatching(detail),
+    ...expected,
     remedy: expect.stringMatching(remedy),
     evidence: expect.arrayContaining(answer.lines),
   })

@@ -17,30 +17,30 @@ cases('connectivity', [
   [
     'one way closed',
     () => evaluateConnectivity(three({ reached: 1, failed: [unreached('pod')] }), true),
-    'fail',
-    /^5 of 6 pairs reached; pr-42-agent-2 → pr-42-server-1$/,
+    'fail: pairs-unreached',
+    /^5 of 6 .*; pr-42-agent-2 → pr-42-server-1$/,
   ],
   [
     'an agent without answer',
     () =>
       evaluateConnectivity(three({ reached: 0, error: 'no cilium-agent container is running here' }), true),
-    'fail',
-    /^4 of 6 pairs reached; pr-42-agent-2 → every other node$/,
+    'fail: pairs-unreached',
+    /^4 of 6 .*; pr-42-agent-2 → every other node$/,
   ],
   [
     'a node that is off',
     () => evaluateConnectivity([...three().slice(1), off], true),
-    'fail',
-    /4 of 6 pairs reached; pr-42-server-1 → every other node/,
+    'fail: pairs-unreached',
+    /4 of 6 .*; pr-42-server-1 → every other node/,
   ],
   [
     'more broken than an answer holds',
     () => evaluateConnectivity(three({ reached: 0 }), true),
-    'fail',
+    'fail: pairs-unreached',
     /4 of 6/,
   ],
   ['one node', () => evaluateConnectivity([probe('server', 1)], true), 'skip', /only one node/],
-  ['no node', () => evaluateConnectivity([], true), 'fail', /no nodes/],
+  ['no node', () => evaluateConnectivity([], true), 'fail: no-nodes'],
 ])
 
 test.each([

@@ -39,7 +39,7 @@ test.each([
     'a slow log',
     server({ fsync: latency(500_000, 1, 12) }),
     agent(50),
-    'warn',
+    'warn: etcd-slow',
     /12 ms for a log write/,
     /disks/,
   ],
@@ -47,7 +47,7 @@ test.each([
     'slow from the start',
     server({ commit: latency(300, 31, 90) }),
     agent(50),
-    'warn',
+    'warn: etcd-slow',
     /31 ms for a data/,
     /disks/,
   ],
@@ -55,7 +55,7 @@ test.each([
     'far peers',
     server({ peers: latency(100, 210, 300) }),
     agent(50),
-    'warn',
+    'warn: etcd-slow',
     /210 ms for a round trip/,
     /region/,
   ],
@@ -67,12 +67,21 @@ test.each([
     /./,
     undefined,
   ],
-  ['little space', server(), agent(9.9), 'warn', /^pr-42-agent-1: 9.9 % free/, /^Enlarge/],
-  ['no space', server(), agent(4.9), 'fail', /^pr-42-agent-1: 4.9 % free/, /^Enlarge/],
-  ['etcd does not run', server({ fsync: latency(0, 0, 0) }), agent(50), 'fail', /no metrics/, /etcd check/],
-] as const)('%s', (_, one, other, status, detail, remedy) => {
+  ['little space', server(), agent(9.9), 'warn: disk-low', /^pr-42-agent-1: 9.9 % free/, /^Enlarge/],
+  ['no space', server(), agent(4.9), 'fail: disk-full', /^pr-42-agent-1: 4.9 % free/, /^Enlarge/],
+  [
+    'etcd does not run',
+    server({ fsync: latency(0, 0, 0) }),
+    agent(50),
+    'fail: no-metrics',
+    /server-1$/,
+    /etcd check/,
+  ],
+] as const)('%s', (_, one, other, outcome, detail, remedy) => {
+  const [status, code] = outcome.split(': ')
   expect(evaluateDisk([one], [other])).toMatchObject({
     status,
+    ...(code && { code }),
     detail: expect.stringMatching(detail),
     ...(remedy ? { remedy: expect.stringMatching(remedy) } : {}),
   })
@@ -82,7 +91,8 @@ test('a node that does not answer', () => {
   const off = { node: aNode('agent', 2), reason: 'the machine is stopped' }
   expect(evaluateDisk([server()], [agent(50), off])).toMatchObject({
     status: 'fail',
-    detail: 'no answer from pr-42-agent-2',
+    code: 'no-answer',
+    detail: expect.stringMatching(/ pr-42-agent-2$/),
   })
 })
 

@@ -27,7 +27,7 @@ test('encryption that was set up and is off fails, unless Tailscale encrypts', a
     encryption.run(gatherFacts(aContext(healthy, { links: async () => ({ mesh, wireguard: true }) })))
   expect(await run('none')).toMatchObject({
     status: 'fail',
-    detail: expect.stringMatching(/is turned off, although/),
+    code: 'encryption-off',
   })
   expect(await run('tailscale')).toMatchObject({ status: 'skip' })
 })
@@ -37,8 +37,8 @@ test.each([
     'an agent that could not be asked, as after a stop of RKE2',
     WIREGUARD,
     three(node(3, '', 0)),
-    'fail',
-    /^could not query Cilium on pr-42-agent-3$/,
+    'fail: encryption-unknown',
+    / pr-42-agent-3$/,
   ],
   ['all encrypt', WIREGUARD, three(node(3, 'Wireguard')), 'pass', /^WireGuard is active between all 3 pairs/],
   [
@@ -48,24 +48,31 @@ test.each([
     'pass',
     /^IPsec is active between both nodes$/,
   ],
-  ['one without', WIREGUARD, three(node(3, 'Disabled', 0)), 'fail', /^no WireGuard on pr-42-agent-3$/],
+  [
+    'one without',
+    WIREGUARD,
+    three(node(3, 'Disabled', 0)),
+    'fail: not-encrypted',
+    /WireGuard on pr-42-agent-3$/,
+  ],
   [
     'one that knows one other',
     WIREGUARD,
     three(node(3, 'Wireguard', 1)),
-    'fail',
-    /^pr-42-agent-3 does not encrypt/,
+    'fail: partly-encrypted',
+    /^pr-42-agent-3 /,
   ],
   [
     'no answer',
     WIREGUARD,
     three({ node: aNode('agent', 3), reason: 'the machine is stopped' }),
-    'fail',
-    /^no answer from pr-42-agent-3$/,
+    'fail: no-answer',
+    / pr-42-agent-3$/,
   ],
   ['one node', WIREGUARD, [node(1, 'Wireguard', 0)], 'skip', /only one node/],
-])('%s', (_name, requested, nodes, status, detail) => {
+])('%s', (_name, requested, nodes, outcome, detail) => {
+  const [status, code] = outcome.split(': ')
   const verdict = evaluateEncryption(requested, nodes)
-  expect(verdict).toMatchObject({ status, detail: expect.stringMatching(detail) })
+  expect(verdict).toMatchObject({ status, ...(code && { code }), detail: expect.stringMatching(detail) })
   if (status === 'fail') expect(verdict).toHaveProperty('remedy', expect.stringMatching(/./))
 })

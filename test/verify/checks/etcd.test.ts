@@ -124,49 +124,39 @@ test.each<[string, NodeAnswer<ServerProbe>[], string, RegExp, number?]>([
   [
     'one of three off',
     off(servers(3), 3),
-    'fail',
-    /^degraded: 2 of 3 voters healthy, tolerates no further loss; unhealthy: pr-42-server-3/,
+    'fail: voters-unhealthy',
+    /2 of 3 .* no further loss; .* pr-42-server-3/,
   ],
-  [
-    'one of five off',
-    off(servers(5), 3),
-    'fail',
-    /^degraded: 4 of 5 voters healthy, tolerates the loss of 1 more/,
-  ],
-  [
-    'two of three off',
-    off(servers(3, noLeader), 2, 3),
-    'fail',
-    /^quorum lost: 0 of 3 voters healthy, 2 needed/,
-  ],
+  ['one of five off', off(servers(5), 3), 'fail: voters-unhealthy', /4 of 5 .* 1 more/],
+  ['two of three off', off(servers(3, noLeader), 2, 3), 'fail: quorum-lost', /0 of 3 .* 2 needed/],
   [
     'two of three etcds killed',
     servers(3, (etcd, index) => (index === 1 ? noLeader(etcd, index) : dead(etcd, index))),
-    'fail',
-    /^quorum lost: 0 of 3 voters healthy, 2 needed/,
+    'fail: quorum-lost',
+    /0 of 3 .* 2 needed/,
   ],
-  ['all starved', servers(3, late), 'fail', /^etcd timed out on pr-42-server-1 to pr-42-server-3$/],
+  ['all starved', servers(3, late), 'fail: etcd-timeout', / pr-42-server-1 to pr-42-server-3$/],
   [
     'all starved, and not even the members are known',
     servers(3, (etcd, index) => ({ ...late(etcd, index), members: null })),
-    'fail',
-    /^the etcd query timed out on pr-42-server-1 to pr-42-server-3$/,
+    'fail: etcd-query-timeout',
+    / pr-42-server-1 to pr-42-server-3$/,
   ],
   [
     'two of three starved: one healthy member proves the quorum',
     servers(3, (etcd, index) => (index === 1 ? {} : late(etcd, index))),
-    'fail',
-    /^1 of 3 voters healthy; no answer from pr-42-server-2, pr-42-server-3$/,
+    'fail: no-answer',
+    /^1 of 3 .* pr-42-server-2, pr-42-server-3$/,
   ],
   [
     'two of three without an answer',
     silent(servers(3), 2, 3),
-    'fail',
-    /^1 of 3 voters healthy; no answer from pr-42-server-2, pr-42-server-3$/,
+    'fail: no-answer',
+    /^1 of 3 .* pr-42-server-2, pr-42-server-3$/,
   ],
-  ['all off', off(servers(3), 1, 2, 3), 'fail', /etcd does not respond on any server/],
-  ['no servers', [], 'fail', /etcd does not respond on any server/],
-  ['an election', servers(3, noLeader), 'fail', /^etcd has no leader: 3 of 3 voters report none$/],
+  ['all off', off(servers(3), 1, 2, 3), 'fail: etcd-down', /./],
+  ['no servers', [], 'fail: etcd-down', /./],
+  ['an election', servers(3, noLeader), 'fail: no-leader', /3 of 3 voters report none$/],
   [
     'a learner',
     servers(3, () => ({ members: members(3).map((one, at) => ({ ...one, learner: at === 2 })) })),
@@ -248,16 +238,16 @@ test.each<[string, NodeAnswer<ServerProbe>[], string, RegExp, number?]>([
       2,
       3,
     ),
-    'fail',
-    /^quorum lost/,
+    'fail: quorum-lost',
+    /0 of 3 .* 2 needed/,
   ],
   [
     'a dead member lists no alarms either',
     servers(3, (_, index) =>
       index === 2 ? { healthy: false, status: null, members: null, alarms: null, errors: ['alarms: x'] } : {},
     ),
-    'fail',
-    /^degraded/,
+    'fail: voters-unhealthy',
+    /2 of 3/,
   ],
   ['a full database', servers(3, (etcd) => withStatus(etcd, { dbSize: 2_000_000_000 })), 'warn', /80 %/],
   [
@@ -303,9 +293,10 @@ test.each<[string, NodeAnswer<ServerProbe>[], string, RegExp, number?]>([
   ],
   ['more than requested', servers(5), 'pass', /^5 voters/, 3],
   ['one, as requested', servers(1), 'warn', /the only server fails/, 1],
-])('%s', (_name, results, status, detail, wanted = 0) => {
+])('%s', (_name, results, outcome, detail, wanted = 0) => {
+  const [status, code] = outcome.split(': ')
   const verdict = evaluateEtcd(results, wanted)
-  expect(verdict).toMatchObject({ status, detail: expect.stringMatching(detail) })
+  expect(verdict).toMatchObject({ status, ...(code && { code }), detail: expect.stringMatching(detail) })
   if (status === 'fail') expect('remedy' in verdict && verdict.remedy).toBeTruthy()
 })
 
@@ -395,7 +386,7 @@ test.each<[string, NodeAnswer<ServerProbe>[], boolean]>([
 
 test('once the machines of a majority no longer exist, the remedy is a recovery', () => {
   expect(evaluateEtcd(without(servers(3, noLeader), 2, 3), 3)).toMatchObject({
-    detail: 'quorum lost: 0 of 3 voters healthy, 2 needed',
+    code: 'quorum-lost',
     remedy: expect.stringMatching(
       /^The machines of pr-42-server-2, pr-42-server-3 no longer exist, .*Run recover\. /,
     ),

@@ -38,8 +38,8 @@ cases('conformance', [
   [
     'one failed',
     () => run(RED, { phase: 'Failed' }),
-    'fail',
-    /^tests failed: 1 of 4 \(\[sig-network\] Services \[It\] should serve a basic endpoint/,
+    'fail: tests-failed',
+    /1 of 4 \(\[sig-network\] Services \[It\] should serve a basic endpoint/,
   ],
   [
     'out of time',
@@ -50,10 +50,10 @@ cases('conformance', [
           phase: 'Failed',
         },
       ),
-    'fail',
-    /^tests failed: 1 of 4; stopped early: suite timeout elapsed$/,
+    'fail: tests-failed',
+    /1 of 4; .* suite timeout elapsed$/,
   ],
-  ['a successful summary of a failed pod', () => run(GREEN, { phase: 'Failed' }), 'fail', /^tests failed/],
+  ['a successful summary of a failed pod', () => run(GREEN, { phase: 'Failed' }), 'fail: tests-failed'],
   [
     'nothing ran',
     () =>
@@ -61,20 +61,20 @@ cases('conformance', [
         'Ran 0 of 7392 Specs in 0.1 seconds',
         'SUCCESS! -- 0 Passed | 0 Failed | 0 Pending | 7392 Skipped',
       ]),
-    'fail',
-    /^could not run: no test ran/,
+    'fail: too-few-tests',
+    /no test/,
   ],
   [
     'no image',
     () => run([], { phase: 'Pending', reason: 'ImagePullBackOff' }),
-    'fail',
-    /^could not run: pod Pending, ImagePullBackOff/,
+    'fail: tests-not-run',
+    /Pending, ImagePullBackOff/,
   ],
   [
     'no summary',
     () => run(['panic: x'], { phase: 'Failed', reason: 'exit code 2 Error' }),
-    'fail',
-    /^could not run: pod Failed, exit code 2/,
+    'fail: tests-not-run',
+    /Failed, exit code 2/,
   ],
-  ['deleted by a user', () => run([], { phase: 'Missing' }), 'fail', /^could not run: pod Missing/],
+  ['deleted by a user', () => run([], { phase: 'Missing' }), 'fail: tests-not-run', /Missing/],
 ])

@@ -13,15 +13,25 @@ test.each([
   [
     'a relay without a node',
     { ...WORKING, answers: false, unready: ['hubble-relay-x on no node: Unschedulable'] },
-    'warn',
-    /^the relay does not respond: hubble-relay-x on no node: Unschedulable$/,
+    'warn: relay-down',
+    /: hubble-relay-x on no node: Unschedulable$/,
   ],
-  ['a refused connection', { ...WORKING, answers: false, error: 'refused' }, 'warn', /not respond: refused$/],
-  ['a node behind a closed port', { ...WORKING, unavailable: ['n3'] }, 'warn', /no flows from n3$/],
-  ['no flows', { ...WORKING, flows: 0 }, 'warn', /shows no flows$/],
-  ['a relay that has just started', { ...WORKING, connected: 0 }, 'warn', /not connected to any node$/],
-])('%s', (_name, found, status, detail) => {
-  expect(evaluateHubble(found)).toMatchObject({ status, detail: expect.stringMatching(detail) })
+  [
+    'a refused connection',
+    { ...WORKING, answers: false, error: 'refused' },
+    'warn: relay-down',
+    /: refused$/,
+  ],
+  ['a node behind a closed port', { ...WORKING, unavailable: ['n3'] }, 'warn: flows-missing', / n3$/],
+  ['no flows', { ...WORKING, flows: 0 }, 'warn: no-flows', /no flows$/],
+  ['a relay that has just started', { ...WORKING, connected: 0 }, 'warn: no-flows', /not connected/],
+])('%s', (_name, found, outcome, detail) => {
+  const [status, code] = outcome.split(': ')
+  expect(evaluateHubble(found)).toMatchObject({
+    status,
+    ...(code && { code }),
+    detail: expect.stringMatching(detail),
+  })
 })
 
 test('without an answer from any server it has failed', async () => {
@@ -30,6 +40,7 @@ test('without an answer from any server it has failed', async () => {
   )
   expect((await runCheck(hubble, gatherFacts(context))).verdict).toMatchObject({
     status: 'fail',
-    detail: expect.stringMatching(/^could not run: no API server responded/),
+    code: 'could-not-run',
+    detail: expect.stringContaining('no API server'),
   })
 })

@@ -18,7 +18,11 @@ const checkSilent = (hasController: boolean) => {
 test('a silent port is only waited for if there is an ingress controller', async () => {
   expect(await checkSilent(true)).toMatchObject({ status: 'warn', temporary: true })
   const verdict = await checkSilent(false)
-  expect(verdict).toMatchObject({ status: 'warn', detail: 'no node responds on 80' })
+  expect(verdict).toMatchObject({
+    status: 'warn',
+    code: 'ingress-down',
+    detail: expect.stringMatching(/ on 80$/),
+  })
   expect(verdict).not.toHaveProperty('temporary')
 })
 
@@ -51,7 +55,7 @@ cases('ingress', [
   [
     'no ingress controller',
     () => evaluateIngress([...exposedTo(80, 'unhealthy'), ...exposedTo(443, 'healthy')], servers),
-    'warn',
-    /^no node responds on 80$/,
+    'warn: ingress-down',
+    / on 80$/,
   ],
 ])

@@ -12,12 +12,18 @@ import { aContext, healthy } from './a-context.ts'
 
 test.each([
   ['enforced', [true, false, false], 'pass', /^isolated pods can reach only each other/],
-  ['not enforced', [true, true, true], 'fail', /succeeded: other → production-1, production-1 → other$/],
-  ['one direction only', [true, false, true], 'fail', /succeeded: production-1 → other$/],
-  ['too strict', [false, false, false], 'fail', /failed: production-1 → production-2$/],
-])('%s', (_name, connected, status, detail) => {
+  [
+    'not enforced',
+    [true, true, true],
+    'fail: denied-connected',
+    /: other → production-1, production-1 → other$/,
+  ],
+  ['one direction only', [true, false, true], 'fail: denied-connected', /: production-1 → other$/],
+  ['too strict', [false, false, false], 'fail: allowed-blocked', /: production-1 → production-2$/],
+])('%s', (_name, connected, outcome, detail) => {
+  const [status, code] = outcome.split(': ')
   const verdict = evaluatePolicies({ connected, end: true })
-  expect(verdict).toMatchObject({ status, detail: expect.stringMatching(detail) })
+  expect(verdict).toMatchObject({ status, ...(code && { code }), detail: expect.stringMatching(detail) })
   expect('remedy' in verdict).toBe(status === 'fail')
 })
 
@@ -46,7 +52,8 @@ test('if a server can’t measure it, the next one is tried; without any the che
   expect(await run(['pr-42-server-1'])).toMatchObject({ status: 'pass' })
   expect(await run([])).toMatchObject({
     status: 'fail',
-    detail: expect.stringMatching(/^could not run: pr-42-server-1 to pr-42-server-3: .*ErrImagePull/),
+    code: 'could-not-run',
+    detail: expect.stringMatching(/: pr-42-server-1 to pr-42-server-3: .*ErrImagePull/),
   })
 })
 
@@ -90,7 +97,8 @@ test('a namespace that can’t be deleted does not stop the next run, and the AP
   expect(asked).toEqual(['POST ns', 'GET ns', `POST ${name}`])
   expect(evaluatePolicies({ connected: [true, false, false], broken, end: true })).toMatchObject({
     status: 'warn',
-    detail: expect.stringMatching(/because metrics.k8s.io\/v1beta1 does not respond$/),
+    code: 'namespaces-stuck',
+    detail: expect.stringContaining('metrics.k8s.io/v1beta1'),
   })
 })
 

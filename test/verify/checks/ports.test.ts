@@ -29,6 +29,7 @@ test('a closed port names both nodes, the port, what needs it, and the cause', (
   const nodes = [answering('server', 1), answering('server', 2), answering('agent', 1, blocked)]
   expect(evaluatePorts(nodes)).toMatchObject({
     status: 'fail',
+    code: 'ports-blocked',
     detail: 'pr-42-agent-1 → pr-42-server-2: TCP 6443 (Kubernetes API), 9345 (RKE2 supervisor), no answer',
     failures: [
       'pr-42-agent-1 → pr-42-server-2: TCP 6443 (Kubernetes API), no answer',
@@ -45,6 +46,7 @@ test('a refused connection is a firewall if the other node listens, and nothing 
   const one = answering('agent', 1, blocked)
   expect(evaluatePorts([answering('server', 1), one, answering('agent', 2)])).toMatchObject({
     status: 'warn',
+    code: 'ports-blocked',
     detail: expect.stringMatching(
       /^pr-42-agent-1 → pr-42-server-1: TCP 10250 \(kubelet\), .*pr-42-agent-2: TCP 4244 \(Hubble\), 10250/,
     ),
@@ -59,7 +61,8 @@ test('what could not be measured has not passed', () => {
   const blocked = [{ ports: [10250], why: 'no answer', to: ['pr-42-agent-2'] }]
   expect(evaluatePorts([answering('server', 1, blocked), off])).toMatchObject({
     status: 'fail',
-    detail: 'no answer from pr-42-agent-2',
+    code: 'no-answer',
+    detail: expect.stringMatching(/ pr-42-agent-2$/),
   })
   const idle = {
     node: aNode('server', 1),
@@ -67,7 +70,8 @@ test('what could not be measured has not passed', () => {
   }
   expect(evaluatePorts([idle, answering('agent', 1)])).toMatchObject({
     status: 'fail',
-    detail: 'could not be measured: RKE2 does not listen on pr-42-server-1',
+    code: 'not-listening',
+    detail: expect.stringMatching(/ pr-42-server-1$/),
   })
   expect(evaluatePorts([answering('server', 1)]).status).toBe('skip')
 })

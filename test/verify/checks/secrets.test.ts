@@ -24,36 +24,38 @@ test.each([
   [
     'new keys on one server, which the others lack until they restart',
     [{ keys: [other], stage: 'reencrypt_finished' }, {}, {}],
-    'fail',
-    /^pr-42-server-2, pr-42-server-3 can’t read Secrets that pr-42-server-1 writes/,
+    'fail: key-missing',
+    /^pr-42-server-2, pr-42-server-3 .* pr-42-server-1 writes/,
   ],
-  ['a second key on one server', [{ keys: [old, other], stage: 'prepare' }, {}], 'warn', /different keys/],
+  ['a second key on one server', [{ keys: [old, other], stage: 'prepare' }, {}], 'warn: keys-differ', /./],
   [
     'an unfinished change of keys',
     [
       { keys: [other, old], stage: 'rotate' },
       { keys: [other, old], stage: 'rotate' },
     ],
-    'warn',
-    /stage rotate$/,
+    'warn: rotation-unfinished',
+    / rotate$/,
   ],
-  ['turned off', [{ enabled: false }, { enabled: false }], 'warn', /^pr-42-server-1, .*are not encrypted/],
-  ['turned off on one server', [{}, { enabled: false }], 'warn', /^pr-42-server-2: /],
+  ['turned off', [{ enabled: false }, { enabled: false }], 'warn: secrets-unencrypted', /^pr-42-server-1, /],
+  ['turned off on one server', [{}, { enabled: false }], 'warn: secrets-unencrypted', /^pr-42-server-2: /],
   [
     'without a configuration',
     [{}, { enabled: false, keys: [], error: 'encryption-config.json: No such file or directory' }],
-    'fail',
+    'fail: keys-unreadable',
     /^pr-42-server-2: encryption-config.json: No such file/,
   ],
-] as const)('%s', (_, servers, status, detail) => {
+] as const)('%s', (_, servers, outcome, detail) => {
+  const [status, code] = outcome.split(': ')
   const verdict = evaluateSecrets(servers.map((change, at) => server(at + 1, change as object)))
-  expect(verdict).toMatchObject({ status, detail: expect.stringMatching(detail) })
+  expect(verdict).toMatchObject({ status, ...(code && { code }), detail: expect.stringMatching(detail) })
 })
 
 test('a server that does not answer', () => {
   const off = { node: aNode('server', 2), reason: 'the machine is stopped' }
   expect(evaluateSecrets([server(1, {}), off])).toMatchObject({
     status: 'fail',
-    detail: 'no answer from pr-42-server-2',
+    code: 'no-answer',
+    detail: expect.stringMatching(/ pr-42-server-2$/),
   })
 })

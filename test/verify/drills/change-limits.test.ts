@@ -56,6 +56,7 @@ const RECORDED = [
 test('the recorded upgrade fails, although its write gap is short', () => {
   expect(evaluate(RECORDED)).toMatchObject({
     status: 'fail',
+    code: 'limit-exceeded',
     detail: [
       'writes refused: 308 of 2883 (10.7 %), above the limit of 100',
       'longest API outage of g-server-2: 165.0 s, above the limit of 120.0 s',

@@ -50,7 +50,8 @@ test('a pod that finds no other agent fails, and the agent is started again', as
   const { context, power } = agentsWith('')
   expect(await loseAgent.run(context, 20)).toMatchObject({
     status: 'fail',
-    detail: expect.stringMatching(/^the pod of pr-42-agent-2 was not started on another agent: timed out/),
+    code: 'pod-not-moved',
+    detail: expect.stringMatching(/pr-42-agent-2 .*: timed out/),
   })
   expect(power.restored).toBe(1)
 })
@@ -58,7 +59,8 @@ test('a pod that finds no other agent fails, and the agent is started again', as
 test('an API outage because of an agent fails', async () => {
   expect(await loseAgent.run(agentsWith('pr-42-agent-1').context, 5)).toMatchObject({
     status: 'fail',
-    detail: 'the API accepted no writes for 6.0 s, although only an agent was lost',
+    code: 'write-gap',
+    detail: expect.stringContaining('6.0 s'),
   })
 })
 

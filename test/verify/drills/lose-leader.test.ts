@@ -77,7 +77,8 @@ test.each([
   )
   expect(await loseLeader.run(context, 20)).toMatchObject({
     status: 'fail',
-    detail: expect.stringMatching(new RegExp(`^not started: .*${why.source}`)),
+    code: 'not-started',
+    detail: expect.stringMatching(why),
   })
   expect(power.cut).toBe(0)
 })
@@ -85,7 +86,8 @@ test.each([
 test('a gap over the limit fails', async () => {
   expect(await loseLeader.run(poweredCluster().context, 5)).toMatchObject({
     status: 'fail',
-    detail: 'writes failed for 6.0 s (limit 5 s)',
+    code: 'write-gap',
+    detail: expect.stringContaining('6.0 s (limit 5 s)'),
   })
 })
 
@@ -125,7 +127,8 @@ test('writes that never resume fail, and the server is started again', async () 
   const verdict = await loseLeader.run(context, 20)
   expect(verdict).toMatchObject({
     status: 'fail',
-    detail: expect.stringMatching(/timed out after 120 s waiting for writes to resume/),
+    code: 'not-recovered',
+    detail: expect.stringMatching(/120 s .* writes to resume/),
   })
   expect(power.restored).toBe(1)
 })
@@ -164,21 +167,24 @@ test('a server that does not come back fails', async () => {
   })
   expect(await loseLeader.run(context, 20)).toMatchObject({
     status: 'fail',
-    detail: expect.stringMatching(/^the cluster has not recovered from the loss of pr-42-server-1/),
+    code: 'not-recovered',
+    detail: expect.stringContaining('pr-42-server-1'),
   })
 })
 
 test.each([
-  ['one server', [aNode('server', 1)], /a cluster with 1 server can’t survive a server failure/],
+  ['one server', [aNode('server', 1)], 'too-few-servers', /1 server/],
   [
     'one is off already',
     [aNode('server', 1), aNode('server', 2), aNode('server', 3, { state: 'stopped' })],
-    /only 2 of 3 servers are running/,
+    'servers-stopped',
+    /2 of 3/,
   ],
-])('refused: %s', async (_name, servers, why) => {
+])('refused: %s', async (_name, servers, code, why) => {
   const { context, power } = poweredCluster(healthy, { nodes: async () => ({ servers, agents: [] }) })
   expect(await loseLeader.run(context, 20)).toMatchObject({
     status: 'fail',
+    code,
     detail: expect.stringMatching(why),
   })
   expect(power.cut).toBe(0)

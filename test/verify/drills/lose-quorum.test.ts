@@ -40,7 +40,8 @@ test('a cluster that does not recover fails, and its data is not given up', asyn
   )
   expect(await loseQuorum.run(context, 20)).toMatchObject({
     status: 'fail',
-    detail: expect.stringMatching(/^the cluster has not recovered from the loss of pr-42-server-1 and/),
+    code: 'not-recovered',
+    detail: expect.stringContaining('pr-42-server-1 and'),
     remedy: expect.stringMatching(/^Start these servers.*etcd recovers once it has a quorum/),
   })
   expect(power.restored).toBe(2)
@@ -49,7 +50,8 @@ test('a cluster that does not recover fails, and its data is not given up', asyn
 test('containers that end with the API fail', async () => {
   expect(await loseQuorum.run(anOutage(7).context, 20)).toMatchObject({
     status: 'fail',
-    detail: '2 of 9 containers exited while etcd had no quorum',
+    code: 'containers-exited',
+    detail: expect.stringMatching(/^2 of 9 /),
   })
 })
 

@@ -23,7 +23,8 @@ test('a zone that does not come back fails', async () => {
   )
   expect(await loseZone.run(context, 20)).toMatchObject({
     status: 'fail',
-    detail: expect.stringMatching(/^the cluster has not recovered from the loss of eu-west-1a/),
+    code: 'not-recovered',
+    detail: expect.stringContaining('eu-west-1a'),
   })
   expect(off.size).toBe(0)
 })
@@ -39,6 +40,7 @@ test('refused if any zone has the majority, even if the leader is in another one
   })
   expect(await loseZone.run(context, 20)).toMatchObject({
     status: 'fail',
-    detail: 'not started: the loss of eu-west-1b would take down 2 of 3 servers, and etcd tolerates 1',
+    code: 'zone-critical',
+    detail: expect.stringMatching(/^not started: .* eu-west-1b .* 2 of 3 .* 1$/),
   })
 })

@@ -26,18 +26,14 @@ test('the leader is cut off from the other servers only', async () => {
   expect(context.scripts.at(-1)).toBe('drill-writer-stop')
 })
 
-test.each<[string, object | Error, number, RegExp]>([
-  [
-    'a write that only one server has',
-    { accepted: true, end: true },
-    20,
-    /accepted a write while it was cut off/,
-  ],
-  ['a long outage', { accepted: false, end: true }, 5, /^writes failed for 6.0 s \(limit 5 s\)/],
-  ['a server without nft', new Error('there is no nft on this server'), 20, /^could not measure: .*no nft/],
-])('fails: %s', async (_, answer, limit, why) => {
+test.each<[string, object | Error, number, string, RegExp]>([
+  ['a write that only one server has', { accepted: true, end: true }, 20, 'split-brain', /^pr-42-server-1 /],
+  ['a long outage', { accepted: false, end: true }, 5, 'write-gap', /6.0 s \(limit 5 s\)/],
+  ['a server without nft', new Error('there is no nft on this server'), 20, 'not-measured', /no nft/],
+])('fails: %s', async (_, answer, limit, code, why) => {
   expect(await partitionServer.run(aPartition(answer).context, limit)).toMatchObject({
     status: 'fail',
+    code,
     detail: expect.stringMatching(why),
   })
 })
@@ -46,7 +42,8 @@ test('a cluster with one server has no peers', async () => {
   const context = aContext(healthy, { nodes: async () => aCluster(1, 1) })
   expect(await partitionServer.run(context, 20)).toMatchObject({
     status: 'fail',
-    detail: 'not started: a cluster with 1 server can’t survive a server failure',
+    code: 'too-few-servers',
+    detail: expect.stringContaining('1 server'),
   })
 })
 

@@ -28,7 +28,8 @@ test('one server after another is restarted, the one that writes last', async ()
 test('writes that fail for too long fail', async () => {
   expect(await restartServers.run(aRollingRestart().context, 5)).toMatchObject({
     status: 'fail',
-    detail: 'writes failed for 6.0 s (limit 5 s)',
+    code: 'write-gap',
+    detail: expect.stringContaining('6.0 s (limit 5 s)'),
   })
 })
 
@@ -38,7 +39,8 @@ test('after a server that does not come back, no other is restarted', async () =
   })
   expect(await restartServers.run(context, 20)).toMatchObject({
     status: 'fail',
-    detail: expect.stringMatching(/^pr-42-server-3 is not back: .*did not start again/),
+    code: 'not-recovered',
+    detail: expect.stringMatching(/^pr-42-server-3 .*did not start again/),
   })
   expect(order).toEqual(['pr-42-server-2', 'pr-42-server-3'])
 })
@@ -47,7 +49,8 @@ test('a cluster with one server is not changed', async () => {
   const context = aContext(healthy, { nodes: async () => aCluster(1, 1) })
   expect(await restartServers.run(context, 20)).toMatchObject({
     status: 'fail',
-    detail: 'not started: a cluster with 1 server can’t survive a server failure',
+    code: 'too-few-servers',
+    detail: expect.stringContaining('1 server'),
   })
   expect(context.scripts).toEqual([])
 })

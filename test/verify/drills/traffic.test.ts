@@ -65,8 +65,9 @@ test.each([
 ])('what was not measured does not pass: %#', (traffic, why) => {
   expect(evaluateTraffic(pass('fine'), traffic, {})).toMatchObject({
     status: 'fail',
+    code: 'not-measured',
     undecided: true,
-    detail: `could not measure: ${why}`,
+    detail: expect.stringContaining(why),
   })
 })
 

@@ -61,9 +61,10 @@ test('a stopped machine, and one that doesn’t answer, are found by their addre
 })
 
 test('no node at all: says why', async () => {
-  await expect(selected([machine('i-9')], answering).find()).rejects.toThrow(
-    /^none of 1 selected machine is an RKE2 node: web \(i-9\): .*no answer$/,
-  )
+  await expect(selected([machine('i-9')], answering).find()).rejects.toMatchObject({
+    code: 'no-nodes',
+    message: expect.stringMatching(/ 1 selected .*: web \(i-9\): .*no answer$/),
+  })
   await expect(selected([machine('i-3')], answering).find()).rejects.toThrow('there is no RKE2 on web (i-3)')
 })
 

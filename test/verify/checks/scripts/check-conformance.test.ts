@@ -174,8 +174,10 @@ test('failed tests are read from the log', async () => {
   const answer = await poll(machine(ended('Failed', 1), { log: LOG }))
   expect(evaluateConformance(answer, { ...SMOKE, leastTests: 4 })).toMatchObject({
     status: 'fail',
-    detail:
-      'tests failed: 1 of 4 ([sig-network] Services [It] should serve a basic endpoint from pods [Conformance])',
+    code: 'tests-failed',
+    detail: expect.stringContaining(
+      '1 of 4 ([sig-network] Services [It] should serve a basic endpoint from pods [Conformance])',
+    ),
   })
 })
 
@@ -297,7 +299,7 @@ test('a log that can’t be read is a failure', async () => {
   const answer = await poll(machine(ended('Succeeded', 0), { log: 'refused' }))
   expect(evaluateConformance(answer, { ...SMOKE, leastTests: 4 })).toMatchObject({
     status: 'fail',
-    detail: expect.stringMatching(/^could not run/),
+    code: 'tests-not-run',
   })
 })
 
@@ -353,9 +355,14 @@ test('the test of host ports on 127.0.0.1 is a known limit, and hides no other f
     const progress = { phase: 'Failed', reason: '', node: 'a', lines, total: 400 }
     return evaluateConformance(progress as Parameters<typeof evaluateConformance>[0], QUICK)
   }
-  expect(verdict(hostPort)).toMatchObject({ status: 'warn', remedy: expect.stringContaining('portmap') })
+  expect(verdict(hostPort)).toMatchObject({
+    status: 'warn',
+    code: 'host-port-limit',
+    remedy: expect.stringContaining('portmap'),
+  })
   expect(verdict(hostPort, '[FAIL] [sig-node] Secrets [It] should patch a secret')).toMatchObject({
     status: 'fail',
+    code: 'tests-failed',
     remedy: expect.stringContaining('The other tests pass'),
   })
 })
