@@ -3,7 +3,7 @@
 # the checksums. Prints `from=VERSION` and `to=VERSION`. Usage: download-releases.sh CHANNEL-OR-VERSION DIRECTORY
 set -euo pipefail
 # shellcheck source=src/platform/nodes/lib/retry.sh
-source "$(dirname "$0")/../../src/nodes/lib/retry.sh"
+source "$(dirname "$0")/../../src/platform/nodes/lib/retry.sh"
 
 # A channel redirects to the page of its release.
 resolve() {

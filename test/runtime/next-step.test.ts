@@ -7,7 +7,7 @@ const NAMED =
   /\b[Rr]un (the (join )?action|provision-nodes|bootstrap-first-server|join-(servers|agents)|install-cilium|verify-ha|teardown|node-logs|bake-image|rke2-action)\b/
 
 /** Descriptions of inputs are read in both places, and the command line's own files are only read there. */
-const OF_ONE_READER = /^src\/(actions|build|cli)\/|inputs\.ts$|^src\/kit\/next-step\.ts$/
+const OF_ONE_READER = /^src\/entry\/|\/(definition|command)\.ts$|inputs\.ts$|^src\/runtime\/next-step\.ts$/
 
 test('no message names an action or a command that its reader may not have', () => {
   const lines = filesOf('src/**.ts')

@@ -156,7 +156,7 @@ ${ROLE}`,
     ],
   )
   expect(report).toMatch(
-    /our values with Tailscale`\n {2}- breaks: the chart refuses them: MTU is called mtu\n {2}- fix: src\/cluster\/cilium\/cilium-values\.ts/,
+    /our values with Tailscale`\n {2}- breaks: the chart refuses them: MTU is called mtu\n {2}- fix: src\/decisions\/cilium\/cilium-values\.ts/,
   )
   expect(report).toMatch(/`npm run upstream -- v1\.36\.99\+rke2r1 --update`/)
 })

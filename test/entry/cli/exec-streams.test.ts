@@ -11,9 +11,9 @@ afterAll(() => rmSync(home, { recursive: true }))
 
 // The command line's part of exec, with real pipes and files. The node runs `cat` or `true`.
 const PROGRAM = `
-import { printOutput } from './src/cli/exec-output.ts'
-import { readStdin } from './src/cli/read-stdin.ts'
-import { surviveLostOutput } from './src/kit/lost-output.ts'
+import { printOutput } from './src/entry/cli/exec-output.ts'
+import { readStdin } from './src/entry/cli/read-stdin.ts'
+import { surviveLostOutput } from './src/runtime/lost-output.ts'
 surviveLostOutput()
 async function main(command) {
   const { input, putBack } = await readStdin({ clock: { sleep: () => new Promise(() => {}) } })

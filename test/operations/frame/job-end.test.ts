@@ -47,7 +47,7 @@ async function job({ settings, status = 'success', ended = true, work, undo, mea
     prepare: undefined,
     isShort: () => true,
     plan: async () => ({ steps: [] }),
-    work: () => ({ phases, mayDelete: true, onFailure: holdOnFailure }),
+    work: () => ({ phases, mayDelete: true, onFailure: holdOnFailure, explainsFailure: true }),
   }
   const { clusterName, rke2Version, artifactUrl } = room.context.spec
   const given = {
