@@ -24,7 +24,7 @@ export interface Context<Spec extends ClusterRef = ClusterSpec> {
   readonly clock: Clock
   readonly log: Log
   readonly signal: AbortSignal
-  /** How the settings of this run differ from those of the cluster, which `spec` has. Undefined for a run without settings. */
+  /** What this run changes in the cluster's settings; `spec` has the result. Undefined for a run without settings. */
   readonly changes?: SettingChanges
   /** The saved cluster that this one is a copy of, until it has started for the first time. */
   readonly copy?: CopySource | undefined

@@ -2,12 +2,12 @@ import type { Context } from './context.ts'
 
 /** A step that creates or changes something. It is idempotent: it checks first what is done already. */
 export interface Phase {
-  /** Its name in the log and of its action. */
+  /** The name of the phase in the log, and of its action. */
   readonly name: string
   run(context: Context): Promise<void>
 }
 
-/** A function is work that is too small for a line of its own on the screen. */
+/** A plain function stands for work that is too small for its own line on the screen. */
 export type Phases = readonly (Phase | ((context: Context) => Promise<unknown>))[]
 
 /** Runs phases one after another. */
@@ -41,7 +41,7 @@ export async function runPhase<Own extends Pick<Context, 'log' | 'clock' | 'sign
     end('done')
     return result
   } catch (error) {
-    // The error itself is reported once, at the end of the run. It stops the phases that run at the same time.
+    // The error itself is reported once, at the end of the run. The error also stops the phases that run at the same time.
     end('failed')
     throw error
   }
@@ -54,7 +54,7 @@ export type Step = Work | { readonly if: 'always' | 'failure'; readonly run: Wor
 
 /**
  * Runs steps one after another.
- * @throws the first error, after the remaining steps: one that cleans up must not hide the cause
+ * @throws the first error, after the remaining steps: a cleanup step must not hide the cause
  */
 export async function runSteps(steps: readonly Step[]): Promise<void> {
   const errors: unknown[] = []

@@ -7,7 +7,7 @@ import type { ClusterRef, Context } from './context.ts'
 /** How far a cluster has come. `replaced`: it had started and was lost, and the restore that takes its place is not finished. */
 export type Progress = 'new' | 'started' | 'replaced'
 
-// A deployment may overwrite a parameter, but not delete it.
+// Stored in place of the kubeconfig, because the role that deploys may overwrite a parameter but not delete it.
 const LOST = 'lost'
 
 type Reach = { readonly aws: Pick<Context['aws'], 'ssm'>; readonly spec: ClusterRef }
@@ -27,11 +27,11 @@ export async function readProgress({ aws, spec }: Reach): Promise<Progress> {
 export const hasStarted = async (context: Reach): Promise<boolean> =>
   (await readProgress(context)) === 'started'
 
-/** Gives up the kubeconfig of a cluster that has lost all servers. */
+/** Invalidates the kubeconfig of a cluster that has lost all servers. */
 export const markReplaced = ({ aws, spec }: Pick<Context, 'aws' | 'spec'>): Promise<void> =>
   replaceSecret(aws.ssm, { name: names.kubeconfig(spec.clusterName), value: LOST, kmsKey: spec.kmsKey })
 
-/** An empty cluster must not take the place of one whose data is lost. */
+/** The error for a cluster whose data is lost: an empty cluster must not take its place. */
 export const lostCluster = ({
   spec: { clusterName, backupTo = 's3://BUCKET/FOLDER' },
   changes,

@@ -9,7 +9,7 @@ import { textOrFile } from '../runtime/read-text-file.ts'
 
 /** What the user has set in a run. */
 export interface Requested {
-  /** Without defaults. */
+  /** The settings that the user gave, without defaults. */
   readonly chosen: KnownSettings
   /** All settings that the action has as inputs. */
   readonly names: readonly string[]

@@ -91,7 +91,7 @@ async function checkMirror(
     )
 }
 
-/** A mirror may be for the nodes only: then it has a private name or address, or a firewall lets no answer through. */
+/** Whether an unreachable mirror looks misconfigured. One meant only for the nodes has a private name or address, or a firewall drops the request. */
 const isMistake = (error: unknown, host: string): boolean =>
   !isPrivateHost(host) &&
   (error instanceof UserError || ['ENOTFOUND', 'ECONNREFUSED'].includes((error as { code: string }).code))

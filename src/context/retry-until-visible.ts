@@ -10,11 +10,11 @@ import type { Context } from './context.ts'
 // AWS recommends retries for up to a minute (EC2 API, eventual consistency); half as much again to be safe.
 const CONSISTENCY_SECONDS = 90
 
-// For the last probe, which begins at the timeout.
+// Extra time for the last probe, which begins at the timeout.
 const LAST_PROBE_MS = 15_000
 
 interface TimedWait<T, Own> extends Pick<Wait<T>, 'what' | 'timeoutError'> {
-  /** @param own its runner cancels a script that outlasts the timeout. A script that must not be interrupted uses the outer context. */
+  /** @param own a context whose runner cancels a script that outlasts the timeout. A script that must not be interrupted uses the outer context. */
   probe: (secondsLeft: number, own: Own) => Promise<Probe<T>>
   next?: string
 }
@@ -52,7 +52,7 @@ export function awaitWithinTimeout<
   })
 }
 
-/** For `work` that finds a new resource missing from a list, where AWS reports no error. */
+/** Thrown by `work` when a new resource is missing from a list, a case in which AWS itself reports no error. */
 export class NotListedError extends Error {
   override message = 'AWS does not list everything yet'
 }

@@ -13,9 +13,9 @@ const answer = z.record(z.string(), reportedVersion)
 const serverVersions = defineScript({ name: 'server-versions', body, answer, timeoutSeconds: 30 })
 
 /**
- * Returns a context whose servers have the version that runs on them. Their tags have the one that they were launched with, and RKE2 may have
- * been upgraded since. Agents, and servers without a Node, have that of the oldest server, which a repair installs there.
- * While no API answers, the tags count.
+ * Returns a context whose servers have the version that runs on them. Their tags have the version that they were launched with, and RKE2 may have
+ * been upgraded since. Agents, and servers without a Node, get the version of the oldest server, which a repair installs there.
+ * If no API server answers, the versions in the tags are used.
  */
 export async function withRunningVersions<Reach extends Pick<Context, 'nodes' | 'runner'>>(
   context: Reach,

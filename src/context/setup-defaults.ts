@@ -3,8 +3,8 @@ import { findSetup } from '../platform/aws/find-setup.ts'
 import type { Context } from './context.ts'
 
 /**
- * What a run takes from the stack of `setup`, if it has one of its roles: the key, which only a new cluster gets and then keeps, and the
- * boundary. The boundary is not stored, because it belongs to the role of the run.
+ * Adds the defaults from the stack of `setup`, if the run uses one of its roles: the KMS key, which only a new cluster gets and then keeps, and the
+ * permissions boundary. The boundary is not stored, because it belongs to the role of the run.
  * @param isNew whether the cluster has no secrets that machines read
  */
 export async function withSetupDefaults(

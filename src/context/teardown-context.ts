@@ -13,11 +13,11 @@ export interface TeardownContext {
   /** Seconds for all waits together. */
   readonly timeout: number
   readonly reason: Reason
-  /** The input of that name, if it was given. */
+  /** The input `protect`, if it was given. */
   readonly protect?: boolean | undefined
 }
 
-/** A teardown that the door has allowed. */
+/** A teardown that destroy.ts has permitted. */
 export type Permitted = TeardownContext & { readonly permit: Permit }
 
 /** A teardown in progress. */

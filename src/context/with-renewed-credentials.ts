@@ -6,7 +6,7 @@ import type { Context } from './context.ts'
 const testsContinue = () =>
   `If they expire, the tests continue in the cluster but their result is not collected. In that case, run ${step('verify-ha')} again.`
 
-/** Does work that takes hours, while the credentials of a job are valid for one. Expired ones are renewed if the job may do so. */
+/** Runs work that takes hours, although a job's credentials last one hour. Expired credentials are renewed if the job is allowed to. */
 export async function withRenewedCredentials<Result>(
   context: Context,
   env: NodeJS.ProcessEnv,

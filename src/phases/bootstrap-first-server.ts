@@ -125,7 +125,7 @@ async function resume(
 
 /**
  * Installs, configures and starts the first server. Does not wait for it.
- * @param options.withManifests false for a cluster that has had its manifests: they would undo changes made with kubectl
+ * @param options.withManifests false for a cluster that already got its manifests: applying them again would undo changes made with kubectl
  */
 export async function startFirst(
   context: Context,

@@ -35,7 +35,7 @@ export const joinAgents: Phase = {
   },
 }
 
-/** Only a warning, as all workloads may tolerate the taints. But RKE2's own add-ons don't. */
+/** Warns if every node is tainted. That is no error, as all workloads may tolerate the taints, but RKE2's own add-ons don't. */
 function warnAboutTaints({ spec, log }: Context): void {
   if (![spec.serverTaints, ...agentGroups(spec).map(({ taints }) => taints)].every(blocksPods)) return
   log.warning(

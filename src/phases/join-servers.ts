@@ -33,7 +33,7 @@ export const joinServers: Phase = {
   name: 'join-servers',
   async run(context) {
     const { servers: all } = await settledNodes(context, ['server'])
-    // One that is being removed may have left etcd, and must not come back.
+    // A server that is being removed may have left etcd, and must not come back.
     const servers = all.filter(({ leaving }) => !leaving)
     if (!servers.length) throw noMachines(context.spec.clusterName)
     const stopped = servers.filter((server) => server.state !== 'running')
@@ -65,7 +65,7 @@ export const joinServers: Phase = {
 }
 
 interface ProbedServer extends ServerState {
-  /** A Node of its name may be its own. */
+  /** The server may register any moment, so a Node with its name may belong to it. */
   readonly mayRegister: boolean
   /** Its rke2-server is active. */
   readonly up: boolean
@@ -120,7 +120,7 @@ async function restart(context: Context, down: readonly ClusterNode[]): Promise<
 
 /**
  * After a cluster reset, etcd has no members without machines, but their Nodes stay, and RKE2 would reject new machines with their names.
- * Deleting the Node of a member would remove it from etcd, so that of a remaining one stays.
+ * Deleting the Node of a member would remove it from etcd, so the Node of a remaining member stays.
  */
 async function deleteFormerNodes(
   context: Context,

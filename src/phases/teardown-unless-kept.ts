@@ -54,7 +54,7 @@ export async function teardownUnlessKept(context: RunTeardown): Promise<Teardown
   return context.leavesRestToSweep ? teardownExpired(permitted, found) : teardown(permitted)
 }
 
-/** Tags while it deletes: machines that wait for tags cost money. */
+/** Marks the resources as expired while it deletes them, not before: machines cost money while they wait for tags. */
 async function teardownExpired(context: Permitted, found: readonly Found[]): Promise<Teardown> {
   const { aws, clock, log, reason } = context
   const expired = tagFound(
@@ -71,7 +71,7 @@ async function teardownExpired(context: Permitted, found: readonly Found[]): Pro
   }
 }
 
-/** A hold tags every resource that takes tags. */
+/** Why hold-on-failure keeps the cluster; undefined if it doesn't. A hold tags every resource that takes tags. */
 async function holdReason(
   { aws, clock, cluster, run }: RunTeardown,
   found: readonly Found[],

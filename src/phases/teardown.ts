@@ -48,7 +48,7 @@ const CONSISTENCY_SECONDS = 60
  * @throws ClusterKeptError if it is protected; UserError or AggregateError when something is left or could not be deleted
  */
 export async function teardown(given: TeardownContext | Permitted): Promise<Teardown> {
-  // Don't wait for it: resources that cost money go first.
+  // The report is not awaited, because deleting resources that cost money comes first.
   void reportCaller(given).catch(() => undefined)
   const context = { ...given, permit: 'permit' in given ? given.permit : await permitDeletion(given) }
   const prepared = await prepareDeletion(context)
@@ -69,7 +69,7 @@ export async function planTeardown(context: Permitted): Promise<Teardown> {
 
 type PreparedDeletion = VolumeClues & { readonly search: Search }
 
-/** Does what needs the cluster's machines: restores the user's own, and reads what nothing shows after the deletion. */
+/** Does what needs the cluster's machines: restores the user's own, and reads what can't be found out after the deletion. */
 export async function prepareDeletion(context: Permitted): Promise<PreparedDeletion> {
   await restoreMachines(context)
   const search = await retryOutage(context, 'EC2 to list machines', () => searchOf(context))
@@ -77,7 +77,7 @@ export async function prepareDeletion(context: Permitted): Promise<PreparedDelet
   return { search, untagged, startedAt: await findClusterStart(context.aws, context.cluster) }
 }
 
-/** Deletes a cluster as `teardown` does, without the warning about detached volumes: a sweep has one for all clusters. */
+/** Deletes a cluster as `teardown` does, without the warning about detached volumes: a sweep warns once for all clusters. */
 export async function removeCluster(
   context: Permitted,
   { search, untagged }: PreparedDeletion,
@@ -92,7 +92,7 @@ export async function removeCluster(
   } finally {
     await warnAboutUntaggedVolumes(context, untagged)
     await warnAboutSnapshots(context)
-    // In the cluster's own VPC they block the deletion, and are reported with what else does.
+    // In the cluster's own VPC foreign load balancers block the deletion, and are reported with the other blockers.
     const blocking = dependents.map(({ command }) => command)
     warnAboutForeignBalancers(
       context,

@@ -28,7 +28,7 @@ export interface LeaseContext {
   readonly log: Log
   readonly signal: AbortSignal
   readonly run: RunIdentity
-  /** The user’s own: a company’s policy may demand them for every parameter. */
+  /** The user's tags. A company's policy may require them on every parameter. */
   readonly tags?: Tags
 }
 
@@ -49,7 +49,7 @@ export class ClusterBusyError extends UserError {}
 
 /** A lease that this process holds. */
 export interface HeldLease extends OwnLease {
-  /** When it was last written, in milliseconds since the epoch. */
+  /** When the lease was last written, in milliseconds since the epoch. */
   writtenAt: number
 }
 
@@ -92,7 +92,7 @@ async function tryAcquire(
   if (holder) return { holder }
   const number = (leases.at(-1)?.number ?? 0) + 1
   const text = textOf(context)
-  // Another run was quicker: its lease is evaluated once it is listed.
+  // Another run was quicker: the next attempt sees its lease, once that is listed.
   if (!(await createLease(aws.ssm, cluster, { number, text, tags: tagsOf(context) }))) return undefined
   const others = (await readLeases(aws.ssm, cluster)).filter((one) => one.number !== number)
   // The first list may have been outdated.

@@ -5,7 +5,7 @@ import { deleteParameters, findParameters } from '../../platform/aws/parameters.
 import { UserError } from '../../runtime/errors.ts'
 import type { LeaseContext } from './acquire-lease.ts'
 
-/** Deletes a cluster's leases if one is invalid or too long. A pull request can write any, and so could keep the sweep out forever. */
+/** Deletes a cluster's leases if one is invalid or too long. A pull request can write any lease, and so could keep the sweep out forever. */
 export async function deleteForgedLeases({
   aws,
   cluster,
@@ -13,7 +13,7 @@ export async function deleteForgedLeases({
   const isAnyForged = await readLeases(aws.ssm, cluster).then(
     (leases) => leases.some(isForged),
     (error: unknown) => {
-      // An error of AWS has a cause.
+      // An error from AWS has a cause, so a UserError without one means an unreadable lease.
       if (error instanceof UserError && !error.cause) return true
       throw error
     },

@@ -52,7 +52,7 @@ export async function withLease<Result>(
 const ownLeases = async ({ cluster, aws, run }: LeaseContext): Promise<Lease[]> =>
   (await readLeases(aws.ssm, cluster)).filter(({ text }) => text.run === run.id)
 
-/** Whether this run holds the lease, also an expired one: it is this run's until another run takes it over. */
+/** Whether this run holds the lease. An expired lease counts until another run takes it over. */
 export const hasLease = async (context: LeaseContext): Promise<boolean> =>
   (await ownLeases(context)).length > 0
 
@@ -102,17 +102,17 @@ async function write(
   held.writtenAt = clock.now()
 }
 
-// A list of Parameter Store may be outdated, and that must not stop a run: several have to agree.
+// Parameter Store may return an outdated list, which must not stop a run. So several reads have to agree.
 const READS = 3
 const BETWEEN_READS_MS = 1_000
 
-/** Whether another run holds the cluster now, or nobody, as after its deletion. */
+/** How the lease was lost: to another run, or by deletion, as with its cluster. Undefined if this run still holds it. */
 async function findLoss({ aws, cluster, clock }: LeaseContext, held: HeldLease): Promise<Loss> {
   const isNew = clock.now() - held.writtenAt < (RENEW_SECONDS * 1000) / 2
   for (let read = 1; ; read++) {
     const loss = lossOf(held, await readLeases(aws.ssm, cluster))
     if (!loss || read === READS) return loss
-    // It may not be listed yet.
+    // A lease that was just written may not be listed yet.
     if (isNew && loss === 'gone') return undefined
     await clock.sleep(BETWEEN_READS_MS)
   }

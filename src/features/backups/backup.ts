@@ -9,7 +9,7 @@ import { settingOf, step } from '../../runtime/next-step.ts'
 import { assertBucketExists, reportSchedule } from './phases/configure-backups.ts'
 import { takeBackup } from './phases/take-backup.ts'
 
-/** Takes a backup now. The cluster keeps its place and schedule. */
+/** Takes a backup now. The cluster remembers the destination and the schedule. */
 export const backup: Operation<Parsed, Plan, 'backup' | 'objects'> = {
   name: 'backup',
   tolerates: ['removal', 'drill', 'settings'],

@@ -21,7 +21,7 @@ type Inputs = Parsed<{
 }>
 type Output = 'image-id' | 'rke2-version' | 'expires-at'
 
-// Longer than it takes, so that the machine deletes itself only when the run was killed. In seconds.
+// Longer than baking takes, so that the machine deletes itself only when the run was killed. In seconds.
 const MACHINE_TTL = 2 * 3600
 
 /** Makes an image, and deletes everything else that it has created. */

@@ -27,7 +27,7 @@ import { createImage, findBakedImages } from './platform/baked-images.ts'
 import { findImage } from './platform/find-image.ts'
 
 /**
- * What the image will be made of: a channel and the name of an operating system stand for something else tomorrow.
+ * Resolves what the image is made of to exact versions, because a channel and the name of an operating system change their meaning over time.
  * @throws UserError when a setting is invalid
  */
 export async function chooseRecipe({ aws, spec, signal }: Context): Promise<Omit<Recipe, 'imported'>> {
@@ -65,7 +65,7 @@ export async function bakeImage(context: Context, baking: Baking): Promise<Baked
 /** @returns the name of the image, which is not available yet */
 async function imageOfNewMachine(context: Context, { recipe, lifetime }: Baking): Promise<string> {
   const { aws, clock, log, run, spec } = context
-  // The exact versions, and so never a baked image.
+  // With an exact image id, the machine never starts from a baked image.
   const exact = { ...spec, rke2Version: recipe.rke2Version, image: recipe.baseId }
   await runPhases([provisionNodes], { ...context, spec: exact })
   const [machine] = (await context.nodes()).servers
@@ -94,7 +94,7 @@ async function imageOfNewMachine(context: Context, { recipe, lifetime }: Baking)
   return name
 }
 
-/** @throws UserError when EC2 gives the image up, or needs longer than the timeout */
+/** @throws UserError when EC2 fails to create the image, or needs longer than the timeout */
 async function awaitImage(context: Context, name: string): Promise<BakedImage> {
   const { aws, clock, log } = context
   const image = await awaitWithinTimeout<BakedImage>(context, {

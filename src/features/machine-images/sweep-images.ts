@@ -22,7 +22,7 @@ import { findBakedImages, findImageSnapshots, type ImageSnapshot } from './platf
 
 export interface ImageContext extends Omit<TeardownContext, 'cluster' | 'reason'> {
   readonly dryRun: boolean
-  /** Names of saved clusters that are deleted before their time. */
+  /** Names of saved clusters to delete before they expire. */
   readonly unwanted?: readonly string[]
 }
 
@@ -93,7 +93,7 @@ async function decideBaked(context: ImageContext): Promise<Decided[]> {
 async function decideSaved(context: ImageContext): Promise<Decided[]> {
   const { aws, clock, log, unwanted = [] } = context
   const now = clock.now()
-  // Before the saves: one that ends in between must not look abandoned.
+  // Read before the saves are listed: a save that ends in between must not look abandoned.
   const running = (await findInstances(aws.ec2, {})).flatMap(({ node }) => node?.saving ?? [])
   const [saves, snapshots] = await Promise.all([findSaves(aws), findImageSnapshots(aws.ec2, tagKeys.saved)])
   for (const name of unwanted)
@@ -143,7 +143,7 @@ async function sweepOne(
     return result
   }
   if (fault) {
-    // Somebody wants to keep it, which must not fail every scheduled sweep.
+    // Somebody has protected the image, which must not fail every scheduled sweep.
     if (context.unwanted?.some((name) => id.startsWith(`${name}/`)))
       failures.push(new UserError(`delete-saved: no part of ${id} was deleted: ${fault}`))
     else log.warning(`${id} (${content}) stays: ${fault}`)

@@ -30,7 +30,7 @@ const save: Operation<Inputs, Plan, Output> = {
   name: 'save',
   finishes: ['save'],
   tolerates: ['settings'],
-  // Its deletion may have been interrupted.
+  // An earlier run may have saved the cluster, and been interrupted while deleting it.
   mayBeMissing: true,
   reportsCluster: false,
   async plan(context, inputs) {

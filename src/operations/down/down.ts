@@ -46,7 +46,7 @@ export async function runTeardown(
   output('removed', JSON.stringify(removed))
 }
 
-/** A teardown leaves saves alone, so it names those that the user may take for deleted. The role need not be allowed to list them. */
+/** A teardown leaves saves alone, so this names the saves that the user may think are deleted. It also works if the role may not list them. */
 async function reportSaves({ aws, log }: Pick<Context, 'aws' | 'log'>, cluster: string): Promise<void> {
   const saves = await findSaves(aws).catch((error: unknown) => {
     if (isUnexpectedRefusal(error))

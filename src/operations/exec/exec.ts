@@ -34,16 +34,16 @@ export interface ExecOptions {
 
 /** A program with its arguments, or an interpreter and its script. */
 export interface UserCommand extends Pick<CommandRequest, 'arguments' | 'script'> {
-  /** Without it, stdin is /dev/null. */
+  /** Without input, stdin is /dev/null. */
   readonly input?: Input | undefined
   /** Whether a file or a program gets the output of a single node, which may then be larger. */
   readonly isCopy?: boolean
 }
 
 const MIB = 1024 * 1024
-// For each stream. The output of all nodes is in memory.
+// Limits for each stream, because the output of all nodes is held in memory.
 const MAX_BYTES = { ofNode: MIB, ofCopy: 16 * MIB, ofAll: 32 * MIB }
-// After the timeout, for a node to end the command and say so.
+// Time after the timeout for a node to stop the command and report that.
 const GRACE_SECONDS = 60
 const COPY_SECONDS = 600
 const STOP_SECONDS = 30
@@ -161,7 +161,7 @@ function awaitEnd(context: Context<ClusterRef>, request: CommandRequest, nodes: 
   })
 }
 
-/** With a signal of its own, because that of the run is aborted. */
+/** Stops the command on the nodes. Uses a new signal, because the run's signal may be aborted. */
 async function stop(
   spec: ClusterRef,
   kit: ContextKit,

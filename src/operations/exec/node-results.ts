@@ -6,7 +6,7 @@ export interface NodeResult {
   readonly node: string
   /** `unknown`: the command may have run or not, and may still run. */
   readonly status: 'exited' | 'timed-out' | 'unknown'
-  /** Null unless it has exited. */
+  /** Null unless the command has exited. */
   readonly exitCode: number | null
   readonly stdout: string
   readonly stderr: string
@@ -21,7 +21,7 @@ export interface NodeResult {
   readonly reason?: string
 }
 
-/** As with timeout(1) and ssh(1). docker run has 125 for a failure of its own. */
+/** 124 and 255 follow timeout(1) and ssh(1). 125 is what docker run returns for a failure of its own. */
 export const EXIT_CODES = { 'timed-out': 124, incomplete: 125, unknown: 255 } as const
 
 const exitCodeOf = ({ status, exitCode, omittedBytes }: NodeResult): number =>

@@ -48,7 +48,7 @@ export async function sendInput(
     await run(context, decryptInput(id, parts.length, some), some)
 }
 
-/** The same for a command that runs already. Gives up when it has `ended`. */
+/** Sends input to a command that is already running. Gives up when `ended` is aborted. */
 export async function sendLateInput(
   context: Context<ClusterRef>,
   id: string,

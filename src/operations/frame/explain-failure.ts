@@ -8,7 +8,7 @@ import { OUTCOME } from '../../runtime/events.ts'
 import { hasCause, logText, podHeadline, podLines, podSummary } from '../../verify/report/pod-report.ts'
 import type { JobRecord } from './job-record.ts'
 
-// The deletion waits for it.
+// Kept short, because the deletion of the cluster waits for this report.
 const MAX_SECONDS = 45
 // Five parts of Run Command's output, which are read in two rounds.
 const QUERY = { maxLines: 200, maxPacked: 85_000, withinSeconds: 20 }

@@ -32,7 +32,7 @@ export async function runKubeconfig(
   await exportAccess(access, file, { ...kit, log: kit.log.scoped('api-access') })
 }
 
-/** `: did you mean "staging"?`, or empty. The role need not be allowed to list machines. */
+/** `: did you mean "staging"?`, or empty. Also empty if the role may not list machines. */
 async function suggestCluster({ ec2 }: AwsClients, cluster: string): Promise<string> {
   const names = clustersIn(await findInstances(ec2, {}).catch(() => [])).map(({ name }) => name)
   return names.includes(cluster) ? '' : didYouMean(cluster, names)

@@ -37,11 +37,11 @@ export interface ListedCluster {
   readonly topology: string
   readonly servers: number
   readonly agents: number
-  /** How many of them are not running. */
+  /** How many of its machines are not running. */
   readonly notRunning: number
   /** The newest of `rke2Versions`; empty if it has no servers. */
   readonly rke2Version: string
-  /** Of all nodes, the oldest first. Several while an upgrade is not finished. */
+  /** The versions on all nodes, the oldest first. There are several while an upgrade is not finished. */
   readonly rke2Versions: readonly string[]
   readonly createdAt: number
   /** When a sweep may delete it. */
@@ -88,7 +88,7 @@ async function findOldestParameters({ aws, log }: ListContext) {
   )
 }
 
-// Not those of leases and saves, which have a dot too.
+// Doesn't match the parameters of leases and saves, whose names also have a dot.
 const CLUSTER_IN_NAME = new RegExp(`^${OWN_PATH}(?:settings\\.)?([^/.]+)/`)
 
 async function describe(
@@ -133,7 +133,7 @@ const versionsScript = defineScript({
   timeoutSeconds: 30,
 })
 
-/** The machines, and the versions that run on them. While no API answers, the tag of the first server counts. */
+/** The machines, and the versions that run on them. If no API server answers, the tag of the first server is used. */
 async function nodesOf({ aws, clock, signal }: ListContext, cluster: string) {
   const limited = anySignal(signal, AbortSignal.timeout(ANSWER_MS))
   const found = clusterNodes(await findMachines(aws, cluster))

@@ -9,10 +9,10 @@ import { logTitle, podHeadline, podLines, podSummary } from '../../verify/report
 import { CLUSTER_FOLDER } from './diagnosis-files.ts'
 
 export interface PodDiagnosis {
-  /** For the log and summary.txt. */
+  /** Text for the log and summary.txt. */
   readonly lines: readonly string[]
   readonly markdown: string
-  /** For the folder of the cluster. */
+  /** Files for the folder of the cluster. */
   readonly files: CollectedFiles['files']
 }
 

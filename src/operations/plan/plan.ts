@@ -66,11 +66,11 @@ export async function runPlan(
 interface PlannedSteps {
   readonly command: 'up' | 'scale' | 'upgrade'
   readonly steps: readonly string[]
-  /** Why it would refuse, or why its steps are unknown: a role that only plans may not run commands on nodes. */
+  /** Why the command would refuse, or why its steps are unknown: a role that only plans may not run commands on nodes. */
   readonly fault?: string
 }
 
-/** The steps of each command that has something to do for these settings. @param context that of `up` */
+/** The steps of each command that has something to do for these settings. @param context the context of `up` */
 async function planSteps(opened: Context, context: Context, { chosen }: Requested): Promise<PlannedSteps[]> {
   if (!(await context.nodes()).servers.length) return []
   const version = 'rke2-version' in chosen ? context.spec.rke2Version : undefined

@@ -92,7 +92,7 @@ function reasonOf(error: unknown): string {
   return `IAM’s simulator cannot be used: ${messageOf(error)}`
 }
 
-/** Without denials of calls that EC2 allowed with DryRun: it checks the whole request, the simulator only a part. */
+/** Drops the denials of calls that EC2 allowed with DryRun: EC2 checks the whole request, the simulator only a part. */
 export function withoutRefuted(
   rights: SimulatedRights,
   calls: readonly { readonly call: string; readonly allowed: boolean | undefined }[],

@@ -14,7 +14,7 @@ import { runWhenFree } from './survey-servers.ts'
 
 type RecoveryPermit = ReturnType<typeof permitRecovery>
 
-/** From a plan to a cluster that servers can join. No data change before all are copied, and none are dropped before the cluster works again. */
+/** The phases that lead to a cluster that servers can join. No data is changed before all of it is copied, and none is dropped before the cluster works again. */
 export const recoveryPhases = (plan: RecoveryPlan, permit: RecoveryPermit): Phase[] => [
   ...(plan.reset
     ? [saveCopies([plan.source, ...plan.outdated]), resetEtcd(plan.source, plan.lost, permit)]
@@ -67,7 +67,7 @@ const forgetMembers = ({ source, outdated, lost }: RecoveryPlan, permit: Recover
   async run(context) {
     for (const server of outdated)
       answersOf([await runWhenFree(context, permit.dropData(server), server.node)])
-    // A Node with the name of a replacement may be its own: join-servers finds that out.
+    // A Node with the name of a replacement may belong to that replacement: join-servers finds that out.
     const nodes = allNodes(await context.nodes())
     const gone = lost.filter((name) => !nodes.some((node) => node.name === name))
     await deleteNodesByName(context, gone, source.node)

@@ -77,7 +77,7 @@ export interface Sweep {
  * @throws UserError when no AWS service answers
  */
 export async function sweep(context: SweepContext): Promise<Sweep> {
-  // Don't wait for it: resources that cost money go first.
+  // The report is not awaited, because deleting resources that cost money comes first.
   void reportCaller(context).catch(() => undefined)
   const clusters: SweptCluster[] = []
   // Hybrid nodes can only be listed by cluster.
@@ -117,7 +117,7 @@ export async function sweep(context: SweepContext): Promise<Sweep> {
 
 type LimitedContext = SweepContext & { readonly limit: AgeLimit | undefined }
 
-/** Collected from cluster to cluster. */
+/** What a sweep collects across all clusters. */
 interface SweepResults {
   readonly volumeClues: VolumeClues[]
   readonly failures: unknown[]
@@ -150,7 +150,7 @@ async function sweepOne(
       ? { spent: await costSoFar(context, name) }
       : {}
   const result = { ...cluster, ...decided, ...spent, resourceNames: namesByKind(found), removed: false }
-  // Whether it is deleted is known only with its lease.
+  // A deletion is reported later: whether it happens is known only once the lease is acquired.
   if (dryRun || decided.decision !== 'remove') reportDecision(context, result)
   if (dryRun && decided.decision === 'remove') await planRestore({ ...context, cluster: name })
   if (!dryRun && decided.decision !== 'remove' && isHeldLonger(cluster, clock.now()))
@@ -210,7 +210,7 @@ function assertNoHoldHidden(failedSearches: readonly FailedSearch[]): void {
   if (hidden) throw hidden.failure
 }
 
-/** An idle lease does not save an expired cluster; one that a run works under does. */
+/** An idle lease does not save an expired cluster; a working run's lease does. */
 const LEASE = { onBusy: 'fail', timeout: 0, idleSeconds: 0, ignoreIdle: true } as const
 
 async function deleteCluster(
@@ -237,7 +237,7 @@ async function deleteCluster(
     reportDecision(context, result)
     return { ...result, resourceNames, removed: true }
   } catch (error) {
-    // It had expired, but a run is working on it, or has moved the expiry.
+    // The cluster had expired, but a run is working on it, or has moved the expiry.
     if (error instanceof ClusterBusyError || error instanceof ClusterKeptError) {
       const kept = { ...result, decision: 'keep' as const, why: error.message }
       reportDecision(context, kept)

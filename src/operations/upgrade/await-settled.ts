@@ -75,7 +75,7 @@ export async function awaitStillCalm(context: Context, server: ClusterNode): Pro
   )
 }
 
-// RKE2 v1.35.0 needed 67 s.
+// A restart of RKE2 v1.35.0 took 67 s.
 const RESTART_SECONDS = 180
 
 /** Waits for a server that an upgrade was restarting when it was killed. @throws UserError with the log of one that does not come back */

@@ -58,7 +58,7 @@ export function stoppedAt(names: readonly string[], stop: Stop): UserError {
 }
 
 /**
- * The error of an upgrade whose settings were taken back on these nodes.
+ * The error of an upgrade whose settings were rolled back on these nodes.
  * @param isPending whether the settings stay stored, as other nodes may have them
  */
 export const takenBackAt = (names: readonly string[], stop: Stop, isPending: boolean): UserError =>

@@ -13,12 +13,12 @@ import { awaitBack, awaitCalm, awaitStillCalm } from './await-settled.ts'
 import { withRollback } from './rollback.ts'
 
 export interface StepOptions {
-  /** Exact. */
+  /** The exact version of RKE2. */
   readonly version: string
   /** What the servers run after the step. */
   readonly serverVersions: readonly string[]
   readonly config: Readonly<Record<Role, ConfigChange>>
-  /** Ends the wait for pods to leave. After that the step is finished. */
+  /** Ends the wait for pods to leave. Once they have left, the step runs to its end. */
   readonly cancelled: AbortSignal
   /** The input `drain-timeout`. */
   readonly drainSeconds?: number | undefined
@@ -42,7 +42,7 @@ export async function restartNodes(
   const restart = async () => {
     if (server && servers.length > 1) {
       await awaitStillCalm(context, server)
-      // Only now: a handover can fail Helm's writes, and any server may have become the leader meanwhile.
+      // Hand over as late as this: a handover can fail Helm's writes, and any server may have become the leader meanwhile.
       await handOverLeadership(context, server, servers)
     }
     log.info(`${summarizeNames(nodeNamesOf(nodes))}: restarting`, nodesAre('joining', nodes))

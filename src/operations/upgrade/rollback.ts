@@ -16,7 +16,7 @@ export async function keepFormerSettings(context: Context, nodes: readonly Clust
     answersOf(await context.runner.run(backUpSettings(Object.keys(policyFiles(context.spec))), nodes))
 }
 
-// RKE2 stays up while its kubelet or its API server crashes, so some failures show only as a timeout. A genuine server needs about a minute.
+// RKE2 stays up while its kubelet or its API server crashes, so some failures show only as a timeout. A real server needs about a minute.
 const START_SECONDS = 300
 
 /**

@@ -5,7 +5,7 @@ import { allOf } from '../../runtime/all-of.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
 
-// After Ctrl-C in a terminal it has got the signal too.
+// Time for the command to end by itself: after Ctrl-C in a terminal it has received the signal too.
 const SECONDS_TO_END = 5
 
 type CommandKit = Pick<Kit<'exit-code'>, 'env' | 'signal' | 'output' | 'log'>

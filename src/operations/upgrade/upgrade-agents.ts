@@ -14,7 +14,7 @@ import { restartNodes, type StepOptions } from './restart-nodes.ts'
 const DRAIN_SECONDS = 600
 
 /**
- * Drains these agents if their pods have a place, restarts them, and waits until the workloads that were ready are ready again.
+ * Drains these agents if their pods can run elsewhere, restarts them, and waits until the workloads that were ready are ready again.
  * @throws UserError if pods don't leave, or a node or a workload does not come back
  */
 export async function upgradeAgents(

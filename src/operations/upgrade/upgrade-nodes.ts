@@ -23,7 +23,7 @@ import { upgradeStep } from './upgrade-step.ts'
 export interface Upgrade {
   readonly running: readonly RunningNode[]
   readonly steps: readonly UpgradeStep[]
-  /** Exact. */
+  /** The exact version of RKE2. */
   readonly version: string
   readonly config: StepOptions['config']
   /** Whether the nodes need the archive with the images of ingress-nginx. */

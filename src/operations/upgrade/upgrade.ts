@@ -143,7 +143,7 @@ import { compareVersions } from '../../decisions/values/compare-versions.ts'
 import { prepareSettings } from './prepare-settings.ts'
 import { validateUpgrade } from './validate-upgrade.ts'
 
-/** What has to be done. Changes nothing. @throws UserError if RKE2 can't go to that version */
+/** Plans the upgrade. Changes nothing. @throws UserError if RKE2 can't go to that version */
 async function planUpgrade(context: Context, inputs: Options): Promise<Upgrade> {
   const { spec, log, changes } = context
   const running = await readRunning(context)

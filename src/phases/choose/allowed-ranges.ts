@@ -9,9 +9,9 @@ const ADDRESS = /^\d{1,3}(\.\d{1,3}){3}$/
 
 /** Ranges outside the VPC. */
 export interface ClientRanges {
-  /** They may reach the API. */
+  /** The ranges that may reach the API. */
   readonly allowed: readonly string[]
-  /** They may reach the exposed ports. */
+  /** The ranges that may reach the exposed ports. */
   readonly exposed: readonly string[]
 }
 

@@ -35,7 +35,7 @@ export async function checkNodeRights(context: Context): Promise<void> {
   await check?.(context).catch((error: unknown) => skipCheck(context, error))
 }
 
-/** A cluster can do without the check. @throws `error` if it is the check's finding */
+/** Logs that the check failed to run, which a cluster can do without. @throws `error` if it is the check's finding */
 function skipCheck(context: Context, error: unknown): void {
   const isFinding = error instanceof UserError && error.cause === undefined
   if (isFinding || !canFallBack(error, context.signal)) throw error
@@ -76,7 +76,7 @@ async function warnAboutProfile(
     log.warning(
       `instance-profile: the role ${role} may read the parameters of other clusters, such as their kubeconfigs. Restrict the role as in policies/node.json. AmazonSSMManagedInstanceCore allows all parameters`,
     )
-  // No error, because the simulator does not see the policy of the key.
+  // This is only a warning, because the simulator does not see the policy of the key.
   const denied = spec.kmsKey
     ? deniedActions([await simulatePrincipal(aws.iam, role, keyRequest(place, spec.kmsKey))])
     : []

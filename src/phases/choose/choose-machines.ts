@@ -35,7 +35,7 @@ export interface Choice {
   /** VPC endpoints that are missing in the network. */
   readonly endpoints: PlannedEndpoints
   readonly ranges: ClientRanges
-  /** The servers first. Without those that need no machine and could not launch one. */
+  /** The servers' pool comes first. A pool is left out if it needs no new machine and could not launch one. */
   readonly pools: readonly ChosenPool[]
   readonly rke2Version: string
   /** The cluster's machines before the run. */
@@ -103,7 +103,7 @@ export async function chooseMachines(context: Context): Promise<Choice> {
   return { network: found, endpoints, ranges, pools, rke2Version, existing, launches }
 }
 
-/** So that nobody wonders about an unknown image. */
+/** Says where a baked image comes from, because the user won't recognize its id. */
 const describeBaked = ({ baked }: Image) =>
   baked ? `, which has RKE2 installed: made by bake-image at ${baked.at} from ${baked.from}` : ''
 

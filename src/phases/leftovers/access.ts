@@ -31,7 +31,7 @@ export const parameters: Kind = {
     return (await Promise.all(tagged)).filter(({ tags }) => cluster || tags[tagKeys.cluster])
   },
   async remove({ ssm }, resources, permit) {
-    // Only this list knows what the cluster has put into a bucket of the user's.
+    // Only this parameter records what the cluster has put into a bucket of the user's.
     for (const { id, tags } of resources) {
       const cluster = tags[tagKeys.cluster] ?? ''
       if (id === `${names.imageArchives(cluster)}/1`) await permit.deleteUserArchives(cluster)
@@ -74,7 +74,7 @@ export const roles: Kind = {
     for (const { id, tags: own } of resources)
       await tagOwnInstanceProfile(iam, id, { cluster: own[tagKeys.cluster] ?? '', tags })
   },
-  // To find out which would need permissions that nothing else needs.
+  // Names no single holder, because finding it would take permissions that nothing else needs.
   holders: async (_, { id }) => [
     `a policy or an instance profile that somebody else attached: check aws iam list-attached-role-policies, list-role-policies and list-instance-profiles-for-role, each with --role-name ${id}`,
   ],

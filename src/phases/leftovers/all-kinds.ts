@@ -25,5 +25,5 @@ export const deletionRows: readonly (readonly Kind[])[] = [
 /** Every kind once, to search and to tag. */
 export const allKinds: readonly Kind[] = [...new Set([...deletionRows.flat(), interfaces])]
 
-/** Those that say how long a cluster stays and whose it is. Runs that delete nothing need no S3. */
+/** The kinds that show how long a cluster stays and who owns it. Leaves out buckets, so that runs which delete nothing need no S3. */
 export const kindsWithoutBuckets = allKinds.filter((kind) => kind !== buckets)

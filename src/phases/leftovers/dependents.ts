@@ -57,7 +57,7 @@ async function dependentsIn(aws: AwsClients, search: Search, vpcId: string): Pro
   ]
 }
 
-/** Undefined when the interface belongs to the cluster, or to a deleted load balancer: AWS deletes that one by itself. */
+/** Undefined when the interface belongs to the cluster, or to a deleted load balancer: AWS deletes such an interface by itself. */
 export async function toDependent(
   { elb, classicElb }: AwsClients,
   one: DependentInterface,

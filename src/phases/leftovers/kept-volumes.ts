@@ -21,7 +21,7 @@ export async function untaggedVolumes(context: TeardownContext, search: Search):
     const attached = await volumesBy(aws.ec2, 'attachment.instance-id', ids)
     return attached.filter(({ outlives, tags }) => outlives && !matchesSearch(tags, search))
   } catch (error) {
-    // Continue: machines cost more.
+    // Continue with the teardown: the machines cost more than these volumes.
     log.warning(
       `untagged volumes of ${cluster} may remain, because the volumes of its machines could not be listed: ${describeError(error)}`,
     )

@@ -20,7 +20,7 @@ export interface Kind {
   readonly name: string
   /** The log message before the deletion; default `deleting <names>`. */
   describeDeletion?(resources: readonly Leftover[]): string
-  /** The event that goes with it. */
+  /** The event that is logged with the deletion. */
   event?(resources: readonly Leftover[], state: 'deleting' | 'deleted'): RunEvent
   /** Finds resources by tags. */
   find(aws: AwsClients, search: Search): Promise<readonly Leftover[]>
@@ -34,7 +34,7 @@ export interface Kind {
   holders?(aws: AwsClients, resource: Leftover): Promise<readonly string[]>
 }
 
-// AWS would throttle more.
+// AWS would throttle more concurrent calls.
 const CONCURRENCY = 20
 
 /** Deletes one resource per call. `removeOne` returns false for a resource that is still in use. A failure does not stop the others. */

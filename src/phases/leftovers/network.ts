@@ -22,7 +22,7 @@ import { type Kind, oneByOne, resourceIds, tagInEc2 } from './kind.ts'
 const closeGroups = oneByOne(({ ec2 }, { id }) => revokeIngress(ec2, id).then(() => true))
 const deleteGroups = oneByOne(({ ec2 }, { id }) => deleteSecurityGroup(ec2, id))
 
-/** In use by rules that reference them, and by a load balancer's interfaces for some minutes after its deletion. */
+/** Security groups are held by rules that reference them, and by a load balancer's interfaces for some minutes after its deletion. */
 export const securityGroups: Kind = {
   name: 'security groups',
   find: ({ ec2 }, search) => findSecurityGroups(ec2, search),
@@ -38,7 +38,7 @@ export const securityGroups: Kind = {
     (await Promise.all([interfacesBy(ec2, 'group-id', id), groupsReferencing(ec2, id)])).flat(),
 }
 
-/** Deleted with their machine. */
+/** Network interfaces are deleted with their machine. */
 export const interfaces: Kind = {
   name: 'network interfaces',
   find: ({ ec2 }, search) => findInterfaces(ec2, search),
@@ -56,7 +56,7 @@ export const endpoints: Kind = {
   tag: tagInEc2,
 }
 
-/** In use as long as the VPC has public addresses in use. */
+/** A gateway is held as long as the VPC has public addresses in use. */
 export const gateways: Kind = {
   name: 'internet gateways',
   find: ({ ec2 }, search) => findGateways(ec2, search),
@@ -64,7 +64,7 @@ export const gateways: Kind = {
   tag: tagInEc2,
 }
 
-/** In use by a load balancer's interfaces for some minutes after its deletion. */
+/** Subnets are held by a load balancer's interfaces for some minutes after its deletion. */
 export const subnets: Kind = {
   name: 'subnets',
   find: ({ ec2 }, search) => findSubnets(ec2, search),
@@ -74,7 +74,7 @@ export const subnets: Kind = {
   holders: ({ ec2 }, { id }) => interfacesBy(ec2, 'subnet-id', id),
 }
 
-/** In use by their subnets. */
+/** Route tables are held by their subnets. */
 export const routeTables: Kind = {
   name: 'route tables',
   find: ({ ec2 }, search) => findRouteTables(ec2, search),
@@ -82,7 +82,7 @@ export const routeTables: Kind = {
   tag: tagInEc2,
 }
 
-/** In use by everything in them, also resources of others. */
+/** A VPC is held by everything in it, including other people's resources. */
 export const vpcs: Kind = {
   name: 'VPCs',
   find: ({ ec2 }, search) => findVpcs(ec2, search),

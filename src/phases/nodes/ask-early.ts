@@ -4,7 +4,7 @@ import type { Script } from '../../platform/nodes/node-runner.ts'
 import { awaitAgent, awaitServer, ready } from '../../platform/nodes/scripts.ts'
 
 /**
- * Asks the machines that run already what the next phases will ask them. With a runner that caches answers, a second run gets these while it
+ * Sends running machines the queries of the next phases in advance. With a runner that caches answers, a repeated run gets the answers while it
  * looks at AWS. Never fails: a phase asks again.
  */
 export async function askEarly({ nodes, runner }: Pick<Context, 'nodes' | 'runner'>): Promise<void> {
@@ -20,6 +20,6 @@ export async function askEarly({ nodes, runner }: Pick<Context, 'nodes' | 'runne
       ask(ready(), [...servers, ...agents]),
     ])
   } catch {
-    // The phase that needs them reports it.
+    // The phase that needs the answers reports the error.
   }
 }

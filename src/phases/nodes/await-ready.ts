@@ -20,7 +20,7 @@ import { waitFor } from '../../runtime/wait-for.ts'
 
 /**
  * Waits until every machine has registered with SSM and answered a no-op command.
- * @param images of new machines: one of bake-image is chosen automatically, so the error must name it
+ * @param images the images of new machines: a baked image is chosen automatically, so the error must name it
  */
 export async function awaitReady(
   context: Context,

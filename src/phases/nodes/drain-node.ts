@@ -17,7 +17,7 @@ interface Drain {
   /** A server whose API is ready. */
   readonly seed: ClusterNode
   readonly withinSeconds: number
-  /** Whether the caller uncordons it in any case. */
+  /** Whether the caller uncordons the node in any case. */
   readonly comesBack?: boolean
   /** False if the user has accepted that a workload is left without a ready pod. */
   readonly keepsOne?: boolean

@@ -16,7 +16,7 @@ import { setUpNodes } from './set-up-nodes.ts'
 
 /**
  * Installs RKE2 on nodes from the artifacts that they fetched at boot; nodes that have it are skipped. `wireguard` checks for
- * kernel support first. Only the step of the first server always knows whether Cilium encrypts.
+ * kernel support first. Only the step that starts the first server always knows whether Cilium encrypts.
  */
 export async function installOn(
   context: Context,
@@ -58,7 +58,7 @@ export async function storeRegistries(context: Context): Promise<void> {
   await replaceSecret(aws.ssm, { name, value, kmsKey })
 }
 
-/** The parameters that a starting node reads. That of the registries is empty without any. */
+/** The parameters that a starting node reads. `registriesParameter` is empty if there are no registries. */
 export async function secretParameters(context: Context, role: Role) {
   const { clusterName: cluster, registries } = context.spec
   await ensureAgentToken(context)

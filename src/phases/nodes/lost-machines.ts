@@ -11,8 +11,8 @@ import { deleteNodesByName, runOnServer } from './nodes-by-name.ts'
 type Server = ClusterNode & { readonly probed: ServerState | undefined }
 
 /**
- * Those of `members` whose machines are proven to be gone, or have lost their data. A member that only isn't found is not: its machine may
- * have another address, or lack a tag. For each of these there is a warning.
+ * The members whose machines are proven not to exist, or to have lost their data. Not finding a machine is no proof: it may
+ * have another address, or lack a tag. Each member that stays gets a warning.
  */
 export async function findLostMembers(
   context: Context,
@@ -73,7 +73,7 @@ export async function deleteOrphanedNodes(
   return others.filter((node) => !gone.includes(node))
 }
 
-/** Those with a name that we gave, in the VPC of the cluster, whose address no machine there has. */
+/** The Nodes that have a name of our pattern, and an address that no machine in the cluster's VPC has. */
 async function goneOf(
   { aws, spec }: Context,
   others: readonly OtherNode[],

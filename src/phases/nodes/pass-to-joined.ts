@@ -5,7 +5,7 @@ import { watchHealthChecks } from '../../features/load-balancer/phases/watch-hea
 import { probeServers } from './await-nodes.ts'
 
 /**
- * Lets the load balancer know which servers work. That of AWS finds out by itself, and gets its health checks. A pair gets the current
+ * Lets the load balancer know which servers work. An AWS load balancer finds out by itself, so only its health checks are updated. A pair gets the current
  * servers, without those that are still joining: their port 9345 is open long before other nodes can join through it. A stopped server
  * stays, since connections to it fail over.
  * @param watch false leaves it to a later call to see whether the servers pass the health checks, which may take minutes

@@ -13,9 +13,9 @@ import { anySignal } from '../../runtime/any-signal.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
 
 interface Transfer<Result = unknown> {
-  /** For the history of sessions: `restore`. */
+  /** The reason shown in the session history, such as `restore`. */
   readonly reason: string
-  /** For messages: `the snapshot`. */
+  /** What messages call the data, such as `the snapshot`. */
   readonly what: string
   /** What to do if there is no session. */
   readonly next: string

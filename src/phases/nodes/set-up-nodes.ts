@@ -20,26 +20,26 @@ import { step, thisStep } from '../../runtime/next-step.ts'
 import { printableText } from '../../runtime/printable-text.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
 
-// The command has the names of its nodes beside the script.
+// A command must hold the names of its nodes as well as the script.
 const NODES_PER_COMMAND = 25
 const SHOWN_FAILURES = 3
 const LOST: SetupStatus = { state: 'failed', ending: 'lost', code: null, tail: '' }
 
 interface Setup {
-  /** For messages. */
+  /** What messages call the script. */
   readonly title: string
   readonly input: 'node-setup' | 'node-groups'
   readonly script: string
 }
 
 /**
- * Runs `node-setup`, and then that of each group, on the machines on which RKE2 has not started yet. Sends nothing without a script.
+ * Runs `node-setup`, and then each group's own script, on the machines on which RKE2 has not started yet. Sends nothing without a script.
  * No other script may be sent to these machines meanwhile, because they may reboot.
  * @throws UserError with the last lines of a script that has failed
  */
 export async function setUpNodes(context: Context, nodes: readonly ClusterNode[]): Promise<void> {
   const { copy, spec } = context
-  // Its disks have what the script did.
+  // A copy's disks already have the script's changes.
   if (copy) return
   await runSetup(context, { title: 'node-setup', input: 'node-setup', script: spec.nodeSetup }, nodes)
   await runTogether(

@@ -20,7 +20,7 @@ import { secretParameters, serverConfigText } from './install-on.ts'
 export interface Entrance {
   /** The address of a server, or of the load balancer. */
   readonly through: string
-  /** By which they recognize the cluster's CA. */
+  /** The hash by which nodes recognize the cluster's CA. */
   readonly caHash: string
 }
 
@@ -94,7 +94,7 @@ export async function startAgents(
   reportStarted(context, outcomes.flat(), through)
 }
 
-/** Says nothing of those that were starting already. */
+/** Logs the nodes that this call started, but not those that were already starting. */
 function reportStarted(
   { log }: Context,
   outcomes: readonly Outcome<{ started: boolean }>[],

@@ -47,7 +47,7 @@ export async function vacateNode(
   const before = await readPlacement(context, seed)
   const drain = (keepsOne: boolean) =>
     isUp && drainNode(context, node, { seed, keepsOne, withinSeconds: terms.drainSeconds })
-  // An earlier run has asked these questions, and the node can't stay any more.
+  // An earlier run has already checked the risks, and the node can't stay any more.
   if (node.leaving) {
     await drain(false)
     return volumesOn(before, name).map(volumeName)

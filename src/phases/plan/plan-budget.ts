@@ -45,7 +45,7 @@ async function warnAboutAge(
   nodes: ClusterNodes,
 ) {
   const now = timeFrom(clock.now(), 0)
-  // A cluster that each push uses again gets a new ttl, but keeps its age.
+  // A cluster that is reused for each push gets a new ttl, but keeps its age.
   const origin = allNodes(nodes).length
     ? await findOrigin(aws, spec.clusterName).catch(() => undefined)
     : undefined

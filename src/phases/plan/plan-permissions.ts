@@ -14,7 +14,7 @@ export interface TriedCall extends DryRun {
   readonly call: string
 }
 
-/** The refusals among them: each one once, with the calls that it is for. */
+/** The distinct refusals of these calls, each with the calls that it applies to. */
 export function refusalsOf(calls: readonly TriedCall[]): { message: string; hint: string | undefined }[] {
   const refused = calls.filter(({ refusal }) => refusal)
   return [...new Set(refused.map(({ refusal }) => refusal))].map((refusal) => {

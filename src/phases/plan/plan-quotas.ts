@@ -48,7 +48,7 @@ export async function planQuotas(
   ])
   const quotas = settled.flatMap((one) => (one.status === 'fulfilled' ? one.value : []))
   const errors = settled.flatMap((one): unknown[] => (one.status === 'rejected' ? [one.reason] : []))
-  // Each call has a request id of its own.
+  // Errors are compared by message, because their reasons differ in the request id.
   const distinct = new Map(errors.map((error) => [messageOf(error), reasonOf(error)]))
   const unknown = [...new Set(distinct.values())].join('; ')
   if (!unknown) return { quotas }

@@ -27,7 +27,7 @@ export async function ensureMachines(context: Context, launch: LaunchSettings): 
   return await awaitRunning(context)
 }
 
-// Agents register 30 s to 6 minutes after the launch; about one machine in 200 never does.
+// SSM agents register 30 s to 6 minutes after the launch; about one machine in 200 never does.
 const REGISTRATION_SECONDS = 480
 
 /**
@@ -60,7 +60,7 @@ async function awaitRegistration(context: Context, nodes: readonly ClusterNode[]
   return await waitFor<ClusterNode[]>({
     ...context,
     what: 'SSM registration of new machines',
-    // The other half is for their replacements.
+    // The other half of the timeout is for replacement machines.
     withinSeconds: Math.min(REGISTRATION_SECONDS, spec.timeout / 2),
     next: 'They are replaced.',
     probe: async (secondsLeft) => {

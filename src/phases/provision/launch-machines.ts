@@ -86,7 +86,7 @@ function launchAt(
 ): Omit<Launch, 'clientToken'> {
   const { rke2Version, network } = choice
   const subnet = network.subnets.find((one) => one.zone === option.zone)
-  // verify-ha uses it to explain why a zone has too many servers.
+  // verify-ha uses this tag to explain why a zone has too many servers.
   const plannedZone =
     pool.role === 'server' && option.zone !== planned.first.zone ? planned.first.zone : undefined
   // Termination protection follows later: any role can set it at a launch, but not every role can lift it.
@@ -129,7 +129,7 @@ function fromSavedDisk(
 
 const isRunning = ({ state, privateIp }: ClusterNode) => state === 'running' && privateIp !== ''
 
-/** Waits until every machine of the cluster is running. @returns them, as another call may list fewer for a while */
+/** Waits until every machine of the cluster is running. @returns the machines, because another call may list fewer for a while */
 export async function awaitRunning(context: Context): Promise<ClusterNodes> {
   const { spec } = context
   const wanted = spec.servers + spec.agents
@@ -140,7 +140,7 @@ export async function awaitRunning(context: Context): Promise<ClusterNodes> {
       const nodes = await context.nodes()
       const servers = nodes.servers.filter(isRunning).length
       const agents = nodes.agents.filter(isRunning).length
-      // Separately: extra agents don't replace a missing server.
+      // Roles are counted separately: extra agents don't replace a missing server.
       if (servers >= spec.servers && agents >= spec.agents) return { done: nodes }
       return {
         notYet: `${servers} of ${pluralize(spec.servers, 'server')} running, ${agents} of ${pluralize(spec.agents, 'agent')}`,

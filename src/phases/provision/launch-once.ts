@@ -23,7 +23,7 @@ import { summarizeNames } from '../nodes/await-ready.ts'
 const PROFILE_SECONDS = 180
 // "While normally resolved within minutes, please allow up to 4 hours" (EC2's message). A job that waits costs money too.
 const VERIFICATION_SECONDS = 600
-// For a day after its machine was terminated, a client token returns that machine. So this is how often one can be replaced in a day.
+// For a day after its machine was terminated, a client token returns that machine. So this is how often a machine can be replaced in a day.
 const MAX_ATTEMPTS = 100
 
 /** Resolves when EC2 may be called. */
@@ -41,7 +41,7 @@ export function launchOnce(
 ): Promise<TaggedInstance[]> {
   const failsAs = (kind: LaunchFailure) => (error: unknown) =>
     launchFailure(awsCode(error), messageOf(error)) === kind
-  // What they wait for is the same for all launches, so that it is logged once.
+  // `what` is the same for all launches, so that the wait is logged once.
   const known = {
     ...context,
     what: 'launch',

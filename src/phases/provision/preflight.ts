@@ -29,7 +29,7 @@ export async function checkQuotas(context: Context, choice: Choice): Promise<voi
   if (planned.unknown)
     log[planned.isUnexpected ? 'warning' : 'info'](`some quotas could not be checked: ${planned.unknown}`)
   if (!exceededQuotas(planned).length) return
-  // Some of it may exist already from an interrupted run. Checked only now, as it takes as many calls again.
+  // Some resources may exist from an interrupted run. They are looked up only now, because that doubles the number of calls.
   const created = missingResources(plan, await planResources(context, choice))
   const passed = exceededQuotas(await planQuotas(context, { launches, created }))
   if (passed.length) throw quotaError(passed)

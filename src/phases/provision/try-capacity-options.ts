@@ -21,7 +21,7 @@ import type { ChosenPool } from '../choose/choose-machines.ts'
 /** Launches machines with one capacity option. @returns how many EC2 had capacity for */
 type Launcher = (planned: PlannedLaunch, option: CapacityOption) => Promise<number>
 
-/** With what the names of its nodes begin with. */
+/** A launch, with the prefix of its nodes' names. */
 type NamedLaunch = PlannedLaunch & { readonly prefix: string }
 
 interface Refusal {
@@ -31,7 +31,7 @@ interface Refusal {
 
 /**
  * Launches a pool's machines with one capacity option after another, as long as AWS has no capacity; each attempt is logged.
- * Any other refusal ends it: another zone or type would not help.
+ * Any other refusal ends the attempts: another zone or type would not help.
  * @throws UserError when no option has capacity, or AWS refuses for another reason
  */
 export async function tryCapacityOptions(

@@ -4,7 +4,7 @@ const kinds = z.record(z.string(), z.object({ count: z.int(), hash: z.string() }
 /** The objects of a cluster by kind: how many, and one hash of their keys and values. */
 export type Kinds = z.output<typeof kinds>
 
-/** NAME.json, which a server writes beside NAME.db after it has read that back. */
+/** NAME.json, which a server writes beside NAME.db after it has read the snapshot back. */
 export const backupRecord = z.object({
   format: z.literal(1),
   region: z.string().regex(/^[a-z0-9-]+$/),
@@ -34,7 +34,7 @@ const OWN_NAME = /(\d{8}T\d\d)(\d\d)(\d\dZ)-([0-9a-f]{8})\.db$/
 // NAME-NODE-SECONDS (k3s-io/k3s, pkg/etcd/snapshot.go)
 const RKE2_NAME = /-(\d{10})(\.zip)?$/
 
-/** When a snapshot was taken, in milliseconds since the epoch. Its name knows better than a copied file. */
+/** When a snapshot was taken, in milliseconds since the epoch. The time in its name comes first, because copying a file changes its date. */
 export function takenAt({ key, modifiedAt }: StoredFile): number {
   const own = OWN_NAME.exec(key)
     ?.slice(1, 4)
@@ -54,7 +54,7 @@ export function snapshotsIn(files: readonly StoredFile[]): StoredFile[] {
 export const newestSnapshot = (files: readonly StoredFile[]): StoredFile | undefined =>
   snapshotsIn(files).at(-1)
 
-/** The newest backup of another cluster than that of `chosen`. The end of a backup's name identifies the cluster's CA. */
+/** The newest backup that is not from the same cluster as `chosen`. The end of a backup's name identifies the cluster's CA. */
 export function newestOfOthers(files: readonly StoredFile[], chosen: StoredFile): StoredFile | undefined {
   const caOf = ({ key }: StoredFile) => OWN_NAME.exec(key)?.[4]
   const others = files.filter((one) => !RKE2_NAME.test(one.key) && caOf(one) !== caOf(chosen))

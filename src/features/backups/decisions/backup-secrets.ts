@@ -10,7 +10,7 @@ export type BackupSecrets = z.output<typeof backupSecrets>
 
 export const digest = (text: string) => createHash('sha256').update(text).digest()
 
-/** AES-256-GCM. Undefined for another key, or a changed text. */
+/** Decrypts AES-256-GCM. Undefined if the key is wrong or the text was changed. */
 export function decrypt(key: Buffer, encoded: string): Buffer | undefined {
   const sealed = Buffer.from(encoded, 'base64')
   try {
@@ -22,7 +22,7 @@ export function decrypt(key: Buffer, encoded: string): Buffer | undefined {
   }
 }
 
-/** Where RKE2 keeps its CAs in etcd. That, and their encryption: k3s-io/k3s, pkg/cluster/encrypt.go. */
+/** The etcd key under which RKE2 keeps its CAs. The key and their encryption follow k3s-io/k3s, pkg/cluster/encrypt.go. */
 export const bootstrapKeyOf = (token: string): string =>
   `/bootstrap/${digest(token).toString('hex').slice(0, 12)}`
 
@@ -36,7 +36,7 @@ function readFiles(bootstrap: Bootstrap, token: string) {
   return text && bootstrapFiles.parse(parseJson(text.toString()))
 }
 
-/** The CAs of a snapshot, and their ends in milliseconds since the epoch. Undefined if the token is not its own. */
+/** The CAs of a snapshot, with their expiry in milliseconds since the epoch. Undefined if the token does not belong to the snapshot. */
 export function readAuthorities(
   bootstrap: Bootstrap,
   token: string,
@@ -52,7 +52,7 @@ export function readAuthorities(
 
 /**
  * The token of a snapshot's agents: the password of the user `node` in cred/passwd, a CSV file of password, user, user and role
- * (k3s-io/k3s, pkg/passwd/passwd.go). A restored server starts with no other one.
+ * (k3s-io/k3s, pkg/passwd/passwd.go). A restored server starts with no other agent token.
  */
 export function readAgentToken(bootstrap: Bootstrap, token: string): string {
   const passwd = Buffer.from(readFiles(bootstrap, token)?.['PasswdFile']?.Content ?? '', 'base64').toString()

@@ -24,7 +24,7 @@ export function* readWrites(read: ReadAt): Generator<Write> {
   const size = meta.readUInt32LE(8)
   const seen = new Set<bigint>()
   const page = (id: bigint) => {
-    // A server wrote the file. Pages that refer to the same ones again and again would be read without end.
+    // The file comes from a server and is not trusted: pages that keep referring to the same pages would be read forever.
     if (seen.has(id)) throw new RangeError(`page ${id} is used twice`)
     seen.add(id)
     return read(Number(id) * size, (read(Number(id) * size, HEADER).readUInt32LE(12) + 1) * size)
@@ -55,7 +55,7 @@ function* entries(node: Buffer, page: (id: bigint) => Buffer): Generator<[Buffer
   }
 }
 
-/** The byte strings, with their field numbers, of a protobuf message that has only those and integers. @throws RangeError if it is damaged */
+/** The byte strings, with their field numbers, of a protobuf message that has only byte strings and integers. @throws RangeError if it is damaged */
 export function bytesFields(message: Buffer): [number, Buffer][] {
   const fields: [number, Buffer][] = []
   let at = 0

@@ -56,7 +56,7 @@ function tokenFaults({ bootstrap }: SnapshotContent, token: string, now: number)
     return [
       'the token does not match. Set restore-token-file to the server token that its cluster had when the snapshot was taken',
     ]
-  // config.yaml gets it in quotes, and Parameter Store accepts no {{.
+  // config.yaml gets the agent token in quotes, and Parameter Store accepts no {{.
   if (/["\\\n]|\{\{/.test(readAgentToken(bootstrap, token)))
     return [
       'its agent token has a quote, a backslash, a line break or {{, which is not supported. Restore the snapshot with RKE2 itself',

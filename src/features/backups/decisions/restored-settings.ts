@@ -35,7 +35,7 @@ const OF_WORKLOADS: readonly InputName[] = [
   'registries',
 ]
 
-/** The settings of a restored cluster: the user's, then those of the original. Where that was, who reached it and where its backups went is not passed on. */
+/** The settings of a restored cluster: the user's, then those of the original. The original's location, access rules and backup destination are not inherited. */
 export function restoredSettings(
   { place, content }: Pick<Snapshot, 'place' | 'content'>,
   { settings, registries }: Omit<BackupSecrets, 'token'>,

@@ -63,7 +63,7 @@ function isServer(node: Buffer): boolean {
 
 const sha256 = (data: string | Buffer) => createHash('sha256').update(data).digest('hex')
 
-/** The same as lib/objects.py computes from a running etcd. */
+/** Counts and hashes the objects by kind, exactly as lib/objects.py does for a running etcd. */
 function summarize(objects: readonly (readonly [key: string, hash: string])[]): Kinds {
   const byKind = new Map<string, string[]>()
   for (const [key, hash] of objects) {

@@ -10,7 +10,7 @@ interface Destination {
   readonly folder: string
 }
 
-/** The bucket in the settings of RKE2. Undefined without one, and if a Kubernetes Secret names it. */
+/** The bucket in the settings of RKE2. Undefined if there is none, or if a Kubernetes Secret names it. */
 export function snapshotBucket({
   rke2Config = {},
   rke2ServerConfig = {},

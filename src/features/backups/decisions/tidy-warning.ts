@@ -1,4 +1,4 @@
-/** What to say about a good backup after which a server could not delete older files. */
+/** The warning for a successful backup after which the server could not delete older files. */
 export const tidyWarning = (error: string) => ({
   detail: `older backups or snapshots could not be deleted: ${error}`,
   remedy:

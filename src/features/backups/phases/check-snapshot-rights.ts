@@ -8,7 +8,7 @@ import { snapshotBucket, snapshotRequests } from '../decisions/snapshot-policy.t
 
 /**
  * Warns if the machines may not use the bucket for snapshots, as RKE2 only logs that. A role that this run did not create may lack the right:
- * one of an older cluster, of your own machines, or your own. Says so if the caller may not ask IAM.
+ * that of an older cluster, that of the user's own machines, or the user's own role. Logs it if the caller may not query IAM.
  */
 export async function checkSnapshotRights({ aws, spec, log }: Context): Promise<void> {
   const destination = snapshotBucket(spec)

@@ -27,7 +27,7 @@ export async function assertBucketExists(context: Context): Promise<void> {
   if (folder) await listObjects(context, folder)
 }
 
-/** Gives new servers the schedule, and all of them the current settings. The repair of a cluster does not fail for that. */
+/** Gives new servers the schedule, and all of them the current settings. A failure is only a warning, so that it doesn't stop a repair. */
 export async function renewBackups(context: Context): Promise<void> {
   if (!context.spec.backupTo) return
   try {
@@ -49,7 +49,7 @@ export function reportSchedule(context: Context): void {
     )
 }
 
-/** Gives the servers all that a backup needs, and starts their schedule. @returns those that have it, at least one */
+/** Gives the servers all that a backup needs, and starts their schedule. @returns the servers that were configured, at least one */
 export async function configureBackups(context: Context): Promise<ClusterNode[]> {
   const { spec, runner, log } = context
   const { servers } = await context.nodes()
@@ -100,7 +100,7 @@ async function warnAboutDefaultKey({ aws, log }: Context): Promise<void> {
     )
 }
 
-/** Of two runs that create it at once, both get the same one. */
+/** Reads or creates the key of the backups. If two runs create it at once, both get the same key. */
 const ensureKey = (context: Context): Promise<string> =>
   retryUntilVisible(context, BACKUP_KEY, async () => {
     const { aws, log, spec } = context

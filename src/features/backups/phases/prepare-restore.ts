@@ -84,10 +84,10 @@ async function findEarlier(context: Context, source: string) {
   const place = servers.length ? kept['restore-from'] : undefined
   const isComplete = servers.length > 0 && progress === 'started'
   const asked = parseS3Url(source) ? source.replace(/\/$/, '') : resolve(source)
-  // With teardown: always it is a test, which would pass without a restore.
+  // With `teardown: always` the run is a restore test, which must not pass by reusing an earlier restore.
   const isSame =
     `${place}/`.startsWith(`${asked}/`) && !(spec.teardown === 'always' && (isComplete || !kept.isolate))
-  // Your own machines are there before their cluster.
+  // The user's own machines exist before their cluster does, so servers without a token are no cluster yet.
   if (!isSame && (isComplete || (servers.length > 0 && token)))
     throw new UserError(
       `restore-from: ${cluster} already exists${place ? `, restored from ${place}` : ''}, and a restore can only create a new cluster`,

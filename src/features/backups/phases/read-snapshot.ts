@@ -18,7 +18,7 @@ import {
 import type { Snapshot } from '../decisions/restore-faults.ts'
 import { inspectSnapshot } from './snapshot-file.ts'
 
-/** Its key is a URL or a path. */
+/** A snapshot file, whose `key` is a URL or a path. */
 type Found = StoredFile & { readonly hasRecord: boolean }
 
 export const cannotRestore = (place: string, faults: readonly string[], hint = ''): UserError =>

@@ -74,7 +74,7 @@ async function reset(context: Context, node: ClusterNode, sha256: string): Promi
   answersOf(await context.runner.run(script, [node]))
 }
 
-/** Lets the nodes connect to nothing but their own VPC, which has endpoints for Systems Manager. Their downloads must be over. */
+/** Lets the nodes connect to nothing but their own VPC, which has endpoints for Systems Manager. Call it only after their downloads have finished. */
 async function isolateCluster(context: Context): Promise<void> {
   const { aws, spec, log } = context
   const name = names.nodesSecurityGroup(spec.clusterName)

@@ -2,7 +2,7 @@ import { createCipheriv, randomBytes } from 'node:crypto'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { type BackupSecrets, backupSecrets, decrypt, digest } from '../decisions/backup-secrets.ts'
 
-/** AES-256-GCM, as base64 of nonce, text and tag. */
+/** Encrypts the secrets with AES-256-GCM. Returns the base64 of nonce, ciphertext and tag. */
 export function sealSecrets(key: string, content: BackupSecrets): string {
   const nonce = randomBytes(12)
   const cipher = createCipheriv('aes-256-gcm', digest(key), nonce)
@@ -14,7 +14,7 @@ export function sealSecrets(key: string, content: BackupSecrets): string {
   ]).toString('base64')
 }
 
-/** Undefined if they were sealed with another key, or changed. */
+/** Decrypts the secrets. Undefined if they were sealed with another key, or changed. */
 export function unsealSecrets(key: string, sealed: string): BackupSecrets | undefined {
   const packed = decrypt(digest(key), sealed)
   return packed && backupSecrets.parse(JSON.parse(gunzipSync(packed).toString()))

@@ -23,7 +23,7 @@ export async function inspectSnapshot(
   const path = join(tmpdir(), `rke2-action-${randomUUID()}`)
   const file = await open(path, 'wx+', 0o600)
   try {
-    // Without a name, the cluster's data is gone with this process, however that ends.
+    // Unlinked at once, so that the cluster's data disappears with this process, however it ends.
     await rm(path)
     await writeFile(file, stream)
     return await inspectFile(file, revision, mayBeZip)
@@ -43,10 +43,10 @@ async function inspectFile(
     return buffer.subarray(0, readSync(file.fd, buffer, 0, buffer.length, position))
   }
   if (!size) return { fault: 'it is empty' }
-  // ZIP files within each other could fill the disk.
+  // Nested ZIP files could fill the disk.
   if (mayBeZip && size > 30 && `${read(0, 2)}` === 'PK') return inspectZip(read, size, revision)
   if (!isDatabase(read(0, 20))) return { fault: 'it is not an etcd snapshot' }
-  // Whole pages, then their SHA-256 (etcd, etcdutl/snapshot).
+  // A snapshot is whole pages, followed by their SHA-256 (etcd, etcdutl/snapshot).
   if (size % 512 !== CHECKSUM) return { fault: `it is truncated: no checksum follows its ${size} bytes` }
   const hash = createHash('sha256')
   for (const block of blocks(read, 0, size - CHECKSUM)) hash.update(block)
@@ -67,7 +67,7 @@ function* blocks(read: ReadAt, start: number, end: number): Generator<Buffer> {
   for (let at = start; at < end; at += BLOCK) yield read(at, Math.min(BLOCK, end - at))
 }
 
-/** It has one deflated file, after a header with the lengths of two more fields (ZIP specification, 4.3.7). */
+/** RKE2's ZIP file has one deflated file, after a header with the lengths of two more fields (ZIP specification, 4.3.7). */
 async function inspectZip(read: ReadAt, size: number, revision: number | undefined): Promise<Inspected> {
   const damaged = { fault: 'it is a truncated or corrupt ZIP file' }
   const header = read(0, 30)

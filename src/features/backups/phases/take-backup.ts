@@ -23,7 +23,7 @@ export async function proveBackups(context: Context): Promise<void> {
   await runPhase('backup', context, takeBackup)
 }
 
-/** Configures the servers, and takes a backup on the first that can. @throws UserError with the reason of each */
+/** Configures the servers, and takes a backup on the first that can. @throws UserError with each server's failure */
 export async function takeBackup(context: Context) {
   const { aws, spec, log } = context
   const taken = await tryServers(context, await configureBackups(context))

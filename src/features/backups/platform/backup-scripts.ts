@@ -16,7 +16,7 @@ export const backupProgram = () =>
     [ssmEndpoint, signRequest, s3Client, backupFiles, snapshots, listObjects, takeBackupBody].join('\n'),
   )
 
-/** For a database of some gigabytes. */
+/** Long enough for a database of several gigabytes. */
 export const SNAPSHOT_SECONDS = 3600
 
 interface BackupConfig {
@@ -30,11 +30,11 @@ interface BackupConfig {
   readonly servers: readonly string[]
   /** etcd has this key as long as the sealed token is the cluster's. */
   readonly bootstrapKey: string
-  /** What is the same in all records. */
+  /** The fields that all backup records share. */
   readonly record: object
 }
 
-/** Prepares a server for backups. A scheduled one that is being taken starts again. */
+/** Prepares a server for backups. A scheduled backup in progress starts over. */
 export const installBackup = (config: BackupConfig) =>
   defineScript({
     name: 'install-backup',
@@ -48,7 +48,7 @@ export const installBackup = (config: BackupConfig) =>
   })
 
 const takenBackup = z.object({
-  // It becomes an output, which a workflow may insert into a script.
+  // Validated strictly, because `place` becomes an output, which a workflow may insert into a script.
   place: z.string().regex(/^(s3:\/)?\/[\w.+=@:/-]+\.db$/),
   objects: z.int(),
   bytes: z.int(),

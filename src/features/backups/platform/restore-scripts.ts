@@ -20,7 +20,7 @@ import restoredObjects from './scripts/restored-objects.py'
 const RESTORED_OBJECTS = pythonFunction('restored_objects', restoredObjects)
 const LIST_SECONDS = 900
 
-/** Downloads a snapshot from the URL in a parameter, or receives it as gzip on a local port. Without a source it only looks for it. */
+/** Downloads a snapshot from the URL in a parameter, or receives it as gzip on a local port. Without a source, it only checks whether the server has the snapshot. */
 export const fetchSnapshot = (sha256: string, source?: { URL_PARAMETER: string } | { PORT: string }) =>
   defineScript({
     name: 'fetch-snapshot',
@@ -64,20 +64,20 @@ const comparison = z.object({
   takenAt: z.number(),
   startedAt: z.number(),
   endedAt: z.number(),
-  /** Otherwise the list was made from the snapshot itself. */
+  /** Whether the backup came with a list of its objects. Otherwise the list was made from the snapshot itself. */
   hasList: z.boolean(),
-  /** The current one of etcd. */
+  /** The current revision of etcd. */
   revision: z.int(),
   objects: z.int(),
   volumes: z.int(),
   kindCount: z.int(),
-  /** At most 100: those that differ, then the largest. */
+  /** At most 100 kinds: those that differ, then the largest. */
   kinds: z.array(
     z.object({ kind: z.string(), count: z.int(), hash: z.string(), restored: z.int(), same: z.boolean() }),
   ),
   /** Restored objects that are gone as expected, such as Nodes, their pods, and what was being deleted at the backup. */
   replaced: z.int(),
-  /** Others that were gone when the restore ended, and the first of them. */
+  /** How many other objects were missing when the restore ended. `missing` names the first of them. */
   missingCount: z.int(),
   missing: z.array(z.string()),
   secretsFault: z.string(),

@@ -11,7 +11,7 @@ export interface Mismatch {
   readonly lacking: readonly string[]
 }
 
-/** @param platforms of the nodes, each once */
+/** @param platforms the distinct platforms of the nodes */
 export function findMismatches(images: readonly Build[], platforms: readonly string[]): Mismatch[] {
   return [...new Set(images.map(({ name }) => name))].flatMap((name) => {
     const built = [...new Set(images.filter((image) => image.name === name).map(({ platform }) => platform))]

@@ -3,7 +3,7 @@ import { names } from '../../../decisions/state/names.ts'
 
 /**
  * What `images-bucket` needs, on the roles that load images and on those that delete the cluster. Presigned URLs carry the signer's right to
- * read. Not a role of the table, because only the user knows the bucket.
+ * read. These statements are not in the table of permissions, because only the user knows the bucket.
  */
 export const imagesBucketStatements = (bucket: string): object[] => [
   allow(

@@ -23,7 +23,7 @@ export type LoadedImage = z.output<typeof loadedImage>
 /** The name of an image while containerd unpacks it. The domain is reserved, so no registry has it. */
 export const stagingName = (id: string): string => `rke2-action.invalid/loading:${id.slice(7)}`
 
-/** The list after a load. A name leaves its former build on all platforms. An archive in S3 serves all names of its image. */
+/** The list after a load. A reloaded name replaces its former builds on all platforms. An archive in S3 serves all names of its image. */
 export function withImages(list: readonly LoadedImage[], added: readonly LoadedImage[]): LoadedImage[] {
   const kept = list.filter(({ name }) => !added.some((one) => one.name === name))
   const entries = added.map(({ name, platform, id, bytes }) => {
@@ -33,7 +33,7 @@ export function withImages(list: readonly LoadedImage[], added: readonly LoadedI
   return [...kept, ...entries].toSorted((one, other) => one.name.localeCompare(other.name))
 }
 
-/** Those of the archives that no image of the list uses, each once. */
+/** The archives that no image in the list uses, without duplicates. */
 export const unusedArchives = (archives: readonly S3Location[], list: readonly LoadedImage[]): S3Location[] =>
   [...new Map(archives.map((one) => [one.key, one])).values()].filter(
     ({ key }) => !list.some(({ archive }) => archive?.key === key),

@@ -35,7 +35,7 @@ const failuresOf = (outcomes: readonly Outcome<LoadAnswer>[]): Failure[] =>
     return fault ? [{ node, fault, detail }] : []
   })
 
-/** For nodes that have the image under another name. */
+/** Adds the image's names on nodes that have it under another name. */
 export const nameImage = async ({ runner }: Context, image: NamedImage, nodes: readonly NodeAddress[]) =>
   nodes.length ? failuresOf(await runner.run(loadImage(image), nodes)) : []
 
@@ -62,7 +62,7 @@ async function storeUrl(context: Context, name: string, value: string): Promise<
   storedAt.set(context, clock.now())
 }
 
-/** Nodes need no right to the bucket. The URL travels in a parameter, because commands stay readable for 30 days. */
+/** Lets nodes download the archive by a presigned URL, so they need no access to the bucket. The URL travels in a parameter, because commands stay readable for 30 days. */
 export async function downloadImage(
   context: Context,
   image: NamedImage,
@@ -81,7 +81,7 @@ export async function downloadImage(
   return failuresOf(await runner.run(loadImage(image, { URL_PARAMETER: name, FILE }), nodes))
 }
 
-// In bytes a second. Each session has this pace, as the SSM agent pauses after each kilobyte (aws/amazon-ssm-agent#664).
+// In bytes a second. Each session is limited to this rate, because the SSM agent pauses after each kilobyte (aws/amazon-ssm-agent#664).
 const SESSION_RATE = 0.7e6
 const SESSIONS = 10
 

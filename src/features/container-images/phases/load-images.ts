@@ -51,7 +51,7 @@ export const loadImages = (sources: readonly ImageSource[], upload = createUploa
   },
 })
 
-/** Later nodes should get all but a broken image. */
+/** The list to store for nodes that join later: all images except broken ones. */
 function listAfter(
   before: readonly LoadedImage[],
   added: readonly LoadedImage[],
@@ -89,7 +89,7 @@ const nodesOf = async (context: Context): Promise<ClusterNode[]> =>
 /** One build for each name and platform. @throws UserError if two sources have different images of one name */
 export async function readSources(sources: readonly ImageSource[]): Promise<LocalImage[]> {
   const read: LocalImage[][] = []
-  // One after another, as they share a disk.
+  // The sources are read one after another, because they share a disk.
   for (const source of sources) read.push(await source.read())
   const conflicts = findConflicts(read)
   if (conflicts.length)

@@ -14,7 +14,7 @@ import type { createUploader } from './upload-image.ts'
 export interface Spread {
   readonly image: NamedImage
   readonly failures: readonly Failure[]
-  /** If it was uploaded now. */
+  /** The archive, if this run uploaded it. */
   readonly stored: { readonly archive: S3Location; readonly bytes: number } | undefined
 }
 
@@ -22,9 +22,9 @@ const notArrived = (nodes: readonly NodeAddress[], detail: string) =>
   nodes.map((node): Failure => ({ node, fault: 'transfer', detail }))
 
 /**
- * Brings an image to the nodes that lack it. While an archive does not arrive, this tries the next way: the archive that is in S3, a new
+ * Brings an image to the nodes that lack it. If a transfer fails, the next method is tried: the archive that is in S3, a new
  * upload, and the tunnel.
- * @param local if this machine has the image
+ * @param local given if this machine has the image
  */
 export async function spreadImage(
   context: Context,

@@ -23,7 +23,7 @@ export async function readImages({ aws, changes, copy, log, spec }: Context): Pr
   return list?.images ?? []
 }
 
-/** Stores the list, and deletes the archives of former builds. @param uploaded by this run */
+/** Stores the list, and deletes the archives of former builds. @param uploaded the archives that this run uploaded */
 export async function storeImages(
   context: Context,
   {

@@ -6,17 +6,17 @@ import type { Remark } from '../../../runtime/name-ranges.ts'
 import type { NamedImage } from '../decisions/loaded-images.ts'
 import { findImages, type ImageState } from '../platform/image-scripts.ts'
 
-/** What the nodes have. */
+/** Which images the nodes have. */
 export interface Survey {
-  /** Of the nodes that have answered, each once. */
+  /** The distinct platforms of the nodes that answered. */
   readonly platforms: readonly string[]
-  /** The other nodes, with the reason. */
+  /** The nodes that did not answer, with the reason. */
   readonly silent: readonly Remark[]
   /** The nodes of an image's platform on which it has this state. */
   nodesWith(image: NamedImage, state: ImageState): ClusterNode[]
 }
 
-// Their names fit into a command, and their states into an answer.
+// The names of this many images fit into a command, and their states into an answer.
 const AT_ONCE = 50
 
 /** Asks containerd on each node for the images. */

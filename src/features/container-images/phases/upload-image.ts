@@ -27,7 +27,7 @@ export function createUploader(): Uploader {
   const planned = new Map<string, S3Location>()
   let place: Awaited<ReturnType<typeof chooseFolder>> | undefined
 
-  /** Lists all at once, because a write of the whole list for each image would exceed Parameter Store's rate. */
+  /** Lists all expected archives at once, because a write of the whole list for each image would exceed Parameter Store's rate. */
   async function plan(
     context: Context,
     folder: S3Location,

@@ -10,9 +10,9 @@ import { loadedImage, s3Object } from '../decisions/loaded-images.ts'
 // Parameter Store takes three writes a second, and a parameter that exists needs two.
 const PAUSE_MS = 700
 
-/** Compressed, some 50 images fit into one parameter, which is written at once. */
+/** A list in Parameter Store. Compressed, about 50 images fit into one parameter, which is written atomically. */
 const storedList = <Item>(pathOf: (cluster: string) => string, item: z.ZodType<Item>) => ({
-  /** Undefined if it is damaged, as by a run that was killed between two parameters. */
+  /** Undefined if the list is damaged, as when a run was killed between writing two parameters. */
   async read(ssm: SSMClient, cluster: string): Promise<Item[] | undefined> {
     const text = await readParts(ssm, pathOf(cluster))
     if (text === undefined) return []
@@ -31,7 +31,7 @@ const storedList = <Item>(pathOf: (cluster: string) => string, item: z.ZodType<I
   ) =>
     writeParts(aws.ssm, pathOf(cluster), {
       text: gzipSync(JSON.stringify(items)).toString('base64'),
-      // Without the run's signal, because a list that is half written is damaged.
+      // The pause ignores the run's signal, because a list that is half written is damaged.
       pause: () => clock.sleep(PAUSE_MS),
       ...options,
     }),

@@ -32,7 +32,7 @@ type Source = { URL_PARAMETER: string; FILE: string } | { PORT: string }
 // Bytes a second: a fraction of what a slow disk and a port session do.
 const SLOWEST = { disk: 1e6, session: 1e5 }
 
-/** Imports an image, names and pins it, and removes the build that it replaces. Without a source it only does the rest. */
+/** Imports an image, names and pins it, and removes the build that it replaces. Without a source, the import is skipped. */
 export const loadImage = ({ id, names, bytes }: NamedImage, source?: Source) =>
   defineScript({
     name: 'load-image',

@@ -23,7 +23,7 @@ export type LocalImage = Omit<LoadedImage, 'archive'> & Packed
 
 /** An item of the input `images` that is known to exist. */
 export interface ImageSource {
-  /** What is known without `read`. Of an image with several platforms, Docker shows one. */
+  /** The names and platforms that are known without calling `read`. For a multi-platform image, Docker shows only one. */
   readonly known: readonly Pick<LocalImage, 'name' | 'platform'>[]
   /** Docker and Podman save the image at the first call. @throws UserError */
   read(): Promise<LocalImage[]>
@@ -36,7 +36,7 @@ interface Run {
   readonly signal: AbortSignal
 }
 
-/** Finds the images in Docker or Podman, and reads the lists of content of archives. @throws UserError for each that is missing or broken */
+/** Finds the images in Docker or Podman, and reads the index of each archive. @throws UserError for each image that is missing or broken */
 export const findImageSources = (items: readonly string[], run: Run): Promise<ImageSource[]> =>
   allOf([...new Set(items)].map((item) => findSource(item, run)))
 
@@ -85,7 +85,7 @@ async function fromArchive(path: string, { log, signal }: Run): Promise<ImageSou
   }
 }
 
-/** The names of an archive that nodes don't get, and its images without any. */
+/** Describes the names in an archive that nodes don't get, and its images that have no name. */
 function describeUnnamed(archived: readonly ArchivedImage[], loaded: readonly LocalImage[]): string[] {
   const faults = archived.flatMap(({ id, names, reference }) =>
     names.length || loaded.some((image) => image.id === id)

@@ -2,7 +2,7 @@ import { statSync } from 'node:fs'
 import { isFile } from '../../../runtime/read-text-file.ts'
 import { runProgram } from './programs.ts'
 
-/** An estimate for an archive with such a name. */
+/** The estimated compression ratio of an archive with such a file name. */
 const COMPRESSION = { name: /(gz|xz|zst|bz2?)$/, ratio: 3 }
 
 /** About how many bytes the items of the input `images` have, without reading them. A pipe counts as 0, and so does what is missing. */

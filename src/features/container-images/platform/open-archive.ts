@@ -94,7 +94,7 @@ function openFile(path: string): number {
   }
 }
 
-/** Stops early at what is no archive, because it may have no end. */
+/** Copies a stream to a temporary file. Stops early if it is not an archive, because such a stream may never end. */
 async function copyStream(path: string, stream: Readable, signal: AbortSignal): Promise<number> {
   return await writeTemporary(describePath(path), async (output) => {
     let length = 0
@@ -135,7 +135,7 @@ async function gunzip(input: number, output: number, signal: AbortSignal): Promi
   )
 }
 
-/** A ReadStream would close the file after a failure. */
+/** Reads a file in chunks. A ReadStream would close the file after a failure. */
 function* chunksOf(file: number) {
   for (let at = 0; ; ) {
     const chunk = Buffer.allocUnsafe(2 ** 16)

@@ -42,7 +42,7 @@ export function runProgram(
 }
 
 /**
- * Fills a temporary file that has no name, so that it is gone with this process, however that ends.
+ * Fills a temporary file that has no name, so that it disappears with this process, however that ends.
  * @returns its descriptor
  * @throws UserError if the disk is full; other errors of `write`
  */

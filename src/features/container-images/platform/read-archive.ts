@@ -6,9 +6,9 @@ import { BrokenArchive, listMembers, type Member, readMember } from './tar.ts'
 
 /** One platform of an image in an archive. */
 export interface ArchivedImage {
-  /** As the archive has them. */
+  /** The image's names, as written in the archive. */
   readonly names: readonly string[]
-  /** What an OCI layout calls it, which may be no name. */
+  /** The image's reference in an OCI layout, which may not be a valid name. */
   readonly reference?: string | undefined
   /** Such as linux/amd64. */
   readonly platform: string

@@ -6,7 +6,7 @@ import type { FoundCluster, SweepDecision } from './expiry.ts'
 
 const limitSchema = z.object({ hours: z.coerce.number().positive(), boundary: z.string().min(1) })
 
-/** The order of a stack to delete the clusters of its pull requests after `hours`. `boundary` is the ARN that their roles have. */
+/** A stack's rule to delete the clusters of its pull requests after `hours`. `boundary` is the ARN that their roles have. */
 export type AgeLimit = z.output<typeof limitSchema>
 
 /** The limit in the tags of a role; undefined unless it is the main role of a stack that has one. */
@@ -16,7 +16,7 @@ export const ageLimitOf = (tags: Tags): AgeLimit | undefined =>
 /** What AWS itself records of a cluster, so that a pull request can't forge it. */
 export interface Origin {
   readonly cluster: string
-  /** Of its oldest machine, disk, load balancer or role, in milliseconds since the epoch; NaN if it has none. */
+  /** The creation time of its oldest machine, disk, load balancer or role, in milliseconds since the epoch; NaN if it has none. */
   readonly createdAt: number
   /** ARN of the permissions boundary of each of its roles; empty for a role without one. */
   readonly boundaries: readonly string[]
@@ -61,7 +61,7 @@ export function decideByAge(
       decision: 'remove',
       why: `a pull request created it at ${timeTag(origin.createdAt)}, and ${order}`,
     }
-  // Security groups, for example, have no time of creation. Tags within the limit end them soon enough.
+  // Security groups, for example, have no time of creation. If their tags expire within the limit, that is soon enough.
   const isKeptLonger =
     unreadableHold !== undefined ||
     [expiresAt, heldUntil, markedAt].some((time) => time > endOfLimit(now, limit))

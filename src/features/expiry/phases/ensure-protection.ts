@@ -23,9 +23,9 @@ import {
 } from '../platform/instance-protection.ts'
 
 /**
- * Gives EC2 instances the protection of their cluster, or lifts what `protect` has set. What EC2 refuses is a warning, as the cluster
- * works without it.
- * @param expiresAt the cluster's, in milliseconds since the epoch
+ * Gives EC2 instances the protection of their cluster, or lifts what `protect` has set. A refusal by EC2 is only a warning, because the cluster
+ * works without the protection.
+ * @param expiresAt the cluster's expiry, in milliseconds since the epoch
  */
 export async function ensureProtection(
   context: Context,
@@ -96,7 +96,7 @@ const mark = ({ aws }: Context, { instanceId }: ClusterNode, value: Protection |
 
 const REFUSALS = ['UnauthorizedOperation', 'UnsupportedOperation', 'TagLimitExceeded']
 
-/** Changes one machine at a time, as EC2 has no call for several. @returns those that EC2 has refused, and why */
+/** Changes one machine at a time, as EC2 has no call for several. @returns the machines that EC2 has refused, and why */
 async function changeEach<Node extends ClusterNode>(
   context: Context,
   nodes: readonly Node[],

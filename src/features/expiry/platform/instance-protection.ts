@@ -9,9 +9,9 @@ import { messageOf, UserError } from '../../../runtime/errors.ts'
 import { thisStep } from '../../../runtime/next-step.ts'
 
 export interface ProtectionState {
-  /** It has termination protection. */
+  /** The instance has termination protection. */
   readonly isLocked: boolean
-  /** A shutdown stops it, and keeps its disk. */
+  /** A shutdown stops the instance, and keeps its disk. */
   readonly stops: boolean
 }
 
@@ -27,7 +27,7 @@ export async function fetchProtection(ec2: EC2Client, InstanceId: string): Promi
   }
 }
 
-// Both use the parameter Attribute, because the policies limit the call by the condition key ec2:Attribute.
+// Both setters use the parameter Attribute, because the policies limit the call by the condition key ec2:Attribute.
 export const setLock = (ec2: EC2Client, InstanceId: string, isLocked: boolean) =>
   ec2.send(
     new ModifyInstanceAttributeCommand({
@@ -42,7 +42,7 @@ export const setShutdownBehavior = (ec2: EC2Client, InstanceId: string, Value: '
     new ModifyInstanceAttributeCommand({ InstanceId, Attribute: 'instanceInitiatedShutdownBehavior', Value }),
   )
 
-/** Lifts the termination protection that `protect` has set. @returns the instances for which the role may not */
+/** Lifts the termination protection that `protect` has set. @returns the instances whose protection the role may not lift */
 export async function liftOwnLocks(
   ec2: EC2Client,
   instances: readonly { id: string; state: string; node: ClusterNode | undefined }[],
@@ -75,7 +75,7 @@ export async function liftCommand(
   return ids.length > 1 ? `for id in ${ids.join(' ')}; do ${command}; done` : command
 }
 
-/** The first refusal to terminate. If a protection is the cause, it gets the command that lifts that from all instances. */
+/** The first refusal to terminate. If a protection is the cause, the error gets the command that lifts it from all instances. */
 export async function explainProtection(ec2: EC2Client, refusals: readonly unknown[]): Promise<unknown> {
   const [cause] = refusals
   const named = refusals.map(
@@ -89,7 +89,7 @@ export async function explainProtection(ec2: EC2Client, refusals: readonly unkno
 }
 
 /**
- * The commands that lift what protects an instance from termination. Stop protection does that too.
+ * The commands that lift an instance's termination protection and its stop protection, which also prevents termination.
  * @param unlocks whether the run lifts its termination protection itself
  */
 export async function findProtections(

@@ -48,7 +48,7 @@ const CHANGES_OF_TARGETS = [
   'RegisterTargets',
 ].map((action) => `${ELB}:${action}`)
 
-// Its load balancers are called "a" and 31 characters of the Service's UID. Their listeners have no tags.
+// The cloud controller's load balancers are called "a" and 31 characters of the Service's UID. Their listeners have no tags.
 const OF_SERVICE = `a${'?'.repeat(31)}`
 
 /**

@@ -1,4 +1,4 @@
-// configure-balancer.sh writes two scripts there. check-api exits with 0 while the API answers through this machine, and check-servers takes
+// configure-balancer.sh writes two scripts to this directory. check-api exits with 0 while the API answers through this machine, and check-servers takes
 // servers whose API is not ready out of nginx.
 const DIRECTORY = '/var/lib/rke2-action/balancer'
 
@@ -13,7 +13,7 @@ interface Options {
 /**
  * The configuration of keepalived, which keeps the floating address on one of two machines. The machine itself defines $INTERFACE.
  * The check `api` has no weight: with nopreempt, a lower priority alone would not move the address away from a machine that fails.
- * For the same reason `servers` has one: keepalived only serves as its timer.
+ * For the same reason `servers` does have a weight: keepalived only serves as its timer.
  * Whichever machine has lost the address doesn't take it back, so a repaired one interrupts nothing.
  */
 export const keepalivedConfig = ({ address, own, peer }: Options): string => `global_defs {
@@ -53,5 +53,5 @@ ${peer ? `  unicast_src_ip ${own}\n  unicast_peer {\n    ${peer}\n  }\n` : ''}  
 }
 `
 
-/** Two pairs in one network need different ones, from 1 to 255. */
+/** Two pairs in one network need different router ids, from 1 to 255. */
 const routerId = (address: string) => Number(address.split('.').at(-1)) || 255

@@ -9,8 +9,8 @@ interface Options {
 const PORTS = { api: 6443, supervisor: 9345 } as const
 
 /**
- * The configuration of nginx in front of the servers. Without the module `stream`, whose place differs between systems: the machine
- * adds it. An nginx without a subscription notices a dead server only by failed connections, so it gets no server that still joins, and
+ * The configuration of nginx in front of the servers. It doesn't load the module `stream`, whose path differs between systems: the machine
+ * adds that line. An nginx without a subscription notices a dead server only by failed connections, so it gets no server that still joins, and
  * check-servers.sh adds `down` to the lines of a server whose API is not ready.
  */
 export const nginxConfig = ({ servers, idleTimeout }: Options): string => `daemon off;

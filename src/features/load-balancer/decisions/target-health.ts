@@ -6,7 +6,7 @@ export interface TargetHealth {
   readonly state: string
   readonly reason: string
   readonly description: string
-  /** How long good answers must last until it is healthy. Only with slow health checks, such as `health-check: classic`. */
+  /** How long checks must pass before the target is healthy. Set only for slow health checks, such as `health-check: classic`. */
   readonly healthySeconds?: number
 }
 

@@ -17,7 +17,7 @@ export const allTargets = ({ targets = [], exposed = [] }: BalancerState): Targe
 // By AWS's guide a draining target gets no new connections. Users have measured two minutes, whatever the deregistration delay and the
 // target's state (github.com/aws/containers-roadmap, issue 470), and AWS support has named up to 300 s.
 const LEAVE_SECONDS = 300
-// For each server and address. A server that still gets its share is missed by all of them less than once in a thousand times.
+// Test connections per server and address. They all miss a server that still gets its share less than once in a thousand times.
 const CONNECTIONS_PER_SERVER = 7
 
 /**

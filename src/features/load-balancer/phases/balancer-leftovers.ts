@@ -14,14 +14,14 @@ export const balancers: Kind = {
   tag,
 }
 
-/** Created for Services by the AWS cloud provider of Kubernetes, never by us: so none gets our tags. */
+/** Only the AWS cloud provider of Kubernetes creates these, for Services, so none has our tags. */
 export const classicBalancers: Kind = {
   name: 'classic load balancers',
   find: ({ classicElb }, search) => findClassicBalancers(classicElb, search),
   remove: oneByOne(({ classicElb }, { id }) => deleteClassicBalancer(classicElb, id).then(() => true)),
 }
 
-/** In use until their load balancer is deleted. */
+/** Target groups are in use until their load balancer is deleted. */
 export const targetGroups: Kind = {
   name: 'target groups',
   find: ({ elb }, search) => findTaggedTargetGroups(elb, search),

@@ -24,7 +24,7 @@ import {
   targetHealth,
 } from '../platform/target-groups.ts'
 
-/** The NLB with a listener for each port. */
+/** Finds or creates the NLB, with a listener for each port. */
 export async function ensureBalancer(
   context: Context,
   options: { network: Network; securityGroup: string; tags: Tags },
@@ -62,7 +62,7 @@ export async function ensureBalancer(
       vpcId: network.vpcId,
       balancerArn: balancer.arn,
       healthCheck: spec.healthCheck,
-      // Also for port 9345, which RKE2 opens before the server has joined: it could get its own join request.
+      // Port 9345 is checked on 6443 too: RKE2 opens 9345 before the server has joined, so the server could get its own join request.
       ...(spec.expose.includes(port) ? {} : { healthPort: 6443 }),
       tags,
     })

@@ -15,7 +15,7 @@ import { balancers, classicBalancers } from './balancer-leftovers.ts'
 
 /**
  * Load balancers and target groups that send traffic to the cluster, but don't have its tags. An AWS Load Balancer Controller with another
- * `clusterName` creates such. Other clusters may use them, so they are reported and not deleted. Once the machines and their security
+ * `clusterName` creates them. Other clusters may use them, so they are reported and not deleted. Once the machines and their security
  * groups are deleted, nothing shows what they were for.
  */
 export async function findForeignBalancers(context: TeardownContext, search: Search): Promise<Dependent[]> {
@@ -39,7 +39,7 @@ async function findAdmitted(aws: AwsClients, search: Search): Promise<Dependent[
   if (!ofBalancers.length) return []
   const ours = await Promise.all([balancers, classicBalancers].map((kind) => kind.find(aws, search)))
   const own = new Set(ours.flat().map(({ name }) => name))
-  // One for each zone.
+  // A load balancer has an interface in each zone.
   const byName = new Map(ofBalancers.map((one) => [balancerOf(one)?.name, one]))
   const found = await Promise.all([...byName.values()].map((one) => toDependent(aws, one, own)))
   return found.flatMap((one) => one ?? [])

@@ -23,7 +23,7 @@ const VERDICT_SECONDS = 35
 // Twice as long, so that a server which has only just become ready is not taken for failing.
 const FAILING_SECONDS = 2 * VERDICT_SECONDS
 
-/** By the clients of a run: when it has switched to HTTPS, and the targets that were healthy by TCP then. */
+/** For each run, keyed by its AWS clients: when it switched to HTTPS, and the targets that were healthy by TCP then. */
 const switches = new WeakMap<object, { at: number; healthy: readonly string[] }>()
 
 const keyOf = ({ instanceId, port }: TargetHealth) => `${instanceId}:${port}`
@@ -36,14 +36,14 @@ const apiGroupsOf = (balancer: Balancer | undefined) => (balancer?.targetGroups 
 const readTargets = async ({ aws }: Context, balancer: Balancer): Promise<TargetHealth[]> =>
   (await Promise.all(apiGroupsOf(balancer).map((group) => targetHealth(aws.elb, group)))).flat()
 
-/** Call it after a switch to HTTPS: for a while, the verdicts are still those of TCP. */
+/** Records a switch to HTTPS, because for a while the verdicts are still those of TCP. */
 export async function noteSwitch(context: Context, balancer: Balancer): Promise<void> {
   const healthy = (await readTargets(context, balancer)).filter(isHealthy).map(keyOf)
   switches.set(context.aws, { at: context.clock.now(), healthy })
 }
 
 /**
- * Waits for the verdict of HTTPS checks on the servers whose API is ready. If one fails them, and passes TCP checks, those stay for good.
+ * Waits for the verdict of HTTPS checks on the servers whose API is ready. If a server fails them but passes TCP checks, the load balancer keeps TCP for good.
  * Any other unhealthy target is left to the check `balancer`.
  * @throws the error of AWS if a check can't go back to TCP
  */
@@ -123,7 +123,7 @@ const awaitHealthy = (context: Context, balancer: Balancer, targets: readonly Ta
     },
   })
 
-/** @returns the end of the warning */
+/**Stores that the cluster keeps TCP checks. @returns the end of the warning */
 async function storeDecision(context: Context): Promise<string> {
   const { aws, spec } = context
   const name = names.tcpChecks(spec.clusterName)

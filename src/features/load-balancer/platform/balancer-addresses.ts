@@ -4,7 +4,7 @@ import type { LoadBalancer } from './network-balancer.ts'
 
 /**
  * Private addresses of an internet-facing load balancer, one per zone. Machines in its VPC need them: over the internet they would
- * come from public addresses, which its security group does not allow. Empty for an internal one, whose DNS name resolves to them.
+ * come from public addresses, which its security group does not allow. Empty for an internal load balancer, whose DNS name resolves to them.
  */
 export async function privateAddresses(
   client: EC2Client,

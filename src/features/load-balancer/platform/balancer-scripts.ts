@@ -92,7 +92,7 @@ export const checkTraffic = (
 const side = z.object({
   nginx: z.boolean(),
   keepalived: z.boolean(),
-  /** Whether it has the floating address. */
+  /** Whether this machine has the floating address. */
   active: z.boolean(),
   /** The addresses of the servers in the configuration of nginx. */
   servers: z.array(z.string()),

@@ -12,11 +12,11 @@ export interface Balancer {
   readonly name: string
   /** DNS name or address, which the certificate of every server must include. */
   readonly host: string
-  /** Only for a load balancer of AWS. */
+  /** Set only for an AWS load balancer. */
   readonly scheme?: 'internal' | 'internet-facing'
-  /** Only for a load balancer of AWS: one for each port. */
+  /** One for each port. Set only for an AWS load balancer. */
   readonly targetGroups?: readonly TargetGroup[]
-  /** Address for nodes that join. Undefined if it works too late for that: then they join through a server. */
+  /** Address for nodes that join. Undefined if the load balancer starts working too late for that: then nodes join through a server. */
   readonly joinAddress?: string
   readState(reach: Pick<BalancerReach, 'aws' | 'runner'>): Promise<BalancerState>
   /** Sets the servers that receive connections. Undefined if the load balancer finds them by itself. */
@@ -43,13 +43,13 @@ export interface BalancerState {
   readonly dnsName: string
   /** Private addresses by which nodes reach it; empty if its DNS name resolves to them. */
   readonly addresses: readonly string[]
-  /** Undefined where it has no health checks of its own. */
+  /** Undefined for a load balancer without health checks of its own. */
   readonly targets?: readonly TargetHealth[]
   /** Health of the targets of exposed ports. */
   readonly exposed?: readonly TargetHealth[]
-  /** Whether port 9345 of RKE2's supervisor is not behind it. */
+  /** Whether port 9345 of RKE2's supervisor is not behind the load balancer. */
   readonly isForApiOnly?: boolean
-  /** Its machines, if they are the user's own. */
+  /** The load balancer's machines, if they are the user's own. */
   readonly sides?: readonly BalancerSide[]
 }
 

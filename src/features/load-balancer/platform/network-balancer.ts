@@ -29,7 +29,7 @@ export interface TargetGroup {
   readonly arn: string
   /** 6443, 9345 or an exposed port. */
   readonly port: number
-  /** How long good answers must last until a target is healthy. Only if that is longer than a minute. */
+  /** How long checks must pass before a target is healthy. Set only if that is longer than a minute. */
   readonly healthySeconds?: number
   /** TCP, HTTP or HTTPS. */
   readonly healthProtocol?: string | undefined
@@ -101,7 +101,7 @@ export async function ensureLoadBalancer(
     name: string
     scheme: 'internal' | 'internet-facing'
     subnetIds: readonly string[]
-    /** Of an internal one, for each subnet. Default: AWS chooses. */
+    /** For an internal load balancer, its address in each subnet. By default AWS chooses them. */
     addresses?: readonly string[] | undefined
     securityGroupId: string
     tags: Tags
@@ -130,14 +130,14 @@ export async function ensureLoadBalancer(
   await elb.send(
     new ModifyLoadBalancerAttributesCommand({
       LoadBalancerArn: created.arn,
-      // Off by default: then a zone without a healthy server would not answer.
+      // Cross-zone balancing is off by default, so a zone without a healthy server would not answer.
       Attributes: [{ Key: 'load_balancing.cross_zone.enabled', Value: 'true' }],
     }),
   )
   return created
 }
 
-/** Also deletes its listeners. Succeeds if it no longer exists. */
+/** Deletes a load balancer with its listeners. Succeeds if it no longer exists. */
 export async function deleteLoadBalancer(elb: ElasticLoadBalancingV2Client, arn: string): Promise<void> {
   await ignoreErrors(
     ['LoadBalancerNotFound'],

@@ -64,7 +64,7 @@ export async function filterByTags(
   )
 }
 
-/** If one was deleted in the meantime, the whole call fails: then the tags are fetched separately. */
+/** If a resource was deleted in the meantime, the whole call fails: then the tags are fetched separately. */
 async function withTags(resources: readonly Untagged[], fetchTags: FetchTags): Promise<Leftover[]> {
   const answer = await ignoreErrors(NOT_FOUND, fetchTags(resources.map(({ id }) => id)))
   if (!answer)

@@ -93,9 +93,9 @@ async function createTargetGroup(
 }
 
 const TARGET_GROUP_ATTRIBUTES = [
-  // On by default: then a connection from a server that is forwarded to the same server would hang.
+  // Client IP preservation is on by default. With it, a connection from a server that is forwarded to the same server would hang.
   { Key: 'preserve_client_ip.enabled', Value: 'false' },
-  // 300 s by default, which is much longer than a typical request.
+  // The default delay is 300 s, which is much longer than a typical request.
   { Key: 'deregistration_delay.timeout_seconds', Value: '5' },
 ]
 

@@ -28,7 +28,7 @@ export interface BakedImage extends Recipe {
   readonly isProtected: boolean
 }
 
-/** Tags of the image and its snapshots. They name no cluster: it outlives the one that it is made in. */
+/** Tags of the image and its snapshots. They name no cluster, because the image outlives the cluster that it is made in. */
 export const bakedImageTags = (
   { rke2Version, base, baseId, imported }: Recipe,
   owner: { expiresAt: number; run: string; repository: string; customTags: Tags },
@@ -67,7 +67,7 @@ export function bakingCluster(recipe: Recipe): string {
   return `bake-${version}-${hash.slice(0, 8)}`
 }
 
-/** Unique in an account and region. EC2 allows no `+` in it. */
+/** The name is unique in an account and region. EC2 allows no `+` in it. */
 export const bakedImageName = ({ rke2Version, architecture, base }: Recipe, instanceId: string): string =>
   `rke2-action ${rke2Version} ${base} ${architecture} ${instanceId}`.replaceAll('+', '-')
 
@@ -75,7 +75,7 @@ export const bakedImageName = ({ rke2Version, architecture, base }: Recipe, inst
 const isSameRecipe = (one: BakedImage, other: Omit<Recipe, 'baseId' | 'imported'>) =>
   one.rke2Version === other.rke2Version && one.architecture === other.architecture && one.base === other.base
 
-// A launch that has chosen an image may use it for so long: it can wait for capacity, and replaces machines that never register.
+// A launch that has chosen an image may use it for this long: it can wait for capacity, and replaces machines that never register.
 const LAUNCH_MS = 60 * 60_000
 
 const newestFirst = (images: readonly BakedImage[]) =>

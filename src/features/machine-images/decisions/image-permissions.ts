@@ -11,7 +11,7 @@ import { tagKeys } from '../../../decisions/state/tags.ts'
 const IMAGE = 'ec2:*::image/*'
 const SNAPSHOT = 'ec2:*::snapshot/*'
 
-/** For creating and deleting images and snapshots with the tag `key`. They belong to no cluster, but have an expiry too. */
+/** Permissions to create and delete images and snapshots with the tag `key`. They belong to no cluster, but have an expiry too. */
 export function imagePermissions(role: PolicyRole, key: string, whose: string): Permission[] {
   const tagged = {
     Null: { [`aws:RequestTag/${key}`]: 'false', [`aws:RequestTag/${tagKeys.expiresAt}`]: 'false' },

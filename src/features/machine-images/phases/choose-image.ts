@@ -21,7 +21,7 @@ interface Options {
 }
 
 /**
- * The image for new machines. Instead of an operating system's own image, one that has it and RKE2 installed is preferred.
+ * The image for new machines. A baked image of the operating system, with RKE2 installed, is preferred to the plain one.
  * @throws UserError if there is no image that fits the settings
  */
 export async function chooseImage(context: Context, options: Options): Promise<Image> {

@@ -69,7 +69,7 @@ export async function createImage(
 
 /**
  * Deletes an image and its snapshots. Machines that were launched from it are not affected. EC2 deletes the snapshots itself, because a
- * separate call often finds them still in use for a while (boto issue 3019). Those that it could not delete are tried once more, for the error.
+ * separate call often finds them still in use for a while (boto issue 3019). Snapshots that EC2 could not delete are tried once more, to get the error.
  * @returns whether all snapshots are deleted; false if an image that was created in another way needs one
  */
 export async function deleteImage(

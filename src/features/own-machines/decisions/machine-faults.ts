@@ -10,10 +10,10 @@ const MINIMUM = {
 } as const
 const TOLERANCE = 0.9
 const GB = 1e9
-/** For artifacts, images and logs of a node without workloads. */
+/** Free space for the artifacts, images and logs of a node without workloads. */
 const FREE_GB = 10
 
-/** Larger differences break certificates and leases. */
+/** Larger clock differences break certificates and leases. */
 const CLOCK_SECONDS = 5
 /** etcd's heartbeat is 500 ms in RKE2: with a slower disk the leader changes all the time. */
 const SYNC_MS = 100
@@ -26,7 +26,7 @@ export const machineFacts = z.object({
   /** Empty when the machine has no route, or no address in the network that was asked for. It gets into the configuration of other machines. */
   address: z.ipv4().or(z.literal('')),
   arch: z.string(),
-  /** As `uname -r` prints it; empty on a machine of the cluster, where it works. */
+  /** As `uname -r` prints it; empty on a machine that is already in the cluster, whose kernel is known to work. */
   kernel: z.string(),
   /** Whether the kubelet of Kubernetes 1.35 and newer refuses the control groups of this machine. */
   cgroupV1: z.boolean(),
@@ -163,7 +163,7 @@ function systemFaults({ hostname, kernel, cgroupV1, noexec }: MachineFacts, rke2
   ]
 }
 
-/** A name that would do, made of `hostname`. */
+/** A valid node name, derived from `hostname`. */
 const validName = (hostname: string): string =>
   hostname
     .toLowerCase()
@@ -172,7 +172,7 @@ const validName = (hostname: string): string =>
     .replaceAll(/^-+|-+$/g, '')
     .replace(/^(localhost)?$/, 'node-1')
 
-/** By the system requirements of Cilium 1.18 and newer. */
+/** Whether the kernel is older than the system requirements of Cilium 1.18 and newer. */
 function isOldKernel(kernel: string): boolean {
   const [, major = 0, second = 0] = (/^(\d+)\.(\d+)/.exec(kernel) ?? []).map(Number)
   const isRedHat8 = major === 4 && second >= 18 && /\.el8/.test(kernel)

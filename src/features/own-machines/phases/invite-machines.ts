@@ -39,7 +39,7 @@ export const inviteMachines: Phase = {
     let hasInvited = false
     for (const role of MACHINE_ROLES) {
       const wanted = wantedMachines(spec)[role]
-      // One that is offline may have been reinstalled, and has to join again.
+      // A machine that is offline may have been reinstalled, and has to join again.
       const joined = registered.filter((machine) => machine.role === role && machine.online)
       const missing = wanted - joined.length
       // The activation sets the IAM role and the tag of a machine, so a machine can't choose either.

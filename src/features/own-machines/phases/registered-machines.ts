@@ -29,7 +29,7 @@ export const wantedMachines = ({ servers, agents, balancer }: ClusterSpec): Reco
   balancer: balancer === 'nginx' ? 2 : 0,
 })
 
-/** The invitation needs the size: a run that ends before its machines have joined doesn't store it. */
+/** The advice repeats the size, because a run that ends before its machines have joined doesn't store it. */
 export const invitationAdvice = ({ servers, agents }: ClusterSpec): string =>
   `Run ${step('invite-machines', { servers, agents })}, and the command that it prints on each new machine. Then run ${thisStep()} again.`
 

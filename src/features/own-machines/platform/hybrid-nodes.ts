@@ -22,7 +22,7 @@ import { batches } from '../../../runtime/batches.ts'
 export interface Activation extends Leftover {
   /** How many more machines it admits; 0 after its expiry. */
   readonly admits: number
-  /** The role that they get. */
+  /** The IAM role that the machines get. */
   readonly iamRole: string
   /** Milliseconds since the epoch. */
   readonly expiresAt: number
@@ -50,14 +50,14 @@ export async function createActivation(
       Description: options.description,
       RegistrationLimit: options.limit,
       ExpirationDate: new Date(options.expiresAt),
-      // SSM gives them to each machine that registers.
+      // SSM gives these tags to each machine that registers.
       Tags: tagList(options.tags),
     }),
   )
   return { id, code }
 }
 
-/** The nodes that it let in stay: each is deregistered by itself. */
+/** Machines that registered with the activation stay registered: each is deregistered separately. */
 export async function deleteActivation(ssm: SSMClient, id: string): Promise<boolean> {
   await ignoreErrors(
     ['InvalidActivation', 'InvalidActivationId'],
@@ -129,7 +129,7 @@ export interface HybridNode extends OwnMachine {
   readonly tags: Tags
 }
 
-// AWS would throttle more.
+// AWS would throttle more concurrent calls.
 const CONCURRENCY = 10
 
 /** The user’s own machines in a cluster, with all their tags, which take a call for each. */

@@ -6,7 +6,7 @@ interface Options extends RoleOptions {
   readonly region: string
 }
 
-/** Only Systems Manager, and only for this account and region (user guide, "Create the IAM service role … in hybrid environments"). */
+/** Trusts only Systems Manager, and only for this account and region (user guide, "Create the IAM service role … in hybrid environments"). */
 const trustOfSsm = ({ account, region, partition }: Options) =>
   JSON.stringify({
     Version: '2012-10-17',

@@ -9,7 +9,7 @@ import ownPackages from './scripts/own-packages.sh'
 
 const meshMember = z.object({
   address: z.ipv4(),
-  /** Empty in a tailnet without names. It gets into the certificates of all servers. */
+  /** Empty in a tailnet without DNS names. The name goes into the certificates of all servers. */
   dnsName: z.hostname().or(z.literal('')),
   /** The machine was in the tailnet before. */
   kept: z.boolean(),

@@ -45,7 +45,7 @@ const SAVE_AGAIN = 'Save a cluster under this name: docs/saved-clusters.md.'
 async function requestedSave({ aws, clock, spec: { from } }: Context): Promise<Save | undefined> {
   if (!from) return undefined
   const save = newestSave(await findSaves(aws, from), from)
-  // A sweep may delete it at any moment.
+  // A sweep may delete an expired save at any moment.
   if (save && save.expiresAt <= clock.now())
     throw new UserError(`from: ${from} expired at ${timeTag(save.expiresAt)}`, { hint: SAVE_AGAIN })
   if (save) return save
@@ -126,6 +126,6 @@ export async function beginCopy(
   })
 }
 
-/** From now on it is a cluster like any other: a missing machine is replaced by an empty one. */
+/** From now on the copy is a cluster like any other: a missing machine is replaced by an empty one. */
 export const finishCopy = ({ aws, spec }: Context): Promise<void> =>
   replaceSecret(aws.ssm, { name: names.copySource(spec.clusterName), value: 'started', kmsKey: spec.kmsKey })

@@ -32,11 +32,11 @@ export function parseSaveId(id = ''): SaveRef | undefined {
   return name && cluster && savedAt ? { id, name, cluster, savedAt } : undefined
 }
 
-/** The id of a save has whole seconds. */
+/** Whether a machine started after the save began. Allows a second, because the id of a save has only whole seconds. */
 export const hasStartedSince = ({ savedAt }: SaveRef, machine: { launchedAt: number }): boolean =>
   machine.launchedAt >= savedAt + 1000
 
-/** Unique in an account and region, so that an image is made once. */
+/** The name is unique in an account and region, so each image is made only once. */
 export const savedImageName = (id: string, { role, index }: Pick<SavedMachine, 'role' | 'index'>): string =>
   `rke2-action ${id} ${role}-${index}`
 
@@ -48,9 +48,9 @@ export const savedLayout = z.object({
   nodePrefix: z.string(),
   /** The shutdown timers of the original wait after a boot. */
   timerWaits: z.boolean().optional(),
-  /** Those of a copy, in the form in which a cluster stores them. */
+  /** The settings of a copy, in the form in which a cluster stores them. */
   settings: z.string(),
-  /** Those that were loaded into its nodes. Their archives belong to the original. */
+  /** The images that were loaded into the original's nodes. Their archives belong to the original. */
   containerImages: z.array(loadedImage.omit({ archive: true })).optional(),
   subnets: z.array(z.object({ zone: z.string(), cidr })),
   machines: z.array(
@@ -77,7 +77,7 @@ interface SavedImage {
   readonly state: string
   readonly snapshotIds: readonly string[]
   readonly isProtected: boolean
-  /** From then on its content is fixed, although it is still pending. */
+  /** Once an image has snapshots its content is fixed, even while it is still pending. */
   readonly hasSnapshots: boolean
   readonly instanceId: string | undefined
 }
@@ -116,7 +116,7 @@ interface Surroundings {
   readonly now: number
 }
 
-/** What a sweep does with a save. Copies that run don't need it. */
+/** What a sweep does with a save. Running copies don't need their save. */
 export function decideSave(save: Save, { saves, running, unwanted, now }: Surroundings): ImageDecision {
   const { id, name, complete, savedAt, expiresAt } = save
   if (running.includes(id)) return { decision: 'keep', why: `${save.cluster} is being saved` }

@@ -21,7 +21,7 @@ import { findSaves } from '../platform/saves.ts'
 const saveOf = (nodes: ClusterNodes): SaveRef | undefined =>
   parseSaveId(allNodes(nodes).find(({ saving }) => saving)?.saving)
 
-/** Starts the cluster again after a save, wherever that ended, unless it runs already. A save that can't become complete is deleted. */
+/** Starts the cluster again after a save, wherever the save ended, unless it runs already. A save that can't become complete is deleted. */
 export async function resumeOriginal(context: Context, save: SaveRef): Promise<void> {
   const { aws, log, signal, spec } = context
   const nodes = await context.nodes()
@@ -33,7 +33,7 @@ export async function resumeOriginal(context: Context, save: SaveRef): Promise<v
   await awaitReady(context, all, [])
   await confirmExpiry(context)
   const since = await resumeNodes(context, nodes, save.id)
-  // Only now: until the original answers, the images may be all that is left of it.
+  // Discard a failed save only now: until the original answers, the images may be all that is left of it.
   await discardFailed(context, save)
   try {
     await awaitNodesAndPods(context, nodes, since)

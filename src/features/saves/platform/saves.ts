@@ -48,11 +48,11 @@ export async function findSaves({ ec2, ssm }: AwsClients, name?: string): Promis
     })
 }
 
-/** By the token itself, as a list of parameters may be outdated. */
+/** Reads the token itself, because a list of parameters may be outdated. */
 export const hasToken = async ({ ssm }: AwsClients, { id }: SaveRef): Promise<boolean> =>
   (await readSecret(ssm, names.saved(id, 'token'))) !== undefined
 
-/** Undefined if it is missing, or in the format of a newer release. */
+/** Undefined if the layout is missing, or in the format of a newer release. */
 export const readLayout = async ({ ssm }: AwsClients, id: string): Promise<SavedLayout | undefined> =>
   savedLayout.safeParse(parseJson((await readParts(ssm, names.saved(id, 'layout'))) ?? '')).data
 

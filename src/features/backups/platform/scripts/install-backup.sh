@@ -8,7 +8,7 @@ mkdir -p "$home"
 place() { cat >"$home/$1.$$" && mv "$home/$1.$$" "$home/$1"; }
 base64 -d <<<"$PROGRAM" | gunzip | place backup.py
 place config.json <<<"$BACKUP_CONFIG"
-# What the SSM agent tells its scripts: who this machine is, and the way to AWS.
+# The SSM agent's variables: this machine's identity, and how to reach AWS.
 env | grep -iE '^(AWS_(SSM_|ENDPOINT_URL|SHARED_CRED)|(https?_proxy|no_proxy|PATH|HOME|RKE2_DATA)=)' | place environment
 
 if [ "$SCHEDULED" = true ]; then

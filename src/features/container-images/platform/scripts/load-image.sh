@@ -3,7 +3,7 @@
 exec 9>"$OWN_DATA/load-image.lock"
 flock 9
 
-# Parameter Store may still answer with the URL of the image before.
+# Parameter Store may still answer with the URL of the previous image.
 read_url() {
   local url
   for _ in 1 2 3 4 5; do

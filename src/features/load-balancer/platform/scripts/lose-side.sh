@@ -5,12 +5,12 @@
 interface=$(ip -o -4 address show to "$FLOATING" | awk '{ print $2; exit }')
 [ "$interface" ] || fail "this machine does not have the address $FLOATING"
 
-# In a session of its own, so that it also starts them if this script is killed.
+# A separate session restarts the services even if this script is killed.
 setsid sh -c "sleep $AWAY; systemctl start rke2-action-nginx rke2-action-keepalived" </dev/null >/dev/null 2>&1 3>&- &
 
 systemctl kill --signal=KILL rke2-action-keepalived rke2-action-nginx
 ip address del "$FLOATING/32" dev "$interface" || true
-# Otherwise systemd starts them again after a second.
+# Otherwise systemd restarts the services after a second.
 systemctl stop rke2-action-keepalived rke2-action-nginx
 wait
 answer '{"back":true}'

@@ -8,7 +8,7 @@ dir=$(mktemp -d)
 trap 'on_exit; rm -rf "$dir"' EXIT
 openssl req -new -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=rke2-action-balancer \
   -keyout "$dir/key.pem" -out "$dir/request.pem"
-# As long as the CA itself lasts.
+# Valid for as long as the CA.
 openssl x509 -req -in "$dir/request.pem" -CA "$tls/client-ca.crt" -CAkey "$tls/client-ca.key" -set_serial "0x$(openssl rand -hex 16)" \
   -days 3650 -extfile <(printf 'keyUsage=digitalSignature\nextendedKeyUsage=clientAuth\n') -out "$dir/certificate.pem"
 cat "$dir/key.pem" "$dir/certificate.pem" "$tls/server-ca.crt" | parameter_store put "$PARAMETER" "${tags[@]}" ||

@@ -21,7 +21,7 @@ cat >/run/rke2-action-forget.sh <<SCRIPT
 # An empty file gets a new id at the next boot.
 : >/etc/machine-id
 rm -rf /var/lib/amazon/ssm/* /var/lib/dhcp/* /var/lib/dhclient/* /var/lib/systemd/random-seed
-# cloud-init takes a machine without these for a new one, creates its SSH keys and runs its user data.
+# cloud-init treats a machine without these files as new, creates its SSH keys and runs its user data.
 find /var/lib/cloud -mindepth 1 -maxdepth 1 ! -name seed -exec rm -rf {} +
 rm -rf "$OWN_DATA/ready" "$OWN_DATA/stage.lock" "$OWN_DATA/kubectl"
 find /var/log -type f -delete

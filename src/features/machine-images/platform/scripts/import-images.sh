@@ -8,7 +8,7 @@ list=$images/rke2-images-imported.txt
 
 remove_node() {
   systemctl stop rke2-server
-  # It also cleans up what this machine may not have, such as iptables.
+  # May fail: it also cleans up what this machine may lack, such as iptables.
   rke2-killall.sh || true
   find "$RKE2_DATA/agent" -mindepth 1 -maxdepth 1 ! -name containerd ! -name images -exec rm -rf {} +
   rm -rf "$RKE2_DATA/server" "$RKE2_DATA/agent/containerd/containerd.log" /etc/rancher/rke2 /etc/rancher/node
@@ -74,7 +74,7 @@ import_images() {
   stop_containerd
   remove_node
   printf '%s\n' "$names" >"$list.part"
-  # RKE2 looks each of them up at its start, and protects it from the kubelet's cleanup.
+  # RKE2 looks each listed image up at its start, and protects it from the kubelet's cleanup.
   mv "$list.part" "$list"
 }
 

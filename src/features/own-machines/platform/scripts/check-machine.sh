@@ -4,7 +4,7 @@
 source lib/ownership.sh
 source lib/python.sh
 require_python
-# Its time is that of the first command.
+# Written once, so the file's time is that of the first command.
 grep -qsxF "${AWS_SSM_INSTANCE_ID:?}" "$OWN_DATA/ready" || echo "$AWS_SSM_INSTANCE_ID" >"$OWN_DATA/ready"
 stage=new
 if [ "$ROLE" = balancer ]; then

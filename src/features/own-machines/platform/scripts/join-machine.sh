@@ -26,7 +26,7 @@ find_agent() {
   fi
 }
 
-# Only signed packages. Red Hat and its relatives have none of the agent. AWS signs one for them, with a key that changes every year: dnf
+# Only signed packages. Red Hat and its relatives have no package of the agent. AWS signs one for them, with a key that changes every year: dnf
 # refuses it until a person has imported the current one.
 install_agent() {
   if grep -q '^ID="amzn"' /etc/os-release; then
@@ -61,7 +61,7 @@ main() {
     fail "The SSM agent would replace the profile default in /root/.aws/credentials. Rename that profile first."
   fi
   systemctl stop "$unit" || true
-  # The agent takes the code as an argument only. It is of no use after the expiry, or when all machines have joined.
+  # The agent takes the code as an argument only. The code is useless after the expiry, or when all machines have joined.
   "$agent" -register -code "$ACTIVATION_CODE" -id "$ACTIVATION_ID" -region "$REGION" || {
     systemctl start "$unit" || true
     fail "Not registered. If the activation is invalid, run invite-machines again for a new command. If this machine is registered for something else that you no longer need, run: $agent -register -clear"

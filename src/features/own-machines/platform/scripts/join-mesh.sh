@@ -64,9 +64,9 @@ log_in() {
   local key control=${LOGIN_SERVER:-https://controlplane.tailscale.com}
   [ "$KEY_PARAMETER" ] || fail "this machine is in no tailnet yet, and there is no tailscale-key"
   key=$(parameter_store get "$KEY_PARAMETER") || fail "cannot read the Tailscale key in the parameter $KEY_PARAMETER"
-  # First, so that a teardown logs out whatever happens next.
+  # Mark first, so that a teardown logs out whatever happens next.
   : >"$dir/joined"
-  # Without a timeout it waits forever. The machine keeps its own DNS.
+  # Without a timeout, `tailscale up` waits forever. The machine keeps its own DNS.
   if ! tailscale up --reset --auth-key=file:/dev/fd/5 --login-server="$control" --accept-dns=false --timeout=60s 5< <(printf %s "$key"); then
     curl -sS -m 10 -o /dev/null "$control" || fail "the Tailscale control server $control does not answer"
     fail "cannot log in to Tailscale at $control"
@@ -91,7 +91,7 @@ if [ "$state" != Running ] || [ "$address" = - ]; then
   fail "Tailscale is not connected: $state. If the machine is waiting for approval, approve it in the admin console, or use a pre-approved key"
 fi
 
-# By the address, a teardown tells our login from a later one of the owner's.
+# The address lets a teardown tell our login from a later one by the owner.
 if [ -e "$dir/joined" ] && [ ! -s "$dir/joined" ]; then echo "$address" >"$dir/joined"; fi
 
 # A machine that was removed from the tailnet gets another address when it comes back.

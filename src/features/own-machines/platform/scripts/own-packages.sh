@@ -14,9 +14,9 @@ add_packages() {
     # A package that is updated is unpacked "over" its former version.
     sed -n 's/^Unpacking \([^ ]*\) ([^ ]*) \.\.\..*/\1/p' "$dir/apt.log" >"$dir/packages.new"
   elif command -v dnf >/dev/null; then
-    # An interrupted run has left its list from before.
+    # Keeps the list that an interrupted run made before it installed anything.
     [ -e "$dir/before" ] || { rpm -qa --qf '%{NAME}\n' | sort -u >"$dir/before.new" && mv "$dir/before.new" "$dir/before"; }
-    # Its own retries have no pauses.
+    # dnf's own retries have no pauses.
     retry dnf install -y "$@" || return 1
     # Packages that were installed together have the same id.
     rpm -q --whatprovides --qf '%{INSTALLTID}\n' "$@" | sort -u >"$dir/transactions"

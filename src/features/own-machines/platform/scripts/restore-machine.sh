@@ -28,7 +28,7 @@ remove_packages() {
     done
     printf '%s\n' "$problem"
   elif ! rpm -e "${packages[@]}"; then
-    # It has removed none of them. The order in which it can is unknown.
+    # rpm has removed none of them, and the order that works is unknown.
     while [ "$removed" ]; do
       removed=
       for package in "${packages[@]}"; do if rpm -q "$package" && rpm -e "$package"; then removed=yes; fi; done
@@ -36,7 +36,7 @@ remove_packages() {
   fi
 }
 
-# Its login to Tailscale, if that is ours, and the program, if we have installed it.
+# Removes the Tailscale login if it is ours, and Tailscale if we installed it.
 mesh=$OWN_DATA/mesh
 # The mark has the address of our login, unless that failed or an earlier release wrote it.
 has_other_login() {
@@ -68,7 +68,7 @@ if [ -d "$mesh" ]; then
   systemctl daemon-reload
 fi
 
-# Part of a load balancer.
+# The machine may be one side of a load balancer.
 balancer=$OWN_DATA/balancer
 floating=$(sed -n 's|^ *\([0-9.]*\)/32 dev .*|\1|p' "$balancer/keepalived.conf" 2>/dev/null || true)
 # The owner uses a program if its own service runs, or if it has settings from before or after our installation, which a purge would delete.
@@ -101,7 +101,7 @@ fi
 if [ -e "$OWN_DATA/nm-cloud-setup" ]; then systemctl enable --now nm-cloud-setup.timer || true; fi
 # Packed logs, see pack-files.sh.
 rm -f /dev/shm/rke2-action-*.gz
-# Of `profile: cis`. The kernel keeps the settings until the next boot.
+# Written for `profile: cis`. The kernel keeps the settings until the next boot.
 rm -f /etc/sysctl.d/90-rke2-action-cis.conf
 if grep -q '^etcd:.*:etcd of RKE2:' /etc/passwd; then userdel etcd || true; fi
 

@@ -7,7 +7,7 @@ is_copy=true
 # Before the timer starts: the original may have expired long ago. The SSM agent starts before user data, so a command may have set a new time.
 if ! has_answered || [ ! /var/lib/rke2-action/expires-at -nt /var/lib/rke2-action/ready ]; then rm -f /var/lib/rke2-action/expires-at; fi
 rm -f /var/lib/rke2-action/kubeconfig.sha256
-# Its backups would replace those of the original.
+# A copy's backups would replace those of the original.
 rm -rf /etc/systemd/system/rke2-action-backup.service /var/lib/rke2-action/{backups,restore}
 
 # RKE2 would import its archives again, about 1 GB from a cold disk, though containerd has their images. For a list it only looks each image up and

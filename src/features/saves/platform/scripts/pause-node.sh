@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Stops RKE2 and removes its pods, for an image of the disk: with pods left, its next start waits for them in steps of 20 s. This machine
-# resumes by itself at its next boot. One from the image does not, as it has to change its configuration and its expiry first.
+# resumes by itself at its next boot. A copy does not, as it has to change its configuration and its expiry first.
 : "${SAVE:?}" "${RESUME_SCRIPT:?}" "${EXPIRES_AT:?}" "${AWS_SSM_INSTANCE_ID:?}"
 exec 9>/run/rke2-action-pause.lock
 flock 9
@@ -27,7 +27,7 @@ chmod 644 /etc/systemd/system/rke2-action-resume.service
 printf '%s\n' "$AWS_SSM_INSTANCE_ID $unit" >"$OWN_DATA/paused"
 systemctl daemon-reload
 systemctl enable rke2-action-resume.service
-# The timer goes on until this machine stops. One of an earlier release would not wait after the next boot.
+# The timer goes on until this machine stops. An earlier release's timer would not wait after the next boot.
 write_timer
 systemctl disable "$unit" rke2-action-expiry.service
 if [ -e /etc/systemd/system/rke2-action-backup.service ]; then systemctl disable --now rke2-action-backup; fi
