@@ -39,6 +39,7 @@ export const lostCluster = ({
   new UserError(
     `${clusterName} no longer has a server with its data. ${changes?.wasProtected ? 'Its' : 'The cluster has expired, or its'} machines were terminated`,
     {
+      code: 'cluster-lost',
       hint: `To restore a backup under this name, run ${step('cluster', { 'restore-from': `${backupTo.replace(/\/$/, '')}/${clusterName}`, isolate: false })}. To discard the cluster and its volumes and start an empty one, run ${step('teardown', changes?.wasProtected ? { protect: false } : {})} first.`,
     },
   )

@@ -23,6 +23,7 @@ export async function readApiAddress(
     throw new UserError(
       `the kubeconfig in ${names.kubeconfig(reach.spec.clusterName)} was rejected: ${messageOf(error)}`,
       {
+        code: 'kubeconfig-invalid',
         hint: `RKE2 did not write this kubeconfig. Find out who changed the parameter (aws ssm get-parameter-history). To restore the kubeconfig from a server, run ${step('cluster')}.`,
       },
     )

@@ -45,11 +45,13 @@ async function followChannel(url: string, channel: string, retry: RetryOptions):
   const { status, location } = await lookUp(url, 'GET', WITHOUT_CHANNEL, retry)
   if (status === 404)
     throw new UserError(`rke2-version: there is no channel ${channel} (${url} returned 404)`, {
+      code: 'channel-missing',
       hint: 'Choose stable, latest, a released minor version (such as v1.35), or an exact version.',
     })
   const version = versionInRedirect(location)
   if (version) return version
   throw new UserError(`rke2-version: ${url} returned ${status}, without a redirect to a release of RKE2`, {
+    code: 'channel-invalid',
     hint: WITHOUT_CHANNEL,
   })
 }
@@ -64,6 +66,7 @@ async function assertReleased(version: string, retry: RetryOptions): Promise<voi
   )
   if (status === 404)
     throw new UserError(`rke2-version: RKE2 ${version} was never released (404)`, {
+      code: 'version-missing',
       hint: 'Choose a version from https://github.com/rancher/rke2/releases, or stable.',
     })
 }
@@ -99,6 +102,7 @@ const isMistake = (error: unknown, host: string): boolean =>
 function notInMirror(requested: string, version: string, artifactUrl: string): UserError {
   const meant = requested === version ? '' : ` (the current ${requested})`
   return new UserError(`rke2-version: RKE2 ${version}${meant} is not in ${artifactUrl} (404)`, {
+    code: 'version-not-in-mirror',
     hint: `Choose an exact version that the mirror has, or copy this release to ${artifactsUrl(artifactUrl, version)}/. Nothing was created.`,
   })
 }
@@ -107,6 +111,7 @@ function notInMirror(requested: string, version: string, artifactUrl: string): U
 async function lookUp(url: string, method: string, hint: string, retry: RetryOptions): Promise<HttpAnswer> {
   const failure = (why: string, cause?: unknown) =>
     new UserError(`rke2-version: cannot look up the version at ${url}: ${why}`, {
+      code: 'version-lookup-failed',
       hint: hintOf(cause) ?? hint,
       cause,
     })

@@ -60,7 +60,7 @@ async function bootstrap(context: Context, beside: Parameters<typeof bootstrapBe
   assertNoForeignData(statuses)
   const stopped = servers.filter(({ state }) => state !== 'running')
   const plan = firstServerPlan(statuses.map(stateOf), first, stopped)
-  if ('error' in plan) throw new UserError(plan.error, { hint: plan.hint })
+  if ('error' in plan) throw new UserError(plan.error, { code: 'first-server-blocked', hint: plan.hint })
   if ('member' in plan) {
     context.log.info(`${plan.member.name} has already joined`, nodesAre('joined', [plan.member]))
     if (Object.keys(context.spec.manifests).length)
@@ -116,6 +116,7 @@ async function resume(
   } catch (error) {
     if (!(error instanceof UserError)) throw error
     throw new UserError(error.message, {
+      code: 'cluster-not-recovered',
       hint: `${error.hint ?? ''} The data of the cluster is still on ${holding}. Run ${step('verify-ha')} to see which servers are missing. If most of them no longer exist, run ${step('recover')}.`.trim(),
       cause: error,
     })

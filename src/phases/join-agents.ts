@@ -49,6 +49,7 @@ export async function findSeed(context: Context, servers: readonly ClusterNode[]
   const member = statuses.find(({ status }) => status.voter && !isDown(status))
   if (member) return member.node
   throw new UserError('no server’s API is ready', {
+    code: 'no-ready-server',
     hint: `Run ${step(['bootstrap-first-server', 'join-servers'])} first.`,
   })
 }

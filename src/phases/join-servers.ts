@@ -42,7 +42,7 @@ export const joinServers: Phase = {
       ? await statesOf(context, servers)
       : probed
     const plan = joinPlan(states, stopped, context.spec.join)
-    if ('error' in plan) throw new UserError(plan.error, { hint: plan.hint })
+    if ('error' in plan) throw new UserError(plan.error, { code: 'servers-cannot-join', hint: plan.hint })
     await restart(context, plan.start)
     const gone = await findLostMembers(context, plan.remove, { servers, states })
     for (const member of gone) await removeStaleMember(context, plan.seed, member)

@@ -27,7 +27,7 @@ export async function describeMissingCluster(aws: AwsClients, cluster: string): 
 /** @throws UserError that lists the existing clusters when this one has no machines */
 export async function assertClusterExists({ aws, spec, nodes }: Pick<Context, 'aws' | 'spec' | 'nodes'>) {
   if (!allNodes(await nodes()).length)
-    throw new UserError(await describeMissingCluster(aws, spec.clusterName))
+    throw new UserError(await describeMissingCluster(aws, spec.clusterName), { code: 'cluster-missing' })
 }
 
 // EC2 is eventually consistent, and the error's advice deletes data.

@@ -170,6 +170,7 @@ function concludeTeardown(
     ? [
         ...failures,
         new UserError(`some resources of ${cluster} were not deleted:\n  ${left.join('\n  ')}`, {
+          code: 'resources-left',
           hint: dependents.length
             ? `Other resources use the cluster’s network. If they are not needed, delete them and run ${step('teardown')} again:${commandsIn(aws.region, dependents)}`
             : `Run ${step('teardown')} again. Delete any remaining resources manually, because they may cost money.`,

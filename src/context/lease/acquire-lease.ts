@@ -134,6 +134,7 @@ function clusterBusy({ cluster, run }: LeaseContext, lease: Lease): ClusterBusyE
       : 'another job of this run'
     : 'another run'
   return new ClusterBusyError(`${cluster} is in use by ${user}: ${describeHolder(lease)}`, {
+    code: 'cluster-busy',
     hint: `Wait for that run or cancel it, choose another cluster-name, or set ${settingOf('on-busy', 'wait')}. If the run was killed, its lease expires at ${timeTag(leaseExpiry(lease))}. To release the lease now, delete the parameter ${names.lease(cluster, lease.number)}.`,
   })
 }

@@ -90,6 +90,7 @@ async function renewHeldLease(context: LeaseContext, held: HeldLease): Promise<U
   const who = loss === 'gone' ? 'its lease was deleted, with the cluster or by hand' : describeHolder(loss)
   return new UserError(
     `another run took over ${context.cluster}, because this run did not renew its lease in time: ${who}`,
+    { code: 'lease-lost' },
   )
 }
 

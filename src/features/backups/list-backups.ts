@@ -24,6 +24,7 @@ export async function listBackups(context: S3Context, location: S3Location): Pro
   const top = await listObjects(context, { bucket, key: key && `${key}/` })
   if (top.folders.length > MOST_FOLDERS)
     throw new UserError(`backups: ${s3Url(location)} has more than ${MOST_FOLDERS} subfolders`, {
+      code: 'too-many-folders',
       hint: `Specify the folder of one cluster, such as ${s3Url(location)}/CLUSTER.`,
     })
   const toBackup = (file: StoredFile) => ({

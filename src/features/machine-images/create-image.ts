@@ -123,6 +123,7 @@ async function awaitImage(context: Context, name: string): Promise<BakedImage> {
     (error: unknown) => `The image could not be deleted: ${firstLineOf(error)}`,
   )
   throw new UserError(`EC2 could not create the image ${image.id}: its state is ${image.state}`, {
+    code: 'image-creation-failed',
     hint: `Run ${step('bake-image')} again. ${cleanup}`,
   })
 }

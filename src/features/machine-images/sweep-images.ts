@@ -145,7 +145,9 @@ async function sweepOne(
   if (fault) {
     // Somebody has protected the image, which must not fail every scheduled sweep.
     if (context.unwanted?.some((name) => id.startsWith(`${name}/`)))
-      failures.push(new UserError(`delete-saved: no part of ${id} was deleted: ${fault}`))
+      failures.push(
+        new UserError(`delete-saved: no part of ${id} was deleted: ${fault}`, { code: 'image-protected' }),
+      )
     else log.warning(`${id} (${content}) stays: ${fault}`)
     return { ...result, decision: 'keep', why: fault }
   }

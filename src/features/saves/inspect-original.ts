@@ -37,6 +37,7 @@ export async function inspectOriginal(
   const all = allNodes(nodes)
   const refuse = (faults: readonly string[]) =>
     new UserError(`${spec.clusterName} can’t be saved:\n  ${faults.join('\n  ')}`, {
+      code: 'cluster-not-savable',
       hint: 'Nothing was changed.',
     })
   const known = settingFaults(spec, nodes)

@@ -71,6 +71,7 @@ export const endSave = (kit: Kit<string>, ended: EndedStep): Promise<void> =>
       undoInterruptedSave(await resolveSettings(context, requested)),
     ).catch((cause: unknown) => {
       throw new JobFailure(`${cluster} may still be stopped: ${firstLineOf(cause)}`, {
+        code: 'cluster-not-resumed',
         cause,
         hint: `To start it, run ${step('cluster')}.`,
       })

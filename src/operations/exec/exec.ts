@@ -98,13 +98,15 @@ async function findNodes(context: Context<ClusterRef>, words: readonly string[])
   const { aws, spec } = context
   const nodes = await context.nodes()
   const all = allNodes(nodes)
-  if (!all.length) throw new UserError(await describeMissingCluster(aws, spec.clusterName))
+  if (!all.length)
+    throw new UserError(await describeMissingCluster(aws, spec.clusterName), { code: 'cluster-missing' })
   const found = selectNodes(nodes, words)
   if ('selected' in found) return found.selected
   const groups = [...new Set(all.flatMap(({ group }) => group ?? []))].filter(
     (group) => group !== DEFAULT_GROUP,
   )
   throw new UserError(found.faults.map((fault) => `on: ${fault}`).join('\n'), {
+    code: 'node-unknown',
     hint: `Nothing was run. ${spec.clusterName} has ${formatNames(nodeNamesOf(all))}${groups.length ? `. Groups: ${groups.join(', ')}` : ''}.`,
   })
 }

@@ -23,5 +23,5 @@ export async function runExec(
   kit.output('stdout', results.flatMap(({ stdout }) => linesOf(stdout)).join('\n'))
   kit.output('results-path', path)
   const failures = describeFailures(results)
-  if (failures) throw new UserError(`the script did not succeed on ${failures}`)
+  if (failures) throw new UserError(`the script did not succeed on ${failures}`, { code: 'command-failed' })
 }

@@ -24,7 +24,7 @@ export async function explainFailure(record: JobRecord, kit: Kit): Promise<void>
   // A request to AWS that hangs does not end with the signal.
   const deadline = async (): Promise<never> => {
     await kit.clock.sleep(MAX_SECONDS * 1000, signal)
-    throw new UserError(`no response within ${MAX_SECONDS} seconds`)
+    throw new UserError(`no response within ${MAX_SECONDS} seconds`, { code: 'no-answer' })
   }
   try {
     const report = await Promise.race([readPods(record, logsOf, { ...kit, signal }), deadline()])

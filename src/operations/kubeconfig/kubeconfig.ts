@@ -21,6 +21,7 @@ export async function runKubeconfig(
     throw new UserError(
       `${clusterName} has no kubeconfig in ${access.aws.region}${await suggestCluster(access.aws, clusterName)}`,
       {
+        code: 'kubeconfig-missing',
         hint: 'Check cluster-name and aws-region. A cluster has a kubeconfig as soon as its first server is up.',
       },
     )

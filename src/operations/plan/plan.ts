@@ -119,7 +119,7 @@ async function planRepairs(context: Context): Promise<string[]> {
     servers.filter(({ state }) => state !== 'running'),
     context.spec.join,
   )
-  if ('error' in plan) throw new UserError(plan.error)
+  if ('error' in plan) throw new UserError(plan.error, { code: 'servers-cannot-join' })
   const gone = await findLostMembers(context, plan.remove, { servers, states })
   const joining = (await findUnregistered(context, agents, 0)).map(({ node }) => node)
   const [running] = answersOf(await context.runner.run(runningNodes(), [plan.seed]))

@@ -18,6 +18,7 @@ const timeoutError =
   ({ spec }: Context) =>
   (missing: string) =>
     new UserError(`after ${spec.timeout} s: ${missing}`, {
+      code: 'timeout',
       hint: `For the logs of all nodes, run ${step('node-logs')}.`,
     })
 
@@ -90,6 +91,7 @@ export async function awaitRestarts(context: Context): Promise<void> {
     throw new AggregateError([
       error,
       new UserError('An interrupted upgrade was changing settings, which may be the cause.', {
+        code: 'upgrade-interrupted',
         hint: `Run ${step('cluster')} to restore the previous settings on any server that fails to start.`,
       }),
     ])
@@ -129,6 +131,7 @@ export async function readRunning(context: Context): Promise<RunningNode[]> {
   const unknown = machines.filter(({ name }) => !versions.has(name)).map(({ name }) => name)
   if (unknown.length)
     throw new UserError(`${formatNames(unknown)}: not registered as a node of the cluster`, {
+      code: 'node-not-registered',
       hint: `Run ${step('cluster')}, which repairs the cluster, or terminate these machines.`,
     })
   const leader = servers.find((_, at) => answers[at]?.leads)

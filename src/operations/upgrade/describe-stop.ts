@@ -40,7 +40,7 @@ const sentence = (text: string) => (text ? ` ${text}.` : '')
 export const stoppedBetween = (reason: unknown, stop: Stop): UserError =>
   new UserError(
     `${messageOf(reason)} The upgrade stopped between two nodes: ${formerVersion(stop) || stop.done.length ? describeState(stop) : 'no node was restarted'}.`,
-    { hint: `Run ${thisStep()} again to resume.` },
+    { code: 'upgrade-cancelled', hint: `Run ${thisStep()} again to resume.` },
   )
 
 /** The error of an upgrade whose step for these nodes has failed. */
@@ -51,9 +51,7 @@ export function stoppedAt(names: readonly string[], stop: Stop): UserError {
     : ''
   return new UserError(
     `The upgrade stopped at ${formatNames(names)}.${sentence(describeState(stop, names))}`,
-    {
-      hint: `Fix the cause, then run ${thisStep()} again to resume.${wayBack}`,
-    },
+    { code: 'upgrade-stopped', hint: `Fix the cause, then run ${thisStep()} again to resume.${wayBack}` },
   )
 }
 
@@ -65,6 +63,7 @@ export const takenBackAt = (names: readonly string[], stop: Stop, isPending: boo
   new UserError(
     `The new settings were rolled back on ${formatNames(names)}, where RKE2 works again.${sentence(describeState({ ...stop, done: formerVersion(stop) ? [...stop.done, ...names] : stop.done }))}`,
     {
+      code: 'settings-rolled-back',
       hint: isPending
         ? `Other nodes have the new settings. Run ${step('upgrade')} with corrected values, or with the previous values.`
         : `No node has the new settings, and they are not stored. Correct them, and run ${thisStep()} again.`,
@@ -80,6 +79,7 @@ export function stoppedBefore(report: Report): UserError {
     ? ` To upgrade without the checks that start pods, run ${thisStep()} again with ${settingOf('profile', 'quick')}.`
     : ''
   return new UserError(`${headlineOf(report)}. Nothing was upgraded.`, {
+    code: 'unhealthy-before-upgrade',
     hint: `The findings above give the cause and what to do.${without}`,
   })
 }

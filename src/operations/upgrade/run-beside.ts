@@ -27,5 +27,6 @@ async function runCommand(command: string, { env, signal, output }: CommandKit):
   signal.removeEventListener('abort', end)
   const exitCode = code ?? 128 + constants.signals[killer ?? 'SIGTERM']
   output('exit-code', String(exitCode))
-  if (exitCode) throw new UserError(`${command} failed with exit code ${exitCode}`)
+  if (exitCode)
+    throw new UserError(`${command} failed with exit code ${exitCode}`, { code: 'command-failed' })
 }

@@ -41,6 +41,7 @@ async function ownAddress(url: string, input: string, retry: RetryOptions): Prom
 
 const unknownAddress = (input: string, what: string, cause?: unknown) =>
   new UserError(`${input}: the public address of this machine is unknown: ${what}`, {
+    code: 'own-address-unknown',
     hint: hintOf(cause) ?? 'Replace "runner" with this machine’s CIDR range, or set another address-url.',
     cause,
   })

@@ -49,10 +49,12 @@ async function checkProfile({ aws, spec, log }: Context): Promise<void> {
   const role = await roleInProfile(aws.iam, name)
   if (role === undefined)
     throw new UserError(`instance-profile: ${name} does not exist in this account`, {
+      code: 'instance-profile-missing',
       hint: 'Choose one from aws iam list-instance-profiles, or remove the setting to have one created. Nothing was created.',
     })
   if (!role)
     throw new UserError(`instance-profile: ${name} has no role`, {
+      code: 'instance-profile-without-role',
       hint: `Add one: aws iam add-role-to-instance-profile --instance-profile-name ${name} --role-name ROLE. Nothing was created.`,
     })
   const verdicts = await evaluateNodeRights({ aws, spec }, (request) =>
@@ -61,6 +63,7 @@ async function checkProfile({ aws, spec, log }: Context): Promise<void> {
   const denied = deniedOf(log, 'instance-profile', verdicts)
   if (denied)
     throw new UserError(`instance-profile: the role ${role} does not allow ${denied}`, {
+      code: 'node-role-insufficient',
       hint: `Attach ${policyFiles(spec)} to the role, and check that its permissions boundary allows it. Nothing was created.`,
     })
   await warnAboutProfile({ aws, spec, log }, role)
@@ -91,6 +94,7 @@ async function checkBoundary({ aws, spec, log }: Context): Promise<void> {
   const boundary = await policyDocument(aws.iam, arn)
   if (boundary === undefined)
     throw new UserError(`permissions-boundary: the policy ${arn} does not exist`, {
+      code: 'boundary-missing',
       hint: 'Choose one from aws iam list-policies. Nothing was created.',
     })
   const policy = nodePolicy(await clusterPlace({ aws, spec }), spec)
@@ -107,6 +111,7 @@ async function checkBoundary({ aws, spec, log }: Context): Promise<void> {
       `IAM’s simulator says that ${arn} does not allow ${denied}`,
     )
   throw new UserError(`permissions-boundary: ${arn} does not allow ${denied}, which nodes need`, {
+    code: 'boundary-insufficient',
     hint: `Add the permissions in ${policyFiles(spec)} to the boundary, or choose another boundary.${spec.cloudProvider === 'aws' ? ' The boundaries of rke2-action setup can’t allow cloud-provider: aws, see docs/aws-account.md.' : ''} Nothing was created.`,
   })
 }

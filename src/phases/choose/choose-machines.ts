@@ -121,7 +121,10 @@ function poolChooser(
   return async (pool: MachinePool): Promise<ChosenPool> => {
     const faults = poolFaults(pool, (name) => facts.get(name), place)
     if (faults.length)
-      throw new UserError(faults.join('\n'), { hint: 'Nothing was created. Choose other instance types.' })
+      throw new UserError(faults.join('\n'), {
+        code: 'instance-type-unusable',
+        hint: 'Nothing was created. Choose other instance types.',
+      })
     const architecture = facts.get(pool.instanceTypes[0] ?? '')?.architecture ?? 'amd64'
     const capacity = capacityOptions({ ...pool, zones, offered: (name) => facts.get(name)?.zones ?? zones })
     const copied = copy ? await chooseCopied(context, copy, { ...pool, architecture, capacity }) : []

@@ -53,13 +53,15 @@ export function validateNetwork(
   if (other) throw elsewhere(other, network.vpcId || 'a new VPC')
   const newMachines = spec.servers + spec.agents - servers.length - agents.length
   const faults = networkFaults({ ...spec, newMachines, newBalancer: existing.newBalancer }, network.subnets)
-  if (faults.length) throw new UserError(faults.join('\n'), { hint: 'Nothing was created.' })
+  if (faults.length)
+    throw new UserError(faults.join('\n'), { code: 'network-unsuitable', hint: 'Nothing was created.' })
   for (const own of [spec.clusterCidr, spec.serviceCidr])
     for (const cidr of network.cidrs)
       if (overlap(own, cidr))
         throw new UserError(
           `${own} overlaps the VPC’s range ${cidr}, so node addresses could collide with pod or service addresses`,
           {
+            code: 'cidr-overlap',
             hint: 'Set a different cluster-cidr and service-cidr, such as 10.142.0.0/16 and 10.143.0.0/16.',
           },
         )
@@ -68,6 +70,7 @@ export function validateNetwork(
 
 const elsewhere = ({ name, vpcId }: ClusterNode, requested: string) =>
   new UserError(`vpc-id: ${name} is in ${vpcId}, but the settings ask for ${requested}`, {
+    code: 'vpc-mismatch',
     hint: 'Use the same vpc-id, subnet-ids and create-vpc as when the cluster was created, or another cluster-name. Nothing was created.',
   })
 
@@ -81,6 +84,7 @@ export async function checkSecurityGroups({ aws, spec }: Context, vpcId: string)
   })
   if (faults.length)
     throw new UserError(`security-group-ids: ${faults.join('; ')}`, {
+      code: 'security-group-unusable',
       hint: `Choose groups from aws ec2 describe-security-groups --filters Name=vpc-id,Values=${vpcId}. Nothing was created.`,
     })
 }

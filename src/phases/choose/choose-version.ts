@@ -56,6 +56,7 @@ const launchedForAnother = (spec: Context['spec'], known: string) =>
   new UserError(
     `rke2-version: the machines of ${spec.clusterName} were launched for RKE2 ${known}, not for ${spec.rke2Version}`,
     {
+      code: 'version-mismatch',
       hint: `Set ${settingOf('rke2-version', known)}, or choose another cluster-name. Nothing was changed.`,
     },
   )

@@ -45,5 +45,6 @@ export async function findConflictingResources(
 /** @throws UserError with every conflicting resource */
 export async function assertNoConflicts(context: Context, choice: Pick<Choice, 'network'>): Promise<void> {
   const conflicts = await findConflictingResources(context, choice)
-  if (conflicts.length) throw new UserError(conflicts.join('\n'), { hint: 'Nothing was created.' })
+  if (conflicts.length)
+    throw new UserError(conflicts.join('\n'), { code: 'name-taken', hint: 'Nothing was created.' })
 }

@@ -84,7 +84,8 @@ function placeInterfaces(services: readonly EndpointService[], subnets: readonly
   return { services: services.map(({ name }) => name), zones: Object.fromEntries(placed) }
 }
 
-const refusal = (what: string, hint: string) => new UserError(what, { hint: `${hint} Nothing was created.` })
+const refusal = (what: string, hint: string) =>
+  new UserError(what, { code: 'network-unreachable', hint: `${hint} Nothing was created.` })
 
 async function validateIsolation(
   { aws, spec, log }: Context,
@@ -99,7 +100,10 @@ async function validateIsolation(
         'Set artifact-url to a mirror that they can reach, such as an S3 bucket, or add a route to a NAT gateway.',
     )
   if (isolation.faults.length)
-    throw new UserError(isolation.faults.join('\n'), { hint: 'Nothing was created.' })
+    throw new UserError(isolation.faults.join('\n'), {
+      code: 'endpoint-unusable',
+      hint: 'Nothing was created.',
+    })
   if (!isolation.missing.length) return
   if (!spec.createEndpoints && isolation.through.length) {
     log.warning(

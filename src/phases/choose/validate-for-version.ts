@@ -38,6 +38,7 @@ export function assertSettingsKnown(spec: ClusterSpec, version: string): void {
   const lines = versionFaults(spec, version)
   if (lines.length)
     throw new UserError(lines.join('\n'), {
+      code: 'settings-unsupported',
       hint: `The settings were checked against RKE2 ${version}. Change the setting, or create the cluster with another rke2-version.`,
     })
 }
@@ -47,10 +48,12 @@ export function assertCiliumStarts({ spec, log }: Pick<Context, 'spec' | 'log'>,
   const missing = missingCrds(ciliumValues(spec), version)
   if (missing.length)
     throw new UserError(`cilium-values: ${missing.join('; ')}, which a new cluster doesn’t have`, {
+      code: 'cilium-crds-missing',
       hint: `Remove it for now. Once the cluster is running, install the CRDs, restore the value and run ${step('install-cilium')}.`,
     })
   const misplaced = placementFaults(spec, version)
-  if (misplaced.length) throw new UserError(`cilium-values: ${misplaced.join('; ')}`)
+  if (misplaced.length)
+    throw new UserError(`cilium-values: ${misplaced.join('; ')}`, { code: 'cilium-unschedulable' })
   if (waitsForGatewayApi(spec.ciliumValues))
     log.warning(
       'cilium-values: gatewayAPI.enabled has no effect at first, because Cilium’s operator looks for the Gateway API CRDs only at startup, and a new cluster has none. After installing them, run kubectl -n kube-system rollout restart deployment cilium-operator',

@@ -44,7 +44,10 @@ export async function tryFindAll(
         return { kind, resources: await kind.find(aws, search) }
       } catch (cause) {
         const message = `could not list the ${kind.name}${of}: ${messageOf(cause)}`
-        return { kind, failure: new UserError(message, { hint: hintOf(cause), cause }) }
+        return {
+          kind,
+          failure: new UserError(message, { code: 'listing-failed', hint: hintOf(cause), cause }),
+        }
       }
     }),
   )

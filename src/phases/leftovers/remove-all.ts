@@ -43,6 +43,7 @@ function credentialsExpired({ cluster }: Deletion, cause: unknown): UserError {
   return new UserError(
     `AWS rejected the credentials of this run while ${cluster} was being deleted: ${(cause as Error).message}`,
     {
+      code: 'credentials-rejected',
       hint: `Get new credentials, and run ${step('teardown')} again. A role’s credentials expire after an hour by default. The remaining resources cost money until they are deleted.`,
       cause,
     },
@@ -79,6 +80,7 @@ async function removeKind(context: Deletion, kind: Kind, search: Search): Promis
 function deletionError({ name }: Kind, cause: unknown): UserError {
   const hint = cause instanceof UserError ? cause.hint : errorHint(cause)
   return new UserError(`could not delete the ${name}: ${messageOf(cause)}`, {
+    code: 'deletion-failed',
     hint: hint ?? `Run ${step('teardown')} again.`,
     cause,
   })
@@ -113,7 +115,8 @@ async function deleteUntilGone(
     what: `the deletion of ${kind.name}`,
     withinSeconds: secondsUntil(context),
     next: hint,
-    timeoutError: (missing) => new UserError(`not deleted within ${timeout} s: ${missing}`, { hint }),
+    timeoutError: (missing) =>
+      new UserError(`not deleted within ${timeout} s: ${missing}`, { code: 'timeout', hint }),
     probe: async (secondsLeft) => {
       const removal = await tryRemove(context, kind, left)
       failures.push(...(removal?.failures ?? []))

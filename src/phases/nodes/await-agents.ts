@@ -59,7 +59,8 @@ function joinError(failed: readonly AgentProbe[], what: string): Error {
     .slice(0, MAX_REPORTED)
     .map(({ node, status }) => nodeFailure({ node: node.name, what, log: status.tail }))
   const more = failed.length - failures.length
-  if (more > 0) failures.push(new UserError(`and ${pluralize(more, 'more agent')}`))
+  if (more > 0)
+    failures.push(new UserError(`and ${pluralize(more, 'more agent')}`, { code: 'more-failures' }))
   const [first, second] = failures
   return first && !second ? first : new AggregateError(failures)
 }

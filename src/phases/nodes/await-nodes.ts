@@ -99,6 +99,7 @@ export function assertNoForeignData(
   throw new UserError(
     `${nodes.join(', ')}: /var/lib/rancher/rke2 has the data of another node, because the image was created from a machine that ran RKE2`,
     {
+      code: 'foreign-node-data',
       hint: 'Create the image from a machine that never ran RKE2, and replace these machines with new ones from that image.',
     },
   )

@@ -89,5 +89,6 @@ export function settledNodes(context: Context, roles: readonly Role[]): Promise<
 
 export const noMachines = (cluster: string): UserError =>
   new UserError(`cluster ${cluster} has no machines`, {
+    code: 'no-machines',
     hint: `Run ${step('provision-nodes')} first, with the same cluster-name and region.`,
   })

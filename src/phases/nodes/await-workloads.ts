@@ -36,6 +36,7 @@ export function awaitWorkloads(
     },
     timeoutError: (missing) =>
       new UserError(`workloads are still not ready ${context.spec.timeout} s after ${after}: ${missing}`, {
+        code: 'workloads-not-ready',
         hint: `kubectl describe pod shows why a pod is not ready. Fix these workloads, then run ${thisStep()} again.${advice && ` ${advice}`}`,
       }),
   })

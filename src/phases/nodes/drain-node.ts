@@ -56,6 +56,7 @@ export async function drainNode(
       new UserError(
         `${name} is ${comesBack ? '' : 'cordoned, but '}not drained after ${withinSeconds} s: ${missing}`,
         {
+          code: 'drain-timeout',
           hint: left.length
             ? `A blocked eviction waits for another replica to become ready. kubectl describe pod shows why that replica is not ready. If the pods only need more time, run ${thisStep()} again with ${settingOf('drain-timeout', `${Math.ceil(withinSeconds / 20)}m`)}.${comesBack ? '' : ` To use the node again instead: kubectl uncordon ${name}.`}`
             : `Check the API server of ${seed.name}: journalctl -u rke2-server.`,

@@ -43,6 +43,7 @@ export async function labelAgents(
   const still = await label(deleted)
   if (still.length)
     throw new UserError(`${summarizeNames(still)} did not register again`, {
+      code: 'node-not-registered',
       hint: 'Read journalctl -u rke2-agent there.',
     })
 }

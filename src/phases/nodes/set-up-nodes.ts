@@ -74,7 +74,10 @@ async function runSetup(context: Context, setup: Setup, nodes: readonly ClusterN
   const hint = `RKE2 was not started on ${namesIn('failed')}. Fix the script and run ${thisStep()} again. For the script’s full output, run ${step('node-logs')}.`
   const errors = groupRemarks(failures)
     .slice(0, SHOWN_FAILURES)
-    .map(({ names, what }) => new UserError(`${setup.title} failed on ${names}: ${what}`, { hint }))
+    .map(
+      ({ names, what }) =>
+        new UserError(`${setup.title} failed on ${names}: ${what}`, { code: 'node-setup-failed', hint }),
+    )
   throwAll(errors)
 }
 

@@ -119,6 +119,7 @@ export function assertGroupsDefined(spec: ClusterSpec, agents: readonly ClusterN
     throw new UserError(
       `${unknown.name} belongs to the group ${groupOf(unknown)}, which is not in node-groups`,
       {
+        code: 'group-undefined',
         hint: 'Use the same node-groups (or config) as when the machines were created.',
       },
     )

@@ -26,9 +26,7 @@ export function assertConfirmed(risks: readonly Risk[], { confirmed }: RemovalTe
   if (added.length)
     throw new UserError(
       `the cluster has changed since the plan, so no more nodes are removed:\n  ${listRisks(added)}`,
-      {
-        hint: `Run ${thisStep()} again to make a new plan.`,
-      },
+      { code: 'plan-outdated', hint: `Run ${thisStep()} again to make a new plan.` },
     )
 }
 

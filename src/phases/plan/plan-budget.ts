@@ -61,6 +61,9 @@ async function warnAboutAge(
 export async function checkBudget(context: Context, choice: Choice): Promise<void> {
   const refusals = await planBudget(context, choice)
   throwAll(
-    refusals.map(({ message, hint }) => new UserError(message, { hint: `${hint} Nothing was created.` })),
+    refusals.map(
+      ({ message, hint }) =>
+        new UserError(message, { code: 'budget-exceeded', hint: `${hint} Nothing was created.` }),
+    ),
   )
 }

@@ -113,6 +113,7 @@ async function awaitEndpoints(context: Context): Promise<void> {
       const failed = own.find(({ state }) => ['failed', 'rejected', 'expired'].includes(state))
       if (failed)
         throw new UserError(`create-endpoints: ${failed.id} (${failed.service}) is ${failed.state}`, {
+          code: 'endpoint-failed',
           hint: `Delete this endpoint in the VPC console, then run ${thisStep()} again to create a new one.`,
         })
       const pending = own.filter(({ state }) => state !== 'available')

@@ -86,6 +86,7 @@ async function launchWithToken(
       return launched
   }
   throw new UserError(`EC2 keeps returning terminated machines for ${launch.tags['Name']}`, {
+    code: 'replaced-too-often',
     hint: 'The machine was replaced too often today. Find out what terminates it. You can use another instance type immediately, or the same type after a day.',
   })
 }
@@ -115,6 +116,7 @@ export async function awaitStarted(context: Context, launched: readonly string[]
 function launchError(terminated: readonly LaunchedMachine[]): UserError {
   const hints = terminated.map(({ reason }) => terminationHint(reason?.code ?? '', reason?.message ?? ''))
   return new UserError(terminated.map(describeTermination).join('\n'), {
+    code: 'machine-terminated',
     hint: [...new Set(hints)].join(' '),
   })
 }

@@ -44,6 +44,7 @@ const quotaError = (passed: readonly QuotaUse[]) =>
       )
       .join('\n'),
     {
+      code: 'quota-exceeded',
       hint: `Request an increase in Service Quotas ${passed
         .map(({ serviceCode, code, instead }) => `(${serviceCode}, ${code}), or ${instead}`)
         .join('; ')}. Nothing was created.`,
@@ -62,7 +63,7 @@ export async function checkLaunches(context: Context, choice: Choice): Promise<v
   const tried = await tryLaunches(context, choice, await ownerTags(context))
   throwAll(
     refusalsOf(tried).flatMap(({ message, hint }) =>
-      hint ? [new UserError(message, { hint: `${hint} Nothing was created.` })] : [],
+      hint ? [new UserError(message, { code: 'launch-refused', hint: `${hint} Nothing was created.` })] : [],
     ),
   )
 }
@@ -84,6 +85,6 @@ export async function checkQuorum(context: Context, { servers }: ClusterNodes): 
   if (members ? hasMajority(members, servers) : !isStopped || servers.length >= quorumOf(had).needed) return
   throw new UserError(
     `most of the ${members?.length ?? had} etcd members have no machine in this cluster. Without a quorum, no new server can join`,
-    { hint: `Nothing was launched. ${runRecoverHint()}` },
+    { code: 'quorum-lost', hint: `Nothing was launched. ${runRecoverHint()}` },
   )
 }

@@ -115,6 +115,7 @@ const nodesOf = ({ prefix, role, firstIndex, count }: NamedLaunch) =>
 
 const noCapacity = (machines: string, refusals: readonly Refusal[], { input, copied }: ChosenPool) =>
   new UserError(`no zone has capacity for ${machines}: ${refusals.map(describeRefusal).join('; ')}`, {
+    code: 'no-capacity',
     hint: `Add instance types to ${input}${copied ? ', because a copy must stay in its zones' : ', add zones to subnet-ids'}, or try again later.`,
   })
 
@@ -127,6 +128,6 @@ function launchError(planned: PlannedLaunch, option: CapacityOption, cause: unkn
         `Fix the error above, then run ${thisStep()} again.`)
   return new UserError(
     `EC2 refuses to launch ${planned.name}, ${describeOption(option)}: ${messageOf(cause)}`,
-    { hint, cause },
+    { code: 'launch-refused', hint, cause },
   )
 }

@@ -56,6 +56,7 @@ export async function configureBackups(context: Context): Promise<ClusterNode[]>
   const running = servers.filter(({ state }) => state === 'running')
   if (!running.length)
     throw new UserError(`no server of ${spec.clusterName} is running`, {
+      code: 'no-running-server',
       hint: `Run ${step('cluster')} first.`,
     })
   const place = folderOf(context)
@@ -83,6 +84,7 @@ async function sealCluster(context: Context) {
   const [key, token] = await Promise.all([ensureKey(context), readSecret(aws.ssm, names.token(cluster))])
   if (!token)
     throw new UserError(`the parameter ${names.token(cluster)} is missing, and a backup needs it`, {
+      code: 'token-missing',
       hint: 'Create it from /var/lib/rancher/rke2/server/token on a server, without K10…::server:.',
     })
   log.secret(key)

@@ -78,6 +78,7 @@ async function findEarlier(context: Context, source: string) {
     throw new UserError(
       `restore-from: ${cluster} has lost its servers, but its other resources still exist`,
       {
+        code: 'cluster-lost',
         hint: `To replace it, set ${settingOf('isolate', false)}. For a test, choose another cluster-name. Nothing was changed.`,
       },
     )
@@ -91,7 +92,7 @@ async function findEarlier(context: Context, source: string) {
   if (!isSame && (isComplete || (servers.length > 0 && token)))
     throw new UserError(
       `restore-from: ${cluster} already exists${place ? `, restored from ${place}` : ''}, and a restore can only create a new cluster`,
-      { hint: 'Choose another cluster-name. Nothing was changed.' },
+      { code: 'cluster-exists', hint: 'Choose another cluster-name. Nothing was changed.' },
     )
   return { place, isolate: kept.isolate, isComplete }
 }

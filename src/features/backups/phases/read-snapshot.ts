@@ -23,6 +23,7 @@ type Found = StoredFile & { readonly hasRecord: boolean }
 
 export const cannotRestore = (place: string, faults: readonly string[], hint = ''): UserError =>
   new UserError(`restore-from: ${place} can’t be restored: ${faults.join('\n  and ')}`, {
+    code: 'snapshot-unusable',
     hint: `${hint} Nothing was created.`.trim(),
   })
 

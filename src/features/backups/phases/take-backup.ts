@@ -63,6 +63,7 @@ async function tryServers(
     if (hint) break
   }
   throw new UserError(`the backup of ${spec.clusterName} failed\n${failures.join('\n')}`, {
+    code: 'backup-failed',
     hint:
       hint ?? `A backup requires etcd quorum, free disk space and access to S3. Run ${step('verify-ha')}.`,
   })

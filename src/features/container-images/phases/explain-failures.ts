@@ -30,12 +30,14 @@ export const explainFailures = ({ image, failures }: Spread): UserError[] =>
     const [cause, hint] = EXPLANATIONS[fault]()
     const nodes = formatNames(remarks.map(({ name }) => name))
     return new UserError(`${describeImage(image)} is not on ${nodes}, because ${cause}${indented(remarks)}`, {
+      code: 'image-not-loaded',
       hint,
     })
   })
 
 export const explainSilence = (silent: readonly Remark[]): UserError =>
   new UserError(`could not list the images on some nodes${indented(silent)}`, {
+    code: 'images-unlisted',
     hint: `Run ${step('cluster')}. It repairs the nodes and loads the missing images onto them.`,
   })
 

@@ -94,6 +94,7 @@ export async function readSources(sources: readonly ImageSource[]): Promise<Loca
   const conflicts = findConflicts(read)
   if (conflicts.length)
     throw new UserError(`images: different images have the name ${conflicts.join(', ')}`, {
+      code: 'image-name-conflict',
       hint: 'Specify only one of them.',
     })
   const all = read.flat()

@@ -74,6 +74,7 @@ async function fromArchive(path: string, { log, signal }: Run): Promise<ImageSou
       throw new UserError(
         `images: ${describePath(path)} has no image with a name that pods can use${faults && `: ${faults}`}`,
         {
+          code: 'image-unnamed',
           hint: 'Save the image by name and tag: docker save -o app.tar shop:pr. With buildx, set --tag. With Buildah or skopeo, write to oci-archive:app.tar:shop:pr.',
         },
       )
@@ -98,6 +99,7 @@ function describeUnnamed(archived: readonly ArchivedImage[], loaded: readonly Lo
 const explainBroken = (error: unknown, what: string): unknown =>
   error instanceof BrokenArchive
     ? new UserError(`images: the archive ${what} is broken: ${error.message}`, {
+        code: 'archive-broken',
         hint: 'Create the archive again with docker save or podman save, and check that the disk has enough space.',
       })
     : error
@@ -112,7 +114,8 @@ async function fromEngine(typed: string, { log, signal }: Run): Promise<ImageSou
     log.info(`saving ${reference} from ${engine}`)
     const written = await writeTemporary(reference, async (output) => {
       const { fault } = await runProgram([engine, 'save', reference], { signal, output })
-      if (fault) throw new UserError(`${engine} save ${reference} failed: ${fault}`)
+      if (fault)
+        throw new UserError(`${engine} save ${reference} failed: ${fault}`, { code: 'image-save-failed' })
     })
     file = written
     return readArchive(written).flatMap((image) => toLocalImages(written, image, namesOnNodes(reference)))
@@ -142,6 +145,7 @@ async function inspectImage(reference: string, signal: AbortSignal) {
     answers.push(`\n  ${engine}: ${isMissing ? 'not installed' : fault.split('\n').at(-1)}`)
   }
   throw new UserError(`images: ${reference} was not found on this machine${answers.join('')}`, {
+    code: 'container-image-missing',
     hint: 'Build or pull the image first. docker buildx needs --load. No file has this name either.',
   })
 }

@@ -60,7 +60,7 @@ const compressionOf = (start: Buffer) =>
 function notAnArchive(path: string, start: Buffer): UserError {
   const [, is = 'not a tar archive', hint = USE_ARCHIVE] =
     OTHER_FORMATS.find(([pattern]) => pattern.test(start.toString())) ?? []
-  return new UserError(`images: ${describePath(path)} is ${is}`, { hint })
+  return new UserError(`images: ${describePath(path)} is ${is}`, { code: 'not-an-archive', hint })
 }
 
 export const describePath = (path: string): string => (path === '-' ? 'stdin' : path)
@@ -69,7 +69,10 @@ async function openSeekable(path: string, signal: AbortSignal): Promise<number> 
   // Linux can't open /dev/stdin if that is a socket.
   if (path === '-' || path === '/dev/stdin') {
     if (!process.stdin.isTTY) return await copyStream(path, process.stdin, signal)
-    throw new UserError('images: stdin is a terminal', { hint: 'Pipe an archive in, or give its path.' })
+    throw new UserError('images: stdin is a terminal', {
+      code: 'stdin-is-terminal',
+      hint: 'Pipe an archive in, or give its path.',
+    })
   }
   const file = openFile(path)
   const stats = fstatSync(file)
@@ -77,6 +80,7 @@ async function openSeekable(path: string, signal: AbortSignal): Promise<number> 
   if (stats.isFIFO()) return await copyStream(path, new Socket({ fd: file, writable: false }), signal)
   closeSync(file)
   throw new UserError(`images: ${path} is a ${stats.isDirectory() ? 'directory' : 'device'}`, {
+    code: 'not-a-file',
     hint: USE_ARCHIVE,
   })
 }
@@ -87,8 +91,9 @@ function openFile(path: string): number {
     return openSync(path, constants.O_RDONLY | constants.O_NONBLOCK)
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT')
-      throw new UserError(`images: ${path} can’t be read: ${messageOf(error)}`)
+      throw new UserError(`images: ${path} can’t be read: ${messageOf(error)}`, { code: 'file-unreadable' })
     throw new UserError(`images: ${path} does not exist in ${process.cwd()}`, {
+      code: 'file-missing',
       hint: /\s/.test(path) ? 'Separate multiple images with commas or newlines.' : undefined,
     })
   }
@@ -119,7 +124,7 @@ const decompress = (path: string, program: string, input: number, signal: AbortS
     if (isMissing)
       throw new UserError(
         `images: ${describePath(path)} is compressed with ${program}, which is not installed`,
-        { hint: `Install ${program}, or give a .tar or .tar.gz file.` },
+        { code: 'program-missing', hint: `Install ${program}, or give a .tar or .tar.gz file.` },
       )
     if (fault) throw new BrokenArchive(fault)
   })

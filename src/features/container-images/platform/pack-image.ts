@@ -46,6 +46,7 @@ export function packImage(file: number, { id, config, layers }: ArchivedImage): 
 
 async function readRange(file: number, start: number, size: number): Promise<Buffer> {
   const { buffer, bytesRead } = await readAt(file, Buffer.allocUnsafe(size), 0, size, start)
-  if (bytesRead < size) throw new UserError('an image archive changed while it was being read')
+  if (bytesRead < size)
+    throw new UserError('an image archive changed while it was being read', { code: 'archive-changed' })
   return buffer
 }

@@ -64,6 +64,7 @@ export async function writeTemporary(what: string, write: (file: number) => Prom
     throw new UserError(
       `${what} can’t be written to ${directory}: ${isFull ? 'this machine’s disk is full' : (error as Error).message}`,
       {
+        code: 'file-unwritable',
         hint: `Free up space for the uncompressed image, or set TMPDIR to another directory. Then run ${thisStep()} again.`,
         cause: error,
       },

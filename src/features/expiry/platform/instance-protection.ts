@@ -85,7 +85,7 @@ export async function explainProtection(ec2: EC2Client, refusals: readonly unkno
   if (!attribute) return cause
   const ids = named.flatMap((one) => (one?.['attribute'] === attribute && one['id']) || [])
   const hint = `Remove the protection, then run ${thisStep()} again:\n  ${await liftCommand(ec2, ids, attribute)}`
-  return new UserError(messageOf(cause), { hint, cause })
+  return new UserError(messageOf(cause), { code: 'machine-protected', hint, cause })
 }
 
 /**

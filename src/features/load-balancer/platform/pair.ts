@@ -99,6 +99,7 @@ async function passTo(reach: BalancerReach, pair: Pair, servers: readonly Cluste
   const offline = pair.sides.filter((side) => !side.online).map(({ name }) => name)
   if (!online.length)
     throw new UserError(`no machine of the load balancer is online: ${offline.join(', ')}`, {
+      code: 'balancer-offline',
       hint: `Start one of them, then run ${thisStep()} again.`,
     })
   const outcomes = (await Promise.all(online.map(configure))).flat()
@@ -132,6 +133,7 @@ async function awaitAnswer({ runner }: BalancerReach, pair: Pair, server: Cluste
   if (!answer?.error) return
   const sides = pair.sides.map(({ name }) => name).join(' and ')
   throw new UserError(`${server.name} gets no answer through ${pair.address}: ${answer.error}`, {
+    code: 'balancer-unreachable',
     hint: `Read journalctl -u rke2-action-keepalived -u rke2-action-nginx on ${sides}. Firewalls must let 6443 and 9345 pass from them to the servers, and the IP protocol 112 between the two.`,
   })
 }

@@ -58,6 +58,7 @@ async function parameterValue(aws: AwsClients, name: string): Promise<string> {
   )
   if (answer?.Parameter?.Value) return answer.Parameter.Value
   throw new UserError(`${aws.region} has no image ${name}`, {
+    code: 'image-missing',
     hint: 'Use another image, or an image id (ami-…).',
   })
 }
@@ -66,6 +67,7 @@ async function parameterValue(aws: AwsClients, name: string): Promise<string> {
 function missingAgentFault({ id, name, isPublic }: ImageDescription): UserError | undefined {
   if (!isPublic || !lacksSsmAgent(name)) return undefined
   return new UserError(`image: ${id} (${name}) does not include the SSM agent`, {
+    code: 'image-lacks-ssm-agent',
     hint: 'Use ubuntu-24.04 or amazon-linux-2023, or your own image with the agent. Nothing was created.',
   })
 }
@@ -75,6 +77,7 @@ function architectureFault(found: ImageDescription, { image, architecture }: Opt
   return new UserError(
     `image: ${image} is ${found.architecture}, but the instance types are ${architecture}`,
     {
+      code: 'image-architecture-mismatch',
       hint: `Use ${found.architecture} instance types, or an image for ${architecture}. Each group in node-groups can have its own image.`,
     },
   )
@@ -86,6 +89,7 @@ function rootSizeFault(found: ImageDescription, { rootGib }: Options): UserError
   if (least <= rootGib) return undefined
   const named = found.name ? `${found.id} (${found.name})` : found.id
   return new UserError(`volume-size: image ${named} needs at least ${least} GiB, not ${rootGib}`, {
+    code: 'volume-too-small',
     hint: `Set volume-size to ${least} or more, or use a smaller image. Nothing was created.`,
   })
 }
@@ -108,6 +112,7 @@ async function describeImage(ec2: EC2Client, id: string): Promise<ImageDescripti
   throw new UserError(
     `image: ${id} can’t be used: it is not in this region, not shared with this account, or neither x86_64 nor arm64. It may have been deregistered`,
     {
+      code: 'image-missing',
       hint: `Use ubuntu-24.04, or the id of an image in this region. For an existing cluster, run ${step('cluster', { image: 'IMAGE' })} to change the image.`,
     },
   )

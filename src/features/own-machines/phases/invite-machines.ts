@@ -30,6 +30,7 @@ export const inviteMachines: Phase = {
     const [instances] = await Promise.all([ec2Machines.find(aws, spec.clusterName), reportCaller(context)])
     if (instances.length)
       throw new UserError(`${spec.clusterName} has EC2 instances, so your own machines can’t join it`, {
+        code: 'cluster-on-ec2',
         hint: 'Choose another cluster-name.',
       })
     const owner = await ownership(context)
@@ -67,6 +68,7 @@ function assertShortRole(role: string, path: string): void {
   throw new UserError(
     `iam-path: Systems Manager allows at most ${LONGEST_ROLE} characters for the role of your own machines, and ${role} has ${role.length}`,
     {
+      code: 'role-name-too-long',
       hint: `Choose a path shorter than ${path} by ${excess}, or a shorter cluster-name. Nothing was created.`,
     },
   )

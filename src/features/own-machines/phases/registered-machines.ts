@@ -57,7 +57,7 @@ export async function awaitedMachines(context: Context): Promise<string[]> {
   if (uninvited.length)
     throw new UserError(
       `${spec.clusterName} runs on your own machines, so ${uninvited.map(textOf).join(' and ')} must be invited first`,
-      { hint: invitationAdvice(spec) },
+      { code: 'machines-not-invited', hint: invitationAdvice(spec) },
     )
   return lacking.map(textOf)
 }
@@ -80,6 +80,7 @@ export async function assertEnoughStay(context: Context): Promise<void> {
   throw new UserError(
     `an interrupted run has begun to remove ${formatNames(leaving.map(({ name }) => name))}, so ${spec.clusterName} has too few machines for this size`,
     {
+      code: 'removal-unfinished',
       hint: `Nothing was changed. To finish the removal, run ${step('scale', { servers: sizeOf('server'), agents: sizeOf('agent') })}. Then you can invite the same machine again.`,
     },
   )

@@ -34,6 +34,7 @@ export async function restoreMachines(context: Permitted): Promise<void> {
     ...offline.map(
       ({ id, hostname }) =>
         new UserError(`${hostname} (${id}) is offline, so what the cluster installed is still on it`, {
+          code: 'machine-offline',
           hint: `Start it and run ${step('teardown')} again. If it no longer exists: aws ssm deregister-managed-instance --instance-id ${id} --region ${aws.region}`,
         }),
     ),
@@ -97,5 +98,6 @@ async function forget(
 
 const notClean = (name: string, left: readonly string[]) =>
   new UserError(`${name} still has ${left.join(', ')}`, {
+    code: 'machine-not-clean',
     hint: `Run ${step('teardown')} again. If the problem persists, restart the machine first.`,
   })

@@ -47,12 +47,16 @@ async function requestedSave({ aws, clock, spec: { from } }: Context): Promise<S
   const save = newestSave(await findSaves(aws, from), from)
   // A sweep may delete an expired save at any moment.
   if (save && save.expiresAt <= clock.now())
-    throw new UserError(`from: ${from} expired at ${timeTag(save.expiresAt)}`, { hint: SAVE_AGAIN })
+    throw new UserError(`from: ${from} expired at ${timeTag(save.expiresAt)}`, {
+      code: 'save-expired',
+      hint: SAVE_AGAIN,
+    })
   if (save) return save
   const others = [
     ...new Set((await findSaves(aws)).filter(({ complete }) => complete).map(({ name }) => name)),
   ]
   throw new UserError(`from: ${aws.region} has no saved cluster ${from}${didYouMean(from, others)}`, {
+    code: 'save-missing',
     hint: `${others.length ? `Saved clusters: ${others.join(', ')}.` : SAVE_AGAIN} Check aws-region too. Nothing was created.`,
   })
 }
@@ -62,6 +66,7 @@ async function interruptedSave({ aws, spec }: Context, kept: KnownSettings): Pro
   const { clusterName: cluster, from } = spec
   if (from && from !== kept['from'])
     throw new UserError(`from: ${cluster} already exists and is not a copy of ${from}`, {
+      code: 'cluster-exists',
       hint: 'Choose another cluster-name. Nothing was changed.',
     })
   const begun = kept['from'] ? parseSaveId(await readSecret(aws.ssm, names.copySource(cluster))) : undefined
@@ -69,6 +74,7 @@ async function interruptedSave({ aws, spec }: Context, kept: KnownSettings): Pro
   const save = (await findSaves(aws, begun.name)).find(({ id, complete }) => id === begun.id && complete)
   if (save) return save
   throw new UserError(`${cluster} was still being copied from ${begun.id}, which no longer exists`, {
+    code: 'copy-source-deleted',
     hint: startOver(),
   })
 }
@@ -77,7 +83,7 @@ const startOver = () => `To start over, run ${step('teardown')} first.`
 
 async function readSource({ aws }: Context, save: Save): Promise<CopySource> {
   const broken = (what: string) =>
-    new UserError(`from: ${save.id} can’t be used: ${what}`, { hint: SAVE_AGAIN })
+    new UserError(`from: ${save.id} can’t be used: ${what}`, { code: 'save-broken', hint: SAVE_AGAIN })
   const layout = await readLayout(aws, save.id)
   if (!layout) throw broken('its settings are missing, or were stored by a newer release of rke2-action')
   const machines = layout.machines.map((machine) => {
@@ -99,7 +105,7 @@ async function assertSameSubnets({ aws, spec }: Context, { id, subnets }: CopySo
   if (!fits)
     throw new UserError(
       `from: ${spec.clusterName} has a VPC from an earlier run, and its address range differs from that of ${id}`,
-      { hint: startOver() },
+      { code: 'vpc-range-mismatch', hint: startOver() },
     )
 }
 

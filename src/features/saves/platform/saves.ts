@@ -62,7 +62,7 @@ export const readLayout = async ({ ssm }: AwsClients, id: string): Promise<Saved
  */
 export async function deleteSave({ ec2, ssm }: AwsClients, { parameters, images }: Save): Promise<boolean> {
   const fault = protectionFault(images)
-  if (fault) throw new UserError(fault)
+  if (fault) throw new UserError(fault, { code: 'image-protected' })
   await deleteParameters(ssm, parameters)
   const deleted: boolean[] = []
   for (const image of images) deleted.push(await deleteImage(ec2, image))
