@@ -20,7 +20,7 @@ import restoredObjects from './scripts/restored-objects.py'
 const RESTORED_OBJECTS = pythonFunction('restored_objects', restoredObjects)
 const LIST_SECONDS = 900
 
-/** Downloads a snapshot from the URL in a parameter, or receives it as gzip on a local port. Without a source, it only checks whether the server has the snapshot. */
+/** Downloads a snapshot from the URL in a parameter, or receives it as gzip on a local port. Without a source, only checks for the file. */
 export const fetchSnapshot = (sha256: string, source?: { URL_PARAMETER: string } | { PORT: string }) =>
   defineScript({
     name: 'fetch-snapshot',

@@ -62,7 +62,7 @@ async function storeUrl(context: Context, name: string, value: string): Promise<
   storedAt.set(context, clock.now())
 }
 
-/** Lets nodes download the archive by a presigned URL, so they need no access to the bucket. The URL travels in a parameter, because commands stay readable for 30 days. */
+/** With a presigned URL, nodes need no access to the bucket. The URL travels in a parameter, because commands stay readable for 30 days. */
 export async function downloadImage(
   context: Context,
   image: NamedImage,
