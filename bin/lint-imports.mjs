@@ -46,8 +46,13 @@ const DESTRUCTIVE = {
     'uninstall-rke2.sh',
     'remove-cilium.sh',
   ],
-  'features/backups/platform/backup-scripts.ts': ['installBackup', 'install-backup.sh', 'take-backup.py'],
-  'features/backups/platform/snapshot-script.ts': ['saveSnapshotScript', 'save-snapshot.sh'],
+  'features/backups/platform/backup-scripts.ts': [
+    'installBackup',
+    'install-backup.sh',
+    'take-backup.py',
+    'saveSnapshotScript',
+    'save-snapshot.sh',
+  ],
 }
 /** Scripts of nodes that delete whole directories, but only those that our scripts have filled, and that hold no data of the cluster. */
 const TIDY_UP = [

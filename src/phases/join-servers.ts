@@ -44,12 +44,12 @@ export const joinServers: Phase = {
     const plan = joinPlan(states, stopped, context.spec.join)
     if ('error' in plan) throw new UserError(plan.error, { code: 'servers-cannot-join', hint: plan.hint })
     await restart(context, plan.start)
-    const gone = await findLostMembers(context, plan.remove, { servers, states })
-    for (const member of gone) await removeStaleMember(context, plan.seed, member)
+    const lost = await findLostMembers(context, plan.remove, { servers, states })
+    for (const member of lost) await removeStaleMember(context, plan.seed, member)
     if (plan.waves.length) {
       const [caHash] = await runTogether(context, [
         (own) => awaitCaHash(own, plan.seed),
-        (own) => deleteFormerNodes(own, plan, { states, gone }),
+        (own) => deleteFormerNodes(own, plan, { states, lost }),
       ])
       const through = (await context.balancer())?.joinAddress ?? plan.seed.privateIp
       await joinWaves(context, plan.waves, { through, caHash })
@@ -125,11 +125,11 @@ async function restart(context: Context, down: readonly ClusterNode[]): Promise<
 async function deleteFormerNodes(
   context: Context,
   { seed, waves }: Extract<JoinPlan, { seed: ClusterNode }>,
-  { states, gone }: { states: readonly ProbedServer[]; gone: readonly EtcdMember[] },
+  { states, lost }: { states: readonly ProbedServer[]; lost: readonly EtcdMember[] },
 ): Promise<void> {
   const members = states.find(({ node }) => node.instanceId === seed.instanceId)?.members ?? []
   const remaining = members
-    .filter((member) => !gone.some(({ id }) => id === member.id))
+    .filter((member) => !lost.some(({ id }) => id === member.id))
     .map(({ name }) => nodeOfMember(name))
   const unused = states.filter((state) => state.empty && !state.mayRegister).map(({ node }) => node)
   const joining = waves.flat().filter((node) => unused.includes(node) && !remaining.includes(node.name))

@@ -1,4 +1,5 @@
 import {
+  isForged,
   type Lease,
   type LeaseText,
   type Loss,
@@ -7,8 +8,10 @@ import {
   RENEW_SECONDS,
   WORKING_SECONDS,
 } from '../../decisions/state/lease.ts'
+import { names } from '../../decisions/state/names.ts'
 import type { AwsClients } from '../../platform/aws/clients.ts'
 import { deleteLeases, readLeases, renewLease } from '../../platform/aws/leases.ts'
+import { deleteParameters, findParameters } from '../../platform/aws/parameters.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import { firstLineOf, UserError } from '../../runtime/errors.ts'
@@ -164,4 +167,20 @@ export async function deleteExpiredLeases(
   const numbers = leases.map(({ number }) => number)
   if (!dryRun) await deleteLeases(aws.ssm, cluster, numbers)
   return true
+}
+
+/** Deletes a cluster's leases if one is invalid or too long. A pull request can write any lease, and so could keep the sweep out forever. */
+export async function deleteForgedLeases({
+  aws,
+  cluster,
+}: Pick<LeaseContext, 'aws' | 'cluster'>): Promise<void> {
+  const isAnyForged = await readLeases(aws.ssm, cluster).then(
+    (leases) => leases.some(isForged),
+    (error: unknown) => {
+      // An error from AWS has a cause, so a UserError without one means an unreadable lease.
+      if (error instanceof UserError && !error.cause) return true
+      throw error
+    },
+  )
+  if (isAnyForged) await deleteParameters(aws.ssm, await findParameters(aws.ssm, names.leases(cluster)))
 }

@@ -59,11 +59,11 @@ export async function bakeImage(context: Context, baking: Baking): Promise<Baked
   const current = currentImage(images, baking.recipe, { ...baking, now: clock.now() })
   if (current?.state === 'available')
     log.info(`${current.id} is up to date: it has RKE2 ${current.rke2Version} on ${current.baseId}`)
-  return await awaitImage(context, current?.name ?? (await imageOfNewMachine(context, baking)))
+  return await awaitImage(context, current?.name ?? (await createImageFromNewMachine(context, baking)))
 }
 
 /** @returns the name of the image, which is not available yet */
-async function imageOfNewMachine(context: Context, { recipe, lifetime }: Baking): Promise<string> {
+async function createImageFromNewMachine(context: Context, { recipe, lifetime }: Baking): Promise<string> {
   const { aws, clock, log, run, spec } = context
   // With an exact image id, the machine never starts from a baked image.
   const exact = { ...spec, rke2Version: recipe.rke2Version, image: recipe.baseId }

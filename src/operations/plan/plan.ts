@@ -120,7 +120,7 @@ async function planRepairs(context: Context): Promise<string[]> {
     context.spec.join,
   )
   if ('error' in plan) throw new UserError(plan.error, { code: 'servers-cannot-join' })
-  const gone = await findLostMembers(context, plan.remove, { servers, states })
+  const lost = await findLostMembers(context, plan.remove, { servers, states })
   const joining = (await findUnregistered(context, agents, 0)).map(({ node }) => node)
   const [running] = answersOf(await context.runner.run(runningNodes(), [plan.seed]))
   const registered = running?.groups.flatMap(({ names }) => names) ?? []
@@ -131,7 +131,7 @@ async function planRepairs(context: Context): Promise<string[]> {
       [...nodes.agents, ...nodes.servers].filter(({ leaving }) => leaving),
     ),
     ...step('start RKE2 on', plan.start),
-    ...gone.map(
+    ...lost.map(
       ({ name, address }) => `remove ${name || address} from etcd, because its data no longer exists`,
     ),
     ...step('join', [...plan.waves.flat(), ...joining]),

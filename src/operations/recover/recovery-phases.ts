@@ -69,8 +69,8 @@ const forgetMembers = ({ source, outdated, lost }: RecoveryPlan, permit: Recover
       answersOf([await runWhenFree(context, permit.dropData(server), server.node)])
     // A Node with the name of a replacement may belong to that replacement: join-servers finds that out.
     const nodes = allNodes(await context.nodes())
-    const gone = lost.filter((name) => !nodes.some((node) => node.name === name))
-    await deleteNodesByName(context, gone, source.node)
+    const unreplaced = lost.filter((name) => !nodes.some((node) => node.name === name))
+    await deleteNodesByName(context, unreplaced, source.node)
     answersOf([await runWhenFree(context, forgetLost(), source.node)])
   },
 })

@@ -1,13 +1,18 @@
 import { ClusterKeptError, permitDeletion, permitExpiry, type Reason } from '../../context/destroy.ts'
 import { ClusterBusyError, type LeaseContext } from '../../context/lease/acquire-lease.ts'
-import { deleteForgedLeases } from '../../context/lease/forged-leases.ts'
-import { deleteExpiredLeases, withLease } from '../../context/lease/with-lease.ts'
+import { deleteExpiredLeases, deleteForgedLeases, withLease } from '../../context/lease/with-lease.ts'
 import { reportCaller } from '../../context/open-context.ts'
 import { runPhase } from '../../context/phase.ts'
 import { type Spent, spentText } from '../../decisions/price/cost-so-far.ts'
+import { clusterName } from '../../decisions/settings/cluster-name.ts'
 import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
 import { tagKeys, timeTag } from '../../decisions/state/tags.ts'
-import { type AgeLimit, ageLimitOf, decideByAge } from '../../features/expiry/decisions/age-limit.ts'
+import {
+  type AgeLimit,
+  ageLimitOf,
+  decideByAge,
+  isPastLimit,
+} from '../../features/expiry/decisions/age-limit.ts'
 import {
   clustersIn,
   decideSweep,
@@ -23,12 +28,13 @@ import {
   sweepImages,
 } from '../../features/machine-images/sweep-images.ts'
 import { planRestore } from '../../features/own-machines/phases/restore-machines.ts'
-import { hybridNodes } from '../../phases/leftovers/access.ts'
-import { allKinds } from '../../phases/leftovers/all-kinds.ts'
+import { hybridNodes, roles } from '../../phases/leftovers/access.ts'
+import { allKinds, deletionRows } from '../../phases/leftovers/all-kinds.ts'
 import { buckets } from '../../phases/leftovers/buckets.ts'
 import {
   type FailedSearch,
   type Found,
+  formatCounts,
   type NamesByKind,
   namesByKind,
   tagFound,
@@ -42,10 +48,9 @@ import { findOrigin } from '../../platform/aws/cluster-origin.ts'
 import { findStackTags } from '../../platform/aws/find-setup.ts'
 import { findInstances } from '../../platform/aws/instances.ts'
 import { ssmRunner } from '../../platform/nodes/ssm-runner.ts'
-import { firstLineOf } from '../../runtime/errors.ts'
+import { firstLineOf, throwAll } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
-import { isMisnamed, sweepMisnamed } from './sweep-misnamed.ts'
 import { sweepRoles } from './sweep-roles.ts'
 
 export type SweepContext = ImageContext & Pick<LeaseContext, 'run'>
@@ -261,4 +266,38 @@ function reportDecision(
   else if (decision === 'keep') log.info(`${name} stays: ${why}${cost}`, OUTCOME)
   else if (decision === 'mark') log.warning(`${name} is marked${suffix}: ${why}. A later sweep deletes it.`)
   else log.info(`${name} is deleted${suffix}: ${why}${cost}`, OUTCOME)
+}
+
+/** Whether IAM lets a pull request use this tag, although no cluster can have the name. */
+const isMisnamed = (name: string): boolean =>
+  name.startsWith(PULL_REQUEST_PREFIX) && !clusterName.safeParse(name).success
+
+/**
+ * Deletes what has such a tag, once it is too old. AWS rejects the names of its lease and roles, so there is no teardown. What is still in
+ * use is left to the next sweep.
+ * @param all the resources of all clusters
+ */
+async function sweepMisnamed(
+  context: ImageContext,
+  { cluster, limit, all }: { cluster: string; limit: AgeLimit; all: readonly Found[] },
+): Promise<void> {
+  const { aws, clock, log, dryRun } = context
+  const found = [...new Set(deletionRows.flat())].map((kind) => {
+    const resources = all.find((one) => one.kind === kind && kind !== roles)?.resources ?? []
+    return { kind, resources: resources.filter(({ tags }) => tags[tagKeys.cluster] === cluster) }
+  })
+  const isOld = isPastLimit(await findOrigin(aws, cluster), limit, clock.now())
+  const verb = isOld && !dryRun ? 'Deleting' : 'Found'
+  log.warning(
+    `${JSON.stringify(cluster)} is not a valid cluster name, so the sweep deletes what has this tag after the stack’s PullRequestHours. ${verb}: ${formatCounts(namesByKind(found)) || 'nothing'}`,
+  )
+  if (!isOld || dryRun) return
+  const permit = await permitDeletion({ ...context, cluster, reason: { because: 'too old', limit } })
+  const failures: unknown[] = []
+  for (const { kind, resources } of found.filter((one) => one.resources.length))
+    await kind.remove?.(aws, resources, permit).then(
+      (removal) => failures.push(...removal.failures),
+      (error: unknown) => failures.push(error),
+    )
+  throwAll(failures)
 }

@@ -27,7 +27,7 @@ const timeoutError =
  * @param seed a server whose API shows the nodes
  * @throws UserError with the node's log as soon as RKE2 keeps failing, else after `timeout`
  */
-export async function awaitBack(
+export async function awaitNodesReady(
   context: Context,
   nodes: readonly ClusterNode[],
   { version, seed }: { version: string; seed: ClusterNode },
@@ -48,7 +48,7 @@ export async function awaitBack(
  * @param seed a server with the newest version, whose API is ready
  * @throws UserError that names what is missing after `timeout`
  */
-export async function awaitCalm(context: Context, seed: ClusterNode): Promise<void> {
+export async function awaitStable(context: Context, seed: ClusterNode): Promise<void> {
   const { servers } = await context.nodes()
   await allOf(servers.map((server) => awaitJoined(context, server)))
   let probes = 0
@@ -64,7 +64,7 @@ export async function awaitCalm(context: Context, seed: ClusterNode): Promise<vo
  * Looks at charts and Cilium again, on a server that is about to restart: leaving the load balancer can take minutes, in which a job may begin.
  * @throws UserError that names what is missing after `timeout`
  */
-export async function awaitStillCalm(context: Context, server: ClusterNode): Promise<void> {
+export async function awaitStillStable(context: Context, server: ClusterNode): Promise<void> {
   await runOnServer(
     context,
     (withinSeconds) => awaitSettled({ retries: false, isNewest: false, withinSeconds }),

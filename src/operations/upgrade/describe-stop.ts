@@ -46,12 +46,12 @@ export const stoppedBetween = (reason: unknown, stop: Stop): UserError =>
 /** The error of an upgrade whose step for these nodes has failed. */
 export function stoppedAt(names: readonly string[], stop: Stop): UserError {
   const former = formerVersion(stop)
-  const wayBack = former
+  const rollback = former
     ? ` RKE2 can’t be downgraded. To roll back, restore the etcd snapshot ${snapshotName(former)} with RKE2 ${former} (docs/running-a-cluster.md).`
     : ''
   return new UserError(
     `The upgrade stopped at ${formatNames(names)}.${sentence(describeState(stop, names))}`,
-    { code: 'upgrade-stopped', hint: `Fix the cause, then run ${thisStep()} again to resume.${wayBack}` },
+    { code: 'upgrade-stopped', hint: `Fix the cause, then run ${thisStep()} again to resume.${rollback}` },
   )
 }
 
@@ -59,7 +59,7 @@ export function stoppedAt(names: readonly string[], stop: Stop): UserError {
  * The error of an upgrade whose settings were rolled back on these nodes.
  * @param isPending whether the settings stay stored, as other nodes may have them
  */
-export const takenBackAt = (names: readonly string[], stop: Stop, isPending: boolean): UserError =>
+export const rolledBackAt = (names: readonly string[], stop: Stop, isPending: boolean): UserError =>
   new UserError(
     `The new settings were rolled back on ${formatNames(names)}, where RKE2 works again.${sentence(describeState({ ...stop, done: formerVersion(stop) ? [...stop.done, ...names] : stop.done }))}`,
     {

@@ -9,7 +9,7 @@ import { protectCharts } from '../../phases/nodes/protect-charts.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { upgradeRke2 } from '../../platform/nodes/upgrade-scripts.ts'
 import { nodesAre } from '../../runtime/events.ts'
-import { awaitBack, awaitCalm, awaitStillCalm } from './await-settled.ts'
+import { awaitNodesReady, awaitStable, awaitStillStable } from './await-settled.ts'
 import { withRollback } from './rollback.ts'
 
 export interface StepOptions {
@@ -41,7 +41,7 @@ export async function restartNodes(
   const { servers } = await context.nodes()
   const restart = async () => {
     if (server && servers.length > 1) {
-      await awaitStillCalm(context, server)
+      await awaitStillStable(context, server)
       // Hand over as late as this: a handover can fail Helm's writes, and any server may have become the leader meanwhile.
       await handOverLeadership(context, server, servers)
     }
@@ -55,10 +55,10 @@ export async function restartNodes(
       leaves: role === 'server' && servers.length > 1,
     })
     answersOf(await runner.run(script, nodes))
-    await withRollback(context, nodes, role, (bounded) => awaitBack(bounded, nodes, { version, seed }))
+    await withRollback(context, nodes, role, (bounded) => awaitNodesReady(bounded, nodes, { version, seed }))
   }
   await (server ? withoutTraffic(context, server, restart) : restart())
   // The restart may have interrupted a chart, which needs another attempt.
   if (server) await protectCharts(context, [server], serverVersions)
-  await awaitCalm(context, seed)
+  await awaitStable(context, seed)
 }

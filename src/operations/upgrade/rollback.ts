@@ -11,7 +11,7 @@ export class RolledBackError extends Error {}
 const changesSettings = ({ changes }: Context) => Boolean(changes?.pending.length)
 
 /** Keeps a copy of the settings on each of these nodes, which all work. */
-export async function keepFormerSettings(context: Context, nodes: readonly ClusterNode[]): Promise<void> {
+export async function prepareRollback(context: Context, nodes: readonly ClusterNode[]): Promise<void> {
   if (changesSettings(context))
     answersOf(await context.runner.run(backUpSettings(Object.keys(policyFiles(context.spec))), nodes))
 }
@@ -21,19 +21,19 @@ const START_SECONDS = 300
 
 /**
  * Waits for restarted nodes. If they have new settings and don't come back, they get their former settings and restart again.
- * @throws RolledBackError if that works; the error of `awaitBack` if no setting has changed; AggregateError of both attempts
+ * @throws RolledBackError if that works; the error of `awaitRestart` if no setting has changed; AggregateError of both attempts
  */
 export async function withRollback(
   context: Context,
   nodes: readonly ClusterNode[],
   role: Role,
-  awaitBack: (context: Context) => Promise<void>,
+  awaitRestart: (context: Context) => Promise<void>,
 ): Promise<void> {
-  if (!changesSettings(context)) return awaitBack(context)
+  if (!changesSettings(context)) return awaitRestart(context)
   const { spec, runner, log, signal } = context
   const bounded = { ...context, spec: { ...spec, timeout: Math.min(spec.timeout, START_SECONDS) } }
   try {
-    await awaitBack(bounded)
+    await awaitRestart(bounded)
   } catch (cause) {
     if (signal.aborted) throw cause
     log.warning(
@@ -41,7 +41,7 @@ export async function withRollback(
     )
     try {
       answersOf(await runner.run(rollBackSettings(`rke2-${role}`), nodes))
-      await awaitBack(bounded)
+      await awaitRestart(bounded)
     } catch (error) {
       throw new AggregateError([cause, error])
     }

@@ -14,10 +14,10 @@ import type { DeferredAbort } from '../../runtime/defer-abort.ts'
 import { progressOf } from '../../runtime/events.ts'
 import { thisStep } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
-import { awaitCalm } from './await-settled.ts'
-import { snapshotName, stoppedAt, stoppedBetween, takenBackAt } from './describe-stop.ts'
+import { awaitStable } from './await-settled.ts'
+import { rolledBackAt, snapshotName, stoppedAt, stoppedBetween } from './describe-stop.ts'
 import type { StepOptions } from './restart-nodes.ts'
-import { keepFormerSettings, RolledBackError } from './rollback.ts'
+import { prepareRollback, RolledBackError } from './rollback.ts'
 import { upgradeStep } from './upgrade-step.ts'
 
 export interface Upgrade {
@@ -54,8 +54,8 @@ export async function prepareUpgrade(
       `downloading RKE2 ${version} on ${pluralize(restarting.length, 'node')} and importing its images, which can take minutes`,
     )
   await download(context, restarting, { version, withNginx })
-  await keepFormerSettings(context, restarting)
-  await awaitCalm(context, newest.node)
+  await prepareRollback(context, restarting)
+  await awaitStable(context, newest.node)
 }
 
 /**
@@ -90,7 +90,7 @@ export async function upgradeNodes(
       if (error === given.reason) throw stoppedBetween(error, stop)
       if (!(error instanceof RolledBackError)) throw new AggregateError([error, stoppedAt(names, stop)])
       const isPending = done.length > 0 || !(await forgetNewSettings(context))
-      throw new AggregateError([error.cause, takenBackAt(names, stop, isPending)])
+      throw new AggregateError([error.cause, rolledBackAt(names, stop, isPending)])
     }
     done.push(...names)
   }

@@ -1,6 +1,11 @@
+import type { Context } from '../../context/context.ts'
 import type { Phases } from '../../context/phase.ts'
 import { storeSettings } from '../../context/resolve-settings.ts'
+import { resolveVersion } from '../../context/resolve-version.ts'
+import { describeSteps, nodesOf, upgradePlan } from '../../decisions/machines/upgrade-plan.ts'
+import { configChanges } from '../../decisions/node-config/config-change.ts'
 import type { ClusterNode, Role } from '../../decisions/state/nodes.ts'
+import { compareVersions } from '../../decisions/values/compare-versions.ts'
 import { returnToBalancer } from '../../features/load-balancer/phases/out-of-balancer.ts'
 import { findSeed } from '../../phases/join-agents.ts'
 import { readSurvivingNodes } from '../../phases/known-clusters.ts'
@@ -19,8 +24,10 @@ import { openApiAccess } from '../frame/api-access.ts'
 import type { Operation, Plan, Planner } from '../frame/operation.ts'
 import { awaitRestarts, readRunning } from './await-settled.ts'
 import { stoppedBefore } from './describe-stop.ts'
+import { prepareSettings } from './prepare-settings.ts'
 import { runBeside } from './run-beside.ts'
 import { prepareUpgrade, type Upgrade, upgradeNodes } from './upgrade-nodes.ts'
+import { validateUpgrade } from './validate-upgrade.ts'
 
 interface Options {
   readonly 'rke2-version'?: string | undefined
@@ -134,14 +141,6 @@ async function assertHealthy(context: Context, inputs: Inputs, kit: Kit<ReportOu
   const report = await verifyCluster(context, options, context.spec)
   if (report.verdict !== 'pass') await publishReport(report, kit, inputs, stoppedBefore)
 }
-
-import type { Context } from '../../context/context.ts'
-import { resolveVersion } from '../../context/resolve-version.ts'
-import { describeSteps, nodesOf, upgradePlan } from '../../decisions/machines/upgrade-plan.ts'
-import { configChanges } from '../../decisions/node-config/config-change.ts'
-import { compareVersions } from '../../decisions/values/compare-versions.ts'
-import { prepareSettings } from './prepare-settings.ts'
-import { validateUpgrade } from './validate-upgrade.ts'
 
 /** Plans the upgrade. Changes nothing. @throws UserError if RKE2 can't go to that version */
 async function planUpgrade(context: Context, inputs: Options): Promise<Upgrade> {

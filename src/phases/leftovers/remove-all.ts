@@ -67,7 +67,7 @@ async function removeKind(context: Deletion, kind: Kind, search: Search): Promis
       kind.describeDeletion?.(resources) ?? `deleting ${resources.map(({ name }) => name).join(', ')}`,
       kind.event?.(resources, 'deleting'),
     )
-    await deleteUntilGone(context, kind, resources, { failures, lateMachines })
+    await deleteWithRetries(context, kind, resources, { failures, lateMachines })
     if (kind.event && !failures.length)
       context.log.info(`the ${kind.name} are terminated`, kind.event(resources, 'deleted'))
   } catch (error) {
@@ -101,7 +101,7 @@ async function tryRemove(
 }
 
 /** Retries until all resources are deleted, or the timeout of the whole teardown is over. */
-async function deleteUntilGone(
+async function deleteWithRetries(
   context: Deletion,
   kind: Kind,
   resources: readonly Leftover[],

@@ -23,16 +23,16 @@ export async function findLostMembers(
     ...server,
     probed: states.find(({ node }) => node.instanceId === server.instanceId),
   }))
-  const gone: LostMember[] = []
+  const lost: LostMember[] = []
   for (const member of members) {
     const holder = await holderOf(context, member, known)
     if (holder)
       context.log.warning(
         `etcd member ${member.name || member.id} (${member.address}) stays: ${holder}. Once that machine no longer exists, the next run removes the member`,
       )
-    else gone.push({ ...member, isLost: true })
+    else lost.push({ ...member, isLost: true })
   }
-  return gone
+  return lost
 }
 
 /** Which machine may still have the member’s data, or undefined. */
@@ -68,13 +68,13 @@ export async function deleteOrphanedNodes(
   const prefix = seed.vpcId ? `${seed.prefix ?? context.spec.clusterName}-` : ''
   const script = () => otherNodes(prefix, known)
   const { others } = await runOnServer(context, script, { what: 'list of Nodes', seed })
-  const gone = await goneOf(context, others, seed)
-  if (gone.length) await deleteNodesByName(context, nodeNamesOf(gone), seed)
-  return others.filter((node) => !gone.includes(node))
+  const orphaned = await findOrphaned(context, others, seed)
+  if (orphaned.length) await deleteNodesByName(context, nodeNamesOf(orphaned), seed)
+  return others.filter((node) => !orphaned.includes(node))
 }
 
 /** The Nodes that have a name of our pattern, and an address that no machine in the cluster's VPC has. */
-async function goneOf(
+async function findOrphaned(
   { aws, spec }: Context,
   others: readonly OtherNode[],
   { vpcId, prefix = spec.clusterName }: ClusterNode,

@@ -8,7 +8,7 @@ import { describeFailure } from '../../../platform/nodes/outcome.ts'
 import { UserError } from '../../../runtime/errors.ts'
 import { OUTCOME } from '../../../runtime/events.ts'
 import { step, thisStep } from '../../../runtime/next-step.ts'
-import { tidyWarning } from '../decisions/tidy-warning.ts'
+import { tidyWarning } from '../decisions/backup-record.ts'
 import { backUpNow, type TakenBackup } from '../platform/backup-scripts.ts'
 import { configureBackups } from './configure-backups.ts'
 

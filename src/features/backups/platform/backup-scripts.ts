@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib'
 import * as z from 'zod'
-import { defineScript } from '../../../platform/nodes/define-script.ts'
+import { defineScript, end } from '../../../platform/nodes/define-script.ts'
 import { linkPython } from '../../../platform/nodes/lib/link.ts'
 import signRequest from '../../../platform/nodes/scripts/shared/sign-request.py'
 import ssmEndpoint from '../../../platform/nodes/scripts/shared/ssm-endpoint.py'
@@ -8,6 +8,7 @@ import backupFiles from './scripts/backup-files.py'
 import installBody from './scripts/install-backup.sh'
 import listObjects from './scripts/list-objects.py'
 import s3Client from './scripts/s3-client.py'
+import saveSnapshotBody from './scripts/save-snapshot.sh'
 import snapshots from './scripts/snapshots.py'
 import takeBackupBody from './scripts/take-backup.py'
 
@@ -64,4 +65,14 @@ export const backUpNow = () =>
     body: 'python3 -IS "$OWN_DATA/backups/backup.py" now >&3',
     answer: takenBackup,
     timeoutSeconds: SNAPSHOT_SECONDS,
+  })
+
+/** Saves a snapshot of etcd. Its file name begins with `name`, and it replaces the earlier snapshot of that name. Runs on a server. */
+export const saveSnapshotScript = (name: string) =>
+  defineScript({
+    name: 'save-snapshot',
+    body: saveSnapshotBody,
+    settings: { NAME: name },
+    answer: z.object({ end }),
+    timeoutSeconds: 300,
   })

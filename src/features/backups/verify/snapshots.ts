@@ -5,7 +5,7 @@ import { pluralize } from '../../../runtime/pluralize.ts'
 import { answers, type NodeAnswer } from '../../../verify/checks/probes/query-nodes.ts'
 import type { ServerProbe } from '../../../verify/checks/probes/server-script.ts'
 import { type Check, noAnswer, pass, skip, type Verdict, warn } from '../../../verify/checks/verdict/check.ts'
-import { tidyWarning } from '../decisions/tidy-warning.ts'
+import { tidyWarning } from '../decisions/backup-record.ts'
 
 export const snapshots: Check = {
   name: 'snapshots',

@@ -49,15 +49,15 @@ const namesOf = (nodes: readonly ClusterNode[]) => formatNames(nodeNamesOf(nodes
 
 async function protect(context: Context, nodes: readonly ClusterNode[]): Promise<void> {
   const { ec2 } = context.aws
-  const open: (ClusterNode & ProtectionState)[] = []
+  const unprotected: (ClusterNode & ProtectionState)[] = []
   for (const node of nodes) {
     const found = await retryUntilVisible(context, node.name, () =>
       ignoreErrors(['UnauthorizedOperation'], fetchProtection(ec2, node.instanceId)),
     )
     const state = found ?? { isLocked: isLockedByUs(node), stops: node.protection !== undefined }
-    if (!state.isLocked || !state.stops) open.push({ ...node, ...state })
+    if (!state.isLocked || !state.stops) unprotected.push({ ...node, ...state })
   }
-  const refused = await changeEach(context, open, async (node) => {
+  const refused = await changeEach(context, unprotected, async (node) => {
     // The tag comes first: without it, an interrupted run would leave a protection that looks like the user's own.
     await mark(context, node, node.isLocked && !isLockedByUs(node) ? 'shutdown' : 'shutdown+termination')
     if (!node.stops) await setShutdownBehavior(ec2, node.instanceId, 'stop')

@@ -1,10 +1,10 @@
 import { type Kind, oneByOne, resourceIds } from '../../../phases/leftovers/kind.ts'
 import { deleteClassicBalancer, findClassicBalancers } from '../platform/classic-balancers.ts'
 import { deleteLoadBalancer } from '../platform/network-balancer.ts'
-import { findTaggedBalancers, findTaggedTargetGroups, tagBalancing } from '../platform/tagged-balancers.ts'
+import { findTaggedBalancers, findTaggedTargetGroups, tagElbResources } from '../platform/tagged-balancers.ts'
 import { deleteTargetGroup } from '../platform/target-groups.ts'
 
-const tag: Kind['tag'] = ({ elb }, resources, tags) => tagBalancing(elb, resourceIds(resources), tags)
+const tag: Kind['tag'] = ({ elb }, resources, tags) => tagElbResources(elb, resourceIds(resources), tags)
 
 /** The cluster's own load balancer, and those that Kubernetes created for Services. Their listeners are deleted with them. */
 export const balancers: Kind = {

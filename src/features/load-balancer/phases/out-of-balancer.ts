@@ -9,13 +9,13 @@ import { passToJoined } from '../../../phases/nodes/pass-to-joined.ts'
 import { messageOf } from '../../../runtime/errors.ts'
 import { thisStep } from '../../../runtime/next-step.ts'
 import type { Balancer } from '../platform/balancer.ts'
-import { findBalancerOf } from '../platform/find-balancer-of.ts'
+import { findBalancerOf } from '../platform/find-balancer.ts'
 import { registerTargets, releaseTarget } from '../platform/target-groups.ts'
 import { allTargets, awaitHealthyTarget, awaitNoTraffic } from './await-traffic.ts'
 import { watchHealthChecks } from './watch-health-checks.ts'
 
 /** How one kind of load balancer takes a server out and puts it back. */
-interface Absence {
+interface Detachment {
   /** False if the server is the last healthy one behind the API's port. */
   readonly leavesApi: boolean
   leave(): Promise<void>
@@ -42,33 +42,34 @@ export async function withoutTraffic(
     await reportOwnBalancer(context, server)
     return work()
   }
-  const absence = balancer.passTo
+  const detachment = balancer.passTo
     ? await planForPair(context, balancer, server, servers)
     : await planForTargetGroups(context, balancer, server)
-  if (absence.leavesApi) log.info(`${server.name}: leaving the load balancer`)
+  if (detachment.leavesApi) log.info(`${server.name}: leaving the load balancer`)
   else
     log.warning(
       `${server.name} stays in the load balancer while it restarts, because no other server is healthy`,
     )
   try {
-    await absence.leave()
-    await awaitNoTraffic(context, balancer, server, absence.leavesApi ? servers.length : 0)
+    await detachment.leave()
+    await awaitNoTraffic(context, balancer, server, detachment.leavesApi ? servers.length : 0)
     await work()
   } catch (error) {
-    await putBackIfReady(context, server, absence)
+    await putBackIfReady(context, server, detachment)
     throw error
   }
-  await absence.putBack()
+  await detachment.putBack()
   await watchHealthChecks(context, balancer)
-  if (absence.healthyPorts.length) await awaitHealthyTarget(context, balancer, server, absence.healthyPorts)
-  if (absence.leavesApi) log.info(`${server.name}: back in the load balancer`)
+  if (detachment.healthyPorts.length)
+    await awaitHealthyTarget(context, balancer, server, detachment.healthyPorts)
+  if (detachment.leavesApi) log.info(`${server.name}: back in the load balancer`)
 }
 
 async function planForTargetGroups(
   context: Context,
   balancer: Balancer,
   { instanceId }: ClusterNode,
-): Promise<Absence> {
+): Promise<Detachment> {
   const targets = allTargets(await balancer.readState(context))
   const { leaves, stays } = leavingPorts(targets, instanceId)
   const groups = (balancer.targetGroups ?? []).filter(({ port }) => leaves.includes(port))
@@ -93,7 +94,7 @@ async function planForPair(
   balancer: Balancer,
   server: ClusterNode,
   servers: readonly ClusterNode[],
-): Promise<Absence> {
+): Promise<Detachment> {
   const others = servers.filter(({ instanceId }) => instanceId !== server.instanceId)
   const ready = await readyServers(context, others)
   const passTo = (some: readonly ClusterNode[]) => async () => {
@@ -105,14 +106,14 @@ async function planForPair(
 }
 
 /** Never throws: the failure that came first is the one to report. */
-async function putBackIfReady(context: Context, server: ClusterNode, absence: Absence): Promise<void> {
+async function putBackIfReady(context: Context, server: ClusterNode, detachment: Detachment): Promise<void> {
   let reason = 'its API is not ready'
   try {
-    if ((await readyServers(context, [server])).length) return await absence.putBack()
+    if ((await readyServers(context, [server])).length) return await detachment.putBack()
   } catch (error) {
     reason = messageOf(error)
   }
-  if (absence.leavesApi)
+  if (detachment.leavesApi)
     context.log.warning(
       `${server.name} stays out of the load balancer: ${reason}. Once the server works, run ${thisStep()} again to put it back`,
     )

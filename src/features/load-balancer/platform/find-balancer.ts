@@ -1,11 +1,11 @@
-import { isBalanced } from '../../../decisions/network/port-matrix.ts'
+import { BALANCED_PORTS, isBalanced } from '../../../decisions/network/port-matrix.ts'
 import { names } from '../../../decisions/state/names.ts'
+import type { ClusterNode } from '../../../decisions/state/nodes.ts'
 import type { AwsClients } from '../../../platform/aws/clients.ts'
-import type { Balancer } from './balancer.ts'
-import { privateAddresses } from './balancer-addresses.ts'
-import { findLoadBalancer } from './network-balancer.ts'
+import type { Balancer, BalancerState } from './balancer.ts'
+import { findLoadBalancer, findNetworkBalancer, privateAddresses } from './network-balancer.ts'
 import { findPair } from './pair.ts'
-import { releaseTarget, targetHealth } from './target-groups.ts'
+import { releaseTarget, targetGroupsOn, targetHealth } from './target-groups.ts'
 
 /** The load balancer of a cluster; undefined if it has none. */
 export const findBalancer = async (aws: AwsClients, cluster: string): Promise<Balancer | undefined> =>
@@ -39,4 +39,40 @@ async function findNlb({ elb }: AwsClients, cluster: string): Promise<Balancer |
       }
     },
   }
+}
+
+const API = 6443
+
+/** The network load balancer that passes connections to the API of these servers, whoever created it. */
+export async function findBalancerOf(
+  { ec2, elb }: AwsClients,
+  servers: readonly ClusterNode[],
+): Promise<BalancerState | undefined> {
+  const vpcId = servers.find((server) => server.vpcId)?.vpcId
+  if (!vpcId) return undefined
+  // Targets are instances or addresses.
+  const idOf = (target: string) =>
+    servers.find(({ instanceId, privateIp }) => target === instanceId || target === privateIp)?.instanceId
+  const groups = await Promise.all(
+    (await targetGroupsOn(elb, vpcId, BALANCED_PORTS)).map(async (group) => ({
+      ...group,
+      targets: (await targetHealth(elb, group)).map((one) => ({
+        ...one,
+        instanceId: idOf(one.instanceId) ?? one.instanceId,
+      })),
+    })),
+  )
+  const ours = groups.filter(({ targets }) => targets.some(({ instanceId }) => idOf(instanceId)))
+  for (const arn of ours.flatMap(({ port, balancers }) => (port === API ? balancers : []))) {
+    const balancer = await findNetworkBalancer(elb, arn)
+    if (!balancer) continue
+    const passed = ours.filter(({ balancers }) => balancers.includes(arn))
+    return {
+      dnsName: balancer.dnsName,
+      addresses: await privateAddresses(ec2, balancer),
+      targets: passed.flatMap(({ targets }) => targets),
+      isForApiOnly: passed.every(({ port }) => port === API),
+    }
+  }
+  return undefined
 }

@@ -76,7 +76,7 @@ async function withTags(resources: readonly Untagged[], fetchTags: FetchTags): P
 }
 
 /** Tags load balancers or target groups. If one of them no longer exists, the others are tagged separately. */
-export async function tagBalancing(
+export async function tagElbResources(
   elb: ElasticLoadBalancingV2Client,
   arns: readonly string[],
   tags: Tags,

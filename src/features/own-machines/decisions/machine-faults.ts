@@ -3,7 +3,7 @@ import { chartMinors } from '../../../decisions/cilium/cilium-chart.ts'
 import type { ClusterSpec } from '../../../decisions/settings/spec.ts'
 import type { MachineRole } from '../../../decisions/state/nodes.ts'
 
-/** What a machine must have. Memory and disks are a little smaller than their names say, hence the tolerance. */
+/** What a machine must have. Memory and disks are a little smaller than their names withHostname, hence the tolerance. */
 const MINIMUM = {
   server: { cores: 4, memoryGb: 8, diskGb: 50 },
   agent: { cores: 2, memoryGb: 4, diskGb: 20 },
@@ -57,7 +57,7 @@ export interface CheckedMachine {
 }
 
 const gb = (bytes: number) => `${(bytes / GB).toFixed(0)} GB`
-const say = ({ facts, id }: CheckedMachine, what: string) => `${facts.hostname || id}: ${what}`
+const withHostname = ({ facts, id }: CheckedMachine, what: string) => `${facts.hostname || id}: ${what}`
 
 /** Less hardware than the minimum, one line for all machines that lack the same. */
 export function smallMachines(machines: readonly CheckedMachine[]): string[] {
@@ -101,7 +101,7 @@ export const machineFaults = (
     [
       ...faultsOf(machine),
       ...(machine.role === 'balancer' ? [] : systemFaults(machine.facts, rke2Version)),
-    ].map((fault) => say(machine, fault)),
+    ].map((fault) => withHostname(machine, fault)),
   ),
   ...duplicates(machines, 'hostname', 'Nodes are named after their hostname: rename one with hostnamectl'),
   ...(mesh === 'none' ? duplicates(machines, 'address', 'Give one of them another address') : []),

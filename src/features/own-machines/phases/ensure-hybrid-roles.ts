@@ -4,7 +4,7 @@ import { clusterPlace } from '../../../context/open-context.ts'
 import { nodePolicy } from '../../../decisions/permissions/node-policy.ts'
 import type { Role } from '../../../decisions/state/nodes.ts'
 import type { Tags } from '../../../decisions/state/tags.ts'
-import { ensureHybridRole } from '../platform/hybrid-role.ts'
+import { ensureHybridRole } from '../platform/hybrid-nodes.ts'
 
 /** Creates the roles that Systems Manager gives to the user's own machines, and sets their policies. @returns their names */
 export async function ensureHybridRoles(

@@ -13,7 +13,7 @@ import { UserError } from '../../../runtime/errors.ts'
 import { step, thisStep } from '../../../runtime/next-step.ts'
 import { pluralize } from '../../../runtime/pluralize.ts'
 import { createActivation, deleteActivation, findActivations } from '../platform/hybrid-nodes.ts'
-import { joinCommand, joinScript } from '../platform/join-command.ts'
+import { joinCommand, joinScript } from '../platform/machine-scripts.ts'
 import { ensureHybridRoles } from './ensure-hybrid-roles.ts'
 import { registeredMachines, wantedMachines } from './registered-machines.ts'
 

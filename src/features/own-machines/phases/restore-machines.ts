@@ -26,7 +26,7 @@ export async function restoreMachines(context: Permitted): Promise<void> {
   if (nodes.length) {
     log.info(`restoring ${nodes.map(({ name }) => name).join(', ')}`, nodesAre('deleting', nodes))
     const outcomes = await ssmRunner({ ssm: aws.ssm, clock, signal }).run(context.permit.uninstall(), nodes)
-    for (const outcome of outcomes) failures.push(...(await forget(context, outcome)))
+    for (const outcome of outcomes) failures.push(...(await deregisterIfClean(context, outcome)))
   }
   const offline = machines.filter((machine) => !machine.online)
   throwAll([
@@ -75,11 +75,11 @@ export async function planRestore(context: Omit<TeardownContext, 'reason' | 'tim
  */
 export async function restoreOne(context: Context, node: NodeAddress, permit: Permit): Promise<void> {
   const outcomes = await context.runner.run(permit.uninstall(), [node])
-  for (const outcome of outcomes) throwAll(await forget(context, outcome))
+  for (const outcome of outcomes) throwAll(await deregisterIfClean(context, outcome))
 }
 
 /** Deregisters a machine if it is clean. @returns the error if it is not */
-async function forget(
+async function deregisterIfClean(
   context: Pick<TeardownContext, 'aws' | 'clock' | 'log' | 'signal'>,
   outcome: Outcome<Restored>,
 ): Promise<Error[]> {

@@ -1,4 +1,5 @@
 import { isIP } from 'node:net'
+import type { IAMClient } from '@aws-sdk/client-iam'
 import {
   CreateActivationCommand,
   DeleteActivationCommand,
@@ -11,6 +12,7 @@ import {
 import { MACHINE_ROLES, type MachineRole } from '../../../decisions/state/nodes.ts'
 import { type Tags, tagKeys } from '../../../decisions/state/tags.ts'
 import { ignoreErrors } from '../../../platform/aws/errors.ts'
+import { ensureRole, type RoleOptions } from '../../../platform/aws/instance-profile.ts'
 import { type Leftover, leftoverOf, matchesSearch, type Search } from '../../../platform/aws/leftover.ts'
 import { describeManaged } from '../../../platform/aws/managed-nodes.ts'
 import { allPages } from '../../../platform/aws/pages.ts'
@@ -158,3 +160,29 @@ export async function deregister(ssm: SSMClient, id: string): Promise<boolean> {
   )
   return true
 }
+
+interface HybridRoleOptions extends RoleOptions {
+  readonly account: string
+  readonly region: string
+}
+
+/** Trusts only Systems Manager, and only for this account and region (user guide, "Create the IAM service role … in hybrid environments"). */
+const trustOfSsm = ({ account, region, partition }: HybridRoleOptions) =>
+  JSON.stringify({
+    Version: '2012-10-17',
+    Statement: [
+      {
+        Effect: 'Allow',
+        Principal: { Service: 'ssm.amazonaws.com' },
+        Action: 'sts:AssumeRole',
+        Condition: {
+          StringEquals: { 'aws:SourceAccount': account },
+          ArnEquals: { 'aws:SourceArn': `arn:${partition}:ssm:${region}:${account}:*` },
+        },
+      },
+    ],
+  })
+
+/** The role that Systems Manager gives to machines outside EC2. Safe to repeat. */
+export const ensureHybridRole = (iam: IAMClient, options: HybridRoleOptions): Promise<void> =>
+  ensureRole(iam, options, trustOfSsm(options))

@@ -1,11 +1,13 @@
 import * as z from 'zod'
 import type { MachineRole } from '../../../decisions/state/nodes.ts'
 import { defineScript, pythonFunction } from '../../../platform/nodes/define-script.ts'
+import { exportLines } from '../../../platform/nodes/quote.ts'
 import ssmEndpoint from '../../../platform/nodes/scripts/shared/ssm-endpoint.py'
 import { machineFacts } from '../decisions/machine-faults.ts'
 import facts from './scripts/check-machine.py'
 import checkMachineBody from './scripts/check-machine.sh'
 import findRke2Body from './scripts/find-rke2.sh'
+import joinMachineBody from './scripts/join-machine.sh'
 import removeCilium from './scripts/remove-cilium.sh'
 import restoreMachineBody from './scripts/restore-machine.sh'
 import uninstallRke2 from './scripts/uninstall-rke2.sh'
@@ -48,3 +50,22 @@ export const restoreMachine = () =>
     answer: restored,
     timeoutSeconds: 600,
   })
+
+interface Join {
+  readonly cluster: string
+  readonly region: string
+  readonly activation: { readonly id: string; readonly code: string }
+}
+
+/** The script that a user runs as root on a machine, to join it to a cluster. It contains the activation code, which is a secret. */
+export const joinScript = ({ cluster, region, activation }: Join): string =>
+  `${exportLines({
+    CLUSTER: cluster,
+    REGION: region,
+    ACTIVATION_ID: activation.id,
+    ACTIVATION_CODE: activation.code,
+  })}${joinMachineBody}`
+
+/** A command that prints the script. It needs the AWS CLI and permission to read the parameter. */
+export const joinCommand = (parameter: string, region: string): string =>
+  `aws ssm get-parameter --region ${region} --name ${parameter} --with-decryption --query Parameter.Value --output text`

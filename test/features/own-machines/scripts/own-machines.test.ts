@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
 import { installBalancer } from '../../../../src/features/load-balancer/platform/balancer-scripts.ts'
-import { joinScript } from '../../../../src/features/own-machines/platform/join-command.ts'
 import {
   checkMachine,
+  joinScript,
   restoreMachine,
 } from '../../../../src/features/own-machines/platform/machine-scripts.ts'
 import { createMachine, DEBIAN_ONLY, FAKE_SYSTEMCTL } from '../../../platform/nodes/scripts/machine.ts'
