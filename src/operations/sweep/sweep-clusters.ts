@@ -225,11 +225,7 @@ async function deleteCluster(
 ): Promise<SweptCluster> {
   const { name: cluster } = result
   try {
-    const own = {
-      ...context,
-      cluster,
-      log: context.log.scoped(`teardown ${cluster}`),
-    }
+    const own = { ...context, cluster, log: context.log.scoped(`teardown ${cluster}`) }
     if (own.reason.because === 'too old') await deleteForgedLeases(own)
     const { removed: resourceNames } = await withLease(own, LEASE, async (signal) => {
       const permitted = { ...own, signal, permit: await permitDeletion(own) }

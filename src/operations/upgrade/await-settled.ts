@@ -68,11 +68,7 @@ export async function awaitStillStable(context: Context, server: ClusterNode): P
   await runOnServer(
     context,
     (withinSeconds) => awaitSettled({ retries: false, isNewest: false, withinSeconds }),
-    {
-      what: 'charts and Cilium',
-      seed: server,
-      timeoutError: timeoutError(context),
-    },
+    { what: 'charts and Cilium', seed: server, timeoutError: timeoutError(context) },
   )
 }
 

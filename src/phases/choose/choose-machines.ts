@@ -71,10 +71,7 @@ export async function chooseMachines(context: Context): Promise<Choice> {
     })
   const [found, endpoints, ranges, chosen, rke2Version] = await allOf([
     Promise.all([network, context.balancer()]).then(([one, balancer]) =>
-      validateNetwork(one, context, {
-        nodes: existing,
-        newBalancer: spec.balancer === 'nlb' && !balancer,
-      }),
+      validateNetwork(one, context, { nodes: existing, newBalancer: spec.balancer === 'nlb' && !balancer }),
     ),
     network.then((one) => planEndpoints(context, one)),
     clientRanges(spec, { log: context.log.info, signal: context.signal }),

@@ -57,10 +57,7 @@ async function checkSnapshot(own: Context, source: string, chosen: Partial<Setti
   own.log.info(
     `the snapshot is intact and the token matches: ${countObjects(kinds)} objects, RKE2 ${rke2Version}, ${formatAge((startedAt - snapshot.takenAt) / 1000)} old`,
   )
-  return {
-    chosen: restoredSettings(snapshot, original, chosen),
-    restore: { snapshot, token, startedAt },
-  }
+  return { chosen: restoredSettings(snapshot, original, chosen), restore: { snapshot, token, startedAt } }
 }
 
 /** What an earlier run has restored under this name, or has begun to. */

@@ -51,10 +51,7 @@ export const archiveLocation = (
   cluster: string,
   id: string,
   nonce: string,
-): S3Location => ({
-  ...folder,
-  key: `${archiveFolder(folder, cluster).key}${id.slice(7, 19)}-${nonce}.tar`,
-})
+): S3Location => ({ ...folder, key: `${archiveFolder(folder, cluster).key}${id.slice(7, 19)}-${nonce}.tar` })
 
 /** Whether `archiveLocation` has made this key. Whoever may write a cluster's list must not get other objects deleted through it. */
 export const isArchiveOf = (cluster: string, { key }: S3Location): boolean =>

@@ -32,10 +32,7 @@ export async function joinTailnet(
     if (!member) return []
     return {
       machine: { ...machine, facts: { ...machine.facts, address: member.address } },
-      tags: {
-        [tagKeys.mesh]: 'tailscale',
-        ...(member.dnsName ? { [tagKeys.dnsName]: member.dnsName } : {}),
-      },
+      tags: { [tagKeys.mesh]: 'tailscale', ...(member.dnsName ? { [tagKeys.dnsName]: member.dnsName } : {}) },
     }
   })
 }
