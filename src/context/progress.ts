@@ -1,6 +1,8 @@
+import { type ApiAddress, parseKubeconfig, toBase64 } from '../decisions/state/kubeconfig.ts'
 import { names } from '../decisions/state/names.ts'
 import { readSecret, replaceSecret } from '../platform/aws/parameters.ts'
-import { UserError } from '../runtime/errors.ts'
+import { messageOf, UserError } from '../runtime/errors.ts'
+import type { Log } from '../runtime/log.ts'
 import { step } from '../runtime/next-step.ts'
 import type { ClusterRef, Context } from './context.ts'
 
@@ -43,3 +45,28 @@ export const lostCluster = ({
       hint: `To restore a backup under this name, run ${step('cluster', { 'restore-from': `${backupTo.replace(/\/$/, '')}/${clusterName}`, isolate: false })}. To discard the cluster and its volumes and start an empty one, run ${step('teardown', changes?.wasProtected ? { protect: false } : {})} first.`,
     },
   )
+
+/**
+ * The validated values of the stored kubeconfig, with the key masked; undefined while the cluster has none.
+ * @throws UserError if the parameter holds something else
+ */
+export async function readApiAddress(
+  reach: Reach,
+  log: Pick<Log, 'secret'>,
+): Promise<ApiAddress | undefined> {
+  const text = await readKubeconfig(reach)
+  if (!text) return undefined
+  try {
+    const api = parseKubeconfig(text)
+    log.secret(toBase64(api.key))
+    return api
+  } catch (error) {
+    throw new UserError(
+      `the kubeconfig in ${names.kubeconfig(reach.spec.clusterName)} was rejected: ${messageOf(error)}`,
+      {
+        code: 'kubeconfig-invalid',
+        hint: `RKE2 did not write this kubeconfig. Find out who changed the parameter (aws ssm get-parameter-history). To restore the kubeconfig from a server, run ${step('cluster')}.`,
+      },
+    )
+  }
+}

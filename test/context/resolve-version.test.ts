@@ -4,7 +4,6 @@ import { afterEach, expect, jest, test } from '@jest/globals'
 import { MIRROR_NAME } from '../../local-cloud/src/machines/mirror.ts'
 import { resolveVersion } from '../../src/context/resolve-version.ts'
 import { plainHttpWarning } from '../../src/decisions/values/version.ts'
-import { describeError } from '../../src/runtime/errors.ts'
 import { createLog, formatEntry } from '../../src/runtime/log.ts'
 import { always, flakyServer, OUTAGE } from '../flaky-server.ts'
 import { recordPauses } from '../record-pauses.ts'
@@ -25,15 +24,21 @@ async function serve(answers: Record<string, [status: number, location?: string]
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
 }
 
-/** The version, or the error message, and the log. */
+/** The version, or the error, and the log. */
 async function resolve(options: { rke2Version: string; artifactUrl: string; channelUrl?: string }) {
   const lines: string[] = []
   const log = createLog({ write: (entry) => lines.push(formatEntry(entry)), mask: () => {} }, () => 0)
   const answer = await resolveVersion({ channelUrl: 'http://127.0.0.1:9', ...options }, log).catch(
-    describeError,
+    (error: unknown) => error,
   )
   return { answer, lines }
 }
+
+const errorWith = (code: string, message: RegExp, hint = /./) => ({
+  code,
+  message: expect.stringMatching(message),
+  hint: expect.stringMatching(hint),
+})
 
 const EXACT = 'v1.35.4+rke2r1'
 const fileOf = (architecture: string) => `HEAD /rke2/v1.35.4%2Brke2r1/sha256sum-${architecture}.txt`
@@ -49,8 +54,8 @@ test.each(['amd64', 'arm64'])('a mirror that holds the version for %s is taken',
 test('a version that the mirror doesn’t have is rejected before anything is created', async () => {
   const mirror = await serve({})
   const { answer } = await resolve({ rke2Version: EXACT, artifactUrl: `${mirror}/rke2` })
-  expect(answer).toMatch(
-    /^rke2-version: RKE2 v1\.35\.4\+rke2r1 is not in http:\S+\/rke2 \(404\)\n→ Choose an exact/,
+  expect(answer).toMatchObject(
+    errorWith('version-not-in-mirror', /v1\.35\.4\+rke2r1 .* http:\S+\/rke2 \(404\)/, /exact/),
   )
 })
 
@@ -59,7 +64,7 @@ test('so is the current version of a channel', async () => {
   const mirror = await serve({ 'GET /channels/stable': [302, to] })
   const channelUrl = `${mirror}/channels`
   const { answer } = await resolve({ rke2Version: 'stable', artifactUrl: `${mirror}/rke2`, channelUrl })
-  expect(answer).toMatch(/^rke2-version: RKE2 v1\.35\.4\+rke2r1 \(the current stable\) is not in/)
+  expect(answer).toMatchObject(errorWith('version-not-in-mirror', /v1\.35\.4\+rke2r1 \(the current stable\)/))
 })
 
 test('a mirror that does not exist is a warning', async () => {
@@ -110,17 +115,14 @@ test('a channel is resolved after an outage of its server', async () => {
 })
 
 test.each([
-  [
-    503,
-    /cannot look up the version at http:\S+\/stable: the server returned 503 \(6 attempts\)\n→ Set an exact/,
-  ],
-  [403, /cannot look up the version at http:\S+\/stable: the server returned 403\n→ Set an exact/],
-  [200, /stable returned 200, without a redirect to a release of RKE2\n→ Set an exact/],
-  [404, /there is no channel stable/],
+  [503, errorWith('version-lookup-failed', /http:\S+\/stable: .*503 \(6 attempts\)$/, /Set an exact/)],
+  [403, errorWith('version-lookup-failed', /http:\S+\/stable: .*403$/, /Set an exact/)],
+  [200, errorWith('channel-invalid', /stable .*200/, /Set an exact/)],
+  [404, errorWith('channel-missing', /channel stable/)],
 ])('only 404 means that there is no channel: %i', async (status, expected) => {
   recordPauses()
   const { url } = await flakyServer(always(status))
-  expect((await resolve({ rke2Version: 'stable', artifactUrl: url, channelUrl: url })).answer).toMatch(
+  expect((await resolve({ rke2Version: 'stable', artifactUrl: url, channelUrl: url })).answer).toMatchObject(
     expected,
   )
 })

@@ -5,8 +5,7 @@ import {
   configureBalancer,
   installBalancer,
 } from '../../src/features/load-balancer/platform/balancer-scripts.ts'
-import { restoreMachine } from '../../src/features/own-machines/platform/machine-scripts.ts'
-import { joinMesh } from '../../src/features/own-machines/platform/mesh-scripts.ts'
+import { joinMesh, restoreMachine } from '../../src/features/own-machines/platform/machine-scripts.ts'
 import { installRke2, PARAMETER_STORE } from '../../src/platform/nodes/scripts.ts'
 import { bootGuest, eventually, type Guest } from './guest.ts'
 import {

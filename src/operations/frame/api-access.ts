@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Context } from '../../context/context.ts'
-import { readApiAddress } from '../../context/read-api-address.ts'
+import { readApiAddress } from '../../context/progress.ts'
 import { type ApiAddress, formatKubeconfig } from '../../decisions/state/kubeconfig.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
 import { runIdentity } from '../../platform/github/run-identity.ts'

@@ -14,13 +14,16 @@ import { UserError } from '../../runtime/errors.ts'
 import { formatNames } from '../../runtime/name-ranges.ts'
 import { step } from '../../runtime/next-step.ts'
 
-const timeoutError =
-  ({ spec }: Context) =>
-  (missing: string) =>
+/** Options for `runOnServer`, with a timeout error that points to the logs. */
+const waitOf = ({ spec }: Context, what: string, seed: ClusterNode) => ({
+  what,
+  seed,
+  timeoutError: (missing: string) =>
     new UserError(`after ${spec.timeout} s: ${missing}`, {
       code: 'timeout',
       hint: `For the logs of all nodes, run ${step('node-logs')}.`,
-    })
+    }),
+})
 
 /**
  * Waits until one restarted server, or some agents, run the version and are Ready. A server also has to be a voter whose API is ready.
@@ -35,11 +38,8 @@ export async function awaitNodesReady(
   const [first] = nodes
   await (first?.role === 'server' ? awaitJoined(context, first) : awaitRegistered(context, nodes))
   const names = nodeNamesOf(nodes)
-  await runOnServer(context, (withinSeconds) => awaitRestarted({ names, version, withinSeconds }), {
-    what: summarizeNames(names),
-    seed,
-    timeoutError: timeoutError(context),
-  })
+  const script = (withinSeconds: number) => awaitRestarted({ names, version, withinSeconds })
+  await runOnServer(context, script, waitOf(context, summarizeNames(names), seed))
 }
 
 /**
@@ -52,11 +52,8 @@ export async function awaitStable(context: Context, seed: ClusterNode): Promise<
   const { servers } = await context.nodes()
   await allOf(servers.map((server) => awaitJoined(context, server)))
   let probes = 0
-  await runOnServer(context, (withinSeconds) => awaitSettled({ retries: probes++ === 0, withinSeconds }), {
-    what: 'charts and Cilium',
-    seed,
-    timeoutError: timeoutError(context),
-  })
+  const script = (withinSeconds: number) => awaitSettled({ retries: probes++ === 0, withinSeconds })
+  await runOnServer(context, script, waitOf(context, 'charts and Cilium', seed))
   await awaitTargets(context)
 }
 
@@ -65,11 +62,8 @@ export async function awaitStable(context: Context, seed: ClusterNode): Promise<
  * @throws UserError that names what is missing after `timeout`
  */
 export async function awaitStillStable(context: Context, server: ClusterNode): Promise<void> {
-  await runOnServer(
-    context,
-    (withinSeconds) => awaitSettled({ retries: false, isNewest: false, withinSeconds }),
-    { what: 'charts and Cilium', seed: server, timeoutError: timeoutError(context) },
-  )
+  const script = (withinSeconds: number) => awaitSettled({ retries: false, isNewest: false, withinSeconds })
+  await runOnServer(context, script, waitOf(context, 'charts and Cilium', server))
 }
 
 // A restart of RKE2 v1.35.0 took 67 s.

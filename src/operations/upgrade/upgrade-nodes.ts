@@ -1,24 +1,31 @@
 import type { Context } from '../../context/context.ts'
 import { permitSnapshot } from '../../context/destroy.ts'
 import { storeSettings } from '../../context/resolve-settings.ts'
+import { type AgentStep, whyNotDrain } from '../../decisions/machines/agent-steps.ts'
 import { nodesOf, type RunningNode, type UpgradeStep } from '../../decisions/machines/upgrade-plan.ts'
+import { readyWorkloads } from '../../decisions/placement/ready-workloads.ts'
 import { type ClusterNode, nodeNamesOf } from '../../decisions/state/nodes.ts'
 import { compareVersions } from '../../decisions/values/compare-versions.ts'
 import { artifactsUrl } from '../../decisions/values/version.ts'
 import { summarizeNames } from '../../phases/nodes/await-ready.ts'
+import { drainNode, uncordonNodes } from '../../phases/nodes/drain-node.ts'
+import { storePolicies } from '../../phases/nodes/install-on.ts'
 import { protectCharts } from '../../phases/nodes/protect-charts.ts'
+import { awaitWorkloads, readPlacement, readWorkloads } from '../../phases/nodes/read-placement.ts'
 import { retireManifests } from '../../phases/nodes/retire-manifests.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
+import { runTogether } from '../../platform/nodes/run-together.ts'
 import { downloadRke2 } from '../../platform/nodes/upgrade-scripts.ts'
+import { anySignal } from '../../runtime/any-signal.ts'
 import type { DeferredAbort } from '../../runtime/defer-abort.ts'
-import { progressOf } from '../../runtime/events.ts'
+import { nodesAre, progressOf } from '../../runtime/events.ts'
 import { thisStep } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { awaitStable } from './await-settled.ts'
 import { rolledBackAt, snapshotName, stoppedAt, stoppedBetween } from './describe-stop.ts'
 import type { StepOptions } from './restart-nodes.ts'
+import { restartNodes } from './restart-nodes.ts'
 import { prepareRollback, RolledBackError } from './rollback.ts'
-import { upgradeStep } from './upgrade-step.ts'
 
 export interface Upgrade {
   readonly running: readonly RunningNode[]
@@ -123,4 +130,60 @@ async function download(
     log.warning(
       `nodes could not download the archive rke2-images-ingress-nginx of ${version}, and will pull its images. If they can’t reach a registry, copy the archive to /var/lib/rancher/rke2/agent/images on every node`,
     )
+}
+
+/** Upgrades the nodes of one step, and waits until the next one may follow. @throws UserError if a node does not come back */
+async function upgradeStep(context: Context, step: UpgradeStep, options: StepOptions): Promise<void> {
+  const { servers } = await context.nodes()
+  const [seed] = servers
+  if ('server' in step) await upgradeServer(context, step.server, options)
+  else if (seed) await upgradeAgents(context, step, { ...options, seed })
+  context.log.info(
+    `${summarizeNames(nodesOf(step).map(({ name }) => name))}: RKE2 ${options.version}`,
+    nodesAre('joined', nodesOf(step)),
+  )
+}
+
+async function upgradeServer(context: Context, server: ClusterNode, options: StepOptions): Promise<void> {
+  const workloads = await readWorkloads(context, server)
+  // Somebody may have changed the file by hand.
+  if (context.changes?.pending.includes('audit-policy')) await storePolicies(context, [server])
+  await restartNodes(context, [server], { ...options, seed: server })
+  await awaitWorkloads(context, workloads, { seed: server, after: `the restart of ${server.name}` })
+}
+
+// Applications may need minutes to start elsewhere.
+const DRAIN_SECONDS = 600
+
+/**
+ * Drains these agents if their pods can run elsewhere, restarts them, and waits until the workloads that were ready are ready again.
+ * @throws UserError if pods don't leave, or a node or a workload does not come back
+ */
+async function upgradeAgents(
+  context: Context,
+  step: AgentStep,
+  options: StepOptions & { seed: ClusterNode },
+): Promise<void> {
+  const { agents } = step
+  const { cancelled, seed } = options
+  const names = summarizeNames(agents.map(({ name }) => name))
+  const withinSeconds = options.drainSeconds ?? Math.min(DRAIN_SECONDS, context.spec.timeout)
+  const cancellable = { ...context, signal: anySignal(context.signal, cancelled) }
+  const placement = await readPlacement(cancellable, seed)
+  // Pods have moved since the plan was made.
+  const undrained = step.undrained ?? whyNotDrain(placement, agents)
+  try {
+    if (undrained) context.log.info(`${names}: no drain, as ${undrained}`)
+    else
+      await runTogether(
+        cancellable,
+        agents.map(
+          (agent) => (own: Context) => drainNode(own, agent, { seed, withinSeconds, comesBack: true }),
+        ),
+      )
+    await restartNodes(context, agents, options)
+  } finally {
+    await uncordonNodes(context, seed)
+  }
+  await awaitWorkloads(context, readyWorkloads(placement), { seed, after: `the restart of ${names}` })
 }

@@ -1,11 +1,20 @@
 import { randomUUID } from 'node:crypto'
 import type { Context } from '../../context/context.ts'
+import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
 import { type Placement, placementSchema } from '../../decisions/placement/placement.ts'
+import {
+  missingWorkloads,
+  type ReadyWorkloads,
+  readyWorkloads,
+} from '../../decisions/placement/ready-workloads.ts'
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { readFileParts } from '../../platform/nodes/file-parts.ts'
 import type { NodeAddress } from '../../platform/nodes/node-runner.ts'
 import { parseNodeJson, unpack } from '../../platform/nodes/node-text.ts'
 import { placementPart } from '../../platform/nodes/placement-scripts.ts'
-import { messageOf } from '../../runtime/errors.ts'
+import { messageOf, UserError } from '../../runtime/errors.ts'
+import { shorten } from '../../runtime/name-ranges.ts'
+import { thisStep } from '../../runtime/next-step.ts'
 import { type Probe, waitFor } from '../../runtime/wait-for.ts'
 
 export type Reader = Pick<Context, 'runner' | 'clock' | 'log' | 'signal'>
@@ -46,3 +55,33 @@ export const readPlacement = (context: Reader, seed: NodeAddress): Promise<Place
     next: `Check the API server of ${seed.name}: journalctl -u rke2-server.`,
     probe: () => probePlacement(context, seed),
   })
+
+/** The workloads that are ready now, for `awaitWorkloads`. @param seed a server whose API is ready */
+export const readWorkloads = async (context: Context, seed: ClusterNode): Promise<ReadyWorkloads> =>
+  readyWorkloads(await readPlacement(context, seed))
+
+/**
+ * Waits until the workloads that were ready before are ready again.
+ * @param after what has happened since, as a noun phrase: "the restart of a-agent-1"
+ * @param advice a sentence that is added to the hint
+ * @throws UserError with their names after `timeout`
+ */
+export function awaitWorkloads(
+  context: Context,
+  before: ReadyWorkloads,
+  { seed, after, advice = '' }: { seed: ClusterNode; after: string; advice?: string },
+): Promise<Placement> {
+  return awaitWithinTimeout(context, {
+    what: `the workloads that were ready before ${after}`,
+    probe: async (_, own) => {
+      const read = await probePlacement(own, seed)
+      const missing = 'done' in read ? missingWorkloads(before, read.done) : []
+      return missing.length ? { notYet: shorten(missing, 10) } : read
+    },
+    timeoutError: (missing) =>
+      new UserError(`workloads are still not ready ${context.spec.timeout} s after ${after}: ${missing}`, {
+        code: 'workloads-not-ready',
+        hint: `kubectl describe pod shows why a pod is not ready. Fix these workloads, then run ${thisStep()} again.${advice && ` ${advice}`}`,
+      }),
+  })
+}

@@ -7,9 +7,8 @@ import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { firstLines } from '../../runtime/name-ranges.ts'
 import { thisStep } from '../../runtime/next-step.ts'
-import { awaitWorkloads } from './await-workloads.ts'
 import { drainNode } from './drain-node.ts'
-import { readPlacement } from './read-placement.ts'
+import { awaitWorkloads, readPlacement } from './read-placement.ts'
 
 /** What the user has allowed for the removal of nodes. */
 export interface RemovalTerms {

@@ -7,7 +7,7 @@ import { zoneCountOfNewVpc } from '../../decisions/network/own-vpc.ts'
 import { allNodes, type ClusterNodes, subnetsInUse } from '../../decisions/state/nodes.ts'
 import { isIsolated } from '../../features/backups/decisions/backup-settings.ts'
 import { imageParameter } from '../../features/machine-images/decisions/image-setting.ts'
-import { findImageDisks } from '../../features/machine-images/platform/find-image.ts'
+import { fetchImage } from '../../features/machine-images/platform/find-image.ts'
 import { findOwnEndpoints } from '../../platform/aws/endpoints.ts'
 import { volumesBy } from '../../platform/aws/leftovers.ts'
 import { findNetwork } from '../../platform/aws/network.ts'
@@ -65,7 +65,7 @@ export async function dataDisksGib(
   const sizes = machinePools(spec)
     // Images that we offer by name, such as ubuntu-24.04, have no data disks.
     .filter(({ image }) => !imageParameter(image, 'amd64'))
-    .map(async ({ count, image }) => count * dataGibOf(await findImageDisks(aws.ec2, image)))
+    .map(async ({ count, image }) => count * dataGibOf(await fetchImage(aws.ec2, image)))
   return Promise.all(sizes).then(sum, async (error: unknown) => {
     // The machines of a deregistered image still have its disks.
     const ids = allNodes(await nodes()).map(({ instanceId }) => instanceId)

@@ -40,6 +40,8 @@ async function read(...items: string[]) {
 const listed = async (...items: string[]) =>
   (await read(...items)).map(({ name, platform, id }) => [name, platform, id])
 const refusal = (...items: string[]) => read(...items).then(() => 'accepted', describeError)
+const expectRefusal = (item: string, code: string, detail: string | RegExp = '') =>
+  expect(read(item)).rejects.toMatchObject({ code, message: expect.stringMatching(detail) })
 
 /** A PATH with only these engines. */
 function useEngines(engines: Record<string, Parameters<typeof writeEngine>[1]>) {
@@ -220,19 +222,26 @@ test('a broken archive is named', async () => {
     return path
   }
   const { [layer]: _, ...withoutLayer } = files
-  expect(await refusal(cut(archive(files), (bytes) => bytes.indexOf('xxx') + 9))).toMatch(
-    /is broken: it ends in the middle of .*layer.tar/,
+  await expectRefusal(
+    cut(archive(files), (bytes) => bytes.indexOf('xxx') + 9),
+    'archive-broken',
+    /it ends in the middle of .*layer.tar/,
   )
-  expect(await refusal(cut(archive(files, '--gzip'), () => 99))).toMatch(/is broken: gzip: unexpected end/)
-  expect(await refusal(cut(archive(files, '--zstd'), () => 99))).toMatch(/is broken: /)
-  expect(await refusal(archive(withoutLayer))).toMatch(/is broken: it lacks .*layer.tar/)
-  expect(await refusal(archive({ ...files, [config]: '{}' }))).toMatch(
-    /is broken: its file .*json is damaged/,
+  await expectRefusal(
+    cut(archive(files, '--gzip'), () => 99),
+    'archive-broken',
+    /gzip: unexpected end/,
   )
-  expect(await refusal(archive({ 'etc/passwd': '' }))).toMatch(/docker export/)
-  expect(await refusal(archive(layoutFiles({}, [], [shop])))).toMatch(/is broken: it lacks blobs/)
-  expect(await refusal('./package.json')).toMatch(/is text, not a tar archive/)
-  expect(await refusal(archive(dockerFiles({ '': shop })))).toMatch(/no image with a name/)
+  await expectRefusal(
+    cut(archive(files, '--zstd'), () => 99),
+    'archive-broken',
+  )
+  await expectRefusal(archive(withoutLayer), 'archive-broken', /it lacks .*layer.tar/)
+  await expectRefusal(archive({ ...files, [config]: '{}' }), 'archive-broken', /its file .*json is damaged/)
+  await expectRefusal(archive({ 'etc/passwd': '' }), 'archive-broken', 'docker export')
+  await expectRefusal(archive(layoutFiles({}, [], [shop])), 'archive-broken', /it lacks blobs/)
+  await expectRefusal('./package.json', 'not-an-archive', 'is text')
+  await expectRefusal(archive(dockerFiles({ '': shop })), 'image-unnamed')
 })
 
 test('a full disk of the runner is named, and so is a missing program', async () => {
@@ -241,6 +250,6 @@ test('a full disk of the runner is named, and so is a missing program', async ()
   writeFileSync(join(bin, 'docker'), '#!/bin/sh\n[ "$1" = save ] || exit 0\n/bin/cat "$0" >/dev/full', {
     mode: 0o755,
   })
-  expect(await refusal('shop:pr')).toMatch(/shop:pr can’t be written to .*: this machine’s disk is full/)
-  expect(await refusal(packed)).toMatch(/compressed with zstd, which is not installed/)
+  await expectRefusal('shop:pr', 'file-unwritable', /shop:pr .*disk is full/)
+  await expectRefusal(packed, 'program-missing', 'zstd')
 })

@@ -225,8 +225,9 @@ test('a machine that is offline is named, the others are restored, and a later t
   await provisionNodes.run(context)
   site.turnOff(agent)
   await expect(teardownOf(context)).rejects.toMatchObject({
-    message: expect.stringContaining(`${agent}) is offline, so what the cluster installed is still on it`),
-    hint: expect.stringMatching(/Start it and run teardown again\. .*deregister-managed-instance/),
+    code: 'machine-offline',
+    message: expect.stringContaining(agent),
+    hint: expect.stringMatching(/run teardown again.*deregister-managed-instance/),
   })
   expect(machines.ran.filter((line) => line.startsWith('restore-machine'))).toHaveLength(1)
   // Without its role the agent of that machine could not come back.

@@ -9,7 +9,7 @@ import { snapshotContent } from '../../../src/features/backups/decisions/snapsho
 import { backUpNow } from '../../../src/features/backups/platform/backup-scripts.ts'
 import { machineFacts } from '../../../src/features/own-machines/decisions/machine-faults.ts'
 import { findManagedMachines } from '../../../src/features/own-machines/platform/hybrid-nodes.ts'
-import { joinMesh } from '../../../src/features/own-machines/platform/mesh-scripts.ts'
+import { joinMesh } from '../../../src/features/own-machines/platform/machine-scripts.ts'
 import { collectNodeFiles } from '../../../src/platform/nodes/collect-files.ts'
 import { collectLogs } from '../../../src/platform/nodes/collect-logs.ts'
 import { defineScript } from '../../../src/platform/nodes/define-script.ts'

@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { restoreMachine } from '../../../../src/features/own-machines/platform/machine-scripts.ts'
-import { joinMesh } from '../../../../src/features/own-machines/platform/mesh-scripts.ts'
+import { joinMesh, restoreMachine } from '../../../../src/features/own-machines/platform/machine-scripts.ts'
 import { loseLinkScript } from '../../../../src/features/own-machines/verify/lose-link.ts'
 import { meshScript } from '../../../../src/features/own-machines/verify/mesh.ts'
 import type { Script } from '../../../../src/platform/nodes/node-runner.ts'

@@ -11,7 +11,7 @@ import type { CopySource } from '../../saves/decisions/saved-cluster.ts'
 import { type BakedImage, usableImage } from '../decisions/baked-image.ts'
 import { type Architecture, imageParameter } from '../decisions/image-setting.ts'
 import { findBakedImages } from '../platform/baked-images.ts'
-import { findImage, findImageDisks, type Image } from '../platform/find-image.ts'
+import { fetchImage, findImage, type Image } from '../platform/find-image.ts'
 
 interface Options {
   /** The setting `image` of the machines. */
@@ -70,7 +70,7 @@ export function chooseCopied(
   return allOf(
     own.map(async (machine) => {
       const name = names.node(source.nodePrefix, machine.role, machine.index)
-      const image = await findImageDisks(aws.ec2, machine.imageId)
+      const image = await fetchImage(aws.ec2, machine.imageId)
       if (
         image.architecture === pool.architecture &&
         pool.capacity.options.some(({ zone }) => zone === machine.zone)

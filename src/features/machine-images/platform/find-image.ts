@@ -41,15 +41,12 @@ export async function findImage(aws: AwsClients, options: Options): Promise<Imag
   const { image, architecture } = options
   const parameter = imageParameter(image, architecture)
   const id = parameter ? await parameterValue(aws, parameter) : image
-  const found = await describeImage(aws.ec2, id)
+  const found = await fetchImage(aws.ec2, id)
   const faults = [missingAgentFault(found), architectureFault(found, options), rootSizeFault(found, options)]
   throwAll(faults.filter(Boolean))
   const { rootDevice, disks } = found
   return { id, architecture, rootDevice, disks }
 }
-
-/** The disks of an image, by its id. @throws UserError if it does not exist in this region */
-export const findImageDisks = (ec2: EC2Client, id: string): Promise<Image> => describeImage(ec2, id)
 
 async function parameterValue(aws: AwsClients, name: string): Promise<string> {
   const answer = await ignoreErrors(
@@ -94,7 +91,8 @@ function rootSizeFault(found: ImageDescription, { rootGib }: Options): UserError
   })
 }
 
-async function describeImage(ec2: EC2Client, id: string): Promise<ImageDescription> {
+/** An image with its disks, by its id. @throws UserError if it does not exist in this region */
+export async function fetchImage(ec2: EC2Client, id: string): Promise<ImageDescription> {
   const found = await ignoreErrors(
     ['InvalidAMIID.NotFound', 'InvalidAMIID.Malformed', 'InvalidAMIID.Unavailable'],
     ec2.send(new DescribeImagesCommand({ ImageIds: [id] })),

@@ -3,11 +3,15 @@ import type { MachineRole } from '../../../decisions/state/nodes.ts'
 import { defineScript, pythonFunction } from '../../../platform/nodes/define-script.ts'
 import { exportLines } from '../../../platform/nodes/quote.ts'
 import ssmEndpoint from '../../../platform/nodes/scripts/shared/ssm-endpoint.py'
+import { PARAMETER_STORE } from '../../../platform/nodes/scripts.ts'
 import { machineFacts } from '../decisions/machine-faults.ts'
 import facts from './scripts/check-machine.py'
 import checkMachineBody from './scripts/check-machine.sh'
 import findRke2Body from './scripts/find-rke2.sh'
 import joinMachineBody from './scripts/join-machine.sh'
+import joinMeshBody from './scripts/join-mesh.sh'
+import state from './scripts/mesh-state.py'
+import ownPackages from './scripts/own-packages.sh'
 import removeCilium from './scripts/remove-cilium.sh'
 import restoreMachineBody from './scripts/restore-machine.sh'
 import uninstallRke2 from './scripts/uninstall-rke2.sh'
@@ -69,3 +73,24 @@ export const joinScript = ({ cluster, region, activation }: Join): string =>
 /** A command that prints the script. It needs the AWS CLI and permission to read the parameter. */
 export const joinCommand = (parameter: string, region: string): string =>
   `aws ssm get-parameter --region ${region} --name ${parameter} --with-decryption --query Parameter.Value --output text`
+
+/** A machine that reaches the others through Tailscale. */
+const meshMember = z.object({
+  address: z.ipv4(),
+  /** Empty in a tailnet without DNS names. The name goes into the certificates of all servers. */
+  dnsName: z.hostname().or(z.literal('')),
+  /** The machine was in the tailnet before. */
+  kept: z.boolean(),
+  /** The login of an untagged machine expires. */
+  tagged: z.boolean(),
+})
+
+/** Installs Tailscale and logs in. `keyParameter` is the name of the parameter with the auth key, or empty. */
+export const joinMesh = (options: { keyParameter: string; server: string }) =>
+  defineScript({
+    name: 'join-mesh',
+    body: `${PARAMETER_STORE}${pythonFunction('mesh_state', state)}${ownPackages}${joinMeshBody}`,
+    settings: { KEY_PARAMETER: options.keyParameter, LOGIN_SERVER: options.server },
+    answer: meshMember,
+    timeoutSeconds: 900,
+  })
