@@ -44,10 +44,10 @@ import type { Context } from './context.ts'
 export type Reason =
   /** `by` is the command or setting with which the user asked for it. */
   | { readonly because: 'named'; readonly by: string }
-  /** By this very invocation. */
+  /** This very invocation created it. */
   | { readonly because: 'created' }
   | { readonly because: 'expired' }
-  /** A pull request's cluster, by the limit of its stack. It overrules the protection, which a pull request can set itself. */
+  /** A pull request's cluster is past the age limit of its stack. This overrules the protection, which a pull request can set itself. */
   | { readonly because: 'too old'; readonly limit: AgeLimit }
 
 /** The cluster stays, as it is protected, or has not expired after all. */
@@ -88,14 +88,16 @@ export async function permitDeletion(
       findOrigin(context.aws, cluster),
     )
     if (isPastLimit(origin, reason.limit, clock.now())) return permitOf(context, reason)
-    throw new ClusterKeptError('it was just created again')
+    throw new ClusterKeptError('it was just created again', { code: 'cluster-recreated' })
   }
   const expiresAt = await retryOutage(context, 'AWS to list the cluster', () => fetchExpiry(context, cluster))
   if (protect ?? expiresAt === NEVER) throw protectedCluster(cluster)
   if (reason.because === 'expired' && expiresAt > clock.now())
-    throw new ClusterKeptError(`its expiry was just changed to ${timeTag(expiresAt)}`)
+    throw new ClusterKeptError(`its expiry was just changed to ${timeTag(expiresAt)}`, {
+      code: 'expiry-extended',
+    })
   if (reason.because === 'created' && !(await isCreatedByRun(context, cluster)))
-    throw new ClusterKeptError(`${cluster} existed before this run`)
+    throw new ClusterKeptError(`${cluster} existed before this run`, { code: 'cluster-preexisting' })
   return permitOf(context, reason)
 }
 
@@ -128,6 +130,7 @@ export const protectedCluster = (cluster: string): UserError =>
   new ClusterKeptError(
     `${cluster} is protected, so neither the cluster nor any of its machines can be deleted`,
     {
+      code: 'cluster-protected',
       hint: `To remove the protection, run ${step('cluster', { protect: false })}. To delete ${cluster} with all of its data, run ${step('teardown', { protect: false })}.`,
     },
   )
@@ -148,7 +151,7 @@ export async function permitRemoval(context: Context, node: ClusterNode): Promis
     : permitDeletion({ ...context, cluster: context.spec.clusterName, reason })
 }
 
-/** Terminates those of the machines that this invocation has launched. @returns them */
+/** Terminates the given machines, if this invocation launched them. @returns the terminated ones */
 export async function terminateLaunched(
   { aws }: Reach,
   nodes: readonly ClusterNode[],
@@ -257,7 +260,7 @@ export function permitRecovery({ spec }: Context, confirm: string | undefined) {
   return { resetMembers, dropData }
 }
 
-/** A member of etcd whose data is proven to be gone already, so that its removal destroys nothing. Only `findLostMembers` makes one. */
+/** A member of etcd whose data is proven to be lost already, so that its removal destroys nothing. Only `findLostMembers` makes one. */
 export type LostMember = EtcdMember & { readonly isLost: true }
 
 export const removeLostMember = ({ id, name, address }: LostMember) =>

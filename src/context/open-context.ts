@@ -20,13 +20,12 @@ export function regionOf(input: string | undefined, env: Kit['env']): string {
   const own = currentCloud().region
   if (own && input && input !== own)
     throw new UserError(`aws-region: the local cloud has only the region ${own}`, {
+      code: 'region-unavailable',
       hint: 'Remove aws-region.',
     })
   const region = input ?? own ?? env['AWS_REGION'] ?? env['AWS_DEFAULT_REGION']
   if (region) return region
-  throw new UserError('aws-region: no region is set', {
-    hint: regionHint(env),
-  })
+  throw new UserError('aws-region: no region is set', { code: 'region-missing', hint: regionHint(env) })
 }
 
 /** Masks passwords in URLs. The log has them as typed, and a program may print them decoded. */
@@ -40,7 +39,7 @@ function maskPasswords(urls: readonly (string | undefined)[], log: Kit['log']): 
     )
 }
 
-/** What an operation needs that works without the settings of a cluster. @param region the input `aws-region` */
+/** The context of an operation that needs no cluster's settings. @param region the input `aws-region` */
 export const openAccount = (region: string | undefined, { log, clock, signal, env }: ContextKit) => ({
   aws: awsClients(regionOf(region, env)),
   run: runIdentity(env),

@@ -20,7 +20,7 @@ export async function ownership(context: Context): Promise<Ownership> {
   const tags = group?.tags ?? (await roleTags(context))
   const { [tagKeys.run]: id = run.id, [tagKeys.repository]: repository = run.repository } = tags
   const expiresAt = timeOfTag(tags[tagKeys.expiresAt])
-  // So later steps need no `tags` input.
+  // The user's tags are inherited, so that later steps need no `tags` input.
   const customTags = { ...userTagsIn(tags), ...userTags(spec.tags) }
   const owner = { cluster: spec.clusterName, run: id, repository, customTags }
   if (!Number.isNaN(expiresAt)) return { ...owner, expiresAt }

@@ -1,8 +1,7 @@
-import { earlierSettings } from '../compat/context/earlier-settings.ts'
+import { withEarlierSettings } from '../compat/context/earlier-settings.ts'
 import { changedCiliumValues } from '../decisions/cilium/cilium-settings.ts'
 import { type Desired, desiredSettings } from '../decisions/settings/desired-settings.ts'
-import type { KnownSettings, StoredSettings } from '../decisions/settings/kept-settings.ts'
-import { parseStored, withoutUnknown } from '../decisions/settings/kept-settings.ts'
+import { type KnownSettings, knownOf, parseStored } from '../decisions/settings/kept-settings.ts'
 import { settingsError } from '../decisions/settings/settings.ts'
 import { names } from '../decisions/state/names.ts'
 import { tagKeys, timeOfTag } from '../decisions/state/tags.ts'
@@ -12,7 +11,6 @@ import { ignoreErrors } from '../platform/aws/errors.ts'
 import { parameterTags, readSecret } from '../platform/aws/parameters.ts'
 import { readSettings, writeSettings } from '../platform/aws/settings.ts'
 import { sourceFor } from '../platform/machines/find-machines.ts'
-import { UserError } from '../runtime/errors.ts'
 import { step } from '../runtime/next-step.ts'
 import type { Context } from './context.ts'
 import { ownerTags, readExpiry } from './ownership.ts'
@@ -27,13 +25,13 @@ export interface SettingChanges extends Omit<Desired, 'spec' | 'faults'> {
   readonly chosen: KnownSettings
   /** The expiry that the run asks for, in milliseconds since the epoch; undefined if it stays. */
   readonly expiresAt: number | undefined
-  /** The expiry before the run, if that has the input `ttl`. */
+  /** The expiry before the run; undefined if the action has no input `ttl`. */
   readonly formerExpiry: number | undefined
   /** Whether the cluster was protected before the run. For advice only: the door for destruction asks AWS again. */
   readonly wasProtected: boolean
   /** Names of changed values of Cilium. */
   readonly cilium: readonly string[]
-  /** The stored settings; undefined for a new cluster, and for one of an earlier release. */
+  /** The stored settings; undefined for a new cluster, and for one of release 20440be9 or earlier. */
   readonly stored: string | undefined
   readonly progress: Progress
 }
@@ -59,7 +57,7 @@ export async function resolveSettings(
     ...changes
   } = desiredSettings(stored, chosen, { exists, restarts, names: inputs })
   if (faults.length) throw settingsError(faults)
-  const registries = await keptRegistries({ ...context, copy }, chosen, exists)
+  const registries = await resolveRegistries({ ...context, copy }, chosen, exists)
   const lacksRegistries = exists && progress === 'started' && registries.isNew
   const spec = {
     ...desired,
@@ -68,7 +66,7 @@ export async function resolveSettings(
   }
   assertKeyInRegion(spec.kmsKey, aws.region)
   const now = clock.now()
-  // A new cluster begins now.
+  // The expiry of a new cluster counts from the same instant.
   const atNow = { ...context, spec, clock: { ...clock, now: () => now } }
   const current = inputs.includes('ttl') ? (await readExpiry(atNow, nodes)).latest : undefined
   return await withRunningVersions({
@@ -91,8 +89,8 @@ export async function resolveSettings(
   })
 }
 
-/** They have a parameter of their own, as nodes read them. */
-async function keptRegistries({ aws, spec, copy }: Context, chosen: KnownSettings, exists: boolean) {
+/** The registries have a parameter of their own, because nodes read them. */
+async function resolveRegistries({ aws, spec, copy }: Context, chosen: KnownSettings, exists: boolean) {
   const name = copy ? names.saved(copy.id, 'registries') : names.registries(spec.clusterName)
   const former = ((exists || copy) && (await readSecret(aws.ssm, name))) || ''
   // A deployment may not delete the parameter, so an empty file takes the place of a removed one.
@@ -120,10 +118,9 @@ async function readStored(context: Context, chosen: KnownSettings) {
   // Agents that have outlived all servers don't prevent a restore.
   const exists = nodes.servers.length > 0 || (nodes.agents.length > 0 && !spec.restoreFrom)
   let stored = parseStored(text)
-  if (exists && (text === undefined || `${tagKeys.settings}-1` in tags))
-    stored = withEarlier(stored, await earlierSettings(context, nodes, { tags, chosen }))
+  if (exists) stored = await withEarlierSettings(context, stored, { text, nodes, tags, chosen })
   // After a run that failed before there were machines, the next one may leave out what made it fail. Invited machines may exist already.
-  else if (!exists && progress === 'new' && !sourceFor(stored.settings).isInvited) stored = parseStored()
+  else if (progress === 'new' && !sourceFor(stored.settings).isInvited) stored = parseStored()
   const copy = await findCopySource(context, chosen, exists ? stored.settings : undefined)
   return {
     stored: copy && !exists ? parseStored(copy.settings) : stored,
@@ -136,20 +133,11 @@ async function readStored(context: Context, chosen: KnownSettings) {
   }
 }
 
-/** A hash stays in the tags, so a value that was unknown is recognized when the user gives it. */
-const withEarlier = ({ settings, pending }: StoredSettings, earlier: KnownSettings): StoredSettings => ({
-  settings: { ...settings, ...earlier, ...knownOf(settings) },
-  pending,
-})
-
 /** The settings that decide Cilium's values, as far as they are known. */
 const ciliumBefore = ({ hubble, wireguard, 'cilium-values': ciliumValues, mesh }: KnownSettings) =>
   knownOf({ hubble, wireguard, ciliumValues, mesh })
 
-const knownOf = (settings: KnownSettings) =>
-  Object.fromEntries(Object.entries(withoutUnknown(settings)).filter(([, value]) => value !== undefined))
-
-/** Stores the settings for the next run, unless they are the same. Not before the checks that create nothing when they fail. */
+/** Stores the settings for the next run, unless they are unchanged. Call it after the checks that promise to create nothing when they fail. */
 export async function storeSettings(context: Context, text = context.changes?.after): Promise<void> {
   const { aws, spec, changes } = context
   if (text === undefined || (text === changes?.stored && text === changes.after)) return
@@ -160,18 +148,7 @@ export async function storeSettings(context: Context, text = context.changes?.af
   })
 }
 
-/** @throws UserError if a new machine would get a default in the place of what the other machines have */
-export function assertLaunchable({ spec, changes }: Context): void {
-  if (changes?.unknown.length)
-    throw new UserError(
-      `${spec.clusterName} was created by a release that did not store these settings, which new machines need: ${changes.unknown.join(', ')}`,
-      {
-        hint: `Nothing was launched. Run ${step('cluster')} once with the values that the cluster was created with.`,
-      },
-    )
-}
-
-/** For a verification: what the cluster should be, and the version that runs. Warns about a change of settings that is unfinished. */
+/** The context of a verification: the stored settings, and the version that runs. Warns about a change of settings that is unfinished. */
 export async function withStoredSettings(context: Context, { chosen }: Requested): Promise<Context> {
   // A role that only verifies may not read them. Then the defaults are expected.
   const text = await ignoreErrors(['AccessDenied'], readSettings(context.aws.ssm, context.spec.clusterName))

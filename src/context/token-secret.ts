@@ -15,10 +15,13 @@ interface Tokens {
 }
 type Parameters = readonly [token: string, agentToken: string]
 
-/** The tokens of a cluster or a save. Those of earlier releases have one for both. @throws UserError if the servers' token is missing */
+/** The tokens of a cluster or a save. Up to release 2e1b13ca, servers and agents shared one. @throws UserError if the servers' token is missing */
 export async function readTokens({ aws }: Context, parameters: Parameters): Promise<Tokens> {
   const [token, agentToken] = await Promise.all(parameters.map((name) => readSecret(aws.ssm, name)))
-  if (!token) throw new UserError(`the join token ${parameters[0]} was deleted, and copies need it`)
+  if (!token)
+    throw new UserError(`the join token ${parameters[0]} was deleted, and copies need it`, {
+      code: 'token-missing',
+    })
   return { token, agentToken: agentToken ?? token }
 }
 

@@ -49,20 +49,23 @@ export const installCilium: Phase = {
     // The hash does not show whether Helm has scaled the operator yet.
     if (isScaled) await awaitRollout({ ...context, spec: options }, member, versions, { machines, isScaled })
     context.log.info(`Cilium runs on ${pluralizeAll(nodes, 'node')}`)
-    // By now RKE2 has tried each of them several times.
+    // By now RKE2 has tried each manifest several times.
     await warnOfManifests(context)
     await retireManifests(context, servers)
   },
 }
 
-/** The only server is waited for if its RKE2 runs: while it installs its charts, a small machine may answer late. @throws UserError without a voter */
+/** Finds a server that votes in etcd. A single server is waited for if its RKE2 runs: while it installs its charts, a small machine may answer late. @throws UserError without a voter */
 async function findVoter(context: Context, servers: readonly ClusterNode[]): Promise<ClusterNode> {
   const probed = await probeServers(context, servers)
   const voter = probed.find(({ status }) => status.voter)
   if (voter) return voter.node
   const [only] = servers.length === 1 ? probed : []
   if (only?.status.unit !== 'active')
-    throw new UserError('no server’s API is ready', { hint: `Run ${step('bootstrap-first-server')} first.` })
+    throw new UserError('no server’s API is ready', {
+      code: 'no-ready-server',
+      hint: `Run ${step('bootstrap-first-server')} first.`,
+    })
   await awaitJoined(context, only.node)
   return only.node
 }
@@ -129,7 +132,7 @@ async function awaitRollout(
 /** Waiting longer does not help: the kernel lacks WireGuard, or is Linux 7.2, which rejects a probe of older releases of Cilium. */
 const NEVER = /WireGuard not supported by the Linux kernel|detect support for FnSetRetval/
 
-/** What is worth naming during the wait. Other pods are only slow. */
+/** Pod states that are worth reporting during the wait. Other pods are only slow. */
 const CRASH = / crashed \(|ErrImage|ImagePullBackOff/
 
 function progressOf(status: CiliumRollout | undefined, nodeCount: number): string {

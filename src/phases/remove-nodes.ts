@@ -32,7 +32,7 @@ import { readPlacement } from './nodes/read-placement.ts'
 import { assertConfirmed, type RemovalTerms } from './nodes/vacate-node.ts'
 import { removeNode } from './remove-node.ts'
 
-/** For `up`, which has no setting for it. */
+/** The drain timeout of `up`, which has no setting for it. */
 const DRAIN_SECONDS = 300
 
 export interface CheckedPlan extends ScalePlan {
@@ -55,7 +55,7 @@ export async function planScale(context: Context): Promise<CheckedPlan> {
   const joining = launchedFor(context.spec, nodes)
   const health = await serverHealth(context, nodes.servers).catch((error: unknown) => {
     if (!joining.length) throw error
-    // Run Command may not know them yet.
+    // Run Command may not know the joining servers yet.
     return serverHealth(
       context,
       nodes.servers.filter((server) => !joining.includes(server)),
@@ -69,7 +69,7 @@ export async function planScale(context: Context): Promise<CheckedPlan> {
   }
   const planWith = (placement: Placement) => {
     const all = scalePlan(machineRequests(context.spec), nodes, { ...facts, placement })
-    // An earlier run may have stored a smaller size. That is no order for this one.
+    // An earlier run may have stored a smaller size. That does not justify a removal in this run.
     return { ...all, placement, remove: all.remove.filter((node) => reasonToRemove(context, node)) }
   }
   const bySize = planWith(UNKNOWN_PLACEMENT)
@@ -80,7 +80,11 @@ export async function planScale(context: Context): Promise<CheckedPlan> {
   const [first] = plan.remove
   if (!first) return { ...plan, seed, joining, faults: [], risks: [] }
   const obstacles = (await lifecycleOf(first).removalObstacles?.(context, plan.remove)) ?? []
-  if (obstacles.length) throw new UserError(obstacles.join('\n'), { hint: `Then run ${thisStep()} again.` })
+  if (obstacles.length)
+    throw new UserError(obstacles.join('\n'), {
+      code: 'removal-blocked',
+      hint: `Then run ${thisStep()} again.`,
+    })
   const faults = [
     ...removalFaults(health, firstServer(plan.remove)),
     ...plan.remove.flatMap((node) => lifecycleOf(node).removalFault?.(node) ?? []),
@@ -108,9 +112,7 @@ export function assertRoomForPods(context: Context, { agents }: ClusterNodes): v
   if (spec.agents || !Array.isArray(taints) || !blocksPods(taints)) return
   throw new UserError(
     `agents: 0 leaves no node for pods, because the servers have the taint ${taints.join(', ')}`,
-    {
-      hint: 'Keep at least 1 agent.',
-    },
+    { code: 'no-node-for-pods', hint: 'Keep at least 1 agent.' },
   )
 }
 
@@ -121,10 +123,11 @@ export function assertRemovable(context: Context, faults: readonly string[]): vo
 
 const refusal = ({ spec }: Context, faults: readonly string[]) =>
   new UserError(`no machine of ${spec.clusterName} can be removed right now:\n  ${faults.join('\n  ')}`, {
+    code: 'removal-unsafe',
     hint: `Run ${step('cluster')}, which repairs the cluster, then run ${thisStep()} again.`,
   })
 
-const firstServer = (going: readonly ClusterNode[]) => going.find(({ role }) => role === 'server')
+const firstServer = (removals: readonly ClusterNode[]) => removals.find(({ role }) => role === 'server')
 
 async function serverHealth(context: Context, servers: readonly ClusterNode[]): Promise<ServerHealth[]> {
   const probed = await probeServers(context, servers)
@@ -169,13 +172,13 @@ export async function finishRemovals(context: Context): Promise<void> {
   await removeAll(context, leaving, { drainSeconds: DRAIN_SECONDS, confirmed: [] })
 }
 
-/** Later runs and verifications expect this size. */
-async function storeSize(context: Context, going: readonly ClusterNode[]): Promise<void> {
+/** Stores the new size, which later runs and verifications expect. */
+async function storeSize(context: Context, removals: readonly ClusterNode[]): Promise<void> {
   const { spec } = context
   await storeSettings(context)
   const changed = allNodes(await context.nodes()).filter(
     ({ instanceId, wanted }) =>
-      !going.some((node) => node.instanceId === instanceId) &&
+      !removals.some((node) => node.instanceId === instanceId) &&
       (wanted?.servers !== spec.servers || wanted.agents !== spec.agents),
   )
   const tags = { [tagKeys.servers]: String(spec.servers), [tagKeys.agents]: String(spec.agents) }
@@ -184,13 +187,13 @@ async function storeSize(context: Context, going: readonly ClusterNode[]): Promi
 
 async function removeAll(
   context: Context,
-  going: readonly ClusterNode[],
+  removals: readonly ClusterNode[],
   terms: RemovalTerms,
 ): Promise<void> {
-  for (const [at, node] of going.entries()) {
+  for (const [at, node] of removals.entries()) {
     context.signal.throwIfAborted()
-    context.log.info(...progressOf([node.name], at, going.length))
-    const health = await awaitHealthy(context, firstServer(going.slice(at)))
+    context.log.info(...progressOf([node.name], at, removals.length))
+    const health = await awaitHealthy(context, firstServer(removals.slice(at)))
     const healthy = health.filter((server) => server.healthy).map((server) => server.node)
     const isSame = (server: ClusterNode) => server.instanceId === node.instanceId
     await removeNode(context, node, {

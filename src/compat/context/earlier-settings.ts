@@ -2,25 +2,36 @@ import type { Context } from '../../context/context.ts'
 import { askServers } from '../../context/running-versions.ts'
 import { ciliumSettings } from '../../decisions/cilium/cilium-settings.ts'
 import { DEFAULT_GROUP } from '../../decisions/settings/agent-groups.ts'
-import { type KnownSettings, UNKNOWN } from '../../decisions/settings/kept-settings.ts'
+import {
+  type KnownSettings,
+  knownOf,
+  type StoredSettings,
+  UNKNOWN,
+} from '../../decisions/settings/kept-settings.ts'
 import { defaults } from '../../decisions/settings/spec.ts'
-import { guessTopology } from '../../decisions/settings/topology.ts'
 import { names } from '../../decisions/state/names.ts'
 import { type ClusterNodes, isOwnMachine, wantedOf } from '../../decisions/state/nodes.ts'
-import type { Tags } from '../../decisions/state/tags.ts'
+import { type Tags, tagKeys } from '../../decisions/state/tags.ts'
 import { userTagsIn } from '../../decisions/state/user-tags.ts'
 import { findOwnVpc } from '../../platform/aws/own-vpc.ts'
 import { findSecurityGroups } from '../../platform/aws/security-groups.ts'
 import { readCiliumValues } from '../../platform/nodes/cilium-scripts.ts'
-import { settingsInTags } from '../decisions/applied-settings.ts'
+import { UserError } from '../../runtime/errors.ts'
+import { step } from '../../runtime/next-step.ts'
+import { guessTopology, settingsInTags } from '../decisions/applied-settings.ts'
 import { launchSettings } from '../platform/launch-settings.ts'
 
-/** The settings of a cluster whose release stored hashes of them only, and no hash of what `topology` selected: from AWS and the nodes. */
-export async function earlierSettings(
+/**
+ * Completes the settings of a cluster of release 20440be9 or earlier from AWS and the nodes. That release stored only hashes, and none of what
+ * `topology` selected. The hashes stay in the tags, so a value that was unknown is recognized when the user gives it.
+ */
+export async function withEarlierSettings(
   context: Context,
-  nodes: ClusterNodes,
-  { tags, chosen }: { tags: Tags; chosen: KnownSettings },
-): Promise<KnownSettings> {
+  stored: StoredSettings,
+  found: { text: string | undefined; nodes: ClusterNodes; tags: Tags; chosen: KnownSettings },
+): Promise<StoredSettings> {
+  const { text, nodes, tags, chosen } = found
+  if (text !== undefined && !(`${tagKeys.settings}-1` in tags)) return stored
   const { aws, spec } = context
   const cluster = spec.clusterName
   const [mirror, links, cilium, groups, vpc] = await Promise.all([
@@ -33,7 +44,7 @@ export async function earlierSettings(
   const hasBalancer = groups.some(({ name }) => name === names.balancerSecurityGroup(cluster))
   const group = groups.find(({ name }) => name === names.nodesSecurityGroup(cluster))
   const userTags = Object.entries(userTagsIn(group?.tags ?? {})).map(([key, value]) => `${key}=${value}`)
-  return {
+  const earlier = {
     balancer: hasBalancer ? 'nlb' : 'none',
     ...mirror,
     ...links,
@@ -46,9 +57,22 @@ export async function earlierSettings(
     }),
     ...settingsInTags(tags, [chosen, defaults()]),
   }
+  return { ...stored, settings: { ...stored.settings, ...earlier, ...knownOf(stored.settings) } }
 }
 
-/** Own machines have no user data, and get RKE2 from the run that adds them. */
+/** @throws UserError if a new machine would get a default in the place of what the other machines have */
+export function assertLaunchable({ spec, changes }: Context): void {
+  if (changes?.unknown.length)
+    throw new UserError(
+      `${spec.clusterName} was created by a release that did not store these settings, which new machines need: ${changes.unknown.join(', ')}`,
+      {
+        code: 'settings-unknown',
+        hint: `Nothing was launched. Run ${step('cluster')} once with the values that the cluster was created with.`,
+      },
+    )
+}
+
+/** The mirror of RKE2 in the user data. Own machines have no user data, and get RKE2 from the run that adds them. */
 async function mirrorOf(context: Context, nodes: ClusterNodes): Promise<KnownSettings> {
   if (nodes.servers.some(isOwnMachine)) return {}
   const url = (await askServers(context, nodes, launchSettings())).find(
@@ -80,12 +104,12 @@ async function linksOf(context: Context, { servers, agents }: ClusterNodes): Pro
     mesh,
     balancer: balancer ? 'nginx' : 'none',
     network: mesh === 'tailscale' ? 'edge' : 'lan',
-    // They are in the cluster, whatever their size.
+    // The machines are in the cluster already, whatever their size.
     'small-machines': 'warn',
   }
 }
 
-/** Machines of `node-groups` have types of their own. */
+/** The instance types of a role, except in `node-groups`, which have their own. */
 function typesOf(role: string, nodes: ClusterNodes['agents']): KnownSettings {
   const types = nodes
     .filter(({ group }) => !group || group === 'agents')
@@ -93,15 +117,12 @@ function typesOf(role: string, nodes: ClusterNodes['agents']): KnownSettings {
   return types.length ? { [`${role}-instance-type`]: [...new Set(types)] } : {}
 }
 
-/** Empty while no server's API answers. */
+/** The settings behind Cilium's values; empty while no server's API answers. */
 async function ciliumOf(context: Context, nodes: ClusterNodes): Promise<KnownSettings> {
   const values = (await askServers(context, nodes, readCiliumValues())).find(({ packed }) => packed)?.packed
   if (!values) return {}
   const mesh = nodes.servers.some((node) => node.mesh) ? 'tailscale' : 'none'
-  const { hubble, wireguard, ciliumValues } = ciliumSettings(values, {
-    servers: nodes.servers.length,
-    agents: nodes.agents.length,
-    mesh,
-  })
+  const size = { servers: nodes.servers.length, agents: nodes.agents.length }
+  const { hubble, wireguard, ciliumValues } = ciliumSettings(values, { ...size, mesh })
   return { hubble, wireguard, 'cilium-values': ciliumValues }
 }

@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto'
 import { type KnownSettings, keptNames, UNKNOWN } from '../../decisions/settings/kept-settings.ts'
+import { type ClusterNode, isOwnMachine } from '../../decisions/state/nodes.ts'
 import { type Tags, tagKeys } from '../../decisions/state/tags.ts'
 
-/** The short hash of a setting that the first releases recorded in the tags of the join token. */
+/** The short hash of a setting that release 20440be9 recorded in the tags of the join token. */
 const hashOf = (value: unknown): string =>
   createHash('sha256')
     .update(JSON.stringify(value ?? null))
@@ -39,15 +40,15 @@ const EARLIER: KnownSettings = {
 }
 
 /**
- * The settings of a cluster of such a release.
- * @param candidates settings whose values it may have
+ * The settings behind the hashes of release 20440be9.
+ * @param candidates settings whose values the cluster may have
  * @returns UNKNOWN for those whose values can't be found
  */
 export function settingsInTags(tags: Tags, candidates: readonly KnownSettings[]): KnownSettings {
   const hashes = Object.fromEntries(
     Object.entries(tags)
       .filter(([key]) => key.startsWith(tagKeys.settings))
-      // Some spread them over more tags. What is left of those comes last, and must not win.
+      // An earlier run may have needed more tags. Its leftovers have the highest numbers, and must not win.
       .toSorted(([a], [b]) => b.localeCompare(a))
       .flatMap(([, text]) => text.split(' ').map((pair) => pair.split('='))),
   ) as Readonly<Record<string, string>>
@@ -62,4 +63,10 @@ export function settingsInTags(tags: Tags, candidates: readonly KnownSettings[])
   }
   // The action provision-nodes has no tls-san, and records only the settings that it has.
   return hashes['tls-san'] ? { ...EARLIER, ...known } : known
+}
+
+/** The topology of a cluster of release 20440be9 or earlier. Own machines without a mesh or a load balancer were `cloud` with `machines: own`. */
+export function guessTopology(nodes: readonly ClusterNode[], hasBalancer: boolean) {
+  if (nodes.some(({ mesh }) => mesh)) return 'edge'
+  return hasBalancer && nodes.some(isOwnMachine) ? 'datacenter' : 'cloud'
 }

@@ -4,14 +4,14 @@ import { asciiJson } from '../../decisions/values/ascii-json.ts'
 type Values = Readonly<Record<string, unknown>>
 
 /**
- * The settings that the first release with stored settings does not know. Pinned workflows still run it. It stops with an error if one of them is
+ * The settings that release 2e1b13ca does not know. Pinned workflows still run it. It stops with an error if one of them is
  * stored as null, and leaves them out when it stores the settings. Add each new setting here.
  */
 export const NEWER_SETTINGS: readonly string[] = ['kms-key', 'images-bucket', 'node-setup']
 
 /**
- * Settings in JSON's values, without the nulls that would stop that release. It can't read groups of which one has a script, and would replace their
- * machines with default agents. So such a cluster keeps the nulls that the next release stored, and stops it before it changes anything.
+ * Settings in JSON's values, without the nulls that would stop 2e1b13ca. It can't read groups of which one has a script, and would replace their
+ * machines with default agents. So such a cluster keeps the nulls that c687163b stored, and stops it before it changes anything.
  */
 export function forEarlierReleases(values: Values): Values {
   const groups = values['node-groups']
@@ -28,7 +28,7 @@ export function forEarlierReleases(values: Values): Values {
 
 const parse = (text: string): Values => z.record(z.string(), z.unknown()).parse(JSON.parse(text))
 
-/** What that release would drop of the settings that are in use. */
+/** What 2e1b13ca would drop of the settings that are in use. */
 export const newerPart = (text: string): string =>
   asciiJson(
     Object.fromEntries(
@@ -36,7 +36,7 @@ export const newerPart = (text: string): string =>
     ),
   )
 
-/** Whether that release may have stored these settings. Later ones keep `node-setup`, also when it is empty. */
+/** Whether 2e1b13ca may have stored these settings. Later releases keep `node-setup`, also when it is empty. */
 export const mayLackNewer = (text: string): boolean => !('node-setup' in parse(text))
 
 /** Stored settings, with what they have lost of `newer`. */

@@ -30,7 +30,7 @@ export interface Desired {
   readonly unknown: readonly string[]
   /** Settings that wait for a restart of RKE2. */
   readonly pending: readonly string[]
-  /** What nodes may have of them until then. */
+  /** The settings that nodes may still have until that restart. */
   readonly formers: readonly ClusterSpec[]
   /** The settings to store before any node gets a change, and those for when all nodes have restarted. */
   readonly after: string
@@ -53,7 +53,7 @@ export function desiredSettings(
   { exists, restarts, names }: Situation,
 ): Desired {
   const isSameTopology = [undefined, stored.settings['topology']].includes(chosen['topology'])
-  // The clusters of earlier releases have no key, and their nodes may use none.
+  // Clusters of release 2e1b13ca or earlier have no key, and their nodes may use none.
   const withoutKey = exists && 'kms-key' in chosen && { 'kms-key': undefined }
   // Another topology selects other machines, numbers and links.
   const kept: KnownSettings = exists || isSameTopology ? { ...withoutKey, ...stored.settings } : {}
@@ -106,7 +106,7 @@ export function desiredSettings(
 const pick = (settings: KnownSettings, names: readonly string[]): KnownSettings =>
   Object.fromEntries(names.map((name) => [name, settings[name]]))
 
-/** Nodes whose taints are unknown must not be expected to have the default one. */
+/** The spec of some settings. Nodes whose taints are unknown must not be expected to have the default one. */
 const toSpec = (settings: KnownSettings): ClusterSpec =>
   specOf({
     ...(settings['server-taints'] === UNKNOWN && { 'server-taints': [] }),
@@ -123,7 +123,7 @@ const valuesOf = (spec: ClusterSpec, names: readonly string[]): KnownSettings =>
 const groupsIn = ({ 'node-groups': groups }: KnownSettings) =>
   Array.isArray(groups) ? (groups as Settings['node-groups']) : []
 
-/** A number alone does not say which group it is for. */
+/** Refuses `agents` for a cluster with node groups: a number alone does not say which group it is for. */
 function groupFaults(chosen: KnownSettings, settings: KnownSettings): Fault[] {
   const groups = groupsIn(settings)
   if (
@@ -165,7 +165,7 @@ const isEmpty = (list: unknown) => isSame(list ?? [], [])
 const openRanges = (kept: KnownSettings) =>
   kept[isEmpty(kept['expose-cidrs']) && !isEmpty(kept['expose']) ? 'allowed-cidrs' : 'expose-cidrs']
 
-/** One line per setting, with who gets it. */
+/** One line per setting, with the advice on how to apply it. */
 export const describeUnapplied = (cluster: string, names: readonly string[]): string =>
   `${cluster} was created with different settings. These changes are not applied:${names
     .map((name) => `\n  ${name}: ${unappliedChange(name)?.advice}`)

@@ -4,7 +4,7 @@ import { asciiJson } from '../values/ascii-json.ts'
 import { entries } from './inputs.ts'
 import { defaults, readSetting } from './spec.ts'
 
-/** The value of a setting that a cluster has, but that can't be found out: the first releases stored only hashes. */
+/** The value of a setting that a cluster has, but that can't be found out: release 20440be9 stored only hashes, and 4597c52 nothing. */
 export const UNKNOWN = Symbol('unknown')
 
 /** Settings by name. One that is undefined is not used; one that is missing was never set. */
@@ -38,7 +38,7 @@ export const isSame = (one: unknown, other: unknown): boolean =>
 export const unknownIn = (settings: KnownSettings): string[] =>
   Object.keys(settings).filter((name) => settings[name] === UNKNOWN)
 
-/** Earlier releases ignore the keys `unknown` and `pending`. */
+/** The settings as they are stored. Release 2e1b13ca ignores the keys `unknown` and `pending`. */
 export function settingsText(settings: KnownSettings, pending: readonly KnownSettings[] = []): string {
   const lists = Object.entries({ unknown: unknownIn(settings), pending: pending.map(toJson) })
   return asciiJson({
@@ -47,7 +47,7 @@ export function settingsText(settings: KnownSettings, pending: readonly KnownSet
   })
 }
 
-/** `config` has durations as text only. */
+/** Whether a number is a duration, which must be stored as text because `config` accepts nothing else. */
 export const isDuration = (name: string, value: unknown): value is number =>
   typeof value === 'number' && 'faults' in readSetting(name, value)
 
@@ -75,11 +75,15 @@ export const parseSettings = (text: string): KnownSettings => withoutUnknown(par
 export const withoutUnknown = (settings: KnownSettings): KnownSettings =>
   Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== UNKNOWN))
 
+/** The settings that are known and in use. */
+export const knownOf = (settings: KnownSettings) =>
+  Object.fromEntries(Object.entries(withoutUnknown(settings)).filter(([, value]) => value !== undefined))
+
 const fromJson = (values: KnownSettings): KnownSettings =>
   Object.fromEntries(
     Object.entries(values).flatMap(([name, value]) => {
       if (!Object.hasOwn(entries, name)) return []
-      // A setting with a default can't be unused: an earlier release stored null for an unknown value.
+      // A setting with a default can't be unused: release 2e1b13ca stored null for an unknown value.
       if (value === null) return [[name, defaults()[name] === undefined ? undefined : UNKNOWN]]
       const setting = readSetting(name, value)
       return 'value' in setting ? [[name, setting.value]] : []

@@ -171,7 +171,7 @@ export const machineSettings = {
     schema: setupScript.prefault(''),
     description:
       'Script or file to run as root on each node before RKE2 first starts. At most 16 KiB; none removes it. Exit code 194 reboots and reruns it. Don’t include secrets, because Systems Manager keeps commands for 30 days.',
-    // It reaches existing machines on which RKE2 has not started. setUpNodes warns about the others.
+    // A new script reaches existing machines on which RKE2 has not started. setUpNodes warns about the others.
     onChange: 'applied',
     actions: ['provision-nodes', 'scale', 'recover', 'local'],
     valueName: 'FILE|SCRIPT',

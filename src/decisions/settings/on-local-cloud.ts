@@ -3,6 +3,7 @@ import { contains } from '../values/cidr.ts'
 import { isPrivateHost } from '../values/private-host.ts'
 import { choice } from '../values/values.ts'
 import { nodeGroups } from './agent-groups.ts'
+import { faultIf } from './fault-if.ts'
 import { setupScript } from './node-setup.ts'
 import type { Fault, Settings } from './settings.ts'
 import { commandLines, scriptFaults } from './setup-faults.ts'
@@ -19,10 +20,10 @@ export const cloudInput = {
 
 type Values = Readonly<Record<string, unknown>>
 
-/** As a user would type them: what fits a runner with 2 cores and 8 GB. Its kernel may lack WireGuard. */
+/** Defaults, as a user would type them, that fit a runner with 2 cores and 8 GB. Its kernel may lack WireGuard. */
 const LOCAL_DEFAULTS = { servers: '1', agents: '0', profile: 'quick', wireguard: 'false' } as const
 
-/** The defaults for a new cluster with a genuine RKE2 on the local cloud, without those that the user has set. */
+/** The defaults for a new cluster with real RKE2 on the local cloud, without those that the user has set. */
 export function localDefaults(isSet: (input: string) => boolean): Record<string, string> {
   const replaced = [
     ...(isSet('from') ? ['servers', 'agents'] : []),
@@ -52,7 +53,7 @@ export const preinstallFaults = (spec: ClusterSpec): Fault[] =>
 /** Why inputs can't apply, and those inputs. `name=value` refuses only that value. */
 type Refusals = Readonly<Record<string, readonly (keyof Settings | `${keyof Settings}=${string}`)[]>>
 
-/** Later steps can create such things in the local cloud first. */
+/** Refused only in the step that starts the local cloud. Later steps can create such resources in it first. */
 const REFUSED_AT_START: Refusals = {
   'the local cloud starts empty, and has nothing of your AWS account': [
     'vpc-id',
@@ -105,9 +106,11 @@ export const localFaults = (given: Values, { isEmpty }: { isEmpty: boolean }): F
   ),
   ...groupFaults(given['node-groups']),
   ...packageFaults(given),
-  ...(isEmpty && String(given['restore-from']).startsWith('s3://')
-    ? [{ input: 'restore-from', message: 'with cloud: local it must be a file. Download the snapshot first' }]
-    : []),
+  ...faultIf(
+    isEmpty && String(given['restore-from']).startsWith('s3://'),
+    'restore-from',
+    'with cloud: local it must be a file. Download the snapshot first',
+  ),
 ]
 
 const groupFaults = (groups: unknown): Fault[] =>

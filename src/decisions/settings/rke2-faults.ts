@@ -6,6 +6,7 @@ import { type Rke2Settings, serverInput, tooNewSettings } from '../rke2/rke2-set
 import { contains } from '../values/cidr.ts'
 import { awsLoginFaults } from './aws-login-faults.ts'
 import { chartConfigFaults } from './chart-configs.ts'
+import { faultIf } from './fault-if.ts'
 import { allSettings, type Fault, type Settings } from './settings.ts'
 
 export const RKE2_FILES = ['rke2-config', 'rke2-server-config', 'rke2-agent-config'] as const
@@ -23,15 +24,11 @@ export function rke2Faults(settings: Partial<Settings>): Fault[] {
     })),
     ...dnsFaults(servers, settings),
     ...awsLoginFaults(settings),
-    ...(settings['cloud-provider'] === 'aws' && String(servers['enable-servicelb']) === 'true'
-      ? [
-          {
-            input: serverInput(settings['rke2-server-config'], 'enable-servicelb'),
-            message:
-              '"enable-servicelb" and cloud-provider: aws would both serve Services of type LoadBalancer. Remove one of them',
-          },
-        ]
-      : []),
+    ...faultIf(
+      settings['cloud-provider'] === 'aws' && String(servers['enable-servicelb']) === 'true',
+      serverInput(settings['rke2-server-config'], 'enable-servicelb'),
+      '"enable-servicelb" and cloud-provider: aws would both serve Services of type LoadBalancer. Remove one of them',
+    ),
   ]
 }
 
@@ -44,7 +41,7 @@ export const releaseFaults = (servers: Rke2Settings, manifests: TextFiles, versi
   ...chartConfigFaults(servers, manifests, version),
 ]
 
-/** Pods would ask an address that no Service has. */
+/** Refuses a `cluster-dns` outside of `service-cidr`: pods would query an address that no Service has. */
 function dnsFaults(servers: Rke2Settings, settings: Partial<Settings>): Fault[] {
   const range = settings['service-cidr'] ?? allSettings.shape['service-cidr'].parse(undefined)
   return [servers['cluster-dns'] ?? []]
@@ -85,7 +82,7 @@ function fileFaults(file: Rke2Settings, settings: Partial<Settings>): string[] {
   ]
 }
 
-/** The registry by which nodes share images. Skipped in actions without the inputs for machines or registries. */
+/** Rules for the registry by which nodes share images. Skipped in actions without the inputs for machines or registries. */
 function embeddedRegistryFaults(file: Rke2Settings, settings: Partial<Settings>): string[] {
   const { machines, image, registries } = settings
   if (String(file['embedded-registry']) !== 'true') return []

@@ -13,10 +13,10 @@ import { serverTaintFault } from '../values/labels.ts'
 import type { YamlObject } from '../values/yaml-object.ts'
 import { rangeFaults } from './address-ranges.ts'
 import { agentsIn } from './agent-groups.ts'
+import { entries } from './inputs.ts'
 import { RKE2_FILES, rke2Faults } from './rke2-faults.ts'
-import type { Fault, Settings } from './settings.ts'
-import { chosenMachines, defaultCounts } from './topology.ts'
-import { unusedSettings } from './unused-settings.ts'
+import { allSettings, type Fault, type Settings } from './settings.ts'
+import { type ChosenMachines, chosenMachines, defaultCounts } from './topology.ts'
 import { networkContradictions } from './vpc-faults.ts'
 
 /** Rules that involve more than one setting. Settings that are invalid by themselves may be missing here. */
@@ -41,7 +41,7 @@ export function validateCombinations(given: Partial<Settings>): Fault[] {
   ]
 }
 
-/** Arguments in the user's own settings of RKE2, together with those for the network. */
+/** Validates the timeouts in the user's settings of RKE2, together with those that `network` sets. */
 function wrongTimeouts(settings: Partial<Settings>): Fault[] {
   const [all = {}, servers = {}, agents = {}] = RKE2_FILES.map((input) => settings[input])
   const kubelets = Object.fromEntries(Object.entries(agents).filter(([key]) => /^kubelet-arg/.test(key)))
@@ -99,7 +99,7 @@ function wrongCiliumValues(settings: Partial<Settings>): Fault[] {
   ].map((message) => ({ input: 'cilium-values', message }))
 }
 
-/** An address of the API that comes from another cluster or distribution: no node would become ready. */
+/** Refuses an address of the API that comes from another cluster or distribution: no node would become ready. */
 function addressFaults({
   k8sServiceHost: host = 'localhost',
   k8sServicePort: port = 6443,
@@ -117,7 +117,7 @@ function addressFaults({
   ]
 }
 
-/** Without agents the servers have no taints. */
+/** Refuses server taints that would leave the cluster without a network. Without agents the servers have no taints. */
 function taintsWithoutNetwork(settings: Partial<Settings>): Fault[] {
   if (settings.agents === 0 && !settings['node-groups']?.length) return []
   return (settings['server-taints'] ?? []).flatMap((taint) => {
@@ -125,3 +125,32 @@ function taintsWithoutNetwork(settings: Partial<Settings>): Fault[] {
     return message ? [{ input: 'server-taints', message }] : []
   })
 }
+
+/** Settings without an effect on the chosen machines. GitHub passes a default like a value that the user wrote, so it is no fault. */
+function unusedSettings(settings: Partial<Settings>): Fault[] {
+  const chosen = chosenMachines(settings)
+  const isDefault = (name: keyof Settings) =>
+    JSON.stringify(settings[name]) === JSON.stringify(allSettings.shape[name].parse(undefined))
+  const names = Object.keys(settings) as (keyof Settings)[]
+  const unused = names.flatMap((input) => {
+    const needs = Object.entries(entries[input].only ?? {}) as [keyof ChosenMachines, string][]
+    const missing = needs.find(([name, value]) => chosen[name] !== value)
+    if (!missing || settings[input] === undefined || isDefault(input)) return []
+    return [{ input, message: `has no effect without ${missing.join(': ')}. Remove it` }]
+  })
+  return [...unused, ...(chosen.machines === 'own' ? choicesForEc2(settings) : [])]
+}
+
+const FOR_EC2 = {
+  balancer: ['nlb', 'choose nginx or none'],
+  storage: ['ebs', 'choose local or none'],
+  'cloud-provider': ['aws', 'remove it, or install your own'],
+} as const
+
+const choicesForEc2 = (settings: Partial<Settings>): Fault[] =>
+  Object.entries(FOR_EC2)
+    .filter(([input, [value]]) => settings[input as keyof typeof FOR_EC2] === value)
+    .map(([input, [value, remedy]]) => ({
+      input,
+      message: `${value} is for EC2 instances. On your own machines, ${remedy}`,
+    }))

@@ -9,7 +9,7 @@ type IsJobFile = (word: string) => boolean
 
 /**
  * Scripts of `node-setup` that would fail on the nodes, or whose work would be lost. These rules are not in the schema, because that also reads
- * stored settings, and would drop what an earlier release accepted.
+ * stored settings, and would drop what release c687163b accepted.
  */
 export const setupFaults = (given: Given, isJobFile: IsJobFile): Fault[] =>
   scriptFaults(given, (script) => {
@@ -47,7 +47,7 @@ export const commandLines = (script: string): string[] =>
     ? script.split('\n').filter((line) => /^\s*[^\s#]/.test(line))
     : []
 
-/** Such a line works on macOS, which splits the arguments. */
+/** Linux passes all arguments of a `#!` line as one. The same line works on macOS, which splits the arguments. */
 function interpreterFault(script: string): string | undefined {
   const [program = '', argument = ''] = script.startsWith('#!') ? interpreterOf(script) : []
   const isEnv = program.endsWith('/env')
@@ -56,7 +56,7 @@ function interpreterFault(script: string): string | undefined {
   return `Linux passes "${argument}" to ${program} as one argument. Write #!/usr/bin/env -S ${isEnv ? '' : `${program} `}${argument}`
 }
 
-// They can't create a file at a relative path, or change the directory.
+// These programs can't create a file at a relative path, or change the directory.
 const PREPARES = /^(set|export|echo|mkdir|chmod|apt-get|apt|dnf|yum|zypper|systemctl|modprobe|sysctl)$/
 const READS = /^(bash|sh|python3|source|\.|cat|cp|install)$/
 
@@ -93,7 +93,7 @@ function rebootFault(script: string): string | undefined {
   return REBOOTS.test(last) ? `"${last.trim()}" would interrupt the run. ${HOW_TO_REBOOT}` : undefined
 }
 
-/** As in the user data of RKE2's guides. Each node would form a cluster of its own, or wait for a server. */
+/** Refuses a script that starts RKE2, as the user data in RKE2's guides does. Each node would form a cluster of its own, or wait for a server. */
 function startFault(script: string): string | undefined {
   const lines = commandLines(script)
   return lines.some((line) => line.includes('get.rke2.io')) &&

@@ -1,5 +1,4 @@
 import type { NETWORKS } from '../rke2/network-timeouts.ts'
-import { type ClusterNode, isOwnMachine } from '../state/nodes.ts'
 
 /** Settings whose defaults depend on others. */
 export interface ChosenMachines {
@@ -37,12 +36,3 @@ export function chosenMachines({ topology = 'cloud', ...given }: Given): ChosenM
 /** How many machines a cluster has by default. At the edge, one server is what most sites have room for. */
 export const defaultCounts = ({ topology }: Given): { servers: number; agents: number } =>
   topology === 'edge' ? { servers: 1, agents: 2 } : { servers: 3, agents: 3 }
-
-/** The topology of a cluster whose release stored no settings. Own machines without a mesh or a load balancer were `cloud` with `machines: own`. */
-export function guessTopology(
-  nodes: readonly Pick<ClusterNode, 'instanceId' | 'mesh'>[],
-  hasBalancer: boolean,
-): keyof typeof TOPOLOGIES {
-  if (nodes.some(({ mesh }) => mesh)) return 'edge'
-  return hasBalancer && nodes.some(isOwnMachine) ? 'datacenter' : 'cloud'
-}

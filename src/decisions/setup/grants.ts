@@ -1,5 +1,6 @@
+import { pinnedPermissions } from '../../compat/decisions/earlier-runs.ts'
 import { permissions } from '../permissions/all-permissions.ts'
-import { ec2, on, type Permission, type PolicyRole, remove, sweep } from '../permissions/permission.ts'
+import { ec2, on, type Permission, type PolicyRole, sweep } from '../permissions/permission.ts'
 import { rolePolicy } from '../permissions/role-policy.ts'
 import { tagKeys } from '../state/tags.ts'
 import { PULL_REQUEST_PREFIX } from './repository.ts'
@@ -11,25 +12,13 @@ const isCommon = (role: PolicyRole) => role !== 'kubernetes' && !MAIN_ONLY.inclu
 const keyOf = ({ action, resource, condition }: Permission) => JSON.stringify([action, resource, condition])
 const distinct = (rows: readonly Permission[]) => [...new Map(rows.map((row) => [keyOf(row), row])).values()]
 
-/**
- * A workflow may be pinned to an earlier release. That takes a role out of its instance profile even if there is no profile, as on own
- * machines, and then IAM checks the name without a path. So this one action is allowed on names that end in a region, as ours do.
- */
-const forEarlierReleases = ['east', 'west', 'north', 'south', 'central']
-  .flatMap((end) => [`rke2-*-*-*${end}-?`, `rke2-*-*${end}?-a`])
-  .flatMap((name) =>
-    on(`iam::*:instance-profile/${name}`, remove, 'for earlier releases', [
-      'iam:RemoveRoleFromInstanceProfile',
-    ]),
-  )
-
 /** The rows that both roles get. */
 export const commonPermissions = distinct([
   ...permissions.filter(({ roles }) => roles.some(isCommon)),
-  ...forEarlierReleases,
+  ...pinnedPermissions,
 ])
 
-// A launch can switch it on, for which IAM has no condition key. Only a stack gives the sweep an age limit, so sweep.json lacks this.
+// A launch can switch on stop protection, for which IAM has no condition key. Only a stack gives the sweep an age limit, so sweep.json lacks this.
 const forAgeLimit = on(
   ec2('instance'),
   sweep,

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { ANYBODY } from '../../compat/decisions/earlier-runs.ts'
 import type { Life } from '../../runtime/process-mark.ts'
 
 /** The value of a lease in Parameter Store: which run is using the cluster. */
@@ -15,7 +16,7 @@ export const leaseText = z.object({
   seconds: z.number().int().positive(),
   /** The process that wrote it; empty if unknown. */
   process: z.string(),
-  /** The job that wrote it, in systems that number each. Versions before 1.1 don't write it. */
+  /** The job that wrote it, in systems that number each. Releases up to 20440be9 don't write it. */
   job: z.string().optional(),
 })
 export type LeaseText = z.output<typeof leaseText>
@@ -62,7 +63,7 @@ function isOver({ state, process, run, repository, job }: LeaseText, request: Le
   const life = request.lifeOf(process)
   if (state === 'idle' ? request.ignoreIdle : life === 'ended') return true
   if (!isSameRun({ run, repository }, request)) return false
-  // Its own, created by a call whose response was lost.
+  // This process wrote the lease itself, with a call whose response was lost.
   if (process && process === request.process) return true
   // After a cancellation GitLab kills the job's container, and runs its after_script in a new one.
   if (job && job === request.job && life === 'unknown') return true
@@ -88,10 +89,7 @@ export function lossOf({ number, text }: OwnLease, leases: readonly Lease[]): Lo
 
 type NamedRun = Pick<LeaseText, 'run' | 'repository'>
 
-/** The name of users outside of CI in versions before 1.0. */
-const ANYBODY = 'by hand'
-
-/** Ignores the attempt: re-run jobs belong to the same run. */
+/** Whether two names mean the same run. The attempt is ignored, because re-run jobs belong to the same run. */
 export const isSameRun = (one: NamedRun, other: NamedRun): boolean =>
   one.repository === other.repository &&
   (parts(one.run)[0] === parts(other.run)[0] || [one.run, other.run].includes(ANYBODY))

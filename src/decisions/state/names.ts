@@ -32,9 +32,9 @@ export const names = {
   kubeconfig: (cluster: string) => `${OWN_PATH}${cluster}/kubeconfig`,
   // Outside the path that nodes may read and write. A cluster's name can't contain a dot.
   settings: (cluster: string) => `${OWN_PATH}settings.${cluster}`,
-  /** A copy of the settings that an earlier release drops when it stores the others. */
+  /** A copy of the settings that release 2e1b13ca drops when it stores the others. */
   newerSettings: (cluster: string) => `${OWN_PATH}settings.${cluster}/newer`,
-  /** Of a copy: the id of its save, until it has started. */
+  /** The id of the save that a copy comes from, until the copy has started. */
   copySource: (cluster: string) => `${OWN_PATH}settings.${cluster}/copy`,
   /** The container images that were loaded, and their archives in buckets of the user's. */
   images: (cluster: string) => `${OWN_PATH}settings.${cluster}/images`,

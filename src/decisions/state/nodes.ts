@@ -44,11 +44,11 @@ export interface ClusterNode {
   readonly state: 'pending' | 'running' | 'stopping' | 'stopped'
   /** The exact RKE2 version of the cluster: v1.35.4+rke2r1. */
   readonly rke2Version: string
-  /** How many machines the cluster should have had when this one was launched; undefined for machines of an older release. */
+  /** How many machines the cluster should have had when this one was launched; undefined for machines from before release 4597c52. */
   readonly wanted?: MachineCounts
   /** When the sweep may delete it, in milliseconds since the epoch. */
   readonly expiresAt: number
-  /** Its shutdown timer waits after a boot. */
+  /** Whether its shutdown timer waits after a boot. */
   readonly timerWaits?: boolean
   readonly spot?: boolean
   /** What `protect` has switched on, or has begun to. */
@@ -57,9 +57,9 @@ export interface ClusterNode {
   readonly underDrill: boolean
   /** It is being removed from the cluster: the removal is running, or was interrupted. */
   readonly leaving?: boolean
-  /** The id of the save that has stopped RKE2 on it: that is running, or was interrupted. */
+  /** The id of the save that has stopped RKE2 on it: the save is running, or was interrupted. */
   readonly saving?: string
-  /** What its name begins with, if not with that of its cluster. */
+  /** The prefix of its name, if that is not the name of its cluster. */
   readonly prefix?: string
 }
 

@@ -34,9 +34,9 @@ export const tagKeys = {
   saved: 'rke2-action:saved',
   /** The same id on the machines of the original, until RKE2 runs on them again. */
   saving: 'rke2-action:saving',
-  /** On the machines of a copy, whose nodes keep the names of the original: what these begin with. */
+  /** On the machines of a copy, whose nodes keep the names of the original: the prefix of those names. */
   nodePrefix: 'rke2-action:node-prefix',
-  /** On a machine whose shutdown timer waits after a boot, so that a run can move it. Those of earlier releases don't. */
+  /** On a machine whose shutdown timer waits after a boot, so that a run can move it. Timers up to release 2e1b13ca don't. */
   timerWaits: 'rke2-action:timer-waits',
   /** On a machine: what `protect` has switched on in EC2. Only that is switched off again. */
   protection: 'rke2-action:protection',
@@ -54,7 +54,7 @@ export const tagKeys = {
   cancelledAt: 'rke2-action:cancelled-at',
   /** When a sweep first saw the cluster without an expiry. */
   markedAt: 'rke2-action:marked-at',
-  /** On the parameter of the join token, with suffixes -1, -2 …: the settings of the cluster, to detect changes in a later run. */
+  /** On the parameter of the join token, with suffixes -1, -2 …: hashes of the cluster's settings, which release 20440be9 wrote. */
   settings: 'rke2-action:settings',
 } as const
 
@@ -68,7 +68,7 @@ export const LIFETIME_KEYS: readonly string[] = [
   tagKeys.saved,
 ]
 
-/** For a tag that names a run. A run may not delete tags, and Systems Manager accepts no empty value. */
+/** The value that clears a tag that names a run. A run may not delete tags, and Systems Manager accepts no empty value. */
 export const NOBODY = 'nobody'
 
 export type Tags = Readonly<Record<string, string>>

@@ -47,7 +47,7 @@ interface SaveRequest {
   readonly name: string
   /** How long copies may start from it, in seconds. */
   readonly lifetime: number
-  /** Whether the cluster runs on. Otherwise it stays stopped, to be deleted. */
+  /** Whether the cluster is started again. Otherwise it stays stopped, to be deleted. */
   readonly restart?: boolean
 }
 
@@ -64,7 +64,7 @@ interface Saving extends Begun {
 // The longest that an image may take (Amazon EC2 User Guide, "Create an Amazon EBS-backed AMI").
 const IMAGE_HOURS = 24
 
-/** After it nothing is undone, so that the same command continues. */
+/** A timeout after which nothing is rolled back, so that the same command continues. */
 class StillPending extends UserError {}
 
 /**
@@ -74,24 +74,24 @@ class StillPending extends UserError {}
 export async function saveCluster(context: Context, { name, lifetime, restart }: SaveRequest): Promise<Save> {
   const stopped = await findStoppedSave(context, name)
   if (!stopped) await undoInterruptedSave(context)
-  // Never before a deletion, which would lose what the cluster has written since.
+  // A pending save is never resumed before a deletion, which would lose what the cluster has written since.
   const earlier = stopped ?? (restart ? await findPendingSave(context, name) : undefined)
   if (earlier) context.log.notice(`resuming the interrupted save from ${timeTag(earlier.savedAt)}`)
   const begun = earlier ?? (await beginSave(context, name))
   const save = { ...begun, tags: saveTags(context, begun, lifetime) }
-  const undo = async (error: unknown): Promise<never> => {
-    // After a cancellation there is no time for it here.
+  const rollBack = async (error: unknown): Promise<never> => {
+    // After a cancellation there is no time for a rollback.
     if (!context.signal.aborted && !(error instanceof StillPending))
       await resumeOriginal(context, save).catch((next: unknown) => throwAll([error, next]))
     throw error
   }
-  if (!earlier) await pauseCluster(context, save).catch(undo)
-  if (stopped || !earlier) await takeSnapshots(context, save).catch(undo)
+  if (!earlier) await pauseCluster(context, save).catch(rollBack)
+  if (stopped || !earlier) await takeSnapshots(context, save).catch(rollBack)
   if (restart) await resumeOriginal(context, save)
-  return await awaitImages(context, save, 'images').catch(undo)
+  return await awaitImages(context, save, 'images').catch(rollBack)
 }
 
-/** Images from before and after a start of the machines would not fit together. */
+/** An interrupted save whose machines are all still stopped. Images from before and after a start of the machines would not fit together. */
 async function findStoppedSave({ aws, spec }: Context, name: string): Promise<Begun | undefined> {
   const machines = await findInstances(aws.ec2, { cluster: spec.clusterName })
   const save = parseSaveId(machines[0]?.node?.saving)
@@ -118,17 +118,18 @@ async function beginSave(context: Context, name: string): Promise<Begun> {
   const nodes = allNodes(found)
   if (!nodes.length)
     throw new UserError(await describeMissingCluster(aws, spec.clusterName), {
+      code: 'cluster-missing',
       hint: 'Only clusters created by rke2-action can be saved.',
     })
   const layout = await inspectOriginal(context, found, name)
   await retireManifests(context, found.servers)
   const save = newSave(name, spec.clusterName, clock.now())
-  // First, so that the next run finds whatever follows.
+  // The tag comes first, so that the next run finds whatever follows.
   await tagResources(aws.ec2, idsOf(nodes), { [tagKeys.saving]: save.id })
   return { ...save, nodes, layout }
 }
 
-/** They name no cluster: a save outlives its original. */
+/** The tags of a save name no cluster, because a save outlives its original. */
 const saveTags = ({ run, spec }: Context, { id, savedAt, layout }: Begun, lifetime: number): Tags => ({
   ...userTags(spec.tags),
   ...ownTags(run),
@@ -152,7 +153,7 @@ async function pauseCluster(context: Context, { id, nodes, layout, tags }: Savin
     })
   log.info(`removing the pods and stopping ${pluralize(nodes.length, 'machine')}`)
   answersOf(await runner.run(pauseNode(id, nodes[0]?.expiresAt || NEVER), nodes))
-  // Only now, so that it proves to the next run that all nodes were paused.
+  // The layout is written last, so that it proves to the next run that all nodes were paused.
   await writeParts(aws.ssm, names.saved(id, 'layout'), {
     text: JSON.stringify({ ...layout, ...(containerImages.length && { containerImages }) }),
     tags,
@@ -188,7 +189,7 @@ async function takeSnapshots(context: Context, save: Saving): Promise<void> {
 }
 
 const notSaved = (cause: string) =>
-  new UserError(cause, { hint: `Nothing was saved. Run ${thisStep()} again.` })
+  new UserError(cause, { code: 'save-failed', hint: `Nothing was saved. Run ${thisStep()} again.` })
 
 /** @throws UserError when EC2 gives an image up, or needs too long */
 function awaitImages(context: Context, { id, name, nodes }: Begun, what: 'snapshots' | 'images') {
@@ -200,7 +201,7 @@ function awaitImages(context: Context, { id, name, nodes }: Begun, what: 'snapsh
     try {
       return showsProgress ? `${await fetchSnapshotProgress(aws.ec2, ids)}% copied, ` : ''
     } catch (error) {
-      // The policies of earlier releases deny the call, and hours of denied calls set off alarms.
+      // The policies of release 2e1b13ca deny the call, and hours of denied calls set off alarms.
       showsProgress = awsCode(error) !== 'UnauthorizedOperation'
       return ''
     }
@@ -221,7 +222,10 @@ function awaitImages(context: Context, { id, name, nodes }: Begun, what: 'snapsh
     return { notYet: `${ready} of ${nodes.length} ready, ${copied}${Math.floor(waited / 60)} min` }
   }
   const timeoutError = (missing: string) =>
-    new StillPending(`timed out waiting for the ${what} of ${id}: ${missing}`, { hint: next })
+    new StillPending(`timed out waiting for the ${what} of ${id}: ${missing}`, {
+      code: 'timeout',
+      hint: next,
+    })
   return waitFor({ ...context, what, withinSeconds, next, probe: despiteOutages(probe), timeoutError })
 }
 

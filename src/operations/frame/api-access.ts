@@ -82,11 +82,7 @@ export async function exportAccess(
 }
 
 /** The local cloud forwards a port on loopback to each listener of a load balancer. @returns the path of a kubeconfig for it, if there is one */
-async function openRelay(
-  { spec }: Access,
-  { api }: KubeconfigFile,
-  kit: AccessKit,
-): Promise<string | undefined> {
+async function openRelay({ spec }: Access, { api }: KubeconfigFile, kit: AccessKit) {
   const { hostname, port } = new URL(api.server)
   const relay = (await currentCloud().findRelays?.(hostname))?.[Number(port)]
   if (!relay) return undefined
@@ -96,12 +92,14 @@ async function openRelay(
     what: `the API of ${spec.clusterName} at ${relayed.server}`,
     withinSeconds: READY_SECONDS,
     next: 'The local cloud’s load balancer has no healthy server.',
-    probe: async () => {
-      const missing = await findApiFault(relayed, READY_SECONDS * 1000)
-      return missing ? { notYet: missing } : { done: undefined }
-    },
+    probe: () => probeApi(relayed),
   })
   return writeLocalKubeconfig(spec.clusterName, relayed, kit)
+}
+
+async function probeApi(api: ApiAddress) {
+  const missing = await findApiFault(api, READY_SECONDS * 1000)
+  return missing ? { notYet: missing } : { done: undefined }
 }
 
 /** Starts a background process that forwards a local port to the API. @returns the path of a kubeconfig for it */
@@ -130,12 +128,10 @@ async function openSession(
       next: '',
       timeoutError: (missing) =>
         new UserError(`the API of ${cluster} does not answer through a session: ${missing}`, {
+          code: 'api-unreachable',
           hint: `The end of ${session.log}:\n${lastLinesOf(session.log)}`,
         }),
-      probe: async () => {
-        const missing = await findApiFault({ ...api, server }, READY_SECONDS * 1000)
-        return missing ? { notYet: missing } : { done: undefined }
-      },
+      probe: () => probeApi({ ...api, server }),
     })
   } catch (error) {
     await stopProcess(session)

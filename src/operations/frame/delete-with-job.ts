@@ -44,7 +44,7 @@ export async function deleteWithJob(
   const timeout = cancelled ? Math.min(spec.timeout, SECONDS_AFTER_CANCEL) : spec.timeout
   log.info(`cleanup: deleting ${cluster} (teardown: ${record.teardown})`)
   const report = (description: string) => {
-    if (!cancelled) throw new JobFailure(description)
+    if (!cancelled) throw new JobFailure(description, { code: 'resources-left' })
     log.warning(description)
   }
   const mismatch = await credentialsMismatch(context, record, kit)

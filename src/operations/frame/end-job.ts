@@ -27,7 +27,7 @@ import { deleteWithJob, reportRunningCluster } from './delete-with-job.ts'
 import { explainFailure } from './explain-failure.ts'
 import { type JobRecord, readRecord } from './job-record.ts'
 
-/** At the end of the job: deletes the cluster if `teardown` says so, or reports what a cancel left, and releases the lease. @param undo what a cancelled step has to put back */
+/** At the end of the job: deletes the cluster if `teardown` says so, or reports what a cancel left, and releases the lease. @param undo rolls back the work of a cancelled step */
 export async function endJob(
   kit: Kit<string>,
   { ended, jobStatus = jobStatusOf(kit.env) }: EndedStep,
@@ -78,7 +78,7 @@ async function endVerification(job: Ending, kit: Kit<string>): Promise<JobFailur
     return undefined
   } catch (error) {
     kit.log.error(describeError(error))
-    return new JobFailure(firstLineOf(error), { cause: error })
+    return new JobFailure(firstLineOf(error), { code: 'verification-failed', cause: error })
   }
 }
 

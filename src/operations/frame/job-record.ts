@@ -5,7 +5,7 @@ import type { Kit } from '../../runtime/define-action.ts'
 import { processMark } from '../../runtime/process-mark.ts'
 
 /**
- * What a step saves for its post step. That can't read the inputs again: by then another step may have deleted the `config` file,
+ * What a step saves for its post step. The post step can't read the inputs again: by then another step may have deleted the `config` file,
  * or switched to another region or account.
  */
 const jobRecord = z.object({
@@ -19,7 +19,7 @@ const jobRecord = z.object({
   logsOf: z.array(z.string()).optional(),
   /** The AWS account of the cluster, when the post step may delete it. */
   account: z.string().optional(),
-  /** Those of the user's own cost nothing in AWS. */
+  /** The source of the machines, which decides whether a leftover cluster costs money. */
   machines: z.enum(['ec2', 'own']).optional(),
   /** Assumed again when the job's credentials have expired. */
   role: z.object({ roleArn: z.string(), sessionName: z.string(), audience: z.string() }).optional(),

@@ -38,7 +38,7 @@ export async function runNodeLogs(
   let found = await diagnose(aws, runner, cluster, scoped)
   let pods: PodDiagnosis = { lines: [], markdown: '', files: [] }
   if (found.length) {
-    // Whole logs take longer, and a job that ends meanwhile needs these.
+    // Whole logs take longer, so the short ones are written first, in case the job ends meanwhile.
     await writeDiagnoses(directory, cluster, found)
     kit.output('directory', directory)
     pods = await diagnosePods(runner, found, { cluster, logsOf, signal: kit.signal })
@@ -66,7 +66,8 @@ async function diagnose(
   const { servers, agents } = clusterNodes(await findMachines(aws, cluster))
   const machines = [...servers, ...agents]
   // In a job this follows a failure, which may have created nothing: a second error would hide the first.
-  if (!machines.length && kit.isWholeJob) throw new UserError(await describeMissingCluster(aws, cluster))
+  if (!machines.length && kit.isWholeJob)
+    throw new UserError(await describeMissingCluster(aws, cluster), { code: 'cluster-missing' })
   if (!machines.length) kit.log.notice(await describeMissingCluster(aws, cluster))
   kit.log.info(
     `${cluster} has ${pluralize(servers.length, 'server')} and ${pluralize(agents.length, 'agent')} in ${aws.region}`,
@@ -110,7 +111,7 @@ export async function addWholeLogs(
   ])
   const stateFault = state ? state.fault : 'no server returned it'
   if (stateFault) log.warning(`the state of the cluster is incomplete: ${stateFault}`)
-  // It may have the state of another cluster that was diagnosed before in this job.
+  // The folder may have the state of another cluster that was diagnosed before in this job.
   await rm(join(directory, CLUSTER_FOLDER), { recursive: true, force: true })
   await writeTexts(join(directory, CLUSTER_FOLDER), state?.files ?? [])
   await Promise.all(collected.map(({ node, files }) => writeTexts(join(directory, node.name), files)))

@@ -50,14 +50,14 @@ export async function runRecover(inputs: Inputs, kit: Kit): Promise<void> {
       if (plan.recovery.reset && confirmedSteps && confirmedSteps !== JSON.stringify(steps))
         throw new UserError(
           'nothing was changed: the state of the servers has changed since the confirmation prompt',
-          { hint: `Run ${thisStep()} again.` },
+          { code: 'plan-outdated', hint: `Run ${thisStep()} again.` },
         )
       return plan
     },
     work: ({ recovery }) => ({
       phases: [
         (context) => runPhases(recoveryPhases(recovery, permitRecovery(context, confirm)), context),
-        // Only now an API tells which version the replacements need.
+        // Only after the recovery can an API tell which version the replacements need.
         async (context) => runPhases(clusterPhases, await withRunningVersions(context)),
         passOnImages(),
       ],
@@ -67,6 +67,7 @@ export async function runRecover(inputs: Inputs, kit: Kit): Promise<void> {
   const { steps } = await operate(recover, { ...inputs, 'dry-run': dryRun || !confirm }, kit)
   if (!dryRun && !confirm && steps.length)
     throw new UserError('nothing was changed: a recovery requires confirmation', {
+      code: 'confirmation-required',
       hint: `Run ${thisStep()} again with ${settingOf('confirm', String(inputs.given['cluster-name']))}.`,
     })
 }
@@ -76,7 +77,8 @@ async function planRecovery(context: Context) {
   context.log.info('checking the data on every server')
   const survey = await surveyServers(context)
   const recovery = recoveryPlan(survey)
-  if ('error' in recovery) throw new UserError(recovery.error, { hint: recovery.hint })
+  if ('error' in recovery)
+    throw new UserError(recovery.error, { code: 'recovery-refused', hint: recovery.hint })
   const working = survey.inspected.filter((server) => server.healthy || server === recovery.source)
   const missing = context.spec.servers - working.length - recovery.outdated.length
   const steps = describeRecovery(recovery, { missing, isInvited: sourceFor(context.spec).isInvited })

@@ -17,7 +17,7 @@ export async function surveyServers(context: Context): Promise<Survey> {
   return { inspected, unseen, untagged: await findUntagged(context, inspected, nodes) }
 }
 
-/** One command for each: Run Command refuses all targets if one is not registered. */
+/** Each server gets its own command: Run Command refuses all targets if one is not registered. */
 async function inspect(context: Context, node: ClusterNode): Promise<Inspected | Survey['unseen'][number]> {
   if (node.state !== 'running') return { node, why: `is ${sourceOf(node).wording.down(node)}` }
   try {

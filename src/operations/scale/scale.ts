@@ -1,7 +1,7 @@
 import { join } from 'node:path'
+import { assertLaunchable } from '../../compat/context/earlier-settings.ts'
 import type { Context } from '../../context/context.ts'
 import { runPhases } from '../../context/phase.ts'
-import { assertLaunchable } from '../../context/resolve-settings.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
 import { withExistingMachines } from '../../decisions/machines/scale-plan.ts'
 import { volumeName, volumesOn } from '../../decisions/placement/local-volumes.ts'
@@ -73,6 +73,7 @@ export const scale: Operation<Inputs, Plan & CheckedPlan> = {
 
 const unconfirmed = ({ risks }: CheckedPlan, cluster: string) =>
   new UserError(`nothing was changed: scaling to this size requires confirmation:\n  ${listRisks(risks)}`, {
+    code: 'confirmation-required',
     hint: `${[...new Set(risks.map(({ remedy }) => remedy))].join(' ')} To continue anyway, run ${thisStep()} again with ${settingOf('confirm', cluster)}.`,
   })
 
@@ -84,7 +85,7 @@ const unconfirmed = ({ risks }: CheckedPlan, cluster: string) =>
 export async function scaleCluster(context: Context, plan: CheckedPlan, drainSeconds: number): Promise<void> {
   // With nothing to remove, a killed run may have launched a machine in the place of a lost one.
   const grows = isGrowing(plan) || !plan.remove.length
-  // New machines come with a repair of the others.
+  // Adding machines also repairs the existing ones.
   if (grows)
     await runPhases([...clusterPhases, passOnImages()], {
       ...context,
@@ -117,7 +118,7 @@ async function awaitNewNodes(context: Context, { placement, remove, joining }: C
 
 const isGrowing = ({ add, joining }: CheckedPlan): boolean => add.servers + add.agents + joining.length > 0
 
-/** The steps of a run, in their order, to read. */
+/** Describes the steps of a run, in order. */
 export function describeScale({ add, joining, remove, placement }: CheckedPlan, verb = 'create'): string[] {
   const added = [
     ...(add.servers ? [pluralize(add.servers, 'server')] : []),

@@ -20,7 +20,7 @@ export async function sweepRoles(context: RoleContext, failures: unknown[]): Pro
   const swept: string[] = []
   // Roles first, which empties their profiles.
   for (const find of [findOwnRoles, findOwnProfiles]) {
-    // The policy of an earlier release lists no profiles, and the search for clusters reports a role that lists no roles.
+    // The policy of release c687163b may not list profiles. If roles can't be listed either, the search for clusters reports that.
     for (const entity of (await ignoreErrors(['AccessDenied'], find(aws.iam)).catch(fail)) ?? []) {
       const why = whyStray(entity, { region: aws.region, now: clock.now(), limit })
       if (why && !context.signal.aborted && (await sweepOne(context, entity, why).catch(fail)))

@@ -38,7 +38,7 @@ export async function runSweep(
   if (failures.length) throw new AggregateError(failures)
 }
 
-/** The output `report`. Workflows read its keys: `fate` and `stood` are from the first release. */
+/** The output `report`. Workflows read its keys: `fate` and `stood` are the names up to release 2e1b13ca. */
 const toReport = (swept: SweptCluster) => ({
   name: swept.name,
   decision: swept.decision,
@@ -62,7 +62,9 @@ const costToReport = (spent: Spent) =>
     ? { usd: null, noPrice: spent.unknown }
     : { usd: usdText(spent.usd), ...(spent.without ? { usdWithoutMachines: spent.without } : {}) }
 
-const COLUMNS = ['cluster', 'result', 'reason', 'created by', { right: 'cost so far, USD' }, 'resources']
+const COST = { right: 'cost so far, USD' }
+const COLUMNS = ['cluster', 'result', 'reason', 'created by', COST, 'resources']
+const IMAGE_COLUMNS = ['image', 'content', 'result', 'reason', { right: 'GiB' }, COST]
 
 /** The job summary of a sweep. Anybody can write tags, so their text must not end a cell or become markup. */
 export function sweepMarkdown(
@@ -81,24 +83,8 @@ export function sweepMarkdown(
   return [title, found, ...lapsed, ...strays, ...baked].join('\n\n')
 }
 
-const IMAGE_COLUMNS = [
-  'image',
-  'content',
-  'result',
-  'reason',
-  { right: 'GiB' },
-  { right: 'cost so far, USD' },
-]
-
-const imageRow = (swept: SweptImage) =>
-  [
-    swept.id,
-    swept.content,
-    describeDecision(swept),
-    swept.why,
-    swept.gib.toFixed(1),
-    spentText(swept.spent),
-  ].map(plain)
+const imageRow = ({ id, content, why, gib, spent, ...swept }: SweptImage) =>
+  [id, content, describeDecision(swept), why, gib.toFixed(1), spentText(spent)].map(plain)
 
 const row = (swept: SweptCluster) =>
   [

@@ -1,5 +1,5 @@
+import { distinctRoles, findNodeRoles } from '../../compat/context/node-roles.ts'
 import type { Context } from '../../context/context.ts'
-import { distinctRoles, findNodeRoles } from '../../context/node-roles.ts'
 import type { ConfigChange } from '../../decisions/node-config/config-change.ts'
 import { settingStatements } from '../../decisions/permissions/node-policy.ts'
 import { policySettings } from '../../decisions/settings/server-policies.ts'

@@ -53,24 +53,30 @@ export async function validateUpgrade(context: Context, proposal: Proposal): Pro
     ),
   ]
   throwAll([
-    ...('error' in plan ? [new UserError(plan.error, { hint: plan.hint })] : []),
+    ...('error' in plan ? [new UserError(plan.error, { code: 'upgrade-refused', hint: plan.hint })] : []),
     ...(mustChoose ? [nginxEnds(spec.clusterName, version)] : []),
-    ...asError(lines, `Pass the corrected settings to the upgrade to RKE2 ${version}. Nothing was changed.`),
+    ...asError(
+      lines,
+      'settings-unsupported',
+      `Pass the corrected settings to the upgrade to RKE2 ${version}. Nothing was changed.`,
+    ),
     ...asError(
       overridden,
+      'settings-overridden',
       'Remove the keys from these files, because RKE2 reads them after config.yaml. Nothing was changed.',
     ),
-    ...asError(full, `${makeSpace()} Nothing was changed.`),
+    ...asError(full, 'disk-full', `${makeSpace()} Nothing was changed.`),
   ])
   warnOfEffects(context, proposal)
   return { withNginx: needsNginxArchive({ ...servers, ...kept }, version) }
 }
 
-const asError = (lines: readonly string[], hint: string) =>
-  lines.length ? [new UserError(lines.join('\n'), { hint })] : []
+const asError = (lines: readonly string[], code: string, hint: string) =>
+  lines.length ? [new UserError(lines.join('\n'), { code, hint })] : []
 
 const nginxEnds = (cluster: string, version: string) =>
   new UserError(`${cluster} runs ingress-nginx, which RKE2 ${version} supports only alongside Traefik`, {
+    code: 'ingress-choice-required',
     hint: 'Set ingress-controller in rke2-server-config. The value traefik replaces ingress-nginx, and [traefik, ingress-nginx] keeps both while you migrate (docs.rke2.io, "Ingress NGINX to Traefik Migration Guide").',
   })
 

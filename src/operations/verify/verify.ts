@@ -67,13 +67,11 @@ async function assertTimeLeft({ clock, nodes, spec }: Context, options: VerifyOp
   if (first)
     throw new UserError(
       `${spec.clusterName} expires at ${timeTag(first.expiresAt)}, and this verification may take ${formatAge(seconds)}`,
-      {
-        hint: `Nothing was changed. Run ${step('cluster', { ttl: '1d' })} first.`,
-      },
+      { code: 'expiry-too-near', hint: `Nothing was changed. Run ${step('cluster', { ttl: '1d' })} first.` },
     )
 }
 
-/** A cluster of rke2-action, or the selected machines, which are only read unless something else is requested. */
+/** Verifies a cluster of rke2-action, or the selected machines, which are only read unless something else is requested. */
 async function verifyEither(
   context: Context,
   options: VerifyOptions,
@@ -85,7 +83,7 @@ async function verifyEither(
   const { conformance, connectivityTest, cisImage, profile } = options
   return verifyWith(
     { ...selectedContextOf(context, { ids, tags }, name), conformance, connectivityTest, cisImage },
-    // What the quick profile leaves out creates pods.
+    // The checks that the quick profile leaves out would create pods.
     { ...options, profile: profile === 'standard' ? 'quick' : profile },
   )
 }

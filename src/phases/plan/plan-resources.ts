@@ -1,5 +1,5 @@
+import { distinctRoles, findNodeRoles } from '../../compat/context/node-roles.ts'
 import type { Context } from '../../context/context.ts'
-import { distinctRoles, findNodeRoles } from '../../context/node-roles.ts'
 import { named, type PlannedResource, type ResourceKind } from '../../decisions/machines/plan.ts'
 import { BALANCED_PORTS } from '../../decisions/network/port-matrix.ts'
 import { nodeRights } from '../../decisions/permissions/node-policy.ts'

@@ -50,7 +50,7 @@ async function provision(context: Context): Promise<void> {
     reportCaller(context),
     assertNoConflicts(context, chosen),
     checkQuotas(context, chosen),
-    // EC2 would only repeat it, in less clear words.
+    // The budget comes first: EC2 would refuse the same launches, in less clear words.
     checkBudget(context, chosen).then(() => checkLaunches(context, chosen)),
     checkQuorum(context, chosen.existing),
   ])
@@ -140,7 +140,7 @@ async function removalObstacles({ aws }: Context, instances: readonly ClusterNod
   for (const node of instances) {
     const { name, instanceId } = node
     const unlocks = isLockedByUs(node) && (await tryUnlocking(aws.ec2, instanceId)).allowed === true
-    // The policies of 2e1b13ca don't allow this. Then the error of the termination has the same command.
+    // The policies of release 2e1b13ca don't allow this. Then the error of the termination has the same command.
     const commands = await ignoreErrors(
       ['UnauthorizedOperation'],
       findProtections(aws.ec2, instanceId, { unlocks }),

@@ -1,5 +1,5 @@
+import { distinctRoles, findNodeRoles } from '../../compat/context/node-roles.ts'
 import type { Context } from '../../context/context.ts'
-import { distinctRoles, findNodeRoles } from '../../context/node-roles.ts'
 import { clusterPlace } from '../../context/open-context.ts'
 import { retryUntilVisible } from '../../context/retry-until-visible.ts'
 import { nodePolicy, nodeRights } from '../../decisions/permissions/node-policy.ts'

@@ -1,8 +1,7 @@
+import { assertTimersWait } from '../../compat/phases/earlier-timers.ts'
 import type { Context } from '../../context/context.ts'
-import { giveUpAdvice } from '../../decisions/failures/last-resort.ts'
 import { allNodes, type ClusterNode, idsOf } from '../../decisions/state/nodes.ts'
-import { tagKeys, timeTag } from '../../decisions/state/tags.ts'
-import { readLayout } from '../../features/saves/platform/saves.ts'
+import { tagKeys } from '../../decisions/state/tags.ts'
 import {
   type StartRefusal,
   stopInstances,
@@ -47,6 +46,7 @@ export async function startMachines(context: Context, nodes: readonly ClusterNod
     const terminated = nodes.find((node) => ['shutting-down', 'terminated'].includes(states.get(node) ?? ''))
     if (terminated)
       throw new UserError(`${terminated.name} can’t be started: it was terminated`, {
+        code: 'machine-terminated',
         hint: `Run ${step('cluster')} to replace the machine.`,
       })
     withoutCapacity = due.filter((node) => refusals.get(node) === 'waiting for capacity')
@@ -63,6 +63,7 @@ export async function startMachines(context: Context, nodes: readonly ClusterNod
     withoutCapacity.length
       ? noCapacity(withoutCapacity)
       : new UserError(`timed out after ${wait.withinSeconds} s waiting for ${wait.what}: ${missing}`, {
+          code: 'timeout',
           hint: wait.next,
         })
   await waitFor({ ...wait, probe: despiteOutages(probe), timeoutError })
@@ -72,26 +73,10 @@ const noCapacity = (nodes: readonly ClusterNode[]) =>
   new UserError(
     `EC2 has no capacity to start ${summarizeNames(nodes.map(({ name, instanceId, instanceType, zone }) => `${name} (${instanceId}, ${instanceType} in ${zone})`))}`,
     {
+      code: 'no-capacity',
       hint: `A stopped machine keeps its disk. Run ${step('cluster')} later, or first give the machine a similar type: aws ec2 modify-instance-attribute --instance-id ID --instance-type TYPE.`,
     },
   )
-
-// A boot, and the command that moves the timer.
-const BOOT_MS = 300_000
-
-/** @throws UserError for a stopped machine that its timer would terminate as soon as it is started */
-async function assertTimersWait({ aws, clock }: Context, nodes: readonly ClusterNode[]): Promise<void> {
-  for (const { name, instanceId, state, expiresAt, timerWaits, saving } of nodes) {
-    if (timerWaits || !state.startsWith('stop') || !(expiresAt < clock.now() + BOOT_MS)) continue
-    if (saving && (await readLayout(aws, saving))?.timerWaits) continue
-    throw new UserError(
-      `${name} was not started, because its shutdown timer is set to ${timeTag(expiresAt)}. Starting it would delete the machine and its disk`,
-      {
-        hint: `The machine was launched by an earlier release, whose timers can’t be changed while a machine is off. Keep its disk as an image: aws ec2 create-image --instance-id ${instanceId} --name ${name}. ${giveUpAdvice([{ instanceId, name }])} Then run ${thisStep()} again.`,
-      },
-    )
-  }
-}
 
 const waitOf = (context: Context, state: string) => ({
   ...context,
@@ -114,7 +99,7 @@ export async function startStopped(context: Context): Promise<void> {
   await assertTimersWait(context, stopped)
   for (const { name } of stopped) context.log.warning(`${name} was stopped: starting it`)
   if (stopped.length) await startMachines(context, stopped)
-  // Also those that an interrupted run has started.
+  // This includes machines that an interrupted run has already started.
   const tagged = all.filter(({ underDrill }) => underDrill)
   if (tagged.length) await untagInstances(context.aws.ec2, idsOf(tagged), tagKeys.drill)
 }

@@ -9,7 +9,7 @@ const credentials = z.object({
 export type Credentials = z.output<typeof credentials>
 
 export const account = z.object({
-  /** For all services. */
+  /** The endpoint of all services. */
   endpoint: z.string().optional(),
   credentials: credentials.optional(),
   /** Set for a local cloud that is there to run workloads, not to stand in for AWS in a test. */
@@ -21,7 +21,7 @@ export const account = z.object({
       sources: z.record(z.string(), z.string().optional()),
       /** Whether a post step stops it, so that clusters need no teardown. */
       endsWithJob: z.boolean(),
-      /** Whether its machines share one installation of RKE2. A cloud of an earlier release does not say. */
+      /** Whether its machines share one installation of RKE2. A cloud of release c687163b does not say. */
       isPreinstalled: z.boolean().optional(),
     })
     .optional(),

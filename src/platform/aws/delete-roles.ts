@@ -15,12 +15,12 @@ import { allPages } from './pages.ts'
 import { findProfile, findRole } from './roles.ts'
 
 // IAM shows what was deleted for some seconds more.
-const LOOKS = 6
-const BETWEEN_LOOKS_MS = 2000
+const ATTEMPTS = 6
+const PAUSE_MS = 2000
 
 /**
  * Policies allow deletions only below our path, and IAM checks what does not exist by its name without a path. So a denial may mean that
- * it is gone already.
+ * the resource is already deleted.
  * @returns false if something else still uses it
  */
 async function tryDelete(deletion: Promise<unknown>, find: () => Promise<unknown>): Promise<boolean> {
@@ -28,9 +28,9 @@ async function tryDelete(deletion: Promise<unknown>, find: () => Promise<unknown
     return await isDeleted(deletion, { notFound: 'NoSuchEntity', inUse: ['DeleteConflict'] })
   } catch (error) {
     if (awsCode(error) !== 'AccessDenied') throw error
-    for (let look = 1; await find(); look++) {
-      if (look === LOOKS) throw error
-      await systemClock.sleep(BETWEEN_LOOKS_MS)
+    for (let attempt = 1; await find(); attempt++) {
+      if (attempt === ATTEMPTS) throw error
+      await systemClock.sleep(PAUSE_MS)
     }
     return true
   }
@@ -68,7 +68,7 @@ export async function deleteRole(iam: IAMClient, RoleName: string, force: boolea
   return attempt()
 }
 
-/** Nothing if the caller has the policy of an earlier release. */
+/** The inline policies and instance profiles of a role; none if the caller has the policy of release c687163b or earlier. */
 async function findAttached(client: IAMClient, RoleName: string) {
   const codes = ['AccessDenied', 'NoSuchEntity']
   const [policies = [], profiles = []] = await Promise.all([

@@ -58,21 +58,28 @@ export function explainError(error: unknown, operation: string): unknown {
   const reason = reasonOf(error)
   if (awsCode(error) === WEB_PAGE)
     return new UserError(reason, {
+      code: 'aws-blocked',
       hint: 'A proxy or firewall blocks amazonaws.com, or this network requires a login. Check HTTPS_PROXY, HTTP_PROXY and NO_PROXY.',
       cause: error,
     })
   const hint = errorHint(error)
   if (hint) {
     const missing = credentialFault(error) === 'missing'
-    return new UserError(missing ? `there are no AWS credentials: ${reason}` : reason, { hint, cause: error })
+    return new UserError(missing ? `there are no AWS credentials: ${reason}` : reason, {
+      code: missing ? 'credentials-missing' : 'aws-refused',
+      hint,
+      cause: error,
+    })
   }
   if (!isRetryable(error)) return error
   if (isWithoutRoute(error, reason))
     return new UserError(`can’t connect to AWS: ${reason}`, {
+      code: 'aws-unreachable',
       hint: 'Check this machine’s network, firewall and HTTPS_PROXY. In a private subnet it needs a NAT gateway or VPC endpoints.',
       cause: error,
     })
   return new UserError(`AWS failed to execute ${operation}: ${reason}`, {
+    code: 'aws-outage',
     hint: `AWS is throttling this account, or has an outage. Run ${thisStep()} again to resume.`,
     cause: error,
   })

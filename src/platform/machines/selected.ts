@@ -21,7 +21,7 @@ export async function findSelected(aws: AwsClients, { ids, tags }: MachineSelect
       missing.length
         ? `there is no machine ${missing.join(', ')} in ${aws.region}, or it was terminated`
         : `no machine in ${aws.region} has the tag ${tags.join(' and ')}`,
-      { hint: 'Check the input, aws-region, and the account of your credentials.' },
+      { code: 'no-machines', hint: 'Check the input, aws-region, and the account of your credentials.' },
     )
   return found
 }

@@ -1,3 +1,4 @@
+import { faultIf } from '../../decisions/settings/fault-if.ts'
 import type { Fault } from '../../decisions/settings/settings.ts'
 import { list } from '../../decisions/values/values.ts'
 
@@ -36,31 +37,23 @@ export function selectionFaults(given: Given, invalid: ReadonlySet<string>): Fau
   const { 'instance-ids': ids, 'instance-tags': tags, 'node-groups': groups } = given
   // Not every action has these inputs.
   if (!ids || !tags) return []
+  const isNamed = given['cluster-name'] || invalid.has('cluster-name')
   if (!ids.length && !tags.length)
-    return given['cluster-name'] || invalid.has('cluster-name')
-      ? []
-      : [
-          {
-            input: 'cluster-name',
-            message: 'is required, unless instance-ids or instance-tags select a cluster',
-          },
-        ]
+    return faultIf(
+      !isNamed,
+      'cluster-name',
+      'is required, unless instance-ids or instance-tags select a cluster',
+    )
   return [
-    ...(ids.length && tags.length
-      ? [
-          {
-            input: 'instance-tags',
-            message: 'can’t be combined with instance-ids. Remove one of the two',
-          },
-        ]
-      : []),
-    ...(groups?.length
-      ? [
-          {
-            input: 'node-groups',
-            message: 'only clusters of rke2-action have groups. Use cluster-name, or remove node-groups',
-          },
-        ]
-      : []),
+    ...faultIf(
+      ids.length && tags.length,
+      'instance-tags',
+      'can’t be combined with instance-ids. Remove one of the two',
+    ),
+    ...faultIf(
+      groups?.length,
+      'node-groups',
+      'only clusters of rke2-action have groups. Use cluster-name, or remove node-groups',
+    ),
   ]
 }

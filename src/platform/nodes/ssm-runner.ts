@@ -48,7 +48,7 @@ const DELIVERIES = 2
 const GRACE_SECONDS = 15
 // A longer timer of Node.js fires at once.
 const MAX_TIMER_MS = 2 ** 31 - 1
-// AWS may be what doesn't answer.
+// A cancellation has its own timeout, because AWS itself may be unresponsive.
 const CANCEL_MS = 10_000
 
 /** Runs scripts with SSM Run Command. */
@@ -81,7 +81,8 @@ async function withDeadline<T>(
   const where = nodes.length === 1 ? nodes[0]?.name : `${nodes.length} nodes`
   if (deadline !== undefined)
     clock.sleep(Math.min(Math.max(0, deadline - clock.now()), MAX_TIMER_MS), ended.signal).then(
-      () => late.abort(new DeadlineError(`the script ${name} on ${where} has not ended`)),
+      () =>
+        late.abort(new DeadlineError(`the script ${name} on ${where} has not ended`, { code: 'timeout' })),
       () => undefined,
     )
   try {
@@ -117,7 +118,7 @@ async function runBatch<Answer>(
       }),
     )
   } catch (error) {
-    // Nothing waits for it any more, and a script that continues could disturb the next run.
+    // Nothing waits for the command any more, and a script that continues could disturb the next run.
     const abortSignal = AbortSignal.timeout(CANCEL_MS)
     await options.ssm
       .send(new CancelCommandCommand({ CommandId: commandId }), { abortSignal })
@@ -155,6 +156,7 @@ async function send(
     const names = nodes.map((node) => node.name).join(', ')
     const notManaged = awsCode(error) === 'InvalidInstanceId'
     throw new UserError(`can’t run ${script.name} on ${names}: ${(error as Error).message}`, {
+      code: 'command-not-sent',
       hint: notManaged
         ? 'One of these machines is not registered with SSM. Check that it is running, has an instance profile, and can reach the SSM endpoints.'
         : (errorHint(error) ?? `Run ${thisStep()} again.`),
@@ -231,7 +233,7 @@ async function readOutput(options: RunOptions, invocation: CommandInvocation | u
   const output = plugin?.Output ?? ''
   if (!/---(Output|Error) truncated---/.test(output)) return { ...short, output }
   const { CommandId, InstanceId } = invocation
-  // It may be listed already, but not yet available for this call.
+  // The invocation may be listed already, but not yet available for this call.
   const shouldRetry = (error: unknown) => isRetryable(error) || awsCode(error) === 'InvocationDoesNotExist'
   const whole = await retryOutage(
     options,

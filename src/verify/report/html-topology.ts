@@ -18,7 +18,7 @@ ${balancer && html`<p class="card ${balancer.status}"><b class="mark">${MARKS[ba
 <p class="dim">Servers have a blue edge.</p>`
 }
 
-// More in one zone are folded.
+// A zone with more agents shows them folded.
 const MAX_AGENTS = 12
 
 function machinesHtml(machines: readonly Machine[]) {
@@ -42,7 +42,7 @@ const MAX_NODES = 24
 /** A table of the connections between nodes. Undefined if the report doesn't have them. */
 export function connectionsHtml({ cluster, topology, findings }: Report): Markup | undefined {
   const found = findings.find(({ name }) => name === 'connectivity')
-  // Reports of earlier releases have no list. Without a failure it would be empty.
+  // Reports of release 4597c52 have no list. Without a failure it would be empty.
   const unreached = found?.unreached ?? (found?.status === 'pass' ? [] : undefined)
   if (!unreached || topology.length < 2) return undefined
   const each = topology.length <= MAX_NODES

@@ -94,7 +94,7 @@ ${remedy && html`<p>What to do: ${short(remedy, MAX_DETAIL)}</p>`}
 </details>`
 }
 
-/** Reports of earlier releases don't say when a check began. */
+/** A bar for when a check ran. Reports of release 4597c52 don't say when it began. */
 function timeBar({ startedAfter, seconds }: Finding, total: number): Markup {
   if (startedAfter === undefined || !total) return html`<span></span>`
   const percent = (value: number) => ((value / total) * 100).toFixed(1)
@@ -105,15 +105,7 @@ type Requests = NonNullable<Finding['requests']>[number]
 type Events = NonNullable<Finding['events']>
 
 /** The measurements of a drill, with a chart of the requests during it. */
-const drillHtml = ({
-  name,
-  status,
-  claim,
-  figures,
-  requests = [],
-  events = [],
-  simulated,
-}: Finding): Markup => html`
+const drillHtml = ({ name, status, claim, figures, requests = [], events = [], simulated }: Finding) => html`
 <div class="card ${status}">
 <h3><b class="mark">${MARKS[status]}</b> ${name}${simulationMark({ simulated })}</h3>
 <p class="dim">${claim}</p>
@@ -149,7 +141,7 @@ function curve({ what, stepSeconds, answered, failed, gaps }: Requests, events: 
     from === to ? '' : `M${at} ${most - from}V${most - to}h1V${most - from}z`
   const along = (seconds: number) => (seconds / stepSeconds).toFixed(2)
   const paths = {
-    // Reports of earlier releases have no gaps, only steps.
+    // Reports up to release 20440be9 have no gaps, only steps.
     outage: gaps
       ? gaps.map(({ after, seconds }) => `M${along(after)} 0V${most}h${along(seconds)}V0z`)
       : steps.map(({ good }, at) => (good ? '' : bar(0, most, at))),
@@ -165,7 +157,7 @@ ${Object.entries(paths).map(([name, path]) => html`<path class="${name}" d="${pa
 <p class="axis dim"><span>0 s</span><span>green: succeeded; red: failed; red background: outage</span><span>${Math.round(steps.length * stepSeconds)} s</span></p>`
 }
 
-// More fit on no screen.
+// More nodes fit on no screen.
 const MAX_NODES = 24
 
 /** A bar for each node, with a color for each step, and the seconds as text. */

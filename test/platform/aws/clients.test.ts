@@ -56,7 +56,8 @@ test.each<[string, (response: ServerResponse) => void]>([
   const { ec2 } = awsClients('eu-west-1', { answerSeconds: 0.3 })
   const error = await ec2.send(new DescribeVpcsCommand({})).catch((thrown: unknown) => thrown)
   expect(error).toMatchObject({
-    message: expect.stringMatching(/^AWS failed to execute DescribeVpcs: .*300 ms/),
+    code: 'aws-outage',
+    message: expect.stringMatching(/DescribeVpcs: .*300 ms/),
   })
   expect(isRetryable(error)).toBe(true)
   // The SDK's number of attempts.

@@ -50,7 +50,8 @@ test('an outage: the message names the call, and the error is retryable', () => 
   const explained = explainError(awsError('RequestLimitExceeded', 'slow down'), 'RunInstances')
   expect(explained).toMatchObject({
     name: 'UserError',
-    message: 'AWS failed to execute RunInstances: slow down',
+    code: 'aws-outage',
+    message: expect.stringContaining('RunInstances: slow down'),
   })
   expect(isRetryable(explained)).toBe(true)
 })
@@ -110,7 +111,7 @@ test.each([
   ['EAI_AGAIN', 'getaddrinfo EAI_AGAIN ec2.eu-west-1.amazonaws.com'],
 ])('a runner that can’t reach AWS: %s', (code, message) => {
   const explained = explainError(awsError('Error', message, { code }), 'GetCallerIdentity') as UserError
-  expect(explained.message).toBe(`can’t connect to AWS: ${message}`)
+  expect(explained).toMatchObject({ code: 'aws-unreachable', message: expect.stringContaining(message) })
   expect(explained.hint).toMatch(/network.*HTTPS_PROXY.*NAT gateway or VPC endpoints/)
   expect(isRetryable(explained)).toBe(true)
 })

@@ -1,3 +1,4 @@
+import { faultIf } from '../../../decisions/settings/fault-if.ts'
 import type { Fault, Settings } from '../../../decisions/settings/settings.ts'
 import { chosenMachines } from '../../../decisions/settings/topology.ts'
 import { parseS3Url } from '../../../decisions/values/s3-url.ts'
@@ -9,7 +10,7 @@ const NEEDS = {
   isolate: 'restore-from',
 } as const
 
-/** Rules for backups and restores. They need the settings that the cluster has kept too. */
+/** Rules for backups and restores. `settings` must include those that the cluster has stored. */
 export function backupFaults(settings: Partial<Settings>): Fault[] {
   const alone = Object.entries(NEEDS)
     .filter(([input, other]) => settings[input as keyof typeof NEEDS] && !settings[other])
@@ -21,9 +22,11 @@ export function backupFaults(settings: Partial<Settings>): Fault[] {
   const isOwn = chosenMachines(settings).machines === 'own'
   return [
     ...alone,
-    ...(isOwn && !parseS3Url(source)
-      ? [{ input: 'restore-from', message: 'a file can’t be sent to your own machines. Copy it to S3' }]
-      : []),
+    ...faultIf(
+      isOwn && !parseS3Url(source),
+      'restore-from',
+      'a file can’t be sent to your own machines. Copy it to S3',
+    ),
     ...(settings.isolate === false ? [] : isolationFaults(settings, isOwn)),
   ]
 }

@@ -40,7 +40,7 @@ export async function sendSnapshot(context: Context, snapshot: Snapshot, server:
 /**
  * The server downloads with the rights that this run has just used to check the snapshot. The URL travels in a parameter, because commands
  * stay readable for 30 days.
- * @returns false if that has failed, and a session can take its place
+ * @returns false if the download has failed, and the snapshot can be sent through a session instead
  */
 async function download(context: Context, location: S3Location, sha256: string, server: ClusterNode) {
   const { aws, runner, spec, log } = context

@@ -10,7 +10,7 @@ import { findMismatches, type Mismatch } from '../decisions/choose-platforms.ts'
 import { archiveFolder } from '../decisions/loaded-images.ts'
 import { findImageSources, type ImageSource } from '../platform/image-sources.ts'
 
-/** The items of the input `images`, which exist. @throws UserError for each that is missing or broken, and if `images-bucket` does not exist */
+/** Opens the items of the input `images`. @throws UserError for each that is missing or broken, and if `images-bucket` does not exist */
 export async function openImages(context: Context): Promise<ImageSource[]> {
   const [sources] = await allOf([findImageSources(context.spec.images, context), assertBucketExists(context)])
   const latest = sources
@@ -43,7 +43,7 @@ export async function checkPlatforms(
   return platforms
 }
 
-/** A bucket that the role may not list may still take uploads. */
+/** A denial is ignored: a bucket that the role may not list may still take uploads. */
 async function assertBucketExists(context: Context): Promise<void> {
   const folder = parseS3Url(context.spec.imagesBucket ?? '')
   if (folder)
@@ -61,6 +61,7 @@ export const assertRunnable = (mismatches: readonly Mismatch[]): void =>
       .map(
         ({ text, lacking }) =>
           new UserError(`images: ${text}`, {
+            code: 'image-architecture-mismatch',
             hint: `Build it with --platform ${lacking.join()}, or choose instance types that match the image’s architecture.`,
           }),
       ),

@@ -63,7 +63,7 @@ function mergeClusters(a: FoundCluster | undefined, b: FoundCluster): FoundClust
   }
 }
 
-/** The expiry of a protected cluster. Timers and the sweeps of earlier releases respect it too, and it needs no other permission. */
+/** The expiry of a protected cluster. Timers and the sweeps of release 2e1b13ca and earlier respect it too, and it needs no other permission. */
 export const NEVER = Date.parse('9999-12-31T23:59:59Z')
 
 interface Lifetime {

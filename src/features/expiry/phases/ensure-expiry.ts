@@ -16,7 +16,7 @@ import { expiryMargin, latestTime, workingExpiry } from '../decisions/expiry.ts'
 
 /**
  * Gives the cluster the expiry that the run asks for, or a later one if it would expire during the run.
- * @param report is told what could not be moved
+ * @param report receives what could not be moved
  * @returns the expiry, in milliseconds since the epoch
  */
 async function ensureExpiry(context: Context, report = context.log.warning): Promise<number> {
@@ -42,13 +42,13 @@ async function ensureExpiry(context: Context, report = context.log.warning): Pro
   return to
 }
 
-/** For when all machines answer: those that were stopped or have just been launched may have another time. @throws UserError unless all have the new one */
+/** Sets the expiry again once all machines answer: stopped or new ones may have another. @throws UserError unless all have the new expiry */
 export const confirmExpiry = (context: Context): Promise<number> =>
   ensureExpiry(context, (faults) => {
-    throw new UserError(faults, { hint: `Run ${thisStep()} again.` })
+    throw new UserError(faults, { code: 'expiry-not-moved', hint: `Run ${thisStep()} again.` })
   })
 
-/** Does `work` while the cluster can't expire. */
+/** Runs `work`, and extends the expiry whenever the cluster would expire meanwhile. */
 export async function withExpiryExtended(context: Context, work: () => Promise<void>): Promise<void> {
   const { clock, log, spec } = context
   const over = new AbortController()
@@ -127,7 +127,7 @@ export async function keepUntil(
   return [...faults, ...describeMissed(missed)]
 }
 
-/** Never throws. @returns the machines that could not be reached */
+/** Moves the shutdown timers. Never throws. @returns the machines that could not be reached */
 export async function moveTimers(
   { aws, log, runner }: Pick<Context, 'aws' | 'log' | 'runner'>,
   nodes: readonly ClusterNode[],

@@ -1,4 +1,5 @@
 import { nodePortOf } from '../../../decisions/settings/exposed-ports.ts'
+import { faultIf } from '../../../decisions/settings/fault-if.ts'
 import { allSettings, type Fault, type Settings } from '../../../decisions/settings/settings.ts'
 import { chosenMachines } from '../../../decisions/settings/topology.ts'
 import { names } from '../../../decisions/state/names.ts'
@@ -21,39 +22,28 @@ export function balancerSettingsWithoutBalancer(settings: Partial<Settings>): Fa
   const ofBalancer = { 'load-balancer': 'internet-facing', 'health-check': 'classic' } as const
   return Object.entries(ofBalancer)
     .filter(([input, value]) => settings[input as keyof typeof ofBalancer] === value)
-    .map(([input, value]) => ({
-      input,
-      message: `${value} has no effect with balancer: none. Remove it`,
-    }))
+    .map(([input, value]) => ({ input, message: `${value} has no effect with balancer: none. Remove it` }))
 }
 
-/** Settings of two machines with nginx. An action without the input `balancer-address` doesn't need it. */
+const NGINX_ON_EC2 =
+  'nginx is for your own machines, because a VPC can’t route to a floating address. On EC2, choose nlb or none'
+
+/** Rules for a pair of machines with nginx. An action without the input `balancer-address` doesn't need it. */
 export function pairFaults(settings: Partial<Settings>): Fault[] {
   const { 'balancer-address': address } = settings
   const { machines, balancer } = chosenMachines(settings)
   if (balancer !== 'nginx') return []
-  if (machines === 'ec2')
-    return [
-      {
-        input: 'balancer',
-        message:
-          'nginx is for your own machines, because a VPC can’t route to a floating address. On EC2, choose nlb or none',
-      },
-    ]
+  if (machines === 'ec2') return [{ input: 'balancer', message: NGINX_ON_EC2 }]
   const pods = (['cluster-cidr', 'service-cidr'] as const).filter(
     (name) =>
       address && contains(settings[name] ?? allSettings.shape[name].parse(undefined), `${address}/32`),
   )
   return [
-    ...(address === ''
-      ? [
-          {
-            input: 'balancer-address',
-            message:
-              'is required with balancer: nginx. Use a free IPv4 address in the two machines’ network, such as 192.168.10.5',
-          },
-        ]
-      : []),
+    ...faultIf(
+      address === '',
+      'balancer-address',
+      'is required with balancer: nginx. Use a free IPv4 address in the two machines’ network, such as 192.168.10.5',
+    ),
     ...pods.map((name) => ({
       input: 'balancer-address',
       message: `${address} is in ${name}. Choose an address in the machines’ network`,
@@ -72,10 +62,7 @@ const LONGEST_NAME = 32
 
 export function exposeFaults(settings: Partial<Settings>): Fault[] {
   const { expose = [], 'expose-cidrs': ranges = [], 'cluster-name': name = '' } = settings
-  if (!expose.length)
-    return ranges.length
-      ? [{ input: 'expose-cidrs', message: 'has no effect without expose. Remove it' }]
-      : []
+  if (!expose.length) return faultIf(ranges.length, 'expose-cidrs', 'has no effect without expose. Remove it')
   const { balancer } = chosenMachines(settings)
   if (balancer !== 'nlb') return [{ input: 'expose', message: WITHOUT_NLB[balancer] }]
   return expose

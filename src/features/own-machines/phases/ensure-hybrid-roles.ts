@@ -1,5 +1,5 @@
+import { distinctRoles, findNodeRoles } from '../../../compat/context/node-roles.ts'
 import type { Context } from '../../../context/context.ts'
-import { distinctRoles, findNodeRoles } from '../../../context/node-roles.ts'
 import { clusterPlace } from '../../../context/open-context.ts'
 import { nodePolicy } from '../../../decisions/permissions/node-policy.ts'
 import type { Role } from '../../../decisions/state/nodes.ts'

@@ -1,3 +1,4 @@
+import { markAdvice } from '../../../compat/phases/unmarked-rke2.ts'
 import type { Context } from '../../../context/context.ts'
 import { permitExpiry } from '../../../context/destroy.ts'
 import { ensureToken } from '../../../context/ensure-token.ts'
@@ -17,7 +18,6 @@ import { answersOf } from '../../../platform/nodes/node-failure.ts'
 import { fetchRke2 } from '../../../platform/nodes/scripts.ts'
 import { UserError } from '../../../runtime/errors.ts'
 import { nodesAre } from '../../../runtime/events.ts'
-import { formatNames } from '../../../runtime/name-ranges.ts'
 import { pluralize } from '../../../runtime/pluralize.ts'
 import { confirmExpiry } from '../../expiry/phases/ensure-expiry.ts'
 import {
@@ -82,6 +82,7 @@ async function provision(context: Context): Promise<void> {
   ])
   if (instances.length)
     throw new UserError(`machines: own: ${spec.clusterName} has EC2 instances`, {
+      code: 'cluster-exists',
       hint: 'Choose another cluster-name.',
     })
   const rke2Version = await chooseVersion(context, existing)
@@ -89,7 +90,7 @@ async function provision(context: Context): Promise<void> {
   const owner = await ownership(context)
   const ofRun = await takeOver(context, owner)
   const machines = await awaitRegistered(context)
-  await forgetReinstalled(context, machines)
+  await deregisterReinstalled(context, machines)
   const address = floatingAddress(context, machines)
   const checked = await checkMachines(context, machines, { address, rke2Version })
   const tags = clusterTags(owner)
@@ -155,7 +156,10 @@ async function awaitRegistered(context: Context): Promise<RegisteredMachine[]> {
 }
 
 /** A reinstalled machine registers again, so its former registration would be a second node with the same name. */
-async function forgetReinstalled(context: Context, machines: readonly RegisteredMachine[]): Promise<void> {
+async function deregisterReinstalled(
+  context: Context,
+  machines: readonly RegisteredMachine[],
+): Promise<void> {
   const { aws, log } = context
   // A machine chooses its own hostname, so an agent must not be able to name a server or a load balancer.
   const replaces = (machine: RegisteredMachine, { hostname, role }: RegisteredMachine) =>
@@ -171,7 +175,7 @@ async function forgetReinstalled(context: Context, machines: readonly Registered
 
 const missingOf = (role: MachineRole, count: number) => (count > 0 ? [pluralize(count, role)] : [])
 
-/** Machines that have none yet come last. */
+/** Machines without an index come last. */
 const indexOf = ({ tags }: RegisteredMachine) => Number(tags[tagKeys.index] ?? Number.MAX_SAFE_INTEGER)
 
 async function checkMachines(
@@ -197,6 +201,7 @@ async function checkMachines(
   ]
   if (faults.length)
     throw new UserError(faults.join('\n'), {
+      code: 'machines-unsuitable',
       hint: `Nothing was installed.${small.length ? ' To use small machines anyway, set small-machines: warn.' : ''}${markAdvice(checked, machines)}`,
     })
   if (small.length) log.warning(small.join('\n'))
@@ -205,15 +210,6 @@ async function checkMachines(
   if (slow.length)
     log.warning(`slow disks for etcd: ${slow.join(', ')}. Writes may be slow under load. An SSD helps.`)
   return checked
-}
-
-/** A node of an earlier release may have lost the files that show who installed its RKE2. */
-function markAdvice(checked: readonly CheckedMachine[], machines: readonly RegisteredMachine[]): string {
-  const nodes = machines.filter(({ tags }) => tags[tagKeys.index]).map(({ id }) => id)
-  const unmarked = checked.filter(({ id, facts }) => nodes.includes(id) && facts.others.includes('rke2'))
-  if (!unmarked.length) return ''
-  const names = formatNames(unmarked.map(({ facts }) => facts.hostname))
-  return ` If the RKE2 on ${names} belongs to this cluster, keep it, and run this there: touch /var/lib/rancher/rke2/installed-by-rke2-action`
 }
 
 /** Tags, by machine id, that add registered machines to the cluster. A machine keeps its index. */

@@ -7,7 +7,7 @@ import { step } from '../../../runtime/next-step.ts'
 import { pluralize } from '../../../runtime/pluralize.ts'
 import { isIsolated } from '../../backups/decisions/backup-settings.ts'
 
-// One command reaches so many at the same time.
+// One command reaches this many machines at the same time.
 const MAX_MACHINES = 50
 
 const named = (names: readonly string[], fault: string): string[] =>

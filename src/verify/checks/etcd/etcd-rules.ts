@@ -89,7 +89,7 @@ export function oneLeader(views: readonly View[], members: readonly Member[]): V
   const leading = views.filter(({ etcd }) => etcd.isLeader)
   const terms = distinct(statuses.map(({ term }) => term))
   const known = votersOf(members).some(({ id }) => id === leaders[0])
-  // It may be the one that did not answer.
+  // The leader may be the member that did not answer.
   const isSeen = statuses.some(({ memberId }) => memberId === leaders[0])
   if (leaders.length === 1 && known && terms.length === 1 && leading.length === Number(isSeen))
     return undefined
@@ -122,7 +122,7 @@ export function enoughVoters(members: readonly Member[], wanted: number): Verdic
   )
 }
 
-/** Warnings only. */
+/** The rules that only warn: a full database, a lag, mixed versions, a single server. */
 export function warnings(views: readonly View[], members: readonly Member[]): Verdict | undefined {
   const statuses = views.flatMap(({ etcd }) => (etcd.status ? [{ ...etcd.status, quota: etcd.quota }] : []))
   const applied = statuses.map((status) => status.applied)

@@ -18,7 +18,7 @@ import { type ServerProbe, serverScript } from './server-script.ts'
 export interface Facts {
   readonly context: CheckContext
   nodes(): Promise<ClusterNodes>
-  /** How many machines there should be; undefined if unknown, as for clusters of an older release. */
+  /** How many machines there should be; undefined if unknown, as for clusters from before release 4597c52. */
   wanted(): Promise<MachineCounts | undefined>
   /** Each server's own etcd member and own API server. */
   servers(): Promise<NodeAnswer<ServerProbe>[]>
@@ -39,9 +39,6 @@ const CONNECTIONS_PER_SERVER = 10
 /** @param atOnce for polling during a drill: without clocks, renewals of leases and Hubble, which wait for a machine that is off */
 export function gatherFacts(context: CheckContext, { atOnce = false } = {}): Facts {
   const nodes = once(() => context.nodes())
-  const everyNode = async () => {
-    return allNodes(await nodes())
-  }
   const servers = once(async () => queryNodes(context, serverScript({ atOnce }), (await nodes()).servers))
   const cluster = async (options: { atOnce: boolean }) => {
     const machines = await nodes()
@@ -56,7 +53,7 @@ export function gatherFacts(context: CheckContext, { atOnce = false } = {}): Fac
     wanted: async () => context.wanted ?? wantedOf(await nodes()),
     servers,
     network: once(async () => {
-      const all = await everyNode()
+      const all = allNodes(await nodes())
       return queryNodes(context, nodeScript(all), all)
     }),
     cluster: once(() => cluster({ atOnce })),

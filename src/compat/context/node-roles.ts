@@ -1,10 +1,10 @@
-import { roleNames } from '../decisions/state/names.ts'
-import type { Role } from '../decisions/state/nodes.ts'
-import { findRole } from '../platform/aws/roles.ts'
-import type { Context } from './context.ts'
+import type { Context } from '../../context/context.ts'
+import { roleNames } from '../../decisions/state/names.ts'
+import type { Role } from '../../decisions/state/nodes.ts'
+import { findRole } from '../../platform/aws/roles.ts'
 
 /**
- * The names of the IAM roles of a cluster's servers and of its other machines. A cluster of an earlier release keeps its one role for both,
+ * The names of the IAM roles of a cluster's servers and of its other machines. A cluster of release 2e1b13ca or earlier keeps its one role for both,
  * because policies of buckets and registries may name that role.
  */
 export async function findNodeRoles(

@@ -1,0 +1,20 @@
+import type { Context } from '../../context/context.ts'
+import { ownerTags } from '../../context/ownership.ts'
+import { tokenSecret, warnAboutSharedToken } from '../../context/token-secret.ts'
+import { names } from '../../decisions/state/names.ts'
+import { ensureSecret, readSecret } from '../../platform/aws/parameters.ts'
+
+/**
+ * Gives a cluster of release 2e1b13ca or earlier the parameter that agents read, with the servers' token. RKE2 has stored that token as the agents'
+ * password, and a server with another one fails at its next start (k3s, pkg/cluster/bootstrap.go: "newer than datastore").
+ */
+export async function ensureAgentToken(context: Context): Promise<void> {
+  const { aws, spec } = context
+  const name = names.agentToken(spec.clusterName)
+  if (await readSecret(aws.ssm, name)) return
+  const value = await readSecret(aws.ssm, names.token(spec.clusterName))
+  // The node reports a missing token.
+  if (!value) return
+  const secret = tokenSecret(context, { name, value, tags: await ownerTags(context) })
+  if (await ensureSecret(aws.ssm, secret)) warnAboutSharedToken(context, 'an earlier release created it')
+}
