@@ -158,7 +158,7 @@ const QUESTIONS = [
 ]
 /** These still ask for themselves. */
 const NOT_CONVERTED =
-  /^entry\/|^operations\/(up\/|single-phase\/|frame\/(operate|operation|on-local-mirror)\.ts)/
+  /^entry\/|^operations\/(up\/|single-phase\/|frame\/(operate|operation|local-mirror)\.ts)/
 
 /** A line for each question that a file of `src` asks itself, though an interface answers it. */
 export const providerFaults = (file, text) =>
