@@ -37,14 +37,13 @@ export const markReplaced = ({ aws, spec }: Pick<Context, 'aws' | 'spec'>): Prom
 export const lostCluster = ({
   spec: { clusterName, backupTo = 's3://BUCKET/FOLDER' },
   changes,
-}: Context): UserError =>
-  new UserError(
-    `${clusterName} no longer has a server with its data. ${changes?.wasProtected ? 'Its' : 'The cluster has expired, or its'} machines were terminated`,
-    {
-      code: 'cluster-lost',
-      hint: `To restore a backup under this name, run ${step('cluster', { 'restore-from': `${backupTo.replace(/\/$/, '')}/${clusterName}`, isolate: false })}. To discard the cluster and its volumes and start an empty one, run ${step('teardown', changes?.wasProtected ? { protect: false } : {})} first.`,
-    },
-  )
+}: Context): UserError => {
+  const message = `${clusterName} no longer has a server with its data. ${changes?.wasProtected ? 'Its' : 'The cluster has expired, or its'} machines were terminated`
+  return new UserError(message, {
+    code: 'cluster-lost',
+    hint: `To restore a backup under this name, run ${step('cluster', { 'restore-from': `${backupTo.replace(/\/$/, '')}/${clusterName}`, isolate: false })}. To discard the cluster and its volumes and start an empty one, run ${step('teardown', changes?.wasProtected ? { protect: false } : {})} first.`,
+  })
+}
 
 /**
  * The validated values of the stored kubeconfig, with the key masked; undefined while the cluster has none.
@@ -61,12 +60,10 @@ export async function readApiAddress(
     log.secret(toBase64(api.key))
     return api
   } catch (error) {
-    throw new UserError(
-      `the kubeconfig in ${names.kubeconfig(reach.spec.clusterName)} was rejected: ${messageOf(error)}`,
-      {
-        code: 'kubeconfig-invalid',
-        hint: `RKE2 did not write this kubeconfig. Find out who changed the parameter (aws ssm get-parameter-history). To restore the kubeconfig from a server, run ${step('cluster')}.`,
-      },
-    )
+    const message = `the kubeconfig in ${names.kubeconfig(reach.spec.clusterName)} was rejected: ${messageOf(error)}`
+    throw new UserError(message, {
+      code: 'kubeconfig-invalid',
+      hint: `RKE2 did not write this kubeconfig. Find out who changed the parameter (aws ssm get-parameter-history). To restore the kubeconfig from a server, run ${step('cluster')}.`,
+    })
   }
 }

@@ -17,14 +17,13 @@ export async function runKubeconfig(
   const { 'cluster-name': clusterName, 'aws-region': region, 'api-access': apiAccess } = inputs
   const access = { aws: awsClients(regionOf(region, kit.env)), spec: { clusterName, apiAccess } }
   const file = await writeKubeconfig(access, kit)
-  if (!file)
-    throw new UserError(
-      `${clusterName} has no kubeconfig in ${access.aws.region}${await suggestCluster(access.aws, clusterName)}`,
-      {
-        code: 'kubeconfig-missing',
-        hint: 'Check cluster-name and aws-region. A cluster has a kubeconfig as soon as its first server is up.',
-      },
-    )
+  if (!file) {
+    const message = `${clusterName} has no kubeconfig in ${access.aws.region}${await suggestCluster(access.aws, clusterName)}`
+    throw new UserError(message, {
+      code: 'kubeconfig-missing',
+      hint: 'Check cluster-name and aws-region. A cluster has a kubeconfig as soon as its first server is up.',
+    })
+  }
   const endsAt = impendingExpiry(file.api, kit.clock.now())
   if (endsAt)
     kit.log.warning(

@@ -59,16 +59,15 @@ export function stoppedAt(names: readonly string[], stop: Stop): UserError {
  * The error of an upgrade whose settings were rolled back on these nodes.
  * @param isPending whether the settings stay stored, as other nodes may have them
  */
-export const rolledBackAt = (names: readonly string[], stop: Stop, isPending: boolean): UserError =>
-  new UserError(
-    `The new settings were rolled back on ${formatNames(names)}, where RKE2 works again.${sentence(describeState({ ...stop, done: formerVersion(stop) ? [...stop.done, ...names] : stop.done }))}`,
-    {
-      code: 'settings-rolled-back',
-      hint: isPending
-        ? `Other nodes have the new settings. Run ${step('upgrade')} with corrected values, or with the previous values.`
-        : `No node has the new settings, and they are not stored. Correct them, and run ${thisStep()} again.`,
-    },
-  )
+export const rolledBackAt = (names: readonly string[], stop: Stop, isPending: boolean): UserError => {
+  const message = `The new settings were rolled back on ${formatNames(names)}, where RKE2 works again.${sentence(describeState({ ...stop, done: formerVersion(stop) ? [...stop.done, ...names] : stop.done }))}`
+  return new UserError(message, {
+    code: 'settings-rolled-back',
+    hint: isPending
+      ? `Other nodes have the new settings. Run ${step('upgrade')} with corrected values, or with the previous values.`
+      : `No node has the new settings, and they are not stored. Correct them, and run ${thisStep()} again.`,
+  })
+}
 
 const NOT_IN_QUICK = ['policies', 'conformance']
 

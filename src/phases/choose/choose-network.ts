@@ -57,14 +57,13 @@ export function validateNetwork(
     throw new UserError(faults.join('\n'), { code: 'network-unsuitable', hint: 'Nothing was created.' })
   for (const own of [spec.clusterCidr, spec.serviceCidr])
     for (const cidr of network.cidrs)
-      if (overlap(own, cidr))
-        throw new UserError(
-          `${own} overlaps the VPC’s range ${cidr}, so node addresses could collide with pod or service addresses`,
-          {
-            code: 'cidr-overlap',
-            hint: 'Set a different cluster-cidr and service-cidr, such as 10.142.0.0/16 and 10.143.0.0/16.',
-          },
-        )
+      if (overlap(own, cidr)) {
+        const message = `${own} overlaps the VPC’s range ${cidr}, so node addresses could collide with pod or service addresses`
+        throw new UserError(message, {
+          code: 'cidr-overlap',
+          hint: 'Set a different cluster-cidr and service-cidr, such as 10.142.0.0/16 and 10.143.0.0/16.',
+        })
+      }
   return network
 }
 

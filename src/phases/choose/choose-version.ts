@@ -52,11 +52,10 @@ async function findVersion(context: Context, { servers, agents }: ClusterNodes):
   return known
 }
 
-const launchedForAnother = (spec: Context['spec'], known: string) =>
-  new UserError(
-    `rke2-version: the machines of ${spec.clusterName} were launched for RKE2 ${known}, not for ${spec.rke2Version}`,
-    {
-      code: 'version-mismatch',
-      hint: `Set ${settingOf('rke2-version', known)}, or choose another cluster-name. Nothing was changed.`,
-    },
-  )
+const launchedForAnother = (spec: Context['spec'], known: string) => {
+  const message = `rke2-version: the machines of ${spec.clusterName} were launched for RKE2 ${known}, not for ${spec.rke2Version}`
+  return new UserError(message, {
+    code: 'version-mismatch',
+    hint: `Set ${settingOf('rke2-version', known)}, or choose another cluster-name. Nothing was changed.`,
+  })
+}

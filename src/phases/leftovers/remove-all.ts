@@ -40,14 +40,12 @@ export interface Removed {
 }
 
 function credentialsExpired({ cluster }: Deletion, cause: unknown): UserError {
-  return new UserError(
-    `AWS rejected the credentials of this run while ${cluster} was being deleted: ${(cause as Error).message}`,
-    {
-      code: 'credentials-rejected',
-      hint: `Get new credentials, and run ${step('teardown')} again. A role’s credentials expire after an hour by default. The remaining resources cost money until they are deleted.`,
-      cause,
-    },
-  )
+  const message = `AWS rejected the credentials of this run while ${cluster} was being deleted: ${(cause as Error).message}`
+  return new UserError(message, {
+    code: 'credentials-rejected',
+    hint: `Get new credentials, and run ${step('teardown')} again. A role’s credentials expire after an hour by default. The remaining resources cost money until they are deleted.`,
+    cause,
+  })
 }
 
 interface RemovedKind extends Found {

@@ -96,11 +96,9 @@ export function assertNoForeignData(
 ): void {
   const nodes = probes.filter(({ status }) => status.otherData).map(({ node }) => node.name)
   if (!nodes.length) return
-  throw new UserError(
-    `${nodes.join(', ')}: /var/lib/rancher/rke2 has the data of another node, because the image was created from a machine that ran RKE2`,
-    {
-      code: 'foreign-node-data',
-      hint: 'Create the image from a machine that never ran RKE2, and replace these machines with new ones from that image.',
-    },
-  )
+  const message = `${nodes.join(', ')}: /var/lib/rancher/rke2 has the data of another node, because the image was created from a machine that ran RKE2`
+  throw new UserError(message, {
+    code: 'foreign-node-data',
+    hint: 'Create the image from a machine that never ran RKE2, and replace these machines with new ones from that image.',
+  })
 }

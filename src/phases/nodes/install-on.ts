@@ -46,13 +46,8 @@ export async function storeRegistries(context: Context): Promise<void> {
   if (stored === value) return
   if (stored === undefined) {
     const tags = await ownerTags(context)
-    await ensureSecret(aws.ssm, {
-      name,
-      value,
-      description: 'registries.yaml of an RKE2 cluster',
-      tags,
-      kmsKey,
-    })
+    const description = 'registries.yaml of an RKE2 cluster'
+    await ensureSecret(aws.ssm, { name, value, description, tags, kmsKey })
     return
   }
   await replaceSecret(aws.ssm, { name, value, kmsKey })

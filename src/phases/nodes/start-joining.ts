@@ -115,14 +115,13 @@ const groupOf = ({ group }: ClusterNode) => group ?? DEFAULT_GROUP
 export function assertGroupsDefined(spec: ClusterSpec, agents: readonly ClusterNode[]): void {
   const groups = agentGroups(spec)
   const unknown = agents.find((agent) => !groups.some(({ name }) => name === groupOf(agent)))
-  if (unknown)
-    throw new UserError(
-      `${unknown.name} belongs to the group ${groupOf(unknown)}, which is not in node-groups`,
-      {
-        code: 'group-undefined',
-        hint: 'Use the same node-groups (or config) as when the machines were created.',
-      },
-    )
+  if (unknown) {
+    const message = `${unknown.name} belongs to the group ${groupOf(unknown)}, which is not in node-groups`
+    throw new UserError(message, {
+      code: 'group-undefined',
+      hint: 'Use the same node-groups (or config) as when the machines were created.',
+    })
+  }
 }
 
 /** @throws as `assertGroupsDefined` */

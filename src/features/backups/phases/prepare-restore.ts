@@ -71,14 +71,13 @@ async function findEarlier(context: Context, source: string) {
     context.nodes(),
   ])
   const kept: Partial<Settings> = parseSettings(stored ?? '{}')
-  if (!servers.length && progress !== 'new' && isIsolated(spec) && !kept.isolate)
-    throw new UserError(
-      `restore-from: ${cluster} has lost its servers, but its other resources still exist`,
-      {
-        code: 'cluster-lost',
-        hint: `To replace it, set ${settingOf('isolate', false)}. For a test, choose another cluster-name. Nothing was changed.`,
-      },
-    )
+  if (!servers.length && progress !== 'new' && isIsolated(spec) && !kept.isolate) {
+    const message = `restore-from: ${cluster} has lost its servers, but its other resources still exist`
+    throw new UserError(message, {
+      code: 'cluster-lost',
+      hint: `To replace it, set ${settingOf('isolate', false)}. For a test, choose another cluster-name. Nothing was changed.`,
+    })
+  }
   const place = servers.length ? kept['restore-from'] : undefined
   const isComplete = servers.length > 0 && progress === 'started'
   const asked = parseS3Url(source) ? source.replace(/\/$/, '') : resolve(source)

@@ -70,14 +70,13 @@ async function fromArchive(path: string, { log, signal }: Run): Promise<ImageSou
       ),
     )
     const faults = describeUnnamed(archived, images).join(', ')
-    if (!images.length)
-      throw new UserError(
-        `images: ${describePath(path)} has no image with a name that pods can use${faults && `: ${faults}`}`,
-        {
-          code: 'image-unnamed',
-          hint: 'Save the image by name and tag: docker save -o app.tar shop:pr. With buildx, set --tag. With Buildah or skopeo, write to oci-archive:app.tar:shop:pr.',
-        },
-      )
+    if (!images.length) {
+      const message = `images: ${describePath(path)} has no image with a name that pods can use${faults && `: ${faults}`}`
+      throw new UserError(message, {
+        code: 'image-unnamed',
+        hint: 'Save the image by name and tag: docker save -o app.tar shop:pr. With buildx, set --tag. With Buildah or skopeo, write to oci-archive:app.tar:shop:pr.',
+      })
+    }
     if (faults) log.warning(`part of ${describePath(path)} is not loaded: ${faults}`)
     return { known: images, read: async () => images, close }
   } catch (error) {

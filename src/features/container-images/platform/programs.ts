@@ -61,13 +61,11 @@ export async function writeTemporary(what: string, write: (file: number) => Prom
     if (file !== undefined) closeSync(file)
     const isFull = /no space left|quota exceeded/i.test(String(error))
     if (file !== undefined && !isFull) throw error
-    throw new UserError(
-      `${what} can’t be written to ${directory}: ${isFull ? 'this machine’s disk is full' : (error as Error).message}`,
-      {
-        code: 'file-unwritable',
-        hint: `Free up space for the uncompressed image, or set TMPDIR to another directory. Then run ${thisStep()} again.`,
-        cause: error,
-      },
-    )
+    const message = `${what} can’t be written to ${directory}: ${isFull ? 'this machine’s disk is full' : (error as Error).message}`
+    throw new UserError(message, {
+      code: 'file-unwritable',
+      hint: `Free up space for the uncompressed image, or set TMPDIR to another directory. Then run ${thisStep()} again.`,
+      cause: error,
+    })
   }
 }

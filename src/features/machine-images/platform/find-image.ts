@@ -71,13 +71,11 @@ function missingAgentFault({ id, name, isPublic }: ImageDescription): UserError 
 
 function architectureFault(found: ImageDescription, { image, architecture }: Options): UserError | undefined {
   if (found.architecture === architecture) return undefined
-  return new UserError(
-    `image: ${image} is ${found.architecture}, but the instance types are ${architecture}`,
-    {
-      code: 'image-architecture-mismatch',
-      hint: `Use ${found.architecture} instance types, or an image for ${architecture}. Each group in node-groups can have its own image.`,
-    },
-  )
+  const message = `image: ${image} is ${found.architecture}, but the instance types are ${architecture}`
+  return new UserError(message, {
+    code: 'image-architecture-mismatch',
+    hint: `Use ${found.architecture} instance types, or an image for ${architecture}. Each group in node-groups can have its own image.`,
+  })
 }
 
 /** EC2 would fail with InvalidBlockDeviceMapping, after everything except the machines was created. */
@@ -107,11 +105,9 @@ export async function fetchImage(ec2: EC2Client, id: string): Promise<ImageDescr
       isPublic: image.Public ?? false,
       ...disksOfImage(image),
     }
-  throw new UserError(
-    `image: ${id} can’t be used: it is not in this region, not shared with this account, or neither x86_64 nor arm64. It may have been deregistered`,
-    {
-      code: 'image-missing',
-      hint: `Use ubuntu-24.04, or the id of an image in this region. For an existing cluster, run ${step('cluster', { image: 'IMAGE' })} to change the image.`,
-    },
-  )
+  const message = `image: ${id} can’t be used: it is not in this region, not shared with this account, or neither x86_64 nor arm64. It may have been deregistered`
+  throw new UserError(message, {
+    code: 'image-missing',
+    hint: `Use ubuntu-24.04, or the id of an image in this region. For an existing cluster, run ${step('cluster', { image: 'IMAGE' })} to change the image.`,
+  })
 }

@@ -65,13 +65,11 @@ const LONGEST_ROLE = 64
 function assertShortRole(role: string, path: string): void {
   const excess = role.length - LONGEST_ROLE
   if (excess <= 0) return
-  throw new UserError(
-    `iam-path: Systems Manager allows at most ${LONGEST_ROLE} characters for the role of your own machines, and ${role} has ${role.length}`,
-    {
-      code: 'role-name-too-long',
-      hint: `Choose a path shorter than ${path} by ${excess}, or a shorter cluster-name. Nothing was created.`,
-    },
-  )
+  const message = `iam-path: Systems Manager allows at most ${LONGEST_ROLE} characters for the role of your own machines, and ${role} has ${role.length}`
+  throw new UserError(message, {
+    code: 'role-name-too-long',
+    hint: `Choose a path shorter than ${path} by ${excess}, or a shorter cluster-name. Nothing was created.`,
+  })
 }
 
 interface Invitation {

@@ -77,11 +77,9 @@ export async function assertEnoughStay(context: Context): Promise<void> {
   const sizeOf = (role: MachineRole) =>
     Math.min(wantedMachines(spec)[role], count(role, registered) - count(role, leaving))
   if (leaving.every(({ role }) => sizeOf(role) === wantedMachines(spec)[role])) return
-  throw new UserError(
-    `an interrupted run has begun to remove ${formatNames(leaving.map(({ name }) => name))}, so ${spec.clusterName} has too few machines for this size`,
-    {
-      code: 'removal-unfinished',
-      hint: `Nothing was changed. To finish the removal, run ${step('scale', { servers: sizeOf('server'), agents: sizeOf('agent') })}. Then you can invite the same machine again.`,
-    },
-  )
+  const message = `an interrupted run has begun to remove ${formatNames(leaving.map(({ name }) => name))}, so ${spec.clusterName} has too few machines for this size`
+  throw new UserError(message, {
+    code: 'removal-unfinished',
+    hint: `Nothing was changed. To finish the removal, run ${step('scale', { servers: sizeOf('server'), agents: sizeOf('agent') })}. Then you can invite the same machine again.`,
+  })
 }
