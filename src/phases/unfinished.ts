@@ -88,7 +88,10 @@ export async function checkUnfinished(
     if (!what || finishes.includes(kind)) continue
     const finish = `To finish, run ${step(finishWith, kind === 'restore' ? { 'restore-from': restoreFrom } : {})}`
     if (!tolerates.includes(kind))
-      throw new UserError(`${clusterName}: ${what}`, { hint: `Nothing was changed. ${finish}.` })
+      throw new UserError(`${clusterName}: ${what}`, {
+        code: 'unfinished-work',
+        hint: `Nothing was changed. ${finish}.`,
+      })
     context.log.warning(`${clusterName}: ${what}. ${finish}`)
   }
 }

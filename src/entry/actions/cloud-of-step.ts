@@ -19,9 +19,9 @@ export const [USED, STARTED, SUCCEEDED] = ['local-cloud', 'local-cloud-process',
 /** Key of a step's state: the runner's settings before the local cloud started. */
 export const HOST_BEFORE = 'local-cloud-host'
 
-/** The local cloud's waits are only there to test programs with. */
+/** Shortens the local cloud's simulated AWS delays, which only matter when testing programs against it. */
 const SPEED = 100
-/** For the download of RKE2, about 1 GB. */
+/** The start includes the download of RKE2, about 1 GB. */
 const START_SECONDS = 2_400
 
 /**
@@ -51,6 +51,7 @@ export function chooseCloud(
 
 const bothClouds = (what: string) =>
   new UserError(`cloud: this job ${what}, and later steps could confuse the two clouds`, {
+    code: 'two-clouds',
     hint: 'Nothing was created. Use a separate job for each cloud.',
   })
 

@@ -8,7 +8,7 @@ import type { Kit } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { processMark } from '../../runtime/process-mark.ts'
 
-/** Often, because a step waits for nothing else meanwhile, and reading a file costs nothing. Milliseconds. */
+/** The log is polled often, because the step waits for nothing else, and reading a file costs nothing. */
 const POLL_MS = 50
 
 /** dist/local-cloud/index.js, for an entry point in dist/NAME. */
@@ -56,7 +56,7 @@ export async function startDetachedCloud(
     if (hasEnded || clock.now() > deadline)
       throw new UserError(
         `the local cloud did not start${hasEnded ? '' : ` within ${withinSeconds} s`}:\n${lines.slice(-12).join('\n')}`,
-        { hint: `The full log is in ${file}.` },
+        { code: 'local-cloud-not-started', hint: `The full log is in ${file}.` },
       )
     log.waiting('the local cloud', lines.at(-1) || 'starting')
   }

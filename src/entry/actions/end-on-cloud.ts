@@ -57,7 +57,7 @@ export async function endOnCloud(
   }
 }
 
-/** What a cluster needs of the runner, and where the kernel says why it killed a process. */
+/** Commands that show the runner's resources, and the kernel's reasons for killing a process. */
 const HOST_FACTS = {
   'free disk': `df -h ${DISK_BASE}`,
   'free memory': 'free -m',

@@ -13,7 +13,7 @@ export interface SelectedCluster {
   readonly values: Values
   /** The settings in `config`, not validated. */
   readonly config: YamlObject
-  /** Whether the name was made up just now. */
+  /** Whether this step has generated the name. */
   readonly isNew: boolean
 }
 
@@ -30,12 +30,13 @@ export function selectCluster(
   const config = readConfig(given('config'))
   const filled = (more: Values, isNew = false) => ({ values: { ...values, ...more }, config, isNew })
   if (!('cluster-name' in inputs) || given('cluster-name')) return filled({})
-  // The input has always overridden this name, so a typo in its expression must not select the file's cluster.
+  // The input overrides the name in config. If a typo leaves the input empty, it must not select the file's cluster.
   if ('cluster-name' in config)
     throw new UserError('cluster-name is required, because config has a cluster-name too', {
+      code: 'cluster-name-in-config',
       hint: 'Nothing was changed. Set the name directly, or remove it from config.',
     })
-  // These select the machines of any cluster.
+  // With these inputs verify-ha selects machines itself, and needs no name.
   const selectsMachines = given('instance-ids') ?? given('instance-tags')
   if (selectsMachines || withoutName === 'refuse' || !jobDirectory(env)) return filled({})
   if (['create', 'plan'].includes(withoutName)) return filled({ 'cluster-name': newClusterName(env) }, true)
@@ -54,6 +55,7 @@ function onlyCluster(clusters: readonly JobCluster[], withoutName: WithoutName):
       ? `this job has several clusters: ${clusters.map(({ name }) => name).join(', ')}`
       : `the cluster of this job, ${first.name}, was created with a name`
   throw new UserError(`cluster-name is required, because ${why}`, {
+    code: 'cluster-name-missing',
     hint: 'Nothing was changed. If an expression sets the name, check it for a typo. The step that created a cluster has the output cluster-name.',
   })
 }

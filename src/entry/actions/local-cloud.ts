@@ -110,6 +110,7 @@ type Options = z.output<typeof localCloud.inputs>
 async function start(options: Options, kit: Kit): Promise<Ready> {
   if (readJobCloud(kit.env))
     throw new UserError('this job already has a local cloud, from a step with cloud: local', {
+      code: 'local-cloud-exists',
       hint: 'Remove one of the two steps.',
     })
   const { ready } = await startDetachedCloud(

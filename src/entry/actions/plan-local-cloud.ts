@@ -24,7 +24,7 @@ export async function planLocalCloud(spec: ClusterSpec, signal: AbortSignal) {
   }
 }
 
-/** Connects, because only root could listen on a port below 1024. */
+/** Tests the port by connecting, because only root could listen on a port below 1024. */
 function isInUse(port: number): Promise<boolean> {
   const socket = connect({ port, host: '127.0.0.1', signal: AbortSignal.timeout(2_000) })
   return once(socket, 'connect')

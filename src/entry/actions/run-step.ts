@@ -7,6 +7,7 @@ import { useLocalAdvice } from '../../runtime/advice.ts'
 import type { ActionDefinition, EndedStep, Kit } from '../../runtime/define-action.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
 import { type Given, inputValues, NOT_GIVEN, type Parsed, parseInputs } from '../../runtime/inputs.ts'
+import { main as runInProcess } from '../../runtime/main.ts'
 import { chooseCloud, parseLocalInputs, STARTED, SUCCEEDED, startJobCloud, USED } from './cloud-of-step.ts'
 import { endOnCloud } from './end-on-cloud.ts'
 import { type SelectedCluster, selectCluster } from './job-cluster.ts'
@@ -76,10 +77,14 @@ const refusingProtect = (schema: z.ZodObject, { config }: SelectedCluster): z.Zo
     when: () => true,
   })
 
-/** No later job knows a name that was made up, so `teardown` defaults to always. */
+/** No later job knows a generated name, so `teardown` defaults to always. */
 function deletedWithJob(inputs: Parsed<Given>, { config }: SelectedCluster): Parsed<Given> {
   const { teardown = NOT_GIVEN } = inputs.given
   if (teardown !== NOT_GIVEN || 'teardown' in config)
     return { ...inputs, given: { ...inputs.given, teardown } }
   return { ...inputs, teardown: 'always', given: { ...inputs.given, teardown: 'always' } }
 }
+
+/** The entry point of every action and post step. */
+export const main = (action: ActionDefinition, step: 'main' | 'post' = 'main'): Promise<void> =>
+  runInProcess(asStep(action), step)

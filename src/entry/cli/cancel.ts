@@ -8,9 +8,9 @@ const SAME_SIGNAL_MS = 500
 
 type Listener = (signal: EndSignal) => void
 
-/** Gets the signals now. */
+/** The function that currently receives signals. */
 let listener: Listener | undefined
-/** The user's command gets them too, while it runs. */
+/** Forwards signals to the user's command while that runs. */
 let program: Listener | undefined
 let last: { signal: NodeJS.Signals; at: number } | undefined
 
@@ -32,7 +32,8 @@ export function passSignalsTo(next: Listener | undefined): void {
   program = next
 }
 
-const cancelled = (signal: EndSignal, hint: string) => new UserError(`Cancelled (${signal}).`, { hint })
+const cancelled = (signal: EndSignal, hint: string) =>
+  new UserError(`Cancelled (${signal}).`, { code: 'cancelled', hint })
 
 function leaveNow(lastWords: string): void {
   process.stderr.write(`\n${wrapLines(lastWords, process.stderr.columns || Infinity)}\n`)

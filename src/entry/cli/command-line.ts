@@ -33,7 +33,7 @@ export function parseCommandLine(args: readonly string[], syntax: Syntax): Comma
   if (command.length && !syntax.takesCommand)
     faults.push(`-- ${command.join(' ')}: this command does not run a program`)
   if (end < args.length && !command.length) faults.push('--: the command is missing')
-  if (faults.length) throw new UserError(faults.join('\n'))
+  if (faults.length) throw new UserError(faults.join('\n'), { code: 'invalid-arguments' })
   return { values: Object.fromEntries(values), command }
 }
 
@@ -72,7 +72,7 @@ type Found = { name: string; value: string } | { fault: string }
 const readWord = (word: string, { word: name }: Syntax): Found =>
   name ? { name, value: word } : { fault: `${word}: unexpected, because this command only takes options` }
 
-/** The rest belongs to the same mistake. */
+/** Describes an unexpected word, together with the words after it that belong to the same mistake. */
 function describeExtraWord(word: string, rest: readonly string[], syntax: Syntax): string {
   const option = suggestForValue(word, namesOf(syntax))
   if (option) return `${word}: did you mean ${option}?`

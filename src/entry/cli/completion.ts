@@ -41,6 +41,7 @@ const SHELLS = { bash, zsh, fish }
 export function completion(shell: string | undefined, commands: readonly Command[]): string {
   if (shell !== undefined && shell in SHELLS) return SHELLS[shell as keyof typeof SHELLS](commands)
   throw new UserError(`completion: choose a shell: ${Object.keys(SHELLS).join(', ')}`, {
+    code: 'unknown-shell',
     hint: 'For bash: echo "source <(rke2-action completion bash)" >> ~/.bashrc',
   })
 }

@@ -6,8 +6,8 @@ import { hasWorkflowCommand, withoutWorkflowCommands } from '../../runtime/print
 type Stream = NodeJS.WriteStream & { readonly fd?: number }
 
 /**
- * Each line begins with its node, unless the user has named only that node: a pipe or a file then gets the bytes as they are.
- * @throws UserError if they were altered, or not all were written
+ * Prints the nodes' output, each line after its node's name. If the user has named a single node, a pipe or file gets the bytes unchanged.
+ * @throws UserError if the output was altered, or not all of it was written
  */
 export async function printOutput(
   nodes: readonly NodeResult[],
@@ -20,7 +20,7 @@ export async function printOutput(
   if (isBare && isUnsafe(process.stdout, nodes[0]?.stdout ?? ''))
     throw new UserError(
       'the output was altered, because GitHub’s runner would take part of it for a workflow command',
-      { hint: 'To get it unchanged, redirect it to a file.' },
+      { code: 'output-altered', hint: 'To get it unchanged, redirect it to a file.' },
     )
 }
 
@@ -50,7 +50,7 @@ export async function write(stream: Stream, data: string | Buffer): Promise<void
   if (!data.length) return
   const file = fileOf(stream)
   try {
-    // The stream would overlook that a full disk took only a part.
+    // Node's stream would not notice a partial write to a full disk.
     if (file !== undefined) writeFileSync(file, data)
     else
       await new Promise<void>((resolve, reject) =>
@@ -58,6 +58,8 @@ export async function write(stream: Stream, data: string | Buffer): Promise<void
       )
   } catch (error) {
     if (!['EPIPE', 'ERR_STREAM_DESTROYED'].includes((error as NodeJS.ErrnoException).code ?? ''))
-      throw new UserError(`the command has run, but its output could not be written: ${messageOf(error)}`)
+      throw new UserError(`the command has run, but its output could not be written: ${messageOf(error)}`, {
+        code: 'output-not-written',
+      })
   }
 }

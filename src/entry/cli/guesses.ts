@@ -23,7 +23,7 @@ const SYNONYMS: readonly (readonly [guess: RegExp, options: readonly string[]])[
   [/^(o|output|format)$/, ['json']],
 ]
 
-/** Options that another command takes the place of. */
+/** Options that people try, but that are commands of their own. */
 const OTHER_COMMANDS: Readonly<Record<string, string>> = {
   'up dry-run': 'rke2-action plan shows what up would do',
   'plan dry-run': 'plan never changes anything',
@@ -62,7 +62,7 @@ export function suggestOption(guess: string, known: readonly string[], command =
   return options ? `: did you mean ${options.join(' or ')}?` : ''
 }
 
-/** The options whose values look like this. */
+/** Patterns of values, with the options that take such values. */
 const VALUES: readonly (readonly [value: RegExp, options: readonly string[]])[] = [
   [/^(v?\d+\.\d+|stable$|latest$)/, ['rke2-version']],
   [/^s3:\/\//, ['backup-to']],

@@ -76,9 +76,9 @@ const heading = (option: Option): string => {
   return `  --${name}${value}${shown}`
 }
 
-/** A command with no more options needs no short help. */
+/** A command with at most this many options needs no short help. */
 const FEW_OPTIONS = 8
-/** With more, titles help to find one. */
+/** With more options than this, the help groups them under titles. */
 const MOST_WITHOUT_TITLES = 25
 
 interface Group {
@@ -112,7 +112,7 @@ const describe = (options: readonly Option[], columns: number): string =>
 const describeGroups = (groups: readonly Group[], columns: number): string =>
   groups.map(({ title, options }) => `${title}:\n\n${describe(options, columns)}`).join('\n\n')
 
-/** The common options with their first sentence, and the way to the others. */
+/** The common options with their first sentence, and how to list the others. */
 function describeCommon(command: Command, options: readonly Option[], columns: number): string {
   const inExamples = command.examples.flatMap((example) => example.split(' '))
   const common = options
@@ -144,6 +144,7 @@ function describeTopic(command: Command, topic: string, columns: number): string
     options.map(({ name }) => name),
   )
   throw new UserError(`--help ${topic}: no such group or option${suggestion}`, {
+    code: 'unknown-help-topic',
     hint: `--help takes all, an option without its dashes, or a group: ${groups.map(topicOf).join(', ')}.`,
   })
 }

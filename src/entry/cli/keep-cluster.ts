@@ -39,7 +39,7 @@ export async function keepCluster(
   const variables = {
     ...(kubeconfig && { KUBECONFIG: kubeconfig }),
     ...environmentOf(cloud.ready),
-    // Version 1 of the AWS CLI reads only this one.
+    // Version 1 of the AWS CLI reads only this variable.
     AWS_DEFAULT_REGION: cloud.ready.region,
     ...(currentAccount().local && accountVariables()),
   }

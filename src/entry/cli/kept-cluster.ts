@@ -2,7 +2,7 @@ import { NEVER } from '../../features/expiry/decisions/expiry.ts'
 import type { RunEvent } from '../../runtime/events.ts'
 import { step } from '../../runtime/next-step.ts'
 
-/** As given on the command line or in `config`: the next commands need it too. */
+/** The region from the command line or `config`. The suggested commands need it too. */
 export type Region = string | undefined
 
 const regionOf = (region: Region) => (region ? { 'aws-region': region } : {})
@@ -37,6 +37,6 @@ ${failed && costs ? `\n  ${step('node-logs', regionOf(region))}` : ''}
   ${down(region)}
 `
 
-/** When nobody could check what exists. */
+/** The last lines of a run that could not check what exists. */
 export const describeUnknown = (name: string, region: Region, costs = true): string =>
   `${name} may still exist${costs ? ' and cost money' : ''}. To delete it: ${down(region)}`

@@ -4,7 +4,7 @@ import { type Run, runStep, type Stage } from './local-step.ts'
 import { print } from './output.ts'
 import { FLOATING_ADDRESS, joinOwnMachines, startTailnet } from './own-machines.ts'
 
-/** All machines share the memory and disk of this one. */
+/** Small machines only draw a warning, because all of them share this host's memory and disk. */
 const ON_SITE = { 'small-machines': 'warn' }
 
 /** The settings of a cluster outside EC2. Starts the tailnet that `topology: edge` needs. */

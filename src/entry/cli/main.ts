@@ -22,7 +22,7 @@ const columns = () => Math.min(process.stdout.columns || 100, 120)
 
 /** The program `rke2-action`: every command is an action, with its inputs for options. */
 export async function cli(args: readonly string[] = process.argv.slice(2)): Promise<void> {
-  // Without it, `| tee` and Ctrl-C would end a run before it deletes its cluster.
+  // Otherwise `| tee` and Ctrl-C would end a run before it deletes its cluster.
   surviveLostOutput()
   // The SDK is bundled, so users can't act on its warning about future Node versions.
   process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] ??= 'true'
@@ -43,11 +43,12 @@ async function run([name, ...args]: readonly string[]): Promise<number> {
   if (['version', '--version'].includes(name)) return print(`${versionOf()}\n`)
   if (name === 'completion') return print(completion(args[0], commands))
   throw new UserError(`there is no command ${name}${suggestionFor(name)}`, {
+    code: 'unknown-command',
     hint: 'rke2-action --help lists the commands.',
   })
 }
 
-/** What people type, since other programs have these commands. */
+/** Commands of other programs that people try, and our equivalents. */
 const SAME: Readonly<Record<string, string>> = {
   create: 'up',
   restore: 'up --restore-from',
@@ -119,6 +120,9 @@ function withHelpHint<T>({ name }: Command, parse: () => T): T {
     return parse()
   } catch (error) {
     if (!(error instanceof UserError)) throw error
-    throw new UserError(error.message, { hint: `rke2-action ${name} --help all lists the options.` })
+    throw new UserError(error.message, {
+      code: error.code,
+      hint: `rke2-action ${name} --help all lists the options.`,
+    })
   }
 }

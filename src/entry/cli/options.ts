@@ -50,7 +50,7 @@ export const globalOptions: readonly Option[] = [
 export const optionsOf = ({ 'job-status': _, ...inputs }: z.ZodRawShape): Option[] =>
   Object.entries(inputs).map(([name, schema]) => {
     const layers = layersOf(schema)
-    // What is optional on the outside has no default, whatever is inside.
+    // A schema whose outer layer is optional has no default, even if an inner layer has one.
     const outer = layers.find((layer) => layer.def.type === 'prefault' || layer.def.type === 'optional')
     const fallback = outer?.def.defaultValue
     const { description = '', bare } = (schema as z.ZodType).meta() ?? {}

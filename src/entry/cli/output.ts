@@ -19,7 +19,7 @@ export const columnsOf = (target: Target): number => streamOf(target).columns ||
 export function print(target: Target, text: string): void {
   if (target.output === 'json') return
   const stream = streamOf(target)
-  // With `| head`, what still costs money would be lost.
+  // After `| head` has closed stdout, use stderr, so that the user still learns what costs money.
   const lines = text
     .split('\n')
     .map((line) => (line.startsWith(' ') ? line : wrapLines(line, columnsOf(target))))

@@ -49,7 +49,7 @@ export async function joinOwnMachines(
         installMachine(endpoint, { machine, hostname }),
       ])
       const { code, output } = await runOnMachine(endpoint, { machine, script })
-      if (code) throw new UserError(`${hostname} could not join: ${output}`)
+      if (code) throw new UserError(`${hostname} could not join: ${output}`, { code: 'machine-not-joined' })
     }),
   )
 }

@@ -13,7 +13,7 @@ const MAX_MIB = 16
 // A pipe that is silent may be idle or slow. After this time the command starts, and gets its input later.
 const WAIT_MS = 1000
 
-// What a pipe holds, see pipe(7).
+// The capacity of a pipe, see pipe(7).
 const PIPE_BYTES = 65_536
 
 const NO_INPUT: Stdin = { input: undefined, putBack: () => true }
@@ -43,6 +43,7 @@ export async function readStdin({ clock, signal }: Pick<Kit, 'clock' | 'signal'>
 function assertFits(length: number): void {
   if (length > MAX_MIB * 2 ** 20)
     throw new UserError(`stdin has more than ${MAX_MIB} MiB, which is too much for Run Command`, {
+      code: 'stdin-too-large',
       hint: 'Have the command download the data, or send it in parts. If the command needs no input, add </dev/null.',
     })
 }

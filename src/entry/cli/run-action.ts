@@ -13,7 +13,7 @@ export interface Session {
   readonly env: Readonly<Record<string, string | undefined>>
   /** For temporary files. */
   readonly directory: string
-  /** As in Kit. */
+  /** See `Kit.hasPostStep`. */
   readonly hasPostStep: boolean
   readonly state: Map<string, string>
   readonly outputs: Map<string, string>
@@ -55,7 +55,7 @@ export function createKit(session: Session, screen: Screen, signal: AbortSignal)
       save: (name, value) => void session.state.set(name, value),
       get: (name) => session.state.get(name) ?? '',
     },
-    // Its content is in the log and the report already.
+    // The summary is dropped, because the log and the report have its content.
     summary: () => Promise.resolve(),
     tempDirectory: session.directory,
   }

@@ -120,7 +120,7 @@ const heading = (text: string) => `\n${styleText('bold', text)}\n`
 const specOf = ({ given, name }: Parsed<{ name: string }>) =>
   readRequest({ ...given, 'cluster-name': name }).spec
 
-/** `npm start` has no word `local` before them. */
+/** The options as the user typed them. After `npm start` they don't follow the word `local`. */
 const typedOptions = () => process.argv.slice(process.argv[2] === 'local' ? 3 : 2)
 
 const cloudFlags = async (
@@ -149,6 +149,7 @@ const cloudFlags = async (
 function assertNothingLeft(left: readonly string[]): void {
   if (left.length)
     throw new UserError(`the local cloud left these on this machine:\n  ${left.join('\n  ')}`, {
+      code: 'local-cloud-leftovers',
       hint: 'The next run deletes what it can; a reboot deletes the rest.',
     })
 }
@@ -214,7 +215,7 @@ async function bringUp(stage: Stage) {
   const run = await runStep(stage, cluster, {
     ...(onSite ?? { drills: options.servers === 1 ? 'none' : 'lose-one-server' }),
     checks: cloud.ready.runsWorkloads ? 'all, !conformance' : 'all',
-    // Its pods would crash for ever.
+    // Without Hubble in the local cloud, its pods would crash forever.
     ...(cloud.ready.hasHubble ? {} : { hubble: 'false' }),
     ...Object.fromEntries(given),
     'cluster-name': options.name,

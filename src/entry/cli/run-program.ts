@@ -5,7 +5,7 @@ import { constants } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { passSignalsTo } from './cancel.ts'
 
-/** As in a shell. */
+/** The exit code of a shell for a program that it can't find. */
 export const NO_PROGRAM = 127
 
 /** Finds the user's program as a shell does, before anything is created for it. @returns why it can't run, undefined if it can */
@@ -13,7 +13,7 @@ export function programFault(
   program: string,
   { PATH = '' }: NodeJS.ProcessEnv = process.env,
 ): string | undefined {
-  // There, names of programs have more than one ending.
+  // On Windows a program's name may have one of several extensions.
   if (process.platform === 'win32') return undefined
   const isPath = program.includes('/')
   const files = isPath ? [program] : PATH.split(delimiter).map((directory) => join(directory || '.', program))
@@ -34,7 +34,7 @@ function isExecutable(file: string): boolean {
 function isInForeground(): boolean {
   try {
     const stat = readFileSync('/proc/self/stat', 'utf8')
-    // The process name before it, in brackets, may contain anything.
+    // The fields follow the process name, which is in parentheses and may contain anything.
     const [, , group, , , foreground] = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
     return group === foreground
   } catch {
@@ -66,7 +66,7 @@ export async function runProgram(
     const fromTerminal = signal === 'SIGINT' && isInForeground()
     if (!fromTerminal) child.kill(signal)
     if (!fromTerminal) timer ??= setTimeout(killChild, SECONDS_TO_END * 1000)
-    // It ignored two.
+    // The program has ignored two signals.
     if (++received > 2) killChild()
   })
   try {

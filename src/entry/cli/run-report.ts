@@ -13,7 +13,11 @@ export async function runReport(call: Call): Promise<number> {
   const { report: file, 'compare-with': earlier, ...paths } = parseInputs(z.object(reportInputs), call.values)
   const report = compare(file.report, earlier)
   const { page = '', faults } = await writeViews(report, paths, file.path, '.')
-  if (faults.length) throw new UserError(faults.join('\n'), { hint: 'Set --html-path to a writable path.' })
+  if (faults.length)
+    throw new UserError(faults.join('\n'), {
+      code: 'report-not-written',
+      hint: 'Set --html-path to a writable path.',
+    })
   const outputs = { 'html-path': page }
   printReport(call, report)
   printFiles(call, new Map(Object.entries(outputs)))

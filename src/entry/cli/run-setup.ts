@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import * as z from 'zod'
 import { describeBudget, describeUpdate } from '../../decisions/setup/budget-notes.ts'
@@ -8,6 +9,7 @@ import {
   sweepWorkflow,
   terraformResource,
 } from '../../decisions/setup/instructions.ts'
+import type { Repository } from '../../decisions/setup/repository.ts'
 import { setupNames } from '../../decisions/setup/repository.ts'
 import { DEFAULT_BRANCH, setupTemplate, templateDescription } from '../../decisions/setup/template.ts'
 import { trustedSubjects } from '../../decisions/setup/trust.ts'
@@ -19,7 +21,6 @@ import { parseInputs } from '../../runtime/inputs.ts'
 import { writeTextFile } from '../../runtime/write-fault.ts'
 import type { Call } from './commands.ts'
 import { exitCodes } from './exit-codes.ts'
-import { findOtherSpelling } from './git-remotes.ts'
 import { printRecord } from './output.ts'
 import { setupInputs } from './setup-inputs.ts'
 
@@ -33,6 +34,7 @@ export async function runSetup(call: Call): Promise<number> {
   const { repository: path, gitlab, branch, 'backup-bucket': backupBucket, 'aws-region': region } = inputs
   if (!gitlab && !/^[\w-]+\/[^/]+$/.test(path))
     throw new UserError(`repository: ${path} is not a GitHub repository in the form OWNER/NAME`, {
+      code: 'invalid-repository',
       hint: 'Leave out the host name. For a project on GitLab, add --gitlab gitlab.com.',
     })
   const repository = { path, gitlab }
@@ -43,6 +45,7 @@ export async function runSetup(call: Call): Promise<number> {
     !(statSync(file).isFile() && readFileSync(file, 'utf8').includes(templateDescription(repository)))
   )
     throw new UserError(`${file} already exists, and was not written by setup`, {
+      code: 'file-exists',
       hint: 'Move the file away, or run setup in another directory.',
     })
   await writeTextFile(file, setupTemplate(repository))
@@ -51,7 +54,7 @@ export async function runSetup(call: Call): Promise<number> {
   const deployment = { ...repository, file, branch, backupBucket, region, account }
   // Not wrapped, because people paste it.
   if (call.output !== 'json') process.stdout.write(instructions(deployment))
-  // Last, where it is seen.
+  // The warning comes last, where the user sees it.
   const update = account && region && (await checkUpdate(deployment, region))
   if (update) process.stderr.write(`\nwarning: ${update}\n`)
   const spelling = findOtherSpelling(repository)
@@ -116,4 +119,17 @@ function instructions(deployment: Deployment): string {
     'With Terraform, deploy it like this instead, with any other limit in parameters. If the account already has the OIDC provider, add the parameter ProviderOwner = "other".',
     terraformResource(deployment),
   ].join('\n\n')}\n`
+}
+
+// Both https://user@host:443/path.git and git@host:path.git.
+const REMOTE = /^(?:\w+:\/\/)?(?:[^/]*@)?([^/:]+)(?::\d+\/|[:/])(.+?)(?:\.git)?\/?$/
+
+/** The repository's name in a remote of the current directory, if it differs only in case. Undefined outside a clone, or without Git. */
+function findOtherSpelling({ path, gitlab = 'github.com' }: Repository): string | undefined {
+  const { stdout } = spawnSync('git', ['remote', '--verbose'], { encoding: 'utf8', timeout: 5000 })
+  const spellings = (stdout ?? '').split(/\s+/).flatMap((word) => {
+    const [, host, name] = REMOTE.exec(word) ?? []
+    return host?.toLowerCase() === gitlab && name?.toLowerCase() === path.toLowerCase() ? [name] : []
+  })
+  return spellings.includes(path) ? undefined : spellings[0]
 }

@@ -110,7 +110,7 @@ async function runPost(
   const screen = openScreen(call, ({ event }) => {
     if (event?.type === 'stays') left = event
     if (event?.type === 'deleted') left = 'deleted'
-    // The last lines say it, with the command to run.
+    // The last lines report a cluster that stays, with the command to delete it.
     return event?.type !== 'stays' || call.output === 'json'
   })
   const warn = (): void => kit.log.notice('Still cleaning up. Press Ctrl-C again to skip the cleanup.')

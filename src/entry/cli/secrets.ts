@@ -1,4 +1,4 @@
 import { createSecrets } from '../../runtime/secrets.ts'
 
-/** What nothing that this program prints may contain. */
+/** The values that are masked in everything this program prints. */
 export const secrets = createSecrets()

@@ -28,7 +28,7 @@ function deleteIfOrphaned(directory: string): void {
   try {
     if (!mayBeRunning(readFileSync(join(directory, OWNER), 'utf8'))) deletePrivateFiles(directory)
   } catch {
-    // It has no owner, or belongs to another user.
+    // The directory has no owner file, or belongs to another user.
   }
 }
 
@@ -38,6 +38,6 @@ export function deletePrivateFiles(directory: string): void {
       if (PRIVATE.test(file)) rmSync(join(directory, file), { recursive: true })
     if (!readdirSync(directory).length) rmdirSync(directory)
   } catch {
-    // They are deleted already.
+    // The files are already deleted.
   }
 }

@@ -15,7 +15,7 @@ const PHRASES: readonly (readonly [RegExp, string])[] = [
   [/\bRUNNER_TEMP\b/g, 'a temporary directory'],
 ]
 
-// A Job is that of Kubernetes.
+// Case-sensitive, because "Job" means the Kubernetes object.
 const OF_GITHUB = /\b(job|step)s?\b/
 
 export const sentencesOf = (text: string): string[] => text.split(/(?<=\.) /)

@@ -24,7 +24,7 @@ export function typedCommand(args: string, start = startOfProcess()): string {
   if (event === 'start' && local) return `npm start -- ${args.slice(local.length)}`.replace(/ -- $/, '')
   if (npxPackage !== undefined) return `npx ${npxFlags(npxPackage)}${word(npxPackage)} ${args}`
   if (!program.includes('/node_modules/')) return `node ${word(relative(directory, program))} ${args}`
-  // Inside of a project's script the program is on the PATH, but not for who reads its output.
+  // Inside of a project's script the program is on the PATH, but not in the shell of the person who reads its output.
   return `${event === undefined ? '' : 'npx '}rke2-action ${args}`
 }
 
@@ -57,7 +57,7 @@ function npxPackageOf(program: string): string | undefined {
   try {
     return npxDirectory.parse(JSON.parse(readFileSync(`${directory}/package.json`, 'utf8')))._npx.packages[0]
   } catch {
-    // Older versions of npm don't note it.
+    // Older versions of npm don't record the package.
     return undefined
   }
 }

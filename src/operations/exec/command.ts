@@ -44,7 +44,7 @@ export async function execCommand(options: ExecInputs, call: Call): Promise<numb
       (error: unknown) => error,
     )
     if (fault) printError(fault)
-    if (failures) printError(new UserError(failures))
+    if (failures) printError(new UserError(failures, { code: 'command-failed' }))
     return exitCode || (fault ? EXIT_CODES.incomplete : 0)
   } catch (error) {
     screen.end(false)

@@ -23,7 +23,7 @@ export async function publishPorts({ spec, log, balancer }: Context): Promise<vo
     if (!fault) continue
     const message = `expose: localhost:${hostPort} ${fault === 'EADDRINUSE' ? 'is in use' : `can’t be opened (${fault})`}`
     const hint = `To choose another port, set expose to PORT:${port}.`
-    if (port in spec.hostPorts) throw new UserError(message, { hint })
+    if (port in spec.hostPorts) throw new UserError(message, { code: 'host-port-unavailable', hint })
     log.warning(`${message}, so port ${port} answers at ${(await findRelays(endpoint, host))[port]}. ${hint}`)
   }
 }

@@ -41,7 +41,7 @@ export const upPlanner: Planner<unknown, UpPlan> = {
     if (spec.teardown === 'always' && spec.protect)
       throw new UserError(
         `${settingOf('protect', true)} keeps ${spec.clusterName}, but ${settingOf('teardown', 'always')} would delete it`,
-        { hint: 'Nothing was changed. Remove one of them.' },
+        { code: 'protect-with-teardown', hint: 'Nothing was changed. Remove one of them.' },
       )
     if (spec.teardown === 'always' && (changes?.expiresAt ?? changes?.formerExpiry) === NEVER)
       throw protectedCluster(spec.clusterName)
@@ -79,6 +79,7 @@ async function checkName(
   const message = `there is no cluster ${name}, so this creates a new one${suggestion}`
   if (!isByHand(run) || SIZES.some((size) => size in chosen)) return log.warning(message)
   throw new UserError(`there is no cluster ${name}${suggestion}`, {
+    code: 'cluster-name-typo',
     hint: `Nothing was created. To create ${name}, specify its size: ${settingOf('servers', 3)}.`,
   })
 }

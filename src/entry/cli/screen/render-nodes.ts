@@ -25,7 +25,7 @@ const LABELS: Readonly<Record<NodeState, string>> = {
   deleted: 'terminated',
 }
 
-// With more, the phases would not fit on a terminal with 24 lines.
+// With more lines of nodes, the phases would not fit on a terminal with 24 lines.
 const MOST_LINES = 10
 
 /** One line per node. If there are too many, all agents share one line with counts by state. */

@@ -10,7 +10,7 @@ const mark = (phase: PhaseProgress, frame: number): string => {
   return styleText('cyan', FRAMES[frame % FRAMES.length] as string)
 }
 
-// A longer name, as of a sweep's teardown, moves only its own row.
+// A longer name, such as that of a teardown in a sweep, shifts only its own row.
 const MAX_NAME = 22
 const MAX_LINES = 3
 
@@ -45,7 +45,7 @@ function describePhase({ position, outcome, awaited, latest }: PhaseProgress): s
   return position && outcome !== 'done' ? `${position}: ${doing}` : doing
 }
 
-// The name of a phase before its bar, and its time after it.
+// Columns for the name of a phase before its bar, and for its time after the bar.
 const BESIDES = 34
 
 /** One bar per phase, to show how they overlap. @param columns of the terminal */

@@ -36,7 +36,7 @@ export function reportText(report: Report, width: number): string {
 }
 
 function findingLines(findings: readonly Finding[], width: number): string {
-  // What only lacks an answer because of another finding needs no line of its own.
+  // A check that got no answer because of another finding needs no line of its own.
   const isBare = ({ follows, detail }: Finding) => follows !== undefined && !detail.includes(':')
   const chosen = findings.filter((finding) => finding.detail !== NOT_CHOSEN && !isBare(finding))
   const bare = findings.filter(isBare)
@@ -55,7 +55,7 @@ function findingLines(findings: readonly Finding[], width: number): string {
   ].join('\n')
 }
 
-/** What is expected stands below a number if it does not fit beside it. */
+/** The lines of a drill. An expected value goes below its number if it does not fit beside it. */
 function drillLines(finding: Finding, width: number): string {
   const { figures } = finding
   const columns = alignColumns(figures.map((figure) => [figure.name, formatFigure(figure)])).split('\n')
