@@ -106,7 +106,7 @@ function assertKeyInRegion(kmsKey: string | undefined, region: string): void {
     ])
 }
 
-/** What a cluster has so far: its own settings, those of an earlier release, or those of the save that it is a copy of. */
+/** What a cluster has so far: its own settings, those of release 20440be9 or earlier, or those of the save that it is a copy of. */
 async function readStored(context: Context, chosen: KnownSettings) {
   const { aws, spec } = context
   const [text, nodes, tags, progress] = await Promise.all([

@@ -127,10 +127,7 @@ export const KUBERNETES_TAG = 'kubernetes.io/cluster/'
  * The tag that Kubernetes' AWS controllers set on what they create for a cluster: load balancers, volumes, security groups. The value
  * `shared` is for resources that they only use.
  */
-export const kubernetesTag = (cluster: string) => ({
-  key: `${KUBERNETES_TAG}${cluster}`,
-  value: 'owned',
-})
+export const kubernetesTag = (cluster: string) => ({ key: `${KUBERNETES_TAG}${cluster}`, value: 'owned' })
 
 /**
  * The tag that the AWS Load Balancer Controller sets on the load balancers, target groups and security groups that it creates. It

@@ -19,10 +19,7 @@ export const ec2Machines: MachineSource = {
     const types = await describeTypes(ec2, names)
     return [...new Set([...types.values()].flatMap((type) => type.architecture ?? []))]
   },
-  power: {
-    cut: ({ ec2 }, id) => cutPower(ec2, id),
-    restore: ({ ec2 }, id) => restorePower(ec2, id),
-  },
+  power: { cut: ({ ec2 }, id) => cutPower(ec2, id), restore: ({ ec2 }, id) => restorePower(ec2, id) },
   console: ({ ec2 }, id) => consoleOutput(ec2, id),
   // It needs the Session Manager plugin of the AWS CLI, and no open port.
   shellCommand: ({ instanceId }, region) => `aws ssm start-session --target ${instanceId} --region ${region}`,

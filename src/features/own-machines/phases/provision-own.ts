@@ -82,7 +82,7 @@ async function provision(context: Context): Promise<void> {
   ])
   if (instances.length)
     throw new UserError(`machines: own: ${spec.clusterName} has EC2 instances`, {
-      code: 'cluster-exists',
+      code: 'cluster-on-ec2',
       hint: 'Choose another cluster-name.',
     })
   const rke2Version = await chooseVersion(context, existing)
