@@ -152,19 +152,16 @@ const QUESTIONS = [
   {
     what: 'which cloud this is',
     pattern: /currentAccount\(\)\.local\b|\blocal\b[^=\n]*\} = currentAccount\(\)/,
-    askedIn: [/^platform\/aws\/cloud\.ts$/],
+    // The mirror is a part of the local cloud.
+    askedIn: [/^platform\/aws\/cloud\.ts$|^operations\/frame\/local-mirror\.ts$/],
     instead: 'Cloud in src/platform/aws/cloud.ts',
   },
 ]
-/** These still ask for themselves. */
-const NOT_CONVERTED =
-  /^entry\/|^operations\/(up\/|single-phase\/|frame\/(operate|operation|local-mirror)\.ts)/
 
 /** A line for each question that a file of `src` asks itself, though an interface answers it. */
 export const providerFaults = (file, text) =>
   QUESTIONS.filter(
-    ({ pattern, askedIn }) =>
-      pattern.test(text) && ![...askedIn, NOT_CONVERTED].some((one) => one.test(file)),
+    ({ pattern, askedIn }) => pattern.test(text) && !askedIn.some((one) => one.test(file)),
   ).map(({ what, instead }) => `src/${file} asks ${what}: use or add a member of ${instead}`)
 
 /** What is wrong with the imports of `src`, a line for each. Biome finds cycles. */

@@ -4,7 +4,10 @@ export class UserError extends Error {
   readonly code: string | undefined
   readonly hint: string | undefined
 
-  constructor(message: string, options: { code?: string; hint?: string | undefined; cause?: unknown } = {}) {
+  constructor(
+    message: string,
+    options: { code?: string | undefined; hint?: string | undefined; cause?: unknown } = {},
+  ) {
     super(message, options.cause === undefined ? undefined : { cause: options.cause })
     this.name = 'UserError'
     this.code = options.code

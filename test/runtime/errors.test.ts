@@ -8,6 +8,7 @@ import {
   throwAll,
   UserError,
 } from '../../src/runtime/errors.ts'
+import { filesOf, textOf } from '../docs/examples.ts'
 
 const answer = new EC2ServiceException({
   name: 'InvalidGroup.NotFound',
@@ -69,4 +70,16 @@ test('several errors are thrown together, a single one as it is', () => {
   expect(() => throwAll([])).not.toThrow()
   expect(() => throwAll([one])).toThrow(one)
   expect(() => throwAll([one, two])).toThrow(new AggregateError([one, two]))
+})
+
+// The type can't require it, because the local cloud throws the same class.
+test('every error of the product has a code', () => {
+  const thrown = filesOf('src/*.ts').flatMap((file) =>
+    textOf(file)
+      .split(/new (?:UserError|JobFailure)\(/)
+      .slice(1)
+      .map((after) => ({ file, call: after.split('\n\n')[0] })),
+  )
+  expect(thrown.length).toBeGreaterThan(150)
+  expect(thrown.filter(({ call }) => !/\bcode\b/.test(call))).toEqual([])
 })

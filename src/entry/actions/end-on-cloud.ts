@@ -43,7 +43,9 @@ export async function endOnCloud(
   try {
     if (!cloud) return
     if (!isRunning(cloud.process))
-      throw new JobFailure('the local cloud ended before the job did, and the cluster with it')
+      throw new JobFailure('the local cloud ended before the job did, and the cluster with it', {
+        code: 'local-cloud-ended',
+      })
     useAccount(cloud.account)
     await post(kit, step)
     // After a failed test on a healthy cluster, facts about the runner would only bury the cause.

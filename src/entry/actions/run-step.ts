@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { flag } from '../../decisions/values/values.ts'
-import { currentAccount } from '../../platform/aws/account.ts'
+import { currentCloud } from '../../platform/aws/cloud.ts'
 import { addProgramToPath } from '../../platform/github/add-program-to-path.ts'
 import { updateJobCluster } from '../../platform/github/job-clusters.ts'
 import { useLocalAdvice } from '../../runtime/advice.ts'
@@ -49,7 +49,7 @@ async function runStep(action: ActionDefinition, kit: Kit<string>, env: NodeJS.P
   const region =
     parsed['aws-region'] ??
     selected.config['aws-region'] ??
-    currentAccount().local?.region ??
+    currentCloud().region ??
     env['AWS_REGION'] ??
     env['AWS_DEFAULT_REGION']
   updateJobCluster(env, name, {

@@ -5,8 +5,9 @@ import * as z from 'zod'
 import { environmentOf } from '../../../local-cloud/client.ts'
 import { readApiAddress } from '../../context/progress.ts'
 import { type ApiAddress, formatKubeconfig } from '../../decisions/state/kubeconfig.ts'
-import { accountVariables, currentAccount } from '../../platform/aws/account.ts'
+import { accountVariables } from '../../platform/aws/account.ts'
 import { awsClients } from '../../platform/aws/clients.ts'
+import { currentCloud } from '../../platform/aws/cloud.ts'
 import { quote } from '../../platform/nodes/quote.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { silentLog } from '../../runtime/log.ts'
@@ -41,11 +42,11 @@ export async function keepCluster(
     ...environmentOf(cloud.ready),
     // Version 1 of the AWS CLI reads only this variable.
     AWS_DEFAULT_REGION: cloud.ready.region,
-    ...(currentAccount().local && accountVariables()),
+    ...(currentCloud().isOnThisMachine && accountVariables()),
   }
   writeFileSync(environment, exports(variables), { mode: 0o600 })
   const { name } = options
-  const { exposed = {} } = currentAccount().local ? exposedPorts.parse(JSON.parse(cluster)) : {}
+  const { exposed = {} } = currentCloud().isOnThisMachine ? exposedPorts.parse(JSON.parse(cluster)) : {}
   for (const [port, address] of Object.entries(exposed)) print(call, `Port ${port} answers at ${address}.`)
   print(call, describeKept({ name, failed, kubeconfig, environment, kubectl, runsWorkloads }))
   printRecord(call, 'ready', {

@@ -10,7 +10,7 @@ import { timeTag } from '../../decisions/state/tags.ts'
 import { NEVER } from '../../features/expiry/decisions/expiry.ts'
 import { assertClusterExists } from '../../phases/known-clusters.ts'
 import { checkUnfinished, type Tolerance } from '../../phases/unfinished.ts'
-import { currentAccount } from '../../platform/aws/account.ts'
+import { currentCloud } from '../../platform/aws/cloud.ts'
 import type { DeferredAbort } from '../../runtime/defer-abort.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { step } from '../../runtime/next-step.ts'
@@ -87,7 +87,7 @@ export async function planOperation<Options, Planned extends Plan>(
   opened: Context,
   { options, requested: given }: { options: Options; requested: Requested },
 ): Promise<{ context: Context; plan: Planned }> {
-  const faults = currentAccount().local ? [] : hostPortFaults(opened.spec)
+  const faults = currentCloud().isOnThisMachine ? [] : hostPortFaults(opened.spec)
   if (faults.length) throw settingsError(faults)
   if (!planner.mayBeMissing) await assertClusterExists(opened)
   const requested = (await planner.prepare?.(opened, given)) ?? given

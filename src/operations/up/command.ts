@@ -14,6 +14,7 @@ import {
   type Use,
   useProgram,
 } from '../../entry/cli/run-with-end.ts'
+import { sourceFor } from '../../platform/machines/find-machines.ts'
 import type { InputsOf, KitOf } from '../../runtime/define-action.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
 import { parseInputs } from '../../runtime/inputs.ts'
@@ -31,7 +32,7 @@ export async function upCommand(action: typeof cluster, call: Call): Promise<num
   if (reportMissingProgram(call)) return NO_PROGRAM
   reportUnusedAccess(call)
   const { teardown, machines, awsRegion: region } = previewSpec(inputs.given)
-  const lastWords = describeUnknown(name, region, machines === 'ec2')
+  const lastWords = describeUnknown(name, region, sourceFor({ machines }).isCharged)
   const signal = cancelledBySignals(
     teardown === 'never'
       ? 'Checking what exists.'

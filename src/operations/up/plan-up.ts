@@ -9,9 +9,9 @@ import { assertBucketExists } from '../../features/backups/phases/configure-back
 import { prepareRestore } from '../../features/backups/phases/prepare-restore.ts'
 import { planImages } from '../../features/container-images/phases/with-images.ts'
 import { clustersIn, NEVER } from '../../features/expiry/decisions/expiry.ts'
-import { assertEnoughStay } from '../../features/own-machines/phases/registered-machines.ts'
 import type { CopySource } from '../../features/saves/decisions/saved-cluster.ts'
 import { readSurvivingNodes } from '../../phases/known-clusters.ts'
+import { lifecycleFor } from '../../phases/machine-lifecycle.ts'
 import { assertGroupsDefined } from '../../phases/nodes/start-joining.ts'
 import { assertRoomForPods } from '../../phases/remove-nodes.ts'
 import { findInstances } from '../../platform/aws/instances.ts'
@@ -60,7 +60,7 @@ export const upPlanner: Planner<unknown, UpPlan> = {
 /** @throws UserError if the settings don't fit the machines that exist */
 async function assertMachinesFit(context: Context, nodes: ClusterNodes): Promise<void> {
   const { changes, copy, spec } = context
-  if (spec.machines === 'own') await assertEnoughStay(context)
+  await lifecycleFor(spec).assertEnoughStay?.(context)
   assertRoomForPods(context, nodes)
   // No agent has joined yet, and none can without its group.
   if (changes?.progress === 'new' && !copy) assertGroupsDefined(spec, nodes.agents)

@@ -11,7 +11,8 @@ import { startCopy } from '../../features/saves/phases/start-copy.ts'
 import { bootstrapBeside } from '../../phases/bootstrap-first-server.ts'
 import { joinAll, startOthers } from '../../phases/cluster.ts'
 import { provisionNodes } from '../../phases/provision-nodes.ts'
-import { currentAccount } from '../../platform/aws/account.ts'
+import { currentCloud } from '../../platform/aws/cloud.ts'
+import { sourceFor } from '../../platform/machines/find-machines.ts'
 import { nodesAre } from '../../runtime/events.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
@@ -37,25 +38,26 @@ export const up: Operation<Parsed<Verification>, UpPlan, CostOutput | 'kubeconfi
   cachesProbes: true,
   isShort: (inputs, kit) => !outlivesCredentials(verifyOptions(inputs, kit)),
   work(plan, inputs, kit) {
-    const { local } = currentAccount()
+    const { isOnThisMachine, endsWithJob } = currentCloud()
     let missing: string[] | undefined
     const prepareWorkloads = async (context: Context) => {
       if (isIsolated(context.spec)) return
-      if (local) await createServicePool(context)
-      if (inputs['wait-for'] !== 'nodes') missing = await awaitSystemPods(context, local ? 'all' : 'dns')
+      if (isOnThisMachine) await createServicePool(context)
+      if (inputs['wait-for'] !== 'nodes')
+        missing = await awaitSystemPods(context, isOnThisMachine ? 'all' : 'dns')
     }
     return {
       phases: [
         announceNodes,
         ...plan.withImages(startPhases(plan)),
         proveBackups,
-        ...(local ? [publishPorts] : []),
+        ...(isOnThisMachine ? [publishPorts] : []),
         prepareWorkloads,
         (context) => openApiAccess(context, kit),
       ],
       duringPhases: (context) => estimateAndReportCost(context, kit),
       verify: { ...inputs, restored: plan.restore !== undefined },
-      ...(local?.endsWithJob && !kit.isWholeJob && { onSuccess: (context) => reportReady(context, missing) }),
+      ...(endsWithJob && !kit.isWholeJob && { onSuccess: (context) => reportReady(context, missing) }),
       onFailure: holdOnFailure,
       explainsFailure: true,
       mayDelete: plan.mayDelete,
@@ -70,7 +72,7 @@ const markIfReplaced = async (context: Context) =>
 /** Lists the future nodes for the screen. The names of own machines and of a copy's machines are not known yet, so those appear later. */
 async function announceNodes({ copy, log, nodes, spec }: Context): Promise<void> {
   const { servers, agents } = await nodes()
-  if (copy || spec.machines === 'own' || servers.length) return
+  if (copy || sourceFor(spec).isInvited || servers.length) return
   const all = (['server', 'agent'] as const).flatMap((role) =>
     Array.from({ length: spec[`${role}s`] }, (_, at) => ({
       name: names.node(spec.clusterName, role, at + 1),

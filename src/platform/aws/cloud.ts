@@ -10,6 +10,8 @@ export interface Cloud {
   readonly architecture?: string
   /** The longest pause between two polls, if the cloud doesn't throttle. */
   readonly maxPauseMs?: number
+  /** Whether this machine is the cluster's host, so that ports and Services can be opened on it, as with kind. */
+  readonly isOnThisMachine: boolean
   /** Whether its price list is real. */
   readonly hasPrices: boolean
   /** Whether machines fail independently, so that more servers are safer. */
@@ -23,6 +25,7 @@ export interface Cloud {
 }
 
 const aws: Cloud = {
+  isOnThisMachine: false,
   hasPrices: true,
   hasSeparateHosts: true,
   hasUnprovenHealthChecks: true,
@@ -33,6 +36,7 @@ const localCloud = ({ region, endsWithJob }: NonNullable<Account['local']>, endp
   region,
   architecture: process.arch === 'x64' ? 'amd64' : process.arch,
   maxPauseMs: 2 * FIRST_PAUSE_MS,
+  isOnThisMachine: true,
   hasPrices: false,
   hasSeparateHosts: false,
   // Watching them would delay a local cluster by 35 s.

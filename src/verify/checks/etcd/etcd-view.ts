@@ -3,10 +3,6 @@ import { type ClusterNode, nodeOfMember } from '../../../decisions/state/nodes.t
 import { votersOf } from '../../../decisions/state/quorum.ts'
 import { answers, type NodeAnswer } from '../probes/query-nodes.ts'
 import type { EtcdProbe, ServerProbe } from '../probes/server-script.ts'
-import * as verdict from '../verdict/check.ts'
-
-/** The findings of etcd-rules.ts share one code. */
-export const [fail, warn] = [verdict.fail('etcd-rule'), verdict.warn('etcd-rule')]
 
 export type Member = NonNullable<EtcdProbe['members']>[number]
 

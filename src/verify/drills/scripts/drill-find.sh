@@ -4,7 +4,7 @@ dir=$OWN_DATA/drill
 now=$(date +%s)
 run=$(cat "$dir/run" 2>/dev/null || true)
 until=$(cat "$dir/until" 2>/dev/null || true)
-# Versions before 1.0 don't record the holder.
+# Release 4597c52 doesn't record the holder.
 holder=$(cat "$dir/holder" 2>/dev/null || echo null)
 # A stopped drill has no writer, and only reserves the cluster for the next drill of its run.
 stopped=true
