@@ -2,7 +2,8 @@ import { expect, test } from '@jest/globals'
 import { entries } from '../../src/decisions/settings/inputs.ts'
 import { allActions } from '../../src/entry/all-actions.ts'
 import { commands } from '../../src/entry/cli/commands.ts'
-import { filesOf, textOf } from '../docs/examples.ts'
+import { filesOf } from '../docs/examples.ts'
+import { textOf } from '../workflows/workflow-files.ts'
 
 // Lower layers may not import the list of operations, so the type checker can't find these mistakes.
 

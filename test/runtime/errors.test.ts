@@ -8,7 +8,8 @@ import {
   throwAll,
   UserError,
 } from '../../src/runtime/errors.ts'
-import { filesOf, textOf } from '../docs/examples.ts'
+import { filesOf } from '../docs/examples.ts'
+import { textOf } from '../workflows/workflow-files.ts'
 
 const answer = new EC2ServiceException({
   name: 'InvalidGroup.NotFound',

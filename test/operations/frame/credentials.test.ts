@@ -32,7 +32,7 @@ async function operateInJob(operation) {
   // The local cloud would not know new keys, so only the request for them is seen.
   job.state.tokenStatus = 500
   const { kit } = stepKit(process.env)
-  const planned = { name: 'cluster', plan: async () => ({ steps: [] }), work: () => ({ phases: [] }) }
+  const planned = { finishes: ['creation'], plan: async () => ({ steps: [] }), work: () => ({ phases: [] }) }
   await operate({ ...planned, ...operation }, { given: { 'cluster-name': 'pr-42' } }, kit)
   return readRecord(kit)
 }

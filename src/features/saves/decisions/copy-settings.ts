@@ -1,6 +1,6 @@
-import type { Setting } from '../../../decisions/settings/setting.ts'
 import { entries } from '../../../decisions/settings/inputs.ts'
 import { type KnownSettings, parseSettings } from '../../../decisions/settings/kept-settings.ts'
+import type { Setting } from '../../../decisions/settings/setting.ts'
 import type { Fault } from '../../../decisions/settings/settings.ts'
 import { defaults } from '../../../decisions/settings/spec.ts'
 import { withoutBucket } from '../../../decisions/settings/without-bucket.ts'
