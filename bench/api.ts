@@ -11,8 +11,8 @@ import { openTunnel } from '../src/platform/nodes/session/tunnel.ts'
 import { silentLog } from '../src/runtime/log.ts'
 import { openApi, type SendRequest } from './api-requests.ts'
 import { startRealCloud } from './bench-cloud.ts'
-import { type Job, startJob } from './job.ts'
-import type { Account } from './run-action.ts'
+import type { Account } from './measure-action.ts'
+import { type Job, startJob } from './measure-action.ts'
 
 export interface ApiOptions {
   megabytes: number

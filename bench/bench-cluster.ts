@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Report, reportSchema } from '../src/verify/report/report.ts'
 import { type BenchCloud, startRealCloud } from './bench-cloud.ts'
-import { type Ended, type Inputs, runAction } from './run-action.ts'
+import { type Ended, type Inputs, runAction } from './measure-action.ts'
 
 interface BenchCluster {
   /** Runs an action on the cluster. */

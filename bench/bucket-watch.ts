@@ -1,6 +1,7 @@
 import { createAccountBuckets } from '../local-cloud/src/services/throttling/account-buckets.ts'
 import { tokenDemands } from '../local-cloud/src/services/throttling/token-demands.ts'
-import type { Call } from '../local-cloud/src/wire/service.ts'
+import type { Handlers } from '../local-cloud/src/wire/service.ts'
+import { type Around, aroundHandlers } from '../test/simulator/account/wrap-handlers.ts'
 
 /**
  * Compares the rate of calls with AWS's token buckets. Waits are shorter here than on AWS and calls closer together, so this is the
@@ -9,18 +10,19 @@ import type { Call } from '../local-cloud/src/wire/service.ts'
 export function createBucketWatch() {
   const buckets = createAccountBuckets()
   const above: string[] = []
+  const around: Around = async (call, input, work) => {
+    const demands = tokenDemands(call, input)
+    const short = buckets.take(demands, performance.now() / 1000)
+    if (short) above.push(short.name)
+    try {
+      return await work()
+    } catch (error) {
+      if (!short) buckets.refund(demands)
+      throw error
+    }
+  }
   return {
-    around: async (call: Call, input: Readonly<Record<string, unknown>>, work: () => unknown) => {
-      const demands = tokenDemands(call, input)
-      const short = buckets.take(demands, performance.now() / 1000)
-      if (short) above.push(short.name)
-      try {
-        return await work()
-      } catch (error) {
-        if (!short) buckets.refund(demands)
-        throw error
-      }
-    },
+    watch: (_: unknown, handlers: Handlers) => aroundHandlers(handlers, around),
     /** The bucket of each call that AWS would have throttled. */
     above: (): readonly string[] => above,
   }

@@ -1,12 +1,13 @@
 import { execFile } from 'node:child_process'
+import { randomBytes } from 'node:crypto'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
+import { gzipSync } from 'node:zlib'
 import { dockerFiles, imageOf, writeArchive } from '../test/features/container-images/make-archive.ts'
+import { startRecordedCloud } from '../test/simulator/recorded-cloud.ts'
 import { createBucketWatch } from './bucket-watch.ts'
-import { day2Answers } from './day-2-answers.ts'
-import { startRecordedCloud } from './recorded-cloud.ts'
 
 export interface Cost {
   readonly calls: number
@@ -24,6 +25,26 @@ const [OLD, NEW] = ['v1.36.2+rke2r1', 'v1.36.6+rke2r1']
 const CHECKS = '--checks zones,connectivity'
 const TELL =
   'data:text/javascript,process.on("exit",()=>process._rawDebug("usage",JSON.stringify(process.resourceUsage())))'
+
+/** Random, so that it is as large when it is packed. It needs two parts, and a call of its own for each. */
+const OUTPUT = gzipSync(
+  JSON.stringify({ ending: 'exited', code: 0, stdout: randomBytes(20_000).toString('base64') }),
+)
+const PART_BYTES = 17_000
+const partOf = (at: number) => ({
+  parts: 2,
+  part: OUTPUT.subarray(at * PART_BYTES, (at + 1) * PART_BYTES).toString('base64'),
+  end: true,
+})
+
+/** Ten Deployments that have a pod on every agent. */
+function workloadsOn(agents: number) {
+  const names = Array.from({ length: 10 }, (_, at) => `Deployment shop/app${at}`)
+  const podsOn = (node: string) =>
+    names.map((workload) => ({ namespace: 'shop', ready: true, workload, node }))
+  const pods = Array.from({ length: agents }, (_, at) => podsOn(`bench-agent-${at + 1}`)).flat()
+  return { pods, replicas: Object.fromEntries(names.map((name) => [name, agents])) }
+}
 
 /** Each command on a cluster with so many agents. */
 export const withAgents = (program: string, agents: number) =>
@@ -47,12 +68,10 @@ async function onCluster<Result>(
   work: (run: (line: string) => Promise<Cost>, archive: (images: number) => string) => Promise<Result>,
 ): Promise<Result> {
   const buckets = createBucketWatch()
-  const cloud = await startRecordedCloud({ around: buckets.around })
+  const cloud = await startRecordedCloud(buckets.watch)
   const directory = mkdtempSync(join(tmpdir(), 'rke2-action-bench-'))
-  const namesOf = (role: string, length: number) =>
-    Array.from({ length }, (_, at) => `bench-${role}-${at + 1}`)
-  cloud.machines.answers = day2Answers([...namesOf('server', 3), ...namesOf('agent', agents)], OLD)
-  cloud.world.buckets.set('acme', { region: cloud.world.region, objects: new Map(), uploads: new Map() })
+  cloud.scripts['exec'] = ({ settings }) => partOf(Number(settings['PART']))
+  cloud.world.buckets.set('acme', cloud.bucket)
   const env = {
     HOME: directory,
     AWS_ENDPOINT_URL: cloud.endpoint,
@@ -87,6 +106,7 @@ async function onCluster<Result>(
   try {
     const source = `--rke2-version ${OLD} --artifact-url ${cloud.endpoint}/rke2`
     await run(`up bench --agents ${agents} --cluster-cidr 10.32.0.0/13 ${source} ${CHECKS}`)
+    for (const datastore of Object.values(cloud.fleet.datastores)) datastore.workloads = workloadsOn(agents)
     return await work(run, archive)
   } finally {
     await cloud.stop()

@@ -6,7 +6,7 @@ import { quote } from '../src/platform/nodes/quote.ts'
 import { reportSchema } from '../src/verify/report/report.ts'
 import { ec2, machines, onNode } from '../test/e2e/run-command.ts'
 import { type BenchCloud, startRealCloud } from './bench-cloud.ts'
-import { type Inputs, runAction, startAction } from './run-action.ts'
+import { type Inputs, runAction, startAction } from './measure-action.ts'
 
 export type LiveCluster = ReturnType<typeof clusterOn>
 

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { machines, onNode } from '../test/e2e/run-command.ts'
 import { accountOf } from './bench-cloud.ts'
 import { onCloud } from './bench-cluster.ts'
-import type { Ended } from './run-action.ts'
+import type { Ended } from './measure-action.ts'
 
 interface Options {
   rke2: string | undefined

@@ -1,7 +1,7 @@
 import { checkSequence } from '../test/sequences/check-sequence.ts'
-import { loadProgram } from '../test/sequences/process/load-program.ts'
 import { OPERATIONS, SAMPLE } from '../test/sequences/sample.ts'
 import { describeFailure, sequenceOf, shrink } from '../test/sequences/search.ts'
+import { loadProgram } from '../test/simulator/process/load-program.ts'
 
 export { recordReleases } from '../test/sequences/releases.ts'
 

@@ -6,8 +6,8 @@ import { quote } from '../src/platform/nodes/quote.ts'
 import { ec2, machines, onNode } from '../test/e2e/run-command.ts'
 import { accountOf, type BenchCloud } from './bench-cloud.ts'
 import { onCloud } from './bench-cluster.ts'
+import { lastLines, runAction, startAction } from './measure-action.ts'
 import client from './recover-client.py'
-import { lastLines, runAction, startAction } from './run-action.ts'
 
 interface Filled {
   readonly cloud: BenchCloud

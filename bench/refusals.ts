@@ -12,9 +12,9 @@ import {
   warningsOf,
 } from '../test/operations/aws-calls.ts'
 import { CRASH } from '../test/sequences/invariants/work-done.ts'
-import type { Result } from '../test/sequences/play.ts'
+import type { Result } from '../test/simulator/play.ts'
 import { formatResources, startRealCloud } from './bench-cloud.ts'
-import { startAction } from './run-action.ts'
+import { startAction } from './measure-action.ts'
 
 /** What was refused, and what went wrong; nothing if the requirement holds. */
 export interface Trial {

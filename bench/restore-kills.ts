@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { lastLines } from './measure-action.ts'
 import { BACKUPS, ONE_SERVER, type Site } from './restore-site.ts'
-import { lastLines } from './run-action.ts'
 
 interface Kill {
   readonly action: 'backup' | 'cluster'

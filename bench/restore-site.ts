@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { onNode } from '../test/e2e/run-command.ts'
 import { createBucket } from '../test/features/backups/test-bucket.ts'
 import type { BenchCloud } from './bench-cloud.ts'
-import { type Inputs, runAction, startAction } from './run-action.ts'
+import { type Inputs, runAction, startAction } from './measure-action.ts'
 
 export const ONE_SERVER = { servers: 1, agents: 0, balancer: 'none', hubble: 'false', checks: 'etcd,api' }
 export const BACKUPS = 's3://acme/prod'

@@ -1,8 +1,8 @@
 import { rke2Snapshot } from '../test/features/backups/made-snapshot.ts'
 import { startRealCloud } from './bench-cloud.ts'
+import { type Inputs, lastLines } from './measure-action.ts'
 import { KILLS, killAndRepeat } from './restore-kills.ts'
 import { BACKUPS, createSite, type Site } from './restore-site.ts'
-import { type Inputs, lastLines } from './run-action.ts'
 
 interface Options {
   readonly parts: readonly string[]

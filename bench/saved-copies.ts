@@ -3,8 +3,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { ensureTools } from '../local-cloud/src/tools/ensure-tools.ts'
 import { startRealCloud } from './bench-cloud.ts'
-import { type Job, startJob } from './job.ts'
-import { runAction } from './run-action.ts'
+import { type Job, runAction, startJob } from './measure-action.ts'
 
 /** Saves a cluster of 1 + 1 in sandboxes, starts `runs` copies one after another, and then three at once beside the original. */
 export async function measureCopies(dist: string, runs: number) {

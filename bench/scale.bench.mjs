@@ -19,7 +19,7 @@ const MOST_MEMORY = 238
 
 async function callsFor(agents, { startRecordedCloud, createBucketWatch, runAction }) {
   const buckets = createBucketWatch()
-  const cloud = await startRecordedCloud({ around: buckets.around })
+  const cloud = await startRecordedCloud(buckets.watch)
   try {
     const { seconds, rss } = await runAction(join(root, 'dist/cluster/index.js'), cloud, {
       'cluster-name': 'bench',

@@ -1,6 +1,6 @@
 import type { Finding } from '../src/verify/report/report.ts'
 import { type LiveCluster, withLiveCluster } from './live-cluster.ts'
-import { lastLines } from './run-action.ts'
+import { lastLines } from './measure-action.ts'
 import { deployShop, SHOP_URL } from './shop.ts'
 
 // The two differ in Cilium too.

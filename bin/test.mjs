@@ -1,10 +1,11 @@
 #!/usr/bin/env node
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fetchTestTools, setUpLocalCloud } from './fetch-test-tools.mjs'
+import { findFlows } from './find-flows.mjs'
 import { changed, fingerprint } from './generated.mjs'
 import { blockedOf, planStages } from './plan-stages.mjs'
 import { probeRights, probeSudo } from './probe-rights.mjs'
@@ -107,8 +108,9 @@ const stages = {
     await node('node_modules/knip/bin/knip.js')
     await node('bin/lint.mjs')
   },
-  unit,
-  security: () => jest('unit', '--maxWorkers=2', `--testPathPatterns=${SECURITY}`),
+  unit: () => unitOrFlows(false),
+flows: () => unitOrFlows(true),
+security: () => jest('unit', '--maxWorkers=2', `--testPathPatterns=${SECURITY}`),
   scripts: () => jest('unit', '--maxWorkers=2', `--testPathPatterns=${SCRIPTS}`),
   cluster: () => inTurn('cluster'),
   build: builtFilesAreFresh,
@@ -136,7 +138,7 @@ const ROOT = { needs: ['root'] }
 const OFFLINE = { 'the guard that keeps child processes offline': 'namespaces' }
 /** What a stage needs, see plan-stages.mjs. The others run for every user. */
 const requirements = {
-  unit: { parts: { 'the unit tests that run scripts of nodes': 'user namespaces', ...OFFLINE } },
+  flows: { parts: { 'the flows that run scripts of nodes': 'user namespaces', ...OFFLINE } },
   security: { parts: OFFLINE },
   scripts: { needs: ['user namespaces'] },
   cluster: { needs: ['namespaces', 'system packages'] },
@@ -152,7 +154,8 @@ const requirements = {
 
 /** The stages in neither group run only when they are named. ci.yml gives each a machine of its own. */
 const groups = {
-  quick: ['unit', 'types', 'lint', 'cluster'],
+  // The longest start first, so that no core is idle while the cluster waits.
+ quick: ['cluster', 'flows', 'unit', 'types', 'lint'],
   slow: ['build', 'kubernetes', 'e2e', 'workflows', 'machines', 'peers', 'scripts', 'security'],
 }
 /** Other stages use what these build or download. */

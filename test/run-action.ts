@@ -6,6 +6,8 @@ import { parse } from 'yaml'
 
 export interface ActionRun {
   exitCode: number
+  /** For its post step. */
+  state: Record<string, string>
   outputs: Record<string, string>
   summary: string
 }
@@ -19,20 +21,12 @@ export interface ActionCall {
   directory: string
   /** Command prefix that runs it on another host, or as another user. */
   enter?: readonly string[]
-  signal: AbortSignal
+  signal?: AbortSignal
   onLine: (line: string) => void
 }
 
-/** Runs an action as GitHub's runner does: inputs in the environment, outputs and summary through files. */
-export function runAction({
-  file,
-  inputs,
-  env,
-  directory,
-  enter = [],
-  signal,
-  onLine,
-}: ActionCall): Promise<ActionRun> {
+/** Starts an action as GitHub's runner does: inputs in the environment, outputs and summary through files. */
+export function startAction({ file, inputs, env, directory, enter = [], signal, onLine }: ActionCall) {
   const outputFile = join(directory, 'output')
   const summaryFile = join(directory, 'summary.md')
   const stateFile = join(directory, 'state')
@@ -62,21 +56,25 @@ export function runAction({
     },
   })
   const stop = () => child.kill('SIGTERM')
-  signal.addEventListener('abort', stop, { once: true })
-  if (signal.aborted) stop()
+  signal?.addEventListener('abort', stop, { once: true })
+  if (signal?.aborted) stop()
   for (const stream of [child.stdout, child.stderr]) createInterface({ input: stream }).on('line', onLine)
-  return new Promise((resolve, reject) => {
+  const ended = new Promise<ActionRun>((resolve, reject) => {
     child.on('error', reject)
     child.on('close', (code) => {
-      signal.removeEventListener('abort', stop)
+      signal?.removeEventListener('abort', stop)
       resolve({
         exitCode: code ?? 1,
         outputs: readOutputs(readFileSync(outputFile, 'utf8')),
+        state: readOutputs(readFileSync(stateFile, 'utf8')),
         summary: readFileSync(summaryFile, 'utf8'),
       })
     })
   })
+  return { child, ended }
 }
+
+export const runAction = (call: ActionCall): Promise<ActionRun> => startAction(call).ended
 
 /** The runner passes every input of action.yml. Expressions such as `job.status` are left to the caller. */
 function defaultInputs(file: string): Record<string, string> {

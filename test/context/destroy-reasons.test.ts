@@ -9,7 +9,7 @@ import {
   permitSnapshot,
 } from '../../src/context/destroy.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
-import { recordedCluster } from '../phases/recorded-cluster.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
 const now = Date.parse('2027-01-04T09:00:00Z')
 const image = { id: 'ami-1', state: 'available', expiresAt: now - 1, createdAt: 0, snapshotIds: ['snap-1'] }

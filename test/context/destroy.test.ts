@@ -9,8 +9,8 @@ import {
 } from '../../src/context/destroy.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { removeNode } from '../../src/phases/remove-node.ts'
-import { reason } from '../phases/named.ts'
-import { recordedCluster } from '../phases/recorded-cluster.ts'
+import { reason } from '../phases/removal.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
 // The callers decide first, so no command reaches these guards unless its decision is wrong or out of date.
 

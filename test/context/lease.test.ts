@@ -6,8 +6,8 @@ import { readLeases } from '../../src/platform/aws/leases.ts'
 import { parameterTags } from '../../src/platform/aws/parameters.ts'
 import { type Clock, systemClock } from '../../src/runtime/clock.ts'
 import { describeError } from '../../src/runtime/errors.ts'
-import { recordedCluster } from '../phases/recorded-cluster.ts'
-import { wrapHandlers } from '../phases/wrap-handlers.ts'
+import { wrapHandlers } from '../simulator/account/wrap-handlers.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
 const OPTIONS: WithLeaseOptions = { onBusy: 'fail', timeout: 20, idleSeconds: 600 }
 const run = (id: string) => ({ id, repository: 'acme/shop' })

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals'
 import { ownership } from '../../src/context/ownership.ts'
 import { runPhases } from '../../src/context/phase.ts'
 import { clusterPhases } from '../../src/phases/cluster.ts'
-import { recordedCluster } from '../phases/recorded-cluster.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
 test('user tags are on every created resource, also by later steps', async () => {
   const { contextOf, world } = await recordedCluster({

@@ -1,47 +1,89 @@
-import { expect, test } from '@jest/globals'
-import { cancelAt } from '../../bench/cancel.ts'
-import { callsOfChain, checkTeardown, crashAt } from '../../bench/crash.ts'
-import { runWithFaults } from '../../bench/faulty-run.ts'
-import { mapConcurrently } from '../../bench/map-concurrently.ts'
-import { startRecordedCloud } from '../../bench/recorded-cloud.ts'
-import { addVolume } from '../phases/attachments.ts'
-import { dist } from './cloud.ts'
+import { afterEach, expect, test } from '@jest/globals'
+import { aroundHandlers } from '../simulator/account/wrap-handlers.ts'
+import { startRecordedCloud } from '../simulator/recorded-cloud.ts'
+import { startJob } from './job.ts'
 
-// Samples of `npm run bench -- crash`, `cancel` and `faults`, on the committed bundles.
+// The committed bundles, as real processes with real signals. `npm run bench -- kills` interrupts a simulated process at every call.
 
-const bench = { dist, start: () => startRecordedCloud() }
-const AT_ONCE = 4
+const NAME = { 'cluster-name': 'shop', timeout: '5m' }
+/** Errors that don't help a user: a stack trace, a bug, an error without a message. */
+const MEANINGLESS =
+  /%0A\s+at .+:\d+:\d+|\b(Type|Reference|Syntax|Range)Error\b|\[object \w+\]|\bundefined\b|UnknownError|probably a bug|the local cloud failed/
 
-test('after a kill before or after any call, another run completes the cluster, and teardown leaves nothing', async () => {
-  const calls = (await callsOfChain(bench)).length
-  const cases = [0.1, 0.3, 0.5, 0.8].map((part, at) => ({
-    call: Math.ceil(calls * part),
-    when: at % 2 ? ('before' as const) : ('after' as const),
-  }))
-  const outcomes = await mapConcurrently(cases, AT_ONCE, (one) => crashAt(bench, one))
-  expect(outcomes.flatMap(({ failure }) => failure ?? [])).toEqual([])
-  expect(outcomes.map(({ operation }) => operation)).not.toContain('')
-})
+let close: () => Promise<unknown>
+afterEach(() => close())
 
-test.each(['always', 'never'])(
-  'cancelled in the middle with teardown: %s, nothing is untagged or left',
-  async (teardown) => {
-    expect((await cancelAt(bench, { call: 40, first: 'SIGINT', teardown })).failure).toBeUndefined()
+/** A job, whose step gets a signal when AWS has carried out its nth call. */
+async function start({ call = 0, signal = 'SIGKILL' as NodeJS.Signals, ...options }) {
+  let calls = 0
+  const around = (_, __, work) =>
+    Promise.resolve(work()).finally(() => ++calls === call && job.signal?.(signal))
+  const cloud = await startRecordedCloud((_, handlers) => aroundHandlers(handlers, around), options)
+  const {
+    endpoint: AWS_ENDPOINT_URL,
+    accessKeyId: AWS_ACCESS_KEY_ID,
+    secretAccessKey: AWS_SECRET_ACCESS_KEY,
+  } = cloud
+  const job = startJob({
+    AWS_ENDPOINT_URL,
+    AWS_ACCESS_KEY_ID,
+    AWS_SECRET_ACCESS_KEY,
+    AWS_REGION: 'eu-west-1',
+  })
+  close = () => job.end().finally(cloud.stop)
+  const inputs = { ...NAME, servers: '3', agents: '3', 'api-access': 'none', ...cloud.inputs }
+  return {
+    ...cloud,
+    job,
+    up: (more = {}) => job.uses('cluster', { ...inputs, ...more }),
+    down: () => job.uses('teardown', NAME),
+  }
+}
+
+test.each([15, 45, 75, 110])(
+  'after a kill at call %i another run completes the cluster, and teardown leaves nothing',
+  async (call) => {
+    const { up, down, listResources } = await start({ call })
+    expect((await up()).outputs['verdict']).toBeUndefined()
+    expect(await up()).toMatchObject({
+      exitCode: 0,
+      outputs: { verdict: 'pass', 'kubeconfig-path': expect.any(String) },
+    })
+    expect([(await down()).exitCode, await listResources()]).toEqual([0, []])
   },
 )
 
-test('with random faults a run succeeds or names the cause, and nothing is left', async () => {
-  const runs = await mapConcurrently([1, 2, 3], AT_ONCE, (seed) => runWithFaults(dist, seed))
-  expect(runs.flatMap(({ failure }) => failure ?? [])).toEqual([])
-  expect(runs.flatMap(({ faults }) => faults).length).toBeGreaterThan(20)
+test.each([
+  ['SIGINT', 'always'],
+  ['SIGTERM', 'never'],
+  ['SIGKILL', 'always'],
+])('cancelled with %s and teardown: %s, nothing is untagged or left', async (signal, teardown) => {
+  const { up, down, job, listResources } = await start({ call: 60, signal })
+  expect((await up({ teardown })).log.includes('The run was cancelled')).toBe(signal !== 'SIGKILL')
+  const resources = await listResources()
+  expect(resources).not.toEqual([])
+  expect(resources.filter(({ tags, managed }) => !(managed || tags['rke2-action:cluster']))).toEqual([])
+  expect(await job.post('cancelled')).toMatchObject([{ exitCode: 0 }])
+  if (teardown === 'never') await down()
+  expect(await listResources()).toEqual([])
 })
 
-test('leftovers of a teardown are found', async () => {
-  const cloud = await startRecordedCloud()
-  addVolume(cloud.world, 'vol-0123456789abcdef0', {})
-  try {
-    expect(await checkTeardown(dist, cloud)).toContain('left: volume vol-0123456789abcdef0')
-  } finally {
-    await cloud.stop()
-  }
-})
+test.each([1, 2, 3])(
+  'with the random faults of seed %i a run succeeds or names the cause, and nothing is left',
+  async (seed) => {
+    let faults = 0
+    // AWS's eventual consistency then lasts up to three seconds, which is long enough to affect an action.
+    const { up, down, world, listResources } = await start({ speed: 20, onFault: () => faults++ })
+    world.faults.injectRandom(seed)
+    for (const { exitCode, log } of [await up(), await down()]) {
+      const errors = log.match(/^::error.*/gm)?.join('\n') ?? ''
+      expect([exitCode === 0 || errors !== '', errors]).toEqual([
+        true,
+        expect.not.stringMatching(MEANINGLESS),
+      ])
+    }
+    world.faults.clear()
+    expect([(await down()).exitCode, await listResources()]).toEqual([0, []])
+    expect(faults).toBeGreaterThan(6)
+  },
+)

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { type ActionRun, readOutputs, runAction } from '../run-action.ts'
+import { type ActionRun, readOutputs, startAction } from '../run-action.ts'
 import { dist } from './cloud.ts'
 
 interface Step extends ActionRun {
@@ -18,6 +18,8 @@ export interface Job {
   uses(action: string, inputs: Record<string, string>, cancelAt?: RegExp): Promise<Step>
   /** Is called with each line that a step prints. */
   onLine?: (line: string) => void
+  /** Sends a signal to the step that runs. */
+  signal?: (name: NodeJS.Signals) => void
   /** Runs a program like a `run:` step, with the exported variables only. */
   run(program: string, ...args: string[]): Promise<string>
   /** Runs the post steps in the runner's order. @param status of the job so far: success, failure or cancelled */
@@ -42,7 +44,7 @@ export function startJob(env: Record<string, string>, enter: readonly string[] =
     const cancel = new AbortController()
     const lines: string[] = []
     writeFileSync(exported, '')
-    const result = await runAction({
+    const { child, ended: exited } = startAction({
       file: join(bundles, file),
       inputs,
       directory,
@@ -55,6 +57,8 @@ export function startJob(env: Record<string, string>, enter: readonly string[] =
       env: { ...job.env, ...more, GITHUB_ENV: exported },
       signal: cancel.signal,
     })
+    job.signal = (name) => child.kill(name)
+    const result = await exited
     Object.assign(job.env, readOutputs(readFileSync(exported, 'utf8')))
     return { ...result, log: lines.join('\n') }
   }
@@ -63,8 +67,7 @@ export function startJob(env: Record<string, string>, enter: readonly string[] =
     directory,
     async uses(action, inputs, cancelAt) {
       const step = await start(`${action}/index.js`, inputs, {}, cancelAt)
-      if (existsSync(join(bundles, action, 'post.js')))
-        ended.unshift({ action, inputs, state: readOutputs(readFileSync(join(directory, 'state'), 'utf8')) })
+      if (existsSync(join(bundles, action, 'post.js'))) ended.unshift({ action, inputs, state: step.state })
       return step
     },
     async run(program, ...args) {

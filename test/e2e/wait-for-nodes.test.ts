@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test } from '@jest/globals'
-import { startRecordedCloud } from '../../bench/recorded-cloud.ts'
+import { failing } from '../simulator/nodes/script.ts'
+import { startRecordedCloud } from '../simulator/recorded-cloud.ts'
 import { type Job, startJob } from './job.ts'
 import { livingIn } from './process-tree.ts'
 
@@ -33,8 +34,8 @@ const create = (more: Record<string, string> = {}) =>
 
 /** Until the returned function is called, the checks of the nodes fail. */
 function breakNodes(): () => void {
-  cloud.machines.answers['check-node'] = () => ({ exitCode: 1, stdout: 'the node is broken' })
-  return () => delete cloud.machines.answers['check-node']
+  cloud.amend('check-node', failing('the node is broken'))
+  return () => cloud.amend('check-node', () => ({}))
 }
 
 /** What must be left after every job: no process, no resource. */

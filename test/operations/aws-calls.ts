@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { listExistingResources } from '../../local-cloud/src/world/existing-resources.ts'
 import { deployStack, MAIN, sessionOf } from '../security/stack.ts'
-import { play, type Result } from '../sequences/play.ts'
+import { play, type Result } from '../simulator/play.ts'
 
 export const LINES = {
   up: 'up shop --images ./first.tar --json',

@@ -51,7 +51,7 @@ test('a role without rights for S3 deletes clusters quietly, and warns only if t
   expect([names(), JSON.parse(outputs.residue).buckets]).toEqual([[], undefined])
 })
 
-// npm run bench -- load-kills tries every call.
+// npm run bench -- kills tries every call.
 test.each([
   ['CreateBucket', 'down shop'],
   ['UploadPart', 'sweep'],

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { stopRke2 } from '../sequences/account/machine.ts'
+import { stopRke2 } from '../simulator/nodes/machine.ts'
 import { ONE, running } from './running.ts'
 
 const TWO = '--servers 1 --agents 2 --balancer none'

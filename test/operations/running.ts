@@ -1,5 +1,5 @@
 import { expect } from '@jest/globals'
-import { play } from '../sequences/play.ts'
+import { play } from '../simulator/play.ts'
 
 export const ONE = '--servers 1 --agents 1 --balancer none'
 const DAY = 86_400_000

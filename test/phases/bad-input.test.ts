@@ -17,10 +17,10 @@ import { clientRanges } from '../../src/phases/choose/choose-machines.ts'
 import { findConflictingResources } from '../../src/phases/choose/conflicting-resources.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { findNetwork } from '../../src/platform/aws/network.ts'
-import { describeError } from '../../src/runtime/errors.ts'
 import { flakyServer, OUTAGE } from '../flaky-server.ts'
 import { recordPauses } from '../record-pauses.ts'
-import { recordedCluster } from './recorded-cluster.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { provisionError } from './provision-error.ts'
 
 const STRANGE = 'subnet-0123456789abcdef0'
 
@@ -190,7 +190,7 @@ test.each<[string, Record<string, unknown>, (world: World) => Record<string, unk
 ])('%s: one error that names the input, and nothing is created', async (_, settings, change, expected) => {
   const { world, contextOf, calls } = await recordedCluster(settings)
   const context = contextOf(change(world))
-  const message = describeError(await runPhases([provisionNodes], context).catch((error: unknown) => error))
+  const message = await provisionError(context)
   expect(message).toMatch(expected)
   // Reported once, even if several calls found it.
   expect(message.split('\n→').length).toBeLessThanOrEqual(2)
@@ -222,7 +222,7 @@ test('conflicting resources are reported and not changed', async () => {
   const { world, context, contextOf, calls } = await recordedCluster()
   await addConflicts(context, world)
   calls.clear()
-  const message = describeError(await runPhases([provisionNodes], context).catch((error: unknown) => error))
+  const message = await provisionError(context)
   const sentence = (what: string) =>
     `cluster-name: ${what} exists and does not belong to this cluster. Choose another cluster-name`
   const all = [

@@ -6,8 +6,8 @@ import { runPhases } from '../../src/context/phase.ts'
 import { inputs } from '../../src/decisions/settings/inputs.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { describeError } from '../../src/runtime/errors.ts'
-import { recordedCluster } from './recorded-cluster.ts'
-import { wrapHandlers } from './wrap-handlers.ts'
+import { wrapHandlers } from '../simulator/account/wrap-handlers.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
 async function provisioned(settings: Record<string, unknown>, faults: Record<string, number>) {
   const wanted = Object.keys(settings) as (keyof typeof inputs)[]

@@ -5,7 +5,7 @@ import { chooseVersion } from '../../src/phases/choose/choose-version.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { ensureSecret } from '../../src/platform/aws/parameters.ts'
 import { describeError } from '../../src/runtime/errors.ts'
-import { recordedCluster } from './recorded-cluster.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
 test.each([
   ['v1.35.4+rke2r1', false],

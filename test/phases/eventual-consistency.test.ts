@@ -7,9 +7,8 @@ import { joinServers } from '../../src/phases/join-servers.ts'
 import { settledNodes } from '../../src/phases/nodes/await-ready.ts'
 import { awaitRunning } from '../../src/phases/provision/launch-machines.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
-import type { Clock } from '../../src/runtime/clock.ts'
-import { recordedCluster } from './recorded-cluster.ts'
-import { wrapHandlers } from './wrap-handlers.ts'
+import { wrapHandlers } from '../simulator/account/wrap-handlers.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
 test.each([
   'not-found:AuthorizeSecurityGroupIngress',
@@ -92,7 +91,7 @@ test.each([
 })
 
 test('machines that EC2 lists late are waited for, and join', async () => {
-  const { context, world, machines } = await recordedCluster({ servers: 3, agents: 1 })
+  const { context, world, ran } = await recordedCluster({ servers: 3, agents: 1 })
   await runPhases([provisionNodes], context)
   // An outdated list: one server is missing, another is pending.
   const nodes = await context.nodes()
@@ -101,7 +100,7 @@ test('machines that EC2 lists late are waited for, and join', async () => {
   let asked = 0
   const late = { ...context, nodes: async () => (asked++ % 2 ? nodes : early) }
   await runPhases([bootstrapFirstServer, joinServers, joinAgents], late)
-  expect(machines.ran.filter((line) => /^(start|join)-/.test(line))).toEqual([
+  expect(ran(/^(start|join)-/)).toEqual([
     `start-first-server ${first?.instanceId}`,
     ...others.map(({ instanceId }) => `join-server ${instanceId}`),
     ...nodes.agents.map(({ instanceId }) => `join-agent ${instanceId}`),
@@ -125,7 +124,7 @@ test('a cluster with fewer machines than requested continues with those that exi
   await runPhases([provisionNodes], context)
   const { servers } = await context.nodes()
   const nodes = async () => ({ servers, agents: [] })
-  await expect(settledNodes({ ...context, nodes, clock: hurried() }, ['agent'])).resolves.toMatchObject({
+  await expect(settledNodes({ ...context, nodes }, ['agent'])).resolves.toMatchObject({
     agents: [],
   })
   expect(lines.join('\n')).toContain('all machines: 1 agent')
@@ -141,14 +140,3 @@ test.each([
   await expect(settledNodes(withCounts, ['server', 'agent'])).resolves.toEqual(await context.nodes())
   expect(lines.join('\n')).not.toContain('all machines:')
 })
-
-/** A clock on which waiting takes no time. */
-function hurried(): Clock {
-  let now = Date.now()
-  return {
-    now: () => now,
-    sleep: async (milliseconds) => {
-      now += milliseconds
-    },
-  }
-}

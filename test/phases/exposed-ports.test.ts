@@ -3,9 +3,8 @@ import type { World } from '../../local-cloud/src/world/world.ts'
 import { runPhases } from '../../src/context/phase.ts'
 import { planCluster } from '../../src/operations/plan/plan-cluster.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
-import { teardown } from '../../src/phases/teardown.ts'
-import { reason } from './named.ts'
-import { recordedCluster } from './recorded-cluster.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { tearDown } from './removal.ts'
 
 /** Who may reach a port of a security group. */
 const sourcesOf = (world: World, group: string, port: number) => {
@@ -48,7 +47,6 @@ test('exposed ports reach the agents from their own ranges, and are deleted with
   expect(balancedPorts(world)).toEqual(new Set([80, 6443, 9345, 30_080]))
   expect(world.loadBalancers.size).toBe(1)
 
-  const { aws, clock, log, signal } = context
-  await teardown({ cluster: 'pr-42', aws, clock, log, signal, reason, timeout: 20 })
+  await tearDown(context)
   expect([world.loadBalancers.size, world.targetGroups.size, world.listeners.size]).toEqual([0, 0, 0])
 })

@@ -10,27 +10,15 @@ import { planCluster } from '../../src/operations/plan/plan-cluster.ts'
 import { sweep } from '../../src/operations/sweep/sweep-clusters.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { teardown } from '../../src/phases/teardown.ts'
-import { reason } from './named.ts'
-import { recordedCluster } from './recorded-cluster.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { removalOf, tearDown } from './removal.ts'
 import { assumePolicies, asUser } from './role-session.ts'
 
 const SETTINGS = { servers: 1, agents: 0, ttl: 1, 'iam-path': '/team-a/nodes/' }
 const ARN = 'arn:aws:iam::123456789012'
 
-const removal = ({ aws, clock, log, signal }: Context) => ({
-  cluster: 'pr-42',
-  aws,
-  clock,
-  log,
-  signal,
-  reason,
-  timeout: 20,
-  dryRun: false,
-  run: { id: '1-1', repository: 'acme/shop' },
-})
-
 const later = (context: Context) => ({
-  ...removal(context),
+  ...removalOf(context),
   clock: { ...context.clock, now: () => context.clock.now() + 5 * 3_600_000 },
 })
 
@@ -50,7 +38,7 @@ test('role and profile are created below the path, and a teardown finds them wit
     `${ARN}:instance-profile/team-a/nodes/rke2-pr-42-eu-west-1`,
     `${ARN}:instance-profile/team-a/nodes/rke2-pr-42-euwest1-a`,
   ])
-  const { residue } = await teardown(removal(context))
+  const { residue } = await tearDown(context)
   expect(Object.values(residue).flat()).toEqual([])
   expect([world.roles.size, world.profiles.size]).toEqual([0, 0])
 })
@@ -88,7 +76,7 @@ test('the command in the README adapts the policies to the path', async () => {
   expect((await planCluster(deploy)).rights).toEqual({ policies: ['deploy'], denied: [], unclear: [] })
   await runPhases([provisionNodes], deploy)
   expect([...world.profiles.keys()]).toEqual(['rke2-pr-42-eu-west-1', 'rke2-pr-42-euwest1-a'])
-  await teardown(removal(await as('teardown')))
+  await teardown(removalOf(await as('teardown')))
   expect(world.profiles.size).toBe(0)
   await runPhases([provisionNodes], await as('deploy'))
   expect((await sweep(later(await as('sweep')))).failures).toEqual([])
@@ -99,5 +87,5 @@ test('the command in the README adapts the policies to the path', async () => {
     /iam:(CreateRole|CreateInstanceProfile)/,
   )
   asUser(world)
-  await teardown(removal(context))
+  await tearDown(context)
 })

@@ -6,7 +6,7 @@ import { runPhases } from '../../src/context/phase.ts'
 import { registerTargets } from '../../src/features/load-balancer/platform/target-groups.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { terminateInstances } from '../../src/platform/aws/instances.ts'
-import { recordedCluster } from './recorded-cluster.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
 test('a machine that never registers is replaced, and the others are kept', async () => {
   const { world, context, lines } = await recordedCluster({ servers: 1, agents: 2 })

@@ -5,8 +5,8 @@ import { planCluster } from '../../src/operations/plan/plan-cluster.ts'
 import { headlineOf, obstaclesOf } from '../../src/operations/plan/plan-markdown.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { describeError } from '../../src/runtime/errors.ts'
-import { recordedCluster } from './recorded-cluster.ts'
-import { wrapHandlers } from './wrap-handlers.ts'
+import { wrapHandlers } from '../simulator/account/wrap-handlers.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
 const FREE = { 'server-instance-type': ['m7i-flex.large'], 'agent-instance-type': ['m7i-flex.large'] }
 

@@ -12,10 +12,9 @@ import { runPhases } from '../../src/context/phase.ts'
 import { nodePolicy } from '../../src/decisions/permissions/node-policy.ts'
 import { checkNodeRights } from '../../src/phases/choose/check-node-rights.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
-import { teardown } from '../../src/phases/teardown.ts'
-import { describeError } from '../../src/runtime/errors.ts'
-import { reason } from './named.ts'
-import { recordedCluster } from './recorded-cluster.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { provisionError } from './provision-error.ts'
+import { tearDown } from './removal.ts'
 
 const TRUST =
   '{"Statement":{"Effect":"Allow","Action":"sts:AssumeRole","Principal":{"Service":"ec2.amazonaws.com"}}}'
@@ -35,9 +34,6 @@ async function ownProfile({ aws: { iam } }: Context, policy: string | undefined)
 
 const limit = ({ aws: { iam } }: Context, PolicyDocument: string) =>
   iam.send(new CreatePolicyCommand({ PolicyName: 'limit', PolicyDocument }))
-
-const provisionError = async (context: Context) =>
-  describeError(await runPhases([provisionNodes], context).catch((error: unknown) => error))
 
 const allowing = (...Action: string[]) =>
   JSON.stringify({ Statement: { Effect: 'Allow', Action, Resource: '*' } })
@@ -168,8 +164,7 @@ test('the created role has the boundary and is deleted with the cluster; the bou
     BOUNDARY,
     BOUNDARY,
   ])
-  const { aws, clock, log, signal } = context
-  await teardown({ cluster: 'pr-42', aws, clock, log, signal, reason, timeout: 20 })
+  await tearDown(context)
   expect([world.roles.size, world.policies.size]).toEqual([0, 1])
 })
 
@@ -187,7 +182,6 @@ test('without permission to query IAM the profile is not checked, and a machine 
 test('with a private image without the SSM agent the machines never answer', async () => {
   const { context } = await recordedCluster({ ...SMALL, image: 'ami-0a1b2c3d4e5f60006', timeout: 3 })
   expect(await provisionError(context)).toMatch(/→ .*no SSM agent in the image \(image\)/)
-  const { aws, clock, log, signal } = context
-  const { residue } = await teardown({ cluster: 'pr-42', aws, clock, log, signal, reason, timeout: 20 })
+  const { residue } = await tearDown(context)
   expect(Object.values(residue).flat()).toEqual([])
 })

@@ -4,7 +4,7 @@ import { planCluster } from '../../src/operations/plan/plan-cluster.ts'
 import { estimateCost } from '../../src/phases/plan/estimate-cost.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { describeError } from '../../src/runtime/errors.ts'
-import { recordedCluster } from './recorded-cluster.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
 /** Each machine has 50 GiB besides its root volume of 30. */
 const WITH_DATA_DISKS = 'ami-0a1b2c3d4e5f60007'

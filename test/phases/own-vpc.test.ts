@@ -1,3 +1,4 @@
+import { aroundHandlers } from '../simulator/account/wrap-handlers.ts'
 import { CreateSecurityGroupCommand, RunInstancesCommand } from '@aws-sdk/client-ec2'
 import { CreateLoadBalancerCommand } from '@aws-sdk/client-elastic-load-balancing-v2'
 import { expect, test } from '@jest/globals'
@@ -14,22 +15,11 @@ import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { teardown } from '../../src/phases/teardown.ts'
 import { type Clock, systemClock } from '../../src/runtime/clock.ts'
 import { describeError } from '../../src/runtime/errors.ts'
-import { reason } from './named.ts'
-import { recordedCluster } from './recorded-cluster.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { provisionError } from './provision-error.ts'
+import { removalOf, tearDown } from './removal.ts'
 
 const OWN = { 'create-vpc': true }
-
-const teardownOf = ({ aws, clock, log, run, signal, spec }: Context) => ({
-  cluster: spec.clusterName,
-  aws,
-  clock,
-  log,
-  run,
-  signal,
-  reason,
-  timeout: 20,
-  dryRun: false,
-})
 
 /** The number of resources of each kind, without the default VPC and its resources. */
 const ownResources = ({ network: { vpcs, subnets, gateways, routeTables } }: World) => ({
@@ -56,7 +46,7 @@ test('creates machines in the cluster’s own VPC, in three zones, and deletes a
   const createCalls = [...calls].filter(([name]) => /^(Create|Attach|Associate)/.test(name))
   await runPhases([provisionNodes], contextOf())
   expect([...calls].filter(([name]) => /^(Create|Attach|Associate)/.test(name))).toEqual(createCalls)
-  const { removed, residue } = await teardown(teardownOf(context))
+  const { removed, residue } = await tearDown(context)
   expect(removed).toMatchObject({ VPCs: [expect.anything()], 'internet gateways': [expect.anything()] })
   expect(removed['subnets']).toHaveLength(3)
   expect(Object.values(residue).flat()).toEqual([])
@@ -65,22 +55,12 @@ test('creates machines in the cluster’s own VPC, in three zones, and deletes a
 })
 
 /** The first attempt loses its runner at the n-th call that changes the network, once that call has taken effect. */
-const failingAt =
-  (at: number, changes: string[]) =>
-  (_: World, handlers: Handlers): Handlers => ({
-    ...handlers,
-    ec2: Object.fromEntries(
-      Object.entries(handlers.ec2 ?? {}).map(([operation, handle]) => [
-        operation,
-        async (input: unknown, call: Call) => {
-          const answer = await handle(input, call)
-          if (!/^(Create|Attach|Associate|Modify)/.test(operation)) return answer
-          changes.push(operation)
-          if (changes.length === at) throw new AwsFault('Killed', 'the runner is gone')
-          return answer
-        },
-      ]),
-    ),
+const failingAt = (at: number, changes: string[]) => (_: World, handlers: Handlers) =>
+  aroundHandlers(handlers, async ({ service, operation }, __, work) => {
+    const answer = await work()
+    if (service === 'ec2' && /^(Create|Attach|Associate|Modify)/.test(operation) && changes.push(operation) === at)
+      throw new AwsFault('Killed', 'the runner is gone')
+    return answer
   })
 
 const build = async (context: Context) =>
@@ -113,7 +93,7 @@ test.each(Array.from({ length: CHANGES }, (_, at) => at + 1))(
       true,
       true,
     ])
-    await teardown(teardownOf(context))
+    await tearDown(context)
     expect(ownResources(world)).toEqual(NOTHING)
   },
 )
@@ -130,7 +110,7 @@ test.each(['CreateVpc', 'CreateInternetGateway', 'CreateRouteTable', 'CreateSubn
     const twice = operation === 'CreateVpc' || operation === 'CreateInternetGateway'
     const { vpcs, gateways } = ownResources(world)
     expect(vpcs + gateways).toBe(twice ? 3 : 2)
-    await teardown(teardownOf(context))
+    await tearDown(context)
     expect(ownResources(world)).toEqual(NOTHING)
   },
 )
@@ -160,7 +140,7 @@ test('a sweep deletes the VPC of an expired cluster, and no other', async () => 
   const more = { 'cluster-name': 'pr-43', 'vpc-cidr': '10.50.0.0/16', ttl: 9999 }
   await runPhases([provisionNodes], contextOf(more))
   const now = () => Date.now() + 3_600_000
-  const { failures } = await sweep({ ...teardownOf(context), clock: { ...context.clock, now } })
+  const { failures } = await sweep({ ...removalOf(context), clock: { ...context.clock, now } })
   expect(failures).toEqual([])
   expect([...world.network.vpcs.values()].map(({ cidr }) => cidr)).toEqual(['172.31.0.0/16', '10.50.0.0/16'])
 })
@@ -189,20 +169,11 @@ test('resources of others in the VPC are reported at once with the command that 
       Subnets: subnets.map(({ id }) => id),
     }),
   )
-  // Time passes only where the teardown waits.
-  let now = Date.now()
-  const began = now
-  const clock: Clock = {
-    now: () => now,
-    sleep: async (milliseconds, signal) => {
-      now += milliseconds
-      await systemClock.sleep(5, signal)
-    },
-  }
+  const began = Date.now()
   const failure = describeError(
-    await teardown({ ...teardownOf(context), clock, timeout: 60 }).catch((error: unknown) => error),
+    await tearDown(context, 60).catch((error: unknown) => error),
   )
-  expect(now - began).toBeLessThanOrEqual(60_000)
+  expect(Date.now() - began).toBeLessThanOrEqual(60_000)
   expect(failure).toMatch(new RegExp(`${subnets[0]?.id} \\(held by eni-`))
   const [warning = ''] = lines.filter((line) => line.startsWith('warning'))
   for (const command of [
@@ -222,7 +193,7 @@ test('a cluster alone in its VPC has no dependents, also after an interrupted te
   await runPhases([provisionNodes], context)
   const balancer = await context.balancer()
   await deleteLoadBalancer(context.aws.elb, balancer?.arn ?? '')
-  await teardown(teardownOf(context))
+  await tearDown(context)
   expect(lines.filter((line) => line.startsWith('warning'))).toEqual([])
 })
 
@@ -252,7 +223,7 @@ test('when the VPC quota is reached, one error names the input and the quota, an
   world.quotas.set('L-F678F1CE', 1)
   // With permission to read the quota the error comes before anything is created.
   failCall('GetServiceQuota', () => new AwsFault('AccessDeniedException', 'no'))
-  const message = describeError(await runPhases([provisionNodes], context).catch((error: unknown) => error))
+  const message = await provisionError(context)
   expect(message).toMatch(
     /maximum number of VPCs.*\n→ .*Service Quotas \(vpc, L-F678F1CE\), or use an existing VPC with vpc-id/,
   )
@@ -263,9 +234,7 @@ test('when the VPC quota is reached, one error names the input and the quota, an
 test("an existing cluster can't move to another VPC", async () => {
   const { context, contextOf, world } = await recordedCluster({ servers: 1, agents: 0 })
   await runPhases([provisionNodes], context)
-  const message = describeError(
-    await runPhases([provisionNodes], contextOf(OWN)).catch((error: unknown) => error),
-  )
+  const message = await provisionError(contextOf(OWN))
   expect(message).toMatch(
     /vpc-id: pr-42-server-1 is in vpc-\w+, but the settings ask for a new VPC\n→ Use the same vpc-id/,
   )

@@ -1,3 +1,4 @@
+import { addVolume } from './attachments.ts'
 import { tmpdir } from 'node:os'
 import { Readable } from 'node:stream'
 import { AuthorizeSecurityGroupIngressCommand } from '@aws-sdk/client-ec2'
@@ -39,13 +40,13 @@ import { ssmRunner } from '../../src/platform/nodes/ssm-runner.ts'
 import { type Clock, systemClock } from '../../src/runtime/clock.ts'
 import { checkContextOf } from '../../src/verify/checks/probes/check-context-of.ts'
 import { FOREIGN, withSnapshot } from '../features/backups/recorded-restore.ts'
+import { AGENT_CRASH } from '../simulator/nodes/script.ts'
+import type { recordedCluster } from '../simulator/recorded-cluster.ts'
 import { addBucket } from './add-bucket.ts'
 import { addImage } from './add-image.ts'
 import { createdByController, createdByKubernetes } from './attachments.ts'
 import { makeSubnetsPrivate } from './make-subnets-private.ts'
-import { reason, SMALLER } from './named.ts'
-import { siteOf } from './own-site.ts'
-import type { recordedCluster } from './recorded-cluster.ts'
+import { removalOf, SMALLER } from './removal.ts'
 
 type Cluster = Awaited<ReturnType<typeof recordedCluster>>
 
@@ -110,10 +111,7 @@ async function withLeftovers(cluster: Cluster): Promise<void> {
   await protectServers(contextOf())
   addEndpoint(world)
   addBucket(world, 'pr-42')
-  const volume = { ...{ zone: 'eu-west-1a', sizeGib: 1, type: 'gp3', device: '/dev/sdf', createdAt: 0 } }
-  const rest = { encrypted: true, deleteOnTermination: false, instanceId: undefined }
-  world.volumes.set('vol-0123456789abcdef0', { id: 'vol-0123456789abcdef0', ...volume, ...rest })
-  world.tags.set('vol-0123456789abcdef0', { [tagKeys.cluster]: 'pr-42' })
+  addVolume(world, 'vol-0123456789abcdef0', { [tagKeys.cluster]: 'pr-42' })
 }
 
 /** Balancers of services, each with all that it has, and a disk of a claim. */
@@ -142,17 +140,17 @@ const script = {
 }
 
 /** Asks the balancer and the nodes, gives a script up that a machine doesn't end, cuts its power and gives it back. */
-async function verify({ machines, world }: Cluster, context: Context): Promise<void> {
+async function verify({ scripts, world }: Cluster, context: Context): Promise<void> {
   const checked = checkContextOf(context)
   const { servers } = await checked.nodes()
   await checked.balancer()
   await withStoredSettings(context, { chosen: {}, names: [] })
   // The agent's mark in the list of what carried no more, so each node is asked by itself.
-  machines.answers['long'] = () => ({ exitCode: 0, stdout: '---Output truncated---\n{"text":"end"}' })
+  scripts['long'] = () => Buffer.from('---Output truncated---\n{"text":"end"}')
   await checked.runner.run(script, servers)
   // A machine that falls silent until it has its power back.
-  machines.answers['long'] = () => {
-    throw new Error('silent')
+  scripts['long'] = () => {
+    throw AGENT_CRASH
   }
   const impatient = { ...systemClock, sleep: () => Promise.reject(new Error('nobody waits any more')) }
   const { ssm } = context.aws
@@ -234,17 +232,7 @@ async function access(_: Cluster, { aws, spec, log }: Context): Promise<void> {
   if (!running.length) throw new Error('no server runs')
 }
 
-const teardownOf = ({ aws, clock, log, signal, spec }: Context) => ({
-  cluster: spec.clusterName,
-  aws,
-  clock,
-  log,
-  signal,
-  reason,
-  timeout: spec.timeout,
-  dryRun: false,
-  run: RUN,
-})
+const teardownOf = (context: Context) => removalOf(context, { timeout: context.spec.timeout, run: RUN })
 
 /** As a person does: a tag on one thing of the cluster. */
 async function holdByHand({ world }: Cluster, hours: number): Promise<void> {
@@ -261,14 +249,14 @@ const hoursLater = (clock: Clock, hours: number): Clock => ({
 /** Machines join, one of them twice, and become a cluster. */
 async function ownMachines(cluster: Cluster): Promise<void> {
   const own = { machines: 'own', 'agent-capacity-type': 'on-demand' }
-  const site = siteOf(cluster)
+
   const context = cluster.contextOf(own)
   await runPhases([inviteMachines], context)
-  await site.join('hv-1', 'server')
-  site.turnOff(await site.join('hv-2', 'agent'))
+  await cluster.join('hv-1', 'server')
+  cluster.turnOff(await cluster.join('hv-2', 'agent'))
   // It was reinstalled. The activation has admitted all that it may, so another one takes its place.
   await runPhases([inviteMachines], context)
-  await site.join('hv-2', 'agent')
+  await cluster.join('hv-2', 'agent')
   await runPhases(clusterPhases, context)
 }
 

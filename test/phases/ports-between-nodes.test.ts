@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { runPhases } from '../../src/context/phase.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
-import { recordedCluster } from './recorded-cluster.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
 test('ports between nodes are opened in their security group, on a second run too', async () => {
   const { context, contextOf, world, lines } = await recordedCluster({ servers: 1, agents: 0 })

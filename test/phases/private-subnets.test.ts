@@ -1,30 +1,15 @@
 import { expect, test } from '@jest/globals'
-import type { Context } from '../../src/context/context.ts'
 import { runPhases } from '../../src/context/phase.ts'
 import { planCluster } from '../../src/operations/plan/plan-cluster.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
-import { teardown } from '../../src/phases/teardown.ts'
 import { onlineInstances } from '../../src/platform/aws/managed-nodes.ts'
-import { describeError } from '../../src/runtime/errors.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
 import { makeSubnetsPrivate } from './make-subnets-private.ts'
-import { reason } from './named.ts'
-import { recordedCluster } from './recorded-cluster.ts'
-
-const teardownOf = ({ aws, clock, log, signal, spec }: Context) => ({
-  cluster: spec.clusterName,
-  aws,
-  clock,
-  log,
-  signal,
-  reason,
-  timeout: 20,
-})
+import { provisionError } from './provision-error.ts'
+import { tearDown } from './removal.ts'
 
 const createCalls = (calls: ReadonlyMap<string, number>) =>
   [...calls.keys()].filter((call) => /^(Create|Run|Put|Authorize)/.test(call))
-
-const provisionError = async (context: Context) =>
-  describeError(await runPhases([provisionNodes], context).catch((error: unknown) => error))
 
 const WITH = { servers: 1, agents: 0, 'min-zones': 1, 'create-endpoints': true }
 
@@ -152,7 +137,7 @@ test('create-endpoints creates exactly the endpoints that machines need to answe
   const before = calls.get('CreateVpcEndpoint')
   await runPhases([provisionNodes], contextOf())
   expect(calls.get('CreateVpcEndpoint')).toBe(before)
-  const { removed, residue } = await teardown(teardownOf(context))
+  const { removed, residue } = await tearDown(context)
   expect(removed['VPC endpoints']).toHaveLength(2)
   expect(removed['security groups']).toContain('pr-42-endpoints')
   expect(Object.values(residue).flat()).toEqual([])
@@ -181,7 +166,7 @@ test('a mirror in S3 gets a gateway endpoint, whose routes are deleted with the 
     expect.stringMatching(/^pl-/),
   ])
   expect([...world.network.endpoints.values()].map(({ kind }) => kind)).toContain('Gateway')
-  const { residue } = await teardown(teardownOf(context))
+  const { residue } = await tearDown(context)
   expect(Object.values(residue).flat()).toEqual([])
   expect(routes()).toHaveLength(1)
 })

@@ -1,16 +1,12 @@
 import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../local-cloud/src/wire/service.ts'
-import type { Context } from '../../src/context/context.ts'
 import { runPhases } from '../../src/context/phase.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
-import { describeError } from '../../src/runtime/errors.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
 import { makeSubnetsPrivate } from './make-subnets-private.ts'
-import { recordedCluster } from './recorded-cluster.ts'
+import { provisionError } from './provision-error.ts'
 
 const SMALL = { servers: 1, agents: 1 }
-
-const provisionError = async (context: Context) =>
-  describeError(await runPhases([provisionNodes], context).catch((error: unknown) => error))
 
 // RunInstances is also called with DryRun.
 const createCalls = (calls: ReadonlyMap<string, number>) =>

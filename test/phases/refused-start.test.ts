@@ -3,30 +3,17 @@ import { runPhases } from '../../src/context/phase.ts'
 import { bootstrapFirstServer } from '../../src/phases/bootstrap-first-server.ts'
 import { joinAgents } from '../../src/phases/join-agents.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
-import { recordedCluster } from './recorded-cluster.ts'
-
-const started = (ran: readonly string[]) => ran.filter((line) => /^(install|start|join)-/.test(line))
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
 test('a server whose image was created from a node is reported at once, and nothing starts', async () => {
-  const { context, machines } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, amend, ran } = await recordedCluster({ servers: 1, agents: 0 })
   await runPhases([provisionNodes], context)
-  const serverStatus = {
-    name: 'old',
-    unit: 'activating',
-    restarts: 9,
-    etcd: false,
-    readyz: false,
-    voter: false,
-  }
-  machines.answers['await-server'] = () => ({
-    exitCode: 0,
-    stdout: JSON.stringify({ ...serverStatus, data: true, otherData: true, tail: '', members: [] }),
-  })
+  amend('await-server', () => ({ name: 'old', unit: 'activating', restarts: 9, data: true, otherData: true }))
   await expect(runPhases([bootstrapFirstServer], context)).rejects.toMatchObject({
     message: expect.stringMatching(/^pr-42-server-1: .*has the data of another node/),
     hint: expect.stringContaining('never ran RKE2'),
   })
-  expect(started(machines.ran)).toEqual([])
+  expect(ran(/^(install|start|join)-/)).toEqual([])
 })
 
 test('values that a new cluster can’t have are rejected before anything is created', async () => {
@@ -43,10 +30,10 @@ test('values that a new cluster can’t have are rejected before anything is cre
 })
 
 test('the API server’s policies are on the node before it starts', async () => {
-  const { context, contextOf, machines } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, contextOf, sent } = await recordedCluster({ servers: 1, agents: 0 })
   await runPhases([provisionNodes], context)
   await runPhases([bootstrapFirstServer], contextOf({ 'pod-security': 'baseline' }))
-  const order = machines.ran.map((line) => line.split(' ')[0])
+  const order = sent.map(({ name }) => name)
   expect(order.indexOf('write-policies')).toBeGreaterThan(0)
   expect(order.indexOf('write-policies')).toBeLessThan(order.indexOf('start-first-server'))
 })

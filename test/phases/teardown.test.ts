@@ -18,20 +18,15 @@ import {
 import { CreateActivationCommand } from '@aws-sdk/client-ssm'
 import { expect, test } from '@jest/globals'
 import { AwsFault, type Handler } from '../../local-cloud/src/wire/service.ts'
-import type { Context } from '../../src/context/context.ts'
 import { registerTargets } from '../../src/features/load-balancer/platform/target-groups.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
-import { teardown } from '../../src/phases/teardown.ts'
 import { terminateInstances } from '../../src/platform/aws/instances.ts'
 import { describeError } from '../../src/runtime/errors.ts'
 import type { Log } from '../../src/runtime/log.ts'
+import { wrapHandlers } from '../simulator/account/wrap-handlers.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
 import { addHybridNode, addVolume, createdByController, createdByKubernetes } from './attachments.ts'
-import { reason } from './named.ts'
-import { recordedCluster } from './recorded-cluster.ts'
-import { wrapHandlers } from './wrap-handlers.ts'
-
-const tearDown = ({ aws, clock, log, signal, spec }: Context, timeout = 20) =>
-  teardown({ cluster: spec.clusterName, aws, clock, log, signal, reason, timeout })
+import { tearDown } from './removal.ts'
 
 const OWNED = [{ Key: 'kubernetes.io/cluster/pr-42', Value: 'owned' }]
 const OURS = [{ Key: 'rke2-action:cluster', Value: 'pr-42' }]

@@ -13,8 +13,8 @@ import { systemClock } from '../../src/runtime/clock.ts'
 import { describeError } from '../../src/runtime/errors.ts'
 import { silentLog } from '../../src/runtime/log.ts'
 import { answering } from '../platform/aws/model/answering.ts'
-import { recordedCluster } from './recorded-cluster.ts'
-import { skipWaits } from './skip-waits.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { skipWaits } from '../simulator/skip-waits.ts'
 
 // All times are those of the virtual clock. The timeout is 20 s, and a last probe has 15 s.
 

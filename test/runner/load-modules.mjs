@@ -10,11 +10,11 @@ const JEST_GLOBALS = `data:text/javascript,export const { ${GLOBALS} } = globalT
 
 const inRepository = (path) => new URL(`../../${path}`, import.meta.url).href
 const TESTS = ['test/', 'local-cloud/test/'].map(inRepository)
-/** It bundles the program, and has no hooks. */
-const SHARED = inRepository('test/sequences/process/')
+/** These parts of the simulator register no hooks. One of them bundles the program, which takes a second. */
+const SHARED = /\/test\/simulator\/((process|nodes|account)\/|virtual-time|direct-calls|observe)/
 
 /** Helpers of tests are loaded again for each file, because they register hooks such as `afterEach` when they load. */
-const isPerFile = (url) => TESTS.some((folder) => url.startsWith(folder)) && !url.startsWith(SHARED)
+const isPerFile = (url) => TESTS.some((folder) => url.startsWith(folder)) && !SHARED.test(url)
 
 export async function resolve(specifier, context, next) {
   const [, testFile] = context.parentURL?.split('?for=') ?? []

@@ -5,8 +5,8 @@ import type { World } from '../../local-cloud/src/world/world.ts'
 import { runPhases } from '../../src/context/phase.ts'
 import { inviteMachines } from '../../src/features/own-machines/phases/invite-machines.ts'
 import { ONE, start } from '../operations/running.ts'
-import { recordedSite } from '../phases/recorded-site.ts'
-import { refusalOf } from '../sequences/account/node-role.ts'
+import { refusalOf } from '../simulator/account/node-role.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
 // The rows "a pod", "an agent" and "a server" of SECURITY.md.
 
@@ -134,7 +134,8 @@ describe('in a cluster with a key, backups, volumes and load balancers', () => {
 })
 
 test('of your own machines, only a server reads the servers’ token or a script that joins', async () => {
-  const { context, join, world } = await recordedSite({
+  const { context, join, world } = await recordedCluster({
+    machines: 'own',
     ...{ servers: 1, agents: 1, balancer: 'nginx', 'balancer-address': '192.168.10.5' },
     'kms-key': KEY,
   })
@@ -154,7 +155,12 @@ test('of your own machines, only a server reads the servers’ token or a script
 })
 
 test('an invitation that gives agents the role of the servers, as in earlier releases, is replaced', async () => {
-  const { context, world } = await recordedSite({ servers: 1, agents: 1, balancer: 'none' })
+  const { context, world } = await recordedCluster({
+    machines: 'own',
+    servers: 1,
+    agents: 1,
+    balancer: 'none',
+  })
   await runPhases([inviteMachines], context)
   const ofServers = 'rke2-pr-42-eu-west-1'
   for (const [id, activation] of world.activations)

@@ -8,9 +8,9 @@ import { type Permission, POLICY_ROLES, type PolicyRole } from '../../src/decisi
 import { rolePolicy } from '../../src/decisions/permissions/role-policy.ts'
 import { describeError } from '../../src/runtime/errors.ts'
 import { flows } from '../phases/policy-flows.ts'
-import { recordedCluster } from '../phases/recorded-cluster.ts'
 import { assumePolicies, asUser, permissionsOf } from '../phases/role-session.ts'
-import { wrapHandlers } from '../phases/wrap-handlers.ts'
+import { wrapHandlers } from '../simulator/account/wrap-handlers.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
 /** Small clusters are enough, as permissions don't depend on the number of machines. The sweep needs an expired one. */
 const SETTINGS = { servers: 1, agents: 1, ttl: 1, timeout: 600, 'agent-capacity-type': 'spot' }

@@ -5,7 +5,7 @@ import { expect, test } from '@jest/globals'
 import { dockerFiles, imageOf, writeArchive } from '../features/container-images/make-archive.ts'
 import { ONE } from '../operations/running.ts'
 import { flows } from '../phases/policy-flows.ts'
-import { recordedCluster } from '../phases/recorded-cluster.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
 import { createRole, deployStack, keyOf, MAIN, PULL_REQUEST, sessionOf } from './stack.ts'
 import { withStack } from './with-stack.ts'
 

@@ -1,4 +1,8 @@
-import { lineOf, parseLine } from './command-line.ts'
+import { lineOf, parseLine } from '../simulator/command-line.ts'
+import { observe, type Seen } from '../simulator/observe.ts'
+import { isChange, type Play, play, type Result } from '../simulator/play.ts'
+import type { Program } from '../simulator/process/load-program.ts'
+import { CONFIG_FILE, writeConfig } from '../simulator/user-files.ts'
 import { adviceIn, adviceWorks } from './invariants/advice-works.ts'
 import { allListed } from './invariants/all-listed.ts'
 import { asPlanned, dryRunOf } from './invariants/as-planned.ts'
@@ -19,12 +23,8 @@ import {
   type Violation,
 } from './invariants/turn.ts'
 import { CRASH, workDone } from './invariants/work-done.ts'
-import { observe, type Seen } from './observe.ts'
-import { isChange, type Play, play, type Result } from './play.ts'
-import type { Program } from './process/load-program.ts'
 import { loadRelease, RECORDED } from './releases.ts'
 import { type Command, LAST_ADVICE, type Sequence, type Step } from './sequence.ts'
-import { CONFIG_FILE, writeConfig } from './user-files.ts'
 
 export interface Outcome {
   /** What the user has done, a line for each step. */
@@ -241,7 +241,7 @@ const withoutProtect = (step: Step): Step =>
 export async function checkSequence({ from, steps }: Sequence, program?: Program): Promise<Outcome> {
   if (!features.has(program)) features.set(program, play({ program }).then(featuresOf))
   const { canProtect, withDryRun = [] } = (await features.get(program)) ?? {}
-  const user = await play({ program, from })
+  const user = await play({ program, from, sendsChanges: true })
   const outcome = { transcript: [], violations: [], covered: new Set<string>(), text: '' }
   const session: Session = {
     ...outcome,

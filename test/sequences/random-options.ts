@@ -1,5 +1,5 @@
 import fc, { type Arbitrary } from 'fast-check'
-import { BUILDS } from './user-files.ts'
+import { BUILDS } from '../simulator/user-files.ts'
 
 export type Options = Record<string, string>
 

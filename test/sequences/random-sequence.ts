@@ -1,9 +1,9 @@
 import fc, { type Arbitrary } from 'fast-check'
-import { lineOf, parseLine } from './command-line.ts'
+import { lineOf, parseLine } from '../simulator/command-line.ts'
+import { BUILDS, CONFIG_FILE } from '../simulator/user-files.ts'
 import { type Options, options } from './random-options.ts'
 import { RECORDED } from './releases.ts'
 import { type Command, LAST_ADVICE, type Sequence, type Step } from './sequence.ts'
-import { BUILDS, CONFIG_FILE } from './user-files.ts'
 
 const ACTIONS = {
   load: 'load-images',

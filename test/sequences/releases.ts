@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { writeRecording } from './account/recording.ts'
-import { play } from './play.ts'
-import { loadProgram, type Program } from './process/load-program.ts'
+import { writeRecording } from '../simulator/account/recording.ts'
+import { play } from '../simulator/play.ts'
+import { loadProgram, type Program } from '../simulator/process/load-program.ts'
 
 const CLUSTERS = {
   small:

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
+import type { Program } from '../simulator/process/load-program.ts'
 import { checkSequence, type Outcome } from './check-sequence.ts'
-import type { Program } from './process/load-program.ts'
 import { randomSequence } from './random-sequence.ts'
 import type { Sequence } from './sequence.ts'
 

@@ -1,5 +1,5 @@
-import type { OwnMachine } from './account/site.ts'
-import type { Interrupt } from './play.ts'
+import type { OwnMachine } from '../simulator/account/site.ts'
+import type { Interrupt } from '../simulator/play.ts'
 
 export interface Command {
   readonly line: string

@@ -9,7 +9,8 @@ import { finishVerification } from '../../src/verify/finish-verification.ts'
 import { VERIFICATION_STATE } from '../../src/verify/start-verification.ts'
 import { createFiles, logOf, writeOutcome, writeProcess } from '../../src/verify/verification-files.ts'
 import { stepKit } from '../operations/step-kit.ts'
-import { recordedCluster } from '../phases/recorded-cluster.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { hurriedClock } from '../simulator/virtual-time.ts'
 
 let tempDirectory = ''
 beforeEach(async () => {
@@ -33,13 +34,7 @@ async function postStep() {
   const directory = await createFiles(REQUEST, tempDirectory)
   const { kit } = stepKit()
   kit.state.save(VERIFICATION_STATE, directory)
-  let now = 0
-  const clock = {
-    now: () => now,
-    async sleep(ms: number) {
-      now += ms
-    },
-  }
+  const clock = hurriedClock(0)
   return { directory, finish: () => finishVerification({ ...kit, clock, tempDirectory }) }
 }
 

@@ -1,16 +1,16 @@
 import { expect, test } from '@jest/globals'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { measureStartup, withStartup } from '../../src/verify/measure-startup.ts'
-import { recordedCluster } from '../phases/recorded-cluster.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
 import { SAMPLE } from './report/sample.ts'
 
 test('only a run that starts machines measures how long they took', async () => {
-  const { context, machines } = await recordedCluster({ servers: 1, agents: 1 })
+  const { context, scripts, sent, ran } = await recordedCluster({ servers: 1, agents: 1 })
   const began = context.clock.now()
   await provisionNodes.run(context)
   // This image had RKE2 an hour ago.
   const times = { booted: began / 1000 + 20, downloaded: began / 1000 - 3600, ready: began / 1000 + 90.04 }
-  machines.answers['start-times'] = () => ({ exitCode: 0, stdout: `${JSON.stringify(times)}\n` })
+  scripts['start-times'] = () => times
   const measured = await measureStartup(context, began)
   const steps = { launched: expect.any(Number), booted: 20, ready: 90 }
   expect(measured).toEqual({
@@ -21,9 +21,9 @@ test('only a run that starts machines measures how long they took', async () => 
       { name: 'pr-42-agent-1', ...steps },
     ],
   })
-  machines.ran.length = 0
+  sent.length = 0
   expect(await measureStartup(context, began + 60_000)).toBeUndefined()
-  expect(machines.ran).toEqual([])
+  expect(ran()).toEqual([])
 })
 
 test('the report tells when the load balancer worked, and is the same without times', () => {

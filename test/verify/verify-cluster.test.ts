@@ -17,8 +17,9 @@ import { conclusionOf } from '../../src/verify/report/conclusion.ts'
 import type { Report } from '../../src/verify/report/report.ts'
 import { reportSchema } from '../../src/verify/report/report.ts'
 import { type VerifyOptions, verifyWith } from '../../src/verify/verify-cluster.ts'
+import type { Reply } from '../simulator/nodes/running-nodes.ts'
 import { aCluster, aNode } from './checks/a-cluster.ts'
-import { aContext, healthy, type Reply } from './checks/a-context.ts'
+import { aContext, healthy } from './checks/a-context.ts'
 
 const OPTIONS: VerifyOptions = {
   checks: [],

@@ -5,7 +5,7 @@ import { afterAll, expect, test } from '@jest/globals'
 import { asStep } from '../../../src/entry/actions/run-step.ts'
 import { provisionNodes } from '../../../src/operations/single-phase/definition.ts'
 import { stepKit } from '../../operations/step-kit.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'unnamed-'))
 afterAll(() => rmSync(root, { recursive: true }))

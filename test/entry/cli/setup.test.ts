@@ -13,8 +13,8 @@ import { setupNames } from '../../../src/decisions/setup/repository.ts'
 import { runSetup } from '../../../src/entry/cli/run-setup.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { describeError } from '../../../src/runtime/errors.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
 import { createRole, deployStack, earlierTemplate } from '../../security/stack.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const EARLIER = earlierTemplate()
 const { stack, mainRole, pullRequestRole } = setupNames({ path: 'acme/shop' })

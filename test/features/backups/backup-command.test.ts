@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { running, start } from '../../operations/running.ts'
-import { scriptFailure } from '../../sequences/account/script.ts'
+import { scriptFailure } from '../../simulator/nodes/script.ts'
 
 const ALONE = '--servers 1 --agents 0 --balancer none'
 const taken = ({ calls }) => calls.filter((call) => call === 'SendCommand take-backup').length

@@ -1,4 +1,4 @@
-import type { recordedCluster } from '../../phases/recorded-cluster.ts'
+import type { recordedCluster } from '../../simulator/recorded-cluster.ts'
 import { rke2Snapshot } from './made-snapshot.ts'
 import { createBucket } from './test-bucket.ts'
 
@@ -12,12 +12,14 @@ export const FOREIGN = {
 /** A bucket in another region with a snapshot that RKE2 itself took, and machines that restore it. */
 export async function withSnapshot({
   world,
-  machines,
+  scripts,
   endpoint,
 }: Awaited<ReturnType<typeof recordedCluster>>) {
   const bucket = await createBucket({ endpoint, ...world.userKey }, 'acme', 'us-west-2')
   await bucket.put(SNAPSHOT, rke2Snapshot('example'))
-  for (const script of ['fetch-snapshot', 'restore-snapshot', 'adopt-restored', 'install-backup'])
-    machines.answers[script] = () => ({ exitCode: 0, stdout: '{"present":false}' })
+  for (const script of ['fetch-snapshot', 'adopt-restored', 'install-backup'])
+    scripts[script] = () => ({ present: false })
+  // A snapshot of RKE2 itself has no simulated datastore, so the server starts an empty one.
+  scripts['restore-snapshot'] = scripts['start-first-server']
   return bucket
 }

@@ -9,7 +9,8 @@ import { startPhases } from '../../../src/operations/up/up.ts'
 import { checkUnfinished } from '../../../src/phases/unfinished.ts'
 import { readSecret } from '../../../src/platform/aws/parameters.ts'
 import { describeError } from '../../../src/runtime/errors.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { scriptFailure } from '../../simulator/nodes/script.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 import { rke2Snapshot, snapshotOf } from './made-snapshot.ts'
 import { FOREIGN, SNAPSHOT, withSnapshot } from './recorded-restore.ts'
 
@@ -49,12 +50,13 @@ test('what can’t be restored is refused with its reason, and nothing is create
 
 test('a restore closes the network first, and after a failure only continues with its own snapshot', async () => {
   const cluster = await recordedCluster()
-  const { world, machines } = cluster
+  const { world } = cluster
   const bucket = await withSnapshot(cluster)
-  machines.answers['restore-snapshot'] = () => ({
-    exitCode: 1,
-    stdout: `internet: ${[...world.instances.values()].map((one) => reachesInternet(world, one))}`,
-  })
+  cluster.scripts['restore-snapshot'] = () => {
+    throw scriptFailure(
+      `internet: ${[...world.instances.values()].map((one) => reachesInternet(world, one))}`,
+    )
+  }
   const { context, restore } = await cluster.restoreRun({ ...FOREIGN, servers: 1, balancer: 'none' })
   await expect(runPhases(restore ? startPhases({ restore }) : [], context)).rejects.toThrow(
     /internet: false$/,

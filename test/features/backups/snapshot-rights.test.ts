@@ -3,8 +3,7 @@ import { runPhases } from '../../../src/context/phase.ts'
 import { checkSnapshotRights } from '../../../src/features/backups/phases/check-snapshot-rights.ts'
 import { inviteMachines } from '../../../src/features/own-machines/phases/invite-machines.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
-import { recordedSite } from '../../phases/recorded-site.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const BACKUPS = { 'rke2-server-config': { 'etcd-s3': true, 'etcd-s3-bucket': 'shop' } }
 
@@ -28,7 +27,7 @@ test('the role that a run creates for these settings may use it', async () => {
 })
 
 test('so may the role of own machines, if the invitation has these settings', async () => {
-  const { context, contextOf, lines } = await recordedSite({ servers: 1, agents: 0 })
+  const { context, contextOf, lines } = await recordedCluster({ machines: 'own', servers: 1, agents: 0 })
   const own = contextOf({ machines: 'own', servers: 1, agents: 0, ...BACKUPS })
   await runPhases([inviteMachines], context)
   await checkSnapshotRights(own)

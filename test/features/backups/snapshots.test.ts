@@ -2,8 +2,9 @@ import { expect, test } from '@jest/globals'
 import { evaluateSnapshots, snapshots } from '../../../src/features/backups/verify/snapshots.ts'
 import { gatherFacts } from '../../../src/verify/checks/probes/facts.ts'
 import type { ServerProbe } from '../../../src/verify/checks/probes/server-script.ts'
+import { noSnapshots } from '../../simulator/nodes/check-scripts.ts'
 import { aNode } from '../../verify/checks/a-cluster.ts'
-import { aContext, healthy, noSnapshots } from '../../verify/checks/a-context.ts'
+import { aContext, healthy } from '../../verify/checks/a-context.ts'
 
 const HOUR = 3600
 const server = (index: number, change: Partial<ServerProbe['snapshots']> = {}) => ({

@@ -2,13 +2,13 @@ import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../../local-cloud/src/wire/service.ts'
 import { confirmExpiry, withExpiryExtended } from '../../../src/features/expiry/phases/ensure-expiry.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const denied = () => new AwsFault('UnauthorizedOperation', 'not authorized')
 
 async function provisioned() {
   const cluster = await recordedCluster({ servers: 1, agents: 0, balancer: 'none', ttl: 20 })
-  cluster.machines.answers['move-expiry'] = () => ({ exitCode: 0, stdout: '{"moved":true}\n' })
+
   await provisionNodes.run(cluster.context)
   return cluster
 }

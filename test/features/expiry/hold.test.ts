@@ -12,8 +12,9 @@ import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { teardown } from '../../../src/phases/teardown.ts'
 import { teardownUnlessKept } from '../../../src/phases/teardown-unless-kept.ts'
 import { terminateInstances } from '../../../src/platform/aws/instances.ts'
-import { reason } from '../../phases/named.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { reason, removalOf } from '../../phases/removal.ts'
+import { failing } from '../../simulator/nodes/script.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const withHold = (context, work) => runSteps([work, ...holdOnFailure(context)])
 const fails = () => Promise.reject(new Error('the work failed'))
@@ -30,10 +31,7 @@ const times = ({ tags }: World) => [
 async function provisioned(more: Record<string, unknown>) {
   const setUp = await recordedCluster({ servers: 1, agents: 1, ttl: 60, ...more })
   const moved: string[] = []
-  setUp.machines.answers['move-expiry'] = (command) => {
-    moved.push(command.instanceId)
-    return { exitCode: 0, stdout: '{"moved":true}\n' }
-  }
+  setUp.amend('move-expiry', ({ machine }) => void moved.push(machine.instanceId))
   await provisionNodes.run(setUp.context)
   return { ...setUp, moved }
 }
@@ -71,8 +69,8 @@ test('a later expiry is kept', async () => {
 })
 
 test('a machine that does not answer is reported, and does not stop the others', async () => {
-  const { context, lines, machines } = await provisioned({ 'hold-on-failure': 7200 })
-  machines.answers['move-expiry'] = () => ({ exitCode: 1, stdout: 'no space left on device' })
+  const { context, lines, scripts } = await provisioned({ 'hold-on-failure': 7200 })
+  scripts['move-expiry'] = failing('no space left on device')
   await expect(withHold(context, fails)).rejects.toThrow('the work failed')
   expect(lines.join('\n')).toContain(
     'pr-42-server-1, pr-42-agent-1 did not respond, and will shut down at the previous expiry',
@@ -135,18 +133,7 @@ test('after a failure, resources that are free of charge are no warning', async 
 
 test('a hold stops this runâ€™s own teardown, and no other', async () => {
   const { context, lines } = await provisioned({ 'hold-on-failure': 7200 })
-  const { aws, clock, log, signal } = context
-  const as = (id: string) => ({
-    cluster: 'pr-42',
-    aws,
-    clock,
-    log,
-    signal,
-    reason,
-    timeout: 20,
-    onlyOwn: false,
-    run: { id, repository: 'acme/shop' },
-  })
+  const as = (id: string) => removalOf(context, { onlyOwn: false, run: { id, repository: 'acme/shop' } })
   await expect(withHold({ ...context, run: as('42-1').run }, fails)).rejects.toThrow('the work failed')
   const kept = await teardownUnlessKept(as('42-1'))
   expect(kept.residue['instances']).toHaveLength(2)
@@ -161,9 +148,9 @@ test('a hold lasts as long as hold-on-failure says, not as long as the clusterâ€
   const { context, lines } = await provisioned({ ttl: 7200, 'hold-on-failure': 3600 })
   const run = { id: '42-1', repository: 'acme/shop' }
   await expect(withHold({ ...context, run }, fails)).rejects.toThrow('the work failed')
-  const { aws, log, signal } = context
+  
   const clock = { ...context.clock, now: () => Date.now() + 3700_000 }
-  const late = { ...{ cluster: 'pr-42', aws, clock, log, signal, reason, timeout: 20, onlyOwn: false }, run }
+  const late = removalOf(context, { clock, onlyOwn: false, run })
   expect((await teardownUnlessKept(late)).residue['instances']).toEqual([])
   expect(lines.join('\n')).not.toContain('hold-on-failure of this run keeps it')
 })
@@ -176,8 +163,7 @@ test.each([
   const runOf = (id: string) => ({ id, repository: 'acme/shop' })
   await expect(withHold({ ...context, run: runOf('42-1') }, fails)).rejects.toThrow('the work failed')
   await withHold({ ...context, run: runOf(id) }, async () => {})
-  const { aws, clock, log, signal } = context
-  const own = { cluster: 'pr-42', aws, clock, log, signal, reason, timeout: 20, onlyOwn: false }
+  const own = removalOf(context, { onlyOwn: false })
   const { residue } = await teardownUnlessKept({ ...own, run: runOf('42-1') })
   expect(residue['instances']).toHaveLength(left)
 })
@@ -191,18 +177,7 @@ test('a success without an earlier hold changes no tags', async () => {
 
 test('a failed search for a hold is reported, and does not stop the deletion of machines', async () => {
   const { context, world, lines, failCall } = await provisioned({ 'hold-on-failure': 7200 })
-  const { aws, clock, log, signal } = context
-  const as = (id: string) => ({
-    cluster: 'pr-42',
-    aws,
-    clock,
-    log,
-    signal,
-    reason,
-    timeout: 20,
-    onlyOwn: false,
-    run: { id, repository: 'acme/shop' },
-  })
+  const as = (id: string) => removalOf(context, { onlyOwn: false, run: { id, repository: 'acme/shop' } })
   await expect(withHold({ ...context, run: as('42-1').run }, fails)).rejects.toThrow('the work failed')
   failCall(
     'DescribeActivations',
@@ -220,8 +195,7 @@ test.each([
   ['acme/shop', true],
 ])('a teardown by a run of repository %s checks for a hold first: %s', async (repository, looks) => {
   const { context, calls } = await recordedCluster()
-  const { aws, clock, log, signal } = context
-  const own = { cluster: 'pr-42', aws, clock, log, signal, reason, timeout: 20, onlyOwn: false }
+  const own = removalOf(context, { onlyOwn: false })
   const callsOf = async (work: Promise<unknown>) => {
     calls.clear()
     await work

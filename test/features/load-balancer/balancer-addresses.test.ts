@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals'
 import { runPhases } from '../../../src/context/phase.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { checkContextOf } from '../../../src/verify/checks/probes/check-context-of.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const SMALL = { servers: 1, agents: 0 }
 

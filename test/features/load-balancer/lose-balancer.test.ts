@@ -1,7 +1,8 @@
 import { expect, test } from '@jest/globals'
 import type { BalancerSide } from '../../../src/features/load-balancer/platform/balancer.ts'
 import { loseBalancer } from '../../../src/features/load-balancer/verify/lose-balancer.ts'
-import { aContext, healthy, type Reply } from '../../verify/checks/a-context.ts'
+import type { Reply } from '../../simulator/nodes/running-nodes.ts'
+import { aContext, healthy } from '../../verify/checks/a-context.ts'
 
 const side = (name: string, active: boolean, more: object = {}): BalancerSide => ({
   name,

@@ -1,5 +1,4 @@
 import { expect, test } from '@jest/globals'
-import type { Context } from '../../../src/context/context.ts'
 import { runPhases } from '../../../src/context/phase.ts'
 import { BALANCED_PORTS } from '../../../src/decisions/network/port-matrix.ts'
 import type { ClusterNode } from '../../../src/decisions/state/nodes.ts'
@@ -11,10 +10,8 @@ import {
 import { deregisterTargets } from '../../../src/features/load-balancer/platform/target-groups.ts'
 import { inviteMachines } from '../../../src/features/own-machines/phases/invite-machines.ts'
 import { clusterPhases } from '../../../src/phases/cluster.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
-import { recordedSite } from '../../phases/recorded-site.ts'
-
-const json = (value: unknown) => ({ exitCode: 0, stdout: `${JSON.stringify(value)}\n` })
+import { startRke2, stopRke2 } from '../../simulator/nodes/machine.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 /** A running cluster whose targets are all healthy. */
 async function running(settings: Record<string, unknown> = {}) {
@@ -36,9 +33,9 @@ const HEALTHY = ['6443 healthy', '9345 healthy']
 const fails = () => Promise.reject(new Error('RKE2 does not start'))
 
 test('a server restarts only when no port and no new connection reaches it, and is healthy afterwards', async () => {
-  const { context, machines, server, targetsOf } = await running({ expose: [80] })
+  const { context, scripts, server, targetsOf } = await running({ expose: [80] })
   const reached = [true, true, false]
-  machines.answers['check-traffic'] = () => json({ reached: reached.shift() })
+  scripts['check-traffic'] = () => ({ reached: reached.shift() })
   const seen: unknown[] = []
   await withoutTraffic(context, server, async () => void seen.push(await targetsOf(server), reached.length))
   expect(seen).toEqual([[], 0])
@@ -56,12 +53,12 @@ test('the last healthy target stays in', async () => {
 })
 
 test('after a failure a server is put back only once its API is ready', async () => {
-  const { context, lines, machines, server, targetsOf } = await running()
+  const { context, lines, fleet, server, targetsOf } = await running()
   await expect(withoutTraffic(context, server, fails)).rejects.toThrow('RKE2 does not start')
   expect(await targetsOf(server)).toHaveLength(2)
 
   const breaks = () => {
-    machines.started.delete(server.instanceId)
+    stopRke2(fleet.machines[server.instanceId])
     return fails()
   }
   await expect(withoutTraffic(context, server, breaks)).rejects.toThrow('RKE2 does not start')
@@ -69,7 +66,7 @@ test('after a failure a server is put back only once its API is ready', async ()
   await returnToBalancer(context)
   expect(await targetsOf(server)).toEqual([])
 
-  machines.started.add(server.instanceId)
+  startRke2(fleet.machines[server.instanceId])
   await returnToBalancer(context)
   expect(await targetsOf(server)).toEqual(HEALTHY)
 })
@@ -82,21 +79,10 @@ test('an endpoint of the user’s own is named, and the server restarts', async 
 
 test('both machines of a pair leave a server out, and get it back after a failure that left it out', async () => {
   const settings = { servers: 3, agents: 0, topology: 'datacenter', 'balancer-address': '192.168.10.5' }
-  const site = await recordedSite(settings)
-  const { machines } = site
-  const upstreams = new Map<string, string[]>()
-  const context: Context = {
-    ...site.context,
-    runner: {
-      run(script, nodes) {
-        if (script.name === 'configure-balancer')
-          upstreams.set(nodes[0].instanceId, script.settings['NGINX_CONFIG'].match(/[\d.]+(?=:6443)/g))
-        return site.context.runner.run(script, nodes)
-      },
-    },
-  }
-  machines.answers['check-side'] = ({ instanceId }) =>
-    json({ nginx: true, keepalived: true, active: true, servers: upstreams.get(instanceId) })
+  const site = await recordedCluster({ machines: 'own', ...settings })
+  const { context, fleet } = site
+  const upstreams = () =>
+    Object.values(fleet.machines).flatMap(({ disk }) => (disk.balancer ? [disk.balancer.servers] : []))
   await runPhases([inviteMachines], context)
   for (const at of [1, 2, 3, 4, 5]) await site.join(`hv-${at}`, at <= 3 ? 'server' : 'balancer')
   await runPhases(clusterPhases, context)
@@ -105,17 +91,17 @@ test('both machines of a pair leave a server out, and get it back after a failur
   const all = servers.map(({ privateIp }) => privateIp)
 
   const seen: unknown[] = []
-  await withoutTraffic(context, server, async () => void seen.push(...upstreams.values()))
+  await withoutTraffic(context, server, async () => void seen.push(...upstreams()))
   expect(seen).toEqual([all.slice(1), all.slice(1)])
-  expect([...upstreams.values()]).toEqual([all, all])
+  expect(upstreams()).toEqual([all, all])
 
   const breaks = () => {
-    machines.started.delete(server.instanceId)
+    stopRke2(fleet.machines[server.instanceId])
     return fails()
   }
   await expect(withoutTraffic(context, server, breaks)).rejects.toThrow('RKE2 does not start')
-  expect([...upstreams.values()]).toEqual([all.slice(1), all.slice(1)])
-  machines.started.add(server.instanceId)
+  expect(upstreams()).toEqual([all.slice(1), all.slice(1)])
+  startRke2(fleet.machines[server.instanceId])
   await returnToBalancer(context)
-  expect([...upstreams.values()]).toEqual([all, all])
+  expect(upstreams()).toEqual([all, all])
 })

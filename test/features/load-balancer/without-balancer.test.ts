@@ -4,7 +4,7 @@ import { clusterSpec } from '../../../src/decisions/settings/spec.ts'
 import { planCluster } from '../../../src/operations/plan/plan-cluster.ts'
 import { clusterPhases } from '../../../src/phases/cluster.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const ONE = { servers: 1, agents: 0, balancer: 'none' }
 

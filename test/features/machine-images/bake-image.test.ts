@@ -9,7 +9,7 @@ import { describeError } from '../../../src/runtime/errors.ts'
 import { parseInputs } from '../../../src/runtime/inputs.ts'
 import { stepKit } from '../../operations/step-kit.ts'
 import { addImage } from '../../phases/add-image.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const VERSION = 'v1.35.4+rke2r1'
 const inputs = (more: Record<string, string> = {}) =>
@@ -33,7 +33,7 @@ const imagesOf = (lines: readonly string[]) =>
   lines.flatMap((line) => /(?:servers|agents): .* with (ami-\w+.*)/.exec(line)?.[1] ?? [])
 
 test('an image is made, nothing else is left, and new machines start from it', async () => {
-  const { world, machines, context, lines } = await recordedCluster({ servers: 1, agents: 1 })
+  const { world, sent, context, lines } = await recordedCluster({ servers: 1, agents: 1 })
   const { kit, outputs } = stepKit()
   await runBakeImage(inputs(), kit)
   const [image] = world.images.values()
@@ -42,7 +42,7 @@ test('an image is made, nothing else is left, and new machines start from it', a
     'rke2-version': VERSION,
     'expires-at': expect.stringMatching(/^20\d\d-/),
   })
-  expect(machines.ran.map((one) => one.split(' ')[0])).toEqual(['ready', 'install-rke2', 'forget-machine'])
+  expect(sent.map(({ name }) => name)).toEqual(['ready', 'install-rke2', 'forget-machine'])
   await endJob(kit, { ended: true })
   expect(standing(world)).toEqual([])
   await provisionNodes.run(context)
@@ -52,14 +52,13 @@ test('an image is made, nothing else is left, and new machines start from it', a
 })
 
 test('import: true makes another image beside one with archives, and the newest is used', async () => {
-  const { world, machines, context, lines } = await recordedCluster({ servers: 1, agents: 0 })
+  const { world, sent, context, lines } = await recordedCluster({ servers: 1, agents: 0 })
   await runBakeImage(inputs(), stepKit().kit)
-  machines.ran.length = 0
-  machines.answers['import-images'] = () => ({ exitCode: 0, stdout: '{"images":24}\n' })
+  sent.length = 0
+
   const { kit, outputs } = stepKit()
   await runBakeImage(inputs({ import: 'true' }), kit)
-  const scripts = machines.ran.map((one) => one.split(' ')[0])
-  expect(scripts).toEqual(['ready', 'install-rke2', 'import-images', 'forget-machine'])
+  expect(sent.map(({ name }) => name)).toEqual(['ready', 'install-rke2', 'import-images', 'forget-machine'])
   expect(world.images.size).toBe(2)
   await runBakeImage(inputs({ import: 'true' }), stepKit().kit)
   expect(world.images.size).toBe(2)
@@ -71,13 +70,10 @@ test('import: true makes another image beside one with archives, and the newest 
 async function cancelledRun(room: Awaited<ReturnType<typeof recordedCluster>>) {
   const { kit, lines } = stepKit({ 'INPUT_JOB-STATUS': 'cancelled' })
   const controller = new AbortController()
-  room.machines.answers['forget-machine'] = () => {
-    controller.abort(new Error('cancelled'))
-    return { exitCode: 0, stdout: '{"forgotten":true}\n' }
-  }
+  room.amend('forget-machine', () => void controller.abort(new Error('cancelled')))
   const failure = await runBakeImage(inputs(), { ...kit, signal: controller.signal }).catch(String)
   expect(failure).toBe('Error: cancelled')
-  delete room.machines.answers['forget-machine']
+
   return { kit, lines }
 }
 

@@ -5,7 +5,7 @@ import { sweepMarkdown } from '../../../src/operations/sweep/sweep.ts'
 import { sweep } from '../../../src/operations/sweep/sweep-clusters.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { addImage } from '../../phases/add-image.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const sweepOf = ({ aws, clock, log, run, signal }: Context, dryRun = false) =>
   sweep({ aws, clock, log, run, signal, timeout: 20, dryRun })

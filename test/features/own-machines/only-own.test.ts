@@ -4,8 +4,8 @@ import { names } from '../../../src/decisions/state/names.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { teardownUnlessKept } from '../../../src/phases/teardown-unless-kept.ts'
 import { ensureSecret } from '../../../src/platform/aws/parameters.ts'
-import { reason } from '../../phases/named.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { removalOf } from '../../phases/removal.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const runOf = (id: string) => ({ id, repository: 'acme/shop' })
 
@@ -13,22 +13,11 @@ const runOf = (id: string) => ({ id, repository: 'acme/shop' })
 async function setUp() {
   const cluster = await recordedCluster({ servers: 1, agents: 0 })
   const { context, contextOf, world } = cluster
-  const { aws, clock, log, signal } = context
+
   const provision = (id: string, more: Record<string, unknown> = {}) =>
     provisionNodes.run({ ...contextOf(more), run: runOf(id) })
   const tearDown = (id: string, onlyOwn = true, keepExisting = false) =>
-    teardownUnlessKept({
-      cluster: 'pr-42',
-      aws,
-      clock,
-      log,
-      signal,
-      reason,
-      timeout: 20,
-      onlyOwn,
-      keepExisting,
-      run: runOf(id),
-    })
+    teardownUnlessKept(removalOf(context, { onlyOwn, keepExisting, run: runOf(id) }))
   const alive = () => [...world.instances.values()].filter(({ state }) => state === 'running').length
   await provision('501-1')
   return { ...cluster, provision, tearDown, alive }

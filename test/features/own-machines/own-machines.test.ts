@@ -1,33 +1,32 @@
 import { expect, test } from '@jest/globals'
-import type { Context } from '../../../src/context/context.ts'
 import { runPhases } from '../../../src/context/phase.ts'
+import type { MachineFacts } from '../../../src/features/own-machines/decisions/machine-faults.ts'
 import { inviteMachines } from '../../../src/features/own-machines/phases/invite-machines.ts'
 import { scaleCluster } from '../../../src/operations/scale/scale.ts'
 import { bootstrapFirstServer } from '../../../src/phases/bootstrap-first-server.ts'
 import { clusterPhases } from '../../../src/phases/cluster.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { planScale } from '../../../src/phases/remove-nodes.ts'
-import { teardown } from '../../../src/phases/teardown.ts'
-import { reason, SMALLER } from '../../phases/named.ts'
-import { recordedSite } from '../../phases/recorded-site.ts'
-
-const teardownOf = ({ aws, clock, log, signal, spec }: Context) =>
-  teardown({ cluster: spec.clusterName, aws, clock, log, signal, reason, timeout: 20 })
+import { SMALLER, tearDown } from '../../phases/removal.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const SIZE = { servers: 3, agents: 2 }
 
 /** A site whose machines have joined: hv-1 to hv-3 as servers, then the agents. */
 async function joinedSite(settings: Record<string, unknown> = SIZE) {
-  const site = await recordedSite(settings)
+  const site = await recordedCluster({ machines: 'own', ...settings })
+  /** What is unusual about a machine, by its name. */
+  const facts: Record<string, Partial<MachineFacts>> = {}
+  site.amend('check-machine', ({ machine }) => facts[machine.hostname ?? ''])
   await runPhases([inviteMachines], site.context)
   const { servers, agents } = site.context.spec
   for (let at = 1; at <= servers + agents; at++)
     await site.join(`hv-${at}`, at <= servers ? 'server' : 'agent')
-  return site
+  return { ...site, facts }
 }
 
 test('own machines join, become a cluster, and are as before after the teardown', async () => {
-  const { context, lines, machines, world } = await joinedSite()
+  const { context, lines, ran, world } = await joinedSite()
   await runPhases(clusterPhases, context)
   const { servers, agents } = await context.nodes()
   expect(servers.map(({ name, privateIp }) => `${name} ${privateIp}`)).toEqual([
@@ -36,23 +35,23 @@ test('own machines join, become a cluster, and are as before after the teardown'
     'hv-3 192.168.10.12',
   ])
   expect(agents.map(({ name }) => name)).toEqual(['hv-4', 'hv-5'])
-  expect(machines.ran.filter((line) => line.startsWith('join-server'))).toHaveLength(2)
+  expect(ran(/^join-server/)).toHaveLength(2)
   expect([world.instances.size, world.loadBalancers.size]).toEqual([0, 0])
   expect(lines.join('\n')).not.toContain(`CODE='`)
-  const { residue } = await teardownOf(context)
+  const { residue } = await tearDown(context)
   expect(Object.values(residue).flat()).toEqual([])
-  expect(machines.ran.filter((line) => line.startsWith('restore-machine'))).toHaveLength(5)
+  expect(ran(/^restore-machine/)).toHaveLength(5)
   expect([world.registrations.size, world.activations.size, world.roles.size]).toEqual([0, 0, 0])
 })
 
 test('a machine that leaves the cluster is restored, and no longer registered', async () => {
-  const { context, machines, world } = await joinedSite({ servers: 1, agents: 2 })
+  const { context, sent, world } = await joinedSite({ servers: 1, agents: 2 })
   await runPhases(clusterPhases, context)
   const smaller = { ...context, spec: { ...context.spec, agents: 1 }, changes: SMALLER }
   await scaleCluster(smaller, await planScale(smaller), 60)
   expect((await context.nodes()).agents.map(({ name }) => name)).toEqual(['hv-2'])
   expect(world.registrations.size).toBe(2)
-  const order = machines.ran.map((line) => line.split(' ')[0])
+  const order = sent.map(({ name }) => name)
   // A later run could not find the machine any more, so its Node is deleted first.
   expect(order.slice(order.indexOf('drain-node')).join()).toMatch(
     /^drain-node,.*delete-nodes,restore-machine/,
@@ -67,22 +66,19 @@ const PAIR = {
   'balancer-timeout': 1800,
 }
 
-/** The same with two more machines as a load balancer, hv-5 and hv-6. `sent` has every script with its settings. */
+/** The same with two more machines as a load balancer, hv-5 and hv-6. `sentAs` has the settings of each run of a script. */
 async function joinedPair() {
   const site = await joinedSite(PAIR)
   const balancers = [await site.join('hv-5', 'balancer'), await site.join('hv-6', 'balancer')]
-  const { runner } = site.context
-  const sent = []
-  const run = (script, nodes) => {
-    sent.push({ name: script.name, nodes: nodes.map(({ name }) => name), ...script.settings })
-    return runner.run(script, nodes)
-  }
-  const sentAs = (name) => sent.filter((script) => script.name === name)
-  return { ...site, balancers, sentAs, context: { ...site.context, runner: { run } } }
+  const sentAs = (script: string) =>
+    site.sent.flatMap(({ name, instanceId, settings }) =>
+      name === script ? { ...settings, on: site.fleet.machines[instanceId].hostname } : [],
+    )
+  return { ...site, balancers, sentAs }
 }
 
 test('a datacenter cluster is joined and reached through the floating address of its pair', async () => {
-  const { context, machines, sentAs, world } = await joinedPair()
+  const { context, ran, sentAs, world } = await joinedPair()
   await runPhases(clusterPhases, context)
   const { servers, agents } = await context.nodes()
   expect([servers.length, agents.length]).toEqual([3, 1])
@@ -91,8 +87,8 @@ test('a datacenter cluster is joined and reached through the floating address of
     expect(joined).toHaveProperty('JOIN_ADDRESS', '192.168.10.5')
   expect(sentAs('publish-kubeconfig')).toMatchObject([{ ENDPOINT: 'https://192.168.10.5:6443' }])
   // First with the only server that lets others join, then with all of them.
-  const configured = sentAs('configure-balancer').map(({ nodes, NGINX_CONFIG }) => [
-    nodes[0],
+  const configured = sentAs('configure-balancer').map(({ on, NGINX_CONFIG }) => [
+    on,
     NGINX_CONFIG.match(/192\.168\.10\.\d+(?=:9345)/g),
   ])
   const all = ['192.168.10.10', '192.168.10.11', '192.168.10.12']
@@ -103,8 +99,8 @@ test('a datacenter cluster is joined and reached through the floating address of
     ['hv-6', all],
   ])
   expect(sentAs('configure-balancer')[0]?.NGINX_CONFIG).toContain('proxy_timeout 1800s;')
-  await teardownOf(context)
-  expect(machines.ran.filter((line) => line.startsWith('restore-machine'))).toHaveLength(6)
+  await tearDown(context)
+  expect(ran(/^restore-machine/)).toHaveLength(6)
   expect([world.registrations.size, world.parameters.size]).toEqual([0, 0])
 })
 
@@ -117,52 +113,44 @@ test('one machine of the pair is enough to go on, and the other is named', async
 })
 
 test('a floating address that is in use is refused together with the other faults', async () => {
-  const { context, facts, machines } = await joinedPair()
+  const { context, facts, amend, ran } = await joinedPair()
   Object.assign(facts, { 'hv-1': { cores: 2 }, 'hv-6': { taken: [6443] } })
-  machines.answers['check-address'] = () => ({
-    exitCode: 0,
-    stdout: '{"connected":true,"holder":"52:54:00:00:00:01"}\n',
-  })
+  amend('check-address', () => ({ holder: '52:54:00:00:00:01' }))
   const failure = await provisionNodes.run(context).catch((error: Error) => error.message)
   expect(failure).toMatch(/192\.168\.10\.5 is in use by .*52:54:00:00:00:01/)
   expect(failure).toMatch(/hv-1: too small/)
   expect(failure).toMatch(/hv-6: other programs listen on ports that the load balancer needs: 6443/)
-  expect(machines.ran.filter((line) => line.startsWith('install-'))).toEqual([])
+  expect(ran(/^install-/)).toEqual([])
 })
 
 test('at the edge, nodes know one another by their tailnet addresses only', async () => {
   const site = await joinedSite({ topology: 'edge', 'tailscale-key': '/edge/key' })
-  const { context, facts, machines, world } = site
+  const { context, facts, ran, world } = site
   // In different places, the same private address is no fault.
   for (const name of ['hv-1', 'hv-2', 'hv-3']) facts[name] = { address: '192.168.1.10' }
-  const configs = []
-  const run = (script, nodes) => {
-    configs.push([script.name, script.settings])
-    return context.runner.run(script, nodes)
-  }
-  await runPhases(clusterPhases, { ...context, runner: { run } })
+  await runPhases(clusterPhases, context)
   const { servers, agents } = await context.nodes()
   expect([...servers, ...agents].map(({ privateIp }) => privateIp)).toEqual([
-    '100.64.0.1',
-    '100.64.0.2',
-    '100.64.0.3',
+    '100.64.0.10',
+    '100.64.0.11',
+    '100.64.0.12',
   ])
-  const sent = Object.fromEntries(configs)
-  expect(sent['join-mesh']).toEqual({ KEY_PARAMETER: '/edge/key', LOGIN_SERVER: '' })
+  const sent = Object.fromEntries(site.sent.map(({ name, settings }) => [name, settings]))
+  expect(sent['join-mesh']).toMatchObject({ KEY_PARAMETER: '/edge/key', LOGIN_SERVER: '' })
   expect(sent['start-first-server'].CONFIG).toMatch(/tls-san:\n {2}- hv-1\.example\.ts\.net\n/)
   expect(sent['start-first-server'].CONFIG).toContain('node-monitor-grace-period=120s')
   expect(sent['start-first-server'].CILIUM_MANIFEST).toContain('MTU: 1280')
   expect(sent['start-first-server'].CILIUM_MANIFEST).not.toContain('wireguard')
-  expect(sent['publish-kubeconfig'].ENDPOINT).toBe('https://100.64.0.1:6443')
-  expect(sent['join-agent'].JOIN_ADDRESS).toBe('100.64.0.1')
+  expect(sent['publish-kubeconfig'].ENDPOINT).toBe('https://100.64.0.10:6443')
+  expect(sent['join-agent'].JOIN_ADDRESS).toBe('100.64.0.10')
   // The machines' role may read the key, and only that.
   const policies = [...world.roles.values()].flatMap(({ inline }) => [...inline.values()]).join('')
   expect(policies).toMatch(/parameter\/edge\/key/)
-  expect(machines.ran.filter((line) => line.startsWith('join-mesh'))).toHaveLength(3)
+  expect(ran(/^join-mesh/)).toHaveLength(3)
 })
 
 test('a second invitation keeps the commands of the first, and admits what is missing', async () => {
-  const site = await recordedSite(SIZE)
+  const site = await recordedCluster({ machines: 'own', ...SIZE })
   await runPhases([inviteMachines], site.context)
   const before = [...site.world.activations.keys()]
   await runPhases([inviteMachines], site.context)
@@ -176,7 +164,7 @@ test('a second invitation keeps the commands of the first, and admits what is mi
 })
 
 test('all faults of all machines are reported at once, and nothing is installed', async () => {
-  const { context, facts, machines } = await joinedSite()
+  const { context, facts, ran } = await joinedSite()
   Object.assign(facts, {
     'hv-1': { cores: 2, clock: -90, taken: [6443] },
     'hv-3': { address: '192.168.10.11', syncMs: 180 },
@@ -195,7 +183,7 @@ test('all faults of all machines are reported at once, and nothing is installed'
     /hv-5: another Kubernetes or container system uses k3s/,
   ])
     expect(failure).toMatch(fault)
-  expect(machines.ran.filter((line) => /install|start|join-/.test(line))).toEqual([])
+  expect(ran(/install|start|join-/)).toEqual([])
 })
 
 test('small machines are accepted with a warning when the user says so, and firewalld always', async () => {
@@ -207,7 +195,7 @@ test('small machines are accepted with a warning when the user says so, and fire
 })
 
 test('the wait for machines ends with what is missing and what to do', async () => {
-  const site = await recordedSite({ ...SIZE, timeout: 1 })
+  const site = await recordedCluster({ machines: 'own', ...SIZE, timeout: 1 })
   await runPhases([inviteMachines], site.context)
   await site.join('hv-1', 'server')
   await expect(provisionNodes.run(site.context)).rejects.toMatchObject({
@@ -217,29 +205,29 @@ test('the wait for machines ends with what is missing and what to do', async () 
 })
 
 test('a machine that is offline is named, the others are restored, and a later teardown finishes', async () => {
-  const site = await recordedSite({ servers: 1, agents: 1 })
-  const { context, lines, machines, world } = site
+  const site = await recordedCluster({ machines: 'own', servers: 1, agents: 1 })
+  const { context, lines, ran, world } = site
   await runPhases([inviteMachines], context)
   await site.join('hv-1', 'server')
   const agent = await site.join('hv-2', 'agent')
   await provisionNodes.run(context)
   site.turnOff(agent)
-  await expect(teardownOf(context)).rejects.toMatchObject({
+  await expect(tearDown(context)).rejects.toMatchObject({
     code: 'machine-offline',
     message: expect.stringContaining(agent),
     hint: expect.stringMatching(/run teardown again.*deregister-managed-instance/),
   })
-  expect(machines.ran.filter((line) => line.startsWith('restore-machine'))).toHaveLength(1)
+  expect(ran(/^restore-machine/)).toHaveLength(1)
   // Without its role the agent of that machine could not come back.
   expect([world.registrations.size, world.roles.size]).toEqual([1, 2])
   await site.turnOn(agent)
-  await teardownOf(context)
+  await tearDown(context)
   expect([world.registrations.size, world.roles.size, world.parameters.size]).toEqual([0, 0, 0])
   expect(lines.join('\n')).toContain('nothing is left')
 })
 
 test('an agent with the name of a server does not get its registration deleted', async () => {
-  const site = await recordedSite({ servers: 1, agents: 1 })
+  const site = await recordedCluster({ machines: 'own', servers: 1, agents: 1 })
   await runPhases([inviteMachines], site.context)
   site.turnOff(await site.join('hv-2', 'server'))
   await runPhases([inviteMachines], site.context)
@@ -250,7 +238,7 @@ test('an agent with the name of a server does not get its registration deleted',
 })
 
 test('a machine that was reinstalled under its name takes its own place', async () => {
-  const site = await recordedSite({ servers: 1, agents: 1 })
+  const site = await recordedCluster({ machines: 'own', servers: 1, agents: 1 })
   const { context, lines } = site
   await runPhases([inviteMachines], context)
   await site.join('hv-1', 'server')

@@ -2,8 +2,7 @@ import { expect, test } from '@jest/globals'
 import { runPhases } from '../../../src/context/phase.ts'
 import { inviteMachines } from '../../../src/features/own-machines/phases/invite-machines.ts'
 import { clusterPhases } from '../../../src/phases/cluster.ts'
-import { siteOf } from '../../phases/own-site.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const EDGE = { topology: 'edge', servers: 1, agents: 1, 'tailscale-key': '/edge/key' }
 const PAIR = { topology: 'datacenter', servers: 1, agents: 1, 'balancer-address': '192.168.10.5' }
@@ -12,24 +11,24 @@ const PAIR = { topology: 'datacenter', servers: 1, agents: 1, 'balancer-address'
 const CHANGES = /^(remove-member|delete-nodes|start-|join-server|join-agent|restore-|register-again)/
 
 test.each([
-  ['edge', EDGE, ['100.64.0.1', '100.64.0.2']],
+  ['edge', EDGE, ['100.64.0.10', '100.64.0.11']],
   ['datacenter', PAIR, ['192.168.10.10', '192.168.10.11']],
 ])(
   '%s: the same run again, and one without any setting, change nothing and warn of nothing',
   async (_, settings, addresses) => {
     const cluster = await recordedCluster()
-    const { machines, lines, nextRun } = cluster
-    const { join } = siteOf(cluster)
+    const { sent, ran, lines, nextRun, join } = cluster
+
     await runPhases([inviteMachines], await nextRun(settings))
     await join('hv-1', 'server')
     await join('hv-2', 'agent')
     if (settings === PAIR) for (const name of ['hv-3', 'hv-4']) await join(name, 'balancer')
     await runPhases(clusterPhases, await nextRun(settings))
     for (const again of [settings, {}]) {
-      lines.length = machines.ran.length = 0
+      lines.length = sent.length = 0
       const context = await nextRun(again)
       await runPhases(clusterPhases, context)
-      expect(machines.ran.filter((line) => CHANGES.test(line))).toEqual([])
+      expect(ran(CHANGES)).toEqual([])
       expect(lines.filter((line) => /^(warning|error|notice)/.test(line))).toEqual([])
       const { servers, agents } = await context.nodes()
       expect([...servers, ...agents].map(({ privateIp }) => privateIp)).toEqual(addresses)

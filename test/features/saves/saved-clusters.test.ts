@@ -16,8 +16,8 @@ import { readSecret } from '../../../src/platform/aws/parameters.ts'
 import { describeError } from '../../../src/runtime/errors.ts'
 import { parseInputs } from '../../../src/runtime/inputs.ts'
 import { stepKit } from '../../operations/step-kit.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
-import { NO_BELONGINGS } from '../../phases/recorded-machines.ts'
+import { runningOf } from '../../simulator/nodes/machine.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const SHOP = { name: 'shop', lifetime: 86_400 }
 const COPY = { 'cluster-name': 'copy', from: 'shop' }
@@ -71,11 +71,11 @@ test('a copy has the names, addresses and token of its original, stays with its 
 })
 
 test('a failed save is put back; an interrupted one is put back by up, or finished by save', async () => {
-  const { context, machines, world, lines } = await original()
+  const { context, fleet, world, lines } = await original()
   const expectAsBefore = async () => {
     const nodes = await nodesOf(context)
     expect(nodes.filter(({ state, saving }) => state !== 'running' || saving)).toEqual([])
-    expect([machines.started.size, world.snapshots.size, await listSaves(context)]).toEqual([2, 0, []])
+    expect([runningOf(fleet).length, world.snapshots.size, await listSaves(context)]).toEqual([2, 0, []])
   }
   const interrupt = async () => {
     const controller = new AbortController()
@@ -100,9 +100,8 @@ test('a failed save is put back; an interrupted one is put back by up, or finish
 })
 
 test('all that can’t be copied is named before anything is stopped', async () => {
-  const { context, machines, nextRun } = await original({ 'agent-capacity-type': 'spot' })
-  const found = { ...NO_BELONGINGS, ebsVolumes: ['pvc-1'], balancers: ['shop/web'] }
-  machines.answers['find-belongings'] = () => ({ exitCode: 0, stdout: JSON.stringify(found) })
+  const { context, fleet, amend, nextRun } = await original({ 'agent-capacity-type': 'spot' })
+  amend('find-belongings', () => ({ ebsVolumes: ['pvc-1'], balancers: ['shop/web'] }))
   const refusal = (spec: object) =>
     saveCluster({ ...context, spec: { ...context.spec, ...spec } }, SHOP).catch(describeError)
   expect(await refusal({})).toMatch(/pr-42-agent-1: .*spot.*\n.*pvc-1: EBS.*\n.*shop\/web: load balancers/)
@@ -114,7 +113,7 @@ test('all that can’t be copied is named before anything is stopped', async () 
   expect(await saveCluster(foreign, SHOP).catch(describeError)).toContain(
     'Only clusters created by rke2-action',
   )
-  expect(machines.started.size).toBe(2)
+  expect(runningOf(fleet).length).toBe(2)
 })
 
 test('a copy inherits neither the network nor the bucket of its original, and refuses what its disks contradict', () => {

@@ -13,7 +13,8 @@ import { tagResources } from '../../../src/platform/aws/leftovers.ts'
 import { systemClock } from '../../../src/runtime/clock.ts'
 import { describeError } from '../../../src/runtime/errors.ts'
 import { stepKit } from '../../operations/step-kit.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { runningOf } from '../../simulator/nodes/machine.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const SHOP = { name: 'shop', lifetime: 7 * 86_400 }
 const AND_START = { ...SHOP, restart: true }
@@ -85,11 +86,11 @@ async function down(cluster: string): Promise<string> {
 }
 
 test('the cluster runs again while its images are pending, which may take longer than the timeout', async () => {
-  const { ec2, slow, states, lines, machines, calls } = await original()
+  const { ec2, slow, states, lines, fleet, calls } = await original()
   ec2.shows = 'pending'
   const seen: unknown[] = []
   const run = slow(1, () => {
-    if (seen.push([states(), machines.started.size, calls.get('DescribeParameters')]) === 3) ec2.shows = ''
+    if (seen.push([states(), runningOf(fleet).length, calls.get('DescribeParameters')]) === 3) ec2.shows = ''
   })
   expect(await saveCluster(run, AND_START)).toMatchObject({ images: [{ state: 'available' }] })
   expect(seen[0]).toEqual([['running'], 1, expect.anything()])

@@ -1,7 +1,7 @@
 import { CreateSecurityGroupCommand } from '@aws-sdk/client-ec2'
 import { expect, test } from '@jest/globals'
 import { runTeardown } from '../../../src/operations/down/down.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 import { stepKit } from '../step-kit.ts'
 
 const options = { 'aws-region': 'eu-west-1', timeout: 20, 'on-busy': 'fail', 'only-own': false } as const

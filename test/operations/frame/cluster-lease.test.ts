@@ -9,7 +9,7 @@ import { withClusterLease } from '../../../src/operations/frame/operate.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { cutPower } from '../../../src/platform/aws/instance-power.ts'
 import { runIdentity } from '../../../src/platform/github/run-identity.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 import { stepKit } from '../step-kit.ts'
 
 /** A cluster that a step of `run` created, and the post step of a cancelled step of this run. */
@@ -52,23 +52,19 @@ test.each([
 })
 
 test('a cluster on which another run has a drill is not touched, nor deleted afterwards', async () => {
-  const { context, machines } = await recordedCluster({ servers: 1, agents: 1 })
+  const { context, amend } = await recordedCluster({ servers: 1, agents: 1 })
   await provisionNodes.run(context)
   const { agents } = await context.nodes()
   await cutPower(context.aws.ec2, agents[0]?.instanceId ?? '')
   const by = 'https://github.example/acme/shop/actions/runs/7'
   let until = 40
-  machines.answers['drill-find'] = () => ({
-    exitCode: 0,
-    stdout: JSON.stringify({
-      run: '1',
-      holder: { by, process: '' },
-      stopped: false,
-      until: until++,
-      now: 1,
-      end: true,
-    }),
-  })
+  amend('drill-find', () => ({
+    run: '1',
+    holder: { by, process: '' },
+    stopped: false,
+    until: until++,
+    now: 1,
+  }))
   const { kit, state } = stepKit()
   const work = async () => expect('called').toBe('not called')
   await expect(withClusterLease(context.spec, kit, work)).rejects.toThrow(`${by} is running drills`)

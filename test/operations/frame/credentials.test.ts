@@ -3,9 +3,9 @@ import { readRecord } from '../../../src/operations/frame/job-record.ts'
 import { operate } from '../../../src/operations/frame/operate.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { renewNow } from '../../../src/platform/aws/account.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
 import { assumePolicies } from '../../phases/role-session.ts'
 import { serveJobRole } from '../../platform/github/job-role.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 import { stepKit } from '../step-kit.ts'
 
 let job = { requests: [], close: () => {} }

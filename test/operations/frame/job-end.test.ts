@@ -3,7 +3,6 @@ import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { gzipSync } from 'node:zlib'
 import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../../local-cloud/src/wire/service.ts'
 import type { World } from '../../../local-cloud/src/world/world.ts'
@@ -20,7 +19,8 @@ import { JobFailure } from '../../../src/runtime/errors.ts'
 import { readInputs } from '../../../src/runtime/inputs.ts'
 import { processMark } from '../../../src/runtime/process-mark.ts'
 import { VERIFICATION_STATE } from '../../../src/verify/start-verification.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { failing, packedFile } from '../../simulator/nodes/script.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 import { stepKit } from '../step-kit.ts'
 
 const LEASE = /\/lease\./
@@ -264,11 +264,7 @@ test('a lease that can’t be released is a warning, and does not fail the job',
 
 const POD = { namespace: 'shop', name: 'web-1', node: '', count: 1, reason: 'ImagePullBackOff', detail: '' }
 const report = { unready: 1, pods: [{ ...POD, events: [] }], missingNamespaces: [], logs: [], omittedLogs: 0 }
-const PODS = JSON.stringify({
-  parts: 1,
-  part: gzipSync(JSON.stringify(report)).toString('base64'),
-  end: true,
-})
+const PODS = packedFile(JSON.stringify(report))
 
 test.each([
   ['failure', 'always', true, 0],
@@ -281,9 +277,7 @@ test.each([
     const { lines, summaries, standing } = await job({
       settings: { teardown, 'logs-of': ['shop'] },
       status,
-      meanwhile: ({ machines }) => {
-        machines.answers['find-pods'] = () => ({ exitCode: 0, stdout: PODS })
-      },
+      meanwhile: ({ scripts }) => void Object.assign(scripts, { 'find-pods': () => PODS }),
     })
     const named = [lines, summaries].map((texts) => texts.join().includes('shop/web-1 (ImagePullBackOff)'))
     expect([named, standing.machines]).toEqual([[names, names], left])
@@ -294,9 +288,7 @@ test('a server that can’t list the pods does not prevent the deletion', async 
   const { lines, standing, end } = await job({
     settings: { teardown: 'always', 'logs-of': [] },
     status: 'failure',
-    meanwhile: ({ machines }) => {
-      machines.answers['find-pods'] = () => ({ exitCode: 1, stdout: 'connection refused' })
-    },
+    meanwhile: ({ scripts }) => void Object.assign(scripts, { 'find-pods': failing('connection refused') }),
   })
   expect(lines.join('\n')).toMatch(/the pods of pr-42 could not be listed: .*connection refused/)
   expect([end, standing]).toEqual([undefined, NOTHING])

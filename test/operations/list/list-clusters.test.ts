@@ -7,23 +7,21 @@ import { listClusters } from '../../../src/operations/list/list-clusters.ts'
 import { listLines, listOutput, listsOf } from '../../../src/operations/list/tables.ts'
 import { clusterPhases } from '../../../src/phases/cluster.ts'
 import { terminateInstances } from '../../../src/platform/aws/instances.ts'
-import { siteOf } from '../../phases/own-site.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const HOUR = 3_600_000
 
 test('shows size, version, age, end, cost and run of each cluster', async () => {
-  const { context, contextOf, machines } = await recordedCluster({ servers: 1, agents: 2 })
+  const { context, contextOf, amend } = await recordedCluster({ servers: 1, agents: 2 })
   expect(await listClusters(context)).toEqual([])
   const shop = contextOf({ 'cluster-name': 'shop', servers: 1, agents: 0, ttl: 3600 })
   await runPhases(clusterPhases, context)
   await runPhases(clusterPhases, { ...shop, run: { id: '42-1', repository: 'acme/shop' } })
   // Upgraded by hand: its tags still have the version that it was installed with.
   const [upgraded] = (await context.nodes()).servers
-  machines.answers['find-versions'] = ({ instanceId }) => ({
-    exitCode: 0,
-    stdout: `{"versions":[${instanceId === upgraded?.instanceId ? '"v1.36.3+rke2r1"' : ''}],"end":true}\n`,
-  })
+  amend('find-versions', ({ machine }) => ({
+    versions: machine.instanceId === upgraded?.instanceId ? ['v1.36.3+rke2r1'] : [],
+  }))
   const later = Date.now() + 2 * HOUR
   const found = await listClusters({ ...context, clock: { ...context.clock, now: () => later } })
   expect(listsOf(found, [], later).flatMap(listLines)).toEqual([
@@ -60,14 +58,14 @@ test('a cluster of own machines is found without EC2', async () => {
   const context = await cluster.nextRun({ topology: 'edge', servers: 1, agents: 0 })
   await runPhases([inviteMachines], context)
   await storeSettings(context)
-  await siteOf(cluster).join('hv-1', 'server')
+  await cluster.join('hv-1', 'server')
   expect(await listClusters(context)).toMatchObject([{ name: 'pr-42', topology: 'edge' }])
 })
 
 test('own machines without stored settings, a mesh or a load balancer have the topology that a run finds', async () => {
   const cluster = await recordedCluster({ machines: 'own', servers: 1, agents: 0 })
   await runPhases([inviteMachines], cluster.context)
-  await siteOf(cluster).join('hv-1', 'server')
+  await cluster.join('hv-1', 'server')
   await runPhases(clusterPhases, cluster.context)
   expect((await cluster.nextRun()).spec.topology).toBe('cloud')
   expect(await listClusters(cluster.context)).toMatchObject([{ servers: 1, topology: 'cloud' }])

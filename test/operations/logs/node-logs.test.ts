@@ -2,31 +2,25 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { gzipSync } from 'node:zlib'
 import { expect, test } from '@jest/globals'
-import type { RecordedCommand } from '../../../local-cloud/src/services/recorded-agent.ts'
 import { runNodeLogs } from '../../../src/operations/logs/logs.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
 import { createMachine } from '../../platform/nodes/scripts/machine.ts'
+import { failing } from '../../simulator/nodes/script.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 import { stepKit } from '../step-kit.ts'
 
 // Its log needs several answers.
 test('the archive has what the machines return through Run Command', async () => {
-  const { context, machines, world } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, scripts, world } = await recordedCluster({ servers: 1, agents: 0 })
   await provisionNodes.run({ ...context, run: { id: '1-1', repository: 'acme/shop' } })
   const machine = createMachine({ crictl: 'exit 1', journalctl: 'exit 1' })
   const logs = machine.disk('/var/lib/rancher/rke2/agent/logs')
   mkdirSync(logs, { recursive: true })
   const text = Array.from({ length: 3000 }, (_, at) => `${at} ${Math.sin(at)}\n`).join('')
   writeFileSync(join(logs, 'kubelet.log'), `${text}token: abc123\n`)
-  const run = ({ commands }: RecordedCommand) => {
-    const { status, stdout } = machine.enter(['/bin/sh', '-c', commands.join('\n')])
-    return { exitCode: status ?? -1, stdout }
-  }
-  const short = { packed: gzipSync('ActiveState=active\n').toString('base64') }
-  const answer = () => ({ exitCode: 0, stdout: JSON.stringify(short) })
-  Object.assign(machines.answers, { 'node-logs': answer, 'pack-node': run })
+  scripts['pack-node'] = ({ text }) => Buffer.from(machine.enter(['/bin/bash', '-c', text]).stdout)
+  scripts['pack-cluster'] = failing('no API')
   const { kit, lines, outputs } = stepKit()
   const tempDirectory = mkdtempSync(join(tmpdir(), 'node-logs-'))
   try {

@@ -1,3 +1,4 @@
+import { stepKit } from '../step-kit.ts'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -7,7 +8,7 @@ import { provisionNodes } from '../../../src/operations/single-phase/definition.
 import { systemClock } from '../../../src/runtime/clock.ts'
 import { readInputs } from '../../../src/runtime/inputs.ts'
 import { createLog, formatEntry } from '../../../src/runtime/log.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const directories: string[] = []
 afterEach(async () => {
@@ -28,26 +29,8 @@ const env = {
 async function step() {
   const tempDirectory = await mkdtemp(join(tmpdir(), 'rke2-plan-'))
   directories.push(tempDirectory)
-  const outputs: Record<string, string> = {}
-  const [lines, summaries]: [string[], string[]] = [[], []]
-  const kit = {
-    log: createLog(
-      { write: (entry) => lines.push(`${entry.level} ${formatEntry(entry)}`), mask: () => {} },
-      Date.now,
-    ),
-    clock: systemClock,
-    signal: new AbortController().signal,
-    env,
-    state: { save: () => {}, get: () => '' },
-    output: (name, value) => {
-      outputs[name] = value
-    },
-    summary: async (markdown) => {
-      summaries.push(markdown)
-    },
-    tempDirectory,
-  }
-  return { kit, outputs, lines, summaries }
+  const made = stepKit()
+return { ...made, kit: { ...made.kit, env, tempDirectory, hasPostStep: false } }
 }
 
 test('a plan writes its file, outputs and summary; a quota that would be exceeded is a warning', async () => {

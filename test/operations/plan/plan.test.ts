@@ -13,7 +13,7 @@ import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { cutPower } from '../../../src/platform/aws/instance-power.ts'
 import { addImage } from '../../phases/add-image.ts'
 import { makeSubnetsPrivate } from '../../phases/make-subnets-private.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 /** All resources of the account as text, to detect any change. */
 const holdings = ({ instances, volumes, interfaces, securityGroups, loadBalancers, ...rest }: World) =>

@@ -5,8 +5,8 @@ import { policySource } from '../../../src/decisions/permissions/simulation.ts'
 import { planCluster } from '../../../src/operations/plan/plan-cluster.ts'
 import { obstaclesOf, planMarkdown } from '../../../src/operations/plan/plan-markdown.ts'
 import { withoutRefuted } from '../../../src/operations/plan/simulate-rights.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
 import { assumePolicies, assumeRole, asUser, permissionsOf } from '../../phases/role-session.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 /** A plan with the permissions of the deploy policy, except these. */
 async function planWithout(...actions: string[]) {

@@ -8,67 +8,31 @@ import { describeScale, scaleCluster, scalePlanner } from '../../../src/operatio
 import { clusterPhases } from '../../../src/phases/cluster.ts'
 import { planScale } from '../../../src/phases/remove-nodes.ts'
 import { describeError } from '../../../src/runtime/errors.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
-import { packedPlacement } from '../../phases/recorded-machines.ts'
 import { assumePolicies, asUser } from '../../phases/role-session.ts'
-
-const answer = (value: unknown) => ({ exitCode: 0, stdout: `${JSON.stringify(value)}\n` })
+import { stopRke2 } from '../../simulator/nodes/machine.ts'
+import { failing } from '../../simulator/nodes/script.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const scaleTo = async (context: Context, drainSeconds: number) =>
   scaleCluster(context, await planScale(context), drainSeconds)
 
-/** The value of a setting in a script. */
-function settingOf(command: { commands: readonly string[] }, name: string) {
-  const [, packed = ''] = /printf %s (\S+)/.exec(command.commands[0] ?? '') ?? []
-  return new RegExp(`^export ${name}='(.*)'$`, 'm').exec(Buffer.from(packed, 'base64').toString())?.[1] ?? ''
-}
-
-/** A cluster whose etcd has a member for each server that has joined, and the first one leads. */
 async function setUp(settings: Record<string, unknown>) {
   const cluster = await recordedCluster()
-  const { machines, world, nextRun } = cluster
-  const members = new Map<string, string>()
-  const addressOf = (id: string) => world.instances.get(id)?.privateIp ?? ''
-  const name = (id: string) => `pr-42-server-${world.tags.get(id)?.['rke2-action:index']}`
-  machines.answers['await-server'] = ({ instanceId }) => {
-    const up = machines.started.has(instanceId)
-    if (up && !left.has(instanceId)) members.set(addressOf(instanceId), name(instanceId))
-    const isMember = members.has(addressOf(instanceId))
-    const list = [...members].map(([address, of], at) => ({ id: `${at}`, name: of, address, learner: false }))
-    return answer({
-      ...{ name: name(instanceId), unit: up ? 'active' : 'inactive', restarts: 0, data: up, tail: '' },
-      ...{ etcd: isMember, readyz: isMember, voter: isMember, members: isMember ? list : [] },
-    })
-  }
-  const left = new Set<string>()
-  const nodes = ['server-1', 'server-2', 'server-3', 'agent-1', 'agent-2'].map((node) => ({
-    name: `pr-42-${node}`,
-    ready: true,
-  }))
-  machines.answers['read-placement'] = () => answer(packedPlacement({ nodes }))
-  machines.answers['find-leader'] = () => answer({ address: [...members.keys()][0] })
-  machines.answers['hand-over-leadership'] = () => answer({ led: false, leader: 'pr-42-server-1-0a0a0a0a' })
-  machines.answers['leave-etcd'] = (command) => {
-    const address = settingOf(command, 'ADDRESS')
-    for (const { id, privateIp } of world.instances.values()) if (privateIp === address) left.add(id)
-    return answer({ left: members.delete(address) })
-  }
+  const { sent, fleet, nextRun } = cluster
   await runPhases(clusterPhases, await nextRun(settings))
-  machines.ran.length = 0
+  const members = () => Object.values(fleet.datastores)[0].members
+  sent.length = 0
   const scale = async (more: Record<string, unknown>) => scaleTo(await nextRun(more), 60)
   const names = async () => {
     const { servers, agents } = await (await nextRun()).nodes()
     return [...servers, ...agents].map((node) => node.name.replace('pr-42-', ''))
   }
-  const ran = () =>
-    machines.ran
-      .map((line) => line.split(' ')[0])
-      .filter((line) => /^(drain|hand|leave|delete)/.test(line ?? ''))
-  return { ...cluster, members, scale, names, ran }
+  const changes = () => sent.map(({ name }) => name).filter((name) => /^(drain|hand|leave|delete)/.test(name))
+  return { ...cluster, members, scale, names, changes }
 }
 
 test('a cluster gets smaller, and the next run keeps that size', async () => {
-  const { scale, names, ran, members, nextRun, world, lines } = await setUp({ servers: 3, agents: 2 })
+  const { scale, names, changes, members, nextRun, world, lines } = await setUp({ servers: 3, agents: 2 })
   const planned = await planScale(await nextRun({ servers: 1, agents: 1 }))
   expect(describeScale(planned)).toEqual([
     expect.stringMatching(
@@ -79,9 +43,9 @@ test('a cluster gets smaller, and the next run keeps that size', async () => {
   ])
   await scale({ servers: 1, agents: 1 })
   expect(await names()).toEqual(['server-1', 'agent-1'])
-  expect(members.size).toBe(1)
+  expect(members().length).toBe(1)
   const server = ['drain-node', 'hand-over-leadership', 'leave-etcd', 'delete-nodes']
-  expect(ran()).toEqual(['drain-node', 'delete-nodes', ...server, ...server])
+  expect(changes()).toEqual(['drain-node', 'delete-nodes', ...server, ...server])
   for (const { targets } of world.targetGroups.values()) expect(targets.size).toBe(1)
   lines.length = 0
   const next = await nextRun()
@@ -95,16 +59,11 @@ test('a cluster gets smaller, and the next run keeps that size', async () => {
 })
 
 test('a run that was killed is finished by the next one, also if that is another action', async () => {
-  const { scale, names, machines, members, nextRun } = await setUp({ servers: 3, agents: 1 })
+  const { scale, names, amend, members, nextRun } = await setUp({ servers: 3, agents: 1 })
   const kill = async (script: string) => {
-    const usual = machines.answers[script]
-    machines.answers[script] = (command) => {
-      usual?.(command)
-      return { exitCode: 1, stdout: 'killed' }
-    }
+    amend(script, failing('killed'))
     await expect(scale({ servers: 1, agents: 2 })).rejects.toThrow('killed')
-    if (usual) machines.answers[script] = usual
-    else delete machines.answers[script]
+    amend(script, () => ({}))
   }
   await kill('leave-etcd')
   // New machines join before others leave.
@@ -114,39 +73,36 @@ test('a run that was killed is finished by the next one, also if that is another
   await kill('delete-nodes')
   await scale({})
   expect(await names()).toEqual(['server-1', 'agent-1', 'agent-2'])
-  expect(members.size).toBe(1)
+  expect(members().length).toBe(1)
 })
 
 test('machines that a killed run has launched join before others leave', async () => {
   const { scale, members, names, nextRun } = await setUp({ servers: 1, agents: 2 })
   await runPhases(clusterPhases.slice(0, 1), await nextRun({ servers: 3 }))
   await scale({ servers: 3, agents: 1 })
-  expect([members.size, (await names()).length]).toEqual([3, 4])
+  expect([members().length, (await names()).length]).toEqual([3, 4])
   expect(describeScale(await planScale(await nextRun()))).toEqual([])
 })
 
 test('nothing changes if another server is not healthy, or a pod can’t leave', async () => {
-  const { scale, names, machines, members, nextRun } = await setUp({ servers: 3, agents: 2 })
-  machines.answers['drain-node'] = () =>
-    answer({ missing: 'timeout', gone: false, waiting: ['shop/web-1 (its budget)'], unmanaged: [] })
+  const { scale, names, amend, sent, ran, nextRun } = await setUp({ servers: 3, agents: 2 })
+  amend('drain-node', () => ({ missing: 'timeout', waiting: ['shop/web-1 (its budget)'] }))
   await expect(scaleTo(await nextRun({ agents: 1 }), 1)).rejects.toThrow(
     /pr-42-agent-2 is cordoned, but not drained after 1 s: shop\/web-1 \(its budget\)/,
   )
   await runPhases(clusterPhases, await nextRun())
-  expect(machines.ran.join()).toContain('uncordon-nodes')
+  expect(ran().join()).toContain('uncordon-nodes')
   await expect(scale({ agents: 0 })).rejects.toThrow(
     /leaves no node for pods, because the servers have the taint Crit/,
   )
   const { servers } = await (await nextRun()).nodes()
-  for (const { instanceId, privateIp } of servers.slice(1)) {
-    machines.started.delete(instanceId)
-    members.delete(privateIp)
-  }
-  machines.ran.length = 0
+  const down = { unit: 'inactive', etcd: false, readyz: false, voter: false, members: [] }
+amend('await-server', ({ machine }) => machine.instanceId !== servers[0].instanceId && down)
+  sent.length = 0
   await expect(scale({ servers: 1 })).rejects.toThrow(
     /no machine of pr-42 can be removed right now:\n {2}pr-42-server-\d is not a healthy etcd member/,
   )
-  expect(machines.ran.join()).not.toContain('drain-node')
+  expect(ran().join()).not.toContain('drain-node')
   expect(await names()).toHaveLength(5)
   expect((await nextRun()).spec.servers).toBe(3)
   // A dry run ends with the plan.
@@ -173,10 +129,10 @@ const PROTECTIONS = [
 test.each(PROTECTIONS)(
   '%s is found before anything changes, with the command that lifts it',
   async (attribute, flag) => {
-    const { scale, ran, names, nextRun, command } = await withProtectedAgent(attribute)
+    const { scale, changes, names, nextRun, command } = await withProtectedAgent(attribute)
     for (const servers of [1, 3])
       expect(await scale({ servers, agents: 1 }).catch(describeError)).toContain(`${command} ${flag}`)
-    expect(ran()).toEqual([])
+    expect(changes()).toEqual([])
     expect(await names()).toEqual(['server-1', 'agent-1', 'agent-2'])
     expect((await nextRun()).spec.agents).toBe(2)
   },
@@ -197,20 +153,20 @@ test.each(PROTECTIONS)(
 )
 
 test('a role with an earlier deploy.json is refused before a node is drained', async () => {
-  const { scale, ran, nextRun, world } = await setUp({ servers: 1, agents: 2 })
+  const { scale, changes, nextRun, world } = await setUp({ servers: 1, agents: 2 })
   const earlier = readFileSync('policies/deploy.json', 'utf8').replace(/,\s*"rke2-action:leaving"/, '')
   await assumePolicies(world, [earlier])
   const failure = await scale({ agents: 1 }).catch(describeError)
   asUser(world)
-  expect(ran()).toEqual([])
+  expect(changes()).toEqual([])
   expect(failure).toContain('Update its policy to this release’s policies/deploy.json')
   expect((await nextRun()).spec.agents).toBe(2)
 })
 
 test('after its removals, scale uncordons what a killed run has drained', async () => {
-  const { scale, machines, lines } = await setUp({ servers: 1, agents: 2 })
-  machines.answers['uncordon-nodes'] = () => answer({ missing: '', uncordoned: ['pr-42-agent-1'] })
+  const { scale, amend, ran, lines } = await setUp({ servers: 1, agents: 2 })
+  amend('uncordon-nodes', () => ({ uncordoned: ['pr-42-agent-1'] }))
   await scale({ agents: 1 })
-  expect(machines.ran.join('\n')).toMatch(/drain-node.*uncordon-nodes/s)
+  expect(ran().join('\n')).toMatch(/drain-node.*uncordon-nodes/s)
   expect(lines.join('\n')).toContain('uncordoned pr-42-agent-1')
 })

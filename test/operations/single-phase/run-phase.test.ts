@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { operate } from '../../../src/operations/frame/operate.ts'
 import { singlePhases } from '../../../src/operations/single-phase/single-phase.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 import { stepKit } from '../step-kit.ts'
 
 test.each([

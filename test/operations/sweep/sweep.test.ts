@@ -1,3 +1,4 @@
+import { removalOf } from '../../phases/removal.ts'
 import { CreateTagsCommand, DeleteTagsCommand } from '@aws-sdk/client-ec2'
 import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../../local-cloud/src/wire/service.ts'
@@ -13,18 +14,13 @@ import { terminateInstances } from '../../../src/platform/aws/instances.ts'
 import { findSecurityGroups } from '../../../src/platform/aws/security-groups.ts'
 import type { Clock } from '../../../src/runtime/clock.ts'
 import { addVolume, createdByKubernetes } from '../../phases/attachments.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const HOUR = 3600_000
 
 /** A sweep `later` milliseconds from now. */
-const sweepOf = (
-  { aws, clock, log, run, signal }: Context,
-  { later = 0, dryRun = false }: { later?: number; dryRun?: boolean } = {},
-) => {
-  const then: Clock = { ...clock, now: () => clock.now() + later }
-  return sweep({ aws, clock: then, log, run, signal, timeout: 20, dryRun })
-}
+const sweepOf = (context: Context, { later = 0, ...more }: { later?: number; dryRun?: boolean; timeout?: number } = {}) =>
+ sweep(removalOf(context, { clock: { ...context.clock, now: () => context.clock.now() + later }, ...more }))
 
 const decisions = ({ clusters }: Awaited<ReturnType<typeof sweepOf>>) =>
   clusters.map(({ name, decision, removed }) => `${name} ${decision}${removed ? ', deleted' : ''}`)
@@ -86,7 +82,7 @@ test('a cluster without an expiry is marked first, and deleted by a later sweep'
 })
 
 test('a hold on any resource keeps the whole cluster until its date', async () => {
-  const { lines, context, machines } = await recordedCluster({ servers: 1, agents: 0, ttl: 1 })
+  const { lines, context, amend } = await recordedCluster({ servers: 1, agents: 0, ttl: 1 })
   await runPhases(clusterPhases, context)
   const [group] = await findSecurityGroups(context.aws.ec2, { cluster: 'pr-42' })
   const hold = (Value: string) =>
@@ -97,17 +93,14 @@ test('a hold on any resource keeps the whole cluster until its date', async () =
       }),
     )
   const moved: string[] = []
-  machines.answers['move-expiry'] = ({ commands }) => {
-    moved.push(Buffer.from(/printf %s (\S+)/.exec(commands[0] ?? '')?.[1] ?? '', 'base64').toString())
-    return { exitCode: 0, stdout: '{"moved":true}\n' }
-  }
+  amend('move-expiry', ({ settings }) => void moved.push(settings['EXPIRES_AT']))
   const until = Date.now() + 5 * HOUR
   await hold(new Date(until).toISOString())
   expect(decisions(await sweepOf(context, { dryRun: true }))).toEqual(['pr-42 keep'])
   expect(moved).toEqual([])
   expect(decisions(await sweepOf(context, { later: 4 * HOUR }))).toEqual(['pr-42 keep'])
   // Otherwise its machine would have shut down long ago.
-  expect(moved).toEqual([expect.stringContaining(`EXPIRES_AT='${Math.ceil(until / 1000)}'`)])
+  expect(moved).toEqual([String(Math.ceil(until / 1000))])
   expect(lines.join('\n')).toContain('1 machine of pr-42 will shut down at')
   await hold('forever')
   expect(decisions(await sweepOf(context, { later: 999 * HOUR }))).toEqual(['pr-42 keep'])
@@ -126,12 +119,7 @@ test('a cluster that can’t be deleted does not stop the others', async () => {
     ...balancer,
     attributes: { ...balancer.attributes, 'deletion_protection.enabled': 'true' },
   })
-  const swept = await sweep({
-    ...context,
-    clock: { ...context.clock, now: () => Date.now() + HOUR },
-    timeout: 3,
-    dryRun: false,
-  })
+  const swept = await sweepOf(context, { later: HOUR, timeout: 3 })
   expect(decisions(swept)).toEqual(['other remove', 'pr-42 remove, deleted'])
   expect(swept.failures).toHaveLength(1)
 })

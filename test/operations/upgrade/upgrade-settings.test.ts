@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { names } from '../../../src/decisions/state/names.ts'
-import type { Result } from '../../sequences/play.ts'
+import type { Result } from '../../simulator/play.ts'
 import { ONE, running, start } from '../running.ts'
 
 const settingsOf = ({ scripts }: Result, name: string) =>

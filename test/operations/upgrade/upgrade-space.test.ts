@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { nodeName } from '../../sequences/account/machine.ts'
+import { nodeName } from '../../simulator/nodes/machine.ts'
 import { running } from '../running.ts'
 
 test('a node without room for the release stops an upgrade before any change, but not a restart', async () => {

@@ -6,47 +6,28 @@ import { type RunningNode, upgradePlan } from '../../../src/decisions/machines/u
 import type { ClusterNode, Role } from '../../../src/decisions/state/nodes.ts'
 import { stoppedBefore } from '../../../src/operations/upgrade/describe-stop.ts'
 import { prepareUpgrade, type Upgrade, upgradeNodes } from '../../../src/operations/upgrade/upgrade-nodes.ts'
-import type { NodeAddress, NodeRunner, Script } from '../../../src/platform/nodes/node-runner.ts'
+import type { NodeAddress, Script } from '../../../src/platform/nodes/node-runner.ts'
 import { deferAbort } from '../../../src/runtime/defer-abort.ts'
 import { describeError, UserError } from '../../../src/runtime/errors.ts'
 import { silentLog } from '../../../src/runtime/log.ts'
-import { packedPlacement } from '../../phases/recorded-machines.ts'
+import { answersOf, runnerOf } from '../../simulator/nodes/running-nodes.ts'
+import { hurriedClock } from '../../simulator/virtual-time.ts'
 
 const [OLD, NEW] = ['v1.35.4+rke2r1', 'v1.36.6+rke2r1']
 
 const machine = (role: Role, index: number) =>
-  ({ name: `a-${role}-${index}`, role, index, state: 'running', privateIp: `10.0.0.${index}` }) as ClusterNode
+  ({
+    name: `a-${role}-${index}`,
+    role,
+    index,
+    state: 'running',
+    privateIp: `10.0.${role.length}.${index}`,
+    rke2Version: OLD,
+  }) as ClusterNode
 const servers = [1, 2, 3].map((index) => machine('server', index))
 const agents = [1, 2].map((index) => machine('agent', index))
 
 type Answers = Readonly<Record<string, (node: NodeAddress, script: Script<unknown>) => object>>
-
-/** What each script answers on a machine where all is well. */
-const WELL: Answers = {
-  'chart-policy': () => ({}),
-  'retire-manifests': () => ({ retired: 0 }),
-  'save-snapshot': () => ({ end: true }),
-  'download-rke2': () => ({ version: NEW }),
-  'upgrade-rke2': () => ({ state: 'active' }),
-  'hand-over-leadership': () => ({ led: true, leader: 'a-server-2-993d8281' }),
-  'await-server': ({ name }) => ({ ...joined, name }),
-  'await-agent': () => ({ unit: 'active', restarts: 0, joined: true, tail: '' }),
-  'await-settled': () => ({ missing: '' }),
-  'read-placement': () => packedPlacement({}),
-  'await-restarted': () => ({ missing: '' }),
-  'drain-node': () => ({ missing: '', gone: false, waiting: [], unmanaged: [] }),
-  'uncordon-nodes': () => ({ missing: '', uncordoned: [] }),
-}
-const joined = {
-  unit: 'active',
-  restarts: 0,
-  etcd: true,
-  readyz: true,
-  voter: true,
-  data: true,
-  tail: '',
-  members: [],
-}
 
 /** Upgrades a cluster of these machines, in which time passes only while something waits. */
 async function upgrade(
@@ -58,36 +39,24 @@ async function upgrade(
   const restarted: string[] = []
   const calls: string[] = []
   const snapshots: string[] = []
-  const runner: NodeRunner = {
-    run: (script, nodes) =>
-      Promise.resolve(
-        nodes.map((node) => {
-          if (script.name === 'upgrade-rke2') restarted.push(node.name)
-          if (script.name === 'save-snapshot') snapshots.push(String(script.settings['NAME']))
-          calls.push(`${script.name} ${node.name}`)
-          const answer = (broken[script.name] ?? WELL[script.name])?.(node, script as Script<unknown>)
-          if (answer === undefined) throw new Error(`no answer for ${script.name}`)
-          if ('output' in answer)
-            return { node, ok: false as const, exitCode: 1, reason: 'Failed', output: String(answer.output) }
-          return { node, ok: true as const, answer: script.answer.parse(answer) }
-        }),
-      ),
-  }
+  const healthy = answersOf({ servers, agents })
+  const runner = runnerOf((script, node) => {
+    if (script.name === 'upgrade-rke2') restarted.push(node.name)
+    if (script.name === 'save-snapshot') snapshots.push(String(script.settings['NAME']))
+    calls.push(`${script.name} ${node.name}`)
+    const usual = healthy(script, node)
+    const answer = broken[script.name]?.(node, script)
+    return answer && 'output' in answer ? new Error(String(answer.output)) : { ...usual, ...answer }
+  })
   const deferred = deferAbort(signal)
-  let now = 0
+
   const context = {
     spec: readRequest({ 'cluster-name': 'a' }).spec,
     aws: {},
     runner,
     log: silentLog,
     signal: deferred.signal,
-    clock: {
-      now: () => now,
-      sleep: (ms: number) => {
-        now += Math.max(ms, 1)
-        return Promise.resolve()
-      },
-    },
+    clock: hurriedClock(0),
     nodes: () => Promise.resolve({ servers, agents }),
     balancer: () => Promise.resolve(undefined),
   } as unknown as Context
@@ -163,15 +132,8 @@ test('a server that does not come back stops the upgrade there, and is named wit
     },
     'await-server': ({ name }) =>
       name === 'a-server-3' && restarts
-        ? {
-            ...joined,
-            name,
-            unit: 'activating',
-            restarts,
-            voter: false,
-            tail: 'Error: unknown flag: --enable-pprof',
-          }
-        : { ...joined, name },
+        ? { unit: 'activating', restarts, voter: false, tail: 'Error: unknown flag: --enable-pprof' }
+        : {},
   })
   expect(restarted).toEqual(['a-server-2', 'a-server-3'])
   expect(error).toContain('a-server-3 keeps failing')

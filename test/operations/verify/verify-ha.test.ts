@@ -7,7 +7,7 @@ import { verifyHa } from '../../../src/operations/verify/definition.ts'
 import { runVerifyHa } from '../../../src/operations/verify/verify.ts'
 import { ensureSecurityGroup } from '../../../src/platform/aws/security-groups.ts'
 import { parseInputs } from '../../../src/runtime/inputs.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 import { stepKit } from '../step-kit.ts'
 
 let tempDirectory = ''

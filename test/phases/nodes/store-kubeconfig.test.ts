@@ -5,7 +5,7 @@ import { ensureKubeconfig } from '../../../src/phases/nodes/store-kubeconfig.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { ensureSecret } from '../../../src/platform/aws/parameters.ts'
 import { storedKubeconfig } from '../../decisions/state/stored-kubeconfig.ts'
-import { recordedCluster } from '../recorded-cluster.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 function kubeconfigFor(days: number) {
   const request = `req -x509 -newkey ed25519 -nodes -keyout /dev/null -subj /CN=system:admin -days ${days}`
@@ -17,10 +17,11 @@ test.each([
   [119, 1],
   [121, 0],
 ])('a stored kubeconfig with %d days left is stored again %d times', async (days, times) => {
-  const { context, machines } = await recordedCluster({ servers: 1, agents: 0, balancer: 'none' })
+  const { context, ran, scripts } = await recordedCluster({ servers: 1, agents: 0, balancer: 'none' })
   await provisionNodes.run(context)
+  scripts['publish-kubeconfig'] = () => ({ fresh: true })
   const name = names.kubeconfig('pr-42')
   await ensureSecret(context.aws.ssm, { name, value: kubeconfigFor(days), description: 'Old', tags: {} })
   await ensureKubeconfig(context, (await context.nodes()).servers[0])
-  expect(machines.ran.filter((script) => script.startsWith('publish-kubeconfig'))).toHaveLength(times)
+  expect(ran(/^publish-kubeconfig/)).toHaveLength(times)
 })

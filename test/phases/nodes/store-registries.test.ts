@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { storeRegistries } from '../../../src/phases/nodes/install-on.ts'
 import { readSecret } from '../../../src/platform/aws/parameters.ts'
-import { recordedCluster } from '../recorded-cluster.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const fileWith = (password: string) => `configs:
   registry.example.com:

@@ -1,14 +1,12 @@
 import { expect, test } from '@jest/globals'
 import { eventually } from '../../../local-cloud/test/services/start-cloud.ts'
-import { runPhases } from '../../../src/context/phase.ts'
 import { planCluster } from '../../../src/operations/plan/plan-cluster.ts'
 import { estimateCost } from '../../../src/phases/plan/estimate-cost.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
-import { teardown } from '../../../src/phases/teardown.ts'
 import { terminateInstances } from '../../../src/platform/aws/instances.ts'
-import { describeError } from '../../../src/runtime/errors.ts'
-import { reason } from '../named.ts'
-import { recordedCluster } from '../recorded-cluster.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { provisionError } from '../provision-error.ts'
+import { tearDown } from '../removal.ts'
 
 /** Its root has 25 GiB, its data disks 40 and 10. */
 const WITH_DATA_DISKS = 'ami-0a1b2c3d4e5f60007'
@@ -22,8 +20,7 @@ test('all disks of an image become encrypted gp3, and a teardown leaves none', a
   expect(volumes.map(({ device, sizeGib }) => `${device} ${sizeGib}`)).toEqual([...machine, ...machine])
   for (const volume of volumes)
     expect(volume).toMatchObject({ type: 'gp3', encrypted: true, deleteOnTermination: true })
-  const { aws, clock, log, signal, spec } = context
-  await teardown({ cluster: spec.clusterName, aws, clock, log, signal, reason, timeout: 20 })
+  await tearDown(context)
   expect([...world.volumes.keys()]).toEqual([])
 })
 
@@ -41,7 +38,7 @@ test('all disks are deleted with their machine, also without a teardown', async 
 test('a volume-size below the image’s root disk is reported before anything is created, with all other errors', async () => {
   const types = { 'agent-instance-type': ['t4g.large'] }
   const { context, calls } = await recordedCluster({ ...SMALL, ...types, 'volume-size': 20 })
-  const message = describeError(await runPhases([provisionNodes], context).catch((error: unknown) => error))
+  const message = await provisionError(context)
   expect(message).toContain(
     `volume-size: image ${WITH_DATA_DISKS} (own-image-with-data-disks) needs at least 25 GiB, not 20\n` +
       '→ Set volume-size to 25 or more, or use a smaller image. Nothing was created.',

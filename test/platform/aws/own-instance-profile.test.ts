@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { deleteOwnInstanceProfile } from '../../../src/platform/aws/own-instance-profile.ts'
-import { skipWaits } from '../../phases/skip-waits.ts'
+import { skipWaits } from '../../simulator/skip-waits.ts'
 
 /** What is deleted if IAM shows the role and the profile with the tags of these clusters, or doesn't show them. */
 async function deletedWith(shown: { role?: string; profile?: string }) {

@@ -7,6 +7,7 @@ import { startCloud } from '../../../local-cloud/test/services/start-cloud.ts'
 import { startWireServer } from '../../../local-cloud/test/wire/wire-server.ts'
 import { awsClients } from '../../../src/platform/aws/clients.ts'
 import { createParameter, parameterTags } from '../../../src/platform/aws/parameters.ts'
+import { hurriedClock } from '../../simulator/virtual-time.ts'
 
 const before = { ...process.env }
 const closing: (() => unknown)[] = []
@@ -26,13 +27,7 @@ const POLICY = {
 
 /** A cloud with AWS's delays, on a clock that advances only while the code under test waits. */
 async function slowCloud() {
-  let now = Date.now()
-  const clock = {
-    now: () => now,
-    sleep: async (milliseconds: number) => {
-      now += milliseconds
-    },
-  }
+  const clock = hurriedClock(Date.now())
   const cloud = startCloud({ speed: 1, clock, userPolicy: policySchema.parse(JSON.stringify(POLICY)) })
   const server = await startWireServer(cloud.handlers, { authority: authorityOf(cloud.world) })
   closing.push(server.close)

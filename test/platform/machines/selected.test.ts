@@ -2,21 +2,18 @@ import { expect, test } from '@jest/globals'
 import { runPhases } from '../../../src/context/phase.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { selectedContextOf } from '../../../src/verify/checks/probes/selected-nodes.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 test('machines that other tools created: their roles and their load balancer are found', async () => {
-  const { context, machines } = await recordedCluster({ servers: 1, agents: 1 })
+  const { context, scripts } = await recordedCluster({ servers: 1, agents: 1 })
   await runPhases([provisionNodes], context)
   const ours = await context.nodes()
   const ids = [...ours.servers, ...ours.agents].map(({ instanceId }) => instanceId)
-  machines.answers['identify-node'] = ({ instanceId }) => ({
-    exitCode: 0,
-    // The tags have the opposite roles, and must be ignored.
-    stdout: JSON.stringify({
-      role: instanceId === ids[0] ? 'agent' : 'server',
-      name: `ip-${ids.indexOf(instanceId)}`,
-      version: 'v1.34.1+rke2r1',
-    }),
+  // The tags have the opposite roles, and must be ignored.
+  scripts['identify-node'] = ({ machine: { instanceId } }) => ({
+    role: instanceId === ids[0] ? 'agent' : 'server',
+    name: `ip-${ids.indexOf(instanceId)}`,
+    version: 'v1.34.1+rke2r1',
   })
   const byTag = selectedContextOf(context, { ids: [], tags: ['rke2-action:cluster=pr-42'] })
   expect(byTag).toMatchObject({ cluster: 'rke2-action:cluster=pr-42', isForeign: true })
@@ -27,10 +24,7 @@ test('machines that other tools created: their roles and their load balancer are
   })
   // Only a target of the load balancer has one.
   expect(await byTag.balancer()).toBeUndefined()
-  machines.answers['identify-node'] = () => ({
-    exitCode: 0,
-    stdout: '{"role":"server","name":"ip-0","version":""}',
-  })
+  scripts['identify-node'] = () => ({ role: 'server', name: 'ip-0', version: '' })
   const byId = selectedContextOf(context, { ids: ids.slice(0, 1), tags: [] })
   expect(await byId.balancer()).toMatchObject({
     dnsName: expect.stringContaining('elb'),

@@ -4,6 +4,7 @@ import { expect, test } from '@jest/globals'
 import { ready } from '../../../src/platform/nodes/scripts.ts'
 import { ssmRunner } from '../../../src/platform/nodes/ssm-runner.ts'
 import { systemClock } from '../../../src/runtime/clock.ts'
+import { hurriedClock } from '../../simulator/virtual-time.ts'
 import { answering } from '../aws/model/answering.ts'
 
 /** A Run Command that has finished at the first poll. Counts calls by operation. */
@@ -71,17 +72,6 @@ const ended = (details: string, code: number, output: string): Invocation => ({
   CommandPlugins: [{ ResponseCode: code, Output: output }],
 })
 
-/** A clock that only advances by sleeping. */
-function quickClock() {
-  let now = 0
-  return {
-    now: () => now,
-    sleep: async (milliseconds: number) => {
-      now += milliseconds
-    },
-  }
-}
-
 interface Script {
   /** The results of the calls of an operation, in order. The last one is repeated. */
   SendCommand?: (Error | object)[]
@@ -108,7 +98,7 @@ async function runWith(script: Script) {
     return Array.isArray(next) ? { CommandInvocations: next } : next
   })
   const { signal } = new AbortController()
-  const clock = quickClock()
+  const clock = hurriedClock(0)
   const outcome = await ssmRunner({ ssm, clock, signal })
     .run(ready(), [node])
     .then(([one]) => one)

@@ -1,4 +1,4 @@
-import { lineOf } from '../command-line.ts'
+import { lineOf } from '../../simulator/command-line.ts'
 import { type Invariant, launchedIn, own } from './turn.ts'
 
 const FLAGS = 'restart|dry-run|protect|only-own|keep-existing|import'

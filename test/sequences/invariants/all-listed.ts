@@ -1,5 +1,5 @@
-import type { Seen } from '../observe.ts'
-import type { Result } from '../play.ts'
+import type { Seen } from '../../simulator/observe.ts'
+import type { Result } from '../../simulator/play.ts'
 import type { Violation } from './turn.ts'
 
 /** It belongs to the account, as backups outlast their clusters. */

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
-import type { CommandLine } from '../command-line.ts'
-import type { Result } from '../play.ts'
+import type { CommandLine } from '../../simulator/command-line.ts'
+import type { Result } from '../../simulator/play.ts'
 import {
   deletedIn,
   hasSucceeded,

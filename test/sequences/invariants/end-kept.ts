@@ -1,5 +1,5 @@
-import type { SeenMachine } from '../observe.ts'
-import { isChange, millisecondsOf } from '../play.ts'
+import type { SeenMachine } from '../../simulator/observe.ts'
+import { isChange, millisecondsOf } from '../../simulator/play.ts'
 import {
   goneIn,
   hasSucceeded,

@@ -1,4 +1,4 @@
-import type { Seen, SeenMachine } from '../observe.ts'
+import type { Seen, SeenMachine } from '../../simulator/observe.ts'
 import { settingsIn } from './requests.ts'
 import {
   deletedIn,

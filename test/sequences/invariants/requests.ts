@@ -1,8 +1,8 @@
 import { parse } from 'yaml'
-import type { CommandLine } from '../command-line.ts'
-import type { Seen, SeenMachine } from '../observe.ts'
-import { millisecondsOf } from '../play.ts'
-import { BUILDS } from '../user-files.ts'
+import type { CommandLine } from '../../simulator/command-line.ts'
+import type { Seen, SeenMachine } from '../../simulator/observe.ts'
+import { millisecondsOf } from '../../simulator/play.ts'
+import { BUILDS } from '../../simulator/user-files.ts'
 
 /** What the user has asked of one cluster. */
 interface Request {

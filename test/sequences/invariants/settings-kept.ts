@@ -1,5 +1,5 @@
-import { versionOf } from '../account/internet.ts'
-import type { SeenMachine } from '../observe.ts'
+import { versionOf } from '../../simulator/account/internet.ts'
+import type { SeenMachine } from '../../simulator/observe.ts'
 import { backupsOn, configOf, countsIn, settingsIn, settingsOn, sizeOf } from './requests.ts'
 import { hasSucceeded, type Invariant, namesOf, own, type Turn, type Violation } from './turn.ts'
 

@@ -1,6 +1,6 @@
-import type { CommandLine } from '../command-line.ts'
-import type { Seen, SeenMachine } from '../observe.ts'
-import type { Result } from '../play.ts'
+import type { CommandLine } from '../../simulator/command-line.ts'
+import type { Seen, SeenMachine } from '../../simulator/observe.ts'
+import type { Result } from '../../simulator/play.ts'
 import type { Requests } from './requests.ts'
 
 /** One command, with all that a user could see of it. */

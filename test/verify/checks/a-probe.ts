@@ -1,10 +1,14 @@
+import { healthy } from './a-context.ts'
 import type { ClusterProbe, NodeGroup } from '../../../src/verify/checks/probes/cluster-script.ts'
 import type { NodeProbe } from '../../../src/verify/checks/probes/node-script.ts'
 import type { NodeAnswer } from '../../../src/verify/checks/probes/query-nodes.ts'
+import { newCertificates, noHubble } from '../../simulator/nodes/check-scripts.ts'
 import { aCluster, aNode } from './a-cluster.ts'
-import { newCertificates, noHubble } from './a-context.ts'
 
 const { servers } = aCluster(3, 3)
+const usual = healthy({ name: 'check-node' }, aNode('agent', 1)) as NodeProbe
+const { cilium } = healthy({ name: 'check-cluster' }, aNode('server', 1)) as ClusterProbe
+
 export const group = (
   role: 'server' | 'agent',
   count: number,
@@ -23,7 +27,7 @@ export const group = (
   stale: false,
   ...change,
 })
-const rollout = { desired: 6, updated: 6, available: 6 }
+
 export const lease = (name: string, change: object = {}, second: object | null = {}) => ({
   name,
   duration: 15,
@@ -46,15 +50,7 @@ export const cluster = (
   taints: [],
   taintCounts: [],
   leases: { firstAt: 100_000, secondAt: 103_000, list, apiServers },
-  cilium: {
-    daemonset: rollout,
-    operator: { desired: 2, updated: 2, available: 2 },
-    unready: [],
-    wireguard: false,
-    ipsec: false,
-    enforces: true,
-    hubble: noHubble,
-  },
+  cilium,
   end: true,
 })
 export const probe = (
@@ -63,22 +59,7 @@ export const probe = (
   change: Partial<NodeProbe> = {},
 ): NodeAnswer<NodeProbe> => ({
   node: aNode(role, index),
-  answer: {
-    agent: 'OK',
-    error: '',
-    reached: 2,
-    failed: [],
-    listening: [],
-    blocked: [],
-    slowestMs: index,
-    slowestTo: 'pr-42-server-1',
-    certificates: newCertificates(false),
-    clockMs: 0,
-    disk: { freePercent: 71.2, path: '/var/lib/rancher/rke2' },
-    encryption: { mode: 'Disabled', peers: 0 },
-    end: true,
-    ...change,
-  },
+  answer: { ...usual, reached: 2, listening: [], slowestMs: index, slowestTo: 'pr-42-server-1', ...change },
 })
 export const three = (change: Partial<NodeProbe> = {}) => [
   probe('server', 1),

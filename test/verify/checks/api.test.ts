@@ -1,8 +1,8 @@
 import { evaluateApi } from '../../../src/verify/checks/api.ts'
 import type { NodeAnswer } from '../../../src/verify/checks/probes/query-nodes.ts'
 import type { ServerProbe } from '../../../src/verify/checks/probes/server-script.ts'
+import { encrypted, newLatency, noSnapshots } from '../../simulator/nodes/check-scripts.ts'
 import { aNode } from './a-cluster.ts'
-import { encrypted, newLatency, noSnapshots } from './a-context.ts'
 import { cases } from './verdict-cases.ts'
 
 const api = (

@@ -2,8 +2,9 @@ import { expect, test } from '@jest/globals'
 import { certificates, evaluateCertificates } from '../../../src/verify/checks/certificates.ts'
 import { gatherFacts } from '../../../src/verify/checks/probes/facts.ts'
 import type { CertificateFiles, NodeProbe } from '../../../src/verify/checks/probes/node-script.ts'
+import { newCertificates } from '../../simulator/nodes/check-scripts.ts'
 import { aNode } from './a-cluster.ts'
-import { aContext, healthy, newCertificates } from './a-context.ts'
+import { aContext, healthy } from './a-context.ts'
 
 const { now } = newCertificates(true)
 const inDays = (days: number) => now + days * 86_400

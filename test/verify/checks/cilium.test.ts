@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { evaluateCilium } from '../../../src/verify/checks/cilium.ts'
+import { noHubble } from '../../simulator/nodes/check-scripts.ts'
 import { aNode } from './a-cluster.ts'
-import { noHubble } from './a-context.ts'
 import { three } from './a-probe.ts'
 import { cases } from './verdict-cases.ts'
 

@@ -3,8 +3,9 @@ import { cis, cisManifest, evaluateCis, runOn } from '../../../src/verify/checks
 import { gatherFacts } from '../../../src/verify/checks/probes/facts.ts'
 import { pollScript } from '../../../src/verify/checks/test-runs/test-run-scripts.ts'
 import { runCheck } from '../../../src/verify/checks/verdict/run-checks.ts'
+import { answersOf, type Reply } from '../../simulator/nodes/running-nodes.ts'
 import { aCluster } from './a-cluster.ts'
-import { aContext, answersOf, type Reply } from './a-context.ts'
+import { aContext } from './a-context.ts'
 import { ended, podApi } from './pod-api.ts'
 import { runScript } from './run-script.ts'
 

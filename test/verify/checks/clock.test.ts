@@ -32,7 +32,7 @@ test('a healthy cluster passes', async () => {
   expect(await clock.run(gatherFacts(aContext(healthy)))).toMatchObject({
     status: 'pass',
     evidence: ['pr-42-server-1 to pr-42-server-3, pr-42-agent-1 to pr-42-agent-3: within a second'],
-    figures: [{ value: 3, unit: 'ms' }],
+    figures: [{ value: 1, unit: 'ms' }],
   })
 })
 

@@ -9,7 +9,8 @@ import { silentLog } from '../../../src/runtime/log.ts'
 import { conformance } from '../../../src/verify/checks/conformance.ts'
 import { gatherFacts } from '../../../src/verify/checks/probes/facts.ts'
 import { runCheck } from '../../../src/verify/checks/verdict/run-checks.ts'
-import { aContext, healthy, type Reply } from './a-context.ts'
+import type { Reply } from '../../simulator/nodes/running-nodes.ts'
+import { aContext, healthy } from './a-context.ts'
 
 let directory = ''
 beforeEach(async () => {

@@ -3,8 +3,9 @@ import { disk, evaluateDisk } from '../../../src/verify/checks/disk.ts'
 import { gatherFacts } from '../../../src/verify/checks/probes/facts.ts'
 import type { NodeProbe } from '../../../src/verify/checks/probes/node-script.ts'
 import type { ServerProbe } from '../../../src/verify/checks/probes/server-script.ts'
+import { newLatency } from '../../simulator/nodes/check-scripts.ts'
 import { aNode } from './a-cluster.ts'
-import { aContext, healthy, newLatency } from './a-context.ts'
+import { aContext, healthy } from './a-context.ts'
 
 const server = (change: Partial<ServerProbe['latency']> = {}) => ({
   node: aNode('server', 1),

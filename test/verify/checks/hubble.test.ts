@@ -2,7 +2,8 @@ import { expect, test } from '@jest/globals'
 import { evaluateHubble, hubble } from '../../../src/verify/checks/hubble.ts'
 import { gatherFacts } from '../../../src/verify/checks/probes/facts.ts'
 import { runCheck } from '../../../src/verify/checks/verdict/run-checks.ts'
-import { aContext, healthy, noHubble } from './a-context.ts'
+import { noHubble } from '../../simulator/nodes/check-scripts.ts'
+import { aContext, healthy } from './a-context.ts'
 
 const WORKING = { ...noHubble, enabled: true, relay: true, answers: true, flows: 4095, connected: 6 }
 

@@ -2,8 +2,10 @@ import { expect, test } from '@jest/globals'
 import { loadChecks } from '../../../src/verify/checks/all-checks.ts'
 import { conclusionOf } from '../../../src/verify/report/conclusion.ts'
 import { verifyWith } from '../../../src/verify/verify-cluster.ts'
+import { noHubble } from '../../simulator/nodes/check-scripts.ts'
+import { answersOf } from '../../simulator/nodes/running-nodes.ts'
 import { aCluster } from './a-cluster.ts'
-import { aContext, answersOf, noHubble } from './a-context.ts'
+import { aContext } from './a-context.ts'
 
 // What a whole cluster answered after one thing was broken by hand, as observed with RKE2 v1.35.0 and Cilium v1.18.4.
 

@@ -7,8 +7,9 @@ import type { ClusterProbe } from '../../../src/verify/checks/probes/cluster-scr
 import type { NodeProbe } from '../../../src/verify/checks/probes/node-script.ts'
 import type { ServerProbe } from '../../../src/verify/checks/probes/server-script.ts'
 import { verifyWith } from '../../../src/verify/verify-cluster.ts'
+import { answersOf, type Reply } from '../../simulator/nodes/running-nodes.ts'
 import { aCluster } from './a-cluster.ts'
-import { aContext, answersOf, type Reply } from './a-context.ts'
+import { aContext } from './a-context.ts'
 
 /** The answers of nodes and AWS for a cluster. */
 interface Stage {

@@ -2,8 +2,9 @@ import { expect, test } from '@jest/globals'
 import { gatherFacts } from '../../../src/verify/checks/probes/facts.ts'
 import type { ServerProbe } from '../../../src/verify/checks/probes/server-script.ts'
 import { evaluateSecrets, secrets } from '../../../src/verify/checks/secrets.ts'
+import { encrypted } from '../../simulator/nodes/check-scripts.ts'
 import { aNode } from './a-cluster.ts'
-import { aContext, encrypted, healthy } from './a-context.ts'
+import { aContext, healthy } from './a-context.ts'
 
 const server = (index: number, change: Partial<ServerProbe['encryption']>) => ({
   node: aNode('server', index),

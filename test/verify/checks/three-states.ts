@@ -4,8 +4,9 @@ import type { CheckContext } from '../../../src/verify/checks/probes/check-conte
 import type { ClusterProbe } from '../../../src/verify/checks/probes/cluster-script.ts'
 import type { NodeProbe } from '../../../src/verify/checks/probes/node-script.ts'
 import type { ServerProbe } from '../../../src/verify/checks/probes/server-script.ts'
+import { answersOf, type Reply } from '../../simulator/nodes/running-nodes.ts'
 import { aCluster } from './a-cluster.ts'
-import { aContext, answersOf, type Reply } from './a-context.ts'
+import { aContext } from './a-context.ts'
 
 /** What nodes and AWS answer. */
 interface Scene {

@@ -3,8 +3,9 @@ import { UserError } from '../../../src/runtime/errors.ts'
 import { remedyForGap } from '../../../src/verify/drills/evaluate-loss.ts'
 import { loseLeader } from '../../../src/verify/drills/lose-leader.ts'
 import { loseFollower } from '../../../src/verify/drills/lose-one-server.ts'
+import type { Reply } from '../../simulator/nodes/running-nodes.ts'
 import { aNode } from '../checks/a-cluster.ts'
-import { aContext, healthy, type Reply } from '../checks/a-context.ts'
+import { aContext, healthy } from '../checks/a-context.ts'
 import { figureOf, poweredCluster } from './powered-cluster.ts'
 
 test('the leader’s server is powered off, the gap measured, and the server started again', async () => {

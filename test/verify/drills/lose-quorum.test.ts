@@ -1,7 +1,8 @@
 import { expect, test } from '@jest/globals'
 import { drillsOf } from '../../../src/verify/drills/all-drills.ts'
 import { loseQuorum, viewScript } from '../../../src/verify/drills/lose-quorum.ts'
-import { aContext, healthy, type Reply } from '../checks/a-context.ts'
+import type { Reply } from '../../simulator/nodes/running-nodes.ts'
+import { aContext, healthy } from '../checks/a-context.ts'
 import { runScript } from '../checks/run-script.ts'
 import { poweredCluster } from './powered-cluster.ts'
 

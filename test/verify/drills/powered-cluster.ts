@@ -1,7 +1,8 @@
 import type { CheckContext } from '../../../src/verify/checks/probes/check-context.ts'
 import type { Verdict } from '../../../src/verify/checks/verdict/check.ts'
+import type { Reply } from '../../simulator/nodes/running-nodes.ts'
 import { aCluster } from '../checks/a-cluster.ts'
-import { aContext, healthy, type Reply } from '../checks/a-context.ts'
+import { aContext, healthy } from '../checks/a-context.ts'
 
 /** Three servers and three agents that can be powered off. The first server that runs leads etcd. */
 export function poweredCluster(reply: Reply = healthy, more: Partial<CheckContext> = {}) {

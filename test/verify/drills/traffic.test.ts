@@ -17,7 +17,8 @@ import { conclusionOf } from '../../../src/verify/report/conclusion.ts'
 import { curvesOf, parseRequestLog } from '../../../src/verify/report/traffic.ts'
 import { verifyWith } from '../../../src/verify/verify-cluster.ts'
 import { verifyOptions } from '../../../src/verify/verify-inputs.ts'
-import { healthy, packedLog } from '../checks/a-context.ts'
+import { packedFile } from '../../simulator/nodes/script.ts'
+import { healthy } from '../checks/a-context.ts'
 import { runScript } from '../checks/run-script.ts'
 import { figureOf, poweredCluster } from './powered-cluster.ts'
 
@@ -125,7 +126,7 @@ async function drillWithProbe(started: object) {
   const { context, power } = poweredCluster((script, node) => {
     if (script.name === 'service-address') return { address: '10.43.0.20', end: true }
     if (script.settings['SOURCE'] === 'probe')
-      return packedLog('0 probe ok 2\n100 probe no 1 status 503\n200 end\n')
+      return packedFile('0 probe ok 2\n100 probe no 1 status 503\n200 end\n')
     if (script.name !== 'probe-start') return healthy(script, node)
     probers.add(`${node.name} ${script.settings['ADDRESS']}`)
     return started

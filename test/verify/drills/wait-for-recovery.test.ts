@@ -2,21 +2,21 @@ import { expect, test } from '@jest/globals'
 import { runPhases } from '../../../src/context/phase.ts'
 import { clusterPhases } from '../../../src/phases/cluster.ts'
 import { waitForRecovery } from '../../../src/verify/drills/wait-for-recovery.ts'
-import { recordedCluster } from '../../phases/recorded-cluster.ts'
+import { failing } from '../../simulator/nodes/script.ts'
+import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 test('while a server is no healthy target, no script runs on it, until the deadline asks for the cause', async () => {
-  const { context, machines, lines, world } = await recordedCluster({
+  const { context, scripts, ran, lines, world } = await recordedCluster({
     servers: 1,
     agents: 0,
     balancer: 'none',
   })
   await runPhases(clusterPhases, context)
   const targets = [{ instanceId: [...world.instances.keys()][0], port: 6443, state: 'unhealthy' }]
-  let probes = 0
-  machines.answers['check-server'] = () => ({ exitCode: 1, stdout: `probe ${++probes}` })
+  scripts['check-server'] = failing('no answer')
   await expect(waitForRecovery({ ...context, balancer: async () => ({ targets }) })).rejects.toThrow(
     /recovery of the cluster, still missing: etcd: /,
   )
   expect(lines.join('\n')).toContain('balancer: pr-42-server-1 is not a healthy target')
-  expect(probes).toBe(1)
+  expect(ran(/check-server/)).toHaveLength(1)
 })

@@ -4,7 +4,7 @@ import { ciliumValues, ciliumValuesHash } from '../../../../src/decisions/cilium
 import { clusterPhases } from '../../../../src/phases/cluster.ts'
 import { installCilium } from '../../../../src/phases/install-cilium.ts'
 import { ciliumRollout } from '../../../../src/platform/nodes/cilium-scripts.ts'
-import { recordedCluster } from '../../../phases/recorded-cluster.ts'
+import { recordedCluster } from '../../../simulator/recorded-cluster.ts'
 import { createServingMachine } from './serving-machine.ts'
 
 const options = { hubble: true, wireguard: true, servers: 3, agents: 3, ciliumValues: {} }
@@ -157,36 +157,26 @@ test('a rollout without workloads is not complete', () => {
 })
 
 test('the phase waits for the hash of its values, and reports that they are not applied yet', async () => {
-  const { context, machines } = await recordedCluster({ servers: 3, agents: 3, timeout: 3 })
+  const { context, amend, sent } = await recordedCluster({ servers: 3, agents: 3, timeout: 3 })
   await runPhases(clusterPhases, context)
-  const requests: string[] = []
-  const seen = { done: false, applied: false, desired: 6, updated: 6, available: 6, unready: [] }
-  machines.answers['cilium-rollout'] = ({ commands }) => {
-    const [, packed = ''] = /printf %s (\S+)/.exec(commands[0] ?? '') ?? []
-    requests.push(Buffer.from(packed, 'base64').toString())
-    return {
-      exitCode: 0,
-      stdout: JSON.stringify({ ...seen, operators: 2, operatorsWanted: 2, tail: 'Error: UPGRADE FAILED' }),
-    }
-  }
+  amend('cilium-rollout', () => ({ done: false, applied: false, tail: 'Error: UPGRADE FAILED' }))
   await expect(installCilium.run(context)).rejects.toThrow(
     /within 3 s \(the new values are not applied yet\).*\n {4}Error: UPGRADE FAILED/,
   )
-  expect(requests[0]).toContain(ciliumValuesHash(context.spec))
+  expect(sent.findLast(({ name }) => name === 'cilium-rollout')?.settings['VALUES_HASH']).toContain(
+    ciliumValuesHash(context.spec),
+  )
 })
 
 test('the phase names what crashes during the wait', async () => {
-  const { context, machines, lines } = await recordedCluster({ servers: 1, agents: 1, timeout: 3 })
+  const { context, amend, lines } = await recordedCluster({ servers: 1, agents: 1, timeout: 3 })
   await runPhases(clusterPhases, context)
-  const seen = { done: false, applied: true, desired: 2, updated: 2, available: 0 }
+
   const unready = [
     'cilium-operator-x on pr-42-server-1: ContainerCreating',
     'cilium-1 on pr-42-agent-1: mount-cgroup crashed (Error, exit code 127): sh: not found',
   ]
-  machines.answers['cilium-rollout'] = () => ({
-    exitCode: 0,
-    stdout: JSON.stringify({ ...seen, operators: 0, operatorsWanted: 1, unready, tail: '' }),
-  })
+  amend('cilium-rollout', () => ({ done: false, available: 0, operators: 0, unready }))
   await expect(installCilium.run(context)).rejects.toThrow('mount-cgroup crashed')
   expect(lines.join('\n')).toContain(
     `agents: 0 of 2 available, 2 up to date; operators: 0 of 1; ${unready[1]}`,
@@ -194,20 +184,9 @@ test('the phase names what crashes during the wait', async () => {
 })
 
 test('the phase fails at once if the kernel has no WireGuard, and says what to set', async () => {
-  const { context, machines } = await recordedCluster({ servers: 1, agents: 1, timeout: 600 })
+  const { context, amend } = await recordedCluster({ servers: 1, agents: 1, timeout: 600 })
   await runPhases(clusterPhases, context)
-  const seen = {
-    done: false,
-    applied: true,
-    desired: 2,
-    updated: 2,
-    available: 0,
-    operators: 1,
-    operatorsWanted: 1,
-  }
-  machines.answers['cilium-rollout'] = () => ({
-    ...{ exitCode: 0, stdout: JSON.stringify({ ...seen, unready: [`cilium-1 on x: ${fatal}`], tail: '' }) },
-  })
+  amend('cilium-rollout', () => ({ done: false, available: 0, unready: [`cilium-1 on x: ${fatal}`] }))
   const failure = await installCilium.run(context).then(
     () => undefined,
     (error: Error & { hint?: string }) => error,
@@ -223,14 +202,11 @@ const NEW_KERNEL =
   'time=2026-09-16T14:03:10.898236619Z level=fatal msg="failed to probe helper" runDirectory=/var/run/cilium libDirectory=/var/lib/cilium BPFDirectory=/var/lib/cilium/bpf StateDirectory=/var/run/cilium/state error="detect support for FnSetRetval for program type CGroupSock: load program: invalid argument: 0: (85) call bpf_set_retval#187: R1 is not a scalar (2 line(s) omitted)" progType=CGroupSock helper=FnSetRetval'
 
 test('the phase fails at once if the kernel is too new for this Cilium', async () => {
-  const { context, machines } = await recordedCluster({ servers: 1, agents: 1, timeout: 3 })
+  const { context, scripts } = await recordedCluster({ servers: 1, agents: 1, timeout: 3 })
   await runPhases(clusterPhases, context)
   const pods = [crashed(1, { message: NEW_KERNEL })]
   const seen = look(agentsAre({ ...daemons, numberAvailable: 0 }), operatorIs(), { pods })
-  machines.answers['cilium-rollout'] = () => ({
-    exitCode: 0,
-    stdout: JSON.stringify({ ...seen, desired: 2 }),
-  })
+  scripts['cilium-rollout'] = () => ({ ...seen, desired: 2 })
   await expect(installCilium.run(context)).rejects.toThrow(/^Cilium cannot run on these machines/)
 })
 
@@ -254,10 +230,9 @@ test.each([
   [{ applied: false, apiError: 'timed out' }, '(the API does not answer: timed out)'],
   [{ applied: true, available: 4, updated: 4 }, '(its status still counts 4 nodes instead of 2)'],
 ])('the progress of %j is %s', async (status, text) => {
-  const { context, machines } = await recordedCluster({ servers: 1, agents: 1, timeout: 3 })
+  const { context, amend } = await recordedCluster({ servers: 1, agents: 1, timeout: 3 })
   await runPhases(clusterPhases, context)
   const seen = { done: false, desired: 2, updated: 0, available: 0, operators: 0, operatorsWanted: 2 }
-  const stdout = JSON.stringify({ ...seen, unready: [], tail: '', ...status })
-  machines.answers['cilium-rollout'] = () => ({ exitCode: 0, stdout })
+  amend('cilium-rollout', () => ({ ...seen, ...status }))
   await expect(installCilium.run(context)).rejects.toThrow(text)
 })

@@ -11,8 +11,9 @@ import {
   selectedNodes,
 } from '../../../../src/verify/checks/probes/selected-nodes.ts'
 import { verifyWith } from '../../../../src/verify/verify-cluster.ts'
+import type { Reply } from '../../../simulator/nodes/running-nodes.ts'
 import { aNode } from '../a-cluster.ts'
-import { aContext, healthy, type Reply } from '../a-context.ts'
+import { aContext, healthy } from '../a-context.ts'
 import { runScript } from '../run-script.ts'
 
 /** As AWS describes it. */

@@ -4,7 +4,7 @@ import type { ExpectedNodes } from '../../../../src/decisions/settings/labels-an
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
 import { evaluateLeases } from '../../../../src/verify/checks/leases.ts'
 import { clusterScript } from '../../../../src/verify/checks/probes/cluster-script.ts'
-import { noHubble } from '../a-context.ts'
+import { noHubble } from '../../../simulator/nodes/check-scripts.ts'
 import { runScript } from '../run-script.ts'
 
 interface Lease {

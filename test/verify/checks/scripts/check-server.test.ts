@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, test } from '@jest/globals'
 import { serverScript } from '../../../../src/verify/checks/probes/server-script.ts'
 import { createServingMachine } from '../../../platform/nodes/scripts/serving-machine.ts'
-import { newLatency } from '../a-context.ts'
+import { newLatency } from '../../../simulator/nodes/check-scripts.ts'
 
 interface Recorded {
   health: { http: string; body: unknown }

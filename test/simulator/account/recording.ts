@@ -1,0 +1,80 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { gunzipSync, gzipSync } from 'node:zlib'
+import type { Cloud } from '../../../local-cloud/src/services/cloud.ts'
+import { metadataOf } from '../../../local-cloud/src/services/ec2/metadata.ts'
+import { startHealthChecks } from '../../../local-cloud/src/services/elbv2/health-checks.ts'
+import type { VirtualTime } from '../virtual-time.ts'
+import type { Account } from './open-account.ts'
+
+const fileOf = (name: string) => `test/fixtures/releases/${name}.json.gz`
+
+/** What lasts of a world. Machines get their keys and register anew. */
+const LASTING = [
+  ...['tags', 'lastAddresses', 'clientTokens', 'instances', 'volumes', 'interfaces', 'securityGroups'],
+  ...[
+    'loadBalancers',
+    'listeners',
+    'targetGroups',
+    'roles',
+    'profiles',
+    'parameters',
+    'network',
+    'linkedServices',
+  ],
+]
+
+const withCollections = (_: string, value: unknown) => {
+  if (value instanceof Map) return { map: [...value] }
+  return value instanceof Set ? { set: [...value] } : value
+}
+
+const toCollections = (_: string, value) => {
+  if (value?.map && !Array.isArray(value)) return new Map(value.map)
+  return Array.isArray(value?.set) ? new Set(value.set) : value
+}
+
+/** Writes what an account has to a fixture. */
+export function writeRecording({ world, fleet, readParameter }: Account, name: string): void {
+  const recording = {
+    now: world.clock.now(),
+    world: Object.fromEntries(LASTING.map((key) => [key, world[key]])),
+    values: [...world.parameters.keys()].map((key) => [key, readParameter(key)]),
+    fleet,
+  }
+  writeFileSync(fileOf(name), gzipSync(JSON.stringify(recording, withCollections)))
+}
+
+/** Gives an empty account what a fixture has, and lets its machines run on. */
+export async function loadRecording(account: Account, time: VirtualTime, name: string): Promise<void> {
+  const { world, fleet, power, errors } = account
+  const recording = JSON.parse(String(gunzipSync(readFileSync(fileOf(name)))), toCollections)
+  await time.jump(recording.now - time.now())
+  const fill = (own, recorded) => {
+    if (own instanceof Set) for (const value of recorded) own.add(value)
+    else if (own instanceof Map) {
+      own.clear()
+      for (const [key, value] of recorded) own.set(key, value)
+    } else if (typeof own === 'object') for (const key of Object.keys(recorded)) fill(own[key], recorded[key])
+  }
+  fill(world, recording.world)
+  for (const [key, value] of recording.values) {
+    const parameter = world.parameters.get(key)
+    if (parameter?.type === 'SecureString')
+      world.parameters.set(key, { ...parameter, value: world.cipher.encrypt(value) })
+  }
+  Object.assign(fleet, recording.fleet)
+  for (const { instanceId, address } of Object.values(fleet.machines))
+    await power.recorded.create({
+      instanceId,
+      privateIp: address,
+      metadata: () => metadataOf(world, instanceId),
+    } as never)
+  const cloud = {
+    world,
+    hypervisor: power.hypervisor,
+    syncNetwork: async () => {},
+    report: (error) => errors.push(error),
+  }
+  for (const arn of world.targetGroups.keys()) startHealthChecks(cloud as Cloud, arn)
+  await time.pass(1000)
+}

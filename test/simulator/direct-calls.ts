@@ -1,0 +1,108 @@
+import { randomUUID } from 'node:crypto'
+import type { WireOptions } from '../../local-cloud/src/wire/create-wire.ts'
+import { models } from '../../local-cloud/src/wire/models.ts'
+import { AwsFault, type Handlers, type ServiceName } from '../../local-cloud/src/wire/service.ts'
+import {
+  type ServiceModel,
+  type Shape,
+  type StructureShape,
+  shapeOf,
+  structureOf,
+} from '../../local-cloud/src/wire/shapes.ts'
+import { directHandler } from '../../local-cloud/test/wire/direct-handler.ts'
+import { inputFaults } from '../platform/aws/model/input-faults.ts'
+
+// Signing, serializing and parsing take nine tenths of a call's time. The sample of test/sequences and local-cloud/test/wire cover them.
+
+/** By the SDK's ids. */
+const SERVICES: Readonly<Record<string, ServiceName>> = {
+  EC2: 'ec2',
+  'Elastic Load Balancing': 'elb',
+  'Elastic Load Balancing v2': 'elbv2',
+  IAM: 'iam',
+  Pricing: 'pricing',
+  'Service Quotas': 'servicequotas',
+  SSM: 'ssm',
+  STS: 'sts',
+}
+
+/** A value as it arrives over the wire: a copy, without what is not set. */
+function copy(model: ServiceModel, shape: Shape, value) {
+  if (shape.type === 'list') return value.map((item) => copy(model, shapeOf(model, shape.member), item))
+  if (shape.type === 'map') return { ...value }
+  if (shape.type !== 'structure') return shape.encoding === 'uri' ? encodeURIComponent(value) : value
+  const members = {}
+  for (const name in value)
+    if (value[name] !== undefined && value[name] !== null)
+      members[name] = copy(model, shapeOf(model, shape.members[name] ?? name), value[name])
+  return members
+}
+
+/** As the SDK throws it: with the name of its shape. */
+function sdkError({ shapes }: ServiceModel, { code, message, status = 400 }: AwsFault): Error {
+  const name = Object.keys(shapes).find((one) => (shapes[one] as StructureShape).error?.code === code) ?? code
+  return Object.assign(new Error(message), { name, Code: code, $metadata: { httpStatusCode: status } })
+}
+
+const ABSENT = /^(NoSuchEntity|(Parameter|LoadBalancer|TargetGroup)NotFound)$/
+/** The SDK fills in tokens, drops empty lists and encodes dates. */
+const CHANGES_ON_THE_WIRE = /\[\]|Z"/
+
+export interface DirectCloud {
+  readonly handlers: Handlers
+  readonly authority: WireOptions['authority']
+  /** Gets each direct call once it has had its effect. */
+  onCall?(operation: string, input: Record<string, unknown>, error?: unknown): void
+}
+
+export const operationOf = (command: object): string => command.constructor.name.replace(/Command\d*$/, '')
+
+/** @returns undefined if the wire would change or refuse the call */
+async function toCall({ config }, command, text: string, { handlers, authority }: DirectCloud) {
+  const [service, operation] = [SERVICES[config.serviceId], operationOf(command)]
+  if (!service || !handlers[service]?.[operation]) return undefined
+  const { members } = structureOf(models[service], models[service].operations[operation]?.input)
+  if ('ClientToken' in members || CHANGES_ON_THE_WIRE.test(text)) return undefined
+  if (inputFaults(service, operation, command.input).length) return undefined
+  const { accessKeyId, secretAccessKey } = await config.credentials().catch(() => ({}))
+  const key = authority.keyOf(accessKeyId)
+  if (!key || key.secretAccessKey !== secretAccessKey || (key.expiresAt ?? Infinity) <= authority.now())
+    return undefined
+  const region = await config.region()
+  return { service, operation, region, accessKeyId, sourceAddress: '127.0.0.1', requestId: randomUUID() }
+}
+
+/** An unusual error takes the wire, so that the SDK and the program's middleware parse, retry and explain it. */
+function failFirstAttempt(command, failing: Handlers, { authority }: DirectCloud): void {
+  let isFirst = true
+  const middleware = (next) => (call) => {
+    if (!isFirst) return next(call)
+    isFirst = false
+    return directHandler(failing, { authority }).handle(call.request)
+  }
+  command.middlewareStack.add(middleware, { step: 'deserialize', priority: 'low' })
+}
+
+/** Passes a command of the SDK straight to its handler. @returns undefined if the client has to send it after all */
+export async function sendDirectly(
+  cloud: DirectCloud,
+  client,
+  command,
+  options,
+): Promise<object | undefined> {
+  const text = JSON.stringify(command.input)
+  const call = await toCall(client, command, text, cloud)
+  if (!call || options?.abortSignal?.aborted) return undefined
+  const { service, operation } = call
+  const model = models[service]
+  try {
+    const output = await cloud.handlers[service][operation](JSON.parse(text), call)
+    cloud.onCall?.(operation, command.input)
+    return { ...copy(model, structureOf(model, model.operations[operation]?.output), output), $metadata: {} }
+  } catch (error) {
+    cloud.onCall?.(operation, command.input, error instanceof AwsFault ? undefined : error)
+    if (error instanceof AwsFault && ABSENT.test(error.code)) throw sdkError(model, error)
+    failFirstAttempt(command, { [service]: { [operation]: () => Promise.reject(error) } }, cloud)
+    return undefined
+  }
+}

@@ -1,0 +1,199 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { BUCKET } from './account/bucket.ts'
+import { type Account, openAccount, type SentScript } from './account/open-account.ts'
+import { loadRecording } from './account/recording.ts'
+import { joinSite, type OwnMachine, turnOnOwn } from './account/site.ts'
+import { parseLine } from './command-line.ts'
+import { operationOf, sendDirectly } from './direct-calls.ts'
+import { machinesOf } from './observe.ts'
+import { loadProgram, type Program } from './process/load-program.ts'
+import { type RunProcess, runJob } from './process/run-job.ts'
+import { type Ended, type Signal, type Start, startProcess } from './process/start-process.ts'
+import { withFiles } from './user-files.ts'
+import { virtualTime } from './virtual-time.ts'
+
+export interface Interrupt {
+  readonly signal: Signal
+  /** The first call that matches, or the nth of those that change something. It has its effect, but the run gets no answer first. */
+  readonly at: number | RegExp | { readonly seconds: number }
+}
+
+export interface Result extends Ended {
+  /** Of an action, or of a command with `--json`. */
+  readonly outputs: Readonly<Record<string, string>>
+  /** `RunInstances`, `SendCommand join-agent` … */
+  readonly calls: readonly string[]
+  readonly scripts: readonly SentScript[]
+  /** The call at which it was interrupted. */
+  readonly interruptedAt: string | undefined
+  /** Milliseconds since the epoch. */
+  readonly startedAt: number
+  readonly endedAt: number
+}
+
+export type Play = Awaited<ReturnType<typeof play>>
+
+const START = Date.parse('2027-01-04T09:00:00Z')
+// Until AWS has finished what it was asked for.
+const SETTLE_MS = 1000
+const UNITS = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }
+
+export const millisecondsOf = (duration: string): number =>
+  Number.parseFloat(duration) * UNITS[duration.slice(-1)]
+
+const ONLY_READS =
+  /^(Describe|Get|List|Simulate|SendCommand (ready|await-|check-|drill-|find-|server-|running-|other-|start-times|(launch|chart)-settings|inspect-(data|volumes)|read-placement|request-(log|keep)|cilium-(values|rollout)))/
+
+const QUESTION = /^(Describe|Get|List|Simulate|SendCommand)/
+
+export const isChange = (call: string): boolean => !ONLY_READS.test(call)
+
+let last: { close(): void } | undefined
+// Its machines would keep a test's process alive. A benchmark has no such hook, and closes each play.
+globalThis['afterAll']?.(() => last?.close())
+
+const environmentOf = ({ world }: Account) => ({
+  PATH: process.env['PATH'] ?? '',
+  AWS_REGION: world.region,
+  AWS_ACCESS_KEY_ID: world.userKey.accessKeyId,
+  AWS_SECRET_ACCESS_KEY: world.userKey.secretAccessKey,
+  AWS_ENDPOINT_URL: 'http://127.0.0.1:9',
+  // Each client would look for these in files.
+  ...{ AWS_USE_FIPS_ENDPOINT: 'false', AWS_USE_DUALSTACK_ENDPOINT: 'false', AWS_RETRY_MODE: 'standard' },
+  AWS_EC2_METADATA_DISABLED: 'true',
+  AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED: 'true',
+})
+
+function outputsOf(text: string): Record<string, string> {
+  const result = text.split('\n').findLast((line) => line.startsWith('{"type":"result"'))
+  return result ? JSON.parse(result).outputs : {}
+}
+
+/**
+ * An account, and a user who types commands, in this process and in virtual time. It ends the play before it.
+ * @param from the name of a recorded account in test/fixtures/releases; otherwise it is empty
+ * @param sendsChanges whether calls that change something are signed, serialized and parsed
+ */
+export async function play({
+  program,
+  from,
+  terminal,
+  sendsChanges,
+}: { program?: Program; from?: string; sendsChanges?: boolean } & Pick<Start, 'terminal'> = {}) {
+  last?.close()
+  const today = program ?? (await loadProgram())
+  const time = virtualTime(START)
+  // Nothing fires after a play's end, so its waits need no signal.
+  const account = openAccount({ now: time.now, sleep: (milliseconds) => time.sleep(milliseconds) })
+  account.world.buckets.set(BUCKET, account.bucket)
+  const tick = () => {
+    account.power.tick()
+    time.after(1000, tick)
+  }
+  tick()
+  const directory = mkdtempSync(join(tmpdir(), 'sequence-'))
+  let runId = 1000
+  if (from) await loadRecording(account, time, from)
+
+  /** Runs `up a --servers 1`, or a job with an action: `uses scale a --agents 2`. */
+  async function run(line: string, interrupt?: Interrupt, { root, start, shared } = today): Promise<Result> {
+    const parsed = parseLine(withFiles(line, directory))
+    // Only the handlers of signals need modules of their own, which take half as long again.
+    const load = interrupt ? start : () => shared(parsed.isAction)
+    const calls: string[] = []
+    const sentBefore = account.sent.length
+    const startedAt = time.now()
+    let changes = 0
+    let interruptedAt: string | undefined
+    const isDue = (call: string, at: Interrupt['at']) =>
+      typeof at === 'number' ? isChange(call) && ++changes === at : 'test' in at && at.test(call)
+    const runProcess: RunProcess = (main, variables) => {
+      const onCall = (call: string) => {
+        calls.push(call)
+        if (!interrupt || interruptedAt || !isDue(call, interrupt.at)) return
+        interruptedAt = call
+        started.signal(interrupt.signal)
+      }
+      const direct = account.observed(onCall)
+      const started = startProcess(async () => main(load()), {
+        ...{ time, directory, args: parsed.words, env: { ...environmentOf(account), ...variables } },
+        terminal,
+        serve: (request) => account.serve(request, onCall),
+        shortCut: (client, command, options) =>
+          sendsChanges && !QUESTION.test(operationOf(command))
+            ? undefined
+            : sendDirectly(direct, client, command, options),
+      })
+      const { seconds } = Object(interrupt?.at)
+      if (interrupt && seconds) time.after(seconds * 1000, () => started.signal(interrupt.signal))
+      return started.run()
+    }
+    const ended = parsed.isAction
+      ? await runJob(parsed, {
+          root,
+          directory,
+          runId: ++runId,
+          runProcess,
+          interruption: () => interruptedAt,
+        })
+      : await runProcess((entries) => entries.cli(), {})
+    const endedAt = time.now()
+    await time.pass(SETTLE_MS)
+    if (account.errors.length) throw account.errors[0]
+    return {
+      outputs: outputsOf(ended.text),
+      ...ended,
+      calls,
+      scripts: account.sent.slice(sentBefore),
+      interruptedAt,
+      startedAt,
+      endedAt,
+    }
+  }
+
+  /** Lets time pass: `90s`, `30d`. */
+  async function wait(duration: string | number): Promise<void> {
+    await time.jump(typeof duration === 'number' ? duration : millisecondsOf(duration))
+    await time.pass(SETTLE_MS)
+  }
+
+  const named = (names: readonly string[]) => machinesOf(account).filter(({ name }) => names.includes(name))
+
+  /** `shutdown -h now` on machines, by their names. */
+  async function shutDown(...names: string[]): Promise<void> {
+    for (const { instanceId } of named(names)) account.power.shutDown(instanceId)
+    await time.pass(SETTLE_MS)
+  }
+
+  /** Terminates machines behind the back of the product, whatever protects them. An own machine only falls silent. */
+  function lose(...names: string[]): Promise<void> {
+    for (const { instanceId } of named(names))
+      Object.assign(account.world.instances.get(instanceId) ?? {}, { shutdownBehavior: 'terminate' })
+    return shutDown(...names)
+  }
+
+  /** Starts those of the user's own machines that are off. */
+  async function turnOn(): Promise<void> {
+    const off = Object.values(account.fleet.machines).filter(({ hostname, isOn }) => hostname && !isOn)
+    await Promise.all([...off.map((machine) => turnOnOwn(account, machine)), time.pass(SETTLE_MS)])
+  }
+
+  /** Runs the script of `invite` on one of the user's own machines. */
+  async function joinOwn(own: OwnMachine): Promise<boolean> {
+    const [machine] = await Promise.all([joinSite(account, own), time.pass(SETTLE_MS)])
+    return Boolean(machine)
+  }
+
+  function close(): void {
+    account.close()
+    rmSync(directory, { recursive: true, force: true })
+  }
+  last = { close }
+
+  return {
+    ...{ run, wait, lose, shutDown, turnOn, joinOwn, close, account, time, directory, world: account.world },
+    machines: (cluster?: string) => machinesOf(account).filter((one) => !cluster || one.cluster === cluster),
+  }
+}

@@ -1,0 +1,85 @@
+import { setImmediate } from 'node:timers/promises'
+
+interface Timer {
+  at: number
+  readonly owner: unknown
+  readonly fire: () => void
+}
+
+export type VirtualTime = ReturnType<typeof virtualTime>
+
+const isReadingFiles = () => process.getActiveResourcesInfo().some((name) => /Req/.test(name))
+
+/** Time that passes only while nothing else can go on, so a wait costs nothing. `start` is in milliseconds since the epoch. */
+export function virtualTime(start: number) {
+  let now = start
+  const timers = new Set<Timer>()
+
+  /** @returns what cancels it */
+  function after(milliseconds: number, fire: () => void, owner?: unknown): () => void {
+    const timer = { at: now + Math.max(0, Math.ceil(milliseconds) || 0), owner, fire }
+    timers.add(timer)
+    return () => void timers.delete(timer)
+  }
+
+  async function idle(): Promise<void> {
+    do await setImmediate()
+    while (isReadingFiles())
+  }
+
+  /** Moves on, by default to the next timer, and fires the timers that are due. */
+  function advance(to?: number): void {
+    let next = Number.POSITIVE_INFINITY
+    for (const { at } of timers) next = Math.min(next, at)
+    now = Math.max(now, to ?? next)
+    for (const timer of timers) if (timer.at <= now && timers.delete(timer)) timer.fire()
+  }
+
+  async function runUntil(isDone: () => boolean): Promise<void> {
+    for (await idle(); !isDone(); await idle()) {
+      if (!timers.size) throw new Error('nothing is left to wait for')
+      advance()
+    }
+  }
+
+  async function pass(milliseconds: number): Promise<void> {
+    let isOver = false
+    after(milliseconds, () => {
+      isOver = true
+    })
+    await runUntil(() => isOver)
+  }
+
+  return {
+    now: () => now,
+    after,
+    advance,
+    hasTimers: () => timers.size > 0,
+    runUntil,
+    pass,
+    /** What is due meanwhile happens once, at the end: a month has millions of health checks. */
+    async jump(milliseconds: number) {
+      now += milliseconds
+      await pass(0)
+    },
+    cancelAllOf(owner: unknown) {
+      for (const timer of timers) if (timer.owner === owner) timers.delete(timer)
+    },
+    sleep: (milliseconds: number, signal?: AbortSignal) =>
+      new Promise<void>((resolve, reject) => {
+        signal?.throwIfAborted()
+        const abort = () => {
+          cancel()
+          reject(signal?.reason)
+        }
+        const cancel = after(milliseconds, () => resolve(signal?.removeEventListener('abort', abort)))
+        signal?.addEventListener('abort', abort, { once: true })
+      }),
+  }
+}
+
+/** For code that waits for one thing at a time: each sleep moves the time to its end at once. */
+export function hurriedClock(start: number) {
+  const { now, advance } = virtualTime(start)
+  return { now, sleep: async (milliseconds: number) => advance(now() + Math.max(milliseconds, 1)) }
+}
