@@ -14,7 +14,9 @@ export function findFlows(files) {
     if (known.has(file)) return known.get(file)
     known.set(file, false)
     const text = readFileSync(join(root, file), 'utf8')
-    const helpers = [...text.matchAll(IMPORT)].map(([, path]) => join(dirname(file), path)).filter((path) => HELPER.test(path))
+    const helpers = [...text.matchAll(IMPORT)]
+      .map(([, path]) => join(dirname(file), path))
+      .filter((path) => HELPER.test(path))
     known.set(file, STARTS.test(text) || helpers.some(isFlow))
     return known.get(file)
   }

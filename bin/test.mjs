@@ -96,9 +96,20 @@ function filesWithUserNamespaces() {
   return run('git', search, { stdio: 'pipe', encoding: 'utf8' }).trim().split('\n')
 }
 
-function unit() {
+/** The tests of jest's project `unit` that are flows, or those that are not. */
+function unitOrFlows(wantsFlows) {
+  const listed = run('git', ['ls-files', '-co', '--exclude-standard', '*.test.ts'], {
+    stdio: 'pipe',
+    encoding: 'utf8',
+  })
+  const files = listed
+    .trim()
+    .split('\n')
+    .filter((file) => existsSync(join(root, file)))
+  const flows = `/(${findFlows(files).join('|')})$`
   const without = [SCRIPTS, SECURITY, ...(has['user namespaces'] ? [] : filesWithUserNamespaces())]
-  return jest('unit', '--maxWorkers=2', `--testPathPatterns=^(?!.*(${without.join('|')}))`)
+  const pattern = `^(?!.*(${without.join('|')}))(?${wantsFlows ? '=' : '!'}.*${flows})`
+  return jest('unit', '--maxWorkers=2', `--testPathPatterns=${pattern}`)
 }
 
 const stages = {
@@ -109,8 +120,8 @@ const stages = {
     await node('bin/lint.mjs')
   },
   unit: () => unitOrFlows(false),
-flows: () => unitOrFlows(true),
-security: () => jest('unit', '--maxWorkers=2', `--testPathPatterns=${SECURITY}`),
+  flows: () => unitOrFlows(true),
+  security: () => jest('unit', '--maxWorkers=2', `--testPathPatterns=${SECURITY}`),
   scripts: () => jest('unit', '--maxWorkers=2', `--testPathPatterns=${SCRIPTS}`),
   cluster: () => inTurn('cluster'),
   build: builtFilesAreFresh,
@@ -138,6 +149,7 @@ const ROOT = { needs: ['root'] }
 const OFFLINE = { 'the guard that keeps child processes offline': 'namespaces' }
 /** What a stage needs, see plan-stages.mjs. The others run for every user. */
 const requirements = {
+  unit: { parts: OFFLINE },
   flows: { parts: { 'the flows that run scripts of nodes': 'user namespaces', ...OFFLINE } },
   security: { parts: OFFLINE },
   scripts: { needs: ['user namespaces'] },
@@ -155,7 +167,7 @@ const requirements = {
 /** The stages in neither group run only when they are named. ci.yml gives each a machine of its own. */
 const groups = {
   // The longest start first, so that no core is idle while the cluster waits.
- quick: ['cluster', 'flows', 'unit', 'types', 'lint'],
+  quick: ['cluster', 'flows', 'unit', 'types', 'lint'],
   slow: ['build', 'kubernetes', 'e2e', 'workflows', 'machines', 'peers', 'scripts', 'security'],
 }
 /** Other stages use what these build or download. */

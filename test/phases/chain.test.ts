@@ -11,8 +11,6 @@ import { deleteParameters } from '../../src/platform/aws/parameters.ts'
 import { stopRke2 } from '../simulator/nodes/machine.ts'
 import { failing } from '../simulator/nodes/script.ts'
 import { recordedCluster } from '../simulator/recorded-cluster.ts'
-import { tearDown } from './removal.ts'
-
 
 const STARTS = /^(start|join)-/
 
@@ -58,7 +56,6 @@ test('a second run changes nothing', async () => {
   expect((await context.nodes()).servers.map((node) => node.instanceId)).toEqual(before)
   expect(ran(/^(start|join)-/)).toEqual([])
 })
-
 
 test('starts a stopped machine', async () => {
   const { context, lines } = await recordedCluster({ servers: 3, agents: 0 })

@@ -1,8 +1,7 @@
-import { aroundHandlers } from '../simulator/account/wrap-handlers.ts'
 import { CreateSecurityGroupCommand, RunInstancesCommand } from '@aws-sdk/client-ec2'
 import { CreateLoadBalancerCommand } from '@aws-sdk/client-elastic-load-balancing-v2'
 import { expect, test } from '@jest/globals'
-import { AwsFault, type Call, type Handlers } from '../../local-cloud/src/wire/service.ts'
+import { AwsFault, type Handlers } from '../../local-cloud/src/wire/service.ts'
 import type { World } from '../../local-cloud/src/world/world.ts'
 import type { Context } from '../../src/context/context.ts'
 import { runPhases } from '../../src/context/phase.ts'
@@ -12,9 +11,8 @@ import { sweep } from '../../src/operations/sweep/sweep-clusters.ts'
 import { chooseMachines } from '../../src/phases/choose/choose-machines.ts'
 import { ensureNetwork } from '../../src/phases/provision/ensure-network.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
-import { teardown } from '../../src/phases/teardown.ts'
-import { type Clock, systemClock } from '../../src/runtime/clock.ts'
 import { describeError } from '../../src/runtime/errors.ts'
+import { aroundHandlers } from '../simulator/account/wrap-handlers.ts'
 import { recordedCluster } from '../simulator/recorded-cluster.ts'
 import { provisionError } from './provision-error.ts'
 import { removalOf, tearDown } from './removal.ts'
@@ -58,7 +56,11 @@ test('creates machines in the cluster’s own VPC, in three zones, and deletes a
 const failingAt = (at: number, changes: string[]) => (_: World, handlers: Handlers) =>
   aroundHandlers(handlers, async ({ service, operation }, __, work) => {
     const answer = await work()
-    if (service === 'ec2' && /^(Create|Attach|Associate|Modify)/.test(operation) && changes.push(operation) === at)
+    if (
+      service === 'ec2' &&
+      /^(Create|Attach|Associate|Modify)/.test(operation) &&
+      changes.push(operation) === at
+    )
       throw new AwsFault('Killed', 'the runner is gone')
     return answer
   })
@@ -170,9 +172,7 @@ test('resources of others in the VPC are reported at once with the command that 
     }),
   )
   const began = Date.now()
-  const failure = describeError(
-    await tearDown(context, 60).catch((error: unknown) => error),
-  )
+  const failure = describeError(await tearDown(context, 60).catch((error: unknown) => error))
   expect(Date.now() - began).toBeLessThanOrEqual(60_000)
   expect(failure).toMatch(new RegExp(`${subnets[0]?.id} \\(held by eni-`))
   const [warning = ''] = lines.filter((line) => line.startsWith('warning'))

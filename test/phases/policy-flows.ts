@@ -1,4 +1,3 @@
-import { addVolume } from './attachments.ts'
 import { tmpdir } from 'node:os'
 import { Readable } from 'node:stream'
 import { AuthorizeSecurityGroupIngressCommand } from '@aws-sdk/client-ec2'
@@ -44,7 +43,7 @@ import { AGENT_CRASH } from '../simulator/nodes/script.ts'
 import type { recordedCluster } from '../simulator/recorded-cluster.ts'
 import { addBucket } from './add-bucket.ts'
 import { addImage } from './add-image.ts'
-import { createdByController, createdByKubernetes } from './attachments.ts'
+import { addVolume, createdByController, createdByKubernetes } from './attachments.ts'
 import { makeSubnetsPrivate } from './make-subnets-private.ts'
 import { removalOf, SMALLER } from './removal.ts'
 

@@ -12,7 +12,7 @@ import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { teardown } from '../../../src/phases/teardown.ts'
 import { teardownUnlessKept } from '../../../src/phases/teardown-unless-kept.ts'
 import { terminateInstances } from '../../../src/platform/aws/instances.ts'
-import { reason, removalOf } from '../../phases/removal.ts'
+import { removalOf } from '../../phases/removal.ts'
 import { failing } from '../../simulator/nodes/script.ts'
 import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
@@ -148,7 +148,7 @@ test('a hold lasts as long as hold-on-failure says, not as long as the clusterâ€
   const { context, lines } = await provisioned({ ttl: 7200, 'hold-on-failure': 3600 })
   const run = { id: '42-1', repository: 'acme/shop' }
   await expect(withHold({ ...context, run }, fails)).rejects.toThrow('the work failed')
-  
+
   const clock = { ...context.clock, now: () => Date.now() + 3700_000 }
   const late = removalOf(context, { clock, onlyOwn: false, run })
   expect((await teardownUnlessKept(late)).residue['instances']).toEqual([])

@@ -1,14 +1,12 @@
-import { stepKit } from '../step-kit.ts'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, test } from '@jest/globals'
 import { plan } from '../../../src/operations/plan/definition.ts'
 import { provisionNodes } from '../../../src/operations/single-phase/definition.ts'
-import { systemClock } from '../../../src/runtime/clock.ts'
 import { readInputs } from '../../../src/runtime/inputs.ts'
-import { createLog, formatEntry } from '../../../src/runtime/log.ts'
 import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { stepKit } from '../step-kit.ts'
 
 const directories: string[] = []
 afterEach(async () => {
@@ -30,7 +28,7 @@ async function step() {
   const tempDirectory = await mkdtemp(join(tmpdir(), 'rke2-plan-'))
   directories.push(tempDirectory)
   const made = stepKit()
-return { ...made, kit: { ...made.kit, env, tempDirectory, hasPostStep: false } }
+  return { ...made, kit: { ...made.kit, env, tempDirectory, hasPostStep: false } }
 }
 
 test('a plan writes its file, outputs and summary; a quota that would be exceeded is a warning', async () => {

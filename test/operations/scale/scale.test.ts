@@ -9,7 +9,6 @@ import { clusterPhases } from '../../../src/phases/cluster.ts'
 import { planScale } from '../../../src/phases/remove-nodes.ts'
 import { describeError } from '../../../src/runtime/errors.ts'
 import { assumePolicies, asUser } from '../../phases/role-session.ts'
-import { stopRke2 } from '../../simulator/nodes/machine.ts'
 import { failing } from '../../simulator/nodes/script.ts'
 import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
@@ -97,7 +96,7 @@ test('nothing changes if another server is not healthy, or a pod can’t leave',
   )
   const { servers } = await (await nextRun()).nodes()
   const down = { unit: 'inactive', etcd: false, readyz: false, voter: false, members: [] }
-amend('await-server', ({ machine }) => machine.instanceId !== servers[0].instanceId && down)
+  amend('await-server', ({ machine }) => machine.instanceId !== servers[0].instanceId && down)
   sent.length = 0
   await expect(scale({ servers: 1 })).rejects.toThrow(
     /no machine of pr-42 can be removed right now:\n {2}pr-42-server-\d is not a healthy etcd member/,

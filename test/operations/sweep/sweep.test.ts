@@ -1,4 +1,3 @@
-import { removalOf } from '../../phases/removal.ts'
 import { CreateTagsCommand, DeleteTagsCommand } from '@aws-sdk/client-ec2'
 import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../../local-cloud/src/wire/service.ts'
@@ -14,13 +13,17 @@ import { terminateInstances } from '../../../src/platform/aws/instances.ts'
 import { findSecurityGroups } from '../../../src/platform/aws/security-groups.ts'
 import type { Clock } from '../../../src/runtime/clock.ts'
 import { addVolume, createdByKubernetes } from '../../phases/attachments.ts'
+import { removalOf } from '../../phases/removal.ts'
 import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const HOUR = 3600_000
 
 /** A sweep `later` milliseconds from now. */
-const sweepOf = (context: Context, { later = 0, ...more }: { later?: number; dryRun?: boolean; timeout?: number } = {}) =>
- sweep(removalOf(context, { clock: { ...context.clock, now: () => context.clock.now() + later }, ...more }))
+const sweepOf = (
+  context: Context,
+  { later = 0, ...more }: { later?: number; dryRun?: boolean; timeout?: number } = {},
+) =>
+  sweep(removalOf(context, { clock: { ...context.clock, now: () => context.clock.now() + later }, ...more }))
 
 const decisions = ({ clusters }: Awaited<ReturnType<typeof sweepOf>>) =>
   clusters.map(({ name, decision, removed }) => `${name} ${decision}${removed ? ', deleted' : ''}`)

@@ -36,9 +36,9 @@ async function slowCloud() {
     AWS_ACCESS_KEY_ID: cloud.world.userKey.accessKeyId,
     AWS_SECRET_ACCESS_KEY: cloud.world.userKey.secretAccessKey,
   })
-  const started = now
+  const started = clock.now()
   const open = () => awsClients(cloud.world.region, { clock })
-  return { cloud, open, secondsPassed: () => (now - started) / 1000 }
+  return { cloud, open, secondsPassed: () => (clock.now() - started) / 1000 }
 }
 
 const groupOf = (value: string | undefined) => ({

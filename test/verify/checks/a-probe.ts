@@ -1,9 +1,8 @@
-import { healthy } from './a-context.ts'
 import type { ClusterProbe, NodeGroup } from '../../../src/verify/checks/probes/cluster-script.ts'
 import type { NodeProbe } from '../../../src/verify/checks/probes/node-script.ts'
 import type { NodeAnswer } from '../../../src/verify/checks/probes/query-nodes.ts'
-import { newCertificates, noHubble } from '../../simulator/nodes/check-scripts.ts'
 import { aCluster, aNode } from './a-cluster.ts'
+import { healthy } from './a-context.ts'
 
 const { servers } = aCluster(3, 3)
 const usual = healthy({ name: 'check-node' }, aNode('agent', 1)) as NodeProbe
