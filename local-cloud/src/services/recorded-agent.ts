@@ -4,14 +4,14 @@ import { combineOutput, truncateStream } from '../machines/agent/truncate.ts'
 import type { Call, Handler, Handlers, ServiceName } from '../wire/service.ts'
 import type { World } from '../world/world.ts'
 
-export interface RecordedCommand {
+interface RecordedCommand {
   instanceId: string
   /** The comment of SendCommand, by which `answer` can select a result. */
   comment: string
   commands: readonly string[]
 }
 
-export interface RecordedAnswer {
+interface RecordedAnswer {
   exitCode: number
   stdout: string
 }

@@ -35,6 +35,9 @@ export interface AccountOptions extends Partial<Pick<WorldOptions, 'speed' | 'on
 // AWS takes a tenth of a second for a launch, so a run asks once or twice.
 const SPEED = 100
 
+const outputOf = (answer: unknown) =>
+  Buffer.isBuffer(answer) ? String(answer) : `${JSON.stringify(answer)}\n`
+
 /** An account in the local cloud, with recorded machines that have a state. */
 export function openAccount(clock: Clock, { hasTimers = true, ...options }: AccountOptions = {}) {
   const closed = new AbortController()
@@ -85,6 +88,9 @@ export function openAccount(clock: Clock, { hasTimers = true, ...options }: Acco
     )
   }
 
+  /** Scripts that only look change nothing, and they are most of them. */
+  const convergeAfter = (script: string) => /^(ready|await-|check-)/.test(script) || converge(fleet)
+
   const runScript: Answer = ({ instanceId, comment, commands }) => {
     const name = comment.replace('rke2-action ', '')
     const text = scriptOf(commands[0] ?? '')
@@ -110,8 +116,8 @@ export function openAccount(clock: Clock, { hasTimers = true, ...options }: Acco
         },
         writeParameter: (...given) => writeParameter(instanceId, ...given),
       })
-      if (!/^(ready|await-|check-)/.test(name)) converge(fleet)
-      return { exitCode: 0, stdout: Buffer.isBuffer(answer) ? String(answer) : `${JSON.stringify(answer)}\n` }
+      convergeAfter(name)
+      return { exitCode: 0, stdout: outputOf(answer) }
     } catch (error) {
       if (error === AGENT_CRASH) throw error
       if (!error.exitCode) errors.push(error)
