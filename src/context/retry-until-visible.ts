@@ -3,8 +3,7 @@ import { isNotFound } from '../platform/aws/errors.ts'
 import { retry } from '../platform/aws/retry.ts'
 import { DeadlineError, type NodeRunner } from '../platform/nodes/node-runner.ts'
 import { thisStep } from '../runtime/next-step.ts'
-import type { Probe, Wait } from '../runtime/wait-for.ts'
-import { waitFor } from '../runtime/wait-for.ts'
+import { type Probe, type Wait, waitFor } from '../runtime/wait-for.ts'
 import type { Context } from './context.ts'
 
 // AWS recommends retries for up to a minute (EC2 API, eventual consistency); half as much again to be safe.

@@ -1,7 +1,6 @@
 import type { Context } from '../context/context.ts'
 import { lostCluster } from '../context/progress.ts'
-import type { ClusterNodes } from '../decisions/state/nodes.ts'
-import { allNodes } from '../decisions/state/nodes.ts'
+import { allNodes, type ClusterNodes } from '../decisions/state/nodes.ts'
 import { didYouMean } from '../decisions/values/did-you-mean.ts'
 import { clustersIn, NEVER } from '../features/expiry/decisions/expiry.ts'
 import type { AwsClients } from '../platform/aws/clients.ts'

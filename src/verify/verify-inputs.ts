@@ -2,6 +2,7 @@ import { dirname, join } from 'node:path'
 import * as z from 'zod'
 import type { Fault } from '../decisions/settings/settings.ts'
 import { choice, durationOrNone, list } from '../decisions/values/values.ts'
+import { compact } from '../runtime/compact.ts'
 import { step } from '../runtime/next-step.ts'
 import { CHECK_NAMES } from './checks/all-checks.ts'
 import { CONFORMANCE_MODES, CONNECTIVITY_TEST_MODES } from './checks/probes/test-modes.ts'
@@ -102,32 +103,28 @@ export type VerifyInputs = z.output<z.ZodObject<typeof verifyInputs>>
 /** Validates the combination of these inputs. @param given also with `servers`, in an action that creates the cluster */
 export const verifyFaults = (
   given: Partial<VerifyInputs> & { servers?: unknown; 'wait-for'?: unknown },
-): Fault[] => [
-  ...(given['wait-for'] === 'nodes' ? disturbances(given) : []).map((what) => ({
-    input: 'wait-for',
-    message: `nodes can’t be combined with ${what}, which would disturb your tests. Run ${step('verify-ha')} afterwards instead`,
-  })),
-  ...(given.servers === 1 ? (given.drills ?? []).filter((drill) => NEEDS_PEERS.includes(drill)) : []).map(
-    (drill) => ({
-      input: 'drills',
-      message: `${drill} needs at least 3 servers, and this cluster has one`,
-    }),
-  ),
-  ...SUITES.filter((suite) => given[suite] && given.checks?.includes(`!${suite}`)).map((suite) => ({
-    input: suite,
-    message: `checks excludes ${suite}. Remove one of the two`,
-  })),
-  ...(given.conformance === 'certified' &&
-  (given['connectivity-test'] || given.checks?.includes('connectivity-test'))
-    ? [
-        {
-          input: 'connectivity-test',
-          message:
-            'can’t run together with conformance: certified, which evicts its pods. Run them separately',
-        },
-      ]
-    : []),
-]
+): Fault[] =>
+  compact([
+    ...(given['wait-for'] === 'nodes' ? disturbances(given) : []).map((what) => ({
+      input: 'wait-for',
+      message: `nodes can’t be combined with ${what}, which would disturb your tests. Run ${step('verify-ha')} afterwards instead`,
+    })),
+    ...(given.servers === 1 ? (given.drills ?? []).filter((drill) => NEEDS_PEERS.includes(drill)) : []).map(
+      (drill) => ({
+        input: 'drills',
+        message: `${drill} needs at least 3 servers, and this cluster has one`,
+      }),
+    ),
+    ...SUITES.filter((suite) => given[suite] && given.checks?.includes(`!${suite}`)).map((suite) => ({
+      input: suite,
+      message: `checks excludes ${suite}. Remove one of the two`,
+    })),
+    given.conformance === 'certified' &&
+      (given['connectivity-test'] || given.checks?.includes('connectivity-test')) && {
+        input: 'connectivity-test',
+        message: 'can’t run together with conformance: certified, which evicts its pods. Run them separately',
+      },
+  ])
 
 export const hasDrills = ({ drills, profile }: Partial<Pick<VerifyOptions, 'drills' | 'profile'>>): boolean =>
   Boolean(drills?.length) || profile === 'full'

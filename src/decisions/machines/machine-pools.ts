@@ -1,21 +1,15 @@
 import type { Architecture } from '../../features/machine-images/decisions/image-setting.ts'
 import { type AgentGroup, agentGroups } from '../settings/agent-groups.ts'
-import type { CapacityType } from '../settings/capacity-options.ts'
 import type { ClusterSpec } from '../settings/spec.ts'
 import type { Role } from '../state/nodes.ts'
 
 /** Machines with the same settings: the servers, or one group of agents. */
-export interface MachinePool {
+export interface MachinePool extends Omit<AgentGroup, 'name' | 'labels' | 'taints'> {
   readonly role: Role
   /** Name of the group of agents; undefined for the servers. */
   readonly group: string | undefined
   /** The input with its instance types, for error messages. */
   readonly input: string
-  readonly count: number
-  readonly instanceTypes: readonly string[]
-  readonly architecture: Architecture | undefined
-  readonly capacityType: CapacityType
-  readonly image: string
 }
 
 /** The servers come first. They are always on-demand: if AWS reclaimed two of three spot servers, the quorum would be lost. */

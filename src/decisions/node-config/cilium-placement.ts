@@ -1,3 +1,4 @@
+import { compact } from '../../runtime/compact.ts'
 import { at } from '../cilium/cilium-rules.ts'
 import { numbersOf } from '../rke2/rke2-releases.ts'
 import { agentGroups } from '../settings/agent-groups.ts'
@@ -53,16 +54,11 @@ export function placementFaults(spec: ClusterSpec, version: string): string[] {
   }
   const operator = missingOf('operator.nodeSelector')
   const agents = missingOf('nodeSelector').find((missing) => missing.length)
-  return [
-    ...(operator.length && operator.every((missing) => missing.length)
-      ? [
-          `"operator.nodeSelector": no node gets the label ${operator[0]?.join(' and ')}, and without the operator no node becomes ready: remove it`,
-        ]
-      : []),
-    ...(agents
-      ? [
-          `"nodeSelector": nodes without the label ${agents.join(' and ')} get no network and never become ready: remove it`,
-        ]
-      : []),
-  ]
+  return compact([
+    operator.length &&
+      operator.every((missing) => missing.length) &&
+      `"operator.nodeSelector": no node gets the label ${operator[0]?.join(' and ')}, and without the operator no node becomes ready: remove it`,
+    agents &&
+      `"nodeSelector": nodes without the label ${agents.join(' and ')} get no network and never become ready: remove it`,
+  ])
 }

@@ -11,6 +11,12 @@ export const RUNNER = 'runner'
 
 const clientRanges = list((item) => (item === RUNNER ? undefined : cidrFault(item)))
 
+const RANGES_ARE_ADDED = {
+  when: 'removed',
+  advice:
+    'new ranges are added. To remove old ranges, revoke their rules in the load balancer’s security group',
+} as const
+
 /** How clients reach the API and applications. */
 export const accessSettings = {
   'api-access': {
@@ -66,11 +72,7 @@ export const accessSettings = {
     description:
       'Ranges outside the VPC that may reach the load balancer on 6443 and 9345 (with balancer: none, the servers on 6443). "runner" means this machine’s public address.',
     only: { machines: 'ec2' },
-    onChange: {
-      when: 'removed',
-      advice:
-        'new ranges are added. To remove old ranges, revoke their rules in the load balancer’s security group',
-    },
+    onChange: RANGES_ARE_ADDED,
     actions: ['provision-nodes'],
     inCopy: 'public',
   },
@@ -90,11 +92,7 @@ export const accessSettings = {
   'expose-cidrs': {
     schema: clientRanges.prefault(''),
     description: 'Ranges outside the VPC that may reach the exposed ports. Default: allowed-cidrs.',
-    onChange: {
-      when: 'removed',
-      advice:
-        'new ranges are added. To remove old ranges, revoke their rules in the load balancer’s security group',
-    },
+    onChange: RANGES_ARE_ADDED,
     actions: ['provision-nodes'],
     inCopy: 'public',
   },

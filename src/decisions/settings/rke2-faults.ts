@@ -1,12 +1,14 @@
 import type { TextFiles } from '../../runtime/text-files.ts'
 import { at } from '../cilium/cilium-rules.ts'
 import { isOpenBetweenNodes } from '../network/ports-between-nodes.ts'
-import { ingressFaults } from '../rke2/ingress-controllers.ts'
+import { ingressControllers, ingressFaults } from '../rke2/ingress-controllers.ts'
+import { CHART_SINCE } from '../rke2/rke2-charts.ts'
+import { numbersOf } from '../rke2/rke2-releases.ts'
 import { type Rke2Settings, serverInput, tooNewSettings } from '../rke2/rke2-settings.ts'
 import { contains } from '../values/cidr.ts'
 import { awsLoginFaults } from './aws-login-faults.ts'
-import { chartConfigFaults } from './chart-configs.ts'
 import { faultIf } from './fault-if.ts'
+import { chartConfigsIn } from './manifests.ts'
 import { allSettings, type Fault, type Settings } from './settings.ts'
 
 export const RKE2_FILES = ['rke2-config', 'rke2-server-config', 'rke2-agent-config'] as const
@@ -105,3 +107,31 @@ const s3Settings = (settings: Partial<Settings>): string[] =>
   Object.keys({ ...settings['rke2-config'], ...settings['rke2-server-config'] }).filter((key) =>
     /^etcd-s3-(?!config-secret|retention)/.test(key),
   )
+
+/** Each HelmChartConfig in `manifests` whose chart a cluster of this version would not have: RKE2 ignores it. */
+function chartConfigFaults(servers: Rke2Settings, manifests: TextFiles, version = ''): string[] {
+  const { minor } = numbersOf(version)
+  if (minor === undefined) return []
+  return chartConfigsIn(manifests).flatMap((chart) => {
+    const reason = whyNotInstalled(chart, servers, version, minor)
+    return reason ? `manifests have a HelmChartConfig for ${chart}, ${reason}, or remove it` : []
+  })
+}
+
+function whyNotInstalled(
+  chart: string,
+  servers: Rke2Settings,
+  version: string,
+  minor: number,
+): string | undefined {
+  const has = (key: string, item: string) => [servers[key] ?? []].flat().map(String).includes(item)
+  const since = CHART_SINCE[chart] ?? 0
+  if (minor < since) return `which RKE2 ${version} does not have yet. Choose v1.${since}`
+  if (has('disable', chart)) return 'which "disable" turns off. Enable the chart'
+  if (/^rke2-multus/.test(chart) && !has('cni', 'multus'))
+    return 'which RKE2 does not install. Set cni: [multus, cilium]'
+  const [, controller] = /^rke2-(ingress-nginx|traefik)(?:-crd)?$/.exec(chart) ?? []
+  if (!controller || ingressControllers(servers, version).includes(controller)) return undefined
+  const choice = controller === 'ingress-nginx' && minor > 36 ? '[traefik, ingress-nginx]' : controller
+  return `which RKE2 ${version} does not install. Set ingress-controller: ${choice}`
+}

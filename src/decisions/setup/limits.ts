@@ -1,6 +1,5 @@
 import { nodePolicy } from '../permissions/node-policy.ts'
-import type { Condition } from '../permissions/permission.ts'
-import { elbv2 } from '../permissions/permission.ts'
+import { type Condition, elbv2 } from '../permissions/permission.ts'
 import { names, OWN_PATH } from '../state/names.ts'
 import { tagKeys } from '../state/tags.ts'
 import { commonPermissions } from './grants.ts'

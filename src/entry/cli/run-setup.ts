@@ -9,8 +9,7 @@ import {
   sweepWorkflow,
   terraformResource,
 } from '../../decisions/setup/instructions.ts'
-import type { Repository } from '../../decisions/setup/repository.ts'
-import { setupNames } from '../../decisions/setup/repository.ts'
+import { type Repository, setupNames } from '../../decisions/setup/repository.ts'
 import { DEFAULT_BRANCH, setupTemplate, templateDescription } from '../../decisions/setup/template.ts'
 import { trustedSubjects } from '../../decisions/setup/trust.ts'
 import { awsClients } from '../../platform/aws/clients.ts'

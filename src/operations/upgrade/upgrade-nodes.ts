@@ -3,29 +3,29 @@ import { permitSnapshot } from '../../context/destroy.ts'
 import { storeSettings } from '../../context/resolve-settings.ts'
 import { type AgentStep, whyNotDrain } from '../../decisions/machines/agent-steps.ts'
 import { nodesOf, type RunningNode, type UpgradeStep } from '../../decisions/machines/upgrade-plan.ts'
+import { type ConfigChange, changeText } from '../../decisions/node-config/config-change.ts'
 import { readyWorkloads } from '../../decisions/placement/ready-workloads.ts'
-import { type ClusterNode, nodeNamesOf } from '../../decisions/state/nodes.ts'
+import { type ClusterNode, nodeNamesOf, type Role } from '../../decisions/state/nodes.ts'
 import { compareVersions } from '../../decisions/values/compare-versions.ts'
 import { artifactsUrl } from '../../decisions/values/version.ts'
+import { withoutTraffic } from '../../features/load-balancer/phases/out-of-balancer.ts'
 import { summarizeNames } from '../../phases/nodes/await-ready.ts'
-import { drainNode, uncordonNodes } from '../../phases/nodes/drain-node.ts'
+import { drainNode, handOverLeadership, uncordonNodes } from '../../phases/nodes/drain-node.ts'
 import { storePolicies } from '../../phases/nodes/install-on.ts'
 import { protectCharts } from '../../phases/nodes/protect-charts.ts'
 import { awaitWorkloads, readPlacement, readWorkloads } from '../../phases/nodes/read-placement.ts'
 import { retireManifests } from '../../phases/nodes/retire-manifests.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { runTogether } from '../../platform/nodes/run-together.ts'
-import { downloadRke2 } from '../../platform/nodes/upgrade-scripts.ts'
+import { downloadRke2, upgradeRke2 } from '../../platform/nodes/upgrade-scripts.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
 import type { DeferredAbort } from '../../runtime/defer-abort.ts'
 import { nodesAre, progressOf } from '../../runtime/events.ts'
 import { thisStep } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
-import { awaitStable } from './await-settled.ts'
+import { awaitNodesReady, awaitStable, awaitStillStable } from './await-settled.ts'
 import { rolledBackAt, snapshotName, stoppedAt, stoppedBetween } from './describe-stop.ts'
-import type { StepOptions } from './restart-nodes.ts'
-import { restartNodes } from './restart-nodes.ts'
-import { prepareRollback, RolledBackError } from './rollback.ts'
+import { prepareRollback, RolledBackError, withRollback } from './rollback.ts'
 
 export interface Upgrade {
   readonly running: readonly RunningNode[]
@@ -186,4 +186,55 @@ async function upgradeAgents(
     await uncordonNodes(context, seed)
   }
   await awaitWorkloads(context, readyWorkloads(placement), { seed, after: `the restart of ${names}` })
+}
+
+interface StepOptions {
+  /** The exact version of RKE2. */
+  readonly version: string
+  /** What the servers run after the step. */
+  readonly serverVersions: readonly string[]
+  readonly config: Readonly<Record<Role, ConfigChange>>
+  /** Ends the wait for pods to leave. Once they have left, the step runs to its end. */
+  readonly cancelled: AbortSignal
+  /** The input `drain-timeout`. */
+  readonly drainSeconds?: number | undefined
+}
+
+/**
+ * Restarts one server, or some agents, with a version and its settings, and waits until the next node may follow.
+ * A server is out of the load balancer meanwhile.
+ * @param seed a server whose API shows the nodes
+ * @throws UserError if a node does not come back; RolledBackError if it does with its former settings
+ */
+async function restartNodes(
+  context: Context,
+  nodes: readonly ClusterNode[],
+  { version, serverVersions, config, seed }: Omit<StepOptions, 'cancelled'> & { seed: ClusterNode },
+): Promise<void> {
+  const { spec, runner, clock, log } = context
+  const server = nodes.find((node) => node.role === 'server')
+  const role = server ? 'server' : 'agent'
+  const { servers } = await context.nodes()
+  const restart = async () => {
+    if (server && servers.length > 1) {
+      await awaitStillStable(context, server)
+      // Hand over as late as this: a handover can fail Helm's writes, and any server may have become the leader meanwhile.
+      await handOverLeadership(context, server, servers)
+    }
+    log.info(`${summarizeNames(nodeNamesOf(nodes))}: restarting`, nodesAre('joining', nodes))
+    const script = upgradeRke2(`rke2-${role}`, {
+      version,
+      artifactsUrl: artifactsUrl(spec.artifactUrl, version),
+      order: String(clock.now()),
+      keys: config[role].keys,
+      config: changeText(config[role]),
+      leaves: role === 'server' && servers.length > 1,
+    })
+    answersOf(await runner.run(script, nodes))
+    await withRollback(context, nodes, role, (bounded) => awaitNodesReady(bounded, nodes, { version, seed }))
+  }
+  await (server ? withoutTraffic(context, server, restart) : restart())
+  // The restart may have interrupted a chart, which needs another attempt.
+  if (server) await protectCharts(context, [server], serverVersions)
+  await awaitStable(context, seed)
 }

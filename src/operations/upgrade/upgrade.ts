@@ -1,21 +1,29 @@
+import { distinctRoles, findNodeRoles } from '../../compat/context/node-roles.ts'
 import type { Context } from '../../context/context.ts'
 import type { Phases } from '../../context/phase.ts'
 import { storeSettings } from '../../context/resolve-settings.ts'
 import { resolveVersion } from '../../context/resolve-version.ts'
 import { describeSteps, nodesOf, upgradePlan } from '../../decisions/machines/upgrade-plan.ts'
-import { configChanges } from '../../decisions/node-config/config-change.ts'
+import { type ConfigChange, configChanges } from '../../decisions/node-config/config-change.ts'
+import { settingStatements } from '../../decisions/permissions/node-policy.ts'
+import { policySettings } from '../../decisions/settings/server-policies.ts'
 import type { ClusterNode, Role } from '../../decisions/state/nodes.ts'
 import { compareVersions } from '../../decisions/values/compare-versions.ts'
+import { allowNodes } from '../../features/backups/phases/allow-nodes.ts'
+import { checkSnapshotRights } from '../../features/backups/phases/check-snapshot-rights.ts'
 import { returnToBalancer } from '../../features/load-balancer/phases/out-of-balancer.ts'
 import { findSeed } from '../../phases/join-agents.ts'
 import { readSurvivingNodes } from '../../phases/known-clusters.ts'
 import { uncordonNodes } from '../../phases/nodes/drain-node.ts'
-import { certificateNames } from '../../phases/nodes/install-on.ts'
+import { certificateNames, storePolicies } from '../../phases/nodes/install-on.ts'
 import { readPlacement } from '../../phases/nodes/read-placement.ts'
 import { ensureLivingServers } from '../../phases/nodes/redirect-nodes.ts'
 import { ensureKubeconfig } from '../../phases/nodes/store-kubeconfig.ts'
+import { awsCode } from '../../platform/aws/errors.ts'
 import type { Kit } from '../../runtime/define-action.ts'
+import { firstLineOf } from '../../runtime/errors.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
+import { step } from '../../runtime/next-step.ts'
 import type { ChangeLimitInputs } from '../../verify/change-limits.ts'
 import { publishReport, type ReportOutput } from '../../verify/publish-report.ts'
 import { verifyCluster } from '../../verify/verify-cluster.ts'
@@ -24,7 +32,6 @@ import { openApiAccess } from '../frame/api-access.ts'
 import type { Operation, Plan, Planner } from '../frame/operation.ts'
 import { awaitRestarts, readRunning } from './await-settled.ts'
 import { stoppedBefore } from './describe-stop.ts'
-import { prepareSettings } from './prepare-settings.ts'
 import { runBeside } from './run-beside.ts'
 import { prepareUpgrade, type Upgrade, upgradeNodes } from './upgrade-nodes.ts'
 import { validateUpgrade } from './validate-upgrade.ts'
@@ -174,4 +181,33 @@ async function planUpgrade(context: Context, inputs: Options): Promise<Upgrade> 
     config,
     withNginx,
   }
+}
+
+/**
+ * Provides what new settings need outside config.yaml, as creation does: rights in the role of the nodes, and policies at their new paths.
+ * prepare-machine.sh does the rest on each node. Restarts nothing.
+ * @param servers how their configuration changes
+ */
+async function prepareSettings(context: Context, servers: ConfigChange): Promise<void> {
+  if (Object.keys(policySettings(context.spec)).some((key) => servers.keys.includes(key)))
+    await storePolicies(context, (await context.nodes()).servers)
+  await allowSettings(context)
+}
+
+async function allowSettings(context: Context): Promise<void> {
+  const { spec, changes, log } = context
+  const rightsOf = (settings: Context['spec']) => JSON.stringify(settingStatements(settings, 'aws'))
+  if ((changes?.formers ?? []).every((former) => rightsOf(former) === rightsOf(spec))) return
+  try {
+    const roles = spec.instanceProfile ? [] : distinctRoles(await findNodeRoles(context, true))
+    for (const { role, name } of roles)
+      await allowNodes(context, 'Settings', (partition) => settingStatements(spec, partition, role), name)
+  } catch (error) {
+    // A role that was made from the deploy.json of an earlier release may not read the policy.
+    if (awsCode(error) !== 'AccessDenied') throw error
+    log.warning(
+      `could not grant the nodes’ role the permissions for the new settings: ${firstLineOf(error)}. Run ${step('cluster')} after the upgrade`,
+    )
+  }
+  if (spec.instanceProfile || spec.permissionsBoundary) await checkSnapshotRights(context)
 }

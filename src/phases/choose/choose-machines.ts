@@ -6,8 +6,7 @@ import {
   poolFaults,
   type TypeFacts,
 } from '../../decisions/machines/machine-pools.ts'
-import type { PlannedMachines } from '../../decisions/machines/plan.ts'
-import { plannedMachines } from '../../decisions/machines/plan.ts'
+import { type PlannedMachines, plannedMachines } from '../../decisions/machines/plan.ts'
 import { RUNNER } from '../../decisions/settings/access.ts'
 import { capacityOptions } from '../../decisions/settings/capacity-options.ts'
 import type { ClusterSpec } from '../../decisions/settings/spec.ts'

@@ -1,7 +1,6 @@
 import type { Context } from '../../context/context.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
-import type { ClusterNode } from '../../decisions/state/nodes.ts'
-import { nodeNamesOf } from '../../decisions/state/nodes.ts'
+import { type ClusterNode, nodeNamesOf } from '../../decisions/state/nodes.ts'
 import { labelNodes, registerAgain } from '../../platform/nodes/agent-nodes.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { BATCH, type Script } from '../../platform/nodes/node-runner.ts'

@@ -1,19 +1,25 @@
+import { distinctRoles, findNodeRoles } from '../../compat/context/node-roles.ts'
 import type { Context } from '../../context/context.ts'
 import type { Permit } from '../../context/destroy.ts'
 import { ensureToken } from '../../context/ensure-token.ts'
-import { reportCaller } from '../../context/open-context.ts'
+import { clusterPlace, reportCaller } from '../../context/open-context.ts'
 import { ownership } from '../../context/ownership.ts'
 import { awaitWithinTimeout, retryUntilVisible } from '../../context/retry-until-visible.ts'
-import { isBalanced } from '../../decisions/network/port-matrix.ts'
-import { exposedNodes } from '../../decisions/settings/exposed-ports.ts'
+import { BALANCED_PORTS, INGRESS_RULES, isBalanced } from '../../decisions/network/port-matrix.ts'
+import { rulesBetweenNodes } from '../../decisions/network/ports-between-nodes.ts'
+import { closedPorts } from '../../decisions/node-config/closed-ports.ts'
+import { nodePolicy, nodeRights } from '../../decisions/permissions/node-policy.ts'
+import { exposedNodes, exposingRules } from '../../decisions/settings/exposed-ports.ts'
+import { names } from '../../decisions/state/names.ts'
 import {
   allNodes,
   type ClusterNode,
   type ClusterNodes,
   idsOf,
   isLockedByUs,
+  type Role,
 } from '../../decisions/state/nodes.ts'
-import { clusterTags, tagKeys } from '../../decisions/state/tags.ts'
+import { clusterTags, kubernetesTag, type Tags, tagKeys } from '../../decisions/state/tags.ts'
 import { confirmExpiry } from '../../features/expiry/phases/ensure-expiry.ts'
 import { ensureProtection } from '../../features/expiry/phases/ensure-protection.ts'
 import { findProtections } from '../../features/expiry/platform/instance-protection.ts'
@@ -22,12 +28,15 @@ import type { TargetGroup } from '../../features/load-balancer/platform/network-
 import type { Image } from '../../features/machine-images/platform/find-image.ts'
 import { tryTagging, tryUnlocking } from '../../platform/aws/dry-run.ts'
 import { ignoreErrors } from '../../platform/aws/errors.ts'
+import { authorizeClients, authorizeNodeTraffic } from '../../platform/aws/ingress-rules.ts'
+import { ensureInstanceProfile } from '../../platform/aws/instance-profile.ts'
+import { ensureSecurityGroup } from '../../platform/aws/security-groups.ts'
 import { runTogether } from '../../platform/nodes/run-together.ts'
 import { allOf } from '../../runtime/all-of.ts'
 import { nodesAre } from '../../runtime/events.ts'
 import { step, thisStep } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
-import { chooseMachines } from '../choose/choose-machines.ts'
+import { type Choice, chooseMachines } from '../choose/choose-machines.ts'
 import { assertNoConflicts } from '../choose/conflicting-resources.ts'
 import { takeOver } from '../leftovers/cluster-owner.ts'
 import type { MachineLifecycle } from '../machine-lifecycle.ts'
@@ -37,8 +46,6 @@ import { checkBudget } from '../plan/plan-budget.ts'
 import { ensureEndpoints } from './ensure-endpoints.ts'
 import { ensureMachines } from './ensure-machines.ts'
 import { ensureNetwork } from './ensure-network.ts'
-import { ensureProfiles } from './ensure-profile.ts'
-import { ensureSecurityGroups } from './ensure-security-groups.ts'
 import { checkLaunches, checkQuorum, checkQuotas } from './preflight.ts'
 
 export const ec2Lifecycle: MachineLifecycle = { provision, remove: terminate, removalObstacles }
@@ -151,4 +158,72 @@ async function removalObstacles({ aws }: Context, instances: readonly ClusterNod
       )
   }
   return obstacles
+}
+
+/** Ids of the cluster's security groups, with their rules: of the nodes, and of the load balancer if there is one. They are created first: their tags name the cluster's owner. */
+async function ensureSecurityGroups(
+  context: Context,
+  { network, ranges }: Pick<Choice, 'network' | 'ranges'>,
+  tags: Tags,
+): Promise<{ nodes: string; balancer: string | undefined }> {
+  const { spec, aws, log } = context
+  const { clusterName } = spec
+  const group = (own: Context, name: string, description: string, more: Tags = {}) =>
+    retryUntilVisible(own, name, () =>
+      ensureSecurityGroup(aws.ec2, { name, description, vpcId: network.vpcId, tags: { ...tags, ...more } }),
+    )
+  // AWS's controllers open ports for their load balancers in the group with this tag.
+  const { key, value } = kubernetesTag(clusterName)
+  const [nodes, balancer] = await runTogether(context, [
+    (own) =>
+      group(own, names.nodesSecurityGroup(clusterName), `RKE2 nodes of ${clusterName}`, { [key]: value }),
+    (own) =>
+      spec.balancer === 'nlb'
+        ? group(own, names.balancerSecurityGroup(clusterName), `Load balancer of ${clusterName}`)
+        : undefined,
+  ])
+  await retryUntilVisible(context, 'the security groups', async () => {
+    await Promise.all([
+      authorizeNodeTraffic(aws.ec2, { nodes, balancer }, [
+        ...INGRESS_RULES,
+        ...exposingRules(spec.expose),
+        ...rulesBetweenNodes(spec.portsBetweenNodes),
+      ]),
+      // Without a load balancer clients use the API on the servers themselves; only nodes need the supervisor.
+      authorizeClients(aws.ec2, balancer ?? nodes, {
+        cidrs: [...network.cidrs, ...ranges.allowed],
+        ports: balancer ? BALANCED_PORTS : [6443],
+      }),
+      balancer &&
+        authorizeClients(aws.ec2, balancer, {
+          cidrs: [...network.cidrs, ...ranges.exposed],
+          ports: spec.expose,
+        }),
+    ])
+  })
+  for (const closed of closedPorts(spec)) log.warning(closed)
+  return { nodes: nodes.id, balancer: balancer?.id }
+}
+
+/** Names of the instance profiles for servers and agents: the user's own, or those that are created for this cluster. */
+async function ensureProfiles(
+  context: Context,
+  { tags, existing }: { tags: Tags; existing: ClusterNodes },
+): Promise<Record<Role, string>> {
+  const { spec, aws, log } = context
+  if (spec.instanceProfile) return { server: spec.instanceProfile, agent: spec.instanceProfile }
+  const [roles, place] = await Promise.all([
+    findNodeRoles(context, allNodes(existing).length > 0),
+    clusterPlace(context),
+  ])
+  const common = { partition: place.partition, tags, boundary: spec.permissionsBoundary, path: spec.iamPath }
+  for (const { role, name } of distinctRoles(roles)) {
+    const options = { ...common, name, policy: nodePolicy(place, spec, role) }
+    // A run that failed before there were servers, or a cluster that has lost them, may have had other settings.
+    const { fresh } = await retryUntilVisible(context, name, () =>
+      ensureInstanceProfile(aws.iam, options, !existing.servers.length),
+    )
+    if (fresh) log.info(`instance profile ${name}, for ${role}s: allows ${nodeRights(spec, role)}`)
+  }
+  return roles
 }

@@ -2,6 +2,7 @@ import type { Settings } from '../../../decisions/settings/settings.ts'
 import { cidrFault } from '../../../decisions/values/cidr.ts'
 import { formatAge } from '../../../decisions/values/format-age.ts'
 import { excludes } from '../../../decisions/values/version.ts'
+import { compact } from '../../../runtime/compact.ts'
 import type { BackupRecord } from './backup-record.ts'
 import { readAgentToken, readAuthorities } from './backup-secrets.ts'
 import type { SnapshotContent } from './snapshot-content.ts'
@@ -27,16 +28,13 @@ export function restoreFaults(
   { now, maxAge }: { now: number; maxAge: number | undefined },
 ): string[] {
   const age = (now - snapshot.takenAt) / 1000
-  return [
+  return compact([
     ...recordFaults(snapshot),
     ...tokenFaults(snapshot.content, token, now),
     ...settingFaults(snapshot.content, chosen),
-    ...(age > (maxAge ?? age)
-      ? [
-          `it is ${formatAge(age)} old, more than restore-max-age allows. Verify the original cluster, because its backups may have stopped`,
-        ]
-      : []),
-  ]
+    age > (maxAge ?? age) &&
+      `it is ${formatAge(age)} old, more than restore-max-age allows. Verify the original cluster, because its backups may have stopped`,
+  ])
 }
 
 function recordFaults({ record, sha256, content }: Snapshot): string[] {

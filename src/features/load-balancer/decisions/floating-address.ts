@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { compact } from '../../../runtime/compact.ts'
 import type { CheckedMachine } from '../../own-machines/decisions/machine-faults.ts'
 
 /** What one machine of the load balancer reports about the floating address. */
@@ -24,14 +25,11 @@ export function floatingAddressFaults(
     ]
   const outside = uses.filter(({ connected }) => !connected).map(({ name }) => name)
   const holders = uses.filter(({ holder }) => holder)
-  return [
-    ...(outside.length
-      ? [
-          fault(
-            `is not in the network of ${outside.join(' and ')}. The address moves between the two load balancer machines, so both machines and the address must be in the same network`,
-          ),
-        ]
-      : []),
+  return compact([
+    outside.length &&
+      fault(
+        `is not in the network of ${outside.join(' and ')}. The address moves between the two load balancer machines, so both machines and the address must be in the same network`,
+      ),
     ...holders
       .slice(0, 1)
       .map(({ name, holder }) =>
@@ -41,5 +39,5 @@ export function floatingAddressFaults(
             : `is in use by the machine with the MAC address ${holder}. Choose a free address`,
         ),
       ),
-  ]
+  ])
 }

@@ -2,8 +2,9 @@ import * as z from 'zod'
 import { chartMinors } from '../../../decisions/cilium/cilium-chart.ts'
 import type { ClusterSpec } from '../../../decisions/settings/spec.ts'
 import type { MachineRole } from '../../../decisions/state/nodes.ts'
+import { compact } from '../../../runtime/compact.ts'
 
-/** What a machine must have. Memory and disks are a little smaller than their names withHostname, hence the tolerance. */
+/** What a machine must have. Memory and disks are a little smaller than their names say, hence the tolerance. */
 const MINIMUM = {
   server: { cores: 4, memoryGb: 8, diskGb: 50 },
   agent: { cores: 2, memoryGb: 4, diskGb: 20 },
@@ -75,16 +76,12 @@ function lacksOf({ facts, role }: CheckedMachine): string[] {
   // nginx and keepalived run on any machine.
   if (role === 'balancer') return []
   const { cores, memoryGb, diskGb } = MINIMUM[role]
-  return [
-    ...(facts.cores < cores ? [`${facts.cores} cores instead of ${cores}`] : []),
-    ...(facts.memory < memoryGb * GB * TOLERANCE
-      ? [`${gb(facts.memory)} of memory instead of ${memoryGb} GB`]
-      : []),
-    ...(facts.disk < diskGb * GB * TOLERANCE ? [`a disk of ${gb(facts.disk)} instead of ${diskGb} GB`] : []),
-    ...(facts.free < FREE_GB * GB
-      ? [`${gb(facts.free)} free on the disk, and RKE2 needs ${FREE_GB} GB`]
-      : []),
-  ]
+  return compact([
+    facts.cores < cores && `${facts.cores} cores instead of ${cores}`,
+    facts.memory < memoryGb * GB * TOLERANCE && `${gb(facts.memory)} of memory instead of ${memoryGb} GB`,
+    facts.disk < diskGb * GB * TOLERANCE && `a disk of ${gb(facts.disk)} instead of ${diskGb} GB`,
+    facts.free < FREE_GB * GB && `${gb(facts.free)} free on the disk, and RKE2 needs ${FREE_GB} GB`,
+  ])
 }
 
 /**
@@ -110,28 +107,19 @@ export const machineFaults = (
 function faultsOf({ role, facts }: CheckedMachine): string[] {
   const { address, arch, clock, syncMs, taken, others } = facts
   const user = role === 'balancer' ? 'the load balancer' : 'RKE2'
-  return [
-    ...(address
-      ? []
-      : [
-          'it has no IPv4 address in the network of the nodes: give it a default route, or set machine-network',
-        ]),
-    ...(role === 'balancer' || ['x86_64', 'aarch64'].includes(arch)
-      ? []
-      : [`RKE2 has no release for ${arch}`]),
-    ...(clock !== null && Math.abs(clock) > CLOCK_SECONDS
-      ? [
-          `its clock is ${Math.abs(clock).toFixed(0)} s ${clock > 0 ? 'ahead' : 'behind'}: turn on time synchronization (timedatectl set-ntp true)`,
-        ]
-      : []),
-    ...(syncMs !== null && syncMs > SYNC_MS
-      ? [`its disk takes ${syncMs} ms to store a write, and etcd needs less than ${SYNC_MS}: use an SSD`]
-      : []),
-    ...(taken.length ? [`other programs listen on ports that ${user} needs: ${taken.join(', ')}`] : []),
-    ...(others.length
-      ? [`another Kubernetes or container system uses ${others.join(', ')}: remove it first`]
-      : []),
-  ]
+  return compact([
+    !address &&
+      'it has no IPv4 address in the network of the nodes: give it a default route, or set machine-network',
+    role !== 'balancer' && !['x86_64', 'aarch64'].includes(arch) && `RKE2 has no release for ${arch}`,
+    clock !== null &&
+      Math.abs(clock) > CLOCK_SECONDS &&
+      `its clock is ${Math.abs(clock).toFixed(0)} s ${clock > 0 ? 'ahead' : 'behind'}: turn on time synchronization (timedatectl set-ntp true)`,
+    syncMs !== null &&
+      syncMs > SYNC_MS &&
+      `its disk takes ${syncMs} ms to store a write, and etcd needs less than ${SYNC_MS}: use an SSD`,
+    taken.length && `other programs listen on ports that ${user} needs: ${taken.join(', ')}`,
+    others.length && `another Kubernetes or container system uses ${others.join(', ')}: remove it first`,
+  ])
 }
 
 /** RFC 1123, as Kubernetes wants the names of nodes; in one label, since RKE2's name has no domain. */
@@ -140,27 +128,20 @@ const NODE_NAME = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/
 /** What Kubernetes and Cilium refuse of an operating system. */
 function systemFaults({ hostname, kernel, cgroupV1, noexec }: MachineFacts, rke2Version = ''): string[] {
   const [, minor = 0] = (/^v1\.(\d+)\./.exec(rke2Version) ?? []).map(Number)
-  return [
-    ...(hostname === 'localhost' || !NODE_NAME.test(hostname)
-      ? [
-          `a node can’t be named ${hostname === 'localhost' ? hostname : JSON.stringify(hostname)}. Rename the machine using only letters, digits and hyphens: hostnamectl set-hostname ${validName(hostname)}`,
-        ]
-      : []),
-    ...(noexec
-      ? [
-          'RKE2 runs programs from /var/lib/rancher, which is mounted with noexec: mount it with exec (/etc/fstab)',
-        ]
-      : []),
+  return compact([
+    (hostname === 'localhost' || !NODE_NAME.test(hostname)) &&
+      `a node can’t be named ${hostname === 'localhost' ? hostname : JSON.stringify(hostname)}. Rename the machine using only letters, digits and hyphens: hostnamectl set-hostname ${validName(hostname)}`,
+    noexec &&
+      'RKE2 runs programs from /var/lib/rancher, which is mounted with noexec: mount it with exec (/etc/fstab)',
     // Kubernetes' changelog of 1.35: failCgroupV1 is true by default.
-    ...(cgroupV1 && minor >= 35
-      ? [
-          `it uses cgroup v1, which the kubelet of ${rke2Version} does not support. Restart it with systemd.unified_cgroup_hierarchy=1 on the kernel’s command line, or use a newer system`,
-        ]
-      : []),
-    ...(rke2Version && chartMinors(rke2Version)[0] >= 18 && isOldKernel(kernel)
-      ? [`Cilium needs Linux 5.10 or newer, or 4.18 on Red Hat 8.10, but this machine has ${kernel}`]
-      : []),
-  ]
+    cgroupV1 &&
+      minor >= 35 &&
+      `it uses cgroup v1, which the kubelet of ${rke2Version} does not support. Restart it with systemd.unified_cgroup_hierarchy=1 on the kernel’s command line, or use a newer system`,
+    rke2Version &&
+      chartMinors(rke2Version)[0] >= 18 &&
+      isOldKernel(kernel) &&
+      `Cilium needs Linux 5.10 or newer, or 4.18 on Red Hat 8.10, but this machine has ${kernel}`,
+  ])
 }
 
 /** A valid node name, derived from `hostname`. */
@@ -211,14 +192,9 @@ export function firewallWarnings(machines: readonly CheckedMachine[]): string[] 
       .map(({ id, facts }) => facts.hostname || id)
       .join(', ')
   const [nodes, pair] = [namesOf(false), namesOf(true)]
-  return [
-    ...(nodes
-      ? [
-          `firewalld is on, and blocks other nodes and pods: ${nodes}. RKE2 recommends turning it off: systemctl disable --now firewalld`,
-        ]
-      : []),
-    ...(pair
-      ? [`firewalld blocks the load balancer: ${pair}. Run this on those machines: ${OPEN_BALANCER}`]
-      : []),
-  ]
+  return compact([
+    nodes &&
+      `firewalld is on, and blocks other nodes and pods: ${nodes}. RKE2 recommends turning it off: systemctl disable --now firewalld`,
+    pair && `firewalld blocks the load balancer: ${pair}. Run this on those machines: ${OPEN_BALANCER}`,
+  ])
 }

@@ -1,5 +1,6 @@
 import { recoverAdvice } from '../../../decisions/failures/last-resort.ts'
 import { quorumOf } from '../../../decisions/state/quorum.ts'
+import { compact } from '../../../runtime/compact.ts'
 import { formatNames } from '../../../runtime/name-ranges.ts'
 import { step } from '../../../runtime/next-step.ts'
 import { BRING_BACK, fail, type Verdict } from '../verdict/check.ts'
@@ -44,16 +45,13 @@ function remedyForLoss(all: readonly Voter[]): string {
   const left = all.filter(({ state }) => state !== 'gone')
   const isKnown = left.every(({ state }) => state === 'unhealthy' || state === 'down')
   if (left.length < quorumOf(all.length).needed && isKnown) return recoverAdvice(gone)
-  return [
-    ...(stopped.length ? [`Start ${formatNames(stopped)}.`] : []),
-    ...(down.length
-      ? [
-          `Run systemctl restart rke2-server on ${formatNames(down)}, and if etcd does not start, read /var/log/pods/kube-system_etcd-* there.`,
-        ]
-      : []),
+  return compact([
+    stopped.length && `Start ${formatNames(stopped)}.`,
+    down.length &&
+      `Run systemctl restart rke2-server on ${formatNames(down)}, and if etcd does not start, read /var/log/pods/kube-system_etcd-* there.`,
     'The API is down until a majority of the servers is back, and then recovers automatically.',
     `If no majority can come back, and rke2-action created the cluster, run ${step('recover')}.`,
-  ].join(' ')
+  ]).join(' ')
 }
 
 /** Fails unless every voter is healthy: with a bare majority the cluster works, but can't lose another one. */
