@@ -7,7 +7,7 @@ import { installIfRoot, unpackPackage } from './debian-packages.mjs'
 import { loadTypeScript } from './load-typescript.mjs'
 import { cache, has, mustRunEverything, say } from './set-up.mjs'
 
-// What tests with genuine parts need, from registries and once into the cache: Kubernetes' programs from conda-forge;
+// What tests with real parts need, from registries and once into the cache: Kubernetes' programs from conda-forge;
 // containerd, runc and a static busybox as Debian or Ubuntu packages them, unpacked and not installed.
 
 const PACKAGES = {

@@ -18,9 +18,9 @@ const readyLine = z.object({
   region: z.string(),
   channelUrl: z.url(),
   artifactUrl: z.url(),
-  /** A sentence that says which parts of RKE2 and Cilium are genuine. */
+  /** A sentence that says which parts of RKE2 and Cilium are real. */
   parts: z.string(),
-  /** Whether clusters can run containers, which takes a genuine RKE2. */
+  /** Whether clusters can run containers, which takes a real RKE2. */
   runsWorkloads: z.boolean(),
   /** Whether clusters can run Hubble's relay and UI: the local cloud's own Cilium in real containers has neither. */
   hasHubble: z.boolean(),

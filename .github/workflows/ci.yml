@@ -73,7 +73,7 @@ jobs:
       - name: Build the container image and start it
         run: docker run --rm "$(docker build --quiet .)" --version
 
-  # Beside the gate, which has none: a genuine RKE2, and workloads on it.
+  # Beside the gate, which has none: a real RKE2, and workloads on it.
   real-cluster:
     permissions:
       contents: read

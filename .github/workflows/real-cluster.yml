@@ -1,4 +1,4 @@
-# A genuine RKE2 on this runner: by cloud: local alone, as users start it. Then the chain as on AWS, on the local cloud, and then what a user does with a cluster.
+# A real RKE2 on this runner: by cloud: local alone, as users start it. Then the chain as on AWS, on the local cloud, and then what a user does with a cluster.
 # A private repository's runner (2 cores, 7 GB, 13 GiB of free disk) fits one node, so the jobs with four are skipped there. Not tried on GitHub.
 # With day-2, which upstream sets each week, a second cluster is upgraded, recovered and restored, and must keep its data.
 name: real-cluster

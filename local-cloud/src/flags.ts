@@ -17,7 +17,7 @@ export const HELP = `The local cloud: AWS's APIs on loopback, with real sandboxe
       --speed            divides AWS's waiting times by this factor, default 20
       --region           default eu-west-1
       --state            parent of the state directory, default $XDG_RUNTIME_DIR or /tmp
-      --rke2             run a genuine RKE2, whose clusters run workloads, instead of the lightweight stand-in: today's stable
+      --rke2             run a real RKE2, whose clusters run workloads, instead of the lightweight stand-in: today's stable
                          release, or a version (v1.35.4+rke2r1) or channel (latest, v1.35), downloaded once, about 1 GB; a directory with
                          <version>/{rke2.linux-amd64.tar.gz, rke2-images-{core,cilium}.linux-amd64.tar.zst, sha256sum-amd64.txt};
                          or the URL of one release. Needs root, and 1.6 GiB of memory per server. With
@@ -25,15 +25,15 @@ export const HELP = `The local cloud: AWS's APIs on loopback, with real sandboxe
       --channel-url      release channels for --rke2, default: RKE2's own
       --artifact-url     mirror from which --rke2 downloads <version>/<file>, default: RKE2's own releases
       --artifacts        like --rke2, but only for a directory or a URL
-      --servers, --agents  size of the genuine cluster, to check the memory and disk it needs, and to share the free disk
+      --servers, --agents  size of the real cluster, to check the memory and disk it needs, and to share the free disk
                          space among its machines; default: a check for 1 server, a warning if 3 do not fit, and disks of 20 GiB
       --image-bytes      size of the container images that will be loaded into that cluster, for the check of the disk
-      --preinstall       install a genuine RKE2 once for all machines, and keep the result for the next start. Needs zstd
+      --preinstall       install a real RKE2 once for all machines, and keep the result for the next start. Needs zstd
       --internet         machines and pods reach the internet, and resolve its names, through this host, and this host reaches
                          the machines. Needs root
-      --kubectl          with a genuine RKE2, download kubectl if none is on PATH
+      --kubectl          with a real RKE2, download kubectl if none is on PATH
       --real-cluster     the advice for getting a real cluster, shown in the stand-in's errors; default: start the local cloud with --rke2
-      --ssm-agent        directory with the genuine SSM agent's programs, to run it in every machine instead of the stand-in
+      --ssm-agent        directory with the real SSM agent's programs, to run it in every machine instead of the stand-in
       --stop-with-stdin  stop at the end of standard input
       --shares-terminal  once the cloud runs, leave Ctrl-C and a closed terminal to the calling program
       --root-hint        the advice shown when root is needed and sudo can't ask for a password; default: this command with sudo

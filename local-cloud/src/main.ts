@@ -33,11 +33,11 @@ import { ownCommand } from './tools/own-command.ts'
 import { askForRoot, findRoot, renewingTicket, thisHost } from './tools/root.ts'
 import { buildTailscale } from './tools/tailnet/build-tailscale.ts'
 
-// A genuine RKE2 includes its own control plane.
+// A real RKE2 includes its own control plane.
 const GENUINE_CONTROL_PLANE = {
   controlPlane: 'light',
   kubernetes: {},
-  description: "the genuine RKE2's own",
+  description: "the real RKE2's own",
 } as const
 
 const log = (line: string) => console.error(line)
@@ -70,7 +70,7 @@ async function startWith(flags: Flags): Promise<void> {
   const faults = await readFaults(flags)
   const ssmAgent = await genuineAgent(flags['ssm-agent'])
   const userPolicy = await iamPolicy(flags['iam-policy'])
-  // What this user can't do is found before any download. A published release is genuine; a directory may hold the stand-in.
+  // What this user can't do is found before any download. A published release is real; a directory may hold the stand-in.
   const downloads = await downloadsRelease(flags)
   const local = downloads ? undefined : await openRelease(flags)
   const genuine = downloads || (local !== undefined && isGenuine(local))
@@ -113,7 +113,7 @@ async function fetchParts(
   const choice = { choice: flags['control-plane'], named: flags.kubernetes }
   const genuine = artifacts !== undefined && isGenuine(artifacts)
   if (genuine && (choice.choice !== 'auto' || choice.named !== undefined))
-    log('--control-plane and --kubernetes have no effect: a genuine RKE2 includes its own control plane')
+    log('--control-plane and --kubernetes have no effect: a real RKE2 includes its own control plane')
   const setup = genuine
     ? GENUINE_CONTROL_PLANE
     : await ensureControlPlane(
@@ -216,7 +216,7 @@ async function readFaults(flags: Flags): Promise<FaultSettings> {
 }
 
 /**
- * Checks the genuine SSM agent's programs before anything is started.
+ * Checks the real SSM agent's programs before anything is started.
  * @throws UserError
  */
 async function genuineAgent(directory: string | undefined): Promise<string> {

@@ -4,7 +4,7 @@ type Handler = (request: IncomingMessage, response: ServerResponse) => Promise<v
 
 /**
  * Adds a header to each response that names the stand-ins, so that a client can tell a simulated result from a real one.
- * @param genuine asked each time, because the mirror can get more releases
+ * @param real asked each time, because the mirror can get more releases
  */
 export const nameStandIns =
   (handle: Handler, genuine: () => { rke2: boolean; cilium: boolean }): Handler =>

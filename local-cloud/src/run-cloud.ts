@@ -160,7 +160,7 @@ export async function runCloud(program: string, settings: string): Promise<void>
   const gateway = createSessionGateway({ handlers, authority, region, channels })
   const aws = nameStandIns(
     serveS3(world, gateway.before(createWire(handlers, { region, authority })), join(state, 's3')),
-    // Only a genuine RKE2 gets resources of the host.
+    // Only a real RKE2 gets resources of the host.
     () => ({ rke2: hostResources !== undefined, cilium: !own?.withOurCilium.length }),
   )
   // Channels keep pointing to the releases of the start.

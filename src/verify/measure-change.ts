@@ -90,7 +90,8 @@ export async function measureChange(
     await whileWriting(checks, writer, writing, recordWork)
   } catch (error) {
     if (!timeline.traffic?.logs.length) throw error
-    const stopped = fail('change-stopped')(
+    const stopped = fail(
+      'change-stopped',
       `stopped: ${firstLineOf(error)}`,
       'The error message says how to continue.',
     )

@@ -143,7 +143,8 @@ async function runDrill(
       return await drill.run({ ...context, probe: traffic?.probe }, longestWriteGap)
     } catch (error) {
       context.signal.throwIfAborted()
-      return fail('could-not-run')(
+      return fail(
+        'could-not-run',
         `could not run: ${firstLineOf(error)}`,
         hintOf(error) ?? 'Read the log above.',
       )
@@ -172,7 +173,8 @@ function notStarted(findings: readonly Finding[]): Verdict | undefined {
   const failed = findings.filter(({ status }) => status === 'fail').map(({ name }) => name)
   if (failed.length) return skip(`not started, because these failed: ${failed.join(', ')}`)
   if (findings.find(({ name }) => name === 'etcd')?.status !== 'skip') return undefined
-  return fail('etcd-unchecked')(
+  return fail(
+    'etcd-unchecked',
     'not started: the etcd check was left out',
     'Select the etcd check too, because a drill only starts on a healthy cluster.',
   )

@@ -7,7 +7,7 @@ import { RUNNER_ADDRESS } from '../../local-cloud/test/contract/machines/fake-ru
 import { type Job, startJob } from './job.ts'
 import { type LocalRunner, startLocalRunner } from './local-runner.ts'
 
-// `cloud: local` with a genuine RKE2, as an ordinary user with sudo. It takes several minutes, and a directory with two releases in
+// `cloud: local` with a real RKE2, as an ordinary user with sudo. It takes several minutes, and a directory with two releases in
 // GENUINE_RKE2, whose core images contain BUSYBOX.
 
 const releases = process.env['GENUINE_RKE2']
@@ -43,7 +43,7 @@ const hostState = () =>
     { encoding: 'utf8' },
   )
 
-;(releases ? describe : describe.skip)('with a genuine RKE2', () => {
+;(releases ? describe : describe.skip)('with a real RKE2', () => {
   let runner: LocalRunner
   let job: Job
   let before: string

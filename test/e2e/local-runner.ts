@@ -41,7 +41,7 @@ export interface LocalRunner extends FakeRunner {
 
 /**
  * A runner for `cloud: local`, with a mirror of RKE2's releases.
- * @param genuine a directory with genuine releases. Default: two releases of the stand-in
+ * @param real a directory with real releases. Default: two releases of the stand-in
  */
 export async function startLocalRunner(genuine?: string): Promise<LocalRunner> {
   const directory = mkdtempSync(join(tmpdir(), 'rke2-action-runner-'))

@@ -16,7 +16,7 @@ export const PASSWORD = 'laptop'
 /** In the guest. */
 export const CLONE = '/opt/rke2-action'
 export const CLOUD = `node ${CLONE}/dist/local-cloud/index.js`
-/** The local cloud takes it for a genuine release, so it prepares the host for containers. Its `rke2` can't run. */
+/** The local cloud takes it for a real release, so it prepares the host for containers. Its `rke2` can't run. */
 export const RELEASE = '/opt/releases/v1.35.4+rke2r1'
 /** The address of outside.mjs. */
 export const INTERNET = 'http://203.0.113.10'

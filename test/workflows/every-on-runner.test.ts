@@ -5,7 +5,7 @@ import { startLocalRunner } from '../e2e/local-runner.ts'
 import { pullRequest } from './pull-request.ts'
 import { asInputs, startReal } from './real.ts'
 
-// It needs a directory with genuine releases of RKE2 in GENUINE_RKE2. Helm, npm and the action are real, and Docker is a stand-in.
+// It needs a directory with real releases of RKE2 in GENUINE_RKE2. Helm, npm and the action are real, and Docker is a stand-in.
 
 const releases = process.env['GENUINE_RKE2']
 
@@ -87,7 +87,7 @@ async function runForFork(workflow: string, files = {}) {
 
 const LONGEST_MS = 900_000
 
-;(releases ? describe : describe.skip)('workflows on a genuine RKE2', () => {
+;(releases ? describe : describe.skip)('workflows on a real RKE2', () => {
   test(
     'test-pull-request installs and tests the image of a fork',
     async () => {

@@ -48,7 +48,7 @@ export const checkSpaceToExtract = (bytes: number, directory: string): void =>
   })
 
 /**
- * Shares the free space among the machines of a genuine cluster, so that a kubelet sees only space that exists.
+ * Shares the free space among the machines of a real cluster, so that a kubelet sees only space that exists.
  * @returns the size of each disk, in bytes
  * @throws UserError with the space needed and the space free
  */
@@ -64,7 +64,7 @@ export async function planDisks(
   const images = COPIES_OF_IMAGES * imageBytes
   const host = HOST_BYTES + images + (releaseDisk?.parts ? UNPACKED_RELEASES * releaseDisk.bytes : 0)
   const free = checkDiskSpace({
-    what: `a genuine RKE2 on ${pluralize(machines, 'machine')}${imageBytes ? `, with ${Math.ceil(imageBytes / 1e6)} MB of your images,` : ''}`,
+    what: `a real RKE2 on ${pluralize(machines, 'machine')}${imageBytes ? `, with ${Math.ceil(imageBytes / 1e6)} MB of your images,` : ''}`,
     directory,
     bytes: machines * (rke2 + images + WORKLOAD_BYTES) + host,
     hint: `Use fewer nodes, or free some disk space. ${FREE_SPACE}`,

@@ -6,7 +6,7 @@ export interface Nodes {
   agents: number
 }
 
-/** MiB used by a node of a genuine RKE2 v1.35 with Cilium, measured with three servers and one agent. */
+/** MiB used by a node of a real RKE2 v1.35 with Cilium, measured with three servers and one agent. */
 const SERVER_MIB = 1.6 * 1024
 const AGENT_MIB = 0.7 * 1024
 /** The charts that run once in a cluster, such as DNS and Hubble: a server that is the only node used 2.0 GiB. */
@@ -14,12 +14,12 @@ const CHARTS_MIB = 0.4 * 1024
 /** The local cloud itself. */
 const CLOUD_MIB = 300
 
-/** Memory for a genuine cluster, in MiB. */
+/** Memory for a real cluster, in MiB. */
 export const memoryOf = ({ servers, agents }: Nodes): number =>
   Math.ceil(servers * SERVER_MIB + agents * AGENT_MIB + CHARTS_MIB + CLOUD_MIB)
 
 /**
- * Checks that this machine has the memory for a genuine cluster, so that the kernel doesn't kill it half-way.
+ * Checks that this machine has the memory for a real cluster, so that the kernel doesn't kill it half-way.
  * @param availableMib memory available to new processes
  * @throws UserError with the memory needed and the memory free
  */
@@ -28,7 +28,7 @@ export function checkMemory(nodes: Nodes, availableMib: number = readAvailableMe
   if (needed <= availableMib) return
   const gib = (mib: number) => `${(mib / 1024).toFixed(1)} GiB`
   throw new UserError(
-    `${nodes.servers} servers and ${nodes.agents} agents of a genuine RKE2 need ${gib(needed)} of memory, and ${gib(availableMib)} are free`,
+    `${nodes.servers} servers and ${nodes.agents} agents of a real RKE2 need ${gib(needed)} of memory, and ${gib(availableMib)} are free`,
     {
       hint: 'Use fewer nodes (1.6 GiB per server, 0.7 GiB per agent), or free some memory.',
     },

@@ -14,7 +14,7 @@ export function planHostResources(name: string): HostResources {
   const read = (file: string) => readFileSync(`/proc/self/${file}`, 'utf8')
   const cgroups = planCgroups(read('mountinfo'), read('cgroup'), name)
   if (!cgroups.length)
-    throw new UserError('A genuine RKE2 requires cgroups, but none are mounted on this machine.', {
+    throw new UserError('A real RKE2 requires cgroups, but none are mounted on this machine.', {
       hint: 'Mount them (mount -t cgroup2 cgroup2 /sys/fs/cgroup); in a container: docker run --privileged.',
     })
   return { name, cgroups }

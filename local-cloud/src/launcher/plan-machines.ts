@@ -2,7 +2,7 @@ import { UserError } from '../../../src/runtime/errors.ts'
 import type { Nodes } from './check-memory.ts'
 
 /**
- * Checks that this machine has room for a genuine cluster. If its size is unknown, only what no cluster fits into is refused.
+ * Checks that this machine has room for a real cluster. If its size is unknown, only what no cluster fits into is refused.
  * @param plan returns the size of each disk in bytes, or throws a UserError if the nodes don't fit
  * @returns the size of each disk in bytes, if the size of the cluster is known
  */

@@ -45,14 +45,14 @@ export interface StartOptions {
   releaseDisk: ReleaseDisk | undefined
   /** What the ready line names as kubectl. */
   kubectl: string
-  /** Directory of the genuine SSM agent's programs; empty for the stand-in. */
+  /** Directory of the real SSM agent's programs; empty for the stand-in. */
   ssmAgent: string
   faults: FaultSettings
   /** IAM policy, as JSON text, that applies to calls with the announced key. */
   userPolicy: string | undefined
   /** Whether AWS refuses what it refuses to new accounts. */
   isNewAccount: boolean
-  /** What the stand-in's errors name as the way to a genuine RKE2. */
+  /** What the stand-in's errors name as the way to a real RKE2. */
   realCluster: string | undefined
   /** Stop at the end of standard input, for callers that the cloud must not outlive. */
   stopWithStdin: boolean

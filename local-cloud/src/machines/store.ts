@@ -38,7 +38,7 @@ export interface Store {
   overlayOptions: string
   /** Set when machines run containers. */
   hostResources: HostResources | undefined
-  /** Whether the genuine Cilium runs here, which has more requirements for the kernel than our stand-in. */
+  /** Whether the real Cilium runs here, which has more requirements for the kernel than our stand-in. */
   genuineCilium?: boolean
   /** Whether the router has a link to the internet. */
   hasUplink?: boolean

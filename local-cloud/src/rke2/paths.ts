@@ -1,4 +1,4 @@
-/** RKE2's paths on a node, as on a genuine server. */
+/** RKE2's paths on a node, as on a real server. */
 export const paths = {
   config: '/etc/rancher/rke2/config.yaml',
   kubeconfig: '/etc/rancher/rke2/rke2.yaml',

@@ -19,7 +19,7 @@ const SITE_PROGRAMS: Readonly<Record<Topology, (log: (line: string) => void) => 
   edge: ensureTailnetPrograms,
 }
 
-/** A genuine RKE2 brings its own. */
+/** A real RKE2 brings its own. */
 const IN_GENUINE_RKE2 = { etcd: '', etcdctl: '', kubectl: '', helm: '' }
 
 /** Downloads all tools that machines need into the cache, logging each step. Quick and silent when nothing is missing. */

@@ -6,12 +6,12 @@ const sizes: [number, number, number][] = [
   [3, 3, 7776],
   [1, 0, 2348],
 ]
-test.each(sizes)('%d servers and %d agents of a genuine RKE2 need %d MiB', (servers, agents, mib) => {
+test.each(sizes)('%d servers and %d agents of a real RKE2 need %d MiB', (servers, agents, mib) => {
   expect(memoryOf({ servers, agents })).toBe(mib)
   expect(() => checkMemory({ servers, agents }, mib)).not.toThrow()
   expect(() => checkMemory({ servers, agents }, mib - 1)).toThrow(
     new RegExp(
-      `^${servers} servers and ${agents} agents of a genuine RKE2 need .* GiB of memory, and .* GiB are free`,
+      `^${servers} servers and ${agents} agents of a real RKE2 need .* GiB of memory, and .* GiB are free`,
     ),
   )
 })

@@ -51,7 +51,7 @@ const information = {
   SSMConnectionChannel: 'ec2messages',
 }
 
-// Requests of the genuine agent, and the responses that it needs.
+// Requests of the real agent, and the responses that it needs.
 test.each([
   [ssm, 'UpdateInstanceInformation', information, {}],
   [

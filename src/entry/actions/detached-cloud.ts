@@ -68,7 +68,7 @@ function reportWarnings(lines: readonly string[], log: Kit['log']): void {
 
 type Local = NonNullable<Account['local']>
 
-/** The account of a local cloud with a genuine RKE2. */
+/** The account of a local cloud with a real RKE2. */
 export const accountOf = (ready: Ready, more: Pick<Local, 'sources' | 'endsWithJob'>): Account => ({
   endpoint: ready.endpoint,
   credentials: { accessKeyId: ready.accessKeyId, secretAccessKey: ready.secretAccessKey },

@@ -25,7 +25,8 @@ export function evaluateApi(servers: readonly NodeAnswer<ServerProbe>[]): Verdic
   const stopped = answered.filter(({ answer }) => isStopped(answer))
   const unready = answered.filter(({ answer }) => !isStopped(answer) && !answer.api.ready)
   if (!servers.length)
-    return fail('no-servers')(
+    return fail(
+      'no-servers',
       'the cluster has no servers',
       'Create the cluster first, or check cluster-name and aws-region.',
     )
@@ -42,7 +43,7 @@ export function evaluateApi(servers: readonly NodeAnswer<ServerProbe>[]): Verdic
       ? remedyFor(answered)
       : BRING_BACK
   const broken = [...stopped, ...unready].map(({ node }) => node.name)
-  return fail('api-not-ready')(faults.join('; '), remedy, {
+  return fail('api-not-ready', faults.join('; '), remedy, {
     evidence,
     // No deeper fault explains a stopped RKE2, whatever state the machine is in.
     on: stopped.length ? [] : [...broken, ...silent.map(({ name }) => name)],

@@ -27,12 +27,13 @@ export function evaluateCertificates(nodes: readonly NodeAnswer<NodeProbe>[]): V
   ])
   const evidence = groupedEvidence(files.map((some) => ({ name: some.name, what: describe(some) })))
   const faults = files.flatMap((some) => faultOf(some) ?? [])
-  if (faults[0]) return fail('certificate-invalid')(summary(faults), faults[0].remedy, { evidence })
+  if (faults[0]) return fail('certificate-invalid', summary(faults), faults[0].remedy, { evidence })
   const incomplete = noAnswer(nodes)
   if (incomplete) return incomplete
   const soon = files.filter((some) => daysLeft(some) < some.limit)
   if (soon.length)
-    return warn('certificate-expiring')(
+    return warn(
+      'certificate-expiring',
       summary(soon.map((some) => ({ name: some.name, what: expiry(some) }))),
       soon.some(({ limit }) => limit === RENEW_DAYS)
         ? `${RESTART} If rke2-action created the cluster, run ${step('upgrade', { restart: true })}.`

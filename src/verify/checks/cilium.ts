@@ -76,7 +76,7 @@ export function evaluateCilium(
   const on = missing > bad.length ? [...new Set([...bad, ...away])] : bad
   const isCovered =
     missing <= on.length && daemonset?.desired === agents.length + others.length - unregistered.length
-  return fail('cilium-unhealthy')(faults.join('; '), remedyFor(unready), {
+  return fail('cilium-unhealthy', faults.join('; '), remedyFor(unready), {
     evidence,
     ...(isCovered ? { on, cause: 'cilium' } : {}),
   })

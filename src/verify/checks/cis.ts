@@ -134,7 +134,7 @@ export function evaluateCis(
     const because = reason ? `, ${reason}` : phase === 'Succeeded' ? ', but no control was tested' : ''
     const evidence = [`pod ${phase}${node && ` on ${node}`}`, ...lines]
     const remedy = remedyFor(reason, namespace, image)
-    return fail('tests-not-run')(`could not run: pod ${phase}${because}`, remedy, {
+    return fail('tests-not-run', `could not run: pod ${phase}${because}`, remedy, {
       evidence,
       undecided: true,
     })
@@ -148,7 +148,8 @@ export function evaluateCis(
     const start = `FIX ${control.split(' ')[0]} `
     return lines.find((line) => line.startsWith(start))?.slice(start.length) ?? ''
   }
-  return fail('tests-failed')(
+  return fail(
+    'tests-failed',
     `${failed} of ${pluralize(passed + failed, 'control')} failed on ${node} (${shorten(controls)})`,
     'The evidence lists a fix for each control. Most require profile: cis in rke2-config, which takes effect when a node joins.',
     {
@@ -178,7 +179,7 @@ function combine(verdicts: readonly Verdict[]): Verdict {
   if (!failed[0]) return pass(describe(verdicts), more)
   const failures = failed.flatMap((one) => one.failures ?? [])
   const areAllListed = failed.every((one) => one.failures)
-  return fail(failed[0].code)(describe(failed), [...new Set(failed.map(({ remedy }) => remedy))].join(' '), {
+  return fail(failed[0].code, describe(failed), [...new Set(failed.map(({ remedy }) => remedy))].join(' '), {
     ...more,
     ...(areAllListed ? { failures: [...new Set(failures)] } : {}),
     ...(failed.every((one) => one.undecided) ? { undecided: true } : {}),

@@ -38,10 +38,10 @@ export function evaluateClock(
   const off = wrongServers.length ? wrongServers : wrong(ofAgents)
   const detail = groupLines(off.map(toRemark)).slice(0, SHOWN).join('; ')
   if (wrongServers.some(({ ms }) => Math.abs(ms ?? 0) > TOKEN_LIMIT_MS))
-    return fail('tokens-rejected')(`${detail}; API servers reject each other’s tokens`, REMEDY, { evidence })
+    return fail('tokens-rejected', `${detail}; API servers reject each other’s tokens`, REMEDY, { evidence })
   const incomplete = noAnswer([...servers, ...agents]) ?? notCompared(all, evidence)
   if (incomplete) return incomplete
-  if (off.length) return warn('clock-skew')(detail, REMEDY, { evidence })
+  if (off.length) return warn('clock-skew', detail, REMEDY, { evidence })
   const largest = Math.max(...ofServers.map(({ ms }) => Math.abs(ms ?? 0)))
   return pass('all node clocks agree to within a second', {
     evidence,
@@ -53,7 +53,8 @@ export function evaluateClock(
 function notCompared(all: readonly Offset[], evidence: readonly string[]): Verdict | undefined {
   const unknown = all.filter(({ ms }) => ms === undefined || ms === null)
   if (!unknown.length) return undefined
-  return fail('clock-unknown')(
+  return fail(
+    'clock-unknown',
     `could not compare the clock of ${groupRemarks(unknown.map(({ name }) => ({ name, what: '' })))[0]?.names}`,
     'Clocks are read through ports 2380 and 6443 on the servers. See the etcd, api and ports checks.',
     { evidence, on: unknown.map(({ name }) => name) },

@@ -31,7 +31,7 @@ export function evaluateConnectivity(nodes: readonly NodeAnswer<NodeProbe>[], wi
   if (!pairs)
     return nodes.length
       ? skip('there is only one node')
-      : fail('no-nodes')('the cluster has no nodes', 'Create the cluster first.')
+      : fail('no-nodes', 'the cluster has no nodes', 'Create the cluster first.')
   const unreached = nodes.flatMap((one) => unreachedFrom(one, nodes))
   const reached = answers(nodes).reduce((sum, { answer }) => sum + answer.reached, 0)
   const slowest = answers(nodes).toSorted((a, b) => b.answer.slowestMs - a.answer.slowestMs)[0]
@@ -51,14 +51,16 @@ export function evaluateConnectivity(nodes: readonly NodeAnswer<NodeProbe>[], wi
     }
     const alone = cutOffNodes(nodes)
     if (alone.length && on.every((ends) => ends.some((name) => alone.includes(name))))
-      return fail('nodes-cut-off')(
+      return fail(
+        'nodes-cut-off',
         `${formatNames(alone)} ${isOrAre(alone.length)} cut off from the other nodes, on every port; ${reached} of ${pairs} pairs reached`,
         onAws(
           `Systems Manager still reaches ${formatNames(alone)}. Check the security groups, the network ACL of the subnet, and the machine’s own firewall: nft list ruleset.`,
         ),
         { ...more, cause: 'network', breaks: alone },
       )
-    return fail('pairs-unreached')(
+    return fail(
+      'pairs-unreached',
       `${reached} of ${pairs} pairs reached; ${shorten(routes.map(arrow))}`,
       remedyFor(unreached, nodes, wireguard),
       more,

@@ -45,11 +45,12 @@ export function evaluateDisk(
     ...firstLines(space),
   ]
   const full = disks.filter(({ freePercent }) => freePercent < FULL_PERCENT)
-  if (full.length) return fail('disk-full')(shorten(full.map(describeSpace)), makeSpace(), { evidence })
+  if (full.length) return fail('disk-full', shorten(full.map(describeSpace)), makeSpace(), { evidence })
   if (incomplete) return incomplete
   const silent = answers(servers).filter(({ answer }) => !answer.latency.fsync.count)
   if (silent.length)
-    return fail('no-metrics')(
+    return fail(
+      'no-metrics',
       `etcd reports no metrics on ${silent.map(({ node }) => node.name).join(', ')}`,
       'A running etcd serves its metrics at http://127.0.0.1:2381/metrics. See the etcd check.',
       { evidence, on: silent.map(({ node }) => node.name) },
@@ -59,10 +60,10 @@ export function evaluateDisk(
     ({ name, what, ms, limitMs }) => `${name}: ${ms} ms for a ${what} (recommended limit ${limitMs} ms)`,
   )
   const remedy = slow.some(({ of }) => of !== 'peers') ? fasterDisk() : NEARER_SERVERS
-  if (slow.length) return warn('etcd-slow')(shorten(lines), remedy, { evidence })
+  if (slow.length) return warn('etcd-slow', shorten(lines), remedy, { evidence })
   const [least] = disks
   if (least && least.freePercent < LOW_PERCENT)
-    return warn('disk-low')(shorten(space), makeSpace(), { evidence })
+    return warn('disk-low', shorten(space), makeSpace(), { evidence })
   if (!measured.length) return skip('there is no server whose writes could be measured')
   const slowest = Math.max(...measured.flatMap(({ of, ms }) => (of === 'fsync' ? [ms] : [])))
   return pass(`etcd write latency ${slowest} ms; every disk is at least ${least?.freePercent} % free`, {

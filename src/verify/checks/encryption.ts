@@ -41,7 +41,8 @@ export function evaluateEncryption(
   )
   const without = found.filter(({ mode }) => mode && mode.toLowerCase() !== wanted.toLowerCase())
   if (without.length)
-    return fail('not-encrypted')(
+    return fail(
+      'not-encrypted',
       `no ${wanted} on ${formatNames(without.map(({ name }) => name))}`,
       restart(without),
       { evidence },
@@ -50,7 +51,8 @@ export function evaluateEncryption(
   if (incomplete) return incomplete
   const unknown = found.filter(({ mode }) => !mode).map(({ name }) => name)
   if (unknown.length)
-    return fail('encryption-unknown')(
+    return fail(
+      'encryption-unknown',
       `could not query Cilium on ${formatNames(unknown)}`,
       'Traffic on these nodes may or may not be encrypted. See the machines, api and cilium checks.',
       { evidence, on: unknown },
@@ -58,7 +60,8 @@ export function evaluateEncryption(
   // IPsec has no list of peers.
   const partial = requested.wireguard ? found.filter(({ peers }) => peers < nodes.length - 1) : []
   if (partial.length)
-    return fail('partly-encrypted')(
+    return fail(
+      'partly-encrypted',
       `${formatNames(partial.map(({ name }) => name))} ${partial.length === 1 ? 'does' : 'do'} not encrypt to every other node`,
       restart(partial),
       { evidence },
@@ -71,7 +74,8 @@ export function evaluateEncryption(
 
 const turnedOff = (isExpected: boolean): Verdict =>
   isExpected
-    ? fail('encryption-off')(
+    ? fail(
+        'encryption-off',
         'Cilium’s encryption is turned off, although this cluster was set up with it',
         `Run ${step('install-cilium', { wireguard: true })}. If it is off on purpose, run it with ${settingOf('wireguard', false)} once.`,
       )

@@ -63,11 +63,12 @@ function withoutMembers(servers: readonly NodeAnswer<ServerProbe>[], views: read
   const isRunning = servers.some(({ node }) => node.state === 'running')
   const isUnknown = views.every(({ etcd }) => etcd.errors.some(isTimeout))
   if (servers.length && isRunning && isUnknown)
-    return fail('etcd-query-timeout')(`the etcd query timed out on ${formatNames(on)}`, BRING_BACK, {
+    return fail('etcd-query-timeout', `the etcd query timed out on ${formatNames(on)}`, BRING_BACK, {
       ...more,
       undecided: true,
     })
-  return fail('etcd-down')(
+  return fail(
+    'etcd-down',
     'etcd does not respond on any server',
     isRunning || !servers.length
       ? 'Read the etcd pod’s log on a server: /var/log/pods/kube-system_etcd-*.'

@@ -24,20 +24,23 @@ export function evaluateHubble(
   // A new relay first needs its image, and then the flows of the nodes.
   const options = { evidence: [...unready, ...(error ? [error] : [])], temporary: true as const }
   if (!answers)
-    return warn('relay-down')(
+    return warn(
+      'relay-down',
       `the relay does not respond: ${unready[0] ?? (error || 'no reason given')}`,
       'Run kubectl -n kube-system describe pod -l k8s-app=hubble-relay. The relay requires a node without taints.',
       { ...options, on: nodes.length ? [nodes] : agents },
     )
   if (unavailable.length)
-    return warn('flows-missing')(
+    return warn(
+      'flows-missing',
       `the relay gets no flows from ${unavailable.join(', ')}`,
       'Open TCP 4244 between all nodes, and see the cilium check.',
       // In a named cluster, Hubble writes CLUSTER/NODE.
       { ...options, on: unavailable.map((name) => name.replace(/^.*\//, '')) },
     )
   if (!flows || !connected)
-    return warn('no-flows')(
+    return warn(
+      'no-flows',
       connected ? 'the relay shows no flows' : 'the relay is not connected to any node',
       'Restart Hubble: kubectl -n kube-system rollout restart daemonset/cilium deployment/hubble-relay.',
       options,

@@ -45,7 +45,8 @@ export function evaluateIngress(targets: readonly TargetHealth[], nodes: readonl
     return skip(`neither 80 nor 443 is exposed (${evidence.join(', ')})`)
   const silent = ports.filter(({ port, healthy }) => !healthy && INGRESS_PORTS.includes(port))
   if (!silent.length) return pass(evidence.join(', '), { evidence })
-  return warn('ingress-down')(
+  return warn(
+    'ingress-down',
     `no node responds on ${silent.map(({ port }) => port).join(' and ')}`,
     'Check the ingress controller: kubectl -n kube-system get pods -o wide | grep -E "traefik|ingress-nginx". It runs on nodes without taints. Your own controller must use hostPort 80 and 443. If you haven’t installed a controller yet, this warning is expected.',
     { evidence },

@@ -47,7 +47,8 @@ export function evaluateLeases(
   ]
   const bad = leases.filter(({ fault }) => fault)
   if (bad.length)
-    return fail('lease-invalid')(
+    return fail(
+      'lease-invalid',
       bad.map(({ name, fault }) => `${name} ${fault}`).join('; '),
       'Read the log of that component on the servers: /var/log/pods/kube-system_<component>-*. Without a leader nothing is scheduled or repaired.',
       {
@@ -60,14 +61,15 @@ export function evaluateLeases(
   const present = read.apiServers.map(nameOf)
   const remedy = 'Check the API server on the server that is missing from the evidence.'
   if (read.apiServers.length < servers.length)
-    return warn('api-server-missing')(registered, remedy, {
+    return warn('api-server-missing', registered, remedy, {
       evidence,
       on: servers.filter((name) => !present.includes(name)),
       // When an API server starts, Kubernetes 1.35 deletes its old identity before it creates the new one.
       temporary: true,
     })
   if (read.apiServers.length > servers.length && hosts.isComplete)
-    return warn('api-server-extra')(
+    return warn(
+      'api-server-extra',
       registered,
       'A deleted server is listed for another minute. If it persists, check that no old server is still running.',
       { evidence, on: [MISSING_SERVERS] },

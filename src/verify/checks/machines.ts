@@ -74,7 +74,8 @@ export function evaluateMachines(
   loads: readonly NodeAnswer<LoadProbe>[],
 ): Verdict {
   if (!nodes.length)
-    return fail('no-nodes')(
+    return fail(
+      'no-nodes',
       'the cluster has no machines',
       'Create the cluster first, or check cluster-name and aws-region.',
     )
@@ -103,7 +104,8 @@ export function evaluateMachines(
   if (!groups.length)
     return pass(`${pluralize(nodes.length, 'machine')} running and responding`, { evidence })
   const [worst] = busy.toSorted((one, other) => other.answer.load - one.answer.load)
-  return fail('machines-unavailable')(
+  return fail(
+    'machines-unavailable',
     groups.map(({ names, what }) => `${formatNames(names)} ${isOrAre(names.length)} ${what}`).join('; ') +
       (worst ? ` (${describeLoad(worst.answer)})` : ''),
     groups.map(({ names, remedy }) => remedy.replace('NAMES', formatNames(names))).join(' '),

@@ -44,18 +44,20 @@ export function evaluateNodes(
   ]
   const versions = [...new Set(groups.map(({ version }) => version))]
   if (!machines.length)
-    return fail('no-nodes')(
+    return fail(
+      'no-nodes',
       'the cluster has no machines',
       'Check cluster-name and aws-region, or create the cluster first.',
     )
   const remedy = missing.faults.length ? missing.remedy : remedyFor(remarks)
   if (faults.length)
-    return fail('nodes-faulty')(shorten(faults, SHOWN), remedy, {
+    return fail('nodes-faulty', shorten(faults, SHOWN), remedy, {
       evidence: [...evidence, ...missing.faults, ...groupedEvidence(remarks)],
       ...originOf(remarks, missing),
     })
   if (versions.length > 1)
-    return warn('versions-differ')(
+    return warn(
+      'versions-differ',
       `versions differ: ${versions.join(', ')}`,
       'Finish the upgrade. Agents may only be older than servers during an upgrade.',
       { evidence },
@@ -114,7 +116,7 @@ function remedyFor(faults: readonly NodeFault[]): string {
 function originOf(
   faults: readonly NodeFault[],
   missing: ReturnType<typeof missingMachines>,
-): Parameters<ReturnType<typeof fail>>[2] {
+): Parameters<typeof fail>[3] {
   const of = (...kinds: readonly NodeFault['kind'][]) => [
     ...new Set(faults.filter(({ kind }) => kinds.includes(kind)).map(({ name }) => name)),
   ]

@@ -40,14 +40,16 @@ export function evaluatePolicies({ connected, broken = [] }: PoliciesProbe): Ver
   )
   const open = routes.filter((route) => !route.allowed && route.works)
   if (open.length)
-    return fail('denied-connected')(
+    return fail(
+      'denied-connected',
       `a denied connection succeeded: ${namesOf(open)}`,
       'Cilium does not enforce its policies. Restart it: kubectl -n kube-system rollout restart daemonset/cilium. Then read the log of its agent on the servers.',
       { evidence },
     )
   const blocked = routes.filter((route) => route.allowed && !route.works)
   if (blocked.length)
-    return fail('allowed-blocked')(
+    return fail(
+      'allowed-blocked',
       `an allowed connection failed: ${namesOf(blocked)}`,
       'See the cilium and connectivity checks. Your own cluster-wide policies may also deny the connection: kubectl get ciliumclusterwidenetworkpolicies.',
       { evidence },
@@ -55,7 +57,8 @@ export function evaluatePolicies({ connected, broken = [] }: PoliciesProbe): Ver
   const isolated = 'isolated pods can reach only each other'
   // Kubernetes looks for objects of every API before it deletes a namespace.
   if (broken.length)
-    return warn('namespaces-stuck')(
+    return warn(
+      'namespaces-stuck',
       `${isolated}, but namespaces can’t be deleted because ${broken.join(', ')} does not respond`,
       'Fix the service behind this API, such as metrics-server. kubectl get apiservices shows the reason.',
       { evidence },

@@ -30,7 +30,7 @@ export function evaluatePorts(nodes: readonly NodeAnswer<NodeProbe>[]): Verdict 
   const incomplete = noAnswer(nodes)
   if (blocked.length) {
     const isEssential = blocked.some((one) => one.ports.some((port) => ESSENTIAL.includes(port)))
-    return (isEssential ? fail : warn)('ports-blocked')(shorten(routes), remedyFor(blocked), {
+    return (isEssential ? fail : warn)('ports-blocked', shorten(routes), remedyFor(blocked), {
       evidence,
       on: blocked.map(({ from, to }) => [from, to]),
       cause: 'port',
@@ -44,7 +44,8 @@ export function evaluatePorts(nodes: readonly NodeAnswer<NodeProbe>[]): Verdict 
       node.role === 'server' && !NEEDED_PORTS['on servers'].every((port) => answer.listening.includes(port)),
   )
   if (idle.length)
-    return fail('not-listening')(
+    return fail(
+      'not-listening',
       `could not be measured: RKE2 does not listen on ${formatNames(idle.map(({ node }) => node.name))}`,
       'Start RKE2 on these nodes. See the api check.',
       { evidence, on: idle.map(({ node }) => node.name) },

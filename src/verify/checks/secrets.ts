@@ -19,7 +19,8 @@ export function evaluateSecrets(servers: readonly NodeAnswer<ServerProbe>[]): Ve
   const namesOf = (some: readonly Encryption[]) => formatNames(some.map(({ name }) => name))
   const broken = found.filter(({ error }) => error)
   if (broken.length)
-    return fail('keys-unreadable')(
+    return fail(
+      'keys-unreadable',
       groupLines(broken.map(toRemark)).join('; '),
       'On that server, move the file out of /var/lib/rancher/rke2/server/cred if it exists, and run systemctl restart rke2-server to recreate it.',
       { evidence },
@@ -29,7 +30,8 @@ export function evaluateSecrets(servers: readonly NodeAnswer<ServerProbe>[]): Ve
       .map((one) => [one, found.filter((other) => !canRead(other, one))] as const)
       .find(([, others]) => others.length) ?? []
   if (writer)
-    return fail('key-missing')(
+    return fail(
+      'key-missing',
       `${namesOf(readers)} can’t read Secrets that ${writer.name} writes, because a key is missing`,
       `The keys were rotated on only some servers, so ${RESTART}. Then compare the keys with rke2 secrets-encrypt status.`,
       { evidence },
@@ -38,18 +40,20 @@ export function evaluateSecrets(servers: readonly NodeAnswer<ServerProbe>[]): Ve
   if (incomplete) return incomplete
   const off = found.filter(({ enabled }) => !enabled)
   if (off.length)
-    return warn('secrets-unencrypted')(
+    return warn(
+      'secrets-unencrypted',
       `${namesOf(off)}: Secrets are not encrypted, so anyone with a snapshot can read them`,
       `Run rke2 secrets-encrypt enable on one server, then ${RESTART}. More: docs.rke2.io/security/secrets_encryption.`,
       { evidence },
     )
   if (new Set(found.map(({ keys }) => keys.join())).size > 1)
-    return warn('keys-differ')('servers have different keys', `After a key rotation, ${RESTART}.`, {
+    return warn('keys-differ', 'servers have different keys', `After a key rotation, ${RESTART}.`, {
       evidence,
     })
   const stage = found.map((one) => one.stage).find((one) => !FINISHED.includes(one))
   if (stage)
-    return warn('rotation-unfinished')(
+    return warn(
+      'rotation-unfinished',
       `a key rotation stopped at stage ${stage}`,
       'Finish the rotation as described in docs.rke2.io/security/secrets_encryption. rke2 secrets-encrypt status shows the stage.',
       { evidence },

@@ -32,13 +32,15 @@ export function evaluateZones(servers: readonly ClusterNode[]): Verdict {
     )
     .join('; ')
   if (critical.length && relocated.length)
-    return warn('zone-capacity')(
+    return warn(
+      'zone-capacity',
       `${loss}: AWS had no capacity for ${relocated.map(({ name, plannedZone }) => `${name} in ${plannedZone}`).join(' and ')}`,
       'List more types in server-instance-type, or subnets in more zones in subnet-ids, so that the next cluster finds capacity. A server can’t be moved to another zone.',
       { evidence, reducesAvailability: true },
     )
   if (critical.length)
-    return fail('zone-critical')(
+    return fail(
+      'zone-critical',
       loss,
       'A server can’t be moved to another zone. Give the next cluster subnets in at least three zones (subnet-ids).',
       { evidence, on: [MISSING_SERVERS] },

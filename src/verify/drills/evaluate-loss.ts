@@ -27,19 +27,22 @@ export function evaluateLoss(loss: Loss, longestWriteGap: number): Verdict {
   const { victim, writes, healthy, error, restoredSeconds } = loss
   const more = { evidence: evidenceOf(loss), figures: figuresOf(loss) }
   if (restoredSeconds === undefined)
-    return fail('not-recovered')(
+    return fail(
+      'not-recovered',
       `the cluster has not recovered from the loss of ${victim}: ${error ?? 'unknown reason'}`,
       `Check that ${victim} is running, and read journalctl -u rke2-server there.`,
       more,
     )
   if (error || !writes || healthy === undefined)
-    return fail('not-measured')(
+    return fail(
+      'not-measured',
       `could not measure: ${error ?? 'there were no writes'}`,
       'The cluster has recovered. Run the drill again.',
       more,
     )
   if (healthy < quorumOf(loss.voters).needed)
-    return fail('quorum-lost')(
+    return fail(
+      'quorum-lost',
       `only ${healthy} voters were healthy without ${victim}`,
       'Read the etcd log on the other servers.',
       more,
@@ -78,7 +81,7 @@ export function failIfGapTooLong(
 ): Verdict | undefined {
   const gap = longestGapMs / 1000
   if (gap <= longestWriteGap) return undefined
-  return fail('write-gap')(`writes failed for ${gap.toFixed(1)} s (limit ${longestWriteGap} s)`, remedy, more)
+  return fail('write-gap', `writes failed for ${gap.toFixed(1)} s (limit ${longestWriteGap} s)`, remedy, more)
 }
 
 function figuresOf(loss: Loss): Figure[] {

@@ -54,10 +54,10 @@ export function evaluateTraffic(verdict: Verdict, traffic: Traffic, limits: Traf
   const found = exceeded.map(describeExcess)
   if (verdict.status === 'fail') return { ...all, detail: [verdict.detail, ...found].join('; ') }
   const remedies = [...new Set(exceeded.map(({ remedy }) => remedy))]
-  if (exceeded.length) return { ...all, ...fail('limit-exceeded')(found.join('; '), remedies.join(' ')) }
+  if (exceeded.length) return { ...all, ...fail('limit-exceeded', found.join('; '), remedies.join(' ')) }
   if (!unknown.length) return all
   const detail = `could not measure: ${unknown.join('; ')}`
-  return { ...all, ...fail('not-measured')(detail, INCOMPLETE, { undecided: true }) }
+  return { ...all, ...fail('not-measured', detail, INCOMPLETE, { undecided: true }) }
 }
 
 /** `31 of 2074 writes failed (1.5 %), longest gap 1.3 s`; empty without writes. */

@@ -15,12 +15,12 @@ export async function findLeader(
   return (
     failIfNotReady(servers) ??
     leaderOf(await queryNodes(context, serverScript({ atOnce: true }), servers)) ??
-    fail('no-leader')('not started: no etcd leader found', 'Run the drill again when the etcd check passes.')
+    fail('no-leader', 'not started: no etcd leader found', 'Run the drill again when the etcd check passes.')
   )
 }
 
 export const tooFewServers = (reason: string): Verdict =>
-  fail('too-few-servers')(`not started: ${reason}`, 'This drill needs at least 3 servers.')
+  fail('too-few-servers', `not started: ${reason}`, 'This drill needs at least 3 servers.')
 
 /** Checks that the remaining servers would keep the quorum. */
 export function failIfNotReady(servers: readonly ClusterNode[]): Verdict | undefined {
@@ -30,7 +30,8 @@ export function failIfNotReady(servers: readonly ClusterNode[]): Verdict | undef
       `a cluster with ${pluralize(servers.length, 'server')} can’t survive a server failure`,
     )
   if (running.length < servers.length)
-    return fail('servers-stopped')(
+    return fail(
+      'servers-stopped',
       `not started: only ${running.length} of ${servers.length} servers are running`,
       'Start the other servers first.',
     )

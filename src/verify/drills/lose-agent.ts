@@ -124,25 +124,29 @@ function judge(
     ],
   }
   if (!victim)
-    return fail('not-started')(
+    return fail(
+      'not-started',
       `not started: ${error ?? 'no pod runs on an agent'}`,
       'No machine was powered off.',
       more,
     )
   if (movedSeconds === undefined)
-    return fail('pod-not-moved')(
+    return fail(
+      'pod-not-moved',
       `the pod of ${name} was not started on another agent: ${error ?? 'unknown reason'}`,
       'Check that the other agents have room, and that the leases check passes, because the controller manager moves pods.',
       more,
     )
   if (error || !writes)
-    return fail('not-recovered')(
+    return fail(
+      'not-recovered',
       `${name} is not back: ${error ?? 'there were no writes'}`,
       `Read journalctl -u rke2-agent on ${name}.`,
       more,
     )
   if (writes.longestGapMs > longestWriteGap * 1000)
-    return fail('write-gap')(
+    return fail(
+      'write-gap',
       `the API accepted no writes for ${(writes.longestGapMs / 1000).toFixed(1)} s, although only an agent was lost`,
       'See the api and disk checks.',
       more,

@@ -58,7 +58,8 @@ export async function loseMachines(
   const [writer] = survivors
   const { needed } = quorumOf(servers.length)
   if (!writer || survivors.length < needed)
-    return fail('quorum-at-risk')(
+    return fail(
+      'quorum-at-risk',
       `not started: without ${target.name} only ${survivors.length} of ${servers.length} servers are left, and etcd needs ${needed}`,
       'Spread the servers over more zones.',
     )

@@ -118,19 +118,22 @@ function judge(
     figures: secondsFigure('cluster recovered after', restoredSeconds),
   }
   if (restoredSeconds === undefined)
-    return fail('not-recovered')(
+    return fail(
+      'not-recovered',
       `the cluster has not recovered from the loss of ${names}: ${error ?? 'unknown reason'}`,
       'Start these servers, and read journalctl -u rke2-server on each. etcd recovers once it has a quorum. The disks are untouched, and the drill’s snapshot is on the remaining server.',
       more,
     )
   if (error || !writes || !during || !before)
-    return fail('not-measured')(
+    return fail(
+      'not-measured',
       `could not measure: ${error ?? 'there was no answer'}`,
       'The cluster has recovered. Run the drill again.',
       more,
     )
   if (during.containers < before.containers)
-    return fail('containers-exited')(
+    return fail(
+      'containers-exited',
       `${before.containers - during.containers} of ${before.containers} containers exited while etcd had no quorum`,
       'Read their logs in /var/log/pods. Containers should keep running without the API.',
       more,

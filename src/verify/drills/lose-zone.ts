@@ -11,7 +11,7 @@ export const loseZone: Drill = {
   run: (context, longestWriteGap) =>
     loseMachines(context, longestWriteGap, ({ servers, agents }, { zone }) => {
       const spread = evaluateZones(servers)
-      if ('remedy' in spread) return fail(spread.code)(`not started: ${spread.detail}`, spread.remedy)
+      if ('remedy' in spread) return fail(spread.code, `not started: ${spread.detail}`, spread.remedy)
       const isThere = (node: ClusterNode) => node.zone === zone && node.state === 'running'
       const machines = [...servers, ...agents].filter(isThere)
       return { name: zone, what: machines.map(({ name }) => name).join(', '), machines }

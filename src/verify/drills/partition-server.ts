@@ -95,19 +95,22 @@ function judge(
     ],
   }
   if (accepted === undefined)
-    return fail('not-measured')(
+    return fail(
+      'not-measured',
       `could not measure: ${error ?? 'no answer'}`,
       `Check on ${name} that nft list tables does not show rke2_action_drill.`,
       more,
     )
   if (accepted)
-    return fail('split-brain')(
+    return fail(
+      'split-brain',
       `${name} accepted a write while it was cut off from the other servers`,
       'Either the nftables rules had no effect, or the cluster’s datastore is not etcd. Compare the members in the evidence of the etcd check.',
       more,
     )
   if (error || !writes)
-    return fail('not-recovered')(
+    return fail(
+      'not-recovered',
       `the cluster has not recovered from the partition of ${name}: ${error ?? 'there were no writes'}`,
       `Read journalctl -u rke2-server on ${name}.`,
       more,

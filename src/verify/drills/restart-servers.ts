@@ -47,7 +47,8 @@ async function restartAll(context: CheckContext, longestWriteGap: number): Promi
   if (notReady) return notReady
   const [writer, ...others] = servers
   if (!writer)
-    return fail('no-servers')(
+    return fail(
+      'no-servers',
       'not started: there are no servers',
       'Run the drill again when the etcd check passes.',
     )
@@ -90,7 +91,8 @@ function judge(
     ],
   }
   if (error || !writes)
-    return fail('not-recovered')(
+    return fail(
+      'not-recovered',
       `${servers[seconds.length]?.name ?? 'the last server'} is not back: ${error ?? 'there were no writes'}`,
       'Read journalctl -u rke2-server there. The remaining servers were not restarted.',
       more,

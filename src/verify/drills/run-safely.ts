@@ -35,7 +35,8 @@ export async function runSafely(context: CheckContext, writer: ClusterNode, step
     reason = describeError(error)
   }
   if (isStarted) return { ...steps.judge(reason), ...timeline }
-  return fail('not-started')(
+  return fail(
+    'not-started',
     `not started: ${reason}`,
     'Nothing was broken. Fix the error and run the drill again.',
   )

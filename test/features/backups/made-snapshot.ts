@@ -45,7 +45,7 @@ export function snapshotOf(objects: Readonly<Record<string, string>>): Buffer {
   return Buffer.concat([database, createHash('sha256').update(database).digest()])
 }
 
-/** With the Node of a genuine RKE2, and, if `expired`, a CA that ended in 2020. */
+/** With the Node of a real RKE2, and, if `expired`, a CA that ended in 2020. */
 export function rke2Snapshot(token: string, { expired = false } = {}): Buffer {
   const ServerCA = { Timestamp: '', Content: readFileSync('test/fixtures/backup/expired-ca.crt', 'base64') }
   return snapshotOf({

@@ -71,7 +71,7 @@ export function layoutFiles(
   }
 }
 
-/** Writes a `docker` or `podman` that has one image. It prints what the genuine one does if it lacks an image. */
+/** Writes a `docker` or `podman` that has one image. It prints what the real one does if it lacks an image. */
 export function writeEngine(
   path: string,
   { name, archive, platform = 'linux/amd64' }: { name: string; archive: string; platform?: string },

@@ -32,8 +32,8 @@ async function useServer(answer: (response: ServerResponse) => void): Promise<vo
 test.each([
   ['AWS behind a custom endpoint', undefined, []],
   ['the local cloud', { rke2: false, cilium: true }, ['AWS', 'machines', 'RKE2', 'Cilium']],
-  ['a genuine RKE2 with our Cilium', { rke2: true, cilium: false }, ['AWS', 'machines', 'Cilium']],
-  ['a genuine RKE2', { rke2: true, cilium: true }, ['AWS', 'machines']],
+  ['a real RKE2 with our Cilium', { rke2: true, cilium: false }, ['AWS', 'machines', 'Cilium']],
+  ['a real RKE2', { rke2: true, cilium: true }, ['AWS', 'machines']],
 ])('the stand-ins of %s', async (_, genuine, standIns) => {
   const aws = async (_request: IncomingMessage, response: ServerResponse) =>
     void response.writeHead(200, { 'Content-Type': 'text/xml' }).end('<DescribeVpcsResponse/>')

@@ -46,7 +46,7 @@ function evaluate(logs: Traffic['logs'], cluster = THREE, inputs = {}) {
   return { ...verdict, figures }
 }
 
-// An upgrade of a genuine RKE2 with another image of etcd, in which the old API server of g-server-2 hung: 308 of 2,883 writes failed.
+// An upgrade of a real RKE2 with another image of etcd, in which the old API server of g-server-2 hung: 308 of 2,883 writes failed.
 const RECORDED = [
   writer(2883, (number) => number >= 150 && number < 150 + 3 * 308 && number % 3 === 0),
   watcher('g-server-2', 577, { etcd: [31, 180], api: [31, 195] }),

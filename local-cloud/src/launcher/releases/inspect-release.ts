@@ -15,13 +15,13 @@ import {
   readImageNames,
 } from './release-files.ts'
 
-/** A release in a mirror, and which of its parts are genuine. */
+/** A release in a mirror, and which of its parts are real. */
 export interface Release {
   version: string
   /** Contains the release's files. */
   directory: string
   rke2: 'genuine' | 'stand-in'
-  /** `stand-in` beside a genuine RKE2 when the mirror has only the list of Cilium's images, not the images. */
+  /** `stand-in` beside a real RKE2 when the mirror has only the list of Cilium's images, not the images. */
   cilium: 'genuine' | 'stand-in'
 }
 
@@ -70,14 +70,14 @@ async function checkFile(
   if (found !== expected) throw unusable(`the checksum of ${file} is ${found}, expected ${expected}`)
 }
 
-/** Our images need the names that the genuine chart uses, and only the genuine release's list has them. */
+/** Our images need the names that the real chart uses, and only the real release's list has them. */
 async function checkNames(
   directory: string,
   file: string,
   arch: Architecture,
   unusable: Unusable,
 ): Promise<void> {
-  if (file !== ciliumList(arch)) throw unusable(`RKE2 is genuine, but ${file} contains no images`)
+  if (file !== ciliumList(arch)) throw unusable(`RKE2 is real, but ${file} contains no images`)
   const names = readImageNames(await readFile(join(directory, file), 'utf8'))
   for (const part of ['cilium', 'operator-generic'])
     if (!names.some((name) => name.includes(`/mirrored-cilium-${part}:`)))
@@ -95,7 +95,7 @@ async function readSums(directory: string, arch: Architecture, unusable: Unusabl
     : unusable(`${checksumList(arch)} is missing`)
 }
 
-/** The genuine `rke2` is an ELF binary; our stand-in is a script that starts node.js. */
+/** The real `rke2` is an ELF binary; our stand-in is a script that starts node.js. */
 async function kindOfRke2(archive: string, arch: Architecture, unusable: Unusable): Promise<Release['rke2']> {
   const kind = kindOfProgram(await headOfMember(archive, 'bin/rke2', 20))
   if (kind === 'script') return 'stand-in'

@@ -51,10 +51,10 @@ export function defaultRelease({ releases }: Artifacts, requested: string): Rele
   return releases.find(({ version }) => version === exact) ?? releases[0]
 }
 
-/** Whether RKE2 is genuine, so that machines run containers. */
+/** Whether RKE2 is real, so that machines run containers. */
 export const isGenuine = ({ releases }: Artifacts): boolean => releases.some(({ rke2 }) => rke2 === 'genuine')
 
-/** A sentence that says which parts of RKE2 and Cilium are genuine. */
+/** A sentence that says which parts of RKE2 and Cilium are real. */
 export const describeParts = (artifacts: Artifacts | undefined): string =>
   artifacts
     ? `${artifacts.releases.map(describeRelease).join('; ')}, from ${artifacts.directory}`
@@ -63,8 +63,8 @@ export const describeParts = (artifacts: Artifacts | undefined): string =>
 const describeRelease = (release: Release) => {
   const { version, rke2, cilium } = release
   if (rke2 === cilium)
-    return `RKE2 ${version} and its Cilium are ${rke2 === 'genuine' ? 'genuine' : 'lightweight stand-ins'}`
+    return `RKE2 ${version} and its Cilium are ${rke2 === 'genuine' ? 'real' : 'lightweight stand-ins'}`
   return needsOwnCilium(release)
-    ? `RKE2 ${version} is genuine, its Cilium is a lightweight stand-in, because the mirror has no Cilium images`
-    : `RKE2 ${version} is a lightweight stand-in, which does not use the genuine Cilium images`
+    ? `RKE2 ${version} is real, its Cilium is a lightweight stand-in, because the mirror has no Cilium images`
+    : `RKE2 ${version} is a lightweight stand-in, which does not use the real Cilium images`
 }

@@ -19,11 +19,11 @@ export interface AgentOptions extends AgentConfig {
   directory: string
   /** Where a hybrid node shares its credentials. */
   credentialsFile: string
-  /** The genuine agent's waits are divided by this factor. */
+  /** The real agent's waits are divided by this factor. */
   speed: number
 }
 
-/** The genuine agent's waits, in seconds. Between two health pings: */
+/** The real agent's waits, in seconds. Between two health pings: */
 const HEALTH_PING_SECONDS = 300
 /** After a response within a second the agent waits 2 to 2.5 seconds. */
 const QUICK_ANSWER_MS = 1_000
@@ -72,7 +72,7 @@ async function readIdentity(options: AgentOptions): Promise<Identity> {
   throw new Error(`failed to find agent identity among ${identities.join(', ')}`)
 }
 
-/** One long poll, followed by the same pause as in the genuine agent. */
+/** One long poll, followed by the same pause as in the real agent. */
 async function poll(api: AgentApi, commands: Commands, pause: Pause): Promise<void> {
   const startedAt = Date.now()
   try {

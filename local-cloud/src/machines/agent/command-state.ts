@@ -14,7 +14,7 @@ export interface CommandState {
   rebooting?: boolean | undefined
 }
 
-/** Stores commands on disk in the genuine agent's directories `document/state/current` and `completed`. */
+/** Stores commands on disk in the real agent's directories `document/state/current` and `completed`. */
 export interface CommandStore {
   /** Directory of a step, with its script, output and exit code. */
   stepDirectory(commandId: string, stepId: string): string

@@ -33,7 +33,7 @@ export interface Commands {
   resume(): Promise<void>
 }
 
-/** The genuine agent's waits, in seconds: for a free worker, for a lost worker, before a reboot. */
+/** The real agent's waits, in seconds: for a free worker, for a lost worker, before a reboot. */
 const ROOM_SECONDS = 10
 const LOST_WORKER_SECONDS = 60
 const REBOOT_SECONDS = 15

@@ -53,7 +53,7 @@ const Command = z.object({
   DocumentContent: z.looseObject({ schemaVersion: z.string() }),
 })
 
-/** Seconds. An invalid or out-of-range value becomes one hour, as in the genuine agent. */
+/** Seconds. An invalid or out-of-range value becomes one hour, as in the real agent. */
 const DEFAULT_TIMEOUT = 3600
 const SHORTEST_TIMEOUT = 5
 const LONGEST_TIMEOUT = 172_800

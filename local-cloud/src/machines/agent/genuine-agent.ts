@@ -17,7 +17,7 @@ const HINT =
   "Pass the directory that contains amazon-ssm-agent and its workers from AWS's package, for this architecture, e.g. /usr/bin."
 
 /**
- * Finds the programs of a genuine SSM agent in a directory.
+ * Finds the programs of a real SSM agent in a directory.
  * @throws UserError when the directory can't be read, a program is missing, or one can't run on this machine
  */
 export async function findGenuineAgent(directory: string, arch: string): Promise<string[]> {

@@ -8,7 +8,7 @@ import workerScript from './run-step.sh'
 export interface AgentPrograms {
   /** The bundle of the stand-in. */
   bundle: string
-  /** Directory with the genuine agent's programs; empty to run the stand-in. */
+  /** Directory with the real agent's programs; empty to run the stand-in. */
   genuine: string
   region: string
 }
@@ -18,10 +18,10 @@ const ENDPOINT = `http://${API_ADDRESS}`
 const SHARED = '/opt/local-cloud'
 
 /**
- * Installs the SSM agent for all machines: its configuration, unit and programs. Everything but the programs is the same for the genuine
+ * Installs the SSM agent for all machines: its configuration, unit and programs. Everything but the programs is the same for the real
  * agent and the stand-in.
  * @param store directory whose `usr` and `etc` are layers of every machine's file system
- * @throws UserError for a genuine agent that can't run here
+ * @throws UserError for a real agent that can't run here
  */
 export async function installAgent(store: string, { bundle, genuine, region }: AgentPrograms): Promise<void> {
   const path = (...parts: string[]) => join(store, ...parts)
@@ -58,7 +58,7 @@ async function installStandIn(path: (...parts: string[]) => string, bundle: stri
 }
 
 /**
- * Settings that the genuine agent needs here: plain HTTP to one address, no websocket channel (it can't be disabled; it fails and
+ * Settings that the real agent needs here: plain HTTP to one address, no websocket channel (it can't be disabled; it fails and
  * retries, which is harmless), no self-updates.
  */
 const configuration = (region: string) =>

@@ -13,7 +13,7 @@ const Stored = z.object({
 })
 export type StoredRegistration = z.infer<typeof Stored>
 
-/** Keys in the genuine agent's vault. A machine may have both. */
+/** Keys in the real agent's vault. A machine may have both. */
 export type Vault = 'RegistrationKey' | 'EC2RegistrationKey'
 
 const fileOf = (directory: string, vault: Vault) => join(directory, 'Vault/Store', vault)
@@ -42,7 +42,7 @@ export async function writeRegistration(
 export const clearRegistration = (directory: string, vault: Vault) =>
   rm(fileOf(directory, vault), { force: true })
 
-/** An RSA key pair, base64-encoded in the genuine agent's formats. */
+/** An RSA key pair, base64-encoded in the real agent's formats. */
 export function newKeyPair(modulusLength: number): Pick<StoredRegistration, 'publicKey' | 'privateKey'> {
   const { publicKey, privateKey } = generateKeyPairSync('rsa', { modulusLength })
   return {

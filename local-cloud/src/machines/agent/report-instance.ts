@@ -3,7 +3,7 @@ import { hostname, networkInterfaces } from 'node:os'
 import type { AgentApi } from './agent-api.ts'
 import type { Identity } from './identity.ts'
 
-/** The version of the genuine agent that is modelled here. */
+/** The version of the real agent that is modelled here. */
 export const AGENT_VERSION = '3.3.0.0'
 
 /** Sends the full UpdateInstanceInformation report, after which the node is online. */

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The SSM agent's worker for one step of a document. Like the genuine one it outlives the agent, so results are written
+# The SSM agent's worker for one step of a document. Like the real one it outlives the agent, so results are written
 # to files. Arguments: the step's directory, the script's path, the directory to run in.
 step=$1 script=$2 directory=$3
 mkfifo -m 0600 "$step/out" "$step/err"

@@ -30,7 +30,7 @@ const directoryOf = ({ workingDirectory }: Step) =>
 
 /**
  * Writes the script and starts it.
- * @throws Error with the genuine agent's message when the working directory doesn't exist.
+ * @throws Error with the real agent's message when the working directory doesn't exist.
  */
 export async function startStep(
   step: Step,
@@ -100,7 +100,7 @@ async function waitForEnd({ pid, exited }: RunningStep): Promise<void> {
   while (isAlive(pid)) await new Promise((resolve) => setTimeout(resolve, POLL_MS))
 }
 
-/** Sends SIGKILL to the script's process group. A child with its own session survives, as with the genuine agent. */
+/** Sends SIGKILL to the script's process group. A child with its own session survives, as with the real agent. */
 async function killGroup({ pid, directory }: RunningStep): Promise<void> {
   const group = Number((await readFile(join(directory, 'group'), 'utf8').catch(() => '')).trim())
   if (group > 1) kill(-group)

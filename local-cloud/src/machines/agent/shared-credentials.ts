@@ -5,7 +5,7 @@ import type { Credentials } from './sign.ts'
 const SECTION = /^\[default\][^[]*/m
 
 /**
- * Stores a hybrid node's credentials as the profile `default`, where other programs of the machine find them; other profiles stay. The genuine
+ * Stores a hybrid node's credentials as the profile `default`, where other programs of the machine find them; other profiles stay. The real
  * agent does this unless Profile.ShareCreds is off (amazon-ssm-agent 3.3, shared_Credentials.go).
  */
 export async function shareCredentials(file: string, credentials: Credentials): Promise<void> {

@@ -55,7 +55,7 @@ export const withSecretAndNodeKey =
 const plainHeaders = { 'content-type': 'application/x-amz-json-1.1' }
 const hmac = (key: string | Buffer, text: string) => createHmac('sha256', key).update(text).digest()
 
-/** RSA-PSS over SHA-256 with a salt of 32 bytes, as in the genuine agent. */
+/** RSA-PSS over SHA-256 with a salt of 32 bytes, as in the real agent. */
 function rsaSignature({ privateKey }: NodeKey, text: string): string {
   const key = createPrivateKey({ key: Buffer.from(privateKey, 'base64'), format: 'der', type: 'pkcs1' })
   const pss = { key, padding: constants.RSA_PKCS1_PSS_PADDING, saltLength: 32 }

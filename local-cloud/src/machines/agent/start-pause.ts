@@ -1,6 +1,6 @@
 import { AgentApiError, isCredentialsError } from './call-aws.ts'
 
-/** Seconds, from the genuine agent's credential refresher; for other errors as recorded. */
+/** Seconds, from the real agent's credential refresher; for other errors as recorded. */
 const REFUSED = 300
 const ROLE_TOKEN_DENIED = 25 * 60
 const HYBRID_DENIED = 24 * 3600

@@ -1,4 +1,4 @@
-// Limits are in bytes, as in the genuine agent (iohandler.go of amazon-ssm-agent 3.3), so a character may be cut in two.
+// Limits are in bytes, as in the real agent (iohandler.go of amazon-ssm-agent 3.3), so a character may be cut in two.
 const STREAM_BYTES = 24_000
 const STREAM_SUFFIX = '--output truncated--'
 const OUTPUT_BYTES = 2_500

@@ -1,4 +1,4 @@
-/** Number of document workers in the genuine agent, and of commands that can wait for one. */
+/** Number of document workers in the real agent, and of commands that can wait for one. */
 const WORKERS = 5
 const BUFFER = 5
 

@@ -10,7 +10,7 @@ import { sha256Of } from '../../tools/sha256-of.ts'
 import { packCiliumImages } from './pack-cilium-images.ts'
 
 export interface AssembleOptions {
-  /** Directory of the genuine release, which has only the list of Cilium's images, not the images. It is not changed. */
+  /** Directory of the real release, which has only the list of Cilium's images, not the images. It is not changed. */
   genuine: string
   /** Output directory. It must not exist yet. */
   directory: string
@@ -19,7 +19,7 @@ export interface AssembleOptions {
   arch: 'amd64' | 'arm64'
 }
 
-/** Completes a genuine RKE2 release with our Cilium, under the image names that its chart uses, and updates the checksum list. */
+/** Completes a real RKE2 release with our Cilium, under the image names that its chart uses, and updates the checksum list. */
 export async function assembleRelease(options: AssembleOptions): Promise<void> {
   try {
     await assemble(options)

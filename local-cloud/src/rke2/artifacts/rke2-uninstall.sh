@@ -9,7 +9,7 @@ prefix=$(dirname "$bin")
 systemctl disable rke2-server || true
 systemctl disable rke2-agent || true
 for directory in "$prefix/lib/systemd/system" /etc/systemd/system; do
-  # Others' units with such a name too, as the genuine one does.
+  # Others' units with such a name too, as the real one does.
   find "$directory" \( -name 'rke2-*.service' -o -name 'rke2-*.env' \) -delete
 done
 systemctl daemon-reload || true

@@ -8,7 +8,7 @@ import { programFile } from '../program.ts'
 
 /**
  * Runs registry.k8s.io/conformance: a separate process in the pod's network, with the pod's certificate, that calls the API at its
- * Service address, like the genuine suite.
+ * Service address, like the real suite.
  */
 export const runConformance: Runner = (context) => ({ exited: run(context) })
 

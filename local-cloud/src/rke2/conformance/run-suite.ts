@@ -25,7 +25,7 @@ export async function runSuite(env: Readonly<Record<string, string | undefined>>
   const started = performance.now()
   const selected = selectTests(tests, env['E2E_FOCUS'], env['E2E_SKIP'])
   print(`Running Suite: Kubernetes e2e suite\nWill run ${selected.length} of ${tests.length} specs`)
-  // The genuine suite also runs tests in parallel: `--procs`.
+  // The real suite also runs tests in parallel: `--procs`.
   const results = await Promise.all(selected.map((test) => runTest(api, test)))
   for (const line of summary(results, tests.length, (performance.now() - started) / 1000)) print(line)
   return results.some(({ failure }) => failure !== undefined) ? 1 : 0

@@ -14,7 +14,7 @@ export function lightControlPlane(context: ControlPlaneContext): ControlPlane {
     kind: 'light',
     commands: {
       'kube-apiserver': [process.execPath, programFile(), 'engine', '--config', file],
-      // These components still have their own pods, as on a genuine server.
+      // These components still have their own pods, as on a real server.
       'kube-controller-manager': [],
       'kube-scheduler': [],
       'cloud-controller-manager': [],

@@ -3,7 +3,7 @@ import type { CriticalConfig } from '../config/node-config.ts'
 import { paths } from '../paths.ts'
 
 /**
- * The flags of RKE2's static pods (from a genuine v1.35.0+rke2r1), except those that don't work in a sandbox:
+ * The flags of RKE2's static pods (from a real v1.35.0+rke2r1), except those that don't work in a sandbox:
  * `egress-selector-config-file`, because API servers reach kubelets directly here, and `flex-volume-plugin-dir`.
  */
 export type Flags = Readonly<Record<string, string>>

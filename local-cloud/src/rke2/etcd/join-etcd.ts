@@ -46,7 +46,7 @@ export async function joinEtcd(seed: Etcd, self: EtcdMember, retryMs: number): P
   }
 }
 
-/** A genuine RKE2 continues with an etcd that can't start, and fails after 15 minutes. This one fails immediately. */
+/** A real RKE2 continues with an etcd that can't start, and fails after 15 minutes. This one fails immediately. */
 function unreachable(error: unknown): FatalError {
   log.error('Failed to get member list from etcd cluster. Will assume this member is already added')
   return new FatalError(`Error: etcd cluster join failed: ${(error as Error).message}`)

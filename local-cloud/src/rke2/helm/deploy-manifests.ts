@@ -50,7 +50,7 @@ function bundledChart(name: string, release: string): KubernetesObject {
       // Also the default, as this server does not remember what another release has applied.
       failurePolicy: contentsOf(release).hasRetry ? 'retry' : DEFAULT_POLICY,
       targetNamespace: 'kube-system',
-      // A genuine chart has it in itself.
+      // A real chart has it in itself.
       ...(isCilium ? { valuesContent: stringify({ image: { tag: ciliumTag(release) } }) } : {}),
     },
   }

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The subset of crictl that the local cloud supports: ps, exec, logs, images, rmi. Like the genuine one, it connects to the container runtime's socket,
+# The subset of crictl that the local cloud supports: ps, exec, logs, images, rmi. Like the real one, it connects to the container runtime's socket,
 # whose path must be configured.
 set -eu
 

@@ -18,9 +18,9 @@ const KNOWN = [
   /^registry\.k8s\.io\/conformance:/,
   /^registry\.k8s\.io\/e2e-test-images\/agnhost:/,
   /^registry\.k8s\.io\/(e2e-test-images\/)?pause:/,
-  // The genuine RKE2 has it for the network of each pod.
+  // The real RKE2 has it for the network of each pod.
   /^index\.docker\.io\/rancher\/mirrored-pause:/,
-  // A genuine RKE2 pulls what it has beside its defaults.
+  // A real RKE2 pulls what it has beside its defaults.
   /^rancher\/(hardened-traefik|nginx-ingress-controller|hardened-multus-cni):/,
   // rke2-action installs it in every cluster. Here it does nothing, as there are no volume claims.
   /^docker\.io\/rancher\/local-path-provisioner:/,

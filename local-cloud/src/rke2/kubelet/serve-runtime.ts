@@ -156,7 +156,7 @@ function ps(words: readonly string[], all: readonly RunningContainerInfo[]): Exe
   return { exitCode: 0, output: `${[header, ...rows].join('\n')}\n` }
 }
 
-/** As the genuine crictl prints a container, without its sandbox, image reference and annotations. */
+/** As the real crictl prints a container, without its sandbox, image reference and annotations. */
 const toJson = ({
   id,
   name,

@@ -1,6 +1,6 @@
 export type Authority = 'server-ca' | 'client-ca' | 'request-header-ca' | 'etcd/server-ca' | 'etcd/peer-ca'
 
-/** Common name of each CA, without the suffix `@<unix time>`, as on a genuine server. */
+/** Common name of each CA, without the suffix `@<unix time>`, as on a real server. */
 export const authorities: Readonly<Record<Authority, string>> = {
   'server-ca': 'rke2-server-ca',
   'client-ca': 'rke2-client-ca',

@@ -42,7 +42,7 @@ const CLIENT_TIMEOUT_SECONDS = 10
 // The kernel takes 3 s to detect an address without a host.
 const CLIENT_TIMEOUT_FLOOR_MS = 4_000
 
-/** Runs `rke2 server`, in the same order as a genuine one. Ends only with a signal or a FatalError. */
+/** Runs `rke2 server`, in the same order as a real one. Ends only with a signal or a FatalError. */
 export async function runServer(config: NodeConfig, version: string, speed: number): Promise<void> {
   log.info(`Starting rke2 ${version}`)
   const scale = scaleBy(speed)

@@ -21,7 +21,7 @@ export const rules: Readonly<Record<ServiceName, Rules>> = {
   ec2messages: Object.fromEntries(
     'AcknowledgeMessage DeleteMessage FailMessage GetEndpoint GetMessages SendReply'
       .split(' ')
-      // The stand-in's channel corresponds to either of the genuine agent's two channels.
+      // The stand-in's channel corresponds to either of the real agent's two channels.
       .map((name) => [name, () => [{ resource: '*', keys: {}, or: 'ssmmessages:OpenControlChannel' }]]),
   ),
 }

@@ -27,7 +27,7 @@ require github.com/juanfont/headscale v${HEADSCALE}
 const BUILD_BYTES = 2_500_000_000
 
 /**
- * Builds the genuine Tailscale and the control server Headscale from Go modules into the cache, which takes three minutes of CPU time, once.
+ * Builds the real Tailscale and the control server Headscale from Go modules into the cache, which takes three minutes of CPU time, once.
  * @returns the directory
  * @throws UserError without Go or without enough disk space
  */

@@ -10,7 +10,7 @@ import { tailscaledUnit } from './tailscaled-unit.ts'
 export const TAILSCALE = '1.102.5'
 export const HEADSCALE = '0.29.3'
 
-/** A directory to lay over /usr, with the genuine programs. Exists once they were built. */
+/** A directory to lay over /usr, with the real programs. Exists once they were built. */
 export const tailscaleLayer = (): string =>
   join(cacheDirectory(), `tailscale-${TAILSCALE}-headscale-${HEADSCALE}-${process.arch}`)
 

@@ -19,7 +19,7 @@ const mirror = join(base, 'mirror')
 const states = mkdtempSync('/tmp/artifacts-state-')
 const [arch, machine] = process.arch === 'arm64' ? (['arm64', 183] as const) : (['amd64', 62] as const)
 
-/** Not RKE2, and never started: it only needs to be an ELF binary for this architecture to count as genuine. */
+/** Not RKE2, and never started: it only needs to be an ELF binary for this architecture to count as real. */
 beforeAll(async () => {
   packRelease(join(mirror, VERSION), { program: elfHead(machine), arch })
   await bundleCloud(programs)
@@ -67,7 +67,7 @@ const urlOf = (ready: Ready) => `${ready.artifactUrl}/${encodeURIComponent(VERSI
 
 test('the same URLs serve the user’s release, and machines can run containers', async () => {
   const { launcher, ready } = await start()
-  expect(ready.parts).toBe(`RKE2 ${VERSION} and its Cilium are genuine, from ${mirror}`)
+  expect(ready.parts).toBe(`RKE2 ${VERSION} and its Cilium are real, from ${mirror}`)
   const channel = await fetch(`${ready.channelUrl}/stable`, { redirect: 'manual' })
   expect(channel.headers.get('location')).toMatch(/v1\.35\.4%2Brke2r1$/)
   const url = urlOf(ready)
@@ -99,7 +99,7 @@ test('a release without Cilium’s images is served with ours, under the listed 
     '--servers',
     '1',
   )
-  expect(ready.parts).toContain(`RKE2 ${VERSION} is genuine, its Cilium is a lightweight stand-in`)
+  expect(ready.parts).toContain(`RKE2 ${VERSION} is real, its Cilium is a lightweight stand-in`)
   try {
     // Like the node scripts.
     const { output } = await bootWith(
@@ -159,7 +159,7 @@ test('a damaged mirror or too little memory is reported before anything starts',
     }
   }
   expect(startError('--artifacts', mirror, '--servers', '9999')).toMatch(
-    /9999 servers and 0 agents of a genuine RKE2 need [\d.]+ GiB of memory, and [\d.]+ GiB are free[\s\S]*fewer nodes/,
+    /9999 servers and 0 agents of a real RKE2 need [\d.]+ GiB of memory, and [\d.]+ GiB are free[\s\S]*fewer nodes/,
   )
   rmSync(join(mirror, VERSION, `rke2-images-cilium.linux-${arch}.tar.zst`))
   expect(startError('--artifacts', mirror)).toContain(`rke2-images-cilium.linux-${arch}.tar.zst is missing`)

@@ -20,7 +20,7 @@ import { aNode } from '../../../../test/verify/checks/a-cluster.ts'
 import { isUp } from './requests.ts'
 import { createSandbox, type Sandbox, type SandboxNode, until } from './sandbox.ts'
 
-// Our Cilium as used by checks and install-cilium: the genuine output, timing and failures.
+// Our Cilium as used by checks and install-cilium: the real output, timing and failures.
 
 const NODES = [aNode('server', 1, { name: 'n1' }), aNode('agent', 1, { name: 'n2' })]
 const SETTINGS = { hubble: false, wireguard: false, servers: 1, agents: 1, ciliumValues: {} }

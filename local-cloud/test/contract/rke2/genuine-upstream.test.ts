@@ -11,19 +11,16 @@ const found = findKubernetes()
 
 // The rows of genuine.test.ts that involve the control plane, with upstream's. The others test RKE2's files, commands and
 // processes, which are the same for both. All 68 have passed.
-describeUpstream(
-  "what was seen on a genuine RKE2, seen on the stand-in with upstream's control plane",
-  () => {
-    const cluster = {} as Cluster
+describeUpstream("what was seen on a real RKE2, seen on the stand-in with upstream's control plane", () => {
+  const cluster = {} as Cluster
 
-    beforeAll(async () => {
-      Object.assign(cluster, await startCluster(found))
-    })
-    afterAll(() => cluster.sandbox?.destroy())
+  beforeAll(async () => {
+    Object.assign(cluster, await startCluster(found))
+  })
+  afterAll(() => cluster.sandbox?.destroy())
 
-    startRows(cluster)
-    answerRows(cluster)
-    objectRows(cluster)
-    quorumRows(cluster)
-  },
-)
+  startRows(cluster)
+  answerRows(cluster)
+  objectRows(cluster)
+  quorumRows(cluster)
+})

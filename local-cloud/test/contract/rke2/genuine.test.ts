@@ -10,7 +10,7 @@ import { resetRows } from './genuine/reset-rows.ts'
 import { startRows } from './genuine/start-rows.ts'
 import { stoppingRows } from './genuine/stopping-rows.ts'
 
-// Compares the stand-in with observations of a genuine RKE2: one running cluster, one test per observation. Tests that break it come last.
+// Compares the stand-in with observations of a real RKE2: one running cluster, one test per observation. Tests that break it come last.
 
 const cluster = {} as Cluster
 

@@ -95,7 +95,7 @@ test('too little disk space is reported with both figures', async () => {
   const artifacts = await choose(directory)
   await expect(planDisks({ servers: 1, agents: 0 }, artifacts, cache)).resolves.toBeGreaterThan(0)
   await expect(planDisks({ servers: 1e12, agents: 3 }, artifacts, cache)).rejects.toThrow(
-    /^a genuine RKE2 on 1000000000003 machines needs [\d.]+ GB of disk space, but .* has only [\d.]+ GB$/,
+    /^a real RKE2 on 1000000000003 machines needs [\d.]+ GB of disk space, but .* has only [\d.]+ GB$/,
   )
 })
 

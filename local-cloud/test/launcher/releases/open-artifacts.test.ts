@@ -44,7 +44,7 @@ test('genuine releases, newest first', async () => {
   const artifacts = await open()
   expect(artifacts.releases.map(({ version }) => version)).toEqual(['v1.35.10+rke2r1', VERSION])
   expect(isGenuine(artifacts)).toBe(true)
-  expect(describeParts(artifacts)).toContain(`RKE2 ${VERSION} and its Cilium are genuine`)
+  expect(describeParts(artifacts)).toContain(`RKE2 ${VERSION} and its Cilium are real`)
 })
 
 test('with only the list of Cilium’s images our own Cilium is used', async () => {
@@ -52,9 +52,7 @@ test('with only the list of Cilium’s images our own Cilium is used', async () 
   const artifacts = await open()
   expect(artifacts.releases).toMatchObject([{ rke2: 'genuine', cilium: 'stand-in' }])
   expect(artifacts.releases.map(needsOwnCilium)).toEqual([true])
-  expect(describeParts(artifacts)).toContain(
-    `RKE2 ${VERSION} is genuine, its Cilium is a lightweight stand-in`,
-  )
+  expect(describeParts(artifacts)).toContain(`RKE2 ${VERSION} is real, its Cilium is a lightweight stand-in`)
 })
 
 const file = (name: string) => join(release(), name)
@@ -104,7 +102,7 @@ const damages: [string, () => void, string][] = [
     `${tarball} contains no program bin/rke2`,
   ],
   [
-    'a genuine RKE2 with our images of Cilium',
+    'a real RKE2 with our images of Cilium',
     () => packRelease(release(), { ...genuine, cilium: '[{"Layers":[]}]' }),
     'contains no images',
   ],

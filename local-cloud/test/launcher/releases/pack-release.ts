@@ -53,6 +53,6 @@ export function packRelease(
         .digest('hex')}  ${file}\n`,
   )
   writeFileSync(join(directory, `sha256sum-${arch}.txt`), sums.join(''))
-  // Like the genuine one, the checksum list contains the missing archive.
+  // Like the real one, the checksum list contains the missing archive.
   rmSync(join(directory, names ? (archives[1] ?? '') : list))
 }

@@ -17,7 +17,7 @@ const keys = newKeyPair(2048)
 const nodeId = 'mi-0123456789abcdef0'
 const sha256 = (text: string) => createHash('sha256').update(text).digest('hex')
 
-/** An independent implementation of the genuine agent's signature: RSA-PSS, SHA-256, a salt of 32 bytes. */
+/** An independent implementation of the real agent's signature: RSA-PSS, SHA-256, a salt of 32 bytes. */
 const isSigned = (text: string, signature: string) =>
   verify(
     'sha256',

@@ -63,7 +63,7 @@ test('a server can’t use a database or join a cluster of the other control pla
   expect(() => checkJoinedControlPlane('light', undefined)).not.toThrow()
 })
 
-/** The static pods of a genuine server: `name` is the component. */
+/** The static pods of a real server: `name` is the component. */
 interface Recorded {
   items: { metadata: { name: string }; spec: { containers: [{ args: string[] }] } }[]
 }

@@ -20,7 +20,7 @@ test.each([
   expect(identify(authorization, organization, secrets)).toBe(identity)
 })
 
-// As a genuine RKE2 answers on 9345; undefined: the request goes on.
+// As a real RKE2 answers on 9345; undefined: the request goes on.
 test.each([
   ['/ping', 'anonymous', 'starting', 503],
   ['/ping', 'invalid', 'ready', undefined],

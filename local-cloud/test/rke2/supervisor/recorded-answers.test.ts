@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals'
 import type { Phase } from '../../../src/rke2/supervisor/admit.ts'
 import { answerFrom } from '../../../src/rke2/supervisor/serve.ts'
 
-// Compares the stand-in's responses on port 9345 with recordings of a genuine RKE2: status, content type, body.
+// Compares the stand-in's responses on port 9345 with recordings of a real RKE2: status, content type, body.
 
 interface Recorded {
   moment: string

@@ -81,7 +81,8 @@ export function evaluateRestore(found: Comparison, digests: readonly string[]): 
     ...(new Set(digests).size > 1 ? ['the servers have different objects at the same revision'] : []),
   ]
   if (faults.length)
-    return fail('restore-differs')(
+    return fail(
+      'restore-differs',
       faults.join('; '),
       'Don’t rely on this backup. Restore another backup under a new cluster name.',
       more,
@@ -91,7 +92,8 @@ export function evaluateRestore(found: Comparison, digests: readonly string[]): 
     : 'nothing is missing'
   const detail = `${found.objects} objects of ${found.kindCount} kinds restored in ${seconds.toFixed(0)} s from a backup that was ${formatAge(age)} old, the same on ${pluralizeAll(digests.length, 'server')}; ${missing}. Volume data is not stored in etcd`
   return found.missingCount
-    ? warn('objects-missing')(
+    ? warn(
+        'objects-missing',
         detail,
         'These objects are in the backup. If you did not delete them, a controller did. Check their owners in the original cluster.',
         more,

@@ -35,7 +35,8 @@ function evaluateOnDisks(found: readonly Snapshots[]): Verdict {
   const evidence = found.map(describe)
   const broken = found.filter(({ fault }) => fault)
   if (broken.length)
-    return warn('snapshot-broken')(
+    return warn(
+      'snapshot-broken',
       broken.map(({ name, newest, fault }) => `${name}: the newest snapshot, ${newest}, ${fault}`).join('; '),
       `Check the free space on that disk, and take another snapshot: ${SAVE}`,
       // RKE2 may still be compressing the snapshot.
@@ -53,7 +54,8 @@ function evaluateOnDisks(found: readonly Snapshots[]): Verdict {
   )
   const unreadable = scheduled.find(({ schedule }) => !gaps.get(schedule))
   if (unreadable)
-    return warn('schedule-never-runs')(
+    return warn(
+      'schedule-never-runs',
       `${unreadable.name}: the schedule "${unreadable.schedule}" never runs`,
       'Correct etcd-snapshot-schedule-cron in rke2-server-config. The default is 0 */12 * * *.',
       { evidence },
@@ -61,7 +63,8 @@ function evaluateOnDisks(found: readonly Snapshots[]): Verdict {
   const overdue = scheduled.filter((one) => isOverdue(one, gaps.get(one.schedule)))
   // Every server takes its own snapshots, and one is enough to restore the cluster.
   if (scheduled.length && overdue.length === scheduled.length)
-    return warn('snapshot-overdue')(
+    return warn(
+      'snapshot-overdue',
       newest
         ? `the newest snapshot is ${formatAge(newest.ageSeconds)} old`
         : 'there is no snapshot, although one was due',
@@ -115,16 +118,17 @@ export function evaluateBackups(servers: readonly Backups[]): Verdict | undefine
     : 'there is no backup yet'
   const remedy = `Run ${step('backup')} to take a backup now, or to see why it fails.`
   if (failed)
-    return warn('backup-failed')(
+    return warn(
+      'backup-failed',
       `${detail}; the last attempt failed on ${failed.name}: ${failed.error}`,
       remedy,
     )
   const age = newest?.ageSeconds ?? Math.max(...servers.map(({ ageSeconds }) => ageSeconds))
   if (every && age > every + Math.min(every, MAX_DELAY_SECONDS))
-    return warn('backup-overdue')(`${detail}; the next backup is overdue`, remedy)
+    return warn('backup-overdue', `${detail}; the next backup is overdue`, remedy)
   // Servers that have only seen the newest backup in the bucket know nothing of its error.
   const tidyError = servers.find((one) => one.tidyError && one.place === newest?.place)?.tidyError
   const untidy = tidyError && tidyWarning(tidyError)
-  if (untidy) return warn('backup-cleanup-failed')(`${detail}; ${untidy.detail}`, untidy.remedy)
+  if (untidy) return warn('backup-cleanup-failed', `${detail}; ${untidy.detail}`, untidy.remedy)
   return newest || every ? pass(detail) : undefined
 }

@@ -55,7 +55,8 @@ function evaluateTargets(
 ): Verdict | undefined {
   const ports = [...new Set(targets.map(({ port }) => port))]
   if (!ports.length)
-    return fail('no-targets')(
+    return fail(
+      'no-targets',
       'the load balancer has no targets',
       `Run ${step('provision-nodes')} again to register the servers.`,
     )
@@ -66,13 +67,15 @@ function evaluateTargets(
       .map((port) => `${name}:${port}`),
   )
   if (missing.length)
-    return fail('target-missing')(
+    return fail(
+      'target-missing',
       `not a target: ${missing.join(', ')}`,
       `An interrupted upgrade can leave a server out of the load balancer. Run ${step('provision-nodes')} again to register the servers.`,
     )
   const unhealthy = targets.filter(({ state }) => state !== 'healthy')
   if (!unhealthy.length) return undefined
-  return fail('target-unhealthy')(
+  return fail(
+    'target-unhealthy',
     `not healthy: ${unhealthy.map((one) => describeTarget(one, servers)).join('; ')}`,
     remedyFor(unhealthy),
     // AWS needs minutes to register a target: retry for that long.
@@ -109,7 +112,8 @@ function evaluateAddresses(
   isForApiOnly = false,
 ): Verdict | undefined {
   if (!addresses.length)
-    return fail('name-unresolved')(
+    return fail(
+      'name-unresolved',
       'the load balancer’s DNS name does not resolve',
       `The load balancer is still being created, or was deleted. Wait a minute, or run ${step('provision-nodes')} again.`,
     )
@@ -118,7 +122,7 @@ function evaluateAddresses(
   // Any server may have sent the bad response, unless it is about certificates.
   const on = bad.some(isRefused) ? [] : [servers.map(({ name }) => name)]
   const addressList = bad.map(({ ip }) => ip).join(', ')
-  return fail('bad-response')(`bad response through ${addressList}`, remedyThrough(bad), { on })
+  return fail('bad-response', `bad response through ${addressList}`, remedyThrough(bad), { on })
 }
 
 const isRefused = ({ api, error }: BalancerProbe['addresses'][number]) =>
@@ -143,7 +147,8 @@ function evaluateSpread(
   servers: readonly ClusterNode[],
 ): Verdict | undefined {
   if (certificates >= servers.length) return undefined
-  return fail('servers-unreached')(
+  return fail(
+    'servers-unreached',
     `only ${certificates} of ${pluralize(servers.length, 'server')} responded in ${pluralize(connections, 'connection')}`,
     'Check that each server accepts connections from the load balancer, and that cross-zone load balancing is on if it is an AWS load balancer.',
     { on: [servers.map(({ name }) => name)] },
@@ -164,30 +169,35 @@ function evaluateSides(sides: readonly BalancerSide[]): Verdict | undefined {
   const namesOf = (is: (side: BalancerSide) => boolean) => sides.filter(is).map(({ name }) => name)
   const [first = ''] = namesOf(() => true)
   if (sides.length < 2)
-    return fail('no-standby')(
+    return fail(
+      'no-standby',
       `${first} is the only load balancer machine`,
       `Add a second machine with ${step('invite-machines')}, then run ${step(['provision-nodes', 'join-servers'])} again.`,
     )
   const silent = namesOf(({ answer }) => !answer)
   if (silent.length)
-    return fail('no-answer')(
+    return fail(
+      'no-answer',
       `no answer from ${silent.join(' and ')}`,
       'Start the machine or its SSM agent. Until then, the load balancer has no standby.',
     )
   const stopped = namesOf(({ answer }) => !(answer?.nginx && answer.keepalived))
   if (stopped.length)
-    return fail('balancer-stopped')(
+    return fail(
+      'balancer-stopped',
       `nginx or keepalived is not running on ${stopped.join(' and ')}`,
       `Run ${step('join-servers')} again to configure and start both. If they stop again, read journalctl -u rke2-action-nginx -u rke2-action-keepalived there.`,
     )
   const active = namesOf(({ answer }) => answer?.active === true)
   if (active.length > 1)
-    return fail('both-active')(
+    return fail(
+      'both-active',
       `${active.join(' and ')} both have the floating address`,
       'The two machines don’t receive each other’s packets. Allow IP protocol 112 (VRRP) between them.',
     )
   if (!active.length)
-    return fail('none-active')(
+    return fail(
+      'none-active',
       'no load balancer machine has the floating address',
       'The address is released while no API server is ready. See the etcd and api checks.',
     )
@@ -203,7 +213,8 @@ function evaluateUpstreams(
     return without.length ? [`${name} on ${without.map((side) => side.name).join(' and ')}`] : []
   })
   if (!missing.length) return undefined
-  return fail('upstream-missing')(
+  return fail(
+    'upstream-missing',
     `missing from the nginx configuration: ${missing.join(', ')}`,
     `An interrupted upgrade can leave a server out of the load balancer. Run ${step('join-servers')} again to add every server that has joined.`,
   )

@@ -26,7 +26,8 @@ async function loseActive(context: CheckContext, longestWriteGap: number): Promi
   const successor = state.sides.find((side) => side !== victim && isUp(side))
   const writer = servers.find((server) => server.state === 'running')
   if (!victim || !successor || !writer)
-    return fail('no-standby')(
+    return fail(
+      'no-standby',
       'not started: the load balancer must have one active machine and one ready standby',
       'Run the drill again when the balancer check passes.',
     )
@@ -39,7 +40,8 @@ async function loseActive(context: CheckContext, longestWriteGap: number): Promi
     return { ...judge(victim, successor, measured, longestWriteGap), ...timeline }
   } catch (error) {
     context.signal.throwIfAborted()
-    return fail('not-measured')(
+    return fail(
+      'not-measured',
       `could not measure: ${describeError(error)}`,
       `Check that nginx and keepalived run on ${victim.name} and ${successor.name}.`,
     )
@@ -103,13 +105,15 @@ function judge(
     figures: [{ name: 'API away for', value: longestGapMs, unit: 'ms' as const }],
   }
   if (active !== successor.name)
-    return fail('no-takeover')(
+    return fail(
+      'no-takeover',
       `${successor.name} did not take over from ${victim.name}`,
       `Read journalctl -u rke2-action-keepalived on ${successor.name}. A machine only takes over if the API responds through its own nginx.`,
       more,
     )
   if (gap > longestWriteGap)
-    return fail('write-gap')(
+    return fail(
+      'write-gap',
       `the API was unreachable for ${gap.toFixed(1)} s (limit ${longestWriteGap} s)`,
       `${successor.name} should take over within 3 s. Read journalctl -u rke2-action-keepalived there. If the takeover was on time, the network ignores the gratuitous ARP that moves the address.`,
       more,

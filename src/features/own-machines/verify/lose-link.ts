@@ -55,7 +55,8 @@ async function cutOff(context: CheckContext, longestWriteGap: number): Promise<V
   const writer = servers.find((server) => server.state === 'running')
   if (!victim) return skip('this drill requires an agent in a tailnet')
   if (!writer)
-    return fail('servers-stopped')(
+    return fail(
+      'servers-stopped',
       'not started: no server is running',
       'Run the drill again when the api check passes.',
     )
@@ -67,7 +68,8 @@ async function cutOff(context: CheckContext, longestWriteGap: number): Promise<V
     return { ...judge(victim, measured, longestWriteGap), ...timeline }
   } catch (error) {
     context.signal.throwIfAborted()
-    return fail('not-measured')(
+    return fail(
+      'not-measured',
       `could not measure: ${describeError(error)}`,
       `Run tailscale status on ${victim.name}.`,
     )
@@ -106,25 +108,29 @@ function judge(
     figures: [{ name: 'back after its link', value: seconds, unit: 's' as const }],
   }
   if (!back)
-    return fail('not-recovered')(
+    return fail(
+      'not-recovered',
       `${name} is not back ${seconds} s after its link was restored`,
       `Run tailscale status on ${name}, and read journalctl -u rke2-agent there.`,
       more,
     )
   if (kept < containers)
-    return fail('containers-exited')(
+    return fail(
+      'containers-exited',
       `${containers - kept} of ${containers} containers on ${name} exited while it was cut off`,
       'Read their logs with kubectl logs --previous. They may depend on a constant connection to another node.',
       more,
     )
   if (writes.longestGapMs > longestWriteGap * 1000)
-    return fail('write-gap')(
+    return fail(
+      'write-gap',
       `the API accepted no writes for ${(writes.longestGapMs / 1000).toFixed(1)} s, although only an agent was cut off`,
       'See the api and disk checks.',
       more,
     )
   if (changedAgo < took)
-    return warn('became-not-ready')(
+    return warn(
+      'became-not-ready',
       `${name} became NotReady within ${AWAY_SECONDS} s without a link`,
       'Create the cluster with network: edge, so that nodes stay Ready during a short outage.',
       more,

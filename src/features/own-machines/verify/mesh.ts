@@ -28,7 +28,8 @@ export const mesh: Check = {
     const isWanted = members.length > 0 || (await facts.context.links?.())?.mesh === 'tailscale'
     if (!isWanted) return skip('the cluster does not use Tailscale')
     if (outside.length)
-      return fail('outside-tailnet')(
+      return fail(
+        'outside-tailnet',
         `${formatNames(outside)} ${isOrAre(outside.length)} not in the cluster’s tailnet`,
         'Their traffic to other sites may be unencrypted. A machine must join the tailnet before it joins the cluster, so add new machines with tailscale-key and move the workloads to them.',
       )
@@ -84,7 +85,8 @@ export function evaluateMesh(nodes: readonly NodeAnswer<MeshProbe>[]): Verdict {
     `packets of ${bytes} bytes arrived at ${pluralize(sum('whole'), 'pod')}`,
   ])
   if (silent.length)
-    return fail('peers-unreached')(
+    return fail(
+      'peers-unreached',
       `no answer through the tailnet: ${shorten(silent)}`,
       'Run tailscale status on both machines. Your tailnet’s access rules must allow all ports between them.',
       { evidence, on: probes.flatMap(({ node, answer }) => answer.silent.map((name) => [node.name, name])) },
@@ -92,13 +94,15 @@ export function evaluateMesh(nodes: readonly NodeAnswer<MeshProbe>[]): Verdict {
   const incomplete = noAnswer(nodes)
   if (incomplete) return incomplete
   if (lost.length)
-    return fail('packets-lost')(
+    return fail(
+      'packets-lost',
       `packets of ${bytes} bytes are lost on the way to pods: ${shorten(lost)}`,
       `Remove MTU from cilium-values, so that it fits Tailscale, and run ${step('install-cilium')}. Then restart the pods.`,
       { evidence },
     )
   if (relayed.length)
-    return warn('paths-relayed')(
+    return warn(
+      'paths-relayed',
       `${relayed.length} of ${relayed.length + direct} paths go through a relay, which is slower: ${shorten(relayed)}`,
       'Run tailscale netcheck on both machines. If it says "UDP: false", allow outbound UDP from port 41641 to any port. Otherwise, the routers may not permit a direct connection.',
       { evidence },

@@ -17,7 +17,8 @@ export function majority(all: readonly Voter[], servers: readonly string[]): Ver
   const lost = namesIn(all, 'down', 'stopped', 'gone')
   // Whatever explains it, a lost quorum is a failure of its own: it is what people look for in the report.
   if (lost.length > tolerated)
-    return fail('quorum-lost')(
+    return fail(
+      'quorum-lost',
       `quorum lost: 0 of ${count} voters healthy, ${needed} needed`,
       remedyForLoss(all),
       breaking,
@@ -25,14 +26,16 @@ export function majority(all: readonly Voter[], servers: readonly string[]): Ver
   const more = { ...breaking, on: all.map(({ name }) => name) }
   const silent = namesIn(all, 'silent')
   if (silent.length + lost.length === count)
-    return fail('etcd-timeout')(
+    return fail(
+      'etcd-timeout',
       `etcd timed out on ${formatNames(silent)}`,
       `A timeout does not mean that etcd is lost. Run ${step('verify-ha')} again in a few minutes. top shows what is keeping these servers busy.`,
       { ...more, undecided: true },
     )
   const electing = namesIn(all, 'unhealthy')
   const others = all.length > electing.length ? `, and the others did not respond or were not queried` : ''
-  return fail('no-leader')(
+  return fail(
+    'no-leader',
     `etcd has no leader: ${electing.length} of ${count} voters ${electing.length === 1 ? 'reports' : 'report'} none${others}`,
     'An election may be in progress (up to 10 s). If it persists, check that all servers are running and that TCP 2380 is open between them.',
     more,
@@ -64,9 +67,10 @@ export function allHealthy(all: readonly Voter[]): Verdict | undefined {
   const count = `${healthy.length} of ${all.length} voters healthy`
   const late = silent.length ? [`no answer from ${formatNames(silent)}`] : []
   if (!bad.length)
-    return fail('no-answer')([count, ...late].join('; '), BRING_BACK, { ...more, undecided: true })
+    return fail('no-answer', [count, ...late].join('; '), BRING_BACK, { ...more, undecided: true })
   const spare = healthy.length + silent.length - quorumOf(all.length).needed
-  return fail('voters-unhealthy')(
+  return fail(
+    'voters-unhealthy',
     [
       `degraded: ${count}, tolerates ${spare > 0 ? `the loss of ${spare} more` : 'no further loss'}`,
       `unhealthy: ${bad.join(', ')}`,

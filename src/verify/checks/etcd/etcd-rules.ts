@@ -21,13 +21,15 @@ export function oneCluster(views: readonly View[]): Verdict | undefined {
   const serversOf = (cluster: string) =>
     formatNames(views.filter(({ etcd }) => etcd.status?.clusterId === cluster).map(({ node }) => node.name))
   if (clusters.length > 1)
-    return fail('separate-clusters')(
+    return fail(
+      'separate-clusters',
       `${clusters.length} separate etcd clusters: ${clusters.map(serversOf).join(' | ')}`,
       'Run kubectl get nodes on a server in each cluster. Keep the cluster that has your workloads, and join the other servers to it.',
     )
   const lists = distinct(views.flatMap(({ etcd }) => (etcd.members ? idsOf(etcd.members) : [])))
   if (lists.length > 1)
-    return fail('member-lists-differ')(
+    return fail(
+      'member-lists-differ',
       'members have different member lists',
       `Run ${step('verify-ha')} again, because a member may be joining. If it persists, check TCP 2380 between the servers.`,
     )
@@ -52,30 +54,35 @@ export function membership(
   const learners = members.filter(({ learner }) => learner)
   if (unknown.length)
     return isForeign
-      ? fail('voters-unselected')(
+      ? fail(
+          'voters-unselected',
           `${unknown.length} of ${all.length} voters ${unknown.length === 1 ? 'was' : 'were'} not selected: ${unknown.join(', ')}`,
           'Select their machines too, so that they can be checked. The other voters have a quorum.',
           { on: unknown, cause: 'etcd' },
         )
-      : fail('members-unknown')(
+      : fail(
+          'members-unknown',
           `etcd has members that match no machine in this cluster: ${unknown.join(', ')}`,
           `Run ${step(['provision-nodes', 'join-servers'])}. This replaces servers whose machines are confirmed gone, and lists any that may still be running. If you removed a machine’s tags, restore them.`,
           { on: unknown, cause: 'etcd' },
         )
   if (gone.length)
-    return fail('members-deleted')(
+    return fail(
+      'members-deleted',
       `etcd still has members whose machines no longer exist: ${gone.join(', ')}`,
       `Run ${step(['provision-nodes', 'join-servers'])} to replace these servers and their etcd members.`,
       { on: gone, cause: 'etcd' },
     )
   if (missing.length)
-    return fail('not-joined')(
+    return fail(
+      'not-joined',
       `servers that did not join etcd: ${missing.map(({ node }) => node.name).join(', ')}`,
       'Read journalctl -u rke2-server there. The usual causes are a closed port 2380 between servers, and a wrong token.',
       { on: missing.map(({ node }) => node.name), cause: 'etcd' },
     )
   if (learners.length)
-    return fail('still-learning')(
+    return fail(
+      'still-learning',
       `still learning: ${learners.map(({ name, peer }) => name || peer).join(', ')}`,
       `RKE2 promotes a learner once it has caught up, and removes it after 5 minutes without progress. Run ${step('verify-ha')} again.`,
     )
@@ -93,7 +100,8 @@ export function oneLeader(views: readonly View[], members: readonly Member[]): V
   const isSeen = statuses.some(({ memberId }) => memberId === leaders[0])
   if (leaders.length === 1 && known && terms.length === 1 && leading.length === Number(isSeen))
     return undefined
-  return fail('leader-disputed')(
+  return fail(
+    'leader-disputed',
     `the members disagree on the leader: they name ${leaders.map((id) => id || 'none').join(', ')}, ${leading.length} leading, terms ${terms.join(', ')}`,
     'An election may be in progress (up to 10 s). If it persists, check latency and packet loss between the servers.',
   )
@@ -104,7 +112,8 @@ export function enoughVoters(members: readonly Member[], wanted: number): Verdic
   const { voters: count, tolerated } = quorumOf(votersOf(members).length)
   const loss = tolerated ? `the loss of ${tolerated}` : 'no loss'
   if (count < wanted)
-    return fail('voters-missing')(
+    return fail(
+      'voters-missing',
       `degraded: ${count} of ${wanted} requested voters, tolerates ${loss}`,
       `Run ${step(['provision-nodes', 'join-servers'])} to create and join the missing servers.`,
       { on: [MISSING_SERVERS] },
@@ -112,11 +121,13 @@ export function enoughVoters(members: readonly Member[], wanted: number): Verdic
   if (count % 2) return undefined
   // The inputs don't allow two: one was lost, or has not joined yet.
   if (!tolerated)
-    return fail('two-voters')(
+    return fail(
+      'two-voters',
       `degraded: ${count} voters, tolerates ${loss}`,
       `Run ${step(['provision-nodes', 'join-servers'], { servers: 3 })}.`,
     )
-  return warn('even-voters')(
+  return warn(
+    'even-voters',
     `${count} voters are no safer than ${count - 1}: both tolerate ${loss}`,
     `Run ${step(['provision-nodes', 'join-servers'], { servers: count + 1 })}.`,
   )
@@ -129,22 +140,26 @@ export function warnings(views: readonly View[], members: readonly Member[]): Ve
   const versions = distinct(statuses.map(({ version }) => version))
   const full = statuses.some(({ dbSize, quota }) => quota > 0 && dbSize / quota > FULL)
   if (full)
-    return warn('database-nearly-full')(
+    return warn(
+      'database-nearly-full',
       'the etcd database uses over 80 % of its quota',
       `Raise quota-backend-bytes with etcd-arg, or defragment the database, as root on a server: ${etcdctlLine(DEFRAGMENT)}`,
     )
   if (Math.max(...applied) - Math.min(...applied) > LAG_LIMIT)
-    return warn('member-lagging')(
+    return warn(
+      'member-lagging',
       'a member lags behind the others',
       'Check that member’s disk. etcd requires a write latency below 10 ms.',
     )
   if (versions.length > 1)
-    return warn('versions-differ')(
+    return warn(
+      'versions-differ',
       `etcd versions differ: ${versions.join(', ')}`,
       'Finish the upgrade. Mixed versions are only supported during an upgrade.',
     )
   if (members.length === 1 && currentCloud().hasSeparateHosts)
-    return warn('single-server')(
+    return warn(
+      'single-server',
       'if the only server fails, the cluster goes down',
       'Use 3 servers for high availability.',
     )
@@ -158,7 +173,8 @@ const ALARMS = 'alarms: '
 export function noAlarm(views: readonly View[]): Verdict | undefined {
   const alarms = distinct(views.flatMap(({ etcd }) => etcd.alarms ?? []))
   if (!alarms.length) return undefined
-  return fail('etcd-alarm')(
+  return fail(
+    'etcd-alarm',
     `alarms: ${alarms.join(', ')}`,
     alarms.some((alarm) => alarm.startsWith('NOSPACE'))
       ? `etcd refuses writes until its database has free space again. Run as root on a server: ${etcdctlLine(...MAKE_ROOM)}`
@@ -172,7 +188,8 @@ export function alarmsKnown(views: readonly View[]): Verdict | undefined {
   if (!silent.length) return undefined
   const why = ({ node, etcd }: View) =>
     `${node.name}: ${etcd.errors.find((error) => error.startsWith(ALARMS))?.slice(ALARMS.length) ?? 'no answer'}`
-  return fail('alarms-unknown')(
+  return fail(
+    'alarms-unknown',
     `could not read etcd’s alarms: ${silent.map(why).join('; ')}`,
     `Run ${step('verify-ha')} again. If the error persists, read the etcd pod’s log on that server: /var/log/pods/kube-system_etcd-*.`,
   )

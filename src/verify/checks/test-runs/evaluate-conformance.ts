@@ -23,7 +23,8 @@ export function evaluateConformance(
   const evidence = [`pod ${phase}${node && ` on ${node}`}${because}`, ...lines]
   const summary = readSummary(lines)
   if (!summary)
-    return fail('tests-not-run')(
+    return fail(
+      'tests-not-run',
       `could not run: pod ${phase}${because.replace(':', ',')}`,
       remedyFor(reason, namespace),
       { evidence, undecided: true },
@@ -38,7 +39,8 @@ export function evaluateConformance(
     return failedTests(summary, areAllListed, { evidence, figures })
   }
   if (passed < leastTests)
-    return fail('too-few-tests')(
+    return fail(
+      'too-few-tests',
       `could not run: ${passed ? `only ${passed} of the ${leastTests} named tests` : 'no test'} ran`,
       'These tests have different names in this Kubernetes version. Please open an issue and include the version.',
       { evidence, figures, undecided: true },
@@ -51,12 +53,14 @@ function failedTests(summary: Summary, areAllListed: boolean, more: Parameters<t
   const { passed, failed, stopped, names } = summary
   const hasLimit = names.some((name) => HOST_PORT_TEST.test(name))
   if (hasLimit && failed === 1 && areAllListed && !stopped)
-    return warn('host-port-limit')(
+    return warn(
+      'host-port-limit',
       `${passed} tests passed, and the HostPort test failed (a known limitation)`,
       HOST_PORT_LIMIT,
       more,
     )
-  return fail('tests-failed')(
+  return fail(
+    'tests-failed',
     describeFailures(summary),
     `${hasLimit ? `${HOST_PORT_LIMIT} The other` : 'These'} tests pass on a healthy cluster. Read the evidence, then see the nodes, cilium and connectivity checks.`,
     { ...more, ...(areAllListed ? { failures: names } : {}) },

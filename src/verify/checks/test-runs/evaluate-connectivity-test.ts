@@ -22,14 +22,16 @@ export function evaluateConnectivityTest(
   const passed = lines.map((line) => PASSED.exec(line)).find(Boolean)
   const evidence = [pod, ...lines]
   if (!passed || phase !== 'Succeeded')
-    return fail('tests-not-run')(
+    return fail(
+      'tests-not-run',
       `could not run: pod ${phase}${because.replace(':', ',')}`,
       remedyFor(`${reason}\n${lines.join('\n')}`, namespace),
       { evidence, undecided: true },
     )
   const [tests = 0, skipped] = passed.slice(1).map(Number)
   if (!tests)
-    return fail('too-few-tests')(
+    return fail(
+      'too-few-tests',
       'could not run: no test ran',
       'cilium-cli skipped every test. Please open an issue and include the Cilium version.',
       { evidence, undecided: true },
@@ -54,7 +56,8 @@ function describeFailures(
   const tests = failedTests(lines)
   const areAllListed = tests.length === count && tests.flatMap((test) => test.actions).length === actions
   const names = tests.map(({ name }) => name)
-  return fail('tests-failed')(
+  return fail(
+    'tests-failed',
     `tests failed: ${count} of ${of}${names.length ? ` (${shorten(names)})` : ''}`,
     `First fix what the cilium, connectivity and ports checks report. To repeat one test: cilium connectivity test --test '^${names[0] ?? 'no-policies'}/'.`,
     {

@@ -81,7 +81,8 @@ export async function runTests(options: Options): Promise<Verdict> {
     last = withPullCause(await waitForEnd(options, last))
     isKept = run.lasting && last.phase === 'Running'
     if (isKept)
-      return fail('tests-still-running')(
+      return fail(
+        'tests-still-running',
         `could not wait for the end of the tests: ${last.reason}`,
         `They continue in the cluster. Run ${step('verify-ha')} again with the same value of ${name}: it waits for their result.`,
         { undecided: true },

@@ -106,24 +106,27 @@ export const pass = (detail: string, more: More = {}): Verdict => ({ status: 'pa
 
 export const skip = (reason: string): Verdict => ({ status: 'skip', detail: reason })
 
-const problem =
-  <Options>(status: 'fail' | 'warn') =>
-  (code: Problem['code']) =>
-  (detail: string, remedy: string, more?: More & Options): Verdict => ({
-    status,
-    code,
-    detail,
-    remedy,
-    ...more,
-  })
+export function fail(
+  code: Problem['code'],
+  detail: string,
+  remedy: string,
+  more?: More & FailOptions,
+): Verdict {
+  return { status: 'fail', code, detail, remedy, ...more }
+}
 
-/** The code comes first, in a call of its own: `fail('disk-full')(detail, remedy)`. */
-export const fail = problem<FailOptions>('fail')
-export const warn = problem<WarnOptions>('warn')
+export function warn(
+  code: Problem['code'],
+  detail: string,
+  remedy: string,
+  more?: More & WarnOptions,
+): Verdict {
+  return { status: 'warn', code, detail, remedy, ...more }
+}
 
 /** The failure of a check that starts its tests through a server, in a cluster without any. */
 export const noServers = (): Verdict =>
-  fail('no-servers')('could not run: the cluster has no servers', 'Create the cluster first.', {
+  fail('no-servers', 'could not run: the cluster has no servers', 'Create the cluster first.', {
     undecided: true,
   })
 
@@ -131,10 +134,10 @@ export const BRING_BACK = 'Bring back the nodes that don’t respond. The eviden
 
 /** The failure of a check that needs an answer from each node, and lacks some; undefined if all have answered. */
 export function noAnswer(nodes: readonly NodeAnswer<unknown>[]): Verdict | undefined {
-  if (!nodes.length) return fail('no-nodes')('the cluster has no nodes', 'Create the cluster first.')
+  if (!nodes.length) return fail('no-nodes', 'the cluster has no nodes', 'Create the cluster first.')
   const silent = missingAnswers(nodes)
   if (!silent.length) return undefined
-  return fail('no-answer')(`no answer from ${formatNames(silent.map(({ name }) => name))}`, BRING_BACK, {
+  return fail('no-answer', `no answer from ${formatNames(silent.map(({ name }) => name))}`, BRING_BACK, {
     evidence: groupedEvidence(silent),
     undecided: true,
     on: silent.map(({ name }) => name),

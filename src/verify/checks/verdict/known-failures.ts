@@ -77,7 +77,7 @@ export function applyKnownFailures(verdict: Verdict, known: readonly KnownFailur
   if (!('remedy' in verdict) || others.length) return more
   const detail = `known failures only: ${verdict.detail}`
   if (verdict.status === 'warn') return pass(detail, { evidence, notes })
-  return warn('known-failures')(detail, verdict.remedy, {
+  return warn('known-failures', detail, verdict.remedy, {
     evidence,
     notes,
     figures: verdict.figures ?? [],

@@ -89,7 +89,7 @@ export async function runCheck(check: Check, facts: Facts): Promise<CheckResult>
   const verdict = await check.run(facts).catch((error: unknown): Verdict => {
     signal.throwIfAborted()
     const on = error instanceof NoAnswerError ? { on: error.nodes } : {}
-    return fail('could-not-run')(`could not run: ${firstLineOf(error)}`, hintOf(error) || NO_RESULT, {
+    return fail('could-not-run', `could not run: ${firstLineOf(error)}`, hintOf(error) || NO_RESULT, {
       ...on,
       undecided: true,
     })

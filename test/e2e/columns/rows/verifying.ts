@@ -52,7 +52,7 @@ export const VERIFYING: readonly Row[] = [
   },
 ]
 
-/** Its images run in a genuine cluster only. */
+/** Its images run in a real cluster only. */
 function leftOut(name: string): Row {
   return {
     kind: 'check',

@@ -39,7 +39,7 @@ function write(machine: Machine, path: string, text: string) {
 
 const CRICTL = 'case "$*" in ps*) echo 5f3a ;; "exec 5f3a "*) shift 2; "$@" ;; esac'
 
-// Writes to stdout what the genuine one does: an archive with the output of each command in its configuration, and a copied directory.
+// Writes to stdout what the real one does: an archive with the output of each command in its configuration, and a copied directory.
 const BUGTOOL = `python3 -c '
 import io, json, sys, tarfile
 with tarfile.open(fileobj=sys.stdout.buffer, mode="w|") as archive:

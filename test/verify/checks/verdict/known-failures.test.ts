@@ -18,7 +18,7 @@ const known = (pattern: string, until = '2026-11-21'): KnownFailure => ({
   until,
 })
 const lost = (...failures: string[]) =>
-  fail('pairs-unreached')('2 pairs lost', 'Open it.', { failures, evidence: ['a line'], figures: [] })
+  fail('pairs-unreached', '2 pairs lost', 'Open it.', { failures, evidence: ['a line'], figures: [] })
 
 test('only known failures: a warning that still reduces availability, with the reason', () => {
   const verdict = lost('x-agent-1 → x-server-1 (pod): no answer', 'x-agent-2 → x-server-1 (pod): no answer')
@@ -53,7 +53,7 @@ test('expired entries, and those without a match, are reported', () => {
 })
 
 test('a warning about known failures only is a pass; an expired entry is reported there too', () => {
-  const verdict = warn('ports-blocked')('a port is closed', 'Open it.', {
+  const verdict = warn('ports-blocked', 'a port is closed', 'Open it.', {
     failures: ['x-agent-1 → x-agent-2: TCP 4244'],
   })
   expect(applyKnownFailures(verdict, [known('TCP 4244')], NOW)).toEqual({
@@ -69,7 +69,7 @@ test('a warning about known failures only is a pass; an expired entry is reporte
 })
 
 test('a check that could not run, or does not list every failure, is unchanged', () => {
-  const verdict = fail('could-not-run')('could not run', 'Read the log.')
+  const verdict = fail('could-not-run', 'could not run', 'Read the log.')
   expect(applyKnownFailures(verdict, [known('*')], NOW)).toBe(verdict)
 })
 

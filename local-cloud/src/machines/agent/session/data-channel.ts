@@ -6,7 +6,7 @@ import type { SessionMessage } from '../../../wire/agent/session-message.ts'
 import { createDataStream } from './data-stream.ts'
 import { type ChannelOptions, openDataChannel } from './open-channel.ts'
 
-/** Intervals of the genuine agent, milliseconds. */
+/** Intervals of the real agent, milliseconds. */
 const RESEND_INTERVAL = 100
 const FIRST_RETRY = 100
 const ATTEMPTS = 5

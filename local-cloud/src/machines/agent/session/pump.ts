@@ -2,7 +2,7 @@ import { PAYLOAD } from '../../../wire/agent/session-message.ts'
 import type { Connections } from './connections.ts'
 import type { DataChannel } from './data-channel.ts'
 
-/** The genuine agent sends this many bytes, then sleeps for a millisecond. */
+/** The real agent sends this many bytes, then sleeps for a millisecond. */
 const PIECE_BYTES = 1_024
 const PAUSE_MS = 1
 /** After a late wake-up on a busy host, up to this many pieces are sent at once to catch up. */

@@ -6,14 +6,14 @@ import { decodeMessage, encodeMessage, jsonPayload } from '../../../wire/agent/s
 import { type ChannelOptions, openControlChannel } from './open-channel.ts'
 import { PortTask, runPortSession } from './port-session.ts'
 
-/** Waits of the genuine agent between two attempts to connect. */
+/** Waits of the real agent between two attempts to connect. */
 const FIRST_PAUSE_SECONDS = 5
 const LONGEST_PAUSE_SECONDS = 2_400
 
 /** Its content is JSON inside a JSON string. */
 const StartMessage = z.object({ Content: z.string() })
 
-/** Serves sessions until the process ends. `pause` waits for a time given in the genuine agent's seconds. */
+/** Serves sessions until the process ends. `pause` waits for a time given in the real agent's seconds. */
 export async function serveSessions(
   options: ChannelOptions,
   pause: (seconds: number) => Promise<void>,

@@ -1,4 +1,4 @@
-/** The response of /version, as from a genuine RKE2 except for the build. `version` is `v1.35.4+rke2r1`. */
+/** The response of /version, as from a real RKE2 except for the build. `version` is `v1.35.4+rke2r1`. */
 export function versionInfo(version: string) {
   const [, major = '', minor = ''] = /^v(\d+)\.(\d+)/.exec(version) ?? []
   return {

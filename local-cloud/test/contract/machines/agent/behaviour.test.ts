@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals'
 import { sleep } from './fake-agent-service.ts'
 import { INSTANCE, SPEED, startTestAgent, type TestAgent } from './test-agent.ts'
 
-// Observed behaviour of the genuine agent (3.3.0.0), one test per observation.
+// Observed behaviour of the real agent (3.3.0.0), one test per observation.
 let hypervisor: TestAgent
 beforeAll(async () => {
   hypervisor = await startTestAgent()

@@ -6,8 +6,8 @@ import { machineSpec, startTestHypervisor, type TestHypervisor } from '../test-h
 import { createFakeAgentService } from './fake-agent-service.ts'
 
 /**
- * Not the genuine agent, but programs with its names that record their environment, and read every path of the metadata service
- * that the genuine agent reads.
+ * Not the real agent, but programs with its names that record their environment, and read every path of the metadata service
+ * that the real agent reads.
  */
 const PATHS = [
   'meta-data',

@@ -10,7 +10,7 @@ import { machineSpec, startTestHypervisor, type TestHypervisor } from '../test-h
 const SERVER = '172.31.1.10'
 export const BUSYBOX = 'registry.internal/busybox:1'
 
-/** Genuine programs of all nodes, and additional ones of the first node. */
+/** Real programs of all nodes, and additional ones of the first node. */
 const NODE = ['containerd', 'containerd-shim-runc-v2', 'ctr', 'runc', 'kubelet'] as const
 const CONTROL_PLANE = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const
 
@@ -79,7 +79,7 @@ for (const name of ['node-1', 'node-2'])
     `/usr/local/bin/kubelet --config /etc/kube/kubelet.yaml --kubeconfig /etc/kube/${name}.yaml --hostname-override ${name}`,
   )
 
-/** Two machines with containerd, the kubelet and, on the first, the control plane, all genuine. */
+/** Two machines with containerd, the kubelet and, on the first, the control plane, all real. */
 export interface UpstreamCluster {
   machines: TestHypervisor
   /** Runs a bash script in a machine and returns its output. @throws Error with its standard error */
