@@ -45,10 +45,12 @@ test.each([15, 45, 75, 110])(
   async (call) => {
     const { up, down, listResources } = await start({ call })
     expect((await up()).outputs['verdict']).toBeUndefined()
-    expect(await up()).toMatchObject({
-      exitCode: 0,
-      outputs: { verdict: 'pass', 'kubeconfig-path': expect.any(String) },
-    })
+    const { exitCode, outputs } = await up({ 'api-access': 'balancer' })
+    expect([exitCode, outputs['verdict'], outputs['kubeconfig-path']]).toEqual([
+      0,
+      'pass',
+      expect.any(String),
+    ])
     expect([(await down()).exitCode, await listResources()]).toEqual([0, []])
   },
 )

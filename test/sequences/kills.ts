@@ -11,7 +11,7 @@ const COPY = `up copy --from base ${CHECKS}`
 /** What exists first, the line that is interrupted, and the ways to go on, which take turns. A number is hours that pass. */
 export const SERIES = {
   up: { first: [], line: CREATE, next: [[CREATE, 'uses teardown shop']] },
-  cancel: { first: [], line: `${CREATE} --teardown always`, next: [[]], signal: 'SIGINT' },
+  cancel: { first: [], line: CREATE, next: [['uses teardown shop']], signal: 'SIGINT' },
   load: {
     first: [UP],
     line: 'load shop ./first.tar',
@@ -28,19 +28,21 @@ export const SERIES = {
   copy: { first: [UP, SAVE], line: COPY, next: [[COPY, 'down copy'], ['down copy']] },
 }
 
-/** All but saves: the resources with their tags, and whether each machine works. */
+/** All but saves: whether each machine works, and the resources with their tags, except the one that a second `up` changes. */
 function stateOf({ account }: Play) {
   const { resources, machines } = observe(account)
   return [
-    ...resources.flatMap(({ id, tags, saved }) => (saved ? [] : { id, tags })),
+    ...resources.flatMap(({ id, tags, saved }) =>
+      saved ? [] : { id, tags: { ...tags, 'rke2-action:started-by': '' } },
+    ),
     ...machines.map(({ name, isReady }) => ({ name, isReady })),
   ]
 }
 
-/** A save of two machines has two images, two snapshots and two parameters. */
+/** A save of two machines has two images, two snapshots and three parameters. */
 function halfSaves({ account }: Play): string[] {
   const ids = observe(account).resources.flatMap(({ saved }) => saved ?? [])
-  return ids.filter((id) => ids.filter((one) => one === id).length !== 6)
+  return ids.filter((id) => ids.filter((one) => one === id).length !== 7)
 }
 
 /** Interrupts a run when AWS has carried out its nth call, reads included, and goes on. The account must end as it began, or empty. */
@@ -67,9 +69,15 @@ export async function interruptAt(name: keyof typeof SERIES, call: number, turn:
   if (untagged.length) faults.push(`untagged: ${untagged.map(({ id }) => id)}`)
   // The lease of a killed run expires.
   await user.wait('6m')
-  if (interruptedAt) await runAll(next[turn % next.length])
-  const left = [stateOf(user), halfSaves(user)]
-  if (interruptedAt && !isDeepStrictEqual(left, [expected, []])) faults.push(`left: ${JSON.stringify(left)}`)
+  // Once its machines are terminated, `save` refuses the cluster and advises `down`.
+  const isSaved = name === 'delete' && !user.machines().length
+  if (interruptedAt) await runAll(isSaved ? ['down shop'] : next[turn % next.length])
+  if (name === 'delete' && !user.world.images.size) faults.push('no save is left')
+  const found = stateOf(user)
+  const lacking = (all: object[], others: object[]) =>
+    all.filter((one) => !others.some((other) => isDeepStrictEqual(one, other)))
+  const changed = [...lacking(expected, found), ...lacking(found, expected), ...halfSaves(user)]
+  if (interruptedAt && changed.length) faults.push(`changed: ${JSON.stringify(changed)}`)
   user.close()
   return { interruptedAt, faults }
 }
