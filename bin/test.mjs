@@ -106,7 +106,7 @@ function unitOrFlows(wantsFlows) {
     .trim()
     .split('\n')
     .filter((file) => existsSync(join(root, file)))
-  const flows = `/(${findFlows(files).join('|')})$`
+  const flows = `(^|/)(${findFlows(files).join('|')})$`
   const without = [SCRIPTS, SECURITY, ...(has['user namespaces'] ? [] : filesWithUserNamespaces())]
   const pattern = `^(?!.*(${without.join('|')}))(?${wantsFlows ? '=' : '!'}.*${flows})`
   return jest('unit', '--maxWorkers=2', `--testPathPatterns=${pattern}`)
