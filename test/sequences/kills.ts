@@ -67,11 +67,9 @@ export async function interruptAt(name: keyof typeof SERIES, call: number, turn:
     ({ id, cluster, saved }) => !(cluster || saved || id === 'acme'),
   )
   if (untagged.length) faults.push(`untagged: ${untagged.map(({ id }) => id)}`)
-  // The lease of a killed run expires.
-  await user.wait('6m')
-  // Once its machines are terminated, `save` refuses the cluster and advises `down`.
-  const isSaved = name === 'delete' && !user.machines().length
-  if (interruptedAt) await runAll(isSaved ? ['down shop'] : next[turn % next.length])
+  // Another job has to wait until the lease expires. A command takes over its own at once.
+  if (line.startsWith('uses')) await user.wait('6m')
+  if (interruptedAt) await runAll(next[turn % next.length])
   if (name === 'delete' && !user.world.images.size) faults.push('no save is left')
   const found = stateOf(user)
   const lacking = (all: object[], others: object[]) =>
