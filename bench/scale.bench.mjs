@@ -37,9 +37,9 @@ async function callsFor(agents, { startRecordedCloud, createBucketWatch, runActi
 export async function measure(args) {
   const { json } = parseArgs({ args, options: { json: { type: 'boolean' } } }).values
   const parts = {
-    ...(await loadTypeScript('bench/recorded-cloud.ts')),
+    ...(await loadTypeScript('test/simulator/recorded-cloud.ts')),
     ...(await loadTypeScript('bench/bucket-watch.ts')),
-    ...(await loadTypeScript('bench/run-action.ts')),
+    ...(await loadTypeScript('bench/measure-action.ts')),
   }
   const runs = []
   for (const agents of AGENTS) runs.push(await callsFor(agents, parts))
