@@ -1,4 +1,4 @@
-# The values that change anything here. Others pass, as the genuine chart lets them.
+# The values that change anything here. Others pass, as the real chart lets them.
 kubeProxyReplacement: "false"
 k8sServiceHost: ""
 k8sServicePort: ""

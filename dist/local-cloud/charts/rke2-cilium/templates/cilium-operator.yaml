@@ -47,7 +47,7 @@ spec:
     type: RollingUpdate
     rollingUpdate:
       maxSurge: 25%
-      # As in the genuine chart: one that is alone shares no node with its successor.
+      # As in the real chart: one that is alone shares no node with its successor.
       maxUnavailable: {{ ternary "100%" "50%" (eq (int .Values.operator.replicas) 1) }}
   template:
     metadata:

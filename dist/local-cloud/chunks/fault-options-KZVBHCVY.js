@@ -1,2 +1,0 @@
-import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);
-import{ha as a,ia as b,ja as c}from"./chunk-QLTOGRB6.js";import"./chunk-C366XMO4.js";import"./chunk-M5T4YEWQ.js";import"./chunk-QUHNVFB3.js";import"./chunk-3RJSZXF4.js";import"./chunk-4GJEGBFL.js";import"./chunk-H7URI4BZ.js";import"./chunk-XY7QUVLB.js";export{a as faultSchema,b as faultSettings,c as readFaultFlags};
