@@ -6,7 +6,7 @@ import { root } from '../bin/set-up.mjs'
 export const title =
   'an image loaded into three nodes, beside the imports alone; the same image again; memory with a large one'
 
-/** `--rke2 DIRECTORY` of a genuine release, without which imports cost nothing; `--megabytes N`; `--large N` megabytes, or 0; `--nodes N`; `--runs N`. */
+/** `--rke2 DIRECTORY` of a real release, without which imports cost nothing; `--megabytes N`; `--large N` megabytes, or 0; `--nodes N`; `--runs N`. */
 export async function measure(args) {
   const { values } = parseArgs({
     args,

@@ -4,7 +4,7 @@ import { loadTypeScript } from '../bin/load-typescript.mjs'
 
 const BASELINE = 'c687163b'
 
-export const title = `time and disk of the whole step with cloud: local and a genuine RKE2, beside ${BASELINE}`
+export const title = `time and disk of the whole step with cloud: local and a real RKE2, beside ${BASELINE}`
 
 /** As ratios to the baseline. */
 const TARGETS = {
@@ -29,7 +29,7 @@ export async function measure(args) {
       json: { type: 'boolean' },
     },
   })
-  if (!values.rke2) throw new Error('--rke2 DIR is required: a directory with <version>/ of a genuine RKE2')
+  if (!values.rke2) throw new Error('--rke2 DIR is required: a directory with <version>/ of a real RKE2')
   const clusters = values.only.split(',')
   if (!clusters.every((one) => one in TARGETS)) throw new Error(`--only takes ${Object.keys(TARGETS)}`)
   const { measureOneStep } = await loadTypeScript('bench/one-step.ts')

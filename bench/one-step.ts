@@ -20,7 +20,7 @@ const CLUSTERS = {
 }
 
 interface Options {
-  /** A directory with genuine releases, of which the oldest is used. */
+  /** A directory with real releases, of which the oldest is used. */
   releases: string
   /** The commit to compare with. */
   baseline: string
