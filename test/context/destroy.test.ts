@@ -6,10 +6,11 @@ import {
   permitExpiry,
   permitRecovery,
   permitRemoval,
+  reasonToRemove,
 } from '../../src/context/destroy.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { removeNode } from '../../src/phases/remove-node.ts'
-import { reason } from '../phases/removal.ts'
+import { reason, SMALLER } from '../phases/removal.ts'
 import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
 // The callers decide first, so no command reaches these guards unless its decision is wrong or out of date.
@@ -61,4 +62,20 @@ test('only an earlier expiry needs a reason', () => {
   const tags = { 'rke2-action:expires-at': '1970-01-01T00:00:01Z' }
   expect(permitExpiry({ from: 2000, to: 1000 }, reason).tags).toEqual(tags)
   expect(permitExpiry({ from: 0, to: 1000 }).tags).toEqual(tags)
+})
+
+test('a service that shows nothing of a cluster has not shown that it is not protected', async () => {
+  const { context, world, failCall } = await provisioned()
+  world.parameters.clear()
+  failCall('DescribeInstances', denied)
+  failCall('DescribeSecurityGroups', denied)
+  await expect(permitDeletion({ ...context, cluster: 'pr-42', reason })).rejects.toMatchObject({
+    code: 'aws-refused',
+  })
+})
+
+test('a number of agents is no reason to remove a server', () => {
+  const run = { changes: SMALLER }
+  expect(reasonToRemove(run, { role: 'agent' })).toEqual({ because: 'named', by: 'agents' })
+  expect(reasonToRemove(run, { role: 'server' })).toBeUndefined()
 })

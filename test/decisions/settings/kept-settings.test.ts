@@ -172,6 +172,8 @@ test('a setting that needs a restart is pending until all nodes have it, also if
   const back = runOn(first.after, { 'rke2-config': {} }, { restarts: true })
   expect(back.formers.map(({ rke2Config }) => rke2Config)).toEqual([{}, { debug: true }])
   expect(back.afterRestart).toBe(storedAfter({}))
+  // If that run is interrupted too, the next one continues with the last change.
+  expect(runOn(back.after, {}, { restarts: true }).spec.rke2Config).toEqual({})
 })
 
 test('an unknown value stays unknown until the user gives one, also where an earlier release stored null for it', () => {

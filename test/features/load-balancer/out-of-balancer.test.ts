@@ -105,3 +105,12 @@ test('both machines of a pair leave a server out, and get it back after a failur
   await returnToBalancer(context)
   expect(upstreams()).toEqual([all, all])
 })
+
+test('a server that is still draining after an interrupted run is put back', async () => {
+  const { context, balancer, server, targetsOf } = await running()
+  for (const { arn } of balancer.targetGroups)
+    await deregisterTargets(context.aws.elb, arn, [server.instanceId])
+  expect(await targetsOf(server)).toEqual(['6443 draining', '9345 draining'])
+  await returnToBalancer(context)
+  expect(await targetsOf(server)).toEqual(HEALTHY)
+})

@@ -59,3 +59,9 @@ test('a run may still launch machines from an image that was replaced a moment a
     decideImage(old, { images: [old, image('new', { createdAt })], inUse: [], now: NOW }).decision
   expect([decide(NOW - HOUR / 2), decide(NOW - 2 * HOUR)]).toEqual(['keep', 'remove'])
 })
+
+test.each(['pending', 'failed'])('a newer image that is %s replaces none', (state) => {
+  const old = image('old')
+  const images = [old, image('new', { state, createdAt: NOW - 2 * HOUR })]
+  expect(decideImage(old, { images, inUse: [], now: NOW }).decision).toBe('keep')
+})

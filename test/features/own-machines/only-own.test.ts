@@ -84,3 +84,10 @@ test.each([
   await tearDown(id, true, true)
   expect(alive()).toBe(left)
 })
+
+test('keep-existing deletes nothing if the token, which says whether the cluster existed, can’t be listed', async () => {
+  const { tearDown, alive, failCall } = await setUp()
+  failCall('DescribeParameters', () => new AwsFault('AccessDeniedException', 'not authorized'))
+  await expect(tearDown('503-1', false, true)).rejects.toMatchObject({ code: 'listing-failed' })
+  expect(alive()).toBe(1)
+})

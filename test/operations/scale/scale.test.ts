@@ -6,9 +6,11 @@ import type { Context } from '../../../src/context/context.ts'
 import { runPhases } from '../../../src/context/phase.ts'
 import { describeScale, scaleCluster, scalePlanner } from '../../../src/operations/scale/scale.ts'
 import { clusterPhases } from '../../../src/phases/cluster.ts'
+import { joinServers } from '../../../src/phases/join-servers.ts'
 import { planScale } from '../../../src/phases/remove-nodes.ts'
 import { describeError } from '../../../src/runtime/errors.ts'
 import { assumePolicies, asUser } from '../../phases/role-session.ts'
+import { stopRke2 } from '../../simulator/nodes/machine.ts'
 import { failing } from '../../simulator/nodes/script.ts'
 import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
@@ -168,4 +170,20 @@ test('after its removals, scale uncordons what a killed run has drained', async 
   await scale({ agents: 1 })
   expect(ran().join('\n')).toMatch(/drain-node.*uncordon-nodes/s)
   expect(lines.join('\n')).toContain('uncordoned pr-42-agent-1')
+})
+
+test('a server that is down does not block its own removal', async () => {
+  const { scale, names, fleet, nextRun } = await setUp({ servers: 3, agents: 0 })
+  const { servers } = await (await nextRun()).nodes()
+  stopRke2(fleet.machines[servers[1].instanceId])
+  await scale({ servers: 1 })
+  expect(await names()).toEqual(['server-1'])
+})
+
+test('a server that has left etcd in a killed run does not join again', async () => {
+  const { scale, amend, members, nextRun } = await setUp({ servers: 3, agents: 0 })
+  amend('leave-etcd', failing('killed'))
+  await expect(scale({ servers: 1 })).rejects.toThrow('killed')
+  await runPhases([joinServers], await nextRun())
+  expect(members()).toHaveLength(2)
 })
