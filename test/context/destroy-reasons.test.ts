@@ -1,14 +1,21 @@
 import { expect, test } from '@jest/globals'
 import {
+  deleteImageArchives,
   deleteOrphan,
   deleteUnneededImage,
   deleteUnneededSave,
   permitBaking,
   permitDeletion,
+  permitExpiry,
   permitRestore,
   permitSnapshot,
+  reasonToRemove,
 } from '../../src/context/destroy.ts'
+import { names } from '../../src/decisions/state/names.ts'
+import { NOBODY, tagKeys } from '../../src/decisions/state/tags.ts'
+import { moveExpiry } from '../../src/features/expiry/platform/move-expiry.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
+import { tagParameter } from '../../src/platform/aws/parameters.ts'
 import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
 const now = Date.parse('2027-01-04T09:00:00Z')
@@ -22,6 +29,8 @@ test.each([
   ['a save before its time', () => deleteUnneededSave({}, save, around), /expires-at/],
   ['the snapshot of an image', () => deleteOrphan({}, { id: 'snap-1', createdAt: 0 }, around), /may belong/],
   ['the user’s snapshots of etcd', () => permitSnapshot('on-demand'), /may be the user/],
+  ['a snapshot whose name begins like ours', () => permitSnapshot('rke2-action-drill-2'), /may be the user/],
+  ['a snapshot whose name ends like ours', () => permitSnapshot('my-v1-before-upgrade'), /may be the user/],
   ['a restore that nobody asked for', () => permitRestore({ spec }), /nobody has asked/],
   ['to wipe one of the user’s machines', () => permitBaking({}, { instanceId: 'mi-1' }), /not launched/],
   [
@@ -41,4 +50,35 @@ test('only the run that began a cluster may delete it as its own creation', asyn
     permitDeletion({ ...asRun(id), cluster: 'pr-42', reason: { because: 'created' } })
   await permit('7-1')
   await expect(permit('8-1')).rejects.toThrow('pr-42 existed before this run')
+  await tagParameter(context.aws.ssm, names.token('pr-42'), { [tagKeys.startedBy]: NOBODY })
+  await expect(permit('7-1')).rejects.toMatchObject({ code: 'cluster-preexisting' })
+})
+
+test('a cluster that was created again after a sweep found it too old is kept', async () => {
+  const { context } = await recordedCluster({ servers: 1, agents: 0, balancer: 'none' })
+  await provisionNodes.run(context)
+  const reason = { because: 'too old', limit: { hours: 1, boundary: '' } }
+  await expect(permitDeletion({ ...context, cluster: 'pr-42', reason })).rejects.toMatchObject({
+    code: 'cluster-recreated',
+  })
+})
+
+test('a group of nodes is no reason to remove a server', () => {
+  expect(reasonToRemove({ changes: { chosen: { 'node-groups': [] } } }, { role: 'server' })).toBeUndefined()
+})
+
+test('a new expiry does not shut machines down before their hold ends', () => {
+  expect(permitExpiry({ from: 0, to: 1000 }).script(5000)).toEqual(moveExpiry(5000))
+})
+
+test.each([
+  'rke2-images/shop-2/0123456789ab-01234567.tar',
+  'my-rke2-images/shop/0123456789ab-01234567.tar',
+  'rke2-images/shop/0123456789ab-01234567.tar.bak',
+  'rke2-images/shop/mine.tar',
+])('%s is not deleted as an archive of shop', async (key) => {
+  // Without clients, an attempt to delete ends in a warning.
+  const warnings: string[] = []
+  const log = { warning: (text: string) => warnings.push(text) }
+  expect([await deleteImageArchives({ log }, 'shop', [{ bucket: 'acme', key }]), warnings]).toEqual([[], []])
 })

@@ -123,6 +123,9 @@ test('without a quorum nothing is launched, also for fewer servers or after an i
   const { run, refused } = played
   await played.lose('shop-server-1', 'shop-server-2')
   expect(await refused('scale shop --servers 1 --agents 2')).toMatch(/Nothing was launched.*recover shop/)
+  await refused('recover shop')
+  await played.ok('recover shop --confirm shop --dry-run')
+  expect(Object.values(played.account.fleet.machines).flatMap(({ disk }) => disk.copies)).toEqual([])
   await run('recover shop --confirm shop', { signal: 'SIGINT', at: /copy-data/ })
   expect(await refused('up shop')).toMatch(/Nothing was launched.*recover shop/)
 })

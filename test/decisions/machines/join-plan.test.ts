@@ -165,6 +165,11 @@ const firstServers: [string, FirstServerState[], object, ClusterNode[]?][] = [
   ['others boot with their data', [server(1), server(2, booting), server(3, booting)], { resume: [2, 3] }],
   ['another was stopped with its data', [server(1), server(2, { data: true })], { resume: [2] }],
   [
+    'the first runs without data, another has them',
+    [server(1, { unit: 'up' }), server(2, booting)],
+    { resume: [2] },
+  ],
+  [
     'others boot, and etcd on them counts enough machines',
     [server(4), server(2, { ...booting, members: three }), server(3, booting)],
     { resume: [2, 3] },

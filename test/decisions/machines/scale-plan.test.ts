@@ -112,3 +112,14 @@ test('no server leaves unless all others are healthy members of etcd', () => {
     'etcd has the member server-4 (10.0.0.4), which is not a machine of this cluster',
   ])
 })
+
+test('a leaving server that is down and still has its vote keeps the others from leaving', () => {
+  const [one, two, three] = servers
+  const members = [one, two, three].map(({ name, privateIp }) => ({ name, address: privateIp }))
+  const health = [one, two, { ...three, leaving: true }].map((node, at) => ({
+    node,
+    healthy: at < 2,
+    members,
+  }))
+  expect(removalFaults(health, two)).toHaveLength(1)
+})

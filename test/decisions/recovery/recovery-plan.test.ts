@@ -75,6 +75,19 @@ test.each([
     'keep s4, drop [], lose [s1]',
   ],
   [
+    'a member with a new address stays',
+    [
+      { ...copied, node: node(2, { privateIp: '10.0.9.2' }) },
+      server(4, 9, { ...healthy, members: members(2, 4) }),
+    ],
+    'keep s4, drop [], lose [s1]',
+  ],
+  [
+    'a member without a name stays',
+    [copied, server(4, 9, { ...healthy, members: [member(2, { name: '' }), member(4)] })],
+    'keep s4, drop [], lose [s1]',
+  ],
+  [
     'members stay',
     [copied, server(4, 9, { ...healthy, members: members(1, 2, 4) })],
     'keep s4, drop [], lose []',
@@ -97,6 +110,8 @@ test.each([
     /unknown.*s5 has data that can’t be read/,
   ],
   [[], off(5), /unknown.*Start s5/],
+  [[server(4, 9)], { untagged: [{ id: 'i-9', address: '10.0.0.1' }] }, /unknown.*i-9/],
+  [[...two, server(5, 0, { data: null, fault: 'damaged', removed: true })], {}, /can be restored/],
   [[empty(1)], {}, /no remaining server.*restore-from/],
 ])('no reset without proof, case %#', (inspected, more, refusal) =>
   expect(decide(inspected, more)).toMatch(refusal),

@@ -29,6 +29,8 @@ test.each<[string, Partial<EndedJob>, JobEnd]>([
   ['all went well, always, to be held on failure', { keepOnFailure: true, teardown: 'always' }, 'delete'],
   ['cancelled, to be held on failure', { keepOnFailure: true, ended: false, status: 'cancelled' }, 'delete'],
   ['failed on a cluster that had worked', { existedBefore: true, status: 'failure' }, 'leave'],
+  ['cancelled on a cluster that had worked', { existedBefore: true, status: 'cancelled' }, 'leave'],
+  ['the step timed out, to be held', { keepOnFailure: true, ended: false, status: 'failure' }, 'hold'],
   [
     'failed on one that had worked, always',
     { existedBefore: true, teardown: 'always', status: 'failure' },

@@ -43,3 +43,12 @@ test('a cluster without resources has no expiry to extend', async () => {
   await confirmExpiry(context)
   expect(lines).toEqual([])
 })
+
+test('a machine whose timer was not moved keeps its tag, so that the next run tries again', async () => {
+  const { context, nextRun, failCall } = await provisioned()
+  const expiry = async () => (await context.nodes()).servers[0].expiresAt
+  const [before, next] = [await expiry(), await nextRun({ ttl: 7200 })]
+  failCall('SendCommand', denied)
+  await expect(confirmExpiry(next)).rejects.toMatchObject({ code: 'expiry-not-moved' })
+  expect(await expiry()).toBe(before)
+})

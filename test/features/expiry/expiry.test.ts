@@ -1,5 +1,11 @@
 import { expect, test } from '@jest/globals'
-import { clustersIn, decideSweep, GRACE_MS } from '../../../src/features/expiry/decisions/expiry.ts'
+import {
+  clustersIn,
+  decideSweep,
+  GRACE_MS,
+  NEVER,
+  requestedExpiry,
+} from '../../../src/features/expiry/decisions/expiry.ts'
 
 const of = (cluster: string, tags: Record<string, string>, takesTags = true) => ({
   tags: {
@@ -34,6 +40,13 @@ test.each([
   ['past, held', [{ 'expires-at': past }, { 'hold-until': future }], 'keep'],
   ['past, held until then', [{ 'expires-at': past, 'hold-until': past }], 'remove'],
   ['past, hold unreadable', [{ 'expires-at': past, 'hold-until': 'ever' }], 'keep'],
+  ['past, a later hold unreadable', [{ 'expires-at': past }, { 'hold-until': 'ever' }], 'keep'],
+  ['past, hold empty', [{ 'expires-at': past, 'hold-until': '' }], 'keep'],
+  ['past, held twice', [{ 'expires-at': past, 'hold-until': past }, { 'hold-until': future }], 'keep'],
+  ['to come on the first resource', [{ 'expires-at': future }, { 'expires-at': past }], 'keep'],
+  ['this moment', [{ 'expires-at': iso(now) }], 'remove'],
+  ['nowhere, marked not quite long enough ago', [{ 'marked-at': iso(now - GRACE_MS + 1) }], 'keep'],
+  ['nowhere, marked again', [{ 'marked-at': iso(0) }, { 'marked-at': past }], 'keep'],
 ])('a cluster whose time is %s', (_, resources, decision) => {
   const [cluster] = clustersIn(resources.map((tags) => of('c', tags)))
   if (!cluster) throw new Error('no cluster')
@@ -46,3 +59,8 @@ test('a resource that can’t be tagged later neither counts as marked nor as un
   expect(marked && decideSweep(marked, now).decision).toBe('remove')
   expect(alone && decideSweep(alone, now).decision).toBe('mark')
 })
+
+test.each([
+  ['a ttl does not end the protection', NEVER, { ttl: 60 }],
+  ['protect: false does not shorten the life of an unprotected cluster', now + 9e6, { protect: false }],
+])('%s', (_, current, given) => expect(requestedExpiry({ current, now, ttl: 60 }, given)).toBeUndefined())

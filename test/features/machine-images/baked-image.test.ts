@@ -3,6 +3,7 @@ import {
   type BakedImage,
   currentImage,
   decideImage,
+  orphans,
   usableImage,
 } from '../../../src/features/machine-images/decisions/baked-image.ts'
 
@@ -64,4 +65,21 @@ test.each(['pending', 'failed'])('a newer image that is %s replaces none', (stat
   const old = image('old')
   const images = [old, image('new', { state, createdAt: NOW - 2 * HOUR })]
   expect(decideImage(old, { images, inUse: [], now: NOW }).decision).toBe('keep')
+})
+
+test.each<[string, Partial<BakedImage>, Partial<BakedImage>, string]>([
+  ['has expired while it is being created', { state: 'pending', expiresAt: 0 }, {}, 'keep'],
+  ['has failed', { state: 'failed' }, { createdAt: 0 }, 'remove'],
+  ['expires this moment', { expiresAt: NOW }, { createdAt: 0 }, 'remove'],
+  ['has no expiry', { expiresAt: Number.NaN }, { createdAt: 0 }, 'keep'],
+  ['was replaced just an hour ago', {}, { createdAt: NOW - HOUR }, 'keep'],
+  ['is followed by another version', {}, { rke2Version: 'v1.35.5+rke2r1' }, 'keep'],
+])('a sweep finds an image that %s', (_, own, other, decision) => {
+  const images = [image('a', own), image('b', { createdAt: NOW - 2 * HOUR, ...other })]
+  expect(decideImage(images[0], { images, inUse: [], now: NOW }).decision).toBe(decision)
+})
+
+test('a snapshot has lost its image only after an hour, since EC2 shows new images late', () => {
+  const snapshots = [0, 1].map((more) => ({ id: `snap-${more}`, createdAt: NOW - HOUR - more }))
+  expect(orphans(snapshots, [], NOW)).toEqual([snapshots[1]])
 })

@@ -69,3 +69,14 @@ test('a role with the policy of an older version still sweeps clusters', async (
   expect((await sweepOf(context)).failures).toEqual([])
   expect(lines.join('\n')).toContain('skipped images from bake-image')
 })
+
+test.each(['DescribeInstances', 'DescribeImages'])(
+  'no image or snapshot is deleted when %s fails',
+  async (call) => {
+    const { world, context, failCall } = await recordedCluster()
+    addImage(world, { age: 48, left: -1 })
+    failCall(call, () => new AwsFault('UnauthorizedOperation', 'not authorized'))
+    const { images } = await sweepOf(context)
+    expect([images, world.images.size, world.snapshots.size]).toEqual([[], 1, 1])
+  },
+)

@@ -8,6 +8,7 @@ import { clusterPhases } from '../../../src/phases/cluster.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { planScale } from '../../../src/phases/remove-nodes.ts'
 import { SMALLER, tearDown } from '../../phases/removal.ts'
+import { failing } from '../../simulator/nodes/script.ts'
 import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const SIZE = { servers: 3, agents: 2 }
@@ -224,6 +225,17 @@ test('a machine that is offline is named, the others are restored, and a later t
   await tearDown(context)
   expect([world.registrations.size, world.roles.size, world.parameters.size]).toEqual([0, 0, 0])
   expect(lines.join('\n')).toContain('nothing is left')
+})
+
+test.each([
+  ['leaves something', () => ({ left: ['/var/lib/rancher'] })],
+  ['fails', failing('killed')],
+])('a machine whose restore %s stays registered, and keeps its role', async (_, restore) => {
+  const { context, amend, world } = await joinedSite({ servers: 1, agents: 0 })
+  const roles = world.roles.size
+  amend('restore-machine', restore)
+  await expect(tearDown(context)).rejects.toThrow('hv-1')
+  expect([world.registrations.size, world.roles.size]).toEqual([1, roles])
 })
 
 test('an agent with the name of a server does not get its registration deleted', async () => {

@@ -187,3 +187,11 @@ test('a server that has left etcd in a killed run does not join again', async ()
   await runPhases([joinServers], await nextRun())
   expect(members()).toHaveLength(2)
 })
+
+test('no more servers leave once another one has failed during the run', async () => {
+  const { scale, names, amend, fleet, nextRun } = await setUp({ servers: 3, agents: 2 })
+  const { servers } = await (await nextRun()).nodes()
+  amend('delete-nodes', () => void stopRke2(fleet.machines[servers[1].instanceId]))
+  await expect(scale({ servers: 1, agents: 1 })).rejects.toMatchObject({ code: 'removal-unsafe' })
+  expect(await names()).toEqual(['server-1', 'server-2', 'server-3', 'agent-1'])
+})

@@ -1,4 +1,5 @@
 import { CreateTagsCommand, DeleteTagsCommand } from '@aws-sdk/client-ec2'
+import { CreateInstanceProfileCommand } from '@aws-sdk/client-iam'
 import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../../local-cloud/src/wire/service.ts'
 import type { Context } from '../../../src/context/context.ts'
@@ -255,4 +256,18 @@ test('a sweep of a region without clusters says so', async () => {
   const { context, lines } = await recordedCluster()
   await sweepOf(context)
   expect(lines.join('\n')).toContain('no clusters were found in eu-west-1')
+})
+
+test('an expired instance profile without a cluster is deleted, but not in a dry run', async () => {
+  const { context } = await recordedCluster()
+  const Tags = Object.entries({ cluster: 'gone', 'expires-at': '2020-01-01T00:00:00Z' }).map(
+    ([key, Value]) => ({ Key: `rke2-action:${key}`, Value }),
+  )
+  await context.aws.iam.send(
+    new CreateInstanceProfileCommand({ InstanceProfileName: 'stray', Path: '/rke2-action/', Tags }),
+  )
+  const found = []
+  for (const dryRun of [true, false, true])
+    found.push((await sweepOf(context, { later: HOUR, dryRun })).roles.length)
+  expect(found).toEqual([1, 1, 0])
 })

@@ -4,6 +4,7 @@ import { inviteMachines } from '../../../src/features/own-machines/phases/invite
 import { bootstrapFirstServer } from '../../../src/phases/bootstrap-first-server.ts'
 import { clusterPhases } from '../../../src/phases/cluster.ts'
 import { joinServers } from '../../../src/phases/join-servers.ts'
+import { deleteOrphanedNodes, findLostMembers } from '../../../src/phases/nodes/lost-machines.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { allScripts } from '../../simulator/nodes/all-scripts.ts'
 import { recordedCluster } from '../../simulator/recorded-cluster.ts'
@@ -65,4 +66,28 @@ test('after a cluster reset, the Nodes of former servers go before new machines 
   expect(sent.flatMap(({ name, settings }) => (name === 'delete-nodes' ? settings['NAMES'] : []))).toEqual([
     'pr-42-server-2 pr-42-server-3',
   ])
+})
+
+test.each([
+  ['at its address', { name: 'hv-2', privateIp: '10.0.0.1' }],
+  ['with its name', { name: 'hv-1', privateIp: '10.0.0.2' }],
+])('a member stays if the machine %s is off, so that its disk is unknown', async (_, server) => {
+  const members = [{ name: 'hv-1-0123abcd', address: '10.0.0.1' }]
+  const context = { log: { warning: () => undefined } }
+  expect(await findLostMembers(context, members, { servers: [server], states: [] })).toEqual([])
+})
+
+test('a Node is only deleted if it has one of our names, and an address that no machine has', async () => {
+  const { context, fleet } = await recordedCluster({ servers: 1, agents: 0, balancer: 'none' })
+  await runPhases([provisionNodes, bootstrapFirstServer], context)
+  const [seed] = (await context.nodes()).servers
+  const { nodes } = Object.values(fleet.datastores)[0]
+  const staying = {
+    'pr-42-agent-1': { address: seed.privateIp },
+    'pr-42-agent-2': { address: '' },
+    'pr-42-gpu-agent-1': { address: '172.31.9.8' },
+  }
+  Object.assign(nodes, staying, { 'pr-42-agent-3': { address: '172.31.9.9' } })
+  await deleteOrphanedNodes(context, seed)
+  expect(Object.keys(nodes)).toEqual([seed.name, ...Object.keys(staying)])
 })
