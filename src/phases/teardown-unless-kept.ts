@@ -9,7 +9,7 @@ import { planRestore } from '../features/own-machines/phases/restore-machines.ts
 import { isByHand } from '../platform/github/run-identity.ts'
 import { firstLineOf, throwAll } from '../runtime/errors.ts'
 import { parameters } from './leftovers/access.ts'
-import { otherRuns, workedBefore } from './leftovers/cluster-owner.ts'
+import { isOwnedBy, otherRuns, workedBefore } from './leftovers/cluster-owner.ts'
 import {
   type FailedSearch,
   type Found,
@@ -84,7 +84,7 @@ async function holdReason(
   return `${cluster} stays: hold-on-failure of this run keeps it until ${timeTag(until)}.${costs} A teardown in another run deletes it immediately, and a sweep deletes it after that time.`
 }
 
-/** @throws UserError when a failed search could hide resources of this run */
+/** @throws UserError when a failed search could hide who owns the cluster */
 function ownerReason(
   { cluster, run, onlyOwn, keepExisting, protect }: RunTeardown,
   found: readonly Found[],
@@ -95,9 +95,11 @@ function ownerReason(
   if ((onlyOwn || keepExisting) && latestIn(found) === NEVER && protect !== false)
     return `${cluster} stays: it is protected`
   if (keepExisting && workedBefore(found, cluster, run)) return `${cluster} stays: it existed before this run`
-  const others = onlyOwn ? otherRuns(found, run) : []
-  if (!others.length) return undefined
+  if (!onlyOwn || isOwnedBy(found, run)) return undefined
+  // An owner that could not be read may be another run.
   throwAll(failedSearches.map(({ failure }) => failure))
+  const others = otherRuns(found, run)
+  if (!others.length) return undefined
   const until = latestIn(found)
   const sweep = Number.isNaN(until) ? '' : `, and a sweep deletes it after ${timeTag(until)}`
   return `${cluster} stays: it was created by ${others.join(' and ')}, not by this run. A teardown without only-own deletes it immediately${sweep}.`

@@ -30,13 +30,17 @@ export function workedBefore(found: readonly Found[], cluster: string, run: RunI
   return token !== undefined && token.tags[tagKeys.startedBy] !== run.id
 }
 
-/** URLs of the runs that created the resources; empty when this run created some of them, or no tag names a run. */
-export function otherRuns(found: readonly Found[], run: RunIdentity): string[] {
-  const owners = found
+const ownersOf = (found: readonly Found[]) =>
+  found
     .flatMap(({ resources }) => resources)
     .flatMap(({ tags: { [tagKeys.run]: id, [tagKeys.repository]: repository = '' } }) =>
       id ? [{ run: id, repository }] : [],
     )
-  if (owners.some((owner) => isSameRun(owner, { run: run.id, repository: run.repository }))) return []
-  return [...new Set(owners.map(runUrl))]
-}
+
+/** Whether this run has created or taken over any of the resources. */
+export const isOwnedBy = (found: readonly Found[], run: RunIdentity): boolean =>
+  ownersOf(found).some((owner) => isSameRun(owner, { run: run.id, repository: run.repository }))
+
+/** URLs of the runs that created the resources; empty when this run created some of them, or no tag names a run. */
+export const otherRuns = (found: readonly Found[], run: RunIdentity): string[] =>
+  isOwnedBy(found, run) ? [] : [...new Set(ownersOf(found).map(runUrl))]

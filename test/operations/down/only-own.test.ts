@@ -1,11 +1,15 @@
-import { expect, test } from '@jest/globals'
+import { afterEach, expect, jest, test } from '@jest/globals'
 import { AwsFault } from '../../../local-cloud/src/wire/service.ts'
 import { names } from '../../../src/decisions/state/names.ts'
+import { parameters } from '../../../src/phases/leftovers/access.ts'
+import { allKinds } from '../../../src/phases/leftovers/all-kinds.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { teardownUnlessKept } from '../../../src/phases/teardown-unless-kept.ts'
 import { ensureSecret } from '../../../src/platform/aws/parameters.ts'
 import { removalOf } from '../../phases/removal.ts'
 import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+
+afterEach(() => jest.restoreAllMocks())
 
 const runOf = (id: string) => ({ id, repository: 'acme/shop' })
 
@@ -65,6 +69,20 @@ test('when a search for owners fails, another run’s cluster is kept and the st
   failCall('DescribeParameters', () => new AwsFault('AccessDeniedException', 'not authorized'))
   await expect(tearDown('503-1')).rejects.toThrow('could not list the parameters of pr-42')
   expect(alive()).toBe(1)
+})
+
+test('when every search for owners fails and AWS then recovers, another run’s cluster is kept', async () => {
+  const { tearDown, alive } = await setUp()
+  for (const kind of allKinds) jest.spyOn(kind, 'find').mockRejectedValueOnce(new Error('AWS is down'))
+  await expect(tearDown('503-1')).rejects.toThrow()
+  expect(alive()).toBe(1)
+})
+
+test('a failed search does not keep a cluster that is known to be this run’s', async () => {
+  const { tearDown, alive } = await setUp()
+  jest.spyOn(parameters, 'find').mockRejectedValueOnce(new Error('AWS is down'))
+  await tearDown('501-1')
+  expect(alive()).toBe(0)
 })
 
 test.each([
