@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { expect, test } from '@jest/globals'
+import { tagKeys } from '../../src/decisions/state/tags.ts'
 import { dockerFiles, imageOf, writeArchive } from '../features/container-images/make-archive.ts'
 import { addBucket, BUCKET } from '../phases/add-bucket.ts'
 import { ONE, running, start } from './running.ts'
@@ -36,6 +37,14 @@ test('a bucket of that name without the tag stays, and so do objects that somebo
   objects.set('backups/a.db', { body: Buffer.from('x'), etag: '""', modified: new Date(0) })
   expect(await run('down shop')).toMatchObject({ exitCode: 1, text: expect.stringMatching(/did not upload/) })
   expect([...objects.keys()]).toEqual(['backups/a.db'])
+})
+
+test('a bucket of that name with the tag of another cluster stays, and so does the bucket of that cluster', async () => {
+  const { ok, world } = await start()
+  addBucket(world, 'shop', { [tagKeys.cluster]: 'other' })
+  addBucket(world, 'other')
+  await ok('down shop')
+  expect([...world.buckets.keys()]).toEqual(['acme', BUCKET, BUCKET.replace('shop', 'other')])
 })
 
 test('a role without rights for S3 deletes clusters quietly, and warns only if there is a bucket', async () => {

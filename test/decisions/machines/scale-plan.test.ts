@@ -123,3 +123,14 @@ test('a leaving server that is down and still has its vote keeps the others from
   }))
   expect(removalFaults(health, two)).toHaveLength(1)
 })
+
+test('a learner that has no name yet keeps the others from leaving', () => {
+  const three = servers.slice(0, 3)
+  const members = three.map(({ name, privateIp }, at) => ({
+    name: at < 2 ? name : '',
+    address: privateIp,
+    learner: at === 2,
+  }))
+  const health = three.map((node, at) => ({ node, healthy: at < 2, members }))
+  expect(removalFaults(health, three[2])).toHaveLength(1)
+})

@@ -63,6 +63,11 @@ test('one named node’s output keeps its last line, its carriage returns and it
   expect(await played.run('exec shop --on server-1 -- cat x')).toMatchObject({ exitCode: 0, text: stdout })
 })
 
+test('the output of a role has the node’s name, even if there is only one such node', async () => {
+  answer(() => ({ stdout: 'a\n' }))
+  expect((await played.run('exec shop --on servers -- cat x')).text).toBe('shop-server-1: a\n')
+})
+
 test('JSON has the bytes of output that is not UTF-8', async () => {
   answer(() => ({ stdoutBase64: 'Yf8=' }))
   const { text } = await played.run('exec shop --on server-1 --json -- cat x')

@@ -1,5 +1,10 @@
 import { CreateTagsCommand, DeleteTagsCommand } from '@aws-sdk/client-ec2'
-import { CreateInstanceProfileCommand } from '@aws-sdk/client-iam'
+import {
+  AddRoleToInstanceProfileCommand,
+  CreateInstanceProfileCommand,
+  CreateRoleCommand,
+  GetInstanceProfileCommand,
+} from '@aws-sdk/client-iam'
 import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../../local-cloud/src/wire/service.ts'
 import type { Context } from '../../../src/context/context.ts'
@@ -270,4 +275,23 @@ test('an expired instance profile without a cluster is deleted, but not in a dry
   for (const dryRun of [true, false, true])
     found.push((await sweepOf(context, { later: HOUR, dryRun })).roles.length)
   expect(found).toEqual([1, 1, 0])
+})
+
+test('a dry run leaves the role in an expired instance profile', async () => {
+  const { context } = await recordedCluster()
+  const { iam } = context.aws
+  const [InstanceProfileName, RoleName, Path] = ['stray', 'mine', '/rke2-action/']
+  const Tags = Object.entries({ cluster: 'gone', 'expires-at': '2020-01-01T00:00:00Z' }).map(
+    ([key, Value]) => ({ Key: `rke2-action:${key}`, Value }),
+  )
+  const AssumeRolePolicyDocument = JSON.stringify({
+    Version: '2012-10-17',
+    Statement: [{ Effect: 'Allow', Principal: { Service: 'ec2.amazonaws.com' }, Action: 'sts:AssumeRole' }],
+  })
+  await iam.send(new CreateRoleCommand({ RoleName, Path, AssumeRolePolicyDocument }))
+  await iam.send(new CreateInstanceProfileCommand({ InstanceProfileName, Path, Tags }))
+  await iam.send(new AddRoleToInstanceProfileCommand({ InstanceProfileName, RoleName }))
+  expect((await sweepOf(context, { later: HOUR, dryRun: true })).roles).toHaveLength(1)
+  const { InstanceProfile } = await iam.send(new GetInstanceProfileCommand({ InstanceProfileName }))
+  expect(InstanceProfile?.Roles).toMatchObject([{ RoleName }])
 })

@@ -88,6 +88,13 @@ test.each([
   })
 })
 
+test('the fullest disk decides', () => {
+  expect(evaluateDisk([server()], [agent(50), agent(9.9), agent(70)])).toMatchObject({
+    status: 'warn',
+    code: 'disk-low',
+  })
+})
+
 test('a node that does not answer', () => {
   const off = { node: aNode('agent', 2), reason: 'the machine is stopped' }
   expect(evaluateDisk([server()], [agent(50), off])).toMatchObject({
