@@ -12,7 +12,7 @@ our values for Cilium with each release's own chart.
              the URL of a release: https://github.com/rancher/rke2/releases/download/v1.37.2%2Brke2r1
              a directory with the files of a release, for machines without internet access
   --json     prints the differences as JSON
-  --update   adds the release to the generated data in src/cluster
+  --update   adds the release to the generated data in src/decisions
 
 Exit status: 0 nothing new, 1 differences, 2 a release could not be read.`
 
