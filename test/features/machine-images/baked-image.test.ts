@@ -73,6 +73,8 @@ test.each<[string, Partial<BakedImage>, Partial<BakedImage>, string]>([
   ['expires this moment', { expiresAt: NOW }, { createdAt: 0 }, 'remove'],
   ['has no expiry', { expiresAt: Number.NaN }, { createdAt: 0 }, 'keep'],
   ['was replaced just an hour ago', {}, { createdAt: NOW - HOUR }, 'keep'],
+  ['is followed by one that has expired', {}, { expiresAt: NOW }, 'keep'],
+  ['is about to expire, unlike an older one', { expiresAt: NOW + 1 }, { createdAt: 0 }, 'keep'],
   ['is followed by another version', {}, { rke2Version: 'v1.35.5+rke2r1' }, 'keep'],
 ])('a sweep finds an image that %s', (_, own, other, decision) => {
   const images = [image('a', own), image('b', { createdAt: NOW - 2 * HOUR, ...other })]

@@ -127,8 +127,8 @@ export function decideImage(image: BakedImage, { images, inUse, now }: Surroundi
   if (state !== 'available') return { decision: 'remove', why: `its state is ${state}` }
   if (machines) return { decision: 'keep', why: `machines using it: ${machines}` }
   if (expiresAt <= now) return { decision: 'remove', why: `expires-at ${timeTag(expiresAt)}` }
-  const newest = newestFirst(images).find((one) => isSameRecipe(one, image) && one.state === state)
-  if (newest && newest.id !== id && now - newest.createdAt > LAUNCH_MS)
+  const newest = usableImage(images, image, now)
+  if (newest && newest.id !== id && newest.createdAt >= image.createdAt && now - newest.createdAt > LAUNCH_MS)
     return { decision: 'remove', why: `${newest.id} is newer` }
   const why = Number.isNaN(expiresAt) ? 'it has no expires-at tag' : `expires-at ${timeTag(expiresAt)}`
   return { decision: 'keep', why }
