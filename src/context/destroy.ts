@@ -30,6 +30,7 @@ import { parameterTags } from '../platform/aws/parameters.ts'
 import { retryOutage } from '../platform/aws/retry.ts'
 import { deleteObject } from '../platform/aws/s3.ts'
 import { findSecurityGroups } from '../platform/aws/security-groups.ts'
+import { isByHand } from '../platform/github/run-identity.ts'
 import { sourceOf } from '../platform/machines/find-machines.ts'
 import { leaveEtcd } from '../platform/nodes/drain-scripts.ts'
 import { dropData, resetMembers } from '../platform/nodes/recovery-scripts.ts'
@@ -37,6 +38,7 @@ import { removeMember } from '../platform/nodes/scripts.ts'
 import { firstLineOf, UserError } from '../runtime/errors.ts'
 import { step } from '../runtime/next-step.ts'
 import type { Context } from './context.ts'
+import { fetchFirstTags } from './ownership.ts'
 
 // The one door for destruction: bin/lint-imports.mjs lets no other file import these calls. Each checks its reason.
 
@@ -50,7 +52,7 @@ export type Reason =
   /** A pull request's cluster is past the age limit of its stack. This overrules the protection, which a pull request can set itself. */
   | { readonly because: 'too old'; readonly limit: AgeLimit }
 
-/** The cluster stays, as it is protected, or has not expired after all. */
+/** The cluster stays, as it is protected, belongs to another run, or has not expired after all. */
 export class ClusterKeptError extends UserError {}
 
 type Reach = Pick<Context, 'aws' | 'clock' | 'log' | 'signal'>
@@ -97,7 +99,7 @@ export async function permitDeletion(
       code: 'expiry-extended',
     })
   if (reason.because === 'created' && !(await isCreatedByRun(context, cluster)))
-    throw new ClusterKeptError(`${cluster} existed before this run`, { code: 'cluster-preexisting' })
+    throw new ClusterKeptError('another run has created it or taken it over', { code: 'cluster-preexisting' })
   return permitOf(context, reason)
 }
 
@@ -109,7 +111,10 @@ async function isCreatedByRun(
   if (!run) return false
   const tags = await parameterTags(aws.ssm, names.token(cluster)).catch((): Tags => ({}))
   const { [tagKeys.startedBy]: startedBy = run.id } = tags
-  return startedBy !== NOBODY && isSameRun({ ...run, run: startedBy }, { ...run, run: run.id })
+  if (startedBy !== NOBODY) return isSameRun({ ...run, run: startedBy }, { ...run, run: run.id })
+  // The cluster was continued while it worked, perhaps only by a later step of this run. All runs by hand have the same id.
+  if (isByHand(run) || tags[tagKeys.run] !== run.id) return false
+  return (await fetchFirstTags(aws, cluster))[tagKeys.run] === run.id
 }
 
 /** Every resource has the expiry, so one service that answers is enough, and one that fails keeps no machine running. */

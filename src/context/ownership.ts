@@ -15,9 +15,7 @@ import type { Context } from './context.ts'
  */
 export async function ownership(context: Context): Promise<Ownership> {
   const { spec, aws, changes, clock, run } = context
-  const [group] = await findSecurityGroups(aws.ec2, { cluster: spec.clusterName })
-  // A cluster on the user's own machines has no security groups: its role is created first.
-  const tags = group?.tags ?? (await roleTags(context))
+  const tags = await fetchFirstTags(aws, spec.clusterName)
   const { [tagKeys.run]: id = run.id, [tagKeys.repository]: repository = run.repository } = tags
   const expiresAt = timeOfTag(tags[tagKeys.expiresAt])
   // The user's tags are inherited, so that later steps need no `tags` input.
@@ -43,8 +41,10 @@ export async function readExpiry(context: Context, nodes: ClusterNodes) {
   return { latest, isUniform: all.every((time) => time === latest) }
 }
 
-async function roleTags({ aws, spec }: Context): Promise<Tags> {
-  const { clusterName: cluster } = spec
+/** The tags of the resource that is created first: a security group, or on the user's own machines the role. Empty without one. */
+export async function fetchFirstTags(aws: Context['aws'], cluster: string): Promise<Tags> {
+  const [group] = await findSecurityGroups(aws.ec2, { cluster })
+  if (group) return group.tags
   // A plan works without this permission.
   const found = await ignoreErrors(
     ['AccessDenied'],

@@ -11,11 +11,9 @@ import {
   permitSnapshot,
   reasonToRemove,
 } from '../../src/context/destroy.ts'
-import { names } from '../../src/decisions/state/names.ts'
-import { NOBODY, tagKeys } from '../../src/decisions/state/tags.ts'
 import { moveExpiry } from '../../src/features/expiry/platform/move-expiry.ts'
+import { takeOver } from '../../src/phases/leftovers/cluster-owner.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
-import { tagParameter } from '../../src/platform/aws/parameters.ts'
 import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
 const now = Date.parse('2027-01-04T09:00:00Z')
@@ -42,17 +40,27 @@ test.each([
   expect(destroy).toThrow(why)
 })
 
-test('only the run that began a cluster may delete it as its own creation', async () => {
-  const { context } = await recordedCluster({ servers: 1, agents: 0, balancer: 'none' })
-  const asRun = (id: string) => ({ ...context, run: { id, repository: 'acme/shop' } })
-  await provisionNodes.run(asRun('7-1'))
-  const permit = (id: string) =>
-    permitDeletion({ ...asRun(id), cluster: 'pr-42', reason: { because: 'created' } })
-  await permit('7-1')
-  await expect(permit('8-1')).rejects.toThrow('pr-42 existed before this run')
-  await tagParameter(context.aws.ssm, names.token('pr-42'), { [tagKeys.startedBy]: NOBODY })
-  await expect(permit('7-1')).rejects.toMatchObject({ code: 'cluster-preexisting' })
-})
+test.each([
+  ['7-1', [], '7-1', true],
+  ['7-1', [], '8-1', false],
+  ['7-1', ['7-1'], '7-1', true],
+  ['7-1', ['8-1'], '7-1', false],
+  ['7-1', ['8-1'], '8-1', false],
+  ['7-1', ['7-2'], '7-2', false],
+  ['me@laptop', ['me@laptop'], 'me@laptop', false],
+])(
+  'begun by %s and continued by %j, a cluster is the creation of %s: %s',
+  async (first, later, id, isOwn) => {
+    const { context } = await recordedCluster({ servers: 1, agents: 0, balancer: 'none' })
+    const repository = id.includes('@') ? 'none' : 'acme/shop'
+    const asRun = (id: string) => ({ ...context, run: { id, repository } })
+    await provisionNodes.run(asRun(first))
+    for (const one of later)
+      await takeOver({ ...asRun(one), changes: { progress: 'started' } }, { run: first })
+    const permit = permitDeletion({ ...asRun(id), cluster: 'pr-42', reason: { because: 'created' } })
+    expect(await permit.then(Boolean, ({ code }) => code)).toBe(isOwn || 'cluster-preexisting')
+  },
+)
 
 test('a cluster that was created again after a sweep found it too old is kept', async () => {
   const { context } = await recordedCluster({ servers: 1, agents: 0, balancer: 'none' })

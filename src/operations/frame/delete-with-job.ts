@@ -1,5 +1,5 @@
 import type { ClusterRef, Context } from '../../context/context.ts'
-import { permitExpiry } from '../../context/destroy.ts'
+import { ClusterKeptError, permitExpiry } from '../../context/destroy.ts'
 import { ClusterBusyError, type LeaseContext } from '../../context/lease/acquire-lease.ts'
 import { withLease } from '../../context/lease/with-lease.ts'
 import type { ClusterSpec } from '../../decisions/settings/spec.ts'
@@ -72,7 +72,8 @@ export async function deleteWithJob(
         complete: true,
       })
   } catch (error) {
-    if (error instanceof ClusterBusyError) return log.notice(`${cluster} stays: ${error.message}`)
+    if (error instanceof ClusterBusyError || error instanceof ClusterKeptError)
+      return log.notice(`${cluster} stays: ${error.message}`)
     const { description, costs } = await describeLeftovers(context)
     await kit.summary(`## ⚠️ \`${cluster}\` is not fully deleted\n\n${description}`)
     const full = `${description}\n${describeError(error)}`

@@ -203,7 +203,7 @@ async function allowSettings(context: Context): Promise<void> {
     for (const { role, name } of roles)
       await allowNodes(context, 'Settings', (partition) => settingStatements(spec, partition, role), name)
   } catch (error) {
-    // A role that was made from the deploy.json of an earlier release may not read the policy.
+    // Only backup.json lets a role read the policy. `up` replaces the policy without reading it.
     if (awsCode(error) !== 'AccessDenied') throw error
     log.warning(
       `could not grant the nodes’ role the permissions for the new settings: ${firstLineOf(error)}. Run ${step('cluster')} after the upgrade`,

@@ -9,15 +9,14 @@ import type { World } from '../../../local-cloud/src/world/world.ts'
 import type { Context } from '../../../src/context/context.ts'
 import { acquireLease } from '../../../src/context/lease/acquire-lease.ts'
 import { releaseLeases } from '../../../src/context/lease/with-lease.ts'
-import { names } from '../../../src/decisions/state/names.ts'
-import { NOBODY, tagKeys } from '../../../src/decisions/state/tags.ts'
+import { ownership } from '../../../src/context/ownership.ts'
 import { holdOnFailure } from '../../../src/features/expiry/phases/hold.ts'
 import { endJob, leaseContext } from '../../../src/operations/frame/end-job.ts'
 import { operate } from '../../../src/operations/frame/operate.ts'
 import { cluster } from '../../../src/operations/up/definition.ts'
 import { up } from '../../../src/operations/up/up.ts'
+import { takeOver } from '../../../src/phases/leftovers/cluster-owner.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
-import { tagParameter } from '../../../src/platform/aws/parameters.ts'
 import { JobFailure } from '../../../src/runtime/errors.ts'
 import { readInputs } from '../../../src/runtime/inputs.ts'
 import { processMark } from '../../../src/runtime/process-mark.ts'
@@ -169,22 +168,36 @@ test('a cluster that another run has taken over stays, and the job does not fail
   expect(lines.join('\n')).toMatch(/^notice .*pr-42 stays: /m)
 })
 
+/** A later step or run continues the cluster, which works by then. */
+const continuedBy =
+  (id: string) =>
+  async ({ context }) => {
+    const later = { ...context, run: { id, repository: 'acme/shop' }, changes: { progress: 'started' } }
+    await takeOver(later, await ownership(later))
+  }
+
 test.each([
-  ['on-failure', 2],
-  ['always', 0],
-])(
-  'if the token no longer says that this run began the cluster, teardown: %s leaves %d machines',
-  async (teardown, machines) => {
-    const { standing } = await job({
-      settings: { teardown },
-      status: 'failure',
-      async meanwhile({ context }) {
-        await tagParameter(context.aws.ssm, names.token('pr-42'), { [tagKeys.startedBy]: NOBODY })
-      },
-    })
-    expect(standing.machines).toBe(machines)
-  },
-)
+  ['a second step of the job', 'on-failure', '42-1'],
+  ['another run', 'always', '43-1'],
+])('a cluster that %s has continued is deleted with teardown: %s', async (_, teardown, id) => {
+  const { end, standing } = await job({
+    settings: { teardown },
+    status: 'failure',
+    meanwhile: continuedBy(id),
+  })
+  expect([end, standing]).toEqual([undefined, NOTHING])
+})
+
+test('a cluster that another run has continued stays with teardown: on-failure, and nobody is advised to delete it', async () => {
+  const { end, standing, lines, summaries } = await job({
+    settings: { teardown: 'on-failure' },
+    status: 'failure',
+    meanwhile: continuedBy('43-1'),
+  })
+  expect([end, standing.machines]).toEqual([undefined, 2])
+  expect(lines.at(-1)).toMatch(/^notice .*pr-42 stays: /)
+  expect(summaries.join()).not.toContain('deleted')
+})
 
 test('an error of STS that is not about credentials is not blamed on them', async () => {
   const { end, lines } = await job({
