@@ -62,12 +62,6 @@ export interface ActionDefinition<Inputs extends z.ZodObject = z.ZodObject, Outp
   post?(kit: Kit<string>, step: EndedStep): Promise<void>
 }
 
-export function defineAction<Inputs extends z.ZodObject, Output extends string>(
-  definition: ActionDefinition<Inputs, Output>,
-): ActionDefinition<Inputs, Output> {
-  return definition
-}
-
 /** Types of an action's inputs and kit, for the function that runs it. */
 export type InputsOf<Action> =
   Action extends ActionDefinition<infer Inputs, never> ? Parsed<z.output<Inputs>> : never

@@ -130,11 +130,12 @@ export const hasDrills = ({ drills, profile }: Partial<Pick<VerifyOptions, 'dril
   Boolean(drills?.length) || profile === 'full'
 
 /** What stops machines or pods on purpose. */
-const disturbances = ({ drills = [], profile, conformance }: Partial<VerifyInputs>): string[] => [
-  ...(drills.length ? [`drills: ${drills.join(', ')}`] : []),
-  ...(profile === 'full' ? ['profile: full'] : []),
-  ...(conformance === 'certified' ? ['conformance: certified'] : []),
-]
+const disturbances = ({ drills = [], profile, conformance }: Partial<VerifyInputs>): string[] =>
+  compact([
+    drills.length && `drills: ${drills.join(', ')}`,
+    profile === 'full' && 'profile: full',
+    conformance === 'certified' && 'conformance: certified',
+  ])
 
 /** Checks that have an input for how much of them runs. */
 const SUITES = ['conformance', 'connectivity-test'] as const

@@ -1,5 +1,6 @@
 import { snapshotBucket, snapshotStatements } from '../../features/backups/decisions/snapshot-policy.ts'
 import { balancerStatements } from '../../features/load-balancer/decisions/balancer-policy.ts'
+import { compact } from '../../runtime/compact.ts'
 import { hasCredentialProvider } from '../settings/credential-provider.ts'
 import type { ClusterSpec } from '../settings/spec.ts'
 import { names } from '../state/names.ts'
@@ -77,11 +78,11 @@ export type NodeNeeds = Partial<
 /** What the machines of a role may use, for the log and the plan. */
 export function nodeRights(needs: NodeNeeds, role: Role = 'server'): string {
   const { bucket } = snapshotBucket(needs) ?? {}
-  const own = [
+  const own = compact([
     'parameters',
-    ...(needs.storage === 'ebs' ? ['volumes'] : []),
-    ...(needs.cloudProvider === 'aws' ? ['load balancers'] : []),
-  ]
+    needs.storage === 'ebs' && 'volumes',
+    needs.cloudProvider === 'aws' && 'load balancers',
+  ])
   const rights = [
     role === 'server'
       ? `the SSM agent and this cluster’s ${own.join(' and ')}`

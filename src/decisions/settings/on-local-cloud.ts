@@ -1,9 +1,9 @@
+import { compact } from '../../runtime/compact.ts'
 import { readRegistries } from '../rke2/registries.ts'
 import { contains } from '../values/cidr.ts'
 import { isPrivateHost } from '../values/private-host.ts'
 import { choice } from '../values/values.ts'
 import { nodeGroups } from './agent-groups.ts'
-import { faultIf } from './fault-if.ts'
 import { setupScript } from './node-setup.ts'
 import type { Fault, Settings } from './settings.ts'
 import { commandLines, scriptFaults } from './setup-faults.ts'
@@ -93,25 +93,26 @@ const REFUSED: Refusals = {
 }
 
 /** The inputs that make no sense with `cloud: local`. @param given what the user has set, also in `config`, not validated */
-export const localFaults = (given: Values, { isEmpty }: { isEmpty: boolean }): Fault[] => [
-  ...Object.entries({ ...REFUSED, ...(isEmpty && REFUSED_AT_START) }).flatMap(([why, rules]) =>
-    rules.flatMap((rule) => {
-      const [input = '', value] = rule.split('=')
-      const isRefused =
-        input in given && (value === undefined || String(given[input]).toLowerCase() === value)
-      return isRefused
-        ? [{ input, message: `${value ?? 'it'} can’t be used with cloud: local, because ${why}` }]
-        : []
-    }),
-  ),
-  ...groupFaults(given['node-groups']),
-  ...packageFaults(given),
-  ...faultIf(
-    isEmpty && String(given['restore-from']).startsWith('s3://'),
-    'restore-from',
-    'with cloud: local it must be a file. Download the snapshot first',
-  ),
-]
+export const localFaults = (given: Values, { isEmpty }: { isEmpty: boolean }): Fault[] =>
+  compact([
+    ...Object.entries({ ...REFUSED, ...(isEmpty && REFUSED_AT_START) }).flatMap(([why, rules]) =>
+      rules.flatMap((rule) => {
+        const [input = '', value] = rule.split('=')
+        const isRefused =
+          input in given && (value === undefined || String(given[input]).toLowerCase() === value)
+        return isRefused
+          ? [{ input, message: `${value ?? 'it'} can’t be used with cloud: local, because ${why}` }]
+          : []
+      }),
+    ),
+    ...groupFaults(given['node-groups']),
+    ...packageFaults(given),
+    isEmpty &&
+      String(given['restore-from']).startsWith('s3://') && {
+        input: 'restore-from',
+        message: 'with cloud: local it must be a file. Download the snapshot first',
+      },
+  ])
 
 const groupFaults = (groups: unknown): Fault[] =>
   (nodeGroups.safeParse(groups).data ?? []).flatMap((group) =>

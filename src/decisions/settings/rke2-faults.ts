@@ -1,3 +1,4 @@
+import { compact } from '../../runtime/compact.ts'
 import type { TextFiles } from '../../runtime/text-files.ts'
 import { at } from '../cilium/cilium-rules.ts'
 import { isOpenBetweenNodes } from '../network/ports-between-nodes.ts'
@@ -7,7 +8,6 @@ import { numbersOf } from '../rke2/rke2-releases.ts'
 import { type Rke2Settings, serverInput, tooNewSettings } from '../rke2/rke2-settings.ts'
 import { contains } from '../values/cidr.ts'
 import { awsLoginFaults } from './aws-login-faults.ts'
-import { faultIf } from './fault-if.ts'
 import { chartConfigsIn } from './manifests.ts'
 import { allSettings, type Fault, type Settings } from './settings.ts'
 
@@ -16,7 +16,7 @@ export const RKE2_FILES = ['rke2-config', 'rke2-server-config', 'rke2-agent-conf
 /** Settings of RKE2 that don't fit the other inputs. */
 export function rke2Faults(settings: Partial<Settings>): Fault[] {
   const servers = { ...settings['rke2-config'], ...settings['rke2-server-config'] }
-  return [
+  return compact([
     ...RKE2_FILES.flatMap((input) =>
       fileFaults(settings[input] ?? {}, settings).map((message) => ({ input, message })),
     ),
@@ -26,12 +26,13 @@ export function rke2Faults(settings: Partial<Settings>): Fault[] {
     })),
     ...dnsFaults(servers, settings),
     ...awsLoginFaults(settings),
-    ...faultIf(
-      settings['cloud-provider'] === 'aws' && String(servers['enable-servicelb']) === 'true',
-      serverInput(settings['rke2-server-config'], 'enable-servicelb'),
-      '"enable-servicelb" and cloud-provider: aws would both serve Services of type LoadBalancer. Remove one of them',
-    ),
-  ]
+    settings['cloud-provider'] === 'aws' &&
+      String(servers['enable-servicelb']) === 'true' && {
+        input: serverInput(settings['rke2-server-config'], 'enable-servicelb'),
+        message:
+          '"enable-servicelb" and cloud-provider: aws would both serve Services of type LoadBalancer. Remove one of them',
+      },
+  ])
 }
 
 /** The keys that `releaseFaults` finds fault with. */

@@ -69,10 +69,10 @@ function unusedRoleSettings(settings: Partial<Settings>): Fault[] {
   const { 'permissions-boundary': boundary, 'iam-path': path = OWN_PATH } = settings
   const message =
     'only applies to the role that rke2-action creates, but instance-profile uses your own. Remove one of them'
-  return [
-    ...(boundary ? [{ input: 'permissions-boundary', message }] : []),
-    ...(path === OWN_PATH ? [] : [{ input: 'iam-path', message }]),
-  ]
+  return compact([
+    boundary && { input: 'permissions-boundary', message },
+    path !== OWN_PATH && { input: 'iam-path', message },
+  ])
 }
 
 /** GitHub passes a default like a value that the user wrote, so the default of `agents` is no contradiction. */
@@ -159,11 +159,11 @@ const choicesForEc2 = (settings: Partial<Settings>): Fault[] =>
 function networkContradictions(settings: Partial<Settings>): Fault[] {
   if (!settings['create-vpc']) return []
   const { 'vpc-id': vpcId, 'subnet-ids': subnetIds, 'vpc-cidr': own } = settings
-  const named = [
-    ...(vpcId ? ['vpc-id'] : []),
-    ...(subnetIds?.length ? ['subnet-ids'] : []),
-    ...(settings['security-group-ids']?.length ? ['security-group-ids'] : []),
-  ]
+  const named = compact([
+    vpcId && 'vpc-id',
+    subnetIds?.length && 'subnet-ids',
+    settings['security-group-ids']?.length && 'security-group-ids',
+  ])
   const shared = (['cluster-cidr', 'service-cidr'] as const).filter((name) => {
     const range = settings[name]
     return own !== undefined && range !== undefined && overlap(own, range)

@@ -4,13 +4,14 @@ import { controlPlaneChoice, environmentOf, type Ready, startFlags } from '../..
 import { choice } from '../../decisions/values/values.ts'
 import { readJobCloud } from '../../platform/github/job-cloud.ts'
 import { useLocalAdvice } from '../../runtime/advice.ts'
-import { defineAction, type Kit } from '../../runtime/define-action.ts'
+import type { Kit } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
+import { defineOperation } from '../define-operation.ts'
 import { startDetachedCloud } from './detached-cloud.ts'
 
 const REAL_CLUSTER = 'rke2: stable'
 
-export const localCloud = defineAction({
+export const localCloud = defineOperation({
   id: 'local-cloud',
   name: 'Start the local cloud',
   description:

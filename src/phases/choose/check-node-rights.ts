@@ -16,6 +16,7 @@ import { canFallBack, describeFailedCall, warnOfFallback } from '../../platform/
 import { findSetup } from '../../platform/aws/find-setup.ts'
 import { policyDocument, roleInProfile } from '../../platform/aws/roles.ts'
 import { simulateBoundary, simulatePrincipal, type Verdict } from '../../platform/aws/simulate.ts'
+import { compact } from '../../runtime/compact.ts'
 import { messageOf, UserError } from '../../runtime/errors.ts'
 
 /**
@@ -117,12 +118,12 @@ async function checkBoundary({ aws, spec, log }: Context): Promise<void> {
 }
 
 const policyFiles = ({ storage, cloudProvider, kmsKey }: Context['spec']) =>
-  [
+  compact([
     'policies/node.json',
-    ...(kmsKey ? ['policies/node-kms.json'] : []),
-    ...(storage === 'ebs' ? ['policies/node-ebs.json'] : []),
-    ...(cloudProvider === 'aws' ? ['policies/node-balancers.json'] : []),
-  ].join(' and ')
+    kmsKey && 'policies/node-kms.json',
+    storage === 'ebs' && 'policies/node-ebs.json',
+    cloudProvider === 'aws' && 'policies/node-balancers.json',
+  ]).join(' and ')
 
 /** A result for each task of a node. One of the two message channels of Systems Manager is enough. */
 async function evaluateNodeRights(

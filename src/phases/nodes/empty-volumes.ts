@@ -4,6 +4,7 @@ import { allNodes, type ClusterNode, type ClusterNodes } from '../../decisions/s
 import { describeFailure } from '../../platform/nodes/outcome.ts'
 import { inspectVolumes } from '../../platform/nodes/placement-scripts.ts'
 import { batches } from '../../runtime/batches.ts'
+import { compact } from '../../runtime/compact.ts'
 import { shorten } from '../../runtime/name-ranges.ts'
 import { probePlacement, type Reader } from './read-placement.ts'
 
@@ -73,7 +74,7 @@ async function inspect(
 
 /** What to tell the user; empty if all volumes have their data. */
 export const describeEmptyVolumes = ({ found, faults }: EmptyVolumes): string =>
-  [
-    ...(found.length ? [`the local volumes of these claims have no data: ${shorten(found, 20)}`] : []),
-    ...(faults.length ? [`local volumes could not be inspected: ${shorten(faults)}`] : []),
-  ].join('; ')
+  compact([
+    found.length && `the local volumes of these claims have no data: ${shorten(found, 20)}`,
+    faults.length && `local volumes could not be inspected: ${shorten(faults)}`,
+  ]).join('; ')

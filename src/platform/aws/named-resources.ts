@@ -7,6 +7,7 @@ import type { IAMClient } from '@aws-sdk/client-iam'
 import { type Tags, tagKeys } from '../../decisions/state/tags.ts'
 import { findBalancerByName } from '../../features/load-balancer/platform/network-balancer.ts'
 import { findTargetGroup } from '../../features/load-balancer/platform/target-groups.ts'
+import { compact } from '../../runtime/compact.ts'
 import { ignoreErrors } from './errors.ts'
 import { findRoleAndProfile } from './roles.ts'
 import { findGroupsByName } from './security-groups.ts'
@@ -56,8 +57,8 @@ async function withTags(
 
 export async function roleAndProfileWithName(iam: IAMClient, name: string): Promise<NamedResource[]> {
   const { role, profile } = await findRoleAndProfile(iam, name)
-  return [
-    ...(role ? [{ what: `role ${name}`, tags: role }] : []),
-    ...(profile ? [{ what: `instance profile ${name}`, tags: profile }] : []),
-  ]
+  return compact([
+    role && { what: `role ${name}`, tags: role },
+    profile && { what: `instance profile ${name}`, tags: profile },
+  ])
 }

@@ -9,6 +9,7 @@ import {
 } from '@aws-sdk/client-iam'
 import { roleNames } from '../../decisions/state/names.ts'
 import type { Tags } from '../../decisions/state/tags.ts'
+import { compact } from '../../runtime/compact.ts'
 import { ignoreErrors } from './errors.ts'
 import { tagsOf } from './tag-list.ts'
 
@@ -33,10 +34,8 @@ export const findProfile = (iam: IAMClient, InstanceProfileName: string) =>
   ignoreErrors(['NoSuchEntity'], iam.send(new GetInstanceProfileCommand({ InstanceProfileName })))
 
 /** Lists which of the two exist. */
-export const describeRoleAndProfile = (name: string, { role, profile }: RoleAndProfile): string[] => [
-  ...(role ? [`role ${name}`] : []),
-  ...(profile ? [`instance profile ${name}`] : []),
-]
+export const describeRoleAndProfile = (name: string, { role, profile }: RoleAndProfile): string[] =>
+  compact([role && `role ${name}`, profile && `instance profile ${name}`])
 
 // IAM's maximum page size. All roles of the account are read, since clusters may have different IAM paths.
 const PAGE = 1000

@@ -1,6 +1,6 @@
-import { faultIf } from '../../decisions/settings/fault-if.ts'
 import type { Fault } from '../../decisions/settings/settings.ts'
 import { list } from '../../decisions/values/values.ts'
+import { compact } from '../../runtime/compact.ts'
 
 /** Selects the machines of any RKE2 cluster, by `ids` or by `tags`; the other one is empty. */
 export interface MachineSelection {
@@ -39,21 +39,21 @@ export function selectionFaults(given: Given, invalid: ReadonlySet<string>): Fau
   if (!ids || !tags) return []
   const isNamed = given['cluster-name'] || invalid.has('cluster-name')
   if (!ids.length && !tags.length)
-    return faultIf(
-      !isNamed,
-      'cluster-name',
-      'is required, unless instance-ids or instance-tags select a cluster',
-    )
-  return [
-    ...faultIf(
-      ids.length && tags.length,
-      'instance-tags',
-      'can’t be combined with instance-ids. Remove one of the two',
-    ),
-    ...faultIf(
-      groups?.length,
-      'node-groups',
-      'only clusters of rke2-action have groups. Use cluster-name, or remove node-groups',
-    ),
-  ]
+    return compact([
+      !isNamed && {
+        input: 'cluster-name',
+        message: 'is required, unless instance-ids or instance-tags select a cluster',
+      },
+    ])
+  return compact([
+    ids.length &&
+      tags.length && {
+        input: 'instance-tags',
+        message: 'can’t be combined with instance-ids. Remove one of the two',
+      },
+    groups?.length && {
+      input: 'node-groups',
+      message: 'only clusters of rke2-action have groups. Use cluster-name, or remove node-groups',
+    },
+  ])
 }

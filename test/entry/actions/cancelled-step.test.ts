@@ -16,7 +16,6 @@ const { main } = await import('../../../src/runtime/main.ts')
 const { asStep } = await import('../../../src/entry/actions/run-step.ts')
 const { writeJobCloud } = await import('../../../src/platform/github/job-cloud.ts')
 const { processMark } = await import('../../../src/runtime/process-mark.ts')
-const { defineAction } = await import('../../../src/runtime/define-action.ts')
 const z = await import('zod')
 jest.spyOn(process, 'exit').mockImplementation(() => undefined as never)
 
@@ -51,7 +50,7 @@ async function cancel(cloud: string, env = newJob()) {
   }
   const names = { id: 'x', name: 'x', description: 'x', icon: 'x' }
   const inputs = z.object({ cloud: z.string().optional(), 'aws-region': z.string().optional() })
-  await main(asStep(defineAction({ ...names, inputs, outputs: {}, run }), { ...env, INPUT_CLOUD: cloud }))
+  await main(asStep({ ...names, inputs, outputs: {}, run }, { ...env, INPUT_CLOUD: cloud }))
   return errors.pop()
 }
 

@@ -1,7 +1,7 @@
-import { faultIf } from '../../../decisions/settings/fault-if.ts'
 import type { Fault, Settings } from '../../../decisions/settings/settings.ts'
 import { chosenMachines } from '../../../decisions/settings/topology.ts'
 import { parseS3Url } from '../../../decisions/values/s3-url.ts'
+import { compact } from '../../../runtime/compact.ts'
 
 const NEEDS = {
   'backup-every': 'backup-to',
@@ -20,15 +20,15 @@ export function backupFaults(settings: Partial<Settings>): Fault[] {
   if (settings.from)
     return [{ input: 'restore-from', message: 'can’t be combined with from. Remove one of them' }]
   const isOwn = chosenMachines(settings).machines === 'own'
-  return [
+  return compact([
     ...alone,
-    ...faultIf(
-      isOwn && !parseS3Url(source),
-      'restore-from',
-      'a file can’t be sent to your own machines. Copy it to S3',
-    ),
+    isOwn &&
+      !parseS3Url(source) && {
+        input: 'restore-from',
+        message: 'a file can’t be sent to your own machines. Copy it to S3',
+      },
     ...(settings.isolate === false ? [] : isolationFaults(settings, isOwn)),
-  ]
+  ])
 }
 
 function isolationFaults(settings: Partial<Settings>, isOwn: boolean): Fault[] {

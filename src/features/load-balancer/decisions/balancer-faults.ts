@@ -1,9 +1,9 @@
 import { nodePortOf } from '../../../decisions/settings/exposed-ports.ts'
-import { faultIf } from '../../../decisions/settings/fault-if.ts'
 import { allSettings, type Fault, type Settings } from '../../../decisions/settings/settings.ts'
 import { chosenMachines } from '../../../decisions/settings/topology.ts'
 import { names } from '../../../decisions/state/names.ts'
 import { contains } from '../../../decisions/values/cidr.ts'
+import { compact } from '../../../runtime/compact.ts'
 
 export function publicWithoutRanges(settings: Partial<Settings>): Fault | undefined {
   const ranges = settings['allowed-cidrs']
@@ -38,17 +38,17 @@ export function pairFaults(settings: Partial<Settings>): Fault[] {
     (name) =>
       address && contains(settings[name] ?? allSettings.shape[name].parse(undefined), `${address}/32`),
   )
-  return [
-    ...faultIf(
-      address === '',
-      'balancer-address',
-      'is required with balancer: nginx. Use a free IPv4 address in the two machines’ network, such as 192.168.10.5',
-    ),
+  return compact([
+    address === '' && {
+      input: 'balancer-address',
+      message:
+        'is required with balancer: nginx. Use a free IPv4 address in the two machines’ network, such as 192.168.10.5',
+    },
     ...pods.map((name) => ({
       input: 'balancer-address',
       message: `${address} is in ${name}. Choose an address in the machines’ network`,
     })),
-  ]
+  ])
 }
 
 const WITHOUT_NLB = {
@@ -62,7 +62,10 @@ const LONGEST_NAME = 32
 
 export function exposeFaults(settings: Partial<Settings>): Fault[] {
   const { expose = [], 'expose-cidrs': ranges = [], 'cluster-name': name = '' } = settings
-  if (!expose.length) return faultIf(ranges.length, 'expose-cidrs', 'has no effect without expose. Remove it')
+  if (!expose.length)
+    return compact([
+      ranges.length && { input: 'expose-cidrs', message: 'has no effect without expose. Remove it' },
+    ])
   const { balancer } = chosenMachines(settings)
   if (balancer !== 'nlb') return [{ input: 'expose', message: WITHOUT_NLB[balancer] }]
   return expose
