@@ -13,7 +13,7 @@ import { quorumOf } from '../decisions/state/quorum.ts'
 import { setAsideMember } from '../platform/nodes/drain-scripts.ts'
 import { answersOf } from '../platform/nodes/node-failure.ts'
 import { runTogether } from '../platform/nodes/run-together.ts'
-import { startServer } from '../platform/nodes/scripts.ts'
+import { type ServerStatus, startServer } from '../platform/nodes/scripts.ts'
 import { allOf } from '../runtime/all-of.ts'
 import { UserError } from '../runtime/errors.ts'
 import { nodesAre, progressOf } from '../runtime/events.ts'
@@ -75,24 +75,27 @@ interface ProbedServer extends ServerState {
 export async function statesOf(context: Context, servers: readonly ClusterNode[]): Promise<ProbedServer[]> {
   const statuses = await probeServers(context, servers)
   assertNoForeignData(statuses)
-  return statuses.map(({ node, status }) => ({
-    node,
-    member: status.voter && (isUp(status) || isDown(status)),
-    up: isUp(status),
-    down: isDown(status),
-    empty: !status.data,
-    mayRegister: mayRegister(status),
-    members: status.members,
-  }))
+  return statuses.map(({ node, status }) => toState(node, status))
 }
+
+const toState = (node: ClusterNode, status: ServerStatus): ProbedServer => ({
+  node,
+  member: status.voter && (isUp(status) || isDown(status)),
+  up: isUp(status),
+  down: isDown(status),
+  empty: !status.data,
+  mayRegister: mayRegister(status),
+  members: status.members,
+})
 
 /** Under load, the only server with data may not confirm its vote in time. That doesn't mean that there is no cluster. */
 async function awaitFirstIfBusy(context: Context, servers: readonly ClusterNode[]): Promise<ProbedServer[]> {
   const states = await statesOf(context, servers)
   const [first, ...others] = states.filter(({ empty }) => !empty)
   if (!first?.up || first.member || first.members.length > 1 || others.length) return states
-  await awaitJoined(context, first.node)
-  return statesOf(context, servers)
+  const status = await awaitJoined(context, first.node)
+  // Other servers may have joined meanwhile. A single one is not asked again, because it may be too slow again.
+  return servers.length > 1 ? statesOf(context, servers) : [toState(first.node, status)]
 }
 
 /** etcd never takes a removed member back, so its server has to join as a new one. @returns whether there was one */

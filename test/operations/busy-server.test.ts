@@ -14,3 +14,9 @@ test.each([
   })
   expect((await ok(`uses ${action} shop`)).text).toContain(outcome)
 })
+
+test('join-servers accepts the only server once it has confirmed its vote, even if it is slow again', async () => {
+  const { ok, account } = await running()
+  account.amend('await-server', ({ settings }) => settings.WITHIN === '0' && { readyz: false, voter: false })
+  await ok('uses join-servers shop')
+})
