@@ -3,7 +3,6 @@ import { Agent, request } from 'node:https'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createSecureContext } from 'node:tls'
 import * as z from 'zod'
-import { stretch } from '../../timing.ts'
 
 export interface EtcdOptions {
   /** https://127.0.0.1:2379 */
@@ -95,8 +94,7 @@ export function createEtcd(options: EtcdOptions) {
   let isClosed = false
   /** Like a gRPC client, waits for a member that is down. So an API server without its etcd accepts requests, and lets them hang. */
   const post = async (path: string, body: object, timeoutMs: number): Promise<unknown> => {
-    // A timeout closes the connection, and on a very slow processor the next TLS handshake would time out too.
-    const deadline = Date.now() + stretch(timeoutMs)
+    const deadline = Date.now() + timeoutMs
     for (;;) {
       try {
         return await send(path, body, deadline - Date.now())
