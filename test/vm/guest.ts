@@ -91,8 +91,14 @@ function follow(child) {
 }
 export type Program = ReturnType<typeof follow>
 
-/** Boots a new copy of the image, and waits until systemd has started everything. */
-export async function bootGuest() {
+/** Linux is told that the processor's counter ticks at 10 GHz. On a host with 2.5 GHz, a second of the guest then lasts four. */
+const SLOW_CLOCK = 'tsc_early_khz=10000000 tsc=reliable clocksource=tsc'
+
+/**
+ * Boots a new copy of the image, and waits until systemd has started everything.
+ * @param slowClock lets the emulated processor meet deadlines that were set for real ones. The guest's date falls behind the host's
+ */
+export async function bootGuest({ slowClock = false } = {}) {
   const image = process.env['VM_IMAGE'] ?? ''
   const directory = mkdtempSync('/var/tmp/rke2-action-vm-')
   writePayload(join(directory, 'payload'))
@@ -100,7 +106,8 @@ export async function bootGuest() {
   // ssh refuses a key that belongs to another user.
   writeFileSync(join(directory, 'key'), readFileSync(join(image, 'key')), { mode: 0o600 })
   const sealed = ['--net', '--pid', '--fork', '--kill-child']
-  const machine = spawn('unshare', [...sealed, 'bash', 'test/vm/boot.sh', image, directory], {
+  const boot = ['bash', 'test/vm/boot.sh', image, directory, slowClock ? SLOW_CLOCK : '']
+  const machine = spawn('unshare', [...sealed, ...boot], {
     stdio: ['pipe', 'ignore', 'inherit'],
     env: { ...process.env, NODE: process.execPath },
   })
