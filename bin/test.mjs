@@ -138,11 +138,8 @@ const stages = {
   },
   light: () => inTurn('e2e', { only: `${COLUMNS}light` }),
   'every-workflow': () => inTurn('workflows', { only: EVERY_WORKFLOW }),
-  // An emulated processor is barely fast enough for a whole cluster, so that guest has both cores to itself.
-  vm: async () => {
-    await inTurn('vm', { only: 'npm-start' })
-    await jest('vm', '--maxWorkers=2', '--testPathPatterns=^(?!.*npm-start)')
-  },
+  // Each guest needs both cores: beside another one, it may never finish a boot.
+  vm: () => inTurn('vm'),
 }
 
 const ROOT = { needs: ['root'] }

@@ -145,9 +145,11 @@ export async function bootGuest({ slowClock = false } = {}) {
   const bootId = () => attempt('root', 'cat /proc/sys/kernel/random/boot_id')
   async function awaitBoot(earlier = '') {
     await eventually('the guest to boot', async () => {
-      if (machine.exitCode !== null) throw new Error(`the guest is off:\n${consoleLog().slice(-2000)}`)
+      if (machine.exitCode !== null) throw new Error('the guest is off')
       const { code, output } = await bootId()
       return code === 0 && output !== earlier
+    }).catch((cause) => {
+      throw new Error(`${cause.message}. Its console:\n${consoleLog().slice(-2000)}`, { cause })
     })
     await attempt('root', 'systemctl is-system-running --wait')
   }
