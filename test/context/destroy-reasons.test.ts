@@ -7,6 +7,7 @@ import {
   permitBaking,
   permitDeletion,
   permitExpiry,
+  permitRemoval,
   permitRestore,
   permitSnapshot,
   reasonToRemove,
@@ -89,4 +90,13 @@ test.each([
   const warnings: string[] = []
   const log = { warning: (text: string) => warnings.push(text) }
   expect([await deleteImageArchives({ log }, 'shop', [{ bucket: 'acme', key }]), warnings]).toEqual([[], []])
+})
+
+test('a protected cluster gives up only a node that has already begun to leave', async () => {
+  const { context, nextRun } = await recordedCluster()
+  await provisionNodes.run(await nextRun({ servers: 1, agents: 0, balancer: 'none', protect: true }))
+  const permit = (leaving: boolean) =>
+    permitRemoval({ ...context, changes: { chosen: { agents: 0 } } }, { role: 'agent', leaving })
+  await expect(permit(false)).rejects.toMatchObject({ code: 'cluster-protected' })
+  expect((await permit(true)).reason.because).toBe('named')
 })

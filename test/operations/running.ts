@@ -1,4 +1,5 @@
 import { expect } from '@jest/globals'
+import { AwsFault } from '../../local-cloud/src/wire/service.ts'
 import { play } from '../simulator/play.ts'
 
 export const ONE = '--servers 1 --agents 1 --balancer none'
@@ -28,7 +29,21 @@ export async function start(options = {}) {
       played.account.handlers[service][operation](input, { service, operation, region: played.world.region }),
       played.wait('1s'),
     ])
-  return { ...played, call, ok, refused, names, daysLeft }
+  /** Runs `work` before AWS carries out each such call. @returns a function that ends this */
+  const before = (service: string, operation: string, work: (input) => unknown) => {
+    const handlers = played.account.handlers[service]
+    const handle = handlers[operation]
+    handlers[operation] = (input, ...rest) => {
+      work(input)
+      return handle(input, ...rest)
+    }
+    return () => Object.assign(handlers, { [operation]: handle })
+  }
+  const fail = (service: string, operation: string, code: string, applies = (_input) => true) =>
+    before(service, operation, (input) => {
+      if (applies(input)) throw new AwsFault(code, 'refused')
+    })
+  return { ...played, call, before, fail, ok, refused, names, daysLeft }
 }
 
 /** The same with a cluster. */

@@ -24,12 +24,16 @@ const request = (role: Role, count: number, group?: string) => ({
   instanceTypes: [],
   volumeGib: 30,
 })
-const plan = (requests, nodes, { leader = 'server-1', endpoint = undefined, sick = [] } = {}) => {
+const plan = (
+  requests,
+  nodes,
+  { leader = 'server-1', endpoint = undefined, sick = [], volumes = [] } = {},
+) => {
   const { add, remove } = scalePlan(requests, clusterNodes(nodes), {
     leader,
     endpoint,
     sick,
-    placement: UNKNOWN_PLACEMENT,
+    placement: { ...UNKNOWN_PLACEMENT, volumes },
   })
   return { add, remove: remove.map(({ name }) => name) }
 }
@@ -133,4 +137,22 @@ test('a learner that has no name yet keeps the others from leaving', () => {
   }))
   const health = three.map((node, at) => ({ node, healthy: at < 2, members }))
   expect(removalFaults(health, three[2])).toHaveLength(1)
+})
+
+test('the only machine of a zone stays although it is the newest, and one with a local volume before that', () => {
+  const agents = ['a', 'a', 'b'].map((zone, at) => node('agent', at + 1, zone))
+  expect(plan([request('agent', 2)], agents).remove).toEqual(['agent-2'])
+  const matchFields = [{ key: 'metadata.name', operator: 'In', values: ['agent-2'] }]
+  const volumes = [{ path: '/data', nodeTerms: [{ matchExpressions: [], matchFields }] }]
+  expect(plan([request('agent', 1)], agents, { volumes }).remove).toEqual(['agent-1', 'agent-3'])
+})
+
+test('only a healthy server says who the members are, and a server outside etcd must be leaving', () => {
+  const members = [{ name: 'server-2', address: '10.0.0.2', learner: false }]
+  const faults = (leaving: boolean) =>
+    removalFaults([
+      { node: { ...servers[0], leaving }, healthy: false, members: [{ address: '10.0.0.1' }] },
+      { node: servers[1], healthy: true, members },
+    ])
+  expect([faults(true), faults(false)]).toEqual([[], [expect.stringContaining('server-1')]])
 })

@@ -157,3 +157,27 @@ test('archives that the role may not upload are not left on the list for down', 
   expect(text.match(/nodes that join later won’t get/g)).toHaveLength(2)
   expect(text + (await ok('down shop')).text).not.toContain('could not be deleted')
 })
+
+test('an archive in the user’s bucket stays on the list until it is deleted, whoever has uploaded it', async () => {
+  const { ok, run, archive, keys, world } = await withArchives()
+  await ok(`up shop ${ONE} --images-bucket s3://acme --images ${archive(first)}`)
+  await run(`load shop ${archive(second)}`, { signal: 'SIGKILL', at: /SendCommand load-image/ })
+  const third = imageOf(['third'])
+  await ok(`load shop ${archive(third)}`)
+  expect(keys()).toEqual([expect.stringContaining(third.id.slice(7, 19))])
+  const { calls } = await ok('down shop')
+  expect([keys(), calls.filter((call) => call === 'DeleteObject').length, world.buckets.size]).toEqual([
+    [],
+    1,
+    1,
+  ])
+})
+
+test('down warns if it can’t read which archives are in the user’s bucket', async () => {
+  const { ok, archive, fail, keys } = await withArchives()
+  await ok(`up shop ${ONE} --images-bucket s3://acme --images ${archive(first)}`)
+  for (const operation of ['GetParameter', 'GetParameters', 'GetParametersByPath'])
+    fail('ssm', operation, 'AccessDeniedException', (input) => /archives/.test(JSON.stringify(input)))
+  expect((await ok('down shop')).text).toContain('images-bucket were not deleted')
+  expect(keys()).toHaveLength(1)
+})

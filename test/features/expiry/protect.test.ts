@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { permissions } from '../../../src/decisions/permissions/all-permissions.ts'
 import { rolePolicy } from '../../../src/decisions/permissions/role-policy.ts'
+import { tagKeys } from '../../../src/decisions/state/tags.ts'
 import { ONE, running, start } from '../../operations/running.ts'
 import { createRole, MAIN } from '../../security/stack.ts'
 import { withStack } from '../../security/with-stack.ts'
@@ -68,6 +69,8 @@ test('a cluster of an earlier release can be protected, and its ttl counts from 
   expect(inEc2(played)).toEqual(['stop, locked', 'stop, locked'])
   await wait('10d')
   await ok('up shop --protect=false')
+  expect(inEc2(played)).toEqual(['terminate', 'terminate'])
+  expect(played.machines().map(({ tags }) => tags[tagKeys.protection])).toEqual(['none', 'none'])
   await wait('80m')
   expect(names()).toHaveLength(2)
   await wait('11m')
@@ -159,4 +162,14 @@ test('scale and sweep lift a protection that has outlived the setting', async ()
   expect(inEc2(played)).toEqual(['stop, locked', 'stop, locked'])
   await ok('sweep')
   expect(inEc2(played)).toEqual([])
+})
+
+test('if EC2 can’t protect one machine, the others are protected; an unknown error fails the run', async () => {
+  const played = await running()
+  const isServer = ({ InstanceId }) => InstanceId === serverOf(played)
+  played.fail('ec2', 'ModifyInstanceAttribute', 'UnsupportedOperation', isServer)
+  expect((await played.ok('up shop --protect')).text).toMatch(/protection for shop-server-1\. EC2 refused/)
+  expect(new Set(inEc2(played))).toEqual(new Set(['terminate', 'stop, locked']))
+  played.fail('ec2', 'ModifyInstanceAttribute', 'Blocked')
+  await played.refused('up shop')
 })

@@ -85,3 +85,10 @@ test('a snapshot has lost its image only after an hour, since EC2 shows new imag
   const snapshots = [0, 1].map((more) => ({ id: `snap-${more}`, createdAt: NOW - HOUR - more }))
   expect(orphans(snapshots, [], NOW)).toEqual([snapshots[1]])
 })
+
+test.each([{ rke2Version: 'v1.35.5+rke2r1' }, { state: 'failed' }])(
+  'an image with %j does not make a new one unnecessary',
+  (more) => {
+    expect(currentImage([image('a', more)], RECIPE, { now: NOW, lifetime: 3600 })).toBeUndefined()
+  },
+)

@@ -17,6 +17,7 @@ import { cluster } from '../../../src/operations/up/definition.ts'
 import { up } from '../../../src/operations/up/up.ts'
 import { takeOver } from '../../../src/phases/leftovers/cluster-owner.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
+import { useAccount } from '../../../src/platform/aws/account.ts'
 import { JobFailure } from '../../../src/runtime/errors.ts'
 import { readInputs } from '../../../src/runtime/inputs.ts'
 import { processMark } from '../../../src/runtime/process-mark.ts'
@@ -122,6 +123,7 @@ test('hold-on-failure keeps the cluster when a later step fails, and prints how 
   })
   expect(standing.machines).toBe(2)
   expect(lines.join('\n')).toMatch(/notice .*pr-42 is kept until 20.*\n.*aws ssm start-session --target i-/)
+  expect(lines.at(-1)).toMatch(/^warning .*cost money until/)
 })
 
 test('leftovers that cost money fail the job, and the next sweep deletes them', async () => {
@@ -220,12 +222,14 @@ test('a command whose credentials have expired gives no advice about workflows',
 })
 
 test.each([
-  ['fails the job after the deletion', 'success', expect.any(JobFailure)],
-  ['does not matter to a cancelled job', 'cancelled', undefined],
-])('a verification in the background without a verdict %s', async (_, status, failure) => {
+  ['fails the job after the deletion', { settings: { teardown: 'always' } }, expect.any(JobFailure)],
+  ['is a failure for teardown: on-failure', {}, expect.any(JobFailure)],
+  ['does not matter to a cancelled job', { status: 'cancelled' }, undefined],
+  ['does not matter to a step that timed out', { status: 'failure', ended: false }, undefined],
+])('a verification in the background without a verdict %s', async (_, how, failure) => {
   const { end, standing } = await job({
-    settings: { teardown: 'always' },
-    status,
+    settings: { teardown: 'on-failure' },
+    ...how,
     meanwhile: ({ state }) => state.set(VERIFICATION_STATE, join(tmpdir(), `deleted-${randomUUID()}`)),
   })
   expect([end, standing]).toEqual([failure, NOTHING])
@@ -325,4 +329,61 @@ test('a server that can’t list the pods does not prevent the deletion', async 
   })
   expect(lines.join('\n')).toMatch(/the pods of pr-42 could not be listed: .*connection refused/)
   expect([end, standing]).toEqual([undefined, NOTHING])
+})
+
+test.each([
+  ['cancelled', 200],
+  ['success', 230],
+])('the cleanup of a job with the status %s waits for at most %d s', async (status, seconds) => {
+  const { lines } = await job({
+    settings: { teardown: 'always', timeout: 230, balancer: 'none' },
+    status,
+    meanwhile: ({ failCall }) => failCall('DeleteRole', () => new AwsFault('DeleteConflict', 'in use')),
+  })
+  expect(lines.join()).toContain(`not deleted within ${seconds} s`)
+})
+
+test.each(['DescribeVolumes', 'DeleteLoadBalancer'])(
+  'the job fails if %s is denied, because something may cost money',
+  async (call) => {
+    const { end, standing } = await job({
+      settings: { teardown: 'always' },
+      meanwhile: ({ failCall }) => failCall(call, denied),
+    })
+    expect([end?.code, standing.machines]).toEqual(['resources-left', 0])
+  },
+)
+
+test.each([
+  ['a step leaves its cluster to the end of the job’s local cloud', false, 2],
+  ['a command deletes its cluster in the job’s local cloud', true, 0],
+])('%s', async (_, isWholeJob, machines) => {
+  const { standing } = await job({
+    settings: { teardown: 'always' },
+    meanwhile({ kit, world }) {
+      kit.isWholeJob = isWholeJob
+      useAccount({ local: { region: world.region, endsWithJob: true } })
+    },
+  }).finally(() => useAccount({}))
+  expect(standing.machines).toBe(machines)
+})
+
+test('a step that was killed before it began its work has nothing to undo or delete', async () => {
+  const { end, standing } = await job({
+    settings: { teardown: 'always' },
+    ended: false,
+    undo: () => Promise.reject(new Error('undone')),
+    meanwhile: ({ state }) =>
+      void state.set('cluster', JSON.stringify({ ...JSON.parse(state.get('cluster')), heldLease: false })),
+  })
+  expect([end, standing.machines]).toEqual([undefined, 2])
+})
+
+test.each([
+  ['a cancelled run marks all but the machines', { ended: false, status: 'cancelled' }, true],
+  ['a failed run marks nothing', { work: () => Promise.reject(new Error('failed')) }, false],
+])('%s', async (_, how, isMarked) => {
+  const { world } = await job({ settings: {}, ...how })
+  const marked = [...world.tags].flatMap(([id, tags]) => ('rke2-action:cancelled-at' in tags ? id : []))
+  expect([marked.length > 0, marked.filter((id) => world.instances.has(id))]).toEqual([isMarked, []])
 })

@@ -1,4 +1,5 @@
 import { EventEmitter } from 'node:events'
+import { Readable } from 'node:stream'
 import { current, type Running, type Surroundings } from './current.ts'
 
 export interface Ended {
@@ -11,8 +12,8 @@ export interface Ended {
 export interface Start extends Surroundings {
   readonly args: readonly string[]
   readonly env: Record<string, string>
-  /** The size of the terminal that gets the output. Without it, the output goes to a pipe. */
-  readonly terminal?: { readonly columns: number; readonly rows: number } | undefined
+  /** The size of the terminal that gets the output, and what the user types before Ctrl-D. Without it, the output goes to a pipe. */
+  readonly terminal?: { readonly columns: number; readonly rows: number; type?(): string } | undefined
 }
 
 export type Signal = 'SIGINT' | 'SIGKILL'
@@ -21,6 +22,11 @@ export type Signal = 'SIGINT' | 'SIGKILL'
 const HANGS_AFTER_MS = 6 * 3_600_000
 
 let lastPid = 1
+
+/** The user types only when the program reads. */
+function* keys({ type }) {
+  yield type()
+}
 
 /** Runs `main` as if it had a process of its own, in virtual time. */
 export function startProcess(main: () => Promise<void>, { args, env, terminal, ...around }: Start) {
@@ -45,7 +51,7 @@ export function startProcess(main: () => Promise<void>, { args, env, terminal, .
     pid: ++lastPid,
     argv: [execPath, '/node_modules/rke2-action/dist/cli/index.js', ...args],
     exitCode: 0,
-    stdin: stream(),
+    stdin: terminal?.type ? Object.assign(Readable.from(keys(terminal)), { isTTY: true }) : stream(),
     stdout: stream(),
     stderr: stream(),
     cwd: () => around.directory,

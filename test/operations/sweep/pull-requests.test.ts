@@ -1,9 +1,10 @@
 import { expect, test } from '@jest/globals'
-import { ONE } from '../operations/running.ts'
-import { createRole, MAIN, PULL_REQUEST } from './stack.ts'
-import { withStack } from './with-stack.ts'
+import { addVolume } from '../../phases/attachments.ts'
+import { createRole, MAIN, PULL_REQUEST } from '../../security/stack.ts'
+import { withStack } from '../../security/with-stack.ts'
+import { ONE } from '../running.ts'
 
-// What the sweep of the main role does about whatever a pull request can leave. jobs.test.ts has what it can't create.
+// What the sweep of the main role does about whatever a pull request can leave. security/jobs.test.ts has what it can't create.
 
 const FOREVER = '9999-12-31T23:59:59Z'
 const BOUNDARY = 'arn:aws:iam::123456789012:policy/PullRequestBoundary'
@@ -117,4 +118,35 @@ test('it finds the roles and profiles below our path, with all inline policies',
   await wait('23h')
   await ok('sweep')
   expect(left()).toEqual(staying)
+})
+
+test('what a pull request has tagged with an invalid name is deleted once it is too old, but not in a dry run', async () => {
+  const { actAs, ok, refused, fail, wait, world, time } = await withStack({}, { PullRequestHours: '24' })
+  addVolume(world, 'vol-0ddddddddddddddd1', { 'rke2-action:cluster': 'pr-No_Name' }, undefined, time.now())
+  actAs(MAIN)
+  await ok('sweep')
+  await wait('25h')
+  await ok('sweep --dry-run')
+  const recover = fail('ec2', 'DeleteVolume', 'Blocked')
+  await refused('sweep')
+  recover()
+  addVolume(world, 'vol-0ddddddddddddddd2', { 'rke2-action:cluster': 'shop' }, undefined, time.now())
+  await ok('sweep')
+  expect([...world.volumes.keys()]).toEqual(['vol-0ddddddddddddddd2'])
+})
+
+test('a cluster that is too old stays while a run has a valid lease on it', async () => {
+  const { actAs, ok, call, wait, names } = await withStack({}, { PullRequestHours: '24' })
+  actAs(PULL_REQUEST)
+  await ok(`up pr-1 ${ONE} --ttl 30d`)
+  await wait('25h')
+  const lease = { run: '1', repository: 'a/b', since: FOREVER, state: 'working', seconds: 60, process: '' }
+  await call('ssm', 'PutParameter', {
+    Name: '/rke2-action/lease.pr-1/9',
+    Type: 'String',
+    Value: JSON.stringify(lease),
+  })
+  actAs(MAIN)
+  await ok('sweep')
+  expect(names()).toHaveLength(2)
 })

@@ -1,0 +1,83 @@
+import { expect, test } from '@jest/globals'
+import { failing } from '../../simulator/nodes/script.ts'
+import { observe } from '../../simulator/observe.ts'
+import { start } from '../running.ts'
+
+const CHECKS = '--checks connectivity'
+const RECOVER = `recover shop ${CHECKS}`
+const CONFIRMED = `${RECOVER} --confirm shop`
+const QUESTION = 'type the cluster’s name'
+
+/** A cluster without a load balancer, after the loss of these servers. */
+async function afterLoss(lost: number[], { size = '--servers 3 --agents 0', terminal } = {}) {
+  const played = await start({ terminal })
+  await played.ok(`up shop ${size} --balancer none ${CHECKS}`)
+  await played.lose(...lost.map((index) => `shop-server-${index}`))
+  const resets = () => played.account.sent.filter(({ name }) => name === 'reset-members').length
+  return { ...played, resets }
+}
+
+test('on a terminal, only the cluster’s name confirms a recovery, and nothing is asked without a need', async () => {
+  const answers = ['yes\n', '\n', '', ' shop \n']
+  const terminal = { columns: 200, rows: 40, type: () => answers.shift() }
+  const { ok, refused, resets, names } = await afterLoss([2, 3], { terminal })
+  expect((await ok(`${RECOVER} --dry-run`)).text).not.toContain(QUESTION)
+  expect(await refused(`${RECOVER} --json`)).toContain('requires confirmation')
+  expect(await refused('recover blog')).not.toContain(QUESTION)
+  while (answers.length > 1) expect(await refused(RECOVER)).toContain('Not confirmed')
+  expect(resets()).toBe(0)
+  expect((await ok(RECOVER)).text).toContain(QUESTION)
+  expect([resets(), names().length]).toEqual([1, 3])
+  for (const line of [RECOVER, `${RECOVER} --json`]) expect((await ok(line)).text).not.toContain(QUESTION)
+})
+
+test('a confirmation does not cover data that has changed since the question', async () => {
+  const type = () => {
+    account.amend('inspect-data', () => ({ data: { revision: 200, objects: 3, writtenAt: null } }))
+    return 'shop\n'
+  }
+  const { account, ok, refused, resets } = await afterLoss([2, 3], {
+    terminal: { columns: 200, rows: 40, type },
+  })
+  expect(await refused(RECOVER)).toContain('has changed since the confirmation')
+  expect(resets()).toBe(0)
+  expect((await ok(CONFIRMED)).text).not.toContain(QUESTION)
+})
+
+test('a server that does not answer, has lost its tags or is stopped is not given up', async () => {
+  const { account, world, call, machines, refused, resets } = await afterLoss([3])
+  const { instanceId, tags } = machines()[1]
+  const inspect = account.scripts['inspect-data']
+  account.fleet.machines[instanceId].rke2 = undefined
+  account.scripts['inspect-data'] = (on) =>
+    (on.machine.instanceId === instanceId ? failing('no') : inspect)(on)
+  expect(await refused(CONFIRMED)).toContain('shop-server-2 did not answer')
+  await call('ec2', 'StopInstances', { InstanceIds: [instanceId] })
+  world.tags.set(instanceId, {})
+  expect(await refused(CONFIRMED)).toContain(`${instanceId} has the address of shop-server-2`)
+  world.tags.set(instanceId, tags)
+  expect(await refused(CONFIRMED)).toContain('shop-server-2 is stopped')
+  expect(resets()).toBe(0)
+})
+
+test('of two survivors one keeps its data, the other joins again, and clients follow', async () => {
+  const { account, ok, lose, machines } = await afterLoss([1, 2, 3], { size: '--servers 5 --agents 2' })
+  await lose('shop-agent-2')
+  const { trusted } = observe(account)
+  const [, source, other] = machines()
+  let asked = 0
+  account.amend('inspect-data', () => asked++ === 0 && { busy: true })
+  const { scripts, outputs } = await ok(`${CONFIRMED} --json`)
+  const ranOn = (script: string) =>
+    scripts.flatMap(({ name, instanceId }) => (name === script ? instanceId : []))
+  expect(['reset-members', 'drop-data', 'forget-lost'].map(ranOn)).toEqual([
+    [source.instanceId],
+    [other.instanceId],
+    [source.instanceId],
+  ])
+  expect(JSON.parse(outputs.steps).slice(-2)).toEqual([
+    expect.stringContaining('3 servers'),
+    'replace 1 agent',
+  ])
+  expect(machines().map(({ ca, isReady }) => isReady && ca)).toEqual(new Array(7).fill(trusted.shop))
+})
