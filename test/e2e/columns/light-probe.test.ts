@@ -15,6 +15,15 @@ async function loseAReplica(cluster: LiveCluster) {
   expect(cluster.report().findings.at(-1)?.detail).toMatch(/probes failed: \d+ of .*, above the limit of 0/)
 }
 
+/** A drill ends when its node is Ready. The node's pods may start later, and their status may be from before the power loss. */
+async function awaitShop({ kubectl, shell }: LiveCluster) {
+  const address = (await kubectl('get service shop -o jsonpath={.spec.clusterIP}')).trim()
+  const requests = `seq 20 | xargs -I @ sh -c 'curl -fs -m 1 http://${address}/healthz || exit 255'`
+  for (const node of ['bench-server-1', 'bench-agent-1'])
+    await shell(node, `for _ in $(seq 30); do ${requests} && exit; sleep 1; done`, 'exit 1')
+  await kubectl('rollout status deployment/shop --timeout=60s')
+}
+
 async function killScaleInItsDrain(cluster: LiveCluster) {
   const budget = (least: number) =>
     cluster.kubectl(`patch pdb shop --type=merge -p '{"spec":{"minAvailable":${least}}}'`)
@@ -61,6 +70,7 @@ test(
         await deployShop(cluster)
         await killScaleInItsDrain(cluster)
         await loseAReplica(cluster)
+        await awaitShop(cluster)
         await shrinkUnnoticed(cluster)
         await upgradeByHand(cluster)
       },
