@@ -144,3 +144,9 @@ test('an unfinished cluster refuses node groups that leave out its agents', asyn
   await wait('10m')
   expect(await refused("up shop --node-groups '[{name: db, count: 1}]'")).toContain('not in node-groups')
 })
+
+test('an upgrade restarts the leader of etcd last', async () => {
+  const { ok } = await running('--servers 3 --agents 0')
+  const { steps } = (await ok('upgrade shop --restart --dry-run --json')).outputs
+  expect(steps.match(/shop-server-\d/g).at(-1)).toBe('shop-server-1')
+})

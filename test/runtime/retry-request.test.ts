@@ -23,7 +23,7 @@ test('each retry is logged with the URL and its cause', async () => {
 
 test('the last error has the last cause', async () => {
   const pauses = recordPauses()
-  const { url } = await flakyServer(['reset', ...always(502)])
+  const { url } = await flakyServer(['reset', 408, 500, ...always(502)])
   await expect(fetchWithRetry(url, GET)).rejects.toThrow('the server returned 502 (6 attempts)')
   expect(pauses).toEqual([1, 2, 4, 8, 16])
 })

@@ -27,6 +27,7 @@ test.each([
   ['all three kinds', [...databases, ...open, ...behindNat], {}, behindNat],
   ['an internet-facing load balancer', [...behindNat, ...open], { loadBalancer: 'internet-facing' }, open],
   ['more zones win', [...behindNat.slice(1), ...open], { minZones: 2 }, open],
+  ['just enough zones with a route', [...open.slice(1), ...databases], { minZones: 2 }, open.slice(1)],
   ['isolated only', databases, {}, databases],
   ['one public subnet for the NAT gateway of others', [...open.slice(2), ...databases], {}, databases],
   ['the cluster’s own kind', [...databases, ...open, ...behindNat], { inUse: ['public-b'] }, open],

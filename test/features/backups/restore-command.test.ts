@@ -77,3 +77,12 @@ test('a token file may be in UTF-16, as PowerShell writes it', async () => {
   writeFileSync(`${directory}/token`, Buffer.from(`\ufeff${token}\r\n`, 'utf16le'))
   await ok(`up test --restore-from s3://acme/shop --restore-token-file ${directory}/token`)
 })
+
+test('the backup that a new cluster takes has its settings', async () => {
+  const { ok, machines } = await running(
+    `${ONE} --backup-to s3://acme --backup-every 1h --agent-instance-type m7i.large`,
+  )
+  await ok('down shop')
+  await ok(`${REPLACE} --servers 1 --balancer none`)
+  expect(machines().flatMap(({ role, type }) => (role === 'agent' ? type : []))).toEqual(['m7i.large'])
+})

@@ -5,6 +5,7 @@ import { inviteMachines } from '../../../src/features/own-machines/phases/invite
 import { scaleCluster } from '../../../src/operations/scale/scale.ts'
 import { bootstrapFirstServer } from '../../../src/phases/bootstrap-first-server.ts'
 import { clusterPhases } from '../../../src/phases/cluster.ts'
+import { joinAgents } from '../../../src/phases/join-agents.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { planScale } from '../../../src/phases/remove-nodes.ts'
 import { SMALLER, tearDown } from '../../phases/removal.ts'
@@ -219,6 +220,7 @@ test('a machine that is offline is named, the others are restored, and a later t
     hint: expect.stringMatching(/run teardown again.*deregister-managed-instance/),
   })
   expect(ran(/^restore-machine/)).toHaveLength(1)
+  await expect(tearDown(context)).rejects.toMatchObject({ code: 'machine-offline' })
   // Without its role the agent of that machine could not come back.
   expect([world.registrations.size, world.roles.size]).toEqual([1, 2])
   await site.turnOn(agent)
@@ -264,4 +266,10 @@ test('a machine that was reinstalled under its name takes its own place', async 
     ['hv-2', after],
   ])
   expect(lines.join('\n')).toContain(`hv-2 has joined again, so its old registration ${before} is deleted`)
+})
+
+test('the phase join-agents joins through the address of the pair', async () => {
+  const { context, sentAs } = await joinedPair()
+  await runPhases([provisionNodes, bootstrapFirstServer, joinAgents], context)
+  expect(sentAs('join-agent').map(({ JOIN_ADDRESS }) => JOIN_ADDRESS)).toEqual(['192.168.10.5'])
 })
