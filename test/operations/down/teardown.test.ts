@@ -87,3 +87,40 @@ test('a sweep warns about a save to delete that does not exist', async () => {
   const { ok } = await start()
   expect((await ok('sweep --delete-saved golden')).text).toContain('has no saved cluster golden')
 })
+
+test('keep-existing and only-own keep a protected cluster without an error, unless the user lifts the protection', async () => {
+  const { ok, names } = await running(`${ONE} --protect`)
+  expect((await ok('uses teardown shop --keep-existing=true')).text).toContain('it is protected')
+  await ok('down shop --keep-existing')
+  await ok('down shop --only-own')
+  expect(names()).toHaveLength(2)
+  await ok('down shop --only-own --protect=false')
+  expect(names()).toEqual([])
+})
+
+test('a policy that somebody has added to a role blocks down, but not the sweep', async () => {
+  const { ok, run, call, wait, world } = await running(`${ONE} --ttl 1h`)
+  const PolicyDocument = JSON.stringify({
+    Statement: { Effect: 'Allow', Action: 's3:GetObject', Resource: '*' },
+  })
+  await call('iam', 'PutRolePolicy', {
+    RoleName: 'rke2-shop-eu-west-1',
+    PolicyName: 'theirs',
+    PolicyDocument,
+  })
+  expect([(await run('down shop --timeout 1m')).exitCode, world.roles.size]).toEqual([1, 1])
+  await wait('2h')
+  await ok('sweep')
+  expect(world.roles.size).toBe(0)
+})
+
+test('down fails if AWS accepts each deletion of a parameter, but keeps it', async () => {
+  const { run, before } = await running()
+  before('ssm', 'DeleteParameters', (input) => {
+    input.Names = input.Names.map((name) => name.replace(/\/token$/, '/other'))
+  })
+  expect(await run('down shop')).toMatchObject({
+    exitCode: 1,
+    text: expect.stringContaining('parameters: /rke2-action/shop/token'),
+  })
+})

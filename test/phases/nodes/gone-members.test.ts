@@ -91,3 +91,21 @@ test('a Node is only deleted if it has one of our names, and an address that no 
   await deleteOrphanedNodes(context, seed)
   expect(Object.keys(nodes)).toEqual([seed.name, ...Object.keys(staying)])
 })
+
+test.each([
+  ['has its address, and no data', 'hv-2', '10.0.0.2', true, 1],
+  ['has its address, and data', 'hv-2', '10.0.0.2', false, 0],
+  ['has its name, and no data', 'hv-2', '10.0.0.9', true, 1],
+  ['has neither its name nor its address', 'hv-3', '10.0.0.9', false, 1],
+])('a member of etcd, when an own machine %s', async (_, name, privateIp, empty, lost) => {
+  const servers = [
+    { instanceId: 'mi-1', name: 'hv-1', privateIp: '10.0.0.1' },
+    { instanceId: 'mi-2', name, privateIp },
+  ]
+  const states = [
+    { node: servers[0], empty: !empty },
+    { node: servers[1], empty },
+  ]
+  const member = { id: 'a', name: 'hv-2-0123abcd', address: '10.0.0.2' }
+  expect(await findLostMembers({ log: { warning() {} } }, [member], { servers, states })).toHaveLength(lost)
+})
