@@ -16,7 +16,11 @@ const common = {
 /** An attempt to reach another machine fails the test that makes it. */
 const guarded = {
   ...common,
-  setupFilesAfterEnv: ['<rootDir>/test/offline/refuse-strangers.ts', VALIDATE_REQUESTS],
+  setupFilesAfterEnv: [
+    '<rootDir>/test/offline/refuse-strangers.ts',
+    '<rootDir>/test/runner/to-fail-with.ts',
+    VALIDATE_REQUESTS,
+  ],
 }
 /** So it does when a process makes it that the test started. */
 const offline = { ...guarded, globalSetup: '<rootDir>/test/offline/global-setup.mjs' }

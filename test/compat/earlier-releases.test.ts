@@ -33,7 +33,7 @@ test('its ttl can be changed after a backup', async () => {
 test('no machine is launched until the unknown settings are given, and then it gets them', async () => {
   const { ok, refused, machines } = await start(FROM)
   await ok('up shop')
-  expect(await refused('scale shop --agents 2')).toMatch(/new machines need: .*rke2-config/)
+  await refused('scale shop --agents 2', 'settings-unknown', 'rke2-config')
   const { text } = await ok(
     "up shop --server-labels team=shop --agent-labels team=web --rke2-config '{kubelet-arg: [max-pods=200], debug: true}'",
   )
@@ -57,7 +57,7 @@ test('its mirror is read from a machine', async () => {
 
 test('up refuses to leave only its tainted servers', async () => {
   const { refused } = await start({ from: '20440be9-groups' })
-  expect(await refused('up shop --agents 0')).toMatch(/leaves no node for pods/)
+  await refused('up shop --agents 0', 'no-node-for-pods')
 })
 
 const SETTINGS = '/rke2-action/settings.shop/1'

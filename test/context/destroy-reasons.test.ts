@@ -67,9 +67,9 @@ test('a cluster that was created again after a sweep found it too old is kept', 
   const { context } = await recordedCluster({ servers: 1, agents: 0, balancer: 'none' })
   await provisionNodes.run(context)
   const reason = { because: 'too old', limit: { hours: 1, boundary: '' } }
-  await expect(permitDeletion({ ...context, cluster: 'pr-42', reason })).rejects.toMatchObject({
-    code: 'cluster-recreated',
-  })
+  await expect(permitDeletion({ ...context, cluster: 'pr-42', reason })).rejects.toFailWith(
+    'cluster-recreated',
+  )
 })
 
 test('a group of nodes is no reason to remove a server', () => {
@@ -97,6 +97,6 @@ test('a protected cluster gives up only a node that has already begun to leave',
   await provisionNodes.run(await nextRun({ servers: 1, agents: 0, balancer: 'none', protect: true }))
   const permit = (leaving: boolean) =>
     permitRemoval({ ...context, changes: { chosen: { agents: 0 } } }, { role: 'agent', leaving })
-  await expect(permit(false)).rejects.toMatchObject({ code: 'cluster-protected' })
+  await expect(permit(false)).rejects.toFailWith('cluster-protected')
   expect((await permit(true)).reason.because).toBe('named')
 })

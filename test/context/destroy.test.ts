@@ -38,7 +38,7 @@ test('a cluster is only deleted if a service has shown that it is not protected'
   await expect(permit()).resolves.toMatchObject({ reason })
   failCall('DescribeSecurityGroups', denied)
   failCall('ListTagsForResource', denied)
-  await expect(permit()).rejects.toThrow('not authorized')
+  await expect(permit()).rejects.toFailWith('aws-refused', 'not authorized')
 })
 
 test('a node is not removed without a size for its role, nor if no server would stay', async () => {
@@ -69,9 +69,7 @@ test('a service that shows nothing of a cluster has not shown that it is not pro
   world.parameters.clear()
   failCall('DescribeInstances', denied)
   failCall('DescribeSecurityGroups', denied)
-  await expect(permitDeletion({ ...context, cluster: 'pr-42', reason })).rejects.toMatchObject({
-    code: 'aws-refused',
-  })
+  await expect(permitDeletion({ ...context, cluster: 'pr-42', reason })).rejects.toFailWith('aws-refused')
 })
 
 test('a number of agents is no reason to remove a server', () => {

@@ -5,7 +5,6 @@ import { releaseLeases, type WithLeaseOptions, withLease } from '../../src/conte
 import { readLeases } from '../../src/platform/aws/leases.ts'
 import { parameterTags } from '../../src/platform/aws/parameters.ts'
 import { type Clock, systemClock } from '../../src/runtime/clock.ts'
-import { describeError } from '../../src/runtime/errors.ts'
 import { wrapHandlers } from '../simulator/account/wrap-handlers.ts'
 import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
@@ -28,20 +27,25 @@ async function setUp(wrap?: Parameters<typeof recordedCluster>[1]) {
   return { as, states, world, lines }
 }
 
-const failure = (work: Promise<unknown>) => work.then(() => 'it succeeded', describeError)
+const failure = (work: Promise<unknown>) =>
+  work.then(
+    () => 'it succeeded',
+    (error) => error,
+  )
 const nothing = async () => {}
 
 test('while a run works, and between its steps, another run fails with an error that names the holder', async () => {
   const { as, states } = await setUp()
-  let inside = ''
+  let inside: unknown
   await withLease(as('42-1'), OPTIONS, async () => {
     inside = await failure(withLease(as('43-1'), OPTIONS, nothing))
   })
-  expect(inside).toMatch(
-    /^pr-42 is in use by another run: https:.*\/acme\/shop\/actions\/runs\/42\/attempts\/1 has been working on it since 20/,
+  expect(inside).toFailWith('cluster-busy', /acme\/shop\/actions\/runs\/42\/attempts\/1 .* since 20/)
+  expect(inside).toFailWith(
+    'cluster-busy',
+    /on-busy: wait.*expires at 20.*delete the parameter \/rke2-action\/lease\.pr-42\/1/,
   )
-  expect(inside).toMatch(/on-busy: wait.*expires at 20.*delete the parameter \/rke2-action\/lease\.pr-42\/1/)
-  expect(await failure(withLease(as('43-1'), OPTIONS, nothing))).toContain('has not finished yet')
+  expect(await failure(withLease(as('43-1'), OPTIONS, nothing))).toFailWith('cluster-busy', 'not finished')
   expect(await states()).toEqual(['1 42-1 idle'])
 })
 
@@ -116,7 +120,7 @@ test('one of two concurrent runs gets the lease', async () => {
   )
   const ends = await Promise.all(all)
   expect(ends.filter((end) => end === 'it succeeded')).toHaveLength(1)
-  expect(ends.filter((end) => end.startsWith('pr-42 is in use by another run'))).toHaveLength(2)
+  expect(ends.filter((end) => end.code === 'cluster-busy')).toHaveLength(2)
 })
 
 /** A run that sleeps for ten minutes while it works, and what it ends with. Its lease has expired. */
@@ -155,9 +159,7 @@ test('another run takes over once a lease has expired; if the first run resumes,
   const room = await setUp()
   const first = await sleeper(room)
   await withLease(room.as('43-1'), OPTIONS, async () => {
-    expect(await first.wake()).toMatch(
-      /^another run took over pr-42, because this run did not renew its lease in time: .*runs\/43\/attempts\/1/,
-    )
+    expect(await first.wake()).toFailWith('lease-lost', 'runs/43/attempts/1')
   })
   expect(await room.states()).toEqual(['2 43-1 idle'])
 })
@@ -167,7 +169,7 @@ test('a run that resumes after another one took over, deleted the cluster and en
   const first = await sleeper(room)
   await withLease(room.as('43-1'), { ...OPTIONS, idleSeconds: 0 }, nothing)
   expect(await room.states()).toEqual([])
-  expect(await first.wake()).toMatch(/^another run took over pr-42, .* its lease was deleted/)
+  expect(await first.wake()).toFailWith('lease-lost', 'deleted')
   expect(await room.states()).toEqual([])
 })
 
@@ -177,7 +179,7 @@ test('it does not touch the lease of a third run, which has the same number', as
   await withLease(room.as('43-1'), { ...OPTIONS, idleSeconds: 0 }, nothing)
   await withLease(room.as('44-1'), OPTIONS, nothing)
   expect(await room.states()).toEqual(['1 44-1 idle'])
-  expect(await first.wake()).toMatch(/^another run took over pr-42, .*runs\/44\/attempts\/1/)
+  expect(await first.wake()).toFailWith('lease-lost', 'runs/44/attempts/1')
   expect(await room.states()).toEqual(['1 44-1 idle'])
 })
 
@@ -203,8 +205,10 @@ test('after a cancel in GitLab the next script of the job takes the lease of the
   await withLease(inJob('7'), OPTIONS, async () => {
     for (const parameter of world.parameters.values())
       parameter.value = parameter.value.replace(/"process":"[^"]*"/, '"process":"another container"')
-    expect(await failure(withLease(inJob('8'), OPTIONS, nothing))).toMatch(
-      /^pr-42 is in use by another job of this run: a pipeline has been working/,
+    expect(await failure(withLease(inJob('8'), OPTIONS, nothing))).toFailWith(
+      'cluster-busy',
+      'another job',
+      'a pipeline',
     )
     await withLease(inJob('7'), OPTIONS, nothing)
   })
@@ -215,8 +219,9 @@ test('an unreadable lease is an error that names it', async () => {
   const { as, world } = await setUp()
   await withLease(as('42-1'), OPTIONS, nothing)
   for (const parameter of world.parameters.values()) parameter.value = 'mine'
-  expect(await failure(withLease(as('43-1'), OPTIONS, nothing))).toMatch(
-    /^the parameter \/rke2-action\/lease\.pr-42\/1 does not contain a valid cluster lease/,
+  expect(await failure(withLease(as('43-1'), OPTIONS, nothing))).toFailWith(
+    'lease-invalid',
+    '/rke2-action/lease.pr-42/1',
   )
 })
 

@@ -59,8 +59,10 @@ test('a cluster of 2e1b13ca keeps its one role and token, and so do the tokens o
 
 test('a run that was killed before its machines leaves the next one free to choose a key', async () => {
   const { ok, run, refused, world } = await start()
-  expect(await refused(`up shop ${ONE} --kms-key ${KEY.replace('eu-west-1', 'us-east-1')}`)).toContain(
-    'needs a key in eu-west-1',
+  await refused(
+    `up shop ${ONE} --kms-key ${KEY.replace('eu-west-1', 'us-east-1')}`,
+    'settings-invalid',
+    'key in eu-west-1',
   )
   await run(`up shop ${ONE}`, { signal: 'SIGKILL', at: /AddRoleToInstanceProfile/ })
   await ok(`up shop ${ONE} ${QUICK} --kms-key ${KEY} --on-busy wait`)

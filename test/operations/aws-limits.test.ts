@@ -26,12 +26,10 @@ test('after a save, a machine is started as soon as EC2 has capacity for it', as
 test('a machine without capacity keeps no other one stopped, and the error names it', async () => {
   const played = await running(TWO_TYPES)
   const { agent, states } = withoutCapacity(played, 100_000)
-  const { exitCode, text } = await played.run('save shop --as golden --timeout 60s')
-  expect([exitCode, states()]).toEqual([1, ['m7i.large stopped', 't3.large running']])
-  expect(text).toContain(
-    `EC2 has no capacity to start shop-agent-1 (${agent.id}, m7i.large in ${agent.zone})`,
-  )
-  expect(text).toMatch(/→ .*rke2-action up shop.*modify-instance-attribute/)
+  const result = await played.run('save shop --as golden --timeout 60s')
+  expect([result.exitCode, states()]).toEqual([1, ['m7i.large stopped', 't3.large running']])
+  expect(result).toFailWith('no-capacity', `shop-agent-1 (${agent.id}, m7i.large in ${agent.zone})`)
+  expect(result).toFailWith('no-capacity', /rke2-action up shop.*modify-instance-attribute/)
   await played.ok('up copy --from golden --agent-instance-type t3.large')
 })
 
@@ -93,9 +91,7 @@ test('if no zone of the cluster has an endpoint service, nothing is created', as
   const { ok, refused, world } = await running(`${ONE} --backup-to s3://acme`)
   await ok('backup shop')
   for (const zone of world.network.zones) zone.withoutEndpoints = ['ssmmessages']
-  expect(await refused(ISOLATED)).toMatch(
-    /ssmmessages has no VPC endpoints in eu-west-1a, .*\n.*Nothing was created/,
-  )
+  await refused(ISOLATED, 'network-unreachable', /ssmmessages .*eu-west-1a/, 'Nothing was created')
   expect(world.network.vpcs.size).toBe(1)
 })
 
@@ -117,9 +113,7 @@ test('a machine that is terminated while it waits for capacity ends the wait', a
     if (input.InstanceIds[0] === agent.id) ec2['TerminateInstances'](input, call)
     return startInstances(input, call)
   }
-  expect((await played.run('save shop --as golden')).text).toContain(
-    'shop-agent-1 can’t be started: it was terminated',
-  )
+  expect(await played.run('save shop --as golden')).toFailWith('machine-terminated', 'shop-agent-1')
 })
 
 test('a cluster is not taken for lost because EC2 has left its machines out of a few answers', async () => {

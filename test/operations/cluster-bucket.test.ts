@@ -35,7 +35,7 @@ test('a bucket of that name without the tag stays, and so do objects that somebo
   expect(bucket.objects.size).toBe(1)
   const { objects } = addBucket(world, 'shop')
   objects.set('backups/a.db', { body: Buffer.from('x'), etag: '""', modified: new Date(0) })
-  expect(await run('down shop')).toMatchObject({ exitCode: 1, text: expect.stringMatching(/did not upload/) })
+  expect(await run('down shop')).toFailWith('deletion-failed', 'did not upload')
   expect([...objects.keys()]).toEqual(['backups/a.db'])
 })
 

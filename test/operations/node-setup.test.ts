@@ -48,13 +48,13 @@ test('it runs on all nodes before that of a group, later only on new machines, a
 
 test('a failure names the node and its last lines, RKE2 does not start, and a corrected script continues', async () => {
   const { account, ok, run, taken } = await withSetup()
-  const { exitCode, text } = await run(`up shop ${ONE} --node-setup 'exit 1'`)
-  expect(exitCode).toBe(1)
-  expect(text).toContain(
-    'node-setup failed on shop-agent-1: exit code 1\n    E: no package\n    password=***',
+  const result = await run(`up shop ${ONE} --node-setup 'exit 1'`)
+  expect(result).toFailWith(
+    'node-setup-failed',
+    'shop-agent-1: exit code 1\n    E: no package\n    password=***',
   )
   expect((await run('uses bootstrap-first-server shop')).exitCode).toBe(0)
-  expect((await run('uses join-agents shop')).text).toContain('node-setup failed on shop-agent-1')
+  expect(await run('uses join-agents shop')).toFailWith('node-setup-failed', 'shop-agent-1')
   expect(
     Object.values(account.fleet.machines)
       .filter(({ rke2 }) => rke2)
@@ -96,6 +96,6 @@ test('a machine that goes down with the waiting command gets the advice for rebo
   account.scripts['node-setup'] = () => {
     throw scriptFailure('document process failed unexpectedly: ipc messaging received timeout signal')
   }
-  const { text } = await run(`up shop ${ONE} --node-setup 'true && reboot'`)
-  expect(text).toMatch(/the machine went down while it ran\. To reboot, .* \|\| exit 194/)
+  const result = await run(`up shop ${ONE} --node-setup 'true && reboot'`)
+  expect(result).toFailWith('node-setup-failed', '|| exit 194')
 })

@@ -58,8 +58,9 @@ test('an upgrade stops at a workload that does not start again, and the next run
   const pods = [1, 2].map((agent) => web(agent, { nextFailure: 'ImagePullBackOff' }))
   const { run, ok } = await withWorkloads(TWO, { pods })
   const stopped = await run('upgrade shop --restart --timeout 2m')
-  expect(stopped.text).toContain(
-    'after the restart of shop-agent-1: Deployment default/web has 1 of 2 pods ready (ImagePullBackOff)',
+  expect(stopped).toFailWith(
+    'workloads-not-ready',
+    /shop-agent-1: .*default\/web.* 1 of 2 .*ImagePullBackOff/,
   )
   expect([stopped.exitCode, drained(stopped)]).toEqual([1, ['shop-agent-1']])
   await ok('upgrade shop --restart')
@@ -74,9 +75,8 @@ test('an upgrade stops after a server whose restart has cost a workload its pods
     Object.assign(pods[0], { ready: false, failure: 'CrashLoopBackOff' })
     return restart(on)
   }
-  const { text, exitCode } = await run('upgrade shop --restart --timeout 2m')
-  expect(text).toContain('after the restart of shop-server-1: Deployment default/web has 0 of 1 pods ready')
-  expect(exitCode).toBe(1)
+  const result = await run('upgrade shop --restart --timeout 2m')
+  expect(result).toFailWith('workloads-not-ready', /shop-server-1: .*default\/web.* 0 of 1/)
 })
 
 test('the agent with a volume is upgraded first and keeps its pods, and the other is drained for drain-timeout', async () => {
@@ -110,8 +110,11 @@ test('data on a local volume is named in the steps, and only deleted with a conf
   expect((await ok('scale shop --agents 1 --dry-run')).text).toMatch(
     /remove shop-agent-1 .*This deletes the data of default\/other/,
   )
-  expect(await refused('scale shop --agents 1')).toMatch(
-    /the data of default\/other is on the disk of shop-agent-1, and would be lost\n.*--confirm shop/,
+  await refused(
+    'scale shop --agents 1',
+    'confirmation-required',
+    /default\/other .*shop-agent-1/,
+    '--confirm shop',
   )
   expect((await ok('up shop')).text).not.toContain('more than')
   expect((await ok('scale shop --agents 1 --confirm shop')).text).toContain(
@@ -128,9 +131,9 @@ test('a confirmation does not cover a volume that the plan did not name', async 
     workloads.volumes = [volume(2)]
     return drain(on)
   }
-  const { text, exitCode } = await run('scale shop --agents 1 --confirm shop')
-  expect(text).toMatch(/the cluster has changed since the plan.*\n.*default\/data/)
-  expect([exitCode, names().length]).toEqual([1, 3])
+  const result = await run('scale shop --agents 1 --confirm shop')
+  expect(result).toFailWith('plan-outdated', 'default/data')
+  expect(names()).toHaveLength(3)
 })
 
 test('the agent that is not Ready leaves first, and nobody waits for its pods', async () => {
@@ -158,8 +161,11 @@ test('scale refuses to leave pods without a node, but counts the nodes that it a
   const { ok, refused, names } = await withWorkloads(`--servers 1 --balancer none ${groups(GENERAL, GPU)}`, {
     pods,
   })
-  expect(await refused(`scale shop ${groups({ ...GENERAL, count: 2 })}`)).toMatch(
-    /default\/web has a node selector or affinity that no other node matches.*\n.*an agent with the labels/,
+  await refused(
+    `scale shop ${groups({ ...GENERAL, count: 2 })}`,
+    'confirmation-required',
+    /default\/web .*node selector/,
+    /→ .*labels/,
   )
   await ok(`scale shop ${groups(GENERAL, { ...GPU, name: 'newer' })}`)
   expect(pods[0]).toMatchObject({ node: 'shop-agent-3', ready: true })
@@ -170,11 +176,13 @@ test('scale refuses to leave pods without a node, but counts the nodes that it a
 test('scale keeps a drained machine if its pods do not start elsewhere', async () => {
   const pods = [1, 2].map((agent) => web(agent, { nextFailure: 'ImagePullBackOff' }))
   const { run, names } = await withWorkloads(TWO, { pods })
-  const { text, exitCode } = await run('scale shop --agents 1 --timeout 2m')
-  expect(text).toMatch(
-    /default\/web has 1 of 2 pods ready \(ImagePullBackOff\)\n.*kubectl uncordon shop-agent-2/,
+  const result = await run('scale shop --agents 1 --timeout 2m')
+  expect(result).toFailWith(
+    'workloads-not-ready',
+    /default\/web.* 1 of 2 .*ImagePullBackOff/,
+    'kubectl uncordon shop-agent-2',
   )
-  expect([exitCode, names().length]).toEqual([1, 3])
+  expect(names()).toHaveLength(3)
 })
 
 test('all agents may leave if the servers take pods', async () => {

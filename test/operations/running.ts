@@ -5,7 +5,7 @@ import { play } from '../simulator/play.ts'
 export const ONE = '--servers 1 --agents 1 --balancer none'
 const DAY = 86_400_000
 
-/** A play whose `ok` expects success, and whose `refused` expects a failure that has changed nothing. */
+/** A play whose `ok` expects success, and whose `refused` expects an error with that code, and unchanged machines. */
 export async function start(options = {}) {
   const played = await play(options)
   const ok = async (line: string) => {
@@ -13,12 +13,12 @@ export async function start(options = {}) {
     expect(result.exitCode === 0 ? 0 : result.text).toBe(0)
     return result
   }
-  const refused = async (line: string) => {
+  const refused = async (line: string, code: string, ...facts: (string | RegExp)[]) => {
     const before = played.machines()
-    const { exitCode, text } = await played.run(line)
-    expect(exitCode === 1 ? 1 : text).toBe(1)
-    expect(played.machines()).toEqual(before)
-    return text
+    const result = await played.run(line)
+    expect(result).toFailWith(code, ...facts)
+    expect([result.exitCode, played.machines()]).toEqual([1, before])
+    return result.text
   }
   const names = (cluster?: string) => played.machines(cluster).map(({ name }) => name)
   /** Days until each machine shuts itself down. */

@@ -8,7 +8,7 @@ test('scale keeps what it is not given', async () => {
   const before = machines()
   for (const line of ['scale shop --servers 1', 'scale shop', 'uses scale shop --servers 1']) await ok(line)
   expect(machines()).toEqual(before)
-  expect(await refused('scale shop --agents 3')).toMatch(/the cluster has node groups \(db: 1\)/)
+  await refused('scale shop --agents 3', 'settings-invalid', 'node groups (db: 1)')
 })
 
 test('save keeps the settings for its copies', async () => {
@@ -72,7 +72,7 @@ test.each(['upgrade shop --restart', 'scale shop --agents 2', 'backup shop'])(
   async (line) => {
     const { run, refused } = await running()
     await run('save shop --as golden', { signal: 'SIGKILL', at: /CreateImage/ })
-    expect(await refused(line)).toMatch(/a save was interrupted.*\n.*run rke2-action up shop/)
+    await refused(line, 'unfinished-work', 'a save', 'rke2-action up shop')
   },
 )
 
@@ -101,7 +101,7 @@ test('plan names what up would repair, and why upgrade would refuse', async () =
 
 test('up stores no size that scale would refuse', async () => {
   const { refused } = await running()
-  expect(await refused('up shop --agents 0')).toMatch(/agents: 0 leaves no node for pods/)
+  await refused('up shop --agents 0', 'no-node-for-pods')
 })
 
 test('advice for a missing machine has its numbers, and no other setting', async () => {
@@ -122,12 +122,12 @@ test('without a quorum nothing is launched, also for fewer servers or after an i
   const played = await running('--servers 3 --agents 1')
   const { run, refused } = played
   await played.lose('shop-server-1', 'shop-server-2')
-  expect(await refused('scale shop --servers 1 --agents 2')).toMatch(/Nothing was launched.*recover shop/)
-  await refused('recover shop')
+  await refused('scale shop --servers 1 --agents 2', 'quorum-lost', /Nothing was launched.*recover shop/)
+  await refused('recover shop', 'confirmation-required')
   await played.ok('recover shop --confirm shop --dry-run')
   expect(Object.values(played.account.fleet.machines).flatMap(({ disk }) => disk.copies)).toEqual([])
   await run('recover shop --confirm shop', { signal: 'SIGINT', at: /copy-data/ })
-  expect(await refused('up shop')).toMatch(/Nothing was launched.*recover shop/)
+  await refused('up shop', 'quorum-lost', /Nothing was launched.*recover shop/)
 })
 
 test.each(['up shop', 'verify shop'])('%s names a change of a setting that has stopped', async (line) => {
@@ -142,7 +142,7 @@ test('an unfinished cluster refuses node groups that leave out its agents', asyn
   const { run, wait, refused } = await start()
   await run(`up shop ${ONE}`, { signal: 'SIGKILL', at: /install-rke2/ })
   await wait('10m')
-  expect(await refused("up shop --node-groups '[{name: db, count: 1}]'")).toContain('not in node-groups')
+  await refused("up shop --node-groups '[{name: db, count: 1}]'", 'group-undefined')
 })
 
 test('an upgrade restarts the leader of etcd last', async () => {

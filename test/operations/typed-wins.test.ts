@@ -56,7 +56,6 @@ test.each([
 
 test('protect with teardown: always gets no advice about a cluster that does not exist', async () => {
   const { refused } = await start()
-  const text = await refused(`up shop ${SMALL} --protect --teardown always`)
-  expect(text).toMatch(/--protect keeps shop, but --teardown always would delete it/)
+  const text = await refused(`up shop ${SMALL} --protect --teardown always`, 'protect-with-teardown')
   expect(text).not.toMatch(/--protect=false/)
 })

@@ -17,6 +17,7 @@ import { clientRanges } from '../../src/phases/choose/choose-machines.ts'
 import { findConflictingResources } from '../../src/phases/choose/conflicting-resources.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { findNetwork } from '../../src/platform/aws/network.ts'
+import { describeError } from '../../src/runtime/errors.ts'
 import { flakyServer, OUTAGE } from '../flaky-server.ts'
 import { recordPauses } from '../record-pauses.ts'
 import { recordedCluster } from '../simulator/recorded-cluster.ts'
@@ -190,7 +191,7 @@ test.each<[string, Record<string, unknown>, (world: World) => Record<string, unk
 ])('%s: one error that names the input, and nothing is created', async (_, settings, change, expected) => {
   const { world, contextOf, calls } = await recordedCluster(settings)
   const context = contextOf(change(world))
-  const message = await provisionError(context)
+  const message = describeError(await provisionError(context))
   expect(message).toMatch(expected)
   // Reported once, even if several calls found it.
   expect(message.split('\n→').length).toBeLessThanOrEqual(2)
@@ -222,7 +223,7 @@ test('conflicting resources are reported and not changed', async () => {
   const { world, context, contextOf, calls } = await recordedCluster()
   await addConflicts(context, world)
   calls.clear()
-  const message = await provisionError(context)
+  const message = describeError(await provisionError(context))
   const sentence = (what: string) =>
     `cluster-name: ${what} exists and does not belong to this cluster. Choose another cluster-name`
   const all = [
@@ -261,7 +262,7 @@ test('runner is the public address from address-url', async () => {
   const resolveRanges = () => clientRanges(ranges)
   const resolved = ['10.0.0.0/8', '203.0.113.7/32']
   expect(await resolveRanges()).toEqual({ allowed: resolved, exposed: resolved })
-  await expect(resolveRanges()).rejects.toThrow(/did not return an IPv4 address/)
+  await expect(resolveRanges()).rejects.toFailWith('own-address-unknown', 'IPv4')
   server.close()
 })
 

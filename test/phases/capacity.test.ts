@@ -5,7 +5,6 @@ import type { Context } from '../../src/context/context.ts'
 import { runPhases } from '../../src/context/phase.ts'
 import { inputs } from '../../src/decisions/settings/inputs.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
-import { describeError } from '../../src/runtime/errors.ts'
 import { wrapHandlers } from '../simulator/account/wrap-handlers.ts'
 import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
@@ -99,11 +98,8 @@ test.each([
   'a machine that is terminated at its start fails the launch at once, with the reason: %s',
   async (code, hint) => {
     const { contextOf, run } = await provisioned({ servers: 1, agents: 1 }, { [`dies-at-launch:${code}`]: 1 })
-    const errorText = describeError(await run.catch((error: unknown) => error))
-    expect(errorText).toMatch(
-      new RegExp(`^pr-42-(server|agent)-1 \\(i-\\w+\\) was terminated at launch: ${code}: `),
-    )
-    expect(errorText).toMatch(hint)
+    const error = await run.catch((thrown) => thrown)
+    expect(error).toFailWith('machine-terminated', /^pr-42-(server|agent)-1 \(i-/, code, hint)
     // After the cause is fixed, the next run ignores the terminated machine.
     const next = contextOf()
     await runPhases([provisionNodes], next)
@@ -152,13 +148,10 @@ test('every unavailable instance type is reported before anything is created', a
     },
     {},
   )
-  const failure = await run.catch((error: unknown) => error as AggregateError)
-  const errorText = (failure as AggregateError).errors.map(({ message }) => message).join('\n')
-  expect(errorText).toMatch(/server-instance-type: instance type z9\.large does not exist in eu-west-1/)
-  expect(errorText).toMatch(
-    /node-groups: mixed: t3\.large is amd64, t4g\.large is arm64: all types in a list/,
-  )
-  expect(errorText).toMatch(/node-groups: arm: m6i\.large is amd64, but architecture is arm64/)
+  const error = await run.catch((thrown) => thrown)
+  expect(error).toFailWith('instance-type-unusable', /server-instance-type: .*z9\.large/)
+  expect(error).toFailWith('instance-type-unusable', /mixed: t3\.large .*amd64, t4g\.large .*arm64/)
+  expect(error).toFailWith('instance-type-unusable', /arm: m6i\.large .*amd64.*arm64/)
   expect([...calls.keys()].filter((call) => /^(Create|Run|Authorize)/.test(call))).toEqual([])
 })
 

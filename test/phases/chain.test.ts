@@ -99,7 +99,10 @@ test('a voter whose rke2-server keeps failing has not joined: the step waits for
   const { servers } = await context.nodes()
   const second = servers[1]?.instanceId
   amend('await-server', ({ machine }) => machine.instanceId === second && { unit: 'activating', restarts: 4 })
-  await expect(runPhases([joinServers], context)).rejects.toThrow(/^pr-42-server-2 keeps failing/)
+  await expect(runPhases([joinServers], context)).rejects.toFailWith(
+    'node-failed',
+    /^pr-42-server-2 keeps failing/,
+  )
   amend('join-server', () => amend('await-server', () => ({})))
   sent.length = 0
   await runPhases([joinServers], context)
@@ -135,7 +138,7 @@ test('an empty first server starts no second cluster while the others still have
   scripts['start-server'] = () => ({ started: true })
   stopAll()
   const failure = runPhases([bootstrapFirstServer], contextOf({ timeout: 2 }))
-  await expect(failure).rejects.toThrow(/^pr-42-server-2 has not joined within 2 s/)
+  await expect(failure).rejects.toFailWith('cluster-not-recovered', /^pr-42-server-2 .* 2 s/)
   await expect(failure).rejects.toMatchObject({
     hint: expect.stringContaining('is still on pr-42-server-2, pr-42-server-3. Run verify-ha'),
   })
@@ -144,7 +147,7 @@ test('an empty first server starts no second cluster while the others still have
 test('install-cilium before the first server has started says that no API is ready', async () => {
   const { context } = await recordedCluster({ servers: 1, agents: 0, balancer: 'none' })
   await provisionNodes.run(context)
-  await expect(installCilium.run(context)).rejects.toThrow('no server’s API is ready')
+  await expect(installCilium.run(context)).rejects.toFailWith('no-ready-server')
 })
 
 const created = (calls: ReadonlyMap<string, number>) =>

@@ -4,7 +4,6 @@ import { excludes } from '../../src/decisions/values/version.ts'
 import { chooseVersion } from '../../src/phases/choose/choose-version.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { ensureSecret } from '../../src/platform/aws/parameters.ts'
-import { describeError } from '../../src/runtime/errors.ts'
 import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
 test.each([
@@ -24,8 +23,10 @@ test('another version than that of the machines is an error until they run a clu
   await provisionNodes.run(context)
   const other = contextOf({ 'rke2-version': 'v1.36.3+rke2r1' })
   const choose = async () => chooseVersion(other, await other.nodes())
-  expect(await choose().catch(describeError)).toBe(
-    'rke2-version: the machines of pr-42 were launched for RKE2 v1.35.4+rke2r1, not for v1.36.3+rke2r1\n→ Set rke2-version: v1.35.4+rke2r1, or choose another cluster-name. Nothing was changed.',
+  await expect(choose()).rejects.toFailWith(
+    'version-mismatch',
+    /v1\.35\.4.*v1\.36\.3/,
+    'rke2-version: v1.35.4+rke2r1',
   )
   await ensureSecret(context.aws.ssm, {
     name: names.kubeconfig('pr-42'),

@@ -83,11 +83,12 @@ test.each([
 ])('a lasting outage of %s is an error that says what to do', async (operation) => {
   const { context, world } = await recordedCluster({ servers: 1, agents: 0 })
   world.faults.inject({ name: `error-before:${operation}`, count: 100 })
-  await expect(runPhases([provisionNodes], context)).rejects.toMatchObject({
-    name: 'UserError',
-    message: `AWS failed to execute ${operation}: An internal error has occurred`,
-    hint: expect.stringMatching(/run the action again/i),
-  })
+  await expect(runPhases([provisionNodes], context)).rejects.toFailWith(
+    'aws-outage',
+    operation,
+    'An internal error has occurred',
+    /→ .*again/,
+  )
 })
 
 test('machines that EC2 lists late are waited for, and join', async () => {

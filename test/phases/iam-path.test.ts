@@ -46,10 +46,11 @@ test('role and profile are created below the path, and a teardown finds them wit
 test('a path that is too long for the role of own machines is refused before anything is created', async () => {
   const path = '/platform-engineering/kubernetes/production/nodes/'
   const { world, context } = await recordedCluster({ ...SETTINGS, machines: 'own', 'iam-path': path })
-  await expect(runPhases([inviteMachines], context)).rejects.toMatchObject({
-    message: expect.stringMatching(/^iam-path: .* at most 64 characters .* has \d+$/),
-    hint: expect.stringContaining('Choose a path shorter than'),
-  })
+  await expect(runPhases([inviteMachines], context)).rejects.toFailWith(
+    'role-name-too-long',
+    /^iam-path: .* 64 /,
+    'shorter',
+  )
   expect(world.roles.size).toBe(0)
 })
 

@@ -50,7 +50,7 @@ test('a server that has run commands is kept, even if it does not register again
   const server = world.instances.get(id)
   if (!server) throw new Error('no server')
   world.instances.set(id, { ...server, impaired: true })
-  await expect(runPhases([provisionNodes], context)).rejects.toThrow(/SSM agents of 4 machines/)
+  await expect(runPhases([provisionNodes], context)).rejects.toFailWith('timeout', 'SSM agents of 4 ')
   expect(world.instances.get(id)?.state).toBe('running')
   expect(world.instances.size).toBe(4)
 })
@@ -59,8 +59,9 @@ test('when no new machine registers, none is replaced', async () => {
   const { world, context, contextOf } = await recordedCluster({ servers: 1, agents: 0 })
   await runPhases([provisionNodes], context)
   world.faults.inject({ name: 'never-registers', count: 2 })
-  await expect(runPhases([provisionNodes], contextOf({ agents: 2 }))).rejects.toThrow(
-    /SSM agents of 3 machines/,
+  await expect(runPhases([provisionNodes], contextOf({ agents: 2 }))).rejects.toFailWith(
+    'timeout',
+    'SSM agents of 3 ',
   )
   const states = [...world.instances.values()].map(({ state }) => state)
   expect(states).toEqual(['running', 'running', 'running'])

@@ -4,7 +4,6 @@ import { runPhases } from '../../src/context/phase.ts'
 import { planCluster } from '../../src/operations/plan/plan-cluster.ts'
 import { headlineOf, obstaclesOf } from '../../src/operations/plan/plan-markdown.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
-import { describeError } from '../../src/runtime/errors.ts'
 import { wrapHandlers } from '../simulator/account/wrap-handlers.ts'
 import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
@@ -13,7 +12,7 @@ const FREE = { 'server-instance-type': ['m7i-flex.large'], 'agent-instance-type'
 async function newAccount(settings = {}, watch = undefined) {
   const cluster = await recordedCluster({ servers: 1, agents: 1, ...settings }, watch)
   Object.assign(cluster.world, { isNewAccount: true })
-  /** The text of the error that a run ends with. No machine may start afterwards. */
+  /** The error that a run ends with. No machine may start afterwards. */
   const refusal = async (context = cluster.context) => {
     const error = await runPhases([provisionNodes], context).then(
       () => undefined,
@@ -23,21 +22,21 @@ async function newAccount(settings = {}, watch = undefined) {
     const launches = cluster.calls.get('RunInstances')
     await context.clock.sleep(300)
     expect([cluster.world.instances.size, cluster.calls.get('RunInstances')]).toEqual([size, launches])
-    return describeError(error)
+    return error
   }
   return { ...cluster, refusal }
 }
 
 test('the way through a new account: each refusal says what to do next, and the last run works', async () => {
   const { world, calls, lines, refusal, contextOf } = await newAccount()
-  expect(await refusal()).toMatch(
-    /^ec2:RunInstances server t3\.large and ec2:RunInstances agent t3\.large are refused: .*not eligible for Free Tier[\s\S]*\n→ .*free plan.* server-instance-type: m7i-flex\.large and agent-instance-type: m7i-flex\.large.* Nothing was created\.$/,
+  expect(await refusal()).toFailWith(
+    'launch-refused',
+    /server t3\.large.*agent t3\.large.*Free Tier/,
+    /server-instance-type: m7i-flex.*agent-instance-type: m7i-flex.*Nothing was created/,
   )
   expect([...calls.keys()].filter((call) => /^(Create|Put)/.test(call))).toEqual([])
 
-  expect(await refusal(contextOf(FREE))).toMatch(
-    /^This AWS account currently does not support creating load balancers\.[\s\S]*\n→ .*AWS Support.* balancer: none/,
-  )
+  expect(await refusal(contextOf(FREE))).toFailWith('aws-refused', 'AWS Support', 'balancer: none')
   expect(world.instances.size).toBe(0)
 
   const without = contextOf({ ...FREE, balancer: 'none' })
@@ -55,8 +54,10 @@ test('a role that may not try a launch without the cluster’s security group me
   }
   const watch = (_, handlers) => wrapHandlers(handlers, deny)
   const { world, refusal } = await newAccount({ balancer: 'none' }, watch)
-  expect(await refusal()).toMatch(
-    /^EC2 refuses to launch pr-42-(server|agent)-1, t3\.large .*not eligible for Free Tier.*\n→ .*server-instance-type: m7i-flex\.large/,
+  expect(await refusal()).toFailWith(
+    'launch-refused',
+    /pr-42-(server|agent)-1.*Free Tier/,
+    'server-instance-type: m7i-flex.large',
   )
   expect(world.instances.size).toBe(0)
 })
@@ -64,9 +65,7 @@ test('a role that may not try a launch without the cluster’s security group me
 test('an account that AWS validates for longer: the run ends after ten minutes, and says what to wait for', async () => {
   const { world, refusal } = await newAccount({ ...FREE, balancer: 'none' })
   world.faults.inject({ name: 'refuse:RunInstances/PendingVerification', count: 100_000 })
-  expect(await refusal()).toMatch(
-    /timed out after 600 s waiting for AWS to validate this account.*PendingVerification[\s\S]*→ .*Wait for the confirmation email.*run the action again/,
-  )
+  expect(await refusal()).toFailWith('timeout', '600 s', 'PendingVerification', /→ .*email/)
   expect(world.instances.size).toBe(0)
 })
 
@@ -79,9 +78,7 @@ test('a refused launch stops those that have not begun', async () => {
   const { world, refusal } = await newAccount({ agents: undefined, 'node-groups': groups, balancer: 'none' })
   Object.assign(world, { isNewAccount: false })
   world.faults.inject({ name: 'refuse:RunInstances/Blocked', count: 1 })
-  expect(await refusal()).toMatch(
-    /^EC2 refuses to launch pr-42-server-1, t3\.large in eu-west-1a: This account is currently blocked[\s\S]*→ .*Open a case/,
-  )
+  expect(await refusal()).toFailWith('launch-refused', /pr-42-server-1.*blocked/, 'Open a case')
   expect(world.instances.size).toBeLessThan(8)
 })
 
@@ -96,7 +93,7 @@ test('plan foresees the free plan, and ends with it', async () => {
 
 test('the free plan is found before a VPC is created, also by plan', async () => {
   const { context, calls, refusal } = await newAccount({ 'create-vpc': true })
-  expect(await refusal()).toMatch(/not eligible for Free Tier[\s\S]* Nothing was created\.$/)
+  expect(await refusal()).toFailWith('launch-refused', 'Free Tier', 'Nothing was created')
   expect([...calls.keys()].filter((call) => /^(Create|Put)/.test(call))).toEqual([])
   expect(obstaclesOf(await planCluster(context))).toEqual([expect.stringContaining('m7i-flex.large')])
 })

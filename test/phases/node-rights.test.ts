@@ -12,6 +12,7 @@ import { runPhases } from '../../src/context/phase.ts'
 import { nodePolicy } from '../../src/decisions/permissions/node-policy.ts'
 import { checkNodeRights } from '../../src/phases/choose/check-node-rights.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
+import { describeError } from '../../src/runtime/errors.ts'
 import { recordedCluster } from '../simulator/recorded-cluster.ts'
 import { provisionError } from './provision-error.ts'
 import { tearDown } from './removal.ts'
@@ -97,7 +98,7 @@ test.each<[string, Record<string, unknown>, (context: Context) => Promise<unknow
   const { context, calls } = await recordedCluster({ ...SMALL, ...settings })
   await before(context)
   calls.clear()
-  expect(await provisionError(context)).toMatch(expected)
+  expect(describeError(await provisionError(context))).toMatch(expected)
   expect([...calls.keys()].filter((call) => /^(Create|Run|Put|Authorize|Add)/.test(call))).toEqual([])
 })
 
@@ -151,7 +152,7 @@ test.each([
 ])('permissions in %s alone are evaluated, as the region of nodes is known', async (region, expected) => {
   const { context, lines } = await recordedCluster({ ...SMALL, 'instance-profile': 'own' })
   await ownProfile(context, onCondition('aws:RequestedRegion', region, 'all'))
-  if (expected) expect(await provisionError(context)).toMatch(expected)
+  if (expected) expect(await provisionError(context)).toFailWith('node-role-insufficient', expected)
   else await runPhases([provisionNodes], context)
   expect(lines.join('\n')).not.toContain('cannot tell')
 })
@@ -173,15 +174,17 @@ test('without permission to query IAM the profile is not checked, and a machine 
   const { context, lines, failCall } = await recordedCluster(settings)
   await ownProfile(context, allowing('ssm:GetParameter'))
   failCall('SimulatePrincipalPolicy', () => new AwsFault('AccessDenied', 'not authorized', { status: 403 }))
-  expect(await provisionError(context)).toMatch(
-    /timed out after 3 s waiting for SSM agents of 1 machine, [\s\S]*→ .*\(instance-profile, permissions-boundary\)/,
+  expect(await provisionError(context)).toFailWith(
+    'timeout',
+    / 3 s .*SSM agents of 1 /,
+    'instance-profile, permissions-boundary',
   )
   expect(lines.join('\n')).toMatch(/instance-profile could not be checked: not authorized/)
 })
 
 test('with a private image without the SSM agent the machines never answer', async () => {
   const { context } = await recordedCluster({ ...SMALL, image: 'ami-0a1b2c3d4e5f60006', timeout: 3 })
-  expect(await provisionError(context)).toMatch(/→ .*no SSM agent in the image \(image\)/)
+  expect(await provisionError(context)).toFailWith('timeout', /→ .*SSM agent.*\(image\)/)
   const { residue } = await tearDown(context)
   expect(Object.values(residue).flat()).toEqual([])
 })

@@ -24,8 +24,10 @@ test('a deregistered image stops only a run that launches a machine', async () =
   ])
   for (const estimate of [(await planCluster(contextOf())).cost, await estimateCost(contextOf())])
     expect(estimate.cost.lines.find(({ what }) => what === 'gp3 volumes')?.quantity).toBe(160)
-  expect(await provisionNodes.run(contextOf({ agents: 2 })).catch(describeError)).toMatch(
-    /may have been deregistered.*\n→ .*run the root action with image: /,
+  await expect(provisionNodes.run(contextOf({ agents: 2 }))).rejects.toFailWith(
+    'image-missing',
+    'deregistered',
+    /→ .*image: /,
   )
 })
 

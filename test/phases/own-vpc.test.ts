@@ -223,10 +223,8 @@ test('when the VPC quota is reached, one error names the input and the quota, an
   world.quotas.set('L-F678F1CE', 1)
   // With permission to read the quota the error comes before anything is created.
   failCall('GetServiceQuota', () => new AwsFault('AccessDeniedException', 'no'))
-  const message = await provisionError(context)
-  expect(message).toMatch(
-    /maximum number of VPCs.*\n→ .*Service Quotas \(vpc, L-F678F1CE\), or use an existing VPC with vpc-id/,
-  )
+  const error = await provisionError(context)
+  expect(error).toFailWith('aws-refused', 'L-F678F1CE', 'vpc-id')
   expect([...calls.keys()].filter((call) => /^(Create|Put|Authorize)/.test(call))).toEqual(['CreateVpc'])
   expect([ownResources(world), world.instances.size]).toEqual([NOTHING, 0])
 })
@@ -234,9 +232,7 @@ test('when the VPC quota is reached, one error names the input and the quota, an
 test("an existing cluster can't move to another VPC", async () => {
   const { context, contextOf, world } = await recordedCluster({ servers: 1, agents: 0 })
   await runPhases([provisionNodes], context)
-  const message = await provisionError(contextOf(OWN))
-  expect(message).toMatch(
-    /vpc-id: pr-42-server-1 is in vpc-\w+, but the settings ask for a new VPC\n→ Use the same vpc-id/,
-  )
+  const error = await provisionError(contextOf(OWN))
+  expect(error).toFailWith('vpc-mismatch', /pr-42-server-1 .*vpc-\w+/, /→ .*vpc-id/)
   expect(ownResources(world)).toEqual(NOTHING)
 })

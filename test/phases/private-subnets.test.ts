@@ -16,8 +16,10 @@ const WITH = { servers: 1, agents: 0, 'min-zones': 1, 'create-endpoints': true }
 test('private subnets without egress are rejected by name, with what is missing, before anything is created', async () => {
   const { context, world, calls } = await recordedCluster({ agents: 0 })
   makeSubnetsPrivate(world)
-  expect(await provisionError(context)).toMatch(
-    /^subnet-ids: machines in subnet-\w+, subnet-\w+, subnet-\w+ can’t reach Systems Manager: .* vpc-\w+ has no VPC endpoint with private DNS for ssm, ssmmessages\n→ Set create-endpoints: true/,
+  expect(await provisionError(context)).toFailWith(
+    'network-unreachable',
+    /(subnet-\w+,? ){3}.*ssm, ssmmessages/,
+    'create-endpoints: true',
   )
   expect(createCalls(calls)).toEqual([])
 })
@@ -26,8 +28,10 @@ test('an internet gateway is no egress for a machine without a public address', 
   const { context, world, calls } = await recordedCluster({ agents: 0 })
   const [gateway] = world.network.gateways.keys()
   makeSubnetsPrivate(world, gateway)
-  expect(await provisionError(context)).toMatch(
-    /can’t reach Systems Manager: they have no NAT gateway and no public address[\s\S]*--map-public-ip-on-launch --subnet-id subnet-/,
+  expect(await provisionError(context)).toFailWith(
+    'network-unreachable',
+    'NAT gateway',
+    '--map-public-ip-on-launch --subnet-id subnet-',
   )
   expect(createCalls(calls)).toEqual([])
 })
@@ -105,9 +109,7 @@ test('an internet-facing load balancer behind a NAT gateway is rejected', async 
     'allowed-cidrs': ['203.0.113.0/24'],
   })
   makeSubnetsPrivate(world, 'nat-0123456789abcdef0')
-  expect(await provisionError(context)).toMatch(
-    /load-balancer: internet-facing needs subnets .*\n→ Set subnet-ids to public/,
-  )
+  expect(await provisionError(context)).toFailWith('network-unreachable', 'internet-facing', /→ .*subnet-ids/)
   expect(createCalls(calls)).toEqual([])
 })
 
@@ -193,8 +195,10 @@ test('without create-endpoints a mirror in S3 is reported as unreachable', async
       ...group,
       rules: group.rules.map((rule) => ({ ...rule, peer: { cidr: '0.0.0.0/0' } })),
     })
-  expect(await provisionError(contextOf({ ...BUCKET, 'create-endpoints': false }))).toMatch(
-    /artifact-url: the mirror is in S3, and rtb-\w+ of vpc-\w+ has no route to S3, .*\n→ Set create-endpoints/,
+  expect(await provisionError(contextOf({ ...BUCKET, 'create-endpoints': false }))).toFailWith(
+    'network-unreachable',
+    /artifact-url: .*rtb-.*S3/,
+    /→ .*create-endpoints/,
   )
 })
 
@@ -203,9 +207,7 @@ test('a VPC without private DNS is reported with the command that fixes it', asy
   makeSubnetsPrivate(world)
   for (const vpc of world.network.vpcs.values())
     world.network.vpcs.set(vpc.id, { ...vpc, dnsHostnames: false })
-  expect(await provisionError(context)).toMatch(
-    /create-endpoints: vpc-\w+ does not support .*\n→ .*--enable-dns-hostnames/,
-  )
+  expect(await provisionError(context)).toFailWith('network-unreachable', '--enable-dns-hostnames')
   expect(createCalls(calls)).toEqual([])
 })
 
@@ -214,13 +216,12 @@ test("endpoints of another cluster don't count as egress, nor do those whose sec
   makeSubnetsPrivate(world)
   await runPhases([provisionNodes], contextOf({ 'cluster-name': 'other' }))
   const before = createCalls(calls).map((call) => calls.get(call))
-  expect(await provisionError(context)).toMatch(
-    /subnet-ids: vpce-\w+ \(\S+ssm\) belongs to the cluster other and will be deleted with it: create permanent endpoints/,
-  )
+  expect(await provisionError(context)).toFailWith('endpoint-unusable', /vpce-\w+ \(\S+ssm\) .*cluster other/)
   for (const id of world.network.endpoints.keys()) world.tags.delete(id)
   // Their security group allows the nodes of the other cluster only.
-  expect(await provisionError(context)).toMatch(
-    /subnet-ids: the security groups of vpce-\w+ \(\S+ssm\) don’t allow subnet-\w+ \(172\.31\.0\.0\/20\)/,
+  expect(await provisionError(context)).toFailWith(
+    'endpoint-unusable',
+    /security groups .*ssm\).*172\.31\.0\.0\/20/,
   )
   const group = [...world.securityGroups.values()].find(({ name }) => name === 'other-endpoints')
   if (!group) throw new Error('no group')

@@ -2,6 +2,7 @@ import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../local-cloud/src/wire/service.ts'
 import { runPhases } from '../../src/context/phase.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
+import { describeError } from '../../src/runtime/errors.ts'
 import { recordedCluster } from '../simulator/recorded-cluster.ts'
 import { makeSubnetsPrivate } from './make-subnets-private.ts'
 import { provisionError } from './provision-error.ts'
@@ -46,10 +47,8 @@ test.each<[string, number, Record<string, unknown>, RegExp]>([
 ])('quota %s of %i is reported before anything is created', async (code, value, settings, expected) => {
   const { world, context, calls } = await recordedCluster({ ...SMALL, ...settings })
   world.quotas.set(code, value)
-  const message = await provisionError(context)
-  expect(message).toMatch(expected)
-  expect(message).toMatch(/Nothing was created\.$/)
-  expect(message).toContain(code)
+  const error = await provisionError(context)
+  expect(error).toFailWith('quota-exceeded', expected, code, 'Nothing was created')
   expect(createCalls(calls)).toEqual([])
 })
 
@@ -62,8 +61,9 @@ test.each([
   const { world, context, calls } = await recordedCluster(settings)
   makeSubnetsPrivate(world)
   world.quotas.set(code, 0)
-  expect(await provisionError(context)).toMatch(
-    new RegExp(`^${name}: .* 0, 0 are in use, and ${needed} more`),
+  expect(await provisionError(context)).toFailWith(
+    'quota-exceeded',
+    new RegExp(`^${name}: .* 0, 0 .* ${needed} more`),
   )
   expect(createCalls(calls)).toEqual([])
 })
@@ -71,7 +71,7 @@ test.each([
 test('all quotas that would be exceeded are reported at once', async () => {
   const { world, context, calls } = await recordedCluster(SMALL)
   world.quotas.set('L-1216C47A', 3).set('L-69A177A2', 0).set('L-FE177D64', 0)
-  const message = await provisionError(context)
+  const message = describeError(await provisionError(context))
   expect(message.match(/the limit is/g)).toHaveLength(3)
   expect(message).toMatch(
     /\(ec2, L-1216C47A\), or .*; \(elasticloadbalancing, L-69A177A2\), or .*; \(iam, L-FE177D64\)/,
@@ -113,8 +113,10 @@ test('without permission to read quotas the run goes on and says so; then AWS’
   failCall('GetServiceQuota', denied('servicequotas:GetServiceQuota'))
   failCall('GetAccountSummary', denied('iam:GetAccountSummary'))
   world.quotas.set('L-FE177D64', 0)
-  expect(await provisionError(context)).toMatch(
-    /Cannot exceed quota for RolesPerAccount: 0\n→ The account has reached its quota for IAM roles.*instance-profile\.$/,
+  expect(await provisionError(context)).toFailWith(
+    'aws-refused',
+    'RolesPerAccount',
+    /→ .*IAM roles.*instance-profile/,
   )
   expect(lines.join('\n')).toMatch(
     /some quotas could not be checked: .*allow servicequotas:GetServiceQuota.*; .*allow iam:GetAccountSummary/,

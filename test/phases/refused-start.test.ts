@@ -9,10 +9,11 @@ test('a server whose image was created from a node is reported at once, and noth
   const { context, amend, ran } = await recordedCluster({ servers: 1, agents: 0 })
   await runPhases([provisionNodes], context)
   amend('await-server', () => ({ name: 'old', unit: 'activating', restarts: 9, data: true, otherData: true }))
-  await expect(runPhases([bootstrapFirstServer], context)).rejects.toMatchObject({
-    message: expect.stringMatching(/^pr-42-server-1: .*has the data of another node/),
-    hint: expect.stringContaining('never ran RKE2'),
-  })
+  await expect(runPhases([bootstrapFirstServer], context)).rejects.toFailWith(
+    'foreign-node-data',
+    'pr-42-server-1',
+    'never ran RKE2',
+  )
   expect(ran(/^(install|start|join)-/)).toEqual([])
 })
 

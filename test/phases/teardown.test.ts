@@ -309,14 +309,10 @@ test('a kind that can’t be deleted does not stop the others, and is reported w
   const { context, world, failCall } = await recordedCluster({ servers: 1, agents: 0 }, undefined)
   await provisionNodes.run(context)
   failCall('DeleteTargetGroup', () => new AwsFault('AccessDenied', 'not authorized to DeleteTargetGroup'))
-  const failure = describeError(await tearDown(context).catch((error: unknown) => error))
-  expect(failure).toContain(
-    'could not delete the target groups: not authorized to DeleteTargetGroup\n→ This run’s role',
-  )
-  expect(failure).toContain(
-    'some resources of pr-42 were not deleted:\n  target groups: pr-42-6443\n  target groups: pr-42-9345',
-  )
-  expect(failure).not.toMatch(/instances:|security groups:|parameters:/)
+  const failure = await tearDown(context).catch((error: unknown) => error)
+  expect(failure).toFailWith('deletion-failed', /target groups: .*DeleteTargetGroup\n→ .*role/)
+  expect(failure).toFailWith('resources-left', 'pr-42-6443', 'pr-42-9345')
+  expect(describeError(failure)).not.toMatch(/instances:|security groups:|parameters:/)
   expect([world.roles.size, world.parameters.size, world.securityGroups.size]).toEqual([0, 0, 1])
 })
 
@@ -335,10 +331,10 @@ test('a security group that somebody else’s rule references is reported with t
       ],
     }),
   )
-  const failure = describeError(await tearDown(context, 4).catch((error: unknown) => error))
-  expect(failure).toContain(`not deleted within 4 s: pr-42-nodes (held by ${GroupId} (database))`)
+  const failure = await tearDown(context, 4).catch((error: unknown) => error)
+  expect(failure).toFailWith('deletion-failed', `4 s: pr-42-nodes (held by ${GroupId} (database))`)
   const command = `aws ec2 revoke-security-group-ingress --group-id ${GroupId} --ip-permissions 'IpProtocol=tcp,FromPort=5432,ToPort=5432,UserIdGroupPairs=[{GroupId=${nodes?.id}}]' --region eu-west-1`
-  expect(failure).toContain(command)
+  expect(failure).toFailWith('resources-left', command)
   expect(lines.findIndex((line) => line.includes(command))).toBeLessThan(
     lines.findIndex((line) => line.includes('terminating')),
   )
@@ -358,9 +354,7 @@ test('credentials that expire during a teardown are reported once, with what to 
     },
   }
   const failure = (await tearDown({ ...context, log }).catch((error: unknown) => error)) as Error
-  expect(describeError(failure)).toMatch(
-    /^AWS rejected the credentials of this run while pr-42 was being deleted.*expired\n→ Get new credentials, and run teardown again/,
-  )
+  expect(failure).toFailWith('credentials-rejected', 'expired', /→ .*teardown/)
 })
 
 /** EC2 lists no machine until `isShown` returns true for a call of the teardown. */
@@ -436,13 +430,9 @@ test('a role with additional attachments is reported with the commands that list
   await provisionNodes.run(context)
   const own = { PolicyName: 'own', PolicyDocument: '{"Statement":[]}' }
   await context.aws.iam.send(new PutRolePolicyCommand({ RoleName: ACCESS, ...own }))
-  const failure = describeError(await tearDown(context, 4).catch((error: unknown) => error))
-  expect(failure).toMatch(
-    /could not delete the IAM roles and profiles: .*held by a policy or an instance profile that somebody else attached/,
-  )
-  expect(failure).toContain(
-    `some resources of pr-42 were not deleted:\n  IAM roles and profiles: role ${ACCESS}\n→`,
-  )
+  const failure = await tearDown(context, 4).catch((error: unknown) => error)
+  expect(failure).toFailWith('deletion-failed', /IAM roles.*somebody else attached/)
+  expect(failure).toFailWith('resources-left', `role ${ACCESS}\n→`)
 })
 
 // The SDK itself makes six attempts.

@@ -22,7 +22,10 @@ test('a run and a plan name each parameter that refuses them, before anything is
     `PullRequestVpc=${vpc}`,
     'PullRequestEcr=true',
   ]
-  for (const text of [await refused(`up ${settings}`), obstaclesOf(await ok(`plan ${settings} --json`))])
+  for (const text of [
+    await refused(`up ${settings}`, 'budget-exceeded'),
+    obstaclesOf(await ok(`plan ${settings} --json`)),
+  ])
     expect(overrides.filter((one) => !text.includes(`'${one}'`))).toEqual([])
   expect([world.securityGroups.size, world.profiles.size, world.parameters.size]).toEqual([1, 0, 0])
   // A VPC of its own reaches no other network.
@@ -37,14 +40,14 @@ test('IAM’s refusals name their parameter too', async () => {
   const { actAs, ok, refused, world, update } = await withStack({}, { PullRequestRegions: 'us-east-1' })
   actAs(PULL_REQUEST)
   for (const command of ['up', 'plan', 'down'])
-    expect(await refused(`${command} pr-1`)).toContain('PullRequestRegions')
+    await refused(`${command} pr-1`, 'aws-refused', 'PullRequestRegions')
   await update({ PullRequestRegions: '' })
   actAs(PULL_REQUEST)
   const id = addImage(world, {})
   const image = world.images.get(id)
   world.images.set(id, { ...image, disks: image.disks.map((disk) => ({ ...disk, type: 'gp3', iops: 4000 })) })
   const settings = `pr-1 ${ONE} --image ${id}`
-  expect(await refused(`up ${settings}`)).toContain('PullRequestVolumeIops')
+  await refused(`up ${settings}`, 'aws-refused', 'PullRequestVolumeIops')
   expect(obstaclesOf(await ok(`plan ${settings} --json`))).toContain('PullRequestVolumeIops')
 })
 
@@ -78,7 +81,7 @@ test('the stack of c687163b runs what it ran, and only the update brings the bud
   expect(names()).toEqual(['pr-1-agent-1', 'pr-1-server-1'])
 
   world.ebsKeys.set(world.region, keyOf(world).replace(/\/.*/, '/company'))
-  expect((await run(`up prod ${ONE}`)).text).toMatch(/terminated at launch[\s\S]*kms:CreateGrant/)
+  expect(await run(`up prod ${ONE}`)).toFailWith('machine-terminated', 'kms:CreateGrant')
   await update()
   actAs(PULL_REQUEST)
   // It launches nothing, but is too old already.
@@ -97,5 +100,5 @@ test('plan and up still tell what the stack denies', async () => {
   actAs(MAIN)
   const path = await ok('plan prod --iam-path /team/ --teardown always --json')
   expect(obstaclesOf(path)).toMatch(/iam:DeleteRole .* is not allowed/)
-  expect(await refused('up prod --cloud-provider aws')).toContain('can’t allow cloud-provider: aws')
+  await refused('up prod --cloud-provider aws', 'boundary-insufficient', 'can’t allow cloud-provider: aws')
 })

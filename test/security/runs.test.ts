@@ -44,7 +44,7 @@ test('a pull request runs every command on its own cluster, beside another clust
   ])
     await ok(line)
   for (const line of ['down prod', 'up other'])
-    expect(await refused(line)).toContain('whose name starts with pr-')
+    await refused(line, 'aws-refused', 'whose name starts with pr-')
   expect([names(), [...world.buckets.keys()]]).toEqual([['prod-agent-1', 'prod-server-1'], ['acme']])
 })
 
@@ -63,7 +63,7 @@ test('the default branch backs up, restores and sweeps, and pull requests copy o
     await ok(line)
   actAs(PULL_REQUEST)
   await ok('up pr-1 --from pr-app')
-  expect(await refused('up pr-2 --from secret')).toContain('whose name starts with pr-')
+  await refused('up pr-2 --from secret', 'aws-refused', 'whose name starts with pr-')
   actAs(MAIN)
   await wait('1d')
   await ok('sweep')

@@ -47,24 +47,19 @@ test('a verification that does not end is stopped, and the error says what it wa
     logOf(directory),
     '2026-12-22T19:28:17.935Z 0.7s  verify-ha              running checks: etcd\n',
   )
-  await expect(finish()).rejects.toThrow(
-    'timed out after 90 s waiting for the verdict on pr-42, still missing: running checks: etcd',
-  )
+  await expect(finish()).rejects.toFailWith('timeout', '90 s', 'running checks: etcd')
   expect(await ended).toEqual([null, 'SIGTERM'])
 })
 
 test('without its files there is no verdict', async () => {
   const { directory, finish } = await postStep()
   await rm(directory, { recursive: true })
-  await expect(finish()).rejects.toMatchObject({
-    code: 'verification-deleted',
-    message: expect.stringContaining(directory),
-  })
+  await expect(finish()).rejects.toFailWith('verification-deleted', directory)
 })
 
 test('a cluster that was deleted meanwhile is not called unhealthy', async () => {
   await recordedCluster()
   const { directory, finish } = await postStep()
   await writeOutcome(directory, async () => ({ verdict: 'fail', findings: [], topology: [] }))
-  await expect(finish()).rejects.toMatchObject({ code: 'cluster-deleted' })
+  await expect(finish()).rejects.toFailWith('cluster-deleted')
 })

@@ -94,10 +94,7 @@ test('as JUnit too, in a directory that is created', async () => {
 test('a path that can’t be written fails the step, after everything else was written', async () => {
   const { kit, outputs, summaries } = publishing()
   const paths = { 'report-path': directory, 'junit-path': join(directory, 'junit.xml') }
-  await expect(publishReport(report('pass'), kit, paths)).rejects.toMatchObject({
-    code: 'report-unwritable',
-    message: expect.stringContaining('EISDIR'),
-  })
+  await expect(publishReport(report('pass'), kit, paths)).rejects.toFailWith('report-unwritable', 'EISDIR')
   expect(outputs).toEqual({ verdict: 'pass', 'html-path': join(directory, 'ha-report.html') })
   expect(summaries).toHaveLength(1)
   expect(await readFile(paths['junit-path'], 'utf8')).toContain('etcd')

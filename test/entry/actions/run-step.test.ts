@@ -67,7 +67,7 @@ test.each([
 
 test('an empty name does not select the cluster in config, as it may be a typo in an expression', async () => {
   const step = job().step('.', { config: 'cluster-name: prod', teardown: 'always' })
-  await expect(step).rejects.toThrow('cluster-name is required, because config has a cluster-name too')
+  await expect(step).rejects.toFailWith('cluster-name-in-config')
 })
 
 test.each([
@@ -90,7 +90,7 @@ test('an empty name only reads a cluster that has a name', async () => {
   const { step } = job()
   await step('.', { 'cluster-name': 'prod' })
   expect(needName).toEqual(expect.arrayContaining(['teardown', 'scale', 'kubeconfig']))
-  for (const id of needName) await expect(step(id)).rejects.toThrow('prod, was created with a name')
+  for (const id of needName) await expect(step(id)).rejects.toFailWith('cluster-name-missing', 'prod')
   expect((await step('node-logs')).name).toBe('prod')
   expect((await step('.')).name).not.toBe('prod')
 })
@@ -100,14 +100,14 @@ test('with several clusters the name is required, and they are listed', async ()
   const { name } = await step('.')
   await step('.', { 'cluster-name': 'prod' })
   for (const id of [...needName, 'node-logs'])
-    await expect(step(id)).rejects.toThrow(`several clusters: ${name}, prod`)
+    await expect(step(id)).rejects.toFailWith('cluster-name-missing', `${name}, prod`)
 })
 
 test('a plan, and a step with invalid inputs, add no cluster to the job', async () => {
   const { step } = job()
   await step('plan')
   await expect(step('.', { servers: '4' })).rejects.toThrow('servers')
-  await expect(step('teardown')).rejects.toThrow('cluster-name: is required')
+  await expect(step('teardown')).rejects.toFailWith('inputs-invalid', 'cluster-name:')
 })
 
 test('machines selected by id are not the cluster of the job', async () => {
@@ -117,10 +117,13 @@ test('machines selected by id are not the cluster of the job', async () => {
 })
 
 test('outside of a job, and in the next job of the runner, the name is required', async () => {
-  await expect(job({ GITHUB_RUN_ID: '' }).step('.')).rejects.toThrow('cluster-name: is required')
+  await expect(job({ GITHUB_RUN_ID: '' }).step('.')).rejects.toFailWith('inputs-invalid', 'cluster-name:')
   const { step } = job()
   await step('.')
-  await expect(step('teardown', {}, { GITHUB_RUN_ID: '8' })).rejects.toThrow('cluster-name: is required')
+  await expect(step('teardown', {}, { GITHUB_RUN_ID: '8' })).rejects.toFailWith(
+    'inputs-invalid',
+    'cluster-name:',
+  )
 })
 
 test('commands find the cluster too, except up', async () => {

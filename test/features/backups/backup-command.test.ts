@@ -12,10 +12,7 @@ test('up fails until the first backup of a schedule succeeds, and then takes no 
     throw scriptFailure('PUT s3://acme/shop/1.db: AccessDenied')
   }
   const failed = await run(`up shop ${ALONE} --backup-to s3://acme --backup-every 6h`)
-  expect([failed.exitCode, failed.text]).toEqual([
-    1,
-    expect.stringMatching(/backup of shop failed.*KMS key/s),
-  ])
+  expect(failed).toFailWith('backup-failed', 'KMS key')
   Object.assign(account.scripts, { 'take-backup': working })
   const counts: number[] = []
   for (const line of [

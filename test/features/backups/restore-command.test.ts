@@ -17,8 +17,10 @@ test.each([[['shop-server-1']], [['shop-server-1', 'shop-agent-1']]])(
   'without %j, up starts no empty cluster, and its advice restores the data under the same name',
   async (names) => {
     const { ok, refused, machines, data } = await lost(...names)
-    expect(await refused('up shop')).toContain(REPLACE)
-    expect(await refused('up shop --restore-from s3://acme/shop --teardown always')).toMatch(
+    await refused('up shop', 'cluster-lost', REPLACE)
+    await refused(
+      'up shop --restore-from s3://acme/shop --teardown always',
+      'cluster-lost',
       /choose another cluster-name/,
     )
     await ok(REPLACE)
@@ -35,7 +37,7 @@ test('an interrupted restore is named by the others, finished by itself, and not
   const { ok, run, refused, machines, data } = await lost('shop-server-1', 'shop-agent-1')
   await run(REPLACE, { signal: 'SIGKILL', at: /restore-snapshot/ })
   for (const line of ['up shop', 'recover shop --confirm shop', 'upgrade shop', 'backup shop'])
-    expect(await refused(line)).toMatch(/the restore is not finished\n.*up shop --restore-from s3:/)
+    await refused(line, 'unfinished-work', 'up shop --restore-from s3:')
   await run(`${REPLACE} --teardown on-failure -- false`)
   await ok('verify shop')
   expect(machines()[0].ca).toBe(data)
@@ -45,9 +47,7 @@ test('the restore test with the name of a restored cluster deletes nothing, and 
   const { ok, refused } = await lost('shop-server-1', 'shop-agent-1')
   await ok('down shop')
   await ok(`${REPLACE} --balancer none`)
-  expect(await refused('up shop --restore-from s3://acme/shop --teardown always')).toMatch(
-    /shop already exists, restored from/,
-  )
+  await refused('up shop --restore-from s3://acme/shop --teardown always', 'cluster-exists', 'restored from')
   const { text } = await ok(REPLACE)
   expect(text).toMatch(/nothing is restored/)
   expect(text).not.toMatch(/restored in/)

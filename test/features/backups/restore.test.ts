@@ -58,19 +58,20 @@ test('a restore closes the network first, and after a failure only continues wit
     )
   }
   const { context, restore } = await cluster.restoreRun({ ...FOREIGN, servers: 1, balancer: 'none' })
-  await expect(runPhases(restore ? startPhases({ restore }) : [], context)).rejects.toThrow(
-    /internet: false$/,
+  await expect(runPhases(restore ? startPhases({ restore }) : [], context)).rejects.toFailWith(
+    'node-failed',
+    /internet: false$/m,
   )
   expect(await readSecret(context.aws.ssm, '/rke2-action/pr-42/token')).toBe('example')
 
   await bucket.put('prod/etcd-snapshot-n1-1700000001', 'newer')
   expect((await cluster.restoreRun(FOREIGN)).restore?.snapshot.place).toBe(`s3://acme/${SNAPSHOT}`)
-  await expect(cluster.restoreRun({ ...FOREIGN, 'restore-from': 's3://acme/pro' })).rejects.toThrow(
-    /already exists/,
+  await expect(cluster.restoreRun({ ...FOREIGN, 'restore-from': 's3://acme/pro' })).rejects.toFailWith(
+    'cluster-exists',
   )
   await expect(
     checkUnfinished(upPlanner, await cluster.nextRun(), { chosen: {}, names: [] }),
-  ).rejects.toThrow(/is not finished/)
+  ).rejects.toFailWith('unfinished-work', 'restore')
 })
 
 test('a restored cluster has the settings of the original, but not its buckets', () => {

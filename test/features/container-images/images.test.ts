@@ -48,14 +48,18 @@ test('up uploads while the machines start; a build is uploaded once, replaces th
 
 test('what can’t run is refused before anything is created', async () => {
   const { refused, archive, world } = await withArchives()
-  expect(await refused(`up shop ${ONE} --images ${archive(imageOf(['a'], 'arm64'))}`)).toContain(
-    'shop:pr is built for linux/arm64, but the nodes are linux/amd64',
+  await refused(
+    `up shop ${ONE} --images ${archive(imageOf(['a'], 'arm64'))}`,
+    'image-architecture-mismatch',
+    /shop:pr .*arm64.*amd64/,
   )
-  expect(await refused(`up shop ${ONE} --images none.tar --images-bucket s3://none`)).toMatch(
+  expect(await refused(`up shop ${ONE} --images none.tar --images-bucket s3://none`, 'file-missing')).toMatch(
     /none.tar does not exist[\s\S]*NoSuchBucket/,
   )
-  expect(await refused(`up shop ${ONE} --images ${archive(first)},${archive(second)}`)).toContain(
-    'different images have the name shop:pr',
+  await refused(
+    `up shop ${ONE} --images ${archive(first)},${archive(second)}`,
+    'image-name-conflict',
+    'shop:pr',
   )
   expect([...world.parameters.keys()].filter((name) => !name.includes('lease'))).toEqual([])
 })
@@ -66,12 +70,11 @@ test('a node without room fails the load, and gets the image from the next up; a
   const load = account.scripts['load-image']
   account.scripts['load-image'] = (on) =>
     on.machine.disk.unit === 'agent' ? { fault: 'disk', detail: '5 MB are free' } : load(on)
-  const { exitCode, text } = await run(`load shop ${archive(first)}`)
-  expect(exitCode).toBe(1)
-  expect(text).toMatch(/shop:pr is not on shop-agent-1, because the disk is too full\s+shop-agent-1: 5 MB/)
+  const result = await run(`load shop ${archive(first)}`)
+  expect(result).toFailWith('image-not-loaded', /shop:pr .*too full\s+shop-agent-1: 5 MB/)
   expect((await ok('up shop')).text).toContain('because the disk is too full')
   account.scripts['load-image'] = () => ({ fault: 'broken', detail: 'wrong diff id' })
-  expect(await refused(`load shop ${archive(second)}`)).toContain('a layer in its archive is corrupt')
+  await refused(`load shop ${archive(second)}`, 'image-not-loaded', 'corrupt')
   account.scripts['load-image'] = load
   await ok('up shop')
   expect([builds(), keys().length]).toEqual([[first.id, first.id], 1])

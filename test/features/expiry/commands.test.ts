@@ -59,5 +59,5 @@ test('a machine of an earlier release is not started into its old timer', async 
 test('a drill does not begin just before the expiry', async () => {
   const { refused, wait } = await running('--servers 3 --agents 0 --ttl 2h')
   await wait('112m')
-  expect(await refused('verify shop --drills lose-one-server')).toMatch(/shop expires at .*\n.*up shop --ttl/)
+  await refused('verify shop --drills lose-one-server', 'expiry-too-near', 'up shop --ttl')
 })

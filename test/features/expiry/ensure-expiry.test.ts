@@ -33,9 +33,7 @@ test('a new expiry is not confirmed while a resource has the old one', async () 
   const { nextRun, failCall } = await provisioned()
   const context = await nextRun({ ttl: 7200 })
   failCall('CreateTags', denied)
-  await expect(confirmExpiry(context)).rejects.toThrow(
-    /some resources could not be tagged: .*not authorized/s,
-  )
+  await expect(confirmExpiry(context)).rejects.toFailWith('expiry-not-moved', /tagged: .*not authorized/s)
 })
 
 test('a cluster without resources has no expiry to extend', async () => {
@@ -49,6 +47,6 @@ test('a machine whose timer was not moved keeps its tag, so that the next run tr
   const expiry = async () => (await context.nodes()).servers[0].expiresAt
   const [before, next] = [await expiry(), await nextRun({ ttl: 7200 })]
   failCall('SendCommand', denied)
-  await expect(confirmExpiry(next)).rejects.toMatchObject({ code: 'expiry-not-moved' })
+  await expect(confirmExpiry(next)).rejects.toFailWith('expiry-not-moved')
   expect(await expiry()).toBe(before)
 })

@@ -44,7 +44,7 @@ test('nothing deletes a protected cluster or one of its machines', async () => {
     'save shop --as golden --then delete',
     'scale shop --agents 1',
   ])
-    expect(await refused(line)).toMatch(/shop is protected/)
+    await refused(line, 'cluster-protected')
   await ok('up shop --ttl 1h')
   await ok('scale shop --agents 3')
   await wait('400d')
@@ -86,8 +86,9 @@ test('a protected cluster that has lost its machines can still be deleted, and a
   const InstanceIds = machines().map(({ instanceId }) => instanceId)
   for (const id of InstanceIds) await setLock(played, id, false)
   await call('ec2', 'TerminateInstances', { InstanceIds })
-  for (const command of ['up', 'verify', 'down'])
-    expect(await refused(`${command} shop`)).toMatch(/down\s+shop\s+--protect=false/)
+  const codes = { up: 'cluster-lost', verify: 'cluster-missing', down: 'cluster-protected' }
+  for (const [command, code] of Object.entries(codes))
+    await refused(`${command} shop`, code, /down\s+shop\s+--protect=false/)
   await ok('down shop --protect=false')
   expect(names()).toEqual([])
 })
@@ -144,7 +145,7 @@ test('a role that can’t lift the protection deletes nothing until the user has
   expect(text).toMatch(/for id in( i-\w+){3}; do aws ec2 .* --no-disable-api-termination; done/)
   expect(calls.filter((call) => /^Delete(?!Parameter)/.test(call))).toEqual([])
   expect((await ok('up shop --protect=false')).text).toMatch(/in EC2 was not lifted/)
-  expect(await refused('scale shop --agents 1')).toMatch(/protected from termination/)
+  await refused('scale shop --agents 1', 'removal-blocked', 'protected')
   for (const { instanceId } of machines()) await setLock(played, instanceId, false)
   await ok('down shop')
   expect(inEc2(played)).toEqual([])
@@ -171,5 +172,5 @@ test('if EC2 can’t protect one machine, the others are protected; an unknown e
   expect((await played.ok('up shop --protect')).text).toMatch(/protection for shop-server-1\. EC2 refused/)
   expect(new Set(inEc2(played))).toEqual(new Set(['terminate', 'stop, locked']))
   played.fail('ec2', 'ModifyInstanceAttribute', 'Blocked')
-  await played.refused('up shop')
+  await played.refused('up shop', 'aws-refused')
 })

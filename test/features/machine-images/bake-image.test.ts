@@ -5,7 +5,6 @@ import { bakeImage } from '../../../src/features/machine-images/definition.ts'
 import { endJob } from '../../../src/operations/frame/end-job.ts'
 import { chooseMachines } from '../../../src/phases/choose/choose-machines.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
-import { describeError } from '../../../src/runtime/errors.ts'
 import { parseInputs } from '../../../src/runtime/inputs.ts'
 import { stepKit } from '../../operations/step-kit.ts'
 import { addImage } from '../../phases/add-image.ts'
@@ -122,6 +121,6 @@ test('if new machines from an image of bake-image never answer, the error names 
   const { world, context } = await recordedCluster({ servers: 1, agents: 0, timeout: 1 })
   const id = addImage(world, {})
   world.faults.inject({ name: 'never-registers', count: 2 })
-  const failure = await provisionNodes.run(context).catch(describeError)
-  expect(failure).toMatch(new RegExp(`SSM agents of 1 machine[\\s\\S]*${id}.*baked-image: false`))
+  const failure = await provisionNodes.run(context).catch((error) => error)
+  expect(failure).toFailWith('timeout', '1 machine', id, 'baked-image: false')
 })

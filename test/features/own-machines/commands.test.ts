@@ -33,7 +33,7 @@ test.each([
     ['server-1'],
     ['rke2'],
   )
-  expect(await refused(`up site --machines own ${SIZE}`)).toContain('another Kubernetes')
+  await refused(`up site --machines own ${SIZE}`, 'machines-unsuitable', 'another Kubernetes')
   expect((await ok('down site --dry-run')).text).toContain('would leave RKE2 on server-1')
   let text = ''
   for (const line of lines)
@@ -89,9 +89,7 @@ test('a cluster grows only by machines that are invited, and says how to invite 
   await ok(`up site --machines own ${SIZE}`)
   expect((await ok('invite site')).text).toContain('invite site --agents 1')
   for (const line of ['scale site --agents 1 --dry-run', 'scale site --agents 1'])
-    expect(await refused(line)).toMatch(
-      /1 agent must be invited first[\s\S]*invite site --servers 1 --agents 1/,
-    )
+    await refused(line, 'machines-not-invited', '1 agent', 'invite site --servers 1 --agents 1')
   expect((await ok('invite site --servers 1 --agents 1')).text).toContain('join-agent')
   expect((await ok('scale site --agents 1 --dry-run')).text).toMatch(/wait for 1 agent[\s\S]*install RKE2 on/)
   await joinOwn('agent-1')
@@ -124,12 +122,12 @@ test.each([
   }
   const archive = writeArchive(join(directory, 'shop.tar'), dockerFiles({ 'shop:pr': imageOf(['shop']) }))
 
-  const refused = (line: string) => {
+  const refused = (line: string, ...expected) => {
     tried.push(line.split(' ')[0])
-    return site.refused(line)
+    return site.refused(line, ...expected)
   }
   await ok(`up site ${options} --ttl 2d`)
-  expect(await refused('plan site')).toContain('plan does not support your own machines')
+  await refused('plan site', 'plan-unsupported')
   await ok(`verify site --report-path ${directory}/report.json`)
   await ok(`report ${directory}/report.json`)
   expect(await ok('list')).toMatch(new RegExp(`site +${topology} .* running`))
@@ -144,7 +142,7 @@ test.each([
   expect(await ok(`load site ${archive}`)).toContain('is on 4 nodes')
   await ok('backup site --backup-to s3://acme')
   await ok('upgrade site --rke2-version v1.36')
-  expect(await refused('save site --as shop')).toContain('it runs on your own machines')
+  await refused('save site --as shop', 'cluster-not-savable', 'own machines')
 
   await ok('invite site --agents 2')
   await site.joinOwn('agent-2')
@@ -179,7 +177,12 @@ test('a size that counts on a machine which has begun to leave is refused', asyn
   const Tags = [{ Key: 'rke2-action:leaving', Value: 'true' }]
   await call('ssm', 'AddTagsToResource', { ResourceType: 'ManagedInstance', ResourceId, Tags })
   for (const command of ['scale', 'up'])
-    expect(await refused(`${command} site --agents 2`)).toMatch(/agent-2.*scale site --servers 1 --agents 1/s)
+    await refused(
+      `${command} site --agents 2`,
+      'removal-unfinished',
+      'agent-2',
+      'scale site --servers 1 --agents 1',
+    )
   await ok('scale site --servers 1 --agents 1')
 })
 

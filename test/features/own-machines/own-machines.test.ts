@@ -200,10 +200,11 @@ test('the wait for machines ends with what is missing and what to do', async () 
   const site = await recordedCluster({ machines: 'own', ...SIZE, timeout: 1 })
   await runPhases([inviteMachines], site.context)
   await site.join('hv-1', 'server')
-  await expect(provisionNodes.run(site.context)).rejects.toMatchObject({
-    message: expect.stringContaining('still missing: 2 servers, 2 agents'),
-    hint: expect.stringContaining('invite-machines'),
-  })
+  await expect(provisionNodes.run(site.context)).rejects.toFailWith(
+    'timeout',
+    '2 servers, 2 agents',
+    'invite-machines',
+  )
 })
 
 test('a machine that is offline is named, the others are restored, and a later teardown finishes', async () => {
@@ -214,13 +215,13 @@ test('a machine that is offline is named, the others are restored, and a later t
   const agent = await site.join('hv-2', 'agent')
   await provisionNodes.run(context)
   site.turnOff(agent)
-  await expect(tearDown(context)).rejects.toMatchObject({
-    code: 'machine-offline',
-    message: expect.stringContaining(agent),
-    hint: expect.stringMatching(/run teardown again.*deregister-managed-instance/),
-  })
+  await expect(tearDown(context)).rejects.toFailWith(
+    'machine-offline',
+    agent,
+    /run teardown again.*deregister-managed-instance/,
+  )
   expect(ran(/^restore-machine/)).toHaveLength(1)
-  await expect(tearDown(context)).rejects.toMatchObject({ code: 'machine-offline' })
+  await expect(tearDown(context)).rejects.toFailWith('machine-offline')
   // Without its role the agent of that machine could not come back.
   expect([world.registrations.size, world.roles.size]).toEqual([1, 2])
   await site.turnOn(agent)

@@ -40,7 +40,7 @@ test('a copy has the names, addresses and token of its original, stays with its 
   const { context, nextRun, world } = await original()
   const first = await saveCluster(context, SHOP)
   await resumeOriginal(context, first)
-  await expect(nextRun({ ...COPY, from: 'shpo' })).rejects.toThrow(/no saved cluster shpo/)
+  await expect(nextRun({ ...COPY, from: 'shpo' })).rejects.toFailWith('save-missing', 'shpo')
   // The load balancer would get the first address of each subnet, which the machines need.
   await provisionNodes.run(await nextRun({ ...COPY, balancer: 'nlb' }))
   await resumeOriginal(context, await saveCluster(later(context, 1), SHOP))
@@ -88,7 +88,7 @@ test('a failed save is put back; an interrupted one is put back by up, or finish
     expect(await listSaves(context)).toMatchObject([{ status: 'incomplete' }])
   }
   world.faults.inject({ name: 'image-fails', count: 1 })
-  await expect(saveCluster(context, SHOP)).rejects.toThrow('could not create the image')
+  await expect(saveCluster(context, SHOP)).rejects.toFailWith('save-failed', 'create the image')
   await expectAsBefore()
   await interrupt()
   await up(context)
@@ -146,9 +146,7 @@ test('from with the name of the original is refused, and teardown: always does n
   const inputs = () =>
     parseInputs(rootAction.inputs, { 'cluster-name': 'pr-42', from: 'shop', teardown: 'always' })
   const { kit } = stepKit()
-  await expect(rootAction.run(inputs(), kit)).rejects.toThrow(
-    'pr-42 already exists and is not a copy of shop',
-  )
+  await expect(rootAction.run(inputs(), kit)).rejects.toFailWith('cluster-exists', 'copy of shop')
   await rootAction.post?.(kit, { inputs, ended: true, jobStatus: 'failure' })
   expect(await nodesOf(context)).toMatchObject([{ state: 'running' }])
 })

@@ -132,10 +132,10 @@ test.each([
 test('a pending save is not continued for a deletion if the cluster has run since', async () => {
   const { ec2, slow, saves } = await original()
   ec2.shows = 'pending'
-  await expect(saveCluster(slow(25), AND_START)).rejects.toThrow('timed out')
+  await expect(saveCluster(slow(25), AND_START)).rejects.toFailWith('timeout')
   // The id of a save has whole seconds.
   await systemClock.sleep(1000)
-  await expect(saveCluster(slow(25), SHOP)).rejects.toThrow('timed out')
+  await expect(saveCluster(slow(25), SHOP)).rejects.toFailWith('timeout')
   expect(await saves()).toHaveLength(2)
 })
 
@@ -146,7 +146,11 @@ test('a save whose machine was started before its snapshots existed is never com
     await systemClock.sleep(1000)
     await startMachines(context, (await context.nodes()).servers)
   }
-  expect(await saveCluster(context, SHOP).catch(describeError)).toMatch(/was started .*Nothing was saved/s)
+  await expect(saveCluster(context, SHOP)).rejects.toFailWith(
+    'save-failed',
+    'was started',
+    'Nothing was saved',
+  )
   expect(await saves()).toEqual([])
 })
 
@@ -154,7 +158,7 @@ test('the wait ends when somebody deletes the pending images, and the save is no
   const { ec2, slow, world, saves } = await original()
   ec2.shows = 'pending'
   const run = slow(1, () => world.images.clear())
-  expect(await saveCluster(run, AND_START).catch(describeError)).toContain('no longer lists')
+  await expect(saveCluster(run, AND_START)).rejects.toFailWith('save-failed', 'no longer lists')
   expect((await saves()).filter(({ complete }) => complete)).toEqual([])
 })
 

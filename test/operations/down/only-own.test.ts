@@ -67,7 +67,7 @@ test('a run that took over a cluster without a join token deletes it too', async
 test('when a search for owners fails, another run’s cluster is kept and the step fails', async () => {
   const { tearDown, alive, failCall } = await setUp()
   failCall('DescribeParameters', () => new AwsFault('AccessDeniedException', 'not authorized'))
-  await expect(tearDown('503-1')).rejects.toThrow('could not list the parameters of pr-42')
+  await expect(tearDown('503-1')).rejects.toFailWith('listing-failed', 'parameters')
   expect(alive()).toBe(1)
 })
 
@@ -106,6 +106,6 @@ test.each([
 test('keep-existing deletes nothing if the token, which says whether the cluster existed, can’t be listed', async () => {
   const { tearDown, alive, failCall } = await setUp()
   failCall('DescribeParameters', () => new AwsFault('AccessDeniedException', 'not authorized'))
-  await expect(tearDown('503-1', false, true)).rejects.toMatchObject({ code: 'listing-failed' })
+  await expect(tearDown('503-1', false, true)).rejects.toFailWith('listing-failed')
   expect(alive()).toBe(1)
 })

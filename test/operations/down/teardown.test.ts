@@ -51,16 +51,16 @@ test.each([
 test('a run that is refused does not advise to delete the cluster', async () => {
   const { ok, refused, run } = await running()
   await ok('backup shop --backup-to s3://acme')
-  expect(await refused('up shop --restore-from s3://acme/shop')).not.toMatch(/down shop/)
-  expect(await refused('up shop --vpc-id vpc-0123456789abcdef0')).not.toMatch(/down shop/)
+  expect(await refused('up shop --restore-from s3://acme/shop', 'cluster-exists')).not.toMatch(/down shop/)
+  expect(await refused('up shop --vpc-id vpc-0123456789abcdef0', 'vpc-missing')).not.toMatch(/down shop/)
   await run('save shop --as golden', { signal: 'SIGKILL', at: /CreateImage/ })
-  expect(await refused('backup shop')).not.toMatch(/down shop/)
+  expect(await refused('backup shop', 'unfinished-work')).not.toMatch(/down shop/)
 })
 
 test('a typo in the name creates no second cluster', async () => {
   const { ok, refused, names } = await running(ONE, 'staging')
-  expect(await refused('up stagin --ttl 30d')).toMatch(/there is no cluster stagin: did you mean "staging"\?/)
-  expect(await refused('up stagnig')).toMatch(/did you mean "staging"/)
+  await refused('up stagin --ttl 30d', 'cluster-name-typo', '"staging"')
+  await refused('up stagnig', 'cluster-name-typo', '"staging"')
   expect((await ok(`up stagin ${ONE}`)).text).toMatch(/this creates a new one: did you mean "staging"\?/)
   expect((await ok('up staging2')).text).not.toMatch(/did you mean "staging"/)
   expect(names('staging2')).toHaveLength(6)
@@ -68,9 +68,8 @@ test('a typo in the name creates no second cluster', async () => {
 
 test('verify and kubeconfig answer a typo in the name with a suggestion alone', async () => {
   const { refused } = await running(ONE, 'staging')
-  expect(await refused('kubeconfig stagin -- true')).toMatch(/did you mean "staging"/)
-  const text = await refused('verify stagin')
-  expect(text).toMatch(/did you mean "staging"/)
+  await refused('kubeconfig stagin -- true', 'kubeconfig-missing', '"staging"')
+  const text = await refused('verify stagin', 'cluster-missing', '"staging"')
   expect(text).not.toMatch(/ha-report|failed the selected checks/)
 })
 
@@ -119,8 +118,5 @@ test('down fails if AWS accepts each deletion of a parameter, but keeps it', asy
   before('ssm', 'DeleteParameters', (input) => {
     input.Names = input.Names.map((name) => name.replace(/\/token$/, '/other'))
   })
-  expect(await run('down shop')).toMatchObject({
-    exitCode: 1,
-    text: expect.stringContaining('parameters: /rke2-action/shop/token'),
-  })
+  expect(await run('down shop')).toFailWith('resources-left', '/rke2-action/shop/token')
 })

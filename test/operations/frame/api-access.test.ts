@@ -69,7 +69,11 @@ test('own machines have no free sessions: the API is reached at its own address,
 test('an invalid kubeconfig fails the step, and is not written', async () => {
   rmSync(balancers, { force: true })
   const { exported, open } = stepOf('session', true, [], storedKubeconfig({ server: 'http://127.0.0.1:1' }))
-  await expect(open()).rejects.toThrow('/rke2-action/demo/kubeconfig was rejected: invalid server')
+  await expect(open()).rejects.toFailWith(
+    'kubeconfig-invalid',
+    '/rke2-action/demo/kubeconfig',
+    'invalid server',
+  )
   expect(exported).toEqual({})
   expect(() => readFileSync(balancers)).toThrow('ENOENT')
 })

@@ -67,7 +67,7 @@ test('a cluster on which another run has a drill is not touched, nor deleted aft
   }))
   const { kit, state } = stepKit()
   const work = async () => expect('called').toBe('not called')
-  await expect(withClusterLease(context.spec, kit, work)).rejects.toThrow(`${by} is running drills`)
+  await expect(withClusterLease(context.spec, kit, work)).rejects.toFailWith('cluster-busy', by, 'drills')
   expect((await context.nodes()).agents.map(({ state: power }) => power)).not.toContain('running')
   expect([...state.values()].join()).not.toContain('"heldLease":true')
 })

@@ -47,6 +47,6 @@ test('the role is recorded for the post step also without a teardown', async () 
 test('an operation can renew its credentials unless it says that it is short', async () => {
   await operateInJob({})
   expect(job.requests.join()).not.toContain('/token')
-  await expect(renewNow()).rejects.toThrow('the server returned 500')
+  await expect(renewNow()).rejects.toFailWith('identity-token-unavailable', '500')
   expect(job.requests.join()).toContain('/token')
 })

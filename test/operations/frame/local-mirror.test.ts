@@ -15,7 +15,11 @@ test('a later step can’t set what the shared installation of RKE2 can’t do',
     'rke2-config': { snapshotter: 'native' },
     'rke2-server-config': { 'embedded-registry': true },
   })
-  await expect(run).rejects.toThrow(/rke2-config: snapshotter .*rke2-server-config: embedded-registry /s)
+  await expect(run).rejects.toFailWith(
+    'settings-invalid',
+    'rke2-config: snapshotter',
+    'rke2-server-config: embedded-registry',
+  )
 })
 
 test('it can where each node has its own, and can always turn such a setting off', async () => {

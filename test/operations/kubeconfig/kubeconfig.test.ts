@@ -1,4 +1,4 @@
-import { expect, test } from '@jest/globals'
+import { test } from '@jest/globals'
 import { storedKubeconfig } from '../../decisions/state/stored-kubeconfig.ts'
 import { running } from '../running.ts'
 
@@ -6,7 +6,7 @@ test('a kubeconfig that a node has tampered with is refused, and the advice stor
   const { call, ok, refused } = await running('--servers 1 --agents 0 --balancer none')
   const Value = storedKubeconfig({ server: 'http://other.test' })
   await call('ssm', 'PutParameter', { Name: '/rke2-action/shop/kubeconfig', Value, Overwrite: true })
-  expect(await refused('kubeconfig shop -- true')).toMatch(/was rejected: invalid server[\s\S]*up shop/)
+  await refused('kubeconfig shop -- true', 'kubeconfig-invalid', 'invalid server', 'up shop')
   await ok('up shop')
   await ok('kubeconfig shop -- true')
 })

@@ -40,7 +40,10 @@ test('a mistyped name fails the command, but not the diagnosis of a job that cre
   await provisionNodes.run(context)
   const { kit, lines } = stepKit()
   const inputs = { 'cluster-name': 'pr-24', 'aws-region': world.region }
-  await expect(runNodeLogs(inputs, { ...kit, isWholeJob: true })).rejects.toThrow('did you mean "pr-42"?')
+  await expect(runNodeLogs(inputs, { ...kit, isWholeJob: true })).rejects.toFailWith(
+    'cluster-missing',
+    '"pr-42"',
+  )
   await runNodeLogs(inputs, kit)
   expect(lines).toContainEqual(expect.stringMatching(/^notice .*no cluster pr-24/))
 })

@@ -120,7 +120,7 @@ test('a run creates what was planned, and the next plan is empty', async () => {
 
 test('an invalid setting causes the same error as in a run', async () => {
   const { context } = await recordedCluster({ 'server-instance-type': ['z9.large'] })
-  await expect(planCluster(context)).rejects.toThrow(/z9\.large does not exist/)
+  await expect(planCluster(context)).rejects.toFailWith('instance-type-unusable', 'z9.large')
 })
 
 test('the cost is that of the price list until expires-at', async () => {

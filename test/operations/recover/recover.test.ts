@@ -20,12 +20,13 @@ async function afterLoss(lost: number[], { size = '--servers 3 --agents 0', term
 test('on a terminal, only the cluster’s name confirms a recovery, and nothing is asked without a need', async () => {
   const answers = ['yes\n', '\n', '', ' shop \n']
   const terminal = { columns: 200, rows: 40, type: () => answers.shift() }
-  const { ok, refused, resets, names } = await afterLoss([2, 3], { terminal })
+  const { ok, run, refused, resets, names } = await afterLoss([2, 3], { terminal })
   expect((await ok(`${RECOVER} --dry-run`)).text).not.toContain(QUESTION)
-  expect(await refused(`${RECOVER} --json`)).toContain('requires confirmation')
-  expect(await refused('recover blog')).not.toContain(QUESTION)
-  while (answers.length > 1) expect(await refused(RECOVER)).toContain('Not confirmed')
-  expect(resets()).toBe(0)
+  await refused(`${RECOVER} --json`, 'confirmation-required')
+  expect(await refused('recover blog', 'cluster-missing')).not.toContain(QUESTION)
+  while (answers.length > 1)
+    expect(await run(RECOVER)).toMatchObject({ exitCode: 1, text: expect.stringContaining('Not confirmed') })
+  expect([resets(), names()]).toEqual([0, ['shop-server-1']])
   expect((await ok(RECOVER)).text).toContain(QUESTION)
   expect([resets(), names().length]).toEqual([1, 3])
   for (const line of [RECOVER, `${RECOVER} --json`]) expect((await ok(line)).text).not.toContain(QUESTION)
@@ -39,7 +40,7 @@ test('a confirmation does not cover data that has changed since the question', a
   const { account, ok, refused, resets } = await afterLoss([2, 3], {
     terminal: { columns: 200, rows: 40, type },
   })
-  expect(await refused(RECOVER)).toContain('has changed since the confirmation')
+  await refused(RECOVER, 'plan-outdated')
   expect(resets()).toBe(0)
   expect((await ok(CONFIRMED)).text).not.toContain(QUESTION)
 })
@@ -51,12 +52,12 @@ test('a server that does not answer, has lost its tags or is stopped is not give
   account.fleet.machines[instanceId].rke2 = undefined
   account.scripts['inspect-data'] = (on) =>
     (on.machine.instanceId === instanceId ? failing('no') : inspect)(on)
-  expect(await refused(CONFIRMED)).toContain('shop-server-2 did not answer')
+  await refused(CONFIRMED, 'recovery-refused', 'shop-server-2 did not answer')
   await call('ec2', 'StopInstances', { InstanceIds: [instanceId] })
   world.tags.set(instanceId, {})
-  expect(await refused(CONFIRMED)).toContain(`${instanceId} has the address of shop-server-2`)
+  await refused(CONFIRMED, 'recovery-refused', instanceId, 'address of shop-server-2')
   world.tags.set(instanceId, tags)
-  expect(await refused(CONFIRMED)).toContain('shop-server-2 is stopped')
+  await refused(CONFIRMED, 'recovery-refused', 'shop-server-2 is stopped')
   expect(resets()).toBe(0)
 })
 

@@ -88,26 +88,24 @@ test('machines that a killed run has launched join before others leave', async (
 test('nothing changes if another server is not healthy, or a pod can’t leave', async () => {
   const { scale, names, amend, sent, ran, nextRun } = await setUp({ servers: 3, agents: 2 })
   amend('drain-node', () => ({ missing: 'timeout', waiting: ['shop/web-1 (its budget)'] }))
-  await expect(scaleTo(await nextRun({ agents: 1 }), 1)).rejects.toThrow(
-    /pr-42-agent-2 is cordoned, but not drained after 1 s: shop\/web-1 \(its budget\)/,
+  await expect(scaleTo(await nextRun({ agents: 1 }), 1)).rejects.toFailWith(
+    'drain-timeout',
+    'pr-42-agent-2',
+    'shop/web-1 (its budget)',
   )
   await runPhases(clusterPhases, await nextRun())
   expect(ran().join()).toContain('uncordon-nodes')
-  await expect(scale({ agents: 0 })).rejects.toThrow(
-    /leaves no node for pods, because the servers have the taint Crit/,
-  )
+  await expect(scale({ agents: 0 })).rejects.toFailWith('no-node-for-pods', 'CriticalAddonsOnly')
   const { servers } = await (await nextRun()).nodes()
   const down = { unit: 'inactive', etcd: false, readyz: false, voter: false, members: [] }
   amend('await-server', ({ machine }) => machine.instanceId !== servers[0].instanceId && down)
   sent.length = 0
-  await expect(scale({ servers: 1 })).rejects.toThrow(
-    /no machine of pr-42 can be removed right now:\n {2}pr-42-server-\d is not a healthy etcd member/,
-  )
+  await expect(scale({ servers: 1 })).rejects.toFailWith('removal-unsafe', /pr-42-server-\d .*etcd/)
   expect(ran().join()).not.toContain('drain-node')
   expect(await names()).toHaveLength(5)
   expect((await nextRun()).spec.servers).toBe(3)
   // A dry run ends with the plan.
-  await expect(scalePlanner.plan(await nextRun({ servers: 1 }))).rejects.toThrow('can be removed right now')
+  await expect(scalePlanner.plan(await nextRun({ servers: 1 }))).rejects.toFailWith('removal-unsafe')
 })
 
 /** A cluster whose second agent, which leaves first, has a protection. */
@@ -132,7 +130,7 @@ test.each(PROTECTIONS)(
   async (attribute, flag) => {
     const { scale, changes, names, nextRun, command } = await withProtectedAgent(attribute)
     for (const servers of [1, 3])
-      expect(await scale({ servers, agents: 1 }).catch(describeError)).toContain(`${command} ${flag}`)
+      await expect(scale({ servers, agents: 1 })).rejects.toFailWith('removal-blocked', `${command} ${flag}`)
     expect(changes()).toEqual([])
     expect(await names()).toEqual(['server-1', 'agent-1', 'agent-2'])
     expect((await nextRun()).spec.agents).toBe(2)
@@ -157,10 +155,10 @@ test('a role with an earlier deploy.json is refused before a node is drained', a
   const { scale, changes, nextRun, world } = await setUp({ servers: 1, agents: 2 })
   const earlier = readFileSync('policies/deploy.json', 'utf8').replace(/,\s*"rke2-action:leaving"/, '')
   await assumePolicies(world, [earlier])
-  const failure = await scale({ agents: 1 }).catch(describeError)
+  const failure = await scale({ agents: 1 }).catch((error) => error)
   asUser(world)
   expect(changes()).toEqual([])
-  expect(failure).toContain('Update its policy to this release’s policies/deploy.json')
+  expect(failure).toFailWith('removal-blocked', 'policies/deploy.json')
   expect((await nextRun()).spec.agents).toBe(2)
 })
 
@@ -192,6 +190,6 @@ test('no more servers leave once another one has failed during the run', async (
   const { scale, names, amend, fleet, nextRun } = await setUp({ servers: 3, agents: 2 })
   const { servers } = await (await nextRun()).nodes()
   amend('delete-nodes', () => void stopRke2(fleet.machines[servers[1].instanceId]))
-  await expect(scale({ servers: 1, agents: 1 })).rejects.toMatchObject({ code: 'removal-unsafe' })
+  await expect(scale({ servers: 1, agents: 1 })).rejects.toFailWith('removal-unsafe')
   expect(await names()).toEqual(['server-1', 'server-2', 'server-3', 'agent-1'])
 })

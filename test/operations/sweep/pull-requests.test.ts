@@ -128,7 +128,7 @@ test('what a pull request has tagged with an invalid name is deleted once it is 
   await wait('25h')
   await ok('sweep --dry-run')
   const recover = fail('ec2', 'DeleteVolume', 'Blocked')
-  await refused('sweep')
+  await refused('sweep', 'aws-refused')
   recover()
   addVolume(world, 'vol-0ddddddddddddddd2', { 'rke2-action:cluster': 'shop' }, undefined, time.now())
   await ok('sweep')

@@ -38,7 +38,7 @@ test('a search that fails for one cluster only fails the sweep, and keeps that c
   const { refused, wait, fail, world } = await running(`${SINGLE} --ttl 1h`)
   await wait('2h')
   fail('ec2', 'DescribeVolumes', 'Blocked', (input) => JSON.stringify(input).includes('shop'))
-  expect(await refused('sweep')).toContain('volumes of shop')
+  await refused('sweep', 'listing-failed', 'volumes of shop')
   expect(world.roles.size).toBe(2)
 })
 
@@ -48,7 +48,7 @@ test('a save that can’t be listed or deleted fails the sweep that names it', a
   for (const operation of ['DescribeImages', 'DeregisterImage']) {
     const recover = fail('ec2', operation, 'UnauthorizedOperation')
     await ok('sweep')
-    await refused('sweep --delete-saved golden')
+    await refused('sweep --delete-saved golden', 'aws-refused')
     recover()
   }
   const { text } = await ok('sweep --delete-saved golden,silver')
@@ -83,5 +83,5 @@ test('an expired role that is in use is a warning, and one that may not be delet
   await wait('1h')
   expect((await ok('uses sweep')).text).toMatch(/::warning::.*rke2-stray should be deleted/)
   fail('iam', 'DeleteRole', 'AccessDenied')
-  await refused('sweep')
+  await refused('sweep', 'aws-refused')
 })

@@ -254,7 +254,7 @@ test('an expired lease is kept after a failed search', async () => {
 test('a sweep whose credentials are rejected reports that once', async () => {
   const { context } = await recordedCluster()
   process.env['AWS_SECRET_ACCESS_KEY'] = 'wrong'
-  await expect(sweepOf(context)).rejects.toThrow(/^could not list the instances: /)
+  await expect(sweepOf(context)).rejects.toFailWith('listing-failed', 'instances')
 })
 
 test('a sweep of a region without clusters says so', async () => {

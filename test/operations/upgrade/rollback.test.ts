@@ -7,11 +7,10 @@ const settingsOf = (machines) => machines().map(({ config }) => config['kubelet-
 test('a setting that stops the only server is taken back, and is not applied later', async () => {
   const { ok, run, machines } = await running()
   const before = settingsOf(machines)
-  const { exitCode, text } = await run(`upgrade shop --rke2-config ${BROKEN}`)
-  expect(exitCode).toBe(1)
-  expect(text).toMatch(/shop-server-1 has not joined within 300 s/)
-  expect(text).toMatch(/rolled back on shop-server-1, where RKE2 works again.*\n.*they are not stored/)
-  expect(text).not.toMatch(/downgrade|download/)
+  const result = await run(`upgrade shop --rke2-config ${BROKEN}`)
+  expect(result).toFailWith('node-failed', /shop-server-1 .*300 s/)
+  expect(result).toFailWith('settings-rolled-back', 'shop-server-1', 'works again', 'not stored')
+  expect(result.text).not.toMatch(/downgrade|download/)
   expect(settingsOf(machines)).toEqual(before)
   await ok('verify shop')
   expect((await ok('upgrade shop')).text).toContain('nothing to upgrade')
@@ -20,10 +19,8 @@ test('a setting that stops the only server is taken back, and is not applied lat
 test('a setting that stops an agent is taken back there, and the former value takes it back on the server', async () => {
   const { ok, run, machines } = await running()
   const before = settingsOf(machines)
-  const { text } = await run(`upgrade shop --rke2-config 'debug: true' --rke2-agent-config ${BROKEN}`)
-  expect(text).toMatch(
-    /rolled back on shop-agent-1.*shop-server-1 restarted.*\n.*Other nodes have the new settings/,
-  )
+  const result = await run(`upgrade shop --rke2-config 'debug: true' --rke2-agent-config ${BROKEN}`)
+  expect(result).toFailWith('settings-rolled-back', /shop-agent-1.*shop-server-1/, 'Other nodes')
   expect(settingsOf(machines)).toEqual(before)
   await ok("upgrade shop --rke2-config '{}' --rke2-agent-config '{}'")
   expect(machines().map(({ config }) => config.debug)).toEqual([undefined, undefined])
@@ -32,8 +29,9 @@ test('a setting that stops an agent is taken back there, and the former value ta
 test('after a killed upgrade, the error names the command that repairs the server, and that works', async () => {
   const { ok, run } = await running()
   await run(`upgrade shop --rke2-config ${BROKEN}`, { signal: 'SIGKILL', at: /upgrade-rke2/ })
-  expect((await run("upgrade shop --rke2-config '{}'")).text).toMatch(
-    /interrupted upgrade.*\n.*rke2-action up shop/,
+  expect(await run("upgrade shop --rke2-config '{}'")).toFailWith(
+    'upgrade-interrupted',
+    'rke2-action up shop',
   )
   await ok('up shop')
   await ok("upgrade shop --rke2-config '{}'")

@@ -6,6 +6,6 @@ test.each(['false\ntrue', 'false | cat'])(
   '%j fails, as it does in a step with shell: bash',
   async (command) => {
     const { kit } = stepKit({ PATH: process.env['PATH'] ?? '' })
-    await expect(runBeside(async () => {}, command, kit)).rejects.toThrow('failed with exit code 1')
+    await expect(runBeside(async () => {}, command, kit)).rejects.toFailWith('command-failed', 'exit code 1')
   },
 )

@@ -67,7 +67,9 @@ test.each(['', '--dry-run'])('all faults are named at once, before any change: %
 test('a new cluster is checked against its version too', async () => {
   const { refused } = await start()
   const config = `--rke2-agent-config 'kubelet-arg: [pod-infra-container-image=pause]'`
-  expect(await refused(`up shop ${ONE} --rke2-version v1.36 ${config}`)).toContain(
+  await refused(
+    `up shop ${ONE} --rke2-version v1.36 ${config}`,
+    'settings-unsupported',
     'rke2-agent-config: "kubelet-arg"',
   )
 })
@@ -81,7 +83,7 @@ test('a cluster with ingress-nginx gets its images for v1.36, and chooses before
   const result = await ok('upgrade shop --rke2-version v1.36')
   expect(settingsOf(result, 'download-rke2')).toMatchObject([{ WITH_NGINX: 'true' }, { WITH_NGINX: 'true' }])
   expect(result.text).toContain('could not download the archive rke2-images-ingress-nginx')
-  expect(await refused(`upgrade shop ${V137}`)).toContain('shop runs ingress-nginx')
+  await refused(`upgrade shop ${V137}`, 'ingress-choice-required', 'ingress-nginx')
   await ok(`upgrade shop ${V137} --rke2-server-config 'ingress-controller: [traefik, ingress-nginx]'`)
 })
 

@@ -14,12 +14,11 @@ test('a node without room for the release stops an upgrade before any change, bu
     ],
   })
   for (const flag of ['', '--dry-run']) {
-    const { calls, exitCode, text } = await run(`upgrade shop --rke2-version v1.36.6+rke2r1 ${flag}`)
-    expect(exitCode).toBe(1)
-    expect(text).toMatch(/shop-agent-2.*3: \/data has 7.4 GB free, but the new release needs about 7.5 GB/)
-    expect(text).toContain('shop-server-1: /var/lib has 0.9 GB free')
-    expect(text).not.toContain('shop-agent-1')
-    expect(calls.join()).not.toMatch(/save-snapshot|chart-policy|download-rke2|upgrade-rke2/)
+    const result = await run(`upgrade shop --rke2-version v1.36.6+rke2r1 ${flag}`)
+    expect(result).toFailWith('disk-full', /shop-agent-2.*3: \/data .*7.4 GB.*7.5 GB/)
+    expect(result).toFailWith('disk-full', /shop-server-1: \/var\/lib .*0.9 GB/)
+    expect(result.text).not.toContain('shop-agent-1')
+    expect(result.calls.join()).not.toMatch(/save-snapshot|chart-policy|download-rke2|upgrade-rke2/)
   }
   await ok('upgrade shop --restart')
 })

@@ -72,13 +72,16 @@ async function upgrade(
   const options: Upgrade = { running, steps: plan.steps, version: NEW, config: { server: none, agent: none } }
   const error = await prepareUpgrade(context, options)
     .then(() => upgradeNodes(context, options, deferred))
-    .then(() => '', describeError)
+    .then(
+      () => undefined,
+      (thrown) => thrown,
+    )
   return { restarted, calls, snapshots, error }
 }
 
 test('every node is upgraded, servers first and the leader last of them', async () => {
   const { restarted, calls, error } = await upgrade()
-  expect(error).toBe('')
+  expect(error).toBeUndefined()
   expect(restarted).toEqual(['a-server-2', 'a-server-3', 'a-server-1', 'a-agent-1', 'a-agent-2'])
   expect(calls.indexOf('hand-over-leadership a-server-1')).toBe(calls.indexOf('upgrade-rke2 a-server-1') - 1)
 })
@@ -97,7 +100,8 @@ test('the snapshot of the former version survives a restart, and errors name it'
   expect([before, restart]).toEqual(['v1.35.4-rke2r1-before-upgrade', 'v1.36.6-rke2r1-before-upgrade'])
   const broken = { 'upgrade-rke2': () => ({ output: 'no space left on device' }) }
   for (const ofServers of [OLD, NEW])
-    expect((await upgrade(broken, undefined, ofServers)).error).toContain(
+    expect((await upgrade(broken, undefined, ofServers)).error).toFailWith(
+      'upgrade-stopped',
       `snapshot ${before} with RKE2 ${OLD}`,
     )
 })
@@ -105,8 +109,8 @@ test('the snapshot of the former version survives a restart, and errors name it'
 test('the error of a restart says nothing about versions', async () => {
   const broken = { 'upgrade-rke2': only('a-server-3', { output: 'no space' }, { state: 'active' }) }
   const { error } = await upgrade(broken, undefined, NEW, NEW)
-  expect(error).toContain('The upgrade stopped at a-server-3. a-server-2 restarted before that.')
-  expect(error).not.toMatch(/downgrade|v1\./)
+  expect(error).toFailWith('upgrade-stopped', /at a-server-3.*a-server-2/)
+  expect(describeError(error)).not.toMatch(/downgrade|v1\./)
 })
 
 test('a server of several ends its API server before it restarts, and an agent has none', async () => {
@@ -136,19 +140,20 @@ test('a server that does not come back stops the upgrade there, and is named wit
         : {},
   })
   expect(restarted).toEqual(['a-server-2', 'a-server-3'])
-  expect(error).toContain('a-server-3 keeps failing')
-  expect(error).toContain('unknown flag: --enable-pprof')
-  expect(error).toContain(
-    `The upgrade stopped at a-server-3. a-server-1, a-agent-1, a-agent-2 run ${OLD}; a-server-2 runs ${NEW}.`,
+  expect(error).toFailWith('node-failed', 'a-server-3', 'unknown flag: --enable-pprof')
+  expect(error).toFailWith(
+    'upgrade-stopped',
+    'at a-server-3',
+    `a-server-1, a-agent-1, a-agent-2 run ${OLD}; a-server-2 runs ${NEW}`,
   )
-  expect(error).toContain('again to resume')
+  expect(error).toFailWith('upgrade-stopped', 'again to resume')
 })
 
 test('a full disk stops the upgrade before any node restarts', async () => {
   const full = { output: 'curl: (23) Failure writing output to destination\ncannot download rke2.tar.gz' }
   const { restarted, error } = await upgrade({ 'download-rke2': only('a-agent-2', full, { version: NEW }) })
   expect(restarted).toEqual([])
-  expect(error).toMatch(/a-agent-2 failed.*the disk is full/)
+  expect(error).toFailWith('node-failed', /a-agent-2 .*disk is full/)
 })
 
 test('a PodDisruptionBudget that blocks stops the upgrade there, and the agent takes pods again', async () => {
@@ -161,8 +166,8 @@ test('a PodDisruptionBudget that blocks stops the upgrade there, and the agent t
     }),
   })
   expect(restarted).toEqual(['a-server-2', 'a-server-3', 'a-server-1'])
-  expect(error).toContain('shop/web-1 (violates the budget web)')
-  expect(error).toContain('The upgrade stopped at a-agent-1')
+  expect(error).toFailWith('drain-timeout', 'shop/web-1 (violates the budget web)')
+  expect(error).toFailWith('upgrade-stopped', 'at a-agent-1')
   expect(calls.at(-1)).toBe('uncordon-nodes a-server-1')
 })
 
@@ -177,8 +182,8 @@ test('a Cilium that the upgrade breaks stops it after the first server', async (
     'await-settled': () => ({ missing: upgraded ? missing : '' }),
   })
   expect(restarted).toEqual(['a-server-2'])
-  expect(error).toContain(missing)
-  expect(error).toContain('The upgrade stopped at a-server-2')
+  expect(error).toFailWith('timeout', missing)
+  expect(error).toFailWith('upgrade-stopped', 'at a-server-2')
 })
 
 test('a cancelled upgrade finishes its node, and stops between two', async () => {
@@ -193,9 +198,7 @@ test('a cancelled upgrade finishes its node, and stops between two', async () =>
     cancelled.signal,
   )
   expect(restarted).toEqual(['a-server-2'])
-  expect(error).toMatch(
-    /^Cancelled \(SIGINT\)\. The upgrade stopped between two nodes: .*a-server-2 runs v1\.36/,
-  )
+  expect(error).toFailWith('upgrade-cancelled', 'SIGINT', 'a-server-2 runs v1.36')
 })
 
 test('a machine that joins again gets the version of the servers, not the one that it was launched with', async () => {
@@ -215,7 +218,7 @@ test('a Helm job that starts late holds back the handover and the restart', asyn
   })
   expect(restarted).toEqual(['a-server-2'])
   expect(calls).not.toContain('hand-over-leadership a-server-3')
-  expect(error).toContain(missing)
+  expect(error).toFailWith('timeout', missing)
 })
 
 test('failed checks say that nothing was upgraded, and name the profile quick only if that helps', () => {

@@ -20,8 +20,12 @@ test('without such a cluster the error names it, and the next steps get a verdic
   await recordedCluster()
   const { kit, outputs } = stepKit()
   const inputs = parseInputs(verifyHa.inputs, { 'cluster-name': 'pr-24' })
-  await expect(runVerifyHa(inputs, { ...kit, tempDirectory })).rejects.toThrow(
-    'no cluster pr-24 was found in eu-west-1. The region has no clusters. Check aws-region too.',
+  await expect(runVerifyHa(inputs, { ...kit, tempDirectory })).rejects.toFailWith(
+    'cluster-missing',
+    'pr-24',
+    'eu-west-1',
+    'no clusters',
+    'aws-region',
   )
   expect(outputs).toMatchObject({ verdict: 'fail', 'report-path': join(tempDirectory, 'ha-report.json') })
 })
@@ -35,7 +39,10 @@ test('a cluster whose machines have expired is not called missing', async () => 
     tags: { [tagKeys.cluster]: 'pr-42' },
   })
   const inputs = parseInputs(verifyHa.inputs, { 'cluster-name': 'pr-42' })
-  await expect(runVerifyHa(inputs, { ...stepKit().kit, tempDirectory })).rejects.toThrow(
-    'pr-42 no longer has machines in eu-west-1. They were deleted, or shut down when the cluster expired.',
+  await expect(runVerifyHa(inputs, { ...stepKit().kit, tempDirectory })).rejects.toFailWith(
+    'cluster-missing',
+    'pr-42',
+    'eu-west-1',
+    'expired',
   )
 })

@@ -38,12 +38,9 @@ test('all disks are deleted with their machine, also without a teardown', async 
 test('a volume-size below the image’s root disk is reported before anything is created, with all other errors', async () => {
   const types = { 'agent-instance-type': ['t4g.large'] }
   const { context, calls } = await recordedCluster({ ...SMALL, ...types, 'volume-size': 20 })
-  const message = await provisionError(context)
-  expect(message).toContain(
-    `volume-size: image ${WITH_DATA_DISKS} (own-image-with-data-disks) needs at least 25 GiB, not 20\n` +
-      '→ Set volume-size to 25 or more, or use a smaller image. Nothing was created.',
-  )
-  expect(message).toContain(`image: ${WITH_DATA_DISKS} is amd64, but the instance types are arm64`)
+  const error = await provisionError(context)
+  expect(error).toFailWith('volume-too-small', WITH_DATA_DISKS, '25 GiB', /→ .*volume-size/)
+  expect(error).toFailWith('image-architecture-mismatch', WITH_DATA_DISKS, /amd64.*arm64/)
   expect([...calls.keys()].filter((call) => /^(Create|Run|Put)/.test(call))).toEqual([])
 })
 

@@ -109,11 +109,11 @@ async function logInBySso(url: string, profile = 'sso') {
 }
 
 test('a profile with mfa_serial is told how to get credentials', async () => {
-  await expect(logInBySso(urls['valid'] ?? '', 'mfa')).rejects.toMatchObject({
-    code: 'mfa-required',
-    message: expect.stringContaining('profile mfa '),
-    hint: expect.stringContaining('aws configure export-credentials'),
-  })
+  await expect(logInBySso(urls['valid'] ?? '', 'mfa')).rejects.toFailWith(
+    'mfa-required',
+    'profile mfa ',
+    'aws configure export-credentials',
+  )
 })
 
 async function openSession(url: string) {
@@ -179,18 +179,21 @@ test.each([
 ])('a certificate with another fault: %s', async (name, fault, hint) => {
   trust('company.pem')
   const [[, open]] = CONNECTIONS as [(typeof CONNECTIONS)[number]]
-  await expect(open(urls[name] ?? '')).rejects.toMatchObject({
-    code: 'tls-failed',
-    message: expect.stringContaining(`${new URL(urls[name] ?? '').host} ${fault}`),
-    hint: expect.stringContaining(hint),
-  })
+  await expect(open(urls[name] ?? '')).rejects.toFailWith(
+    'tls-failed',
+    `${new URL(urls[name] ?? '').host} ${fault}`,
+    hint,
+  )
 })
 
 test('a server without TLS is named', async () => {
   const plain = createServer((_, response) => response.end())
   await once(plain.listen(0, '127.0.0.1'), 'listening')
   const url = `https://localhost:${(plain.address() as AddressInfo).port}`
-  await expect(httpRequest(url, { method: 'GET', timeoutMs: 5000 })).rejects.toThrow(/doesn’t speak TLS/)
+  await expect(httpRequest(url, { method: 'GET', timeoutMs: 5000 })).rejects.toFailWith(
+    'tls-failed',
+    'speak TLS',
+  )
   plain.close()
 })
 

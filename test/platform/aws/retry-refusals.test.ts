@@ -69,9 +69,9 @@ test('AccessDenied is thrown after 20 s for a new resource, and at once for any 
   const { open, secondsPassed } = await slowCloud()
   const { ec2 } = open()
   const { GroupId } = await ec2.send(new CreateSecurityGroupCommand(groupOf(undefined)))
-  await expect(open().ec2.send(openTo(GroupId))).rejects.toThrow(/not authorized/)
+  await expect(open().ec2.send(openTo(GroupId))).rejects.toFailWith('aws-refused', 'not authorized')
   expect(secondsPassed()).toBe(0)
-  await expect(ec2.send(openTo(GroupId))).rejects.toThrow(/not authorized/)
+  await expect(ec2.send(openTo(GroupId))).rejects.toFailWith('aws-refused', 'not authorized')
   expect(Math.floor(secondsPassed() / 10)).toBe(2)
 })
 

@@ -155,7 +155,7 @@ test('an upload names the default key of a bucket that demands it', async () => 
   allowOnly('s3:*')
   await expect(upload()).rejects.toThrow('kms:GenerateDataKey')
   allowOnly('s3:PutObject', 'kms:*')
-  await expect(upload()).rejects.toThrow('explicit deny in a resource-based policy')
+  await expect(upload()).rejects.toFailWith('s3-request-failed', 'explicit deny in a resource-based policy')
 })
 
 test('a presigned URL reads one object with the rights of the signer, until it expires', async () => {

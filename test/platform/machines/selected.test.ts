@@ -32,7 +32,7 @@ test('machines that other tools created: their roles and their load balancer are
     targets: [{ port: 6443, instanceId: ids[0] }, { port: 9345 }],
   })
   const deleted = selectedContextOf(context, { ids: ['i-0123456789abcdef0'], tags: [] })
-  await expect(deleted.nodes()).rejects.toThrow(/^there is no machine i-0123456789abcdef0 in eu-/)
+  await expect(deleted.nodes()).rejects.toFailWith('no-machines', 'i-0123456789abcdef0')
   const nobody = selectedContextOf(context, { ids: [], tags: ['team=none', 'a=b'] })
-  await expect(nobody.nodes()).rejects.toThrow('has the tag team=none and a=b')
+  await expect(nobody.nodes()).rejects.toFailWith('no-machines', 'team=none and a=b')
 })

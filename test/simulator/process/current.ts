@@ -31,6 +31,8 @@ export interface Running extends Surroundings {
   readonly process: NodeJS.Process
   /** After its exit or a kill nothing that it begins has an effect. */
   hasEnded: boolean
+  /** Each error of a subclass that it has created. */
+  readonly errors: Error[]
 }
 
 /** One process runs at a time. Globals and modules belong to that one. */

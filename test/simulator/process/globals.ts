@@ -45,6 +45,14 @@ export const globals = {
     construct: (real, args) => Reflect.construct(real, args.length ? args : [now()]),
     get: (real, name) => (name === 'now' ? now : real[name]),
   }),
+  // The program prints no codes, so tests take them from the errors themselves.
+  Error: new Proxy(Error, {
+    construct(real, args, subclass) {
+      const error = Reflect.construct(real, args, subclass)
+      if (subclass.prototype !== real.prototype) current.running?.errors.push(error)
+      return error
+    },
+  }),
   AbortSignal: new Proxy(AbortSignal, { get: (real, name) => (name === 'timeout' ? timeout : real[name]) }),
   fetch: () => Promise.reject(new Error('a simulated process has no fetch')),
 }

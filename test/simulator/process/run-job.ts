@@ -66,5 +66,10 @@ export async function runJob(
   const exitCode = main.exitCode || (program === 'false' ? 1 : 0)
   if (!metadata.hasPost) return { ...main, exitCode, outputs }
   const post = await runStep('post', job.interruption() ? 'cancelled' : exitCode ? 'failure' : 'success')
-  return { exitCode: post.exitCode === 0 ? exitCode : post.exitCode, text: main.text + post.text, outputs }
+  return {
+    exitCode: post.exitCode === 0 ? exitCode : post.exitCode,
+    text: main.text + post.text,
+    errors: [...main.errors, ...post.errors],
+    outputs,
+  }
 }

@@ -7,6 +7,8 @@ export interface Ended {
   readonly exitCode: number | null
   /** Standard output and standard error, in the order of writing. */
   readonly text: string
+  /** The errors with a code that it has printed. */
+  readonly errors: readonly Error[]
 }
 
 export interface Start extends Surroundings {
@@ -26,6 +28,13 @@ let lastPid = 1
 /** The user types only when the program reads. */
 function* keys({ type }) {
   yield type()
+}
+
+/** Compares only letters and digits, because a terminal wraps lines and JSON escapes quotes. */
+function printedErrors(errors: readonly Error[], text: string): Error[] {
+  const letters = (part: string) => part.replace(/\W/g, '')
+  const printed = letters(text)
+  return errors.filter((error) => 'code' in error && printed.includes(letters(error.message.split('\n')[0])))
 }
 
 /** Runs `main` as if it had a process of its own, in virtual time. */
@@ -66,7 +75,7 @@ export function startProcess(main: () => Promise<void>, { args, env, terminal, .
       end()
     },
   })
-  const running: Running = { ...around, process: simulated as never, hasEnded: false }
+  const running: Running = { ...around, process: simulated as never, hasEnded: false, errors: [] }
 
   async function run(): Promise<Ended> {
     current.running = running
@@ -76,7 +85,7 @@ export function startProcess(main: () => Promise<void>, { args, env, terminal, .
       simulated.exit(1)
     })
     await time.runUntil(() => running.hasEnded || time.now() > deadline)
-    if (running.hasEnded) return { exitCode, text }
+    if (running.hasEnded) return { exitCode, text, errors: printedErrors(running.errors, text) }
     end()
     throw new Error(`${args.join(' ')} hangs:\n${text.slice(-2000)}`)
   }

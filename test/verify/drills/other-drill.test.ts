@@ -55,10 +55,7 @@ function drilled({
 
 test('a drill that another run goes on with is not ended: the error names that run', async () => {
   const { context, did, passed } = drilled({})
-  await expect(healKilledDrill(context)).rejects.toMatchObject({
-    code: 'cluster-busy',
-    message: expect.stringContaining(`${BY} is running drills`),
-  })
+  await expect(healKilledDrill(context)).rejects.toFailWith('cluster-busy', `${BY} is running drills`)
   expect(did).toEqual([])
   expect(passed()).toBeLessThan(20)
 })

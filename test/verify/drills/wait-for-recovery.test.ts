@@ -14,8 +14,9 @@ test('while a server is no healthy target, no script runs on it, until the deadl
   await runPhases(clusterPhases, context)
   const targets = [{ instanceId: [...world.instances.keys()][0], port: 6443, state: 'unhealthy' }]
   scripts['check-server'] = failing('no answer')
-  await expect(waitForRecovery({ ...context, balancer: async () => ({ targets }) })).rejects.toThrow(
-    /recovery of the cluster, still missing: etcd: /,
+  await expect(waitForRecovery({ ...context, balancer: async () => ({ targets }) })).rejects.toFailWith(
+    'timeout',
+    /recovery .*etcd: /,
   )
   expect(lines.join('\n')).toContain('balancer: pr-42-server-1 is not a healthy target')
   expect(ran(/check-server/)).toHaveLength(1)

@@ -90,10 +90,7 @@ test('a command that reads nothing ends without its input, which is then deleted
 test('input with a missing part is not passed on', async () => {
   const { send, directory } = commandOf('cat')
   const lose = ({ name }: Script<unknown>) => name === 'decrypt-input' && rmSync(join(directory, 'part-1'))
-  await expect(send(randomBytes(35_000), lose)).rejects.toMatchObject({
-    code: 'node-failed',
-    message: expect.stringContaining('demo-agent-1'),
-  })
+  await expect(send(randomBytes(35_000), lose)).rejects.toFailWith('node-failed', 'demo-agent-1')
   expect(readdirSync(directory)).not.toContain('input')
 })
 

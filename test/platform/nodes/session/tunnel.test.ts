@@ -176,11 +176,11 @@ test('a session that timed out has ended', async () => {
 
 test('after a refused websocket the session is closed, and the error names the permission', async () => {
   service.faults.refuse = 403
-  await expect(openTo('i-2')).rejects.toMatchObject({
-    code: 'websocket-refused',
-    message: expect.stringMatching(/127.0.0.1:\d+ .*403/),
-    hint: expect.stringContaining('ssmmessages:OpenDataChannel'),
-  })
+  await expect(openTo('i-2')).rejects.toFailWith(
+    'websocket-refused',
+    /127.0.0.1:\d+ .*403/,
+    'ssmmessages:OpenDataChannel',
+  )
   expect(service.sessions()).toHaveLength(1)
 })
 

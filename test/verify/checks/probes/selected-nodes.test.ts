@@ -66,7 +66,7 @@ test('no node at all: says why', async () => {
     code: 'no-nodes',
     message: expect.stringMatching(/ 1 selected .*: web \(i-9\): .*no answer$/),
   })
-  await expect(selected([machine('i-3')], answering).find()).rejects.toThrow('there is no RKE2 on web (i-3)')
+  await expect(selected([machine('i-3')], answering).find()).rejects.toFailWith('no-nodes', 'web (i-3)')
 })
 
 const OPTIONS = {
