@@ -80,3 +80,18 @@ test('during an outage of S3, down does not take a bucket for absent', async () 
   world.faults.inject({ name: 'throttle:GetBucketTagging', count: 10_000 })
   expect([(await run('down shop')).exitCode, world.buckets.has(BUCKET)]).toEqual([1, true])
 })
+
+test.each([
+  ['an upload ends', ({ objects }, key, object) => objects.set(`${key}.late`, object)],
+  ['another run deletes the bucket', ({ buckets }) => buckets.delete(BUCKET)],
+])('down leaves no bucket if %s meanwhile', async (_, interfere) => {
+  const { ok, world } = await start()
+  const { objects } = addBucket(world, 'shop')
+  const [[first, object]] = objects
+  objects.delete = (key) => {
+    if (key === first) interfere({ objects, buckets: world.buckets }, key, object)
+    return Map.prototype.delete.call(objects, key)
+  }
+  await ok('down shop')
+  expect([...world.buckets.keys()]).toEqual(['acme'])
+})

@@ -4,6 +4,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from '@jest/globals'
+import { runTeardown } from '../../src/operations/down/down.ts'
 import { processMark } from '../../src/runtime/process-mark.ts'
 import { finishVerification } from '../../src/verify/finish-verification.ts'
 import { VERIFICATION_STATE } from '../../src/verify/start-verification.ts'
@@ -63,3 +64,22 @@ test('a cluster that was deleted meanwhile is not called unhealthy', async () =>
   await writeOutcome(directory, async () => ({ verdict: 'fail', findings: [], topology: [] }))
   await expect(finish()).rejects.toFailWith('cluster-deleted')
 })
+
+test.each([
+  ['pr-42', 'success', true],
+  ['pr-42', 'cancelled', false],
+  ['pr-4', 'success', false],
+])(
+  'the teardown of %s in a job with the status %s waits for the verdict: %s',
+  async (name, status, waits) => {
+    await recordedCluster()
+    const { directory } = await postStep()
+    await writeProcess(directory, { pid: process.pid, mark: processMark(process.pid), log: logOf(directory) })
+    const { kit, lines, outputs } = stepKit()
+    const inputs = { 'cluster-name': name, 'aws-region': 'eu-west-1', timeout: 60, 'job-status': status }
+    await runTeardown(inputs, { ...kit, tempDirectory })
+    expect(lines.some((line) => /warning.* 90 s .*verdict/.test(line))).toBe(waits)
+    // A verdict that never comes doesn't stop the teardown.
+    expect(outputs).toHaveProperty('residue')
+  },
+)
