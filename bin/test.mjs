@@ -138,8 +138,7 @@ const stages = {
   },
   light: () => inTurn('e2e', { only: `${COLUMNS}light` }),
   'every-workflow': () => inTurn('workflows', { only: EVERY_WORKFLOW }),
-  // Each guest needs both cores: beside another one, it may never finish a boot.
-  vm: () => inTurn('vm'),
+  vm: () => jest('vm', '--maxWorkers=2'),
 }
 
 const ROOT = { needs: ['root'] }

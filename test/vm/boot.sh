@@ -15,8 +15,9 @@ ip link set tap0 up
 
 mkfs.ext4 -q -d payload payload.img 2G
 qemu-img create -q -f qcow2 -F raw -b "$image/disk.img" disk.qcow2
-# Westmere has no AVX, which is slow to emulate.
-qemu-system-x86_64 -accel tcg,thread=multi,tb-size=1024 -machine q35 -cpu Westmere -smp 2 -m 4G \
+# Westmere has no AVX, which is slow to emulate. The guest has one processor, because with QEMU 7.2 a second one may still run code that
+# the kernel has just patched, and the kernel panics with "Oops: int3".
+qemu-system-x86_64 -accel tcg,tb-size=1024 -machine q35 -cpu Westmere -smp 1 -m 4G \
   -kernel "$image/vmlinuz" -initrd "$image/initrd" -append "root=/dev/vda rw console=ttyS0 net.ifnames=0 mitigations=off systemd.show_status=0 systemd.mask=user@.service systemd.mask=getty.target $3" \
   -drive file=disk.qcow2,if=virtio,cache=unsafe -drive file=payload.img,format=raw,if=virtio,cache=unsafe -device virtio-rng-pci \
   -nic tap,ifname=tap0,script=no,downscript=no,model=virtio-net-pci -vga none -display none -serial file:console.log </dev/null &

@@ -102,7 +102,7 @@ export async function bootGuest({ slowClock = false } = {}) {
   const image = process.env['VM_IMAGE'] ?? ''
   const directory = mkdtempSync('/var/tmp/rke2-action-vm-')
   writePayload(join(directory, 'payload'))
-  writeFileSync(join(directory, 'requests.log'), '')
+  for (const log of ['requests.log', 'console.log']) writeFileSync(join(directory, log), '')
   // ssh refuses a key that belongs to another user.
   writeFileSync(join(directory, 'key'), readFileSync(join(image, 'key')), { mode: 0o600 })
   const sealed = ['--net', '--pid', '--fork', '--kill-child']
@@ -147,6 +147,7 @@ export async function bootGuest({ slowClock = false } = {}) {
     await eventually('the guest to boot', async () => {
       if (machine.exitCode !== null) throw new Error('the guest is off')
       const { code, output } = await bootId()
+      if (consoleLog().includes('Kernel panic')) throw new Error('the guest’s kernel panicked')
       return code === 0 && output !== earlier
     }).catch((cause) => {
       throw new Error(`${cause.message}. Its console:\n${consoleLog().slice(-2000)}`, { cause })
