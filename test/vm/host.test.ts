@@ -31,6 +31,17 @@ async function startCloud(user: User = 'runner') {
   return { cloud, stop, ...(await bootMachine(guest, cloud)) }
 }
 
+/** Kills the helpers too, which would restore the host. */
+async function killAll({ pid, cloud }) {
+  const all = `${pid} $(pgrep -f 'rke2-[l]ocal-cloud-${pid}-')`
+  await guest.attempt('root', `all="${all}"; kill -STOP $all; kill -KILL $all`)
+  await cloud.ended
+}
+
+/** The kernel keeps a killed cloud's link until its connections have timed out, and the firewall rules stay as long as a link does. */
+const awaitLinkRemoval = () =>
+  eventually('its link to go', async () => !(await guest.run('root', 'ip link')).includes('rke2up'))
+
 const startContainer = () => guest.run('runner', 'docker run -d --name shop -p 8081:8080 shop:pr')
 const askContainer = () => guest.run('guest', 'curl -sS -m 10 --retry 5 --retry-all-errors localhost:8081')
 /** outside.mjs has no such page, which shows that it answers. */
@@ -55,10 +66,9 @@ const ENDINGS = {
   SIGINT: ({ pid }) => guest.run('runner', `kill -INT ${pid}`),
   SIGTERM: ({ pid }) => guest.run('runner', `kill -TERM ${pid}`),
   async 'SIGKILL of all its processes, and the next start'({ pid, cloud }) {
-    const all = `${pid} $(pgrep -f 'rke2-[l]ocal-cloud-${pid}-')`
-    await guest.attempt('root', `all="${all}"; kill -STOP $all; kill -KILL $all`)
-    await cloud.ended
+    await killAll({ pid, cloud })
     expect(await hostState(guest)).toContain(`/sys/fs/cgroup/rke2-local-cloud-${pid}-`)
+    await awaitLinkRemoval()
     await (await startCloud()).stop()
   },
 }
@@ -116,15 +126,11 @@ test('a user without sudo hears nothing of a running cloud, and once of a killed
   const { pid, cloud } = await startCloud()
   const ownStart = async () => (await guest.attempt('guest', `${CLOUD} start --stop-with-stdin`)).output
   expect(await ownStart()).not.toMatch(/sudo|killed/)
-  await guest.attempt(
-    'root',
-    `all="${pid} $(pgrep -f 'rke2-[l]ocal-cloud-${pid}-')"; kill -STOP $all; kill -KILL $all`,
-  )
-  await cloud.ended
+  await killAll({ pid, cloud })
   const output = await ownStart()
   expect(output.match(/only root can remove what it left: node \S+ clean/g)).toHaveLength(1)
   expect(output).not.toContain('sudo')
-  await eventually('its link to go', async () => !(await guest.run('root', 'ip link')).includes('rke2up'))
+  await awaitLinkRemoval()
   await guest.run('runner', `${CLOUD} clean --state /var/tmp`)
   expect(await hostState(guest)).toBe(before)
 })
