@@ -106,10 +106,12 @@ function unitOrFlows(wantsFlows) {
     .trim()
     .split('\n')
     .filter((file) => existsSync(join(root, file)))
-  const flows = `(^|/)(${findFlows(files).join('|')})$`
+  const flows = new Set(findFlows(files))
   const without = [SCRIPTS, SECURITY, ...(has['user namespaces'] ? [] : filesWithUserNamespaces())]
-  const pattern = `^(?!.*(${without.join('|')}))(?${wantsFlows ? '=' : '!'}.*${flows})`
-  return jest('unit', '--maxWorkers=2', `--testPathPatterns=${pattern}`)
+  const excluded = new RegExp(without.join('|'))
+  const selected = files.filter((file) => flows.has(file) === wantsFlows && !excluded.test(file))
+  // Jest would print the whole list if it were given as --testPathPatterns.
+  return jest('unit', '--maxWorkers=2', '--testMatch', ...selected.map((file) => `<rootDir>/${file}`))
 }
 
 const stages = {
