@@ -46,6 +46,7 @@ test.each([
     /^pr-42-server-2, pr-42-server-3: 5.0 s behind$/,
   ],
   ['a server whose tokens others reject', [0, 0, 61_000], [], 'fail: tokens-rejected', /61.0 s ahead/],
+  ['a server that rejects the others’ tokens', [0, 0, -61_000], [], 'fail: tokens-rejected', /61.0 s behind/],
   [
     'a wrong server, which makes agents look wrong',
     [0, 9_000, 0],
