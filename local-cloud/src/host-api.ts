@@ -75,9 +75,12 @@ export function createHostApi({
       return {}
     },
     'POST /_local-cloud/service-ranges': async (request) => {
-      const { cluster } = z.strictObject({ cluster: z.string() }).parse(await json(request))
-      return { range: await hostRoutes?.serviceRange(cluster) }
+      const { cluster, through } = z
+        .strictObject({ cluster: z.string(), through: z.array(z.string()).default([]) })
+        .parse(await json(request))
+      return { range: await hostRoutes?.serviceRange(cluster, through) }
     },
+    'GET /_local-cloud/service-ranges': () => hostRoutes?.entries() ?? {},
     'GET /_local-cloud/machines': () => cloud.machines(),
     'GET /_local-cloud/resources': () => listExistingResources(world),
     // The name in earlier releases, which keeps working.

@@ -22,21 +22,28 @@ type Routes = Readonly<Record<string, string>>
 /** The default VPC's subnets take the start of its /16, so the ranges for Services count down from its end. */
 const serviceRangeOf = (prefix: string, index: number) => `${prefix}.${255 - index}.0/24`
 
+/** For each cluster with a range for Services, the addresses of the nodes that should get its requests. */
+type Ranges = ReadonlyMap<string, readonly string[]>
+
+/** Cilium serves a Service's address on every node. Of the preferred ones, or else of all, this is the one that has been running longest. */
+function entryOf(machines: readonly RunningMachine[], ranges: Ranges, name: string): string | undefined {
+  const addresses = machines.flatMap(({ cluster, address }) => (cluster === name ? address : []))
+  return addresses.find((address) => ranges.get(name)?.includes(address)) ?? addresses[0]
+}
+
 /**
  * The host gets a route for each machine, not for the whole VPC: a peered network behind its default route may have the same range.
- * Cilium serves a Service's address on every node, so the router sends it to the node that has been running longest.
  * @param machines in the order in which they were powered on
- * @param clusters those with a range for Services
  */
 export function planRoutes(
   { prefix, address }: Uplink,
   machines: readonly RunningMachine[],
-  clusters: readonly string[],
+  ranges: Ranges,
 ): { host: Routes; router: Routes } {
   const nodes = machines.map((one) => one.address).filter((one) => prefixOf(one) === prefix)
-  const services = clusters.flatMap((name, index) => {
-    const node = machines.find(({ cluster }) => cluster === name)
-    return node ? [[serviceRangeOf(prefix, index), node.address] as const] : []
+  const services = [...ranges.keys()].flatMap((name, index) => {
+    const entry = entryOf(machines, ranges, name)
+    return entry ? [[serviceRangeOf(prefix, index), entry] as const] : []
   })
   return {
     host: Object.fromEntries([...nodes, ...services.map(([range]) => range)].map((to) => [to, address])),
@@ -46,13 +53,15 @@ export function planRoutes(
 
 export interface HostRoutes {
   setMachines(machines: readonly RunningMachine[]): Promise<void>
-  /** The addresses for a cluster's Services of type LoadBalancer, as a CIDR. The same at each call. */
-  serviceRange(cluster: string): Promise<string>
+  /** The addresses for a cluster's Services of type LoadBalancer, as a CIDR. The same at each call. @param through the nodes to prefer */
+  serviceRange(cluster: string, through: readonly string[]): Promise<string>
+  /** The address of the node that gets the requests for each cluster's range. */
+  entries(): Record<string, string | undefined>
 }
 
 /** The host's routes stay until the kernel deletes them with the link, so requests for a stopped machine never leave the host. */
 export function createHostRoutes(uplink: Uplink): HostRoutes {
-  const clusters: string[] = []
+  const ranges = new Map<string, readonly string[]>()
   let machines: readonly RunningMachine[] = []
   const enqueue = createQueue()
   const toBatch = (routes: Routes) =>
@@ -60,7 +69,7 @@ export function createHostRoutes(uplink: Uplink): HostRoutes {
       .map(([to, gateway]) => `route replace ${to} via ${gateway}\n`)
       .join('')
   const apply = async () => {
-    const { host, router } = planRoutes(uplink, machines, clusters)
+    const { host, router } = planRoutes(uplink, machines, ranges)
     await runCommand({ argv: [...IN_HOST_NETWORK, 'ip', '-batch', '-'], input: toBatch(host) })
     await runCommand({ argv: ['ip', '-batch', '-'], input: toBatch(router) })
   }
@@ -70,10 +79,12 @@ export function createHostRoutes(uplink: Uplink): HostRoutes {
       machines = running
       return update()
     },
-    async serviceRange(cluster) {
-      if (!clusters.includes(cluster)) clusters.push(cluster)
+    async serviceRange(cluster, through) {
+      ranges.set(cluster, through)
       await update()
-      return serviceRangeOf(uplink.prefix, clusters.indexOf(cluster))
+      return serviceRangeOf(uplink.prefix, [...ranges.keys()].indexOf(cluster))
     },
+    entries: () =>
+      Object.fromEntries([...ranges.keys()].map((name) => [name, entryOf(machines, ranges, name)])),
   }
 }

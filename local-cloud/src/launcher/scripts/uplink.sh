@@ -134,7 +134,8 @@ connect() {
   pass_iptables
   taken=$(ip -o -4 address)
   for ((first = 1; first < 256; first += 4)); do [[ $taken == *" $range.$first/"* ]] || break; done
-  ip link add "$link" type veth peer name uplink netns "$pid"
+  # With a smaller MTU than the machines have, large UDP replies of Services are lost.
+  ip link add "$link" mtu 9001 type veth peer name uplink mtu 9001 netns "$pid"
   [ ! -e "/proc/sys/net/ipv6/conf/$link" ] || echo 1 >"/proc/sys/net/ipv6/conf/$link/disable_ipv6"
   echo 1 >"$conf/$link/forwarding"
   ip address add "$range.$first/30" dev "$link"

@@ -83,6 +83,12 @@ for setting in vm/overcommit_memory=1 vm/panic_on_oom=0 kernel/panic=10 kernel/p
   mount --bind "$copy" "$file"
 done
 [ ! -e "$root/proc/sysrq-trigger" ] || mount --bind "$root/dev/null" "$root/proc/sysrq-trigger"
+# The kernel lets a pod with `hostUsers: false` mount its /proc only if the machine has one of which nothing is covered (fs/namespace.c).
+if [ -n "$CGROUPS" ]; then
+  mkdir -m 0700 "$root/run/uncovered"
+  mkdir "$root/run/uncovered/proc"
+  mount -t proc proc "$root/run/uncovered/proc"
+fi
 
 cd "$root"
 mkdir -p run/old-root

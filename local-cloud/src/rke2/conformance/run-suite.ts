@@ -26,7 +26,8 @@ export async function runSuite(env: Readonly<Record<string, string | undefined>>
   const selected = selectTests(tests, env['E2E_FOCUS'], env['E2E_SKIP'])
   print(`Running Suite: Kubernetes e2e suite\nWill run ${selected.length} of ${tests.length} specs`)
   // The real suite also runs tests in parallel: `--procs`.
-  const results = await Promise.all(selected.map((test) => runTest(api, test)))
+  const endsLines = env['E2E_EXTRA_GINKGO_ARGS']?.includes('--force-newlines') === true
+  const results = await Promise.all(selected.map((test) => runTest(api, test, endsLines)))
   for (const line of summary(results, tests.length, (performance.now() - started) / 1000)) print(line)
   return results.some(({ failure }) => failure !== undefined) ? 1 : 0
 }
@@ -56,7 +57,14 @@ async function awaitUntainted(api: ApiClient, flags = ''): Promise<boolean> {
 
 const print = (line: string) => process.stdout.write(`${line}\n`)
 
-async function runTest(api: ApiClient, { name, run }: ConformanceTest): Promise<TestResult> {
+const RULE = '------------------------------'
+
+/** @param endsLines without `--force-newlines`, ginkgo prints the bullets of passed tests on one line */
+async function runTest(
+  api: ApiClient,
+  { name, run }: ConformanceTest,
+  endsLines: boolean,
+): Promise<TestResult> {
   const started = performance.now()
   let failure: string | undefined
   const namespace = `e2e-${randomBytes(4).toString('hex')}`
@@ -76,11 +84,13 @@ async function runTest(api: ApiClient, { name, run }: ConformanceTest): Promise<
   }
   await removeNamespace(api, namespace)
   const seconds = (performance.now() - started) / 1000
-  const outcome =
-    failure === undefined
-      ? `• [${seconds.toFixed(3)} seconds]`
-      : `• [FAILED] [${seconds.toFixed(3)} seconds]\n  [FAILED] ${failure}`
-  print(`------------------------------\n${name}\n${outcome}`)
+  if (failure !== undefined)
+    print(
+      [RULE, `• [FAILED] [${seconds.toFixed(3)} seconds]`, name, '', `  [FAILED] ${failure}`, RULE].join(
+        '\n',
+      ),
+    )
+  else process.stdout.write(endsLines ? '•\n' : '•')
   return { name, seconds, failure }
 }
 

@@ -66,6 +66,10 @@ test('a container runtime can create device nodes, and the kubelet can read the 
   ).toBe('fine')
 })
 
+test('a pod with a user namespace can mount its /proc', async () => {
+  expect(await inUnit('users', 'unshare -Urpf --mount-proc echo fine')).toBe('fine')
+})
+
 test('a stopped machine leaves no control group, and gets new ones at the next start', async () => {
   const [first] = groups
   expect(existsSync(`${first?.directory}/i-1`)).toBe(true)

@@ -113,6 +113,11 @@ describe('with --internet', () => {
     expect(await runner.run(knock(address))).toBe(REFUSED)
   })
 
+  test('the host’s link takes packets as large as the machines send', async () => {
+    const link = `$(ip -o route get ${await onMachine(ADDRESS)} | grep -oP 'dev \\K\\S+')`
+    expect(await runner.run(`ip -o link show ${link}`)).toContain('mtu 9001')
+  })
+
   test('another cloud avoids the networks of the host and of the first cloud', async () => {
     const routes = (verb: string) =>
       `ip route ${verb} 172.30.64.0/20 dev eth0; ip route ${verb} 172.28.0.0/15 dev eth0 table 52`
