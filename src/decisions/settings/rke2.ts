@@ -4,7 +4,8 @@ import { rke2ConfigFile } from '../rke2/rke2-config-file.ts'
 import { choice, flag, httpUrl, labels, taints } from '../values/values.ts'
 import { RELEASES, versionInput } from '../values/version.ts'
 import { manifestsInput } from './manifests.ts'
-import { auditPolicy, POD_SECURITY } from './server-policies.ts'
+import { podSecurity } from './pod-security.ts'
+import { auditPolicy } from './server-policies.ts'
 import { NEW_CLUSTER, REGISTERED, RESTART, SERVER_PHASES, type Setting } from './setting.ts'
 
 /** RKE2 and Cilium. */
@@ -94,9 +95,9 @@ export const rke2Settings = {
     actions: [...SERVER_PHASES, 'upgrade', 'local'],
   },
   'pod-security': {
-    schema: choice(...POD_SECURITY).optional(),
+    schema: podSecurity.optional(),
     description:
-      'Pod Security Standard for unlabelled namespaces: privileged, baseline or restricted. Default: privileged, or restricted with profile: cis in rke2-config.',
+      'Pod Security Standard for unlabelled namespaces: privileged, baseline or restricted; or an admission file with your own exemptions, as YAML or a file path. Default: privileged, or restricted with profile: cis in rke2-config.',
     onChange: {
       advice:
         'create a new cluster, or set it per namespace with kubectl label namespace NAME pod-security.kubernetes.io/enforce=baseline',
