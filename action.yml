@@ -220,7 +220,7 @@ inputs:
     description: Kubernetes audit policy, as YAML or a file path. Servers log to /var/lib/rancher/rke2/server/logs/audit.log.
     required: false
   pod-security:
-    description: "Pod Security Standard for unlabelled namespaces: privileged, baseline or restricted. Default: privileged, or restricted with profile: cis in rke2-config."
+    description: "Pod Security Standard for unlabelled namespaces: privileged, baseline or restricted; or an admission file with your own exemptions, as YAML or a file path. Default: privileged, or restricted with profile: cis in rke2-config."
     required: false
   manifests:
     description: "Manifests for RKE2 to apply at startup: a directory, a file or YAML. A HelmChartConfig customizes a bundled chart."
@@ -338,7 +338,7 @@ outputs:
   cluster-name:
     description: Name of the cluster, given or generated.
   cluster:
-    description: "JSON without secrets: name, region, endpoint (the API), host (the load balancer), servers and agents (names and private addresses). With expose, exposed has each port’s host:port (on this runner with cloud: local)."
+    description: "JSON without secrets: name, region, endpoint (the API), host (the load balancer), servers and agents (names and private addresses). With expose, exposed has each port’s host:port. With cloud: local, endpoint, host and exposed are on this runner’s loopback."
   rke2-version:
     description: The exact RKE2 version, such as v1.35.4+rke2r1.
   expires-at:

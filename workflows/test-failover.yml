@@ -1,5 +1,5 @@
-# Installs your application on three servers, powers one off, and counts your failed requests. Copy to .github/workflows/ of your repository,
-# and replace "shop", the chart and the URL with your own. It needs no AWS account and no secret.
+# Installs your application on three servers, powers one off that runs it, and fails if it doesn't serve without it.
+# Copy to .github/workflows/ of your repository, and replace "shop", the chart and the URL with your own. It needs no AWS account and no secret.
 name: test-failover
 
 on: pull_request

@@ -217,7 +217,7 @@ inputs:
     description: Kubernetes audit policy, as YAML or a file path. Servers log to /var/lib/rancher/rke2/server/logs/audit.log.
     required: false
   pod-security:
-    description: "Pod Security Standard for unlabelled namespaces: privileged, baseline or restricted. Default: privileged, or restricted with profile: cis in rke2-config."
+    description: "Pod Security Standard for unlabelled namespaces: privileged, baseline or restricted; or an admission file with your own exemptions, as YAML or a file path. Default: privileged, or restricted with profile: cis in rke2-config."
     required: false
   manifests:
     description: "Manifests for RKE2 to apply at startup: a directory, a file or YAML. A HelmChartConfig customizes a bundled chart."

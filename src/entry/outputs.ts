@@ -1,7 +1,7 @@
 /** Outputs of every action that brings a cluster up. */
 export const clusterOutputs = {
   cluster:
-    'JSON without secrets: name, region, endpoint (the API), host (the load balancer), servers and agents (names and private addresses). With expose, exposed has each port’s host:port (on this runner with cloud: local).',
+    'JSON without secrets: name, region, endpoint (the API), host (the load balancer), servers and agents (names and private addresses). With expose, exposed has each port’s host:port. With cloud: local, endpoint, host and exposed are on this runner’s loopback.',
   'rke2-version': 'The exact RKE2 version, such as v1.35.4+rke2r1.',
   'expires-at': 'The cluster’s expiry in UTC, such as 2026-11-21T19:00:00Z. Year 9999 if protected.',
 } as const

@@ -7,6 +7,7 @@ import {
   ciliumValuesHash,
   helmChartConfig,
 } from '../decisions/cilium/cilium-values.ts'
+import { stopsPods, watchCrashes } from '../decisions/failures/crash-loop.ts'
 import { parseFailedManifests } from '../decisions/failures/failed-manifests.ts'
 import { chartsWithPolicy, failurePolicy } from '../decisions/rke2/failure-policy.ts'
 import type { ClusterNode } from '../decisions/state/nodes.ts'
@@ -16,7 +17,7 @@ import {
   ciliumConfig,
   ciliumRollout,
 } from '../platform/nodes/cilium-scripts.ts'
-import { answersOf, nodeFailure } from '../platform/nodes/node-failure.ts'
+import { answersOf, crashFailure, nodeFailure } from '../platform/nodes/node-failure.ts'
 import { runTogether } from '../platform/nodes/run-together.ts'
 import { failedManifests } from '../platform/nodes/scripts.ts'
 import { UserError } from '../runtime/errors.ts'
@@ -106,10 +107,11 @@ async function awaitRollout(
   }
   let last: CiliumRollout | undefined
   let nodeCount = machines
+  const findCertain = watchCrashes()
   return await awaitWithinTimeout(context, {
     what: 'Cilium’s rollout',
     probe: async (secondsLeft) => {
-      const withinSeconds = secondsToProbe(secondsLeft)
+      const withinSeconds = secondsToProbe(secondsLeft, last?.crashes)
       const script = ciliumRollout({ withinSeconds, nodeCount, ...values })
       const [status] = answersOf(await runner.run(script, [server]))
       last = status
@@ -118,6 +120,8 @@ async function awaitRollout(
         nodeCount = machines + (await deleteOrphanedNodes(context, server)).length
       if (status?.unready.some((line) => NEVER.test(line)))
         throw rolloutFailure('cannot run on these machines', status)
+      const certain = findCertain(status?.crashes ?? []).find(stopsPods)
+      if (certain) throw crashFailure(certain)
       // With `abort`, a chart that failed by chance, such as while a server joined etcd, is only tried again on request.
       if (failurePolicy(versions) === 'abort')
         await runner.run(chartPolicy({ objects: chartsWithPolicy(spec), policy: 'abort' }), [server])

@@ -17,6 +17,7 @@ import { type ServerStatus, startServer } from '../platform/nodes/scripts.ts'
 import { allOf } from '../runtime/all-of.ts'
 import { UserError } from '../runtime/errors.ts'
 import { nodesAre, progressOf } from '../runtime/events.ts'
+import { pluralizeAll } from '../runtime/pluralize.ts'
 import { assertNoForeignData, awaitJoined, isDown, isUp, probeServers } from './nodes/await-nodes.ts'
 import { noMachines, settledNodes } from './nodes/await-ready.ts'
 import { installOn, storePolicies } from './nodes/install-on.ts'
@@ -56,7 +57,10 @@ export const joinServers: Phase = {
     }
     await passToJoined(context)
     if (!plan.waves.length)
-      return context.log.info('every server has already joined', nodesAre('joined', servers))
+      return context.log.info(
+        `${pluralizeAll(servers.length, 'server')} ${servers.length === 1 ? 'has' : 'have'} joined`,
+        nodesAre('joined', servers),
+      )
     const { voters, needed, tolerated } = quorumOf(servers.length)
     context.log.info(
       `${voters} voters: quorum is ${needed}, so the cluster tolerates the loss of ${tolerated}`,

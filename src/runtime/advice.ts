@@ -1,13 +1,16 @@
 // Advice for AWS misleads in a job with `cloud: local`: there is no account, no sweep, and no instance type to choose.
 
 let isLocal = false
+let isStep = false
 
-/** From now on messages give advice for the job's local cloud, or with `false` for AWS. */
-export function useLocalAdvice(next: boolean): void {
+/** From now on messages give advice for the job's local cloud, or with `false` for AWS. A command that runs in the job keeps its usual output. */
+export function useLocalAdvice(next: boolean, { isCommand = false } = {}): void {
   isLocal = next
+  isStep = !isCommand
 }
 
-export const isLocalJob = (): boolean => isLocal
+/** Whether this is a step of a job with `cloud: local`. */
+export const isLocalJob = (): boolean => isLocal && isStep
 
 /** The advice for the cloud that this step uses. */
 export const advice = ({ aws, local }: { aws: string; local: string }): string => (isLocal ? local : aws)

@@ -17,7 +17,12 @@ const LAST_LINES = 15
 
 export function lastLinesOf(file: string, lines = LAST_LINES): string {
   try {
-    return readFileSync(file, 'utf8').trimEnd().split('\n').slice(-lines).join('\n')
+    const all = readFileSync(file, 'utf8').trimEnd().split('\n')
+    // The local cloud's ready line has the keys of its account, which would look like a leak.
+    return all
+      .filter((line) => !line.includes('"secretAccessKey"'))
+      .slice(-lines)
+      .join('\n')
   } catch {
     return '(there is no log)'
   }

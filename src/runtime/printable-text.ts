@@ -6,6 +6,10 @@ export const printableText = (text: string): string =>
     .replaceAll(/\r\n?/g, '\n')
     .replaceAll(/[^\P{Cc}\t\n]/gu, '\ufffd')
 
+/** Text without terminal control sequences, and without control characters other than tabs and line feeds. */
+export const withoutControlCharacters = (text: string): string =>
+  stripVTControlCharacters(text).replaceAll(/[^\P{Cc}\t\n]/gu, '')
+
 /** Output of a node may look like a workflow command: the runner reads `::` at the start of a line, and `##[` anywhere. */
 export const withoutWorkflowCommands = (text: string): string =>
   text.replaceAll(/(^|[\r\n])([^\S\r\n]*):(?=:)/g, '$1$2: ').replaceAll('##[', '## [')

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import type { Context } from '../context/context.ts'
 import { allNodes, type ClusterNodes, type MachineCounts } from '../decisions/state/nodes.ts'
+import type { Application } from '../decisions/workloads/application.ts'
 import { isIsolated } from '../features/backups/decisions/backup-settings.ts'
 import { ifWithoutPods, restoreCheck } from '../features/backups/verify/restore.ts'
 import { redactSecrets } from '../platform/nodes/redact-secrets.ts'
@@ -21,8 +22,11 @@ import {
 } from './checks/verdict/select-checks.ts'
 import { drillsOf, selectDrills } from './drills/all-drills.ts'
 import type { Drill } from './drills/drill.ts'
+import { evaluateApplication, withStartingPods } from './drills/evaluate-application.ts'
 import { evaluateTraffic } from './drills/evaluate-traffic.ts'
+import { awaitApplication } from './drills/find-application.ts'
 import { awaitOtherDrill, healKilledDrill } from './drills/other-drill.ts'
+import { START_SECONDS } from './drills/probe-application.ts'
 import { withStandIns } from './mark-stand-ins.ts'
 import { type Finding, NOT_CHOSEN, type Report, verdictOf } from './report/report.ts'
 import { trafficCsv } from './report/traffic.ts'
@@ -133,14 +137,21 @@ async function runDrill(
   { longestWriteGap, traffic }: VerifyOptions,
 ): Promise<Finding> {
   const startedAt = context.clock.now()
+  let application: Application | undefined
   const verdict = notStarted(findings) ?? (await run())
-  return measuredFinding(context, { ...drill, verdict, startedAt }, traffic)
+  const servers =
+    verdict.traffic && traffic?.probe ? (await context.nodes()).servers.map(({ name }) => name) : []
+  return measuredFinding(context, { ...drill, verdict, startedAt }, traffic, (measured) =>
+    withStartingPods(evaluateApplication(measured, { application, servers }), traffic?.probe !== undefined),
+  )
 
   async function run(): Promise<Verdict> {
     try {
       // A drill chooses its machines by the state of the cluster, which another run's drill would distort.
       await awaitOtherDrill(context)
-      return await drill.run({ ...context, probe: traffic?.probe }, longestWriteGap)
+      const probing = { ...context, probe: traffic?.probe, longestProbeGap: traffic?.limits.probeGap }
+      application = await awaitApplication(probing, START_SECONDS)
+      return await drill.run({ ...probing, application }, longestWriteGap)
     } catch (error) {
       context.signal.throwIfAborted()
       return fail(
@@ -157,9 +168,10 @@ export async function measuredFinding(
   { clock, log }: CheckContext,
   { verdict, startedAt, ...drill }: Pick<Drill, 'name' | 'claim'> & { verdict: Verdict; startedAt: number },
   options: TrafficOptions | undefined,
+  conclude = (measured: Verdict) => measured,
 ): Promise<Finding> {
   const { traffic } = verdict
-  const evaluated = traffic ? evaluateTraffic(verdict, traffic, options?.limits ?? {}) : verdict
+  const evaluated = traffic ? conclude(evaluateTraffic(verdict, traffic, options?.limits ?? {})) : verdict
   const finding = toFinding('drill', drill, evaluated, (clock.now() - startedAt) / 1000)
   if (!traffic || !options) return finding
   const requestLog = join(options.directory, `${drill.name}.csv`)
@@ -208,6 +220,7 @@ function toFinding(
     figures: [...figures],
     seconds,
     ...(unreached && { unreached: unreached.map((one) => ({ ...one, why: redactSecrets(one.why) })) }),
+    ...(verdict.application && { application: verdict.application }),
     ...(requests && { requests }),
     ...(events && { events: events.map((event) => ({ ...event, what: redactSecrets(event.what) })) }),
   }

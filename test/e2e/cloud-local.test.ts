@@ -36,6 +36,8 @@ test('a job gets one server, uses and upgrades it, and its own AWS account is le
   expect(cluster).toMatchObject({
     servers: [{}],
     agents: [],
+    host: '127.0.0.1',
+    endpoint: expect.stringMatching(/^https:\/\/127\.0\.0\.1:\d+$/),
     // The mirror has port 8000.
     exposed: {
       80: '127.0.0.1:80',
@@ -53,6 +55,11 @@ test('a job gets one server, uses and upgrades it, and its own AWS account is le
   expect(await runner.run(`curl -sk --noproxy '*' https://${cluster.servers[0].address}:9345/ping`)).toBe(
     'pong',
   )
+
+  await job.run(kubectl, 'create', 'service', 'loadbalancer', 'web', '--tcp=80')
+  const logs = await command('logs')
+  expect(logs).toContain('Service default/web')
+  expect(logs).not.toContain('On AWS')
 
   expect(await command('list')).toContain(cluster.name)
   expect(await command('kubeconfig', '--', 'printenv', 'AWS_ACCESS_KEY_ID')).toContain('AKIAOFTHEJOB')
@@ -82,6 +89,7 @@ test('after the local cloud was killed, later steps fail instead of using AWS, a
     exitCode: 1,
     log: expect.stringContaining('the local cloud of this job has ended'),
   })
+  expect(down.log).not.toContain('secretAccessKey')
   await expect(command('down', 'shop')).rejects.toThrow('the local cloud of this job has ended')
   const post = (await job.post('failure')).at(-1)
   expect(post).toMatchObject({

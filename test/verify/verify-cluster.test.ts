@@ -363,7 +363,7 @@ test('conformance does not wait for permanent taints of any node', async () => {
   const report = await verify(context, { ...OPTIONS, checks: ['conformance'] })
   expect(statuses(report)).toMatchObject({ conformance: 'pass' })
   expect(manifest).toContain(
-    '--non-blocking-taints=node-role.kubernetes.io/control-plane,CriticalAddonsOnly,gpu"',
+    '--non-blocking-taints=node-role.kubernetes.io/control-plane,CriticalAddonsOnly,gpu --minStartupPods=-1',
   )
 })
 

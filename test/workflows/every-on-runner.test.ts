@@ -106,7 +106,7 @@ const LONGEST_MS = 900_000
       expect(exitCode).toBe(1)
       expect(log).toMatch(/PodSecurity.*restricted/)
       expect(log).toContain('securityContext.allowPrivilegeEscalation')
-      expect(log).not.toMatch(/All pods are ready|kernel log/)
+      expect(log).not.toMatch(/No cause was found|kernel log/)
     },
     LONGEST_MS,
   )

@@ -198,7 +198,7 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
     },
   },
   {
-    pattern: /unknown flag: --/,
+    pattern: /unknown flag: --|unrecognized feature gate|invalid argument ".*" for "--/,
     cause: 'a Kubernetes component does not recognize the argument named in the message',
     quotesLog: true,
     change:

@@ -3,6 +3,7 @@ import { pathToFileURL } from 'node:url'
 import * as z from 'zod'
 import { didYouMean } from '../../decisions/values/did-you-mean.ts'
 import { enterJobCloud } from '../../platform/github/job-cloud.ts'
+import { useLocalAdvice } from '../../runtime/advice.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { surviveLostOutput } from '../../runtime/lost-output.ts'
 import { useWording } from '../../runtime/next-step.ts'
@@ -95,6 +96,7 @@ async function runCommand(command: Command, args: readonly string[]): Promise<nu
   const { values, command: words } = withHelpHint(command, () => parseCommandLine(args, syntax))
   const { json, plain, help: _, ...typed } = values
   const localCloud = 'aws-region' in command.inputs && enterJobCloud(process.env)
+  useLocalAdvice(Boolean(localCloud), { isCommand: true })
   const selected = selectCluster(command, typed, process.env)
   const given = localCloud ? withLocalProfile(command.inputs, selected) : selected.values
   useWording(

@@ -1,19 +1,20 @@
 import { openContext } from '../../context/open-context.ts'
+import type { Scene } from '../../decisions/workloads/problem.ts'
 import { noteClusterFailure } from '../../platform/github/cluster-failure.ts'
-import { collectPods, type PodReport } from '../../platform/nodes/collect-pods.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { firstLineOf, UserError } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
-import { hasCause, logText, podHeadline, podLines, podSummary } from '../../verify/report/pod-report.ts'
+import { logText, reportWorkloads, workloadSummary } from '../../verify/report/workload-report.ts'
 import type { JobRecord } from './job-record.ts'
+import { readScene } from './read-scene.ts'
 
 // Kept short, because the deletion of the cluster waits for this report.
 const MAX_SECONDS = 45
 // Five parts of Run Command's output, which are read in two rounds.
 const QUERY = { maxLines: 200, maxPacked: 85_000, withinSeconds: 20 }
 
-/** After a failed job: names what is refused, pending or not ready, and prints the logs of `logs-of`. Takes at most 45 seconds, and never throws. */
+/** After a failed job: names the cause, and prints the logs of `logs-of`. Takes at most 45 seconds, and never throws. */
 export async function explainFailure(record: JobRecord, kit: Kit): Promise<void> {
   const { clusterName: cluster, logsOf } = record
   if (record.failed) noteClusterFailure(kit.env)
@@ -27,12 +28,13 @@ export async function explainFailure(record: JobRecord, kit: Kit): Promise<void>
     throw new UserError(`no response within ${MAX_SECONDS} seconds`, { code: 'no-answer' })
   }
   try {
-    const report = await Promise.race([readPods(record, logsOf, { ...kit, signal }), deadline()])
-    if (!report) return
-    if (report.obstacles.some(({ kind }) => kind === 'Node')) noteClusterFailure(kit.env)
-    log[hasCause(report) ? 'warning' : 'info'](podHeadline(report), OUTCOME)
-    for (const line of [...podLines(report, logsOf), ...report.logs.map(logText)]) log.info(line, OUTCOME)
-    await kit.summary(podSummary(cluster, report, logsOf))
+    const scene = await Promise.race([readCluster(record, logsOf, { ...kit, signal }), deadline()])
+    if (!scene) return
+    const report = reportWorkloads(scene, logsOf)
+    if (report.problems.some(({ kind }) => kind === 'node')) noteClusterFailure(kit.env)
+    log[report.problems.length ? 'warning' : 'info'](report.first, OUTCOME)
+    for (const line of [...report.lines, ...report.logs.map(logText)]) log.info(line, OUTCOME)
+    await kit.summary(workloadSummary(cluster, report))
   } catch (error) {
     noteClusterFailure(kit.env)
     log.info(`the pods of ${cluster} could not be listed: ${firstLineOf(error)}`, OUTCOME)
@@ -42,8 +44,8 @@ export async function explainFailure(record: JobRecord, kit: Kit): Promise<void>
 }
 
 /** Undefined if no server runs: the step has failed early, or a later one has deleted the cluster. */
-async function readPods(record: JobRecord, logsOf: string[], kit: Kit): Promise<PodReport | undefined> {
-  const { nodes, runner } = openContext(record, kit)
-  const servers = (await nodes()).servers.filter(({ state }) => state === 'running')
-  return servers.length ? collectPods(runner, servers, { ...QUERY, logsOf }, kit.signal) : undefined
+async function readCluster(record: JobRecord, logsOf: string[], kit: Kit): Promise<Scene | undefined> {
+  const context = openContext(record, kit)
+  const servers = (await context.nodes()).servers.filter(({ state }) => state === 'running')
+  return servers.length ? readScene(context, servers, { ...QUERY, logsOf }) : undefined
 }

@@ -12,7 +12,11 @@ export type ClusterOutput = 'cluster' | 'rke2-version' | 'expires-at'
 export async function setClusterOutputs(context: Context, kit: Kit<ClusterOutput>): Promise<void> {
   const [{ servers, agents }, balancer] = await Promise.all([context.nodes(), context.balancer()])
   const host = balancer?.host ?? (context.spec.balancer === 'none' ? servers[0]?.privateIp : undefined)
-  const endpoint = host && `https://${host}:6443`
+  // The load balancer's name means nothing on the host of a local cloud.
+  const relays = host ? await currentCloud().findRelays?.(host) : undefined
+  const api = relays?.[6443]
+  const endpoint = host && `https://${api ?? `${host}:6443`}`
+  const { expose } = context.spec
   const addressesOf = (nodes: readonly ClusterNode[]) =>
     nodes.map(({ name, privateIp }) => ({ name, address: privateIp }))
   kit.output(
@@ -21,8 +25,11 @@ export async function setClusterOutputs(context: Context, kit: Kit<ClusterOutput
       name: context.spec.clusterName,
       region: context.aws.region,
       endpoint,
-      host,
-      exposed: host && (await exposedAddresses(context.spec.expose, host)),
+      host: api?.replace(/:\d+$/, '') ?? host,
+      exposed:
+        host && expose.length
+          ? Object.fromEntries(expose.map((port) => [port, relays ? relays[port] : `${host}:${port}`]))
+          : undefined,
       servers: addressesOf(servers),
       agents: addressesOf(agents),
     }),
@@ -31,13 +38,6 @@ export async function setClusterOutputs(context: Context, kit: Kit<ClusterOutput
   if (!node) return
   kit.output('rke2-version', node.rke2Version)
   if (!Number.isNaN(node.expiresAt)) kit.output('expires-at', timeTag(node.expiresAt))
-}
-
-/** `host:port` for each exposed port; undefined without one. */
-async function exposedAddresses(ports: readonly number[], host: string) {
-  if (!ports.length) return undefined
-  const relays = await currentCloud().findRelays?.(host)
-  return Object.fromEntries(ports.map((port) => [port, relays ? relays[port] : `${host}:${port}`]))
 }
 
 export type CostOutput = 'cost-estimate-usd'

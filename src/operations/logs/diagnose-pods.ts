@@ -1,11 +1,12 @@
+import type { ClusterRef, Context } from '../../context/context.ts'
+import type { PodLog } from '../../decisions/workloads/snapshot.ts'
 import type { CollectedFiles } from '../../platform/nodes/collect-files.ts'
-import { collectPods, type PodLog } from '../../platform/nodes/collect-pods.ts'
 import type { Diagnosis } from '../../platform/nodes/diagnosis.ts'
-import type { NodeRunner } from '../../platform/nodes/node-runner.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
 import { plain } from '../../runtime/markdown-table.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
-import { logTitle, podHeadline, podLines, podSummary } from '../../verify/report/pod-report.ts'
+import { logTitle, reportWorkloads, workloadSummary } from '../../verify/report/workload-report.ts'
+import { readScene } from '../frame/read-scene.ts'
 import { CLUSTER_FOLDER } from './diagnosis-files.ts'
 
 export interface PodDiagnosis {
@@ -18,20 +19,21 @@ export interface PodDiagnosis {
 
 const QUERY = { maxLines: 5_000, maxPacked: 500_000, withinSeconds: 60 }
 
-/** The pods that are not ready, and the logs of `logsOf`. If no server can tell, the lines say so. */
+/** Why applications don't work, and the logs of `logsOf`. If no server can tell, the lines say so. */
 export async function diagnosePods(
-  runner: NodeRunner,
+  context: Context<ClusterRef>,
   found: readonly Diagnosis[],
-  { cluster, logsOf, signal }: { cluster: string; logsOf: readonly string[]; signal: AbortSignal },
+  logsOf: readonly string[],
 ): Promise<PodDiagnosis> {
   const servers = found.flatMap(({ machine, fault }) => (machine.role === 'server' && !fault ? machine : []))
   try {
-    const report = await collectPods(runner, servers, { ...QUERY, logsOf }, signal)
+    const scene = await readScene(context, servers, { ...QUERY, logsOf })
+    const report = reportWorkloads(scene, logsOf)
     const files = report.logs.filter(({ fault }) => !fault).map((log) => [pathOf(log), log.text] as const)
     return {
       lines: [
-        podHeadline(report),
-        ...podLines(report, logsOf),
+        report.first,
+        ...report.lines,
         ...(files.length
           ? [
               `${CLUSTER_FOLDER}/logs has ${pluralize(files.length, 'log')} of ${logsOf.includes('*') ? 'all namespaces' : logsOf.join(', ')}.`,
@@ -39,8 +41,8 @@ export async function diagnosePods(
           : []),
         ...report.logs.filter(({ cut, fault }) => cut || fault).map((log) => `  ${logTitle(log)}`),
       ],
-      markdown: podSummary(cluster, report, logsOf),
-      files,
+      markdown: workloadSummary(context.spec.clusterName, report),
+      files: [...files, ['workloads.json', JSON.stringify({ ...scene, logs: [] })]],
     }
   } catch (error) {
     const line = `The pods could not be listed: ${firstLineOf(error)}`

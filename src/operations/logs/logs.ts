@@ -1,10 +1,10 @@
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { regionOf } from '../../context/open-context.ts'
+import { openContext } from '../../context/open-context.ts'
 import type { Settings } from '../../decisions/settings/settings.ts'
 import { type ClusterNode, clusterNodes } from '../../decisions/state/nodes.ts'
 import { describeMissingCluster } from '../../phases/known-clusters.ts'
-import { type AwsClients, awsClients } from '../../platform/aws/clients.ts'
+import type { AwsClients } from '../../platform/aws/clients.ts'
 import { findMachines, sourceOf } from '../../platform/machines/find-machines.ts'
 import { collectClusterFiles, collectNodeFiles } from '../../platform/nodes/collect-files.ts'
 import { collectLogs } from '../../platform/nodes/collect-logs.ts'
@@ -17,7 +17,6 @@ import {
 } from '../../platform/nodes/diagnosis.ts'
 import type { NodeRunner } from '../../platform/nodes/node-runner.ts'
 import { redactSecrets } from '../../platform/nodes/redact-secrets.ts'
-import { ssmRunner } from '../../platform/nodes/ssm-runner.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { firstLineOf, UserError } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
@@ -31,8 +30,8 @@ export async function runNodeLogs(
   { 'cluster-name': cluster, 'aws-region': region, 'logs-of': logsOf = [] }: Inputs,
   kit: Kit<'directory' | 'archive'>,
 ): Promise<void> {
-  const aws = awsClients(regionOf(region, kit.env))
-  const runner = ssmRunner({ ssm: aws.ssm, clock: kit.clock, signal: kit.signal })
+  const context = openContext({ clusterName: cluster, awsRegion: region }, kit)
+  const { aws, runner } = context
   const directory = join(kit.tempDirectory, 'rke2-diagnose')
   const scoped = { ...kit, log: kit.log.scoped('logs') }
   let found = await diagnose(aws, runner, cluster, scoped)
@@ -41,7 +40,7 @@ export async function runNodeLogs(
     // Whole logs take longer, so the short ones are written first, in case the job ends meanwhile.
     await writeDiagnoses(directory, cluster, found)
     kit.output('directory', directory)
-    pods = await diagnosePods(runner, found, { cluster, logsOf, signal: kit.signal })
+    pods = await diagnosePods(context, found, logsOf)
     found = await addWholeLogs(runner, directory, found, scoped)
     await writeTexts(join(directory, CLUSTER_FOLDER), pods.files)
     await writeDiagnoses(directory, cluster, found, pods.lines)

@@ -1,6 +1,10 @@
 import type { Context } from '../../context/context.ts'
+import { type Crash, isNeeded, watchCrashes } from '../../decisions/failures/crash-loop.ts'
+import { INGRESS_PORTS } from '../../decisions/settings/exposed-ports.ts'
 import { secondsToProbe } from '../../phases/nodes/await-nodes.ts'
+import { crashFailure } from '../../platform/nodes/node-failure.ts'
 import { awaitSystem } from '../../platform/nodes/system-scripts.ts'
+import { describeError } from '../../runtime/errors.ts'
 import { shorten } from '../../runtime/name-ranges.ts'
 import { thisStep } from '../../runtime/next-step.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
@@ -11,11 +15,17 @@ const SYSTEM_SECONDS = 180
  * Waits until DNS answers, and with `all` for the ingress controller and the rest of kube-system. The checks of `profile: quick` end before that,
  * and the user's next step needs it. Only warns at the deadline, because the checks give the verdict.
  * @returns what is still missing
+ * @throws UserError as soon as something that the cluster or `expose` needs is certain to go on crashing
  */
 export async function awaitSystemPods(context: Context, scope: 'dns' | 'all'): Promise<string[]> {
   const seed = (await context.nodes()).servers.find(({ state }) => state === 'running')
   if (!seed) return []
-  const what = scope === 'dns' ? 'the cluster’s DNS' : 'kube-system'
+  const needsIngress = context.spec.expose.some((port) => INGRESS_PORTS.includes(port))
+  const what =
+    scope === 'all' ? 'kube-system' : `the cluster’s DNS${needsIngress ? ' or ingress controller' : ''}`
+  const findCertain = watchCrashes()
+  const ignored: string[] = []
+  let crashes: readonly Crash[] = []
   return waitFor({
     ...context,
     what,
@@ -24,13 +34,23 @@ export async function awaitSystemPods(context: Context, scope: 'dns' | 'all'): P
     probe: async (secondsLeft) => {
       const script = awaitSystem({
         scope,
-        withinSeconds: secondsToProbe(secondsLeft),
+        withinSeconds: secondsToProbe(secondsLeft, crashes),
         explains: !secondsLeft,
+        needsIngress,
+        ignored,
       })
       const [outcome] = await context.runner.run(script, [seed])
       const { missing, causes } = outcome?.ok
         ? outcome.answer
         : { missing: [`a response from ${seed.name}`], causes: [] }
+      crashes = outcome?.ok ? outcome.answer.crashes : []
+      for (const crash of findCertain(crashes)) {
+        if (isNeeded(crash, needsIngress)) throw crashFailure(crash)
+        context.log.warning(
+          `${describeError(crashFailure(crash))} The cluster works without it, so the step goes on.`,
+        )
+        ignored.push(crash.name)
+      }
       if (missing.length && secondsLeft) return { notYet: shorten(missing, 3) }
       if (missing.length)
         context.log.warning(
@@ -39,7 +59,7 @@ export async function awaitSystemPods(context: Context, scope: 'dns' | 'all'): P
             ...causes,
           ].join('\n  '),
         )
-      return { done: missing }
+      return { done: [...ignored, ...missing] }
     },
   })
 }

@@ -1,5 +1,6 @@
 import type { Context } from '../../context/context.ts'
 import { serverConfig } from '../../decisions/node-config/rke2-config.ts'
+import { exposedNodes } from '../../decisions/settings/exposed-ports.ts'
 import { objectsIn } from '../../decisions/settings/manifests.ts'
 import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import { currentAccount } from '../../platform/aws/account.ts'
@@ -39,7 +40,9 @@ const hasOwnAddresses = (spec: ClusterSpec) =>
 export async function createServicePool({ changes, spec, log, runner, nodes }: Context): Promise<void> {
   const { endpoint } = currentAccount()
   if (!endpoint || changes?.progress === 'started' || hasOwnAddresses(spec)) return
-  const range = await findServiceRange(endpoint, spec.clusterName)
+  // With externalTrafficPolicy: Local, only a node that can run the Service's pods answers.
+  const through = exposedNodes(spec, await nodes()).map(({ privateIp }) => privateIp)
+  const range = await findServiceRange(endpoint, { cluster: spec.clusterName, through })
   if (!range) return
   const [outcome] = await runner.run(servicePool(range), (await nodes()).servers.slice(0, 1))
   if (outcome?.ok === false)

@@ -1,11 +1,12 @@
 import type { Context } from '../../context/context.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
+import { watchCrashes } from '../../decisions/failures/crash-loop.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
-import { answersOf, nodeFailure } from '../../platform/nodes/node-failure.ts'
+import { answersOf, crashFailure, nodeFailure } from '../../platform/nodes/node-failure.ts'
 import { type AgentStatus, awaitAgent } from '../../platform/nodes/scripts.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
-import { assertNoForeignData, isCrashing, secondsToProbe } from './await-nodes.ts'
+import { assertNoForeignData, isCrashing, kubeletCrashes, secondsToProbe } from './await-nodes.ts'
 import { summarizeNames } from './await-ready.ts'
 
 /** An agent and its last known status. */
@@ -32,8 +33,10 @@ export async function awaitRegistered(context: Context, agents: readonly Cluster
   log.waiting('registered agents', summarizeNames(agents.map(({ name }) => name)))
   let missing: AgentProbe[] = agents.map((node) => ({
     node,
-    status: { unit: 'unknown', restarts: 0, joined: false, otherData: false, tail: '' },
+    status: { unit: 'unknown', restarts: 0, joined: false, otherData: false, kubeletExits: 0, tail: '' },
   }))
+  const findCertain = watchCrashes()
+  const crashes = () => missing.flatMap(({ node, status }) => kubeletCrashes(node.name, status))
   await awaitWithinTimeout(context, {
     what: 'registered agents',
     timeoutError: () => joinError(missing, `did not register within ${spec.timeout} s`),
@@ -41,10 +44,12 @@ export async function awaitRegistered(context: Context, agents: readonly Cluster
       missing = await findUnregistered(
         own,
         missing.map(({ node }) => node),
-        secondsToProbe(secondsLeft),
+        secondsToProbe(secondsLeft, crashes()),
       )
       const crashing = missing.filter(({ status }) => isCrashing(status))
       if (crashing.length) throw joinError(crashing, 'keeps failing')
+      const [crash] = findCertain(crashes())
+      if (crash) throw crashFailure(crash, crash.id)
       if (!missing.length) return { done: undefined }
       return { notYet: summarizeNames(missing.map(({ node }) => node.name)) }
     },

@@ -1,15 +1,28 @@
 import type { Context } from '../../context/context.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
+import { type Crash, watchCrashes } from '../../decisions/failures/crash-loop.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
-import { answersOf, nodeFailure } from '../../platform/nodes/node-failure.ts'
+import { answersOf, crashFailure, nodeFailure } from '../../platform/nodes/node-failure.ts'
 import { awaitServer, type ServerStatus } from '../../platform/nodes/scripts.ts'
 import { UserError } from '../../runtime/errors.ts'
 
 // A probe waits on the node itself, which costs no API calls; then another Run Command is sent.
 const PROBE_SECONDS = 20
+// While something crashes, so that its next crash is seen soon.
+const CRASH_PROBE_SECONDS = 5
 
 /** How long the next probe may take, so that the last one ends at the deadline. */
-export const secondsToProbe = (secondsLeft: number) => Math.min(PROBE_SECONDS, Math.ceil(secondsLeft))
+export const secondsToProbe = (secondsLeft: number, crashes: readonly Crash[] = []) =>
+  Math.min(crashes.length ? CRASH_PROBE_SECONDS : PROBE_SECONDS, Math.ceil(secondsLeft))
+
+/** The kubelet as a crash, if it exits again and again. `journal_tail` then begins with the last error in its log. */
+export const kubeletCrashes = (
+  id: string,
+  { kubeletExits: runs, tail }: { kubeletExits: number; tail: string },
+): Crash[] =>
+  runs && tail.includes('Kubelet exited')
+    ? [{ name: 'kubelet', id, runs, reason: tail.split('\n', 1)[0] ?? '', isDown: true }]
+    : []
 
 // systemd restarts RKE2 every 5 s. It may fail once while the network comes up; after more restarts it will keep failing.
 const MAX_RESTARTS = 3
@@ -42,18 +55,23 @@ export async function readyServers(
 
 /**
  * Waits until a server has joined: its own API is ready, its Node is an etcd voter, its etcd is healthy, and its unit is active.
- * @throws UserError with the end of its log and the cause: at once when RKE2 keeps failing, else at the deadline
+ * @throws UserError with the end of its log and the cause: at once when RKE2 or a part of the control plane keeps failing, else at the deadline
  */
 export async function awaitJoined(context: Context, node: ClusterNode): Promise<ServerStatus> {
   const { log, spec } = context
   let last: ServerStatus | undefined
+  const findCertain = watchCrashes()
+  const crashesOf = (status?: ServerStatus) =>
+    status ? [...kubeletCrashes('kubelet', status), ...status.crashes] : []
   const probe = async (secondsLeft: number, { runner }: Context) => {
-    const withinSeconds = secondsToProbe(secondsLeft)
+    const withinSeconds = secondsToProbe(secondsLeft, crashesOf(last))
     const [status] = answersOf(await runner.run(awaitServer({ withinSeconds }), [node]))
     last = status
     if (status?.voter && isUp(status)) return { done: status }
     if (status && isCrashing(status))
       throw nodeFailure({ node: node.name, what: 'keeps failing', log: status.tail })
+    const [crash] = findCertain(crashesOf(status))
+    if (crash) throw crashFailure(crash, node.name)
     return { notYet: status ? [missingOf(status), status.crash].filter(Boolean).join(': ') : 'no answer' }
   }
   // The first probe may take long, so log what it waits for.

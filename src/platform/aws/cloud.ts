@@ -1,6 +1,6 @@
 import { FIRST_PAUSE_MS } from '../../runtime/wait-for.ts'
 import { type Account, currentAccount } from './account.ts'
-import { findRelays } from './local-cloud-api.ts'
+import { findEntryAddress, findRelays } from './local-cloud-api.ts'
 
 /** Where clusters run: in AWS, or in a local cloud that runs workloads. One that stands in for AWS in a test counts as AWS. */
 export interface Cloud {
@@ -22,6 +22,8 @@ export interface Cloud {
   readonly endsWithJob: boolean
   /** The loopback addresses that forward to a load balancer's listeners, by port. Missing if clients connect directly. */
   findRelays?(host: string): Promise<Record<number, string>>
+  /** The address of the node through which this machine reaches a cluster's Services of type LoadBalancer. */
+  findEntryAddress?(cluster: string): Promise<string | undefined>
 }
 
 const aws: Cloud = {
@@ -42,7 +44,10 @@ const localCloud = ({ region, endsWithJob }: NonNullable<Account['local']>, endp
   // Watching them would delay a local cluster by 35 s.
   hasUnprovenHealthChecks: false,
   endsWithJob,
-  ...(endpoint && { findRelays: (host) => findRelays(endpoint, host) }),
+  ...(endpoint && {
+    findRelays: (host) => findRelays(endpoint, host),
+    findEntryAddress: (cluster) => findEntryAddress(endpoint, cluster),
+  }),
 })
 
 export function currentCloud(): Cloud {

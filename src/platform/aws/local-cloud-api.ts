@@ -44,11 +44,26 @@ export const publishPort = async (
   z.object({ error: z.string().optional() }).parse(await post(`${endpoint}/_local-cloud/ports`, request))
     .error
 
-/** A CIDR that this machine routes to the cluster's nodes; undefined if it has no route to them. */
-export const findServiceRange = async (endpoint: string, cluster: string): Promise<string | undefined> =>
+/**
+ * A CIDR that this machine routes to one of the cluster's nodes; undefined if it has no route to them.
+ * @param through addresses of the nodes to prefer
+ */
+export const findServiceRange = async (
+  endpoint: string,
+  request: { cluster: string; through: readonly string[] },
+): Promise<string | undefined> =>
   z
     .object({ range: z.cidrv4().optional() })
-    .parse(await post(`${endpoint}/_local-cloud/service-ranges`, { cluster })).range
+    .parse(await post(`${endpoint}/_local-cloud/service-ranges`, request)).range
+
+/** The address of the node that gets the requests for that range; undefined if the cluster has none. */
+export async function findEntryAddress(endpoint: string, cluster: string): Promise<string | undefined> {
+  const { text } = await httpRequest(`${endpoint}/_local-cloud/service-ranges`, {
+    method: 'GET',
+    timeoutMs: 30_000,
+  })
+  return z.record(z.string(), z.string()).parse(JSON.parse(text))[cluster]
+}
 
 const added = z.union([z.object({ version: z.string() }), z.object({ error: z.string() })])
 

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { crashList } from '../../decisions/failures/crash-loop.ts'
 import type { FailurePolicy } from '../../decisions/rke2/failure-policy.ts'
 import { defineScript, pythonProgram } from './define-script.ts'
 import { unpack } from './node-text.ts'
@@ -72,6 +73,7 @@ const rolloutAnswer = z.object({
   unready: z.array(z.string()),
   /** The end of the helm job's log, until the values are applied. */
   tail: z.string(),
+  crashes: crashList,
 })
 export type CiliumRollout = z.output<typeof rolloutAnswer>
 

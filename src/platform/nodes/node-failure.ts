@@ -1,5 +1,6 @@
 import { stripVTControlCharacters } from 'node:util'
 import { type Cause, findCause } from '../../decisions/failures/causes.ts'
+import { type Crash, describeCrash, settingsOf } from '../../decisions/failures/crash-loop.ts'
 import { throwAll, UserError } from '../../runtime/errors.ts'
 import { step } from '../../runtime/next-step.ts'
 import type { Outcome } from './node-runner.ts'
@@ -21,6 +22,17 @@ export function nodeFailure(failure: {
       ? upperFirst(known.change)
       : `The end of the node’s log is above. For all logs, run ${step('node-logs')}.`,
     cause: failure.cause,
+  })
+}
+
+/** The error for a component that is certain to go on crashing. */
+export function crashFailure(crash: Crash, node?: string): UserError {
+  const known = findCause(crash.reason)
+  return new UserError(stripVTControlCharacters(`${node ? `${node}: ` : ''}${describeCrash(crash)}`), {
+    code: 'component-crashes',
+    hint: known
+      ? upperFirst(`${known.cause}: ${known.change}`)
+      : `Check ${settingsOf(crash)}. For all logs, run ${step('node-logs')}.`,
   })
 }
 

@@ -23,6 +23,8 @@ export interface Script<Answer> {
   timeoutSeconds: number
   /** The runner cancels the script at this time, wherever it is. Milliseconds since the epoch. */
   deadline?: number
+  /** Whether it also runs after the run was cancelled. Give it a `deadline`. */
+  isCleanup?: boolean
   /** Whether the script changes nothing and doesn't wait, so its answer is valid until another script runs. */
   cacheable?: boolean
   /** Whether the script changes nothing that `cacheable` scripts report, so their answers stay valid. */

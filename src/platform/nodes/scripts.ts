@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { crashList } from '../../decisions/failures/crash-loop.ts'
 import { LIFETIME_KEYS, type Tags } from '../../decisions/state/tags.ts'
 import { defineScript, pythonFunction, pythonProgram } from './define-script.ts'
 import type { NodeAddress } from './node-runner.ts'
@@ -17,6 +18,7 @@ import install from './scripts/rke2/install.sh'
 import installRke2Body from './scripts/rke2/install-rke2.sh'
 import joinBody from './scripts/rke2/join.sh'
 import keepRoutes from './scripts/rke2/keep-routes.sh'
+import kubeletExits from './scripts/rke2/kubelet-exits.sh'
 import otherData from './scripts/rke2/other-data.sh'
 import prepareMachine from './scripts/rke2/prepare-machine.sh'
 import presetCharts from './scripts/rke2/preset-charts.py'
@@ -224,6 +226,8 @@ const serverStatus = z.object({
   otherData: z.boolean().default(false),
   /** The container of etcd or the API server that keeps crashing, with its last lines, or its sandbox that fails; else empty. */
   crash: z.string().default(''),
+  crashes: crashList,
+  kubeletExits: z.number().default(0),
   tail: z.string(),
   members: z.array(z.object({ id: z.string(), name: z.string(), address: z.string(), learner: z.boolean() })),
 })
@@ -233,7 +237,7 @@ export type ServerStatus = z.output<typeof serverStatus>
 export const awaitServer = ({ withinSeconds }: { withinSeconds: number }) =>
   defineScript({
     name: 'await-server',
-    body: `${otherData}\n${pythonFunction('await_server', awaitServerProgram)}${awaitServerBody}`,
+    body: `${otherData}\n${kubeletExits}\n${pythonFunction('await_server', awaitServerProgram)}${awaitServerBody}`,
     answer: serverStatus,
     settings: { WITHIN: String(withinSeconds) },
     cacheable: withinSeconds === 0,
@@ -246,6 +250,7 @@ const agentStatus = z.object({
   joined: z.boolean(),
   /** Whether the RKE2 data on its disk is from another machine. */
   otherData: z.boolean().default(false),
+  kubeletExits: z.number().default(0),
   tail: z.string(),
 })
 export type AgentStatus = z.output<typeof agentStatus>
@@ -254,7 +259,7 @@ export type AgentStatus = z.output<typeof agentStatus>
 export const awaitAgent = ({ withinSeconds }: { withinSeconds: number }) =>
   defineScript({
     name: 'await-agent',
-    body: `${otherData}\n${awaitAgentBody}`,
+    body: `${otherData}\n${kubeletExits}\n${awaitAgentBody}`,
     answer: agentStatus,
     settings: { WITHIN: String(withinSeconds) },
     cacheable: withinSeconds === 0,

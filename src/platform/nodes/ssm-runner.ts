@@ -60,7 +60,11 @@ export function ssmRunner(options: RunnerOptions): NodeRunner {
           {
             ...options,
             abortSignal,
-            signal: anySignal(options.signal, abortSignal, ...(signal ? [signal] : [])),
+            signal: anySignal(
+              abortSignal,
+              ...(script.isCleanup ? [] : [options.signal]),
+              ...(signal ? [signal] : []),
+            ),
           },
           batches(nodes, BATCH).map((batch) => (context: RunOptions) => runBatch(context, script, batch)),
         ),

@@ -1,20 +1,36 @@
 import * as z from 'zod'
+import { crashList } from '../../decisions/failures/crash-loop.ts'
 import { defineScript, pythonProgram } from './define-script.ts'
 import awaitSystemBody from './scripts/kubernetes/await-system.py'
 import retireBody from './scripts/kubernetes/retire-manifests.sh'
 import servicePoolBody from './scripts/kubernetes/service-pool.py'
 
-/** Waits on a server for DNS, or for all of kube-system. @param options.explains whether it looks up why pods are not ready */
-export const awaitSystem = (options: { scope: 'dns' | 'all'; withinSeconds: number; explains: boolean }) =>
+interface SystemWait {
+  readonly scope: 'dns' | 'all'
+  readonly withinSeconds: number
+  /** Whether it looks up why pods are not ready. Otherwise it reports those that crash. */
+  readonly explains: boolean
+  /** Whether `dns` includes RKE2's ingress controller. */
+  readonly needsIngress?: boolean
+  /** Names of workloads and Jobs that it does not wait for. */
+  readonly ignored?: readonly string[]
+}
+
+/** Waits on a server for DNS, or for all of kube-system. */
+export const awaitSystem = (options: SystemWait) =>
   defineScript({
     name: 'await-system',
     body: pythonProgram(awaitSystemBody),
     settings: {
       SCOPE: options.scope,
       WITHIN: String(options.withinSeconds),
+      ALSO: options.needsIngress
+        ? 'rke2-traefik rke2-traefik-crd rke2-ingress-nginx rke2-ingress-nginx-controller'
+        : '',
+      IGNORED: options.ignored?.join(' ') ?? '',
       EXPLAINS: String(options.explains),
     },
-    answer: z.object({ missing: z.array(z.string()), causes: z.array(z.string()) }),
+    answer: z.object({ missing: z.array(z.string()), causes: z.array(z.string()), crashes: crashList }),
     timeoutSeconds: options.withinSeconds + 120,
   })
 

@@ -26,7 +26,7 @@ export const cis: Check = {
         image,
         manifest: cisManifest(run, role, image),
         directory: undefined,
-        evaluate: (progress) => evaluateCis(progress, run, image),
+        evaluate: (progress) => evaluateCis(progress, image),
       })
     })
     return combine(await allOf(verdicts))
@@ -120,11 +120,7 @@ export function cisManifest(run: TestRun, role: Role, image: string) {
 const TOTAL = /^TOTAL (\d+): (\d+) passed, (\d+) failed, (\d+) to check by hand$/
 
 /** "controls failed" and "could not run" are both failures, and so is a run that tested none. */
-export function evaluateCis(
-  { phase, reason, node, lines }: TestProgress,
-  { namespace }: Pick<TestRun, 'namespace'>,
-  image: string,
-): Verdict {
+export function evaluateCis({ phase, reason, node, lines }: TestProgress, image: string): Verdict {
   const [, , passed = 0, failed = 0, manual = 0] =
     lines
       .map((line) => TOTAL.exec(line))
@@ -133,7 +129,7 @@ export function evaluateCis(
   if (phase !== 'Succeeded' || !(passed + failed)) {
     const because = reason ? `, ${reason}` : phase === 'Succeeded' ? ', but no control was tested' : ''
     const evidence = [`pod ${phase}${node && ` on ${node}`}`, ...lines]
-    const remedy = remedyFor(reason, namespace, image)
+    const remedy = remedyFor(reason, image)
     return fail('tests-not-run', `could not run: pod ${phase}${because}`, remedy, {
       evidence,
       undecided: true,
@@ -160,12 +156,12 @@ export function evaluateCis(
   )
 }
 
-function remedyFor(reason: string, namespace: string, image: string): string {
+function remedyFor(reason: string, image: string): string {
   if (/Pull|image/i.test(reason))
     return `Nodes can’t pull ${image}. Set cis-image to a copy of the image, or add a mirror to registries.yaml.`
   if (/nschedulable|Insufficient/.test(reason))
     return 'The pod can’t be scheduled. See the nodes check, and make sure that nodes have free CPU and memory.'
-  return `Run kubectl -n ${namespace} describe pod cis. The evidence includes the end of the pod’s log.`
+  return 'The evidence has the end of the pod’s log.'
 }
 
 /** One verdict for all nodes. */

@@ -1,6 +1,7 @@
 import { describeUntolerated, permanentTaints } from './probes/startup-taints.ts'
 import { CONFORMANCE_RUNS, type ConformanceRun } from './test-runs/conformance-modes.ts'
 import { evaluateConformance } from './test-runs/evaluate-conformance.ts'
+import { withOneNodeCaveat } from './test-runs/one-node.ts'
 import { runTests } from './test-runs/test-run.ts'
 import { testRunManifest } from './test-runs/test-run-manifest.ts'
 import { type Check, noServers, skip } from './verdict/check.ts'
@@ -13,7 +14,8 @@ export const conformance: Check = {
     const { servers } = await nodes()
     const version = kubernetesVersion(servers[0]?.rke2Version ?? '')
     if (!version) return noServers()
-    const taints = permanentTaints((await clusterAtOnce()).taints)
+    const probe = await clusterAtOnce()
+    const taints = permanentTaints(probe.taints)
     if (taints.everywhere) return skip(describeUntolerated(taints.keys))
     const run = CONFORMANCE_RUNS[context.conformance?.mode ?? 'smoke']
     const image = conformanceImage(version)
@@ -24,7 +26,7 @@ export const conformance: Check = {
       image,
       manifest: conformanceManifest(run, image, taints.keys),
       directory: context.conformance?.directory,
-      evaluate: (progress) => evaluateConformance(progress, run),
+      evaluate: (progress) => withOneNodeCaveat(evaluateConformance(progress, run), probe),
     })
   },
 }
@@ -52,9 +54,19 @@ export function conformanceManifest(
     E2E_PROVIDER: 'skeleton',
     E2E_VERBOSITY: '2',
     E2E_USE_GO_RUNNER: 'true',
-    // The test framework waits up to 30 minutes until no node has any other taint (test/e2e/framework/node/wait.go).
-    E2E_EXTRA_ARGS: `--non-blocking-taints=${[...new Set(['node-role.kubernetes.io/control-plane', ...permanentTaints])].join(',')}`,
-    E2E_EXTRA_GINKGO_ARGS: `${processes > 1 ? `--procs=${processes} ` : ''}--timeout=${testSeconds / 60}m`,
+    E2E_EXTRA_ARGS: [
+      // The test framework waits up to 30 minutes until no node has any other taint (test/e2e/framework/node/wait.go).
+      `--non-blocking-taints=${[...new Set(['node-role.kubernetes.io/control-plane', ...permanentTaints])].join(',')}`,
+      // It would also wait for every pod in kube-system, which the tests don't need (test/e2e/e2e.go).
+      '--minStartupPods=-1 --system-daemonsets-startup-timeout=5s',
+    ].join(' '),
+    E2E_EXTRA_GINKGO_ARGS: [
+      ...(processes > 1 ? [`--procs=${processes}`] : []),
+      `--timeout=${testSeconds / 60}m`,
+      // A pod's log holds back an unfinished line, and so the progress.
+      '--force-newlines --silence-skips',
+      ...(run.suite.log.retry ? ['--poll-progress-after=30s --poll-progress-interval=20s'] : []),
+    ].join(' '),
   }
   return testRunManifest(run, {
     image,

@@ -5,6 +5,7 @@ import {
   namespacesOf,
 } from './test-runs/connectivity-test-modes.ts'
 import { evaluateConnectivityTest } from './test-runs/evaluate-connectivity-test.ts'
+import { withOneNodeCaveat } from './test-runs/one-node.ts'
 import { runTests } from './test-runs/test-run.ts'
 import { privilegedNamespace, testRunManifest } from './test-runs/test-run-manifest.ts'
 import { type Check, noServers, skip } from './verdict/check.ts'
@@ -29,7 +30,7 @@ export const connectivityTest: Check = {
       image: CILIUM_CLI_IMAGE,
       manifest: connectivityTestManifest(run, { singleNode }),
       directory: context.connectivityTest?.directory,
-      evaluate: (progress) => evaluateConnectivityTest(progress, run),
+      evaluate: (progress) => withOneNodeCaveat(evaluateConnectivityTest(progress, run), probe),
     })
   },
 }

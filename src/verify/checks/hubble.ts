@@ -1,3 +1,4 @@
+import { mayPass } from '../../decisions/failures/crash-loop.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import type { ClusterProbe } from './probes/cluster-script.ts'
 import { type Check, pass, skip, type Verdict, warn } from './verdict/check.ts'
@@ -22,7 +23,13 @@ export function evaluateHubble(
   if (!enabled) return skip('Hubble is turned off')
   if (!relay) return skip('Hubble has no relay')
   // A new relay first needs its image, and then the flows of the nodes.
-  const options = { evidence: [...unready, ...(error ? [error] : [])], temporary: true as const }
+  const hasCrashed = unready.some(
+    (line) => / crashed \(Error, exit code 1\): Error: /.test(line) && !mayPass(line),
+  )
+  const options = {
+    evidence: [...unready, ...(error ? [error] : [])],
+    ...(!hasCrashed && { temporary: true as const }),
+  }
   if (!answers)
     return warn(
       'relay-down',

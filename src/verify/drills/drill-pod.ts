@@ -16,7 +16,7 @@ const tolerate = (taint: string) => ({
 const labels = { app: CONFIG_MAP }
 
 /** A pod that does nothing, on any agent. IMAGE and OWNER are known on the server that creates it. */
-const DEPLOYMENT = {
+const deployment = (preferred: string | undefined) => ({
   apiVersion: 'apps/v1',
   kind: 'Deployment',
   metadata: {
@@ -35,6 +35,12 @@ const DEPLOYMENT = {
         tolerations: [tolerate('not-ready'), tolerate('unreachable')],
         affinity: {
           nodeAffinity: {
+            preferredDuringSchedulingIgnoredDuringExecution: preferred && [
+              {
+                weight: 100,
+                preference: { matchFields: [{ key: 'metadata.name', operator: 'In', values: [preferred] }] },
+              },
+            ],
             requiredDuringSchedulingIgnoredDuringExecution: {
               nodeSelectorTerms: [
                 {
@@ -49,7 +55,7 @@ const DEPLOYMENT = {
       },
     },
   },
-}
+})
 
 const placed = z.object({
   /** The node on which the pod is ready; empty if there is none. */
@@ -60,12 +66,15 @@ const placed = z.object({
 })
 export type PlacedPod = z.output<typeof placed>
 
-/** @param victim name of a node on which the pod doesn't count; empty at first */
-export const drillPod = (victim: string) =>
+/**
+ * @param victim name of a node on which the pod doesn't count; empty at first
+ * @param preferred name of the agent on which it should start
+ */
+export const drillPod = (victim: string, preferred?: string) =>
   defineScript({
     name: 'drill-pod',
     body,
-    settings: { CONFIG_MAP, DEPLOYMENT: JSON.stringify(DEPLOYMENT), VICTIM: victim },
+    settings: { CONFIG_MAP, DEPLOYMENT: JSON.stringify(deployment(preferred)), VICTIM: victim },
     answer: placed,
     timeoutSeconds: 60,
   })

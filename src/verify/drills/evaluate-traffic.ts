@@ -54,7 +54,13 @@ export function evaluateTraffic(verdict: Verdict, traffic: Traffic, limits: Traf
   const found = exceeded.map(describeExcess)
   if (verdict.status === 'fail') return { ...all, detail: [verdict.detail, ...found].join('; ') }
   const remedies = [...new Set(exceeded.map(({ remedy }) => remedy))]
-  if (exceeded.length) return { ...all, ...fail('limit-exceeded', found.join('; '), remedies.join(' ')) }
+  const isApplication = remedies.length === 1 && remedies[0] === APPLICATION
+  if (exceeded.length)
+    return {
+      ...all,
+      ...fail('limit-exceeded', found.join('; '), remedies.join(' ')),
+      ...(isApplication && { application: 'failed' }),
+    }
   if (!unknown.length) return all
   const detail = `could not measure: ${unknown.join('; ')}`
   return { ...all, ...fail('not-measured', detail, INCOMPLETE, { undecided: true }) }

@@ -1,9 +1,13 @@
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { nodeOfMember } from '../../decisions/state/nodes.ts'
 import { quorumOf } from '../../decisions/state/quorum.ts'
+import { chooseVictim } from '../../decisions/workloads/application.ts'
+import { handOverLeadership } from '../../platform/nodes/drain-scripts.ts'
+import { UserError } from '../../runtime/errors.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { leaderOf } from '../checks/etcd.ts'
 import type { CheckContext } from '../checks/probes/check-context.ts'
-import { queryNodes } from '../checks/probes/query-nodes.ts'
+import { queryAnyNode, queryNodes } from '../checks/probes/query-nodes.ts'
 import { serverScript } from '../checks/probes/server-script.ts'
 import { fail, type Verdict } from '../checks/verdict/check.ts'
 
@@ -17,6 +21,25 @@ export async function findLeader(
     leaderOf(await queryNodes(context, serverScript({ atOnce: true }), servers)) ??
     fail('no-leader', 'not started: no etcd leader found', 'Run the drill again when the etcd check passes.')
   )
+}
+
+/** Of these nodes, the one whose loss tests the probed application most. Without one, `usual`. */
+export const aimAt = (
+  { application }: CheckContext,
+  usual: ClusterNode,
+  others: readonly ClusterNode[],
+): ClusterNode => chooseVictim(application, [usual, ...others], ({ name }) => [name]) ?? usual
+
+/** Lets another server lead etcd. @throws UserError if it does not take over */
+export async function moveLeader(context: CheckContext, leader: ClusterNode, to: ClusterNode): Promise<void> {
+  if (to === leader) return
+  context.log.info(`so that the drill hits your application, ${to.name} becomes the etcd leader`)
+  const answer = await queryAnyNode(context, handOverLeadership([to.privateIp]), [leader])
+  if (nodeOfMember(answer.leader) !== to.name)
+    throw new UserError(`${nodeOfMember(answer.leader)} became the etcd leader instead of ${to.name}`, {
+      code: 'leader-not-moved',
+      hint: 'Nothing was broken. Run the drill again.',
+    })
 }
 
 export const tooFewServers = (reason: string): Verdict =>

@@ -1,4 +1,5 @@
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { chooseVictim } from '../../decisions/workloads/application.ts'
 import { nodesAre } from '../../runtime/events.ts'
 import { type Probe, waitFor } from '../../runtime/wait-for.ts'
 import type { CheckContext } from '../checks/probes/check-context.ts'
@@ -58,7 +59,8 @@ async function measure(
   writing: Writing,
   move: Move,
 ): Promise<void> {
-  const placePod = (victim: string) => queryAnyNode(context, drillPod(victim), [writer])
+  const preferred = context.application && chooseVictim(context.application, agents, ({ name }) => [name])
+  const placePod = (victim: string) => queryAnyNode(context, drillPod(victim, preferred?.name), [writer])
   const { node } = await waitFor({
     ...context,
     what: 'a pod on an agent',

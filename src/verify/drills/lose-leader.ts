@@ -1,4 +1,5 @@
 import type { Drill } from './drill.ts'
+import { aimAt } from './find-leader.ts'
 import { loseMachines } from './lose-machines.ts'
 
 export const loseLeader: Drill = {
@@ -6,9 +7,8 @@ export const loseLeader: Drill = {
   claim:
     'When the etcd leader loses power, the other servers elect a new leader, and writes resume after a short gap.',
   run: (context, longestWriteGap) =>
-    loseMachines(context, longestWriteGap, (_, leader) => ({
-      name: leader.name,
-      what: 'the etcd leader',
-      machines: [leader],
-    })),
+    loseMachines(context, longestWriteGap, ({ servers }, current) => {
+      const leader = aimAt(context, current, servers)
+      return { name: leader.name, what: 'the etcd leader', machines: [leader], leader }
+    }),
 }

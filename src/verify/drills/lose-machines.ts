@@ -7,7 +7,7 @@ import { leaderOf } from '../checks/etcd.ts'
 import type { CheckContext } from '../checks/probes/check-context.ts'
 import { fail, skip, type Verdict } from '../checks/verdict/check.ts'
 import { evaluateLoss, type Loss } from './evaluate-loss.ts'
-import { findLeader } from './find-leader.ts'
+import { findLeader, moveLeader } from './find-leader.ts'
 import { runSafely } from './run-safely.ts'
 import {
   countHealthy,
@@ -28,6 +28,8 @@ export interface Target {
   /** For the log: what the target is, such as `the etcd leader`. */
   readonly what: string
   readonly machines: readonly ClusterNode[]
+  /** The server that must lead etcd beforehand, so that the drill is still the one that it claims to be. */
+  readonly leader?: ClusterNode
 }
 
 interface Scene {
@@ -63,7 +65,9 @@ export async function loseMachines(
       `not started: without ${target.name} only ${survivors.length} of ${servers.length} servers are left, and etcd needs ${needed}`,
       'Spread the servers over more zones.',
     )
-  const loss: Loss = { victim: target.name, voters: servers.length, oldLeader: leader.name }
+  const { leader: wanted = leader } = target
+  await moveLeader(context, leader, wanted)
+  const loss: Loss = { victim: target.name, voters: servers.length, oldLeader: wanted.name }
   return await runSafely(context, writer, {
     victims: target.machines,
     measure: (writing) => lose(context, { target, survivors }, writing, loss),
@@ -93,18 +97,22 @@ export const skipIfNoPowerControl = (
     ? undefined
     : skip('rke2-action can’t power off your own machines')
 
-/** Cuts the power, and restores it whatever happens: also after an error or a cancelled run. */
+/** Cuts the power, and restores it whatever happens: also after an error or a cancelled run. @param isLoss see `whileAway` */
 export async function whilePoweredOff(
   context: CheckContext,
   { name, what, machines }: Target,
-  { note }: Pick<Writing, 'note'>,
+  { note, whileAway }: Writing,
   watch: () => Promise<void>,
+  isLoss = true,
 ): Promise<void> {
   note(`powering off ${name}, ${what}`, nodesAre('powered-off', machines))
-  try {
+  const cutAndWatch = async () => {
     // With Promise.all, an error could start one machine again before all others are off.
     await allOf(machines.map(({ instanceId }) => context.cutPower(instanceId)))
     await watch()
+  }
+  try {
+    await whileAway(machines, cutAndWatch, isLoss)
   } finally {
     await restorePower(context, machines)
     note(`starting ${name} again`, nodesAre('joining', machines))

@@ -1,4 +1,5 @@
 import type { Drill } from './drill.ts'
+import { aimAt } from './find-leader.ts'
 import { loseLeader } from './lose-leader.ts'
 import { loseMachines } from './lose-machines.ts'
 
@@ -17,7 +18,13 @@ export const loseFollower: Drill = {
     'When an etcd follower loses power, writes continue, and the server rejoins automatically after a restart.',
   run: (context, longestWriteGap) =>
     loseMachines(context, longestWriteGap, ({ servers }, leader) => {
-      const machines = servers.filter((server) => server !== leader).slice(-1)
-      return { name: machines.map(({ name }) => name).join(), what: 'an etcd follower', machines }
+      const follower = servers.findLast((server) => server !== leader) ?? leader
+      const victim = aimAt(context, follower, servers)
+      return {
+        name: victim.name,
+        what: 'an etcd follower',
+        machines: [victim],
+        leader: victim === leader ? follower : leader,
+      }
     }),
 }

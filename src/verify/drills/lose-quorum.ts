@@ -10,7 +10,7 @@ import { fail, pass, type Verdict } from '../checks/verdict/check.ts'
 import type { Drill } from './drill.ts'
 import { requestEvidence } from './evaluate-loss.ts'
 import { secondsFigure } from './expected-figures.ts'
-import { findLeader, tooFewServers } from './find-leader.ts'
+import { aimAt, findLeader, tooFewServers } from './find-leader.ts'
 import { skipIfNoPowerControl, whilePoweredOff } from './lose-machines.ts'
 import { runSafely } from './run-safely.ts'
 import body from './scripts/drill-view.sh'
@@ -55,7 +55,9 @@ async function loseMajority(context: CheckContext): Promise<Verdict> {
   if (noPower) return noPower
   const leader = await findLeader(context, servers)
   if ('status' in leader) return leader
-  const others = servers.filter((server) => server !== leader)
+  const followers = servers.filter((server) => server !== leader)
+  const first = aimAt(context, followers[0] ?? leader, followers)
+  const others = [first, ...followers.filter((server) => server !== first)]
   const { tolerated } = quorumOf(servers.length)
   const outage: Outage = { victims: [leader, ...others.slice(0, tolerated)] }
   const survivor = others[tolerated]
@@ -80,11 +82,13 @@ async function measure(
     what: `leaving only ${survivor.name}, so that etcd loses its quorum`,
     machines: outage.victims,
   }
-  await whilePoweredOff(context, target, writing, async () => {
+  const watch = async () => {
     await waitForPowerOff(context, outage.victims)
     outage.writes = await waitForOutage(context, writing)
     outage.during = await look()
-  })
+  }
+  // Without a quorum, Kubernetes notices nothing.
+  await whilePoweredOff(context, target, writing, watch, false)
   outage.restoredSeconds = await waitForRecovery(context)
   writing.note('the cluster has recovered', nodesAre('joined', outage.victims))
 }

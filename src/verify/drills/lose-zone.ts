@@ -1,4 +1,5 @@
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { chooseVictim } from '../../decisions/workloads/application.ts'
 import { fail } from '../checks/verdict/check.ts'
 import { evaluateZones } from '../checks/zones.ts'
 import type { Drill } from './drill.ts'
@@ -9,11 +10,16 @@ export const loseZone: Drill = {
   claim:
     'When the etcd leader’s whole zone loses power, the other zones keep working, and writes resume after a short gap.',
   run: (context, longestWriteGap) =>
-    loseMachines(context, longestWriteGap, ({ servers, agents }, { zone }) => {
+    loseMachines(context, longestWriteGap, ({ servers, agents }, current) => {
       const spread = evaluateZones(servers)
       if ('remedy' in spread) return fail(spread.code, `not started: ${spread.detail}`, spread.remedy)
-      const isThere = (node: ClusterNode) => node.zone === zone && node.state === 'running'
-      const machines = [...servers, ...agents].filter(isThere)
-      return { name: zone, what: machines.map(({ name }) => name).join(', '), machines }
+      const beside = ({ zone }: ClusterNode) =>
+        [...servers, ...agents].filter((node) => node.zone === zone && node.state === 'running')
+      const leader =
+        chooseVictim(context.application, [current, ...servers], (server) =>
+          beside(server).map(({ name }) => name),
+        ) ?? current
+      const machines = beside(leader)
+      return { name: leader.zone, what: machines.map(({ name }) => name).join(', '), machines, leader }
     }),
 }

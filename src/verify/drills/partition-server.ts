@@ -7,7 +7,7 @@ import { fail, pass, type Verdict } from '../checks/verdict/check.ts'
 import type { Drill } from './drill.ts'
 import { failIfGapTooLong, remedyForGap, requestEvidence, requestFigures } from './evaluate-loss.ts'
 import { secondsFigure } from './expected-figures.ts'
-import { findLeader, tooFewServers } from './find-leader.ts'
+import { aimAt, findLeader, moveLeader, tooFewServers } from './find-leader.ts'
 import { runSafely } from './run-safely.ts'
 import body from './scripts/partition-server.sh'
 import { waitForRecovery } from './wait-for-recovery.ts'
@@ -49,11 +49,13 @@ interface Partition {
 
 async function partition(context: CheckContext, longestWriteGap: number): Promise<Verdict> {
   const { servers } = await context.nodes()
-  const victim = await findLeader(context, servers)
-  if ('status' in victim) return victim
+  const leader = await findLeader(context, servers)
+  if ('status' in leader) return leader
+  const victim = aimAt(context, leader, servers)
   const peers = servers.filter((server) => server !== victim)
   const [writer] = peers
   if (!writer) return tooFewServers('the leader has no peers')
+  await moveLeader(context, leader, victim)
   const measured: Partition = {}
   return await runSafely(context, writer, {
     victims: [victim],
@@ -65,12 +67,12 @@ async function partition(context: CheckContext, longestWriteGap: number): Promis
 async function cutOff(
   context: CheckContext,
   { victim, peers }: { victim: ClusterNode; peers: readonly ClusterNode[] },
-  { read, note }: Writing,
+  { read, note, whileAway }: Writing,
   measured: Partition,
 ): Promise<void> {
   note(`${victim.name}, the etcd leader, is cut off from the other servers for ${AWAY_SECONDS} s`)
   const script = partitionScript(peers.map(({ privateIp }) => privateIp))
-  measured.accepted = (await queryAnyNode(context, script, [victim])).accepted
+  measured.accepted = (await whileAway([victim], () => queryAnyNode(context, script, [victim]))).accepted
   note(`${victim.name} is connected again`)
   measured.restoredSeconds = await waitForRecovery(context)
   measured.writes = await read()

@@ -4,10 +4,13 @@ import { groupedEvidence } from '../../runtime/name-ranges.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
 import type { CheckContext } from '../checks/probes/check-context.ts'
 import { missingAnswers, queryAnyNode, queryNodes } from '../checks/probes/query-nodes.ts'
+import { addressOf } from './find-application.ts'
 import { serviceAddress, startProbe } from './probe-scripts.ts'
 
 // The step before may have deployed the application just now.
-const START_SECONDS = 60
+export const START_SECONDS = 60
+/** If only every second replica answers, so many requests in a row succeed once in a billion times. */
+const BASELINE_REQUESTS = 30
 
 /** The writer and one more node that stays, an agent if possible: servers and agents may differ in what they reach. */
 export function chooseProbers(
@@ -30,28 +33,37 @@ export function serviceOf(host: string): { name: string; namespace: string } | u
 
 /**
  * Starts to request a URL from these nodes, of which the first is a server.
+ * @param isStrict whether each request of the first three seconds must succeed. A change may be what repairs the application
  * @throws UserError if the application does not answer all of them
  */
 export async function startProbes(
   context: CheckContext,
   url: string,
   probers: readonly ClusterNode[],
+  isStrict: boolean,
 ): Promise<void> {
+  const { host, port } = await addressOf(context, url)
   await waitFor({
     ...context,
     what: `an answer from ${url}`,
     withinSeconds: START_SECONDS,
     next: '',
     probe: async () => {
-      const address = await findService(context, url, probers.slice(0, 1))
-      const failed = missingAnswers(await queryNodes(context, startProbe(url, address), probers))
+      const address = { host: (await findService(context, host, probers.slice(0, 1))) || host, port }
+      const script = startProbe(url, address, isStrict ? BASELINE_REQUESTS : 1)
+      const failed = missingAnswers(await queryNodes(context, script, probers))
       return failed.length ? { notYet: groupedEvidence(failed).join('; ') } : { done: undefined }
     },
     timeoutError: (missing) =>
-      new UserError(`probe: ${url} did not respond within ${START_SECONDS} s: ${missing}`, {
-        code: 'probe-unanswered',
-        hint: 'Check the URL (a Service is http://NAME.NAMESPACE:PORT/PATH), that its pods are ready, and that network policies allow requests from nodes.',
-      }),
+      new UserError(
+        `probe: ${url} ${/\d+ of \d+ requests/.test(missing) ? 'already fails before anything is broken' : `did not respond within ${START_SECONDS} s`}: ${missing}`,
+        {
+          code: 'probe-unanswered',
+          hint:
+            context.application?.blocked ||
+            'Check the URL (a Service is http://NAME.NAMESPACE:PORT/PATH), that its pods are ready, and that network policies allow requests from nodes.',
+        },
+      ),
   })
   context.log.info(
     `requesting ${url} ten times a second from ${probers.map(({ name }) => name).join(' and ')}`,
@@ -59,8 +71,7 @@ export async function startProbes(
 }
 
 /** Nodes reach cluster IPs, but don't use the cluster's DNS. @returns empty if the host is not a Service */
-async function findService(context: CheckContext, url: string, servers: readonly ClusterNode[]) {
-  const { hostname } = new URL(url)
+async function findService(context: CheckContext, hostname: string, servers: readonly ClusterNode[]) {
   const service = serviceOf(hostname)
   if (!service) return ''
   const { address } = await queryAnyNode(context, serviceAddress(service), servers)

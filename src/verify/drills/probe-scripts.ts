@@ -4,8 +4,10 @@ import { filePart } from '../../platform/nodes/file-parts.ts'
 import type { Script } from '../../platform/nodes/node-runner.ts'
 import sendPart from '../../platform/nodes/scripts/shared/file-part.sh'
 import watchServer from './scripts/drill-watch.py'
+import recent from './scripts/probe-recent.sh'
 import sendProbes from './scripts/probe-requests.py'
 import start from './scripts/probe-start.sh'
+import countReady from './scripts/ready-nodes.sh'
 import keep from './scripts/request-keep.sh'
 import packLog from './scripts/request-log.sh'
 import findAddress from './scripts/service-address.sh'
@@ -23,14 +25,43 @@ export const serviceAddress = (service: { name: string; namespace: string }) =>
     timeoutSeconds: 40,
   })
 
-/** Starts to request a URL. Fails with the reason if the first request fails. @param address empty if the node resolves the name */
-export const startProbe = (url: string, address: string): Script<unknown> =>
+/** Starts to request a URL at this address. Fails with the reason if one of the `first` requests fails. */
+export const startProbe = (
+  url: string,
+  { host, port }: { host: string; port: number },
+  first: number,
+): Script<unknown> =>
   defineScript({
     name: 'probe-start',
     body: `${pythonFunction('send_probes', sendProbes)}${start}`,
-    settings: { URL: url, ADDRESS: address, KEEP: String(KEEP_SECONDS) },
+    settings: {
+      URL: url,
+      ADDRESS: host,
+      PORT: String(port),
+      FIRST: String(first),
+      KEEP: String(KEEP_SECONDS),
+    },
     answer: done,
     timeoutSeconds: 40,
+  })
+
+/** How long ago a request of this node's probe last failed. */
+export const recentProbes = () =>
+  defineScript({
+    name: 'probe-recent',
+    body: recent,
+    answer: z.object({ quietMs: z.number(), end }),
+    timeoutSeconds: 30,
+  })
+
+/** How many of these nodes are Ready. Runs on a server. */
+export const readyNodes = (names: readonly string[]) =>
+  defineScript({
+    name: 'ready-nodes',
+    body: countReady,
+    settings: { NODES: names.join(' ') },
+    answer: z.object({ ready: z.number(), end }),
+    timeoutSeconds: 30,
   })
 
 /** Starts to request the API and etcd of this server. Fails with the reason if one of them does not answer now. */

@@ -1,6 +1,6 @@
 import { permitSnapshot } from '../../context/destroy.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
-import { describeError } from '../../runtime/errors.ts'
+import { describeError, UserError } from '../../runtime/errors.ts'
 import type { CheckContext } from '../checks/probes/check-context.ts'
 import { queryAnyNode } from '../checks/probes/query-nodes.ts'
 import { fail, type Verdict } from '../checks/verdict/check.ts'
@@ -32,6 +32,11 @@ export async function runSafely(context: CheckContext, writer: ClusterNode, step
     })
   } catch (error) {
     context.signal.throwIfAborted()
+    if (error instanceof UserError && error.code === 'probe-unanswered')
+      return {
+        ...fail('not-started', `not started: ${error.message}`, error.hint ?? ''),
+        application: 'failed',
+      }
     reason = describeError(error)
   }
   if (isStarted) return { ...steps.judge(reason), ...timeline }

@@ -11,10 +11,11 @@ import { type Probe, waitFor } from '../../runtime/wait-for.ts'
 import type { CheckContext } from '../checks/probes/check-context.ts'
 import { answers, missingAnswers, queryAnyNode, queryNodes } from '../checks/probes/query-nodes.ts'
 import type { Finding } from '../report/report.ts'
-import { curvesOf, parseRequestLog, type RequestLog, type Traffic } from '../report/traffic.ts'
+import { type Absence, curvesOf, parseRequestLog, type RequestLog, type Traffic } from '../report/traffic.ts'
 import { awaitOtherDrill } from './other-drill.ts'
 import { chooseProbers, startProbes } from './probe-application.ts'
 import { keepRequests, type RequestSource, requestLog, startWatch } from './probe-scripts.ts'
+import { findStarting, waitForNotice, waitForPods, waitForService } from './watch-application.ts'
 import {
   KEEP_SECONDS,
   readWrites,
@@ -41,6 +42,15 @@ export interface Writing {
   read(): Promise<Writes>
   /** Adds an event to the timeline of the drill, and logs it. */
   note(what: string, event?: RunEvent): void
+  /**
+   * Records that these nodes are away while `work` runs.
+   * @param isLoss whether a drill with `probe` then also waits until Kubernetes has noticed, and the application serves without them
+   */
+  whileAway<Result>(
+    nodes: readonly ClusterNode[],
+    work: () => Promise<Result>,
+    isLoss?: boolean,
+  ): Promise<Result>
 }
 
 interface WhileOptions extends Pick<WriterOptions, 'address' | 'balancer'> {
@@ -83,22 +93,40 @@ export async function whileWriting<Result>(
   )
   try {
     await startWrites(context, writer, { ...options, run, holder })
-    if (context.probe) await startProbes(context, context.probe, probers)
+    if (context.probe) await startProbes(context, context.probe, probers, !change)
     watched = await watchServers(context, servers)
     const { now } = await awaitPace(context, writer)
     const since = context.clock.now()
+    const writerTime = () => now + context.clock.now() - since
+    let absence: Absence | undefined
+    const note: Writing['note'] = (what, event) => {
+      context.log.info(what, event)
+      timeline.events.push({ after: (context.clock.now() - since) / 1000, what })
+    }
+    const whileAway: Writing['whileAway'] = async (away, work, isLoss = false) => {
+      const [nodes, from] = [away.map(({ name }) => name), writerTime()]
+      const result = await work()
+      const isNoticed = isLoss && probers.length > 0
+      if (isNoticed) {
+        await waitForNotice(context, writer, nodes)
+        note(`Kubernetes counts ${nodes.join(' and ')} as lost`)
+        await waitForService(context, probers, from + (context.longestProbeGap ?? 0) - writerTime())
+      }
+      absence = { nodes, from, until: writerTime(), isNoticed }
+      return result
+    }
     try {
-      return await measure({
-        read: () => query(readWrites(now)),
-        note(what, event) {
-          context.log.info(what, event)
-          timeline.events.push({ after: (context.clock.now() - since) / 1000, what })
-        },
-      })
+      const result = await measure({ read: () => query(readWrites(now)), note, whileAway })
+      if (absence && probers.length) await waitForPods(context, writer)
+      return result
     } finally {
       watched = await stillInCluster(context, watched)
-      timeline.traffic = await readTraffic(context, { writer, probers, watched }, now)
-      timeline.requests = curvesOf(timeline.traffic, now)
+      const [traffic, starting] = await Promise.all([
+        readTraffic(context, { writer, probers, watched }, now),
+        absence ? findStarting(context, writer, 0) : [],
+      ])
+      timeline.traffic = { ...traffic, absence: absence && { ...absence, starting } }
+      timeline.requests = curvesOf(traffic, now)
     }
   } finally {
     clearInterval(keepAlive)

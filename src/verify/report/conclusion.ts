@@ -14,7 +14,7 @@ export const headlineOf = (report: Report): string =>
 /** The result as text that follows the cluster's name, such as "is highly available". */
 export function conclusionOf(report: Report): string {
   const { upgrade, verdict } = report
-  if (!upgrade) return healthOf(report)
+  if (!upgrade) return withApplication(report)
   const { from, to, done, nodes } = upgrade
   const count = `${done} of ${pluralize(nodes, 'node')}`
   if (done < nodes)
@@ -23,6 +23,22 @@ export function conclusionOf(report: Report): string {
   if (verdict === 'pass') return result
   const health = healthOf(report)
   return health.startsWith(PASSED_CHECKS) ? `${result}, and ${health}` : `${result}, but ${health}`
+}
+
+/** An application that fails a drill is no fault of the cluster, and one that no drill has hit is not known to survive. */
+function withApplication(report: Report): string {
+  const drillsWhere = (result: Finding['application']) =>
+    namesOf(report.findings, ({ application, change }) => application === result && !change)
+  const [failed, untested, survived] = [
+    drillsWhere('failed'),
+    drillsWhere('untested'),
+    drillsWhere('survived'),
+  ]
+  const others = report.findings.filter(({ name }) => !failed.includes(name))
+  if (others.some(({ status }) => status === 'fail')) return healthOf(report)
+  if (failed.length) return `${PASSED_CHECKS}your application failed: ${failed.join(', ')}`
+  if (survived.length) return `${healthOf(report)}, and your application survived ${survived.join(', ')}`
+  return `${healthOf(report)}${untested.length ? ', but no drill is known to have hit your application' : ''}`
 }
 
 const PASSED_CHECKS = 'passed its checks, but '

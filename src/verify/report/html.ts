@@ -14,7 +14,7 @@ import { STYLE } from './html-style.ts'
 import { connectionsHtml, topologyHtml } from './html-topology.ts'
 import { html, type Markup } from './markup.ts'
 import type { Finding, Report } from './report.ts'
-import { describeSimulation, simulationMark } from './simulation.ts'
+import { describeSimulation, forDisplay, simulationMark } from './simulation.ts'
 import {
   describeStartup,
   knownSteps,
@@ -25,7 +25,8 @@ import {
 } from './startup.ts'
 
 /** The report as a single page without scripts or external files. */
-export function reportHtml(report: Report): string {
+export function reportHtml(given: Report): string {
+  const report = forDisplay(given)
   const { verdict, findings, startedAt, startup, changes } = report
   const headline = headlineOf(report)
   const simulation = describeSimulation(report)

@@ -1,9 +1,10 @@
 import { escapeText } from './markup.ts'
 import type { Finding, Report } from './report.ts'
-import { simulationMark } from './simulation.ts'
+import { forDisplay, simulationMark, simulationPrefix } from './simulation.ts'
 
 /** The report as JUnit XML, for tools that show test results. JUnit has no warnings: they count as passed, with their text as output. */
-export function reportJunit({ cluster, findings, seconds, startedAt, simulated }: Report): string {
+export function reportJunit(report: Report): string {
+  const { cluster, findings, seconds, startedAt } = forDisplay(report)
   const count = (of: Finding['status']) => findings.filter(({ status }) => status === of).length
   const counts = {
     tests: findings.length,
@@ -12,7 +13,7 @@ export function reportJunit({ cluster, findings, seconds, startedAt, simulated }
     skipped: count('skip'),
     time: seconds.toFixed(3),
   }
-  const name = `${cluster}${simulationMark({ simulated })}`
+  const name = `${cluster}${simulationPrefix(report) && simulationMark(report)}`
   // The format's schema allows neither milliseconds nor a time zone.
   const suite = { name, ...counts, timestamp: startedAt.slice(0, 19) }
   return [

@@ -5,13 +5,14 @@ import { pluralize } from '../../runtime/pluralize.ts'
 import { changesTitle, describeChanges } from './changes.ts'
 import { formatFigure, headlineOf, MARKS } from './conclusion.ts'
 import { type Finding, NOT_CHOSEN, type Report } from './report.ts'
-import { describeSimulation, simulationMark } from './simulation.ts'
+import { describeSimulation, forDisplay, isOnSandboxes, simulationMark } from './simulation.ts'
 
 /**
  * Logs the report, a line for each finding. Failures and warnings become annotations. With `cloud: local`, checks that pass share one line.
  * @param isWritten whether the report has a file: the command line prints that file instead of the lines with events
  */
-export function logReport(report: Report, log: Log, isWritten = true): void {
+export function logReport(given: Report, log: Log, isWritten = true): void {
+  const report = forDisplay(given)
   const routine = isLocalJob() ? report.findings.filter(isRoutine) : []
   const passed = routine.flatMap(({ name, status }) => (status === 'pass' ? name : []))
   if (passed.length)
@@ -25,10 +26,15 @@ export function logReport(report: Report, log: Log, isWritten = true): void {
   if (report.changes)
     log.info([changesTitle(report.changes), ...describeChanges(report.changes, report)].join('\n  '))
   const simulation = describeSimulation(report)
-  if (simulation) log.info(simulation, DETAIL)
+  if (simulation) log.info(simulation, isOnSandboxes(report) ? undefined : DETAIL)
   log.info(
     headlineOf(report),
-    report.verdict === 'pass' && !report.upgrade && passed.length ? DETAIL : undefined,
+    report.verdict === 'pass' &&
+      !report.upgrade &&
+      passed.length &&
+      !report.findings.some(({ application }) => application)
+      ? DETAIL
+      : undefined,
   )
 }
 

@@ -10,13 +10,14 @@ import {
   short,
 } from './conclusion.ts'
 import type { Finding, Report } from './report.ts'
-import { describeSimulation, simulationMark, simulationPrefix } from './simulation.ts'
+import { describeSimulation, forDisplay, simulationMark, simulationPrefix } from './simulation.ts'
 import { describeStartup, knownSteps, type Startup } from './startup.ts'
 
 const MARKS = { pass: '✅', warn: '⚠️', fail: '❌', skip: '➖' } as const
 
 /** The job summary. Output of nodes must not end a cell or become markup. */
-export function reportMarkdown(report: Report): string {
+export function reportMarkdown(given: Report): string {
+  const report = forDisplay(given)
   return [
     headline(report),
     findingsTable(report.findings),

@@ -66,6 +66,10 @@ const finding = z.object({
   unreached: z.array(unreached).optional().describe('Failed connections, for `connectivity`.'),
   requests: z.array(requests).optional().describe('Requests sent throughout a drill.'),
   requestLog: z.string().optional().describe('Path of a CSV file with every request.'),
+  application: z
+    .enum(['survived', 'failed', 'untested'])
+    .optional()
+    .describe('For a drill with `probe`. With `failed`, the cluster is not at fault.'),
   change: z.boolean().optional().describe('Measured during `upgrade` or `scale`.'),
   events: z.array(event).optional().describe('What happened during a drill.'),
 })

@@ -29,11 +29,23 @@ export interface RequestLog {
   readonly until: number
 }
 
+/** The time for which a drill has taken nodes away. Times are by the writer's clock, in ms since the epoch. */
+export interface Absence {
+  readonly nodes: readonly string[]
+  readonly from: number
+  readonly until: number
+  /** Whether they stayed away until Kubernetes had noticed, and the application had its chance to serve without them. */
+  readonly isNoticed: boolean
+  /** What of kube-system was not ready at the end of the drill. */
+  readonly starting?: readonly string[]
+}
+
 /** All requests during a drill or a change. */
 export interface Traffic {
   readonly logs: readonly RequestLog[]
   /** Why logs are missing, a line for each. */
   readonly faults: readonly string[]
+  readonly absence?: Absence | undefined
 }
 
 /** Parses the log of lib/background.py, which has other events too. @param since earlier requests are left out; in ms since the epoch */

@@ -4,10 +4,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, jest, test } from '@jest/globals'
 import * as z from 'zod'
+import { snapshotSchema } from '../../../src/decisions/workloads/snapshot.ts'
 import { stepKit } from '../../operations/step-kit.ts'
 
 const [CLOUD, LAUNCHER] = [1, 2]
-const collectPods = jest.fn()
+const readScene = jest.fn()
 const mocks = {
   'node:child_process': { ...childProcess, execFile: (...all) => all.at(-1)(null, { stdout: '' }) },
   '../../../local-cloud/client.ts': {
@@ -33,7 +34,7 @@ const mocks = {
   '../../../src/context/open-context.ts': {
     openContext: () => ({ nodes: async () => ({ servers: [{ state: 'running' }] }) }),
   },
-  '../../../src/platform/nodes/collect-pods.ts': { collectPods },
+  '../../../src/operations/frame/read-scene.ts': { readScene },
 }
 for (const [path, module] of Object.entries(mocks)) jest.unstable_mockModule(path, () => module)
 const { endOnCloud } = await import('../../../src/entry/actions/end-on-cloud.ts')
@@ -41,23 +42,15 @@ const { explainFailure } = await import('../../../src/operations/frame/explain-f
 
 const directory = mkdtempSync(join(tmpdir(), 'end-on-cloud-'))
 afterAll(() => rmSync(directory, { recursive: true }))
-const HEALTHY = {
-  unready: 0,
-  pods: [],
-  missingNamespaces: [],
-  logs: [],
-  omittedLogs: 0,
-  obstacles: [],
-  unread: [],
-}
-const NODE = { kind: 'Node', name: 'n', state: 'NotReady', message: '' }
+const HEALTHY = { ...snapshotSchema.parse({ now: 0 }), loadedImages: [], exposed: [] }
+const NODE = { name: 'n', faults: ['NotReady'], message: '' }
 
 test.each([
   ['only the user’s test failed', false, {}],
   ['the cluster did not come up', true, { succeeded: '' }],
   ['a later operation failed', true, { failed: true }],
   ['the API does not answer', true, { read: () => Promise.reject(new Error('refused')) }],
-  ['a node is not ready', true, { read: async () => ({ ...HEALTHY, obstacles: [NODE] }) }],
+  ['a node is not ready', true, { read: async () => ({ ...HEALTHY, nodes: [NODE] }) }],
 ])(
   '%s: the kernel log is printed: %s',
   async (_, printed, { succeeded = 'true', failed = false, read = async () => HEALTHY }) => {
@@ -72,7 +65,7 @@ test.each([
       .set('started', JSON.stringify({ pid: LAUNCHER }))
       .set('succeeded', succeeded)
       .set('host', '{}')
-    collectPods.mockImplementation(read)
+    readScene.mockImplementation(read)
     await explainFailure({ clusterName: 'c', failed }, stepKit(env).kit)
     await endOnCloud(() => explainFailure({ clusterName: 'c', logsOf: [] }, kit), kit, { ended: true })
     expect(lines.join().includes('kernel log')).toBe(printed)

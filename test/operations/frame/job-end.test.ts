@@ -22,6 +22,7 @@ import { JobFailure } from '../../../src/runtime/errors.ts'
 import { readInputs } from '../../../src/runtime/inputs.ts'
 import { processMark } from '../../../src/runtime/process-mark.ts'
 import { VERIFICATION_STATE } from '../../../src/verify/start-verification.ts'
+import { aScene } from '../../decisions/workloads/a-scene.ts'
 import { failing, packedFile } from '../../simulator/nodes/script.ts'
 import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 import { stepKit } from '../step-kit.ts'
@@ -299,33 +300,29 @@ test('a lease that can’t be released is a warning, and does not fail the job',
   expect(lines.join('\n')).toContain('the lease on pr-42 could not be released')
 })
 
-const POD = { namespace: 'shop', name: 'web-1', node: '', count: 1, reason: 'ImagePullBackOff', detail: '' }
-const report = { unready: 1, pods: [{ ...POD, events: [] }], missingNamespaces: [], logs: [], omittedLogs: 0 }
-const PODS = packedFile(JSON.stringify(report))
+const PODS = packedFile(JSON.stringify(aScene('readiness-path')))
 
 test.each([
   ['failure', 'always', true, 0],
   ['failure', 'never', true, 2],
   ['success', 'always', false, 0],
   ['cancelled', 'always', false, 0],
-])(
-  'a job with the status %s and teardown: %s names the pods that are not ready: %s',
-  async (status, teardown, names, left) => {
-    const { lines, summaries, standing } = await job({
-      settings: { teardown, 'logs-of': ['shop'] },
-      status,
-      meanwhile: ({ scripts }) => void Object.assign(scripts, { 'find-pods': () => PODS }),
-    })
-    const named = [lines, summaries].map((texts) => texts.join().includes('shop/web-1 (ImagePullBackOff)'))
-    expect([named, standing.machines]).toEqual([[names, names], left])
-  },
-)
+])('a job with the status %s and teardown: %s names the cause: %s', async (status, teardown, names, left) => {
+  const { lines, summaries, standing } = await job({
+    settings: { teardown, 'logs-of': ['shop'] },
+    status,
+    meanwhile: ({ scripts }) => void Object.assign(scripts, { 'read-workloads': () => PODS }),
+  })
+  const named = [lines, summaries].map((texts) => texts.join().includes('Deployment shop/web is not ready'))
+  expect([named, standing.machines]).toEqual([[names, names], left])
+})
 
 test('a server that can’t list the pods does not prevent the deletion', async () => {
   const { lines, standing, end } = await job({
     settings: { teardown: 'always', 'logs-of': [] },
     status: 'failure',
-    meanwhile: ({ scripts }) => void Object.assign(scripts, { 'find-pods': failing('connection refused') }),
+    meanwhile: ({ scripts }) =>
+      void Object.assign(scripts, { 'read-workloads': failing('connection refused') }),
   })
   expect(lines.join('\n')).toMatch(/the pods of pr-42 could not be listed: .*connection refused/)
   expect([end, standing]).toEqual([undefined, NOTHING])

@@ -57,6 +57,12 @@ test.each([
   expect(calls).toEqual({ SendCommand: commands, ListCommandInvocations: commands })
 })
 
+test('after a cancellation, only a script that cleans up still runs', async () => {
+  const runner = ssmRunner({ ssm: countingSsm().ssm, clock: systemClock, signal: AbortSignal.abort() })
+  await expect(runner.run(ready(), [node])).rejects.toThrow()
+  expect(await runner.run({ ...ready(), isCleanup: true }, [node])).toMatchObject([{ ok: true }])
+})
+
 const answer = JSON.stringify({ arch: 'x86_64', os: 'Ubuntu', kernel: '6.8' })
 const node = { instanceId: 'i-00000000', name: 'demo-server-1' }
 const COMMAND = randomUUID()

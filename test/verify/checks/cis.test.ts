@@ -43,7 +43,7 @@ const OLD_LOGS = ['1.2.18', 'Audit logs are kept for 30 days', 'FAIL'] as const
 
 async function verdictOn(log: string, pod: object = ended('Succeeded', 0)) {
   const { answer } = await runScript(pollScript(SERVER, 0), podApi(SERVER, pod, { log }))
-  return evaluateCis(answer, SERVER, 'kube-bench')
+  return evaluateCis(answer, 'kube-bench')
 }
 
 test('controls that pass, after a warning of kube-bench', async () => {

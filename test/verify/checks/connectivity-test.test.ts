@@ -85,6 +85,33 @@ test('each failed test is named with what it means, and can be a known failure',
   expect(apply('health/*')).toBe('fail')
 })
 
+test('a pod network that is broken before the first test is a failure, with the end of its line', async () => {
+  const line = `timeout reached waiting for lookup for localhost from pod ${CLIENT} to server on pod ${ECHO}${' x'.repeat(200)} (last error: no servers could be reached)`
+  const { verdict } = await verdictOn(ended('Failed', 1), line)
+  expect(verdict).toMatchObject({
+    code: 'network-broken',
+    detail: expect.stringMatching(/from pod client-.*no servers could be reached\)$/),
+  })
+  expect(verdict.undecided).toBeUndefined()
+})
+
+test('a test that could not start is quoted, not explained by its name', async () => {
+  const log = `${START}[=] [${NAMESPACE}] Test [pod-to-pod-encryption-v2] [2/113]
+  🟥 Failed to start sniffers: Failed to execute tcpdump
+❌ 1/46 tests failed (0/319 actions), 86 tests skipped, 1 scenarios skipped:
+Test [pod-to-pod-encryption-v2]:`
+  expect((await verdictOn(ended('Failed', 1), log)).verdict.evidence[0]).toBe(
+    'pod-to-pod-encryption-v2: Failed to start sniffers: Failed to execute tcpdump',
+  )
+})
+
+test('the retries of the test health are reported', async () => {
+  const running = { status: { phase: 'Running', containerStatuses: [{ state: { running: {} } }] } }
+  const line =
+    '⚠️ cilium-health validation failed: "172.31.0.6:4240/hello: context deadline exceeded", retrying...'
+  expect((await verdictOn(running, `${FAILING}${line}`)).answer.retry).toBe(line)
+})
+
 test('progress, while it runs', async () => {
   const running = { status: { phase: 'Running', containerStatuses: [{ state: { running: {} } }] } }
   expect((await verdictOn(running, FAILING)).answer).toMatchObject({

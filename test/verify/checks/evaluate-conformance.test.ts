@@ -8,6 +8,7 @@ const run = (lines: string[], change: object = {}) =>
       reason: '',
       node: 'pr-42-agent-1',
       lines,
+      causes: [],
       total: 4,
       done: 4,
       failed: 0,

@@ -125,6 +125,7 @@ async function drillWithProbe(started: object) {
   const probers = new Set<string>()
   const { context, power } = poweredCluster((script, node) => {
     if (script.name === 'service-address') return { address: '10.43.0.20', end: true }
+    if (script.name === 'ready-nodes') return { ready: 0, end: true }
     if (script.settings['SOURCE'] === 'probe')
       return packedFile('0 probe ok 2\n100 probe no 1 status 503\n200 end\n')
     if (script.name !== 'probe-start') return healthy(script, node)
@@ -146,7 +147,7 @@ test('a drill requests the application from two nodes that stay, fails above a l
   expect([...probers]).toEqual(['pr-42-server-2 10.43.0.20', 'pr-42-agent-2 10.43.0.20'])
   expect(drill).toMatchObject({
     status: 'fail',
-    detail: 'probes failed: 2 of 4 (50.0 %), above the limit of 1',
+    detail: expect.stringContaining('probes failed: 2 of 4 (50.0 %), above the limit of 1'),
   })
   expect(readFileSync(drill?.requestLog ?? '', 'utf8')).toContain(
     '1970-01-01T00:00:00.100Z,pr-42-agent-2,probe,failed,1,"status 503"\n',
@@ -161,18 +162,19 @@ test('nothing is broken if the application does not answer before', async () => 
 
 test('a node requests a Service at its address, logs each result, and leaves nothing', async () => {
   const seen: string[] = []
-  const statuses = [404, 200, 503]
+  const statuses = [200, 404, 200, 200, 503]
   const server = createServer(({ headers, url }, response) => {
     seen.push(`${headers.host}${url}`)
     response.writeHead(statuses.shift() ?? 200).end()
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const place = `shop.default:${server.address().port}/health?a=$(b)`
-  const start = () => runScript(startProbe(`http://${place}`, '127.0.0.1'), {}, home)
+  const start = () =>
+    runScript(startProbe(`http://${place}`, { host: '127.0.0.1', port: server.address().port }, 2), {}, home)
   try {
-    await expect(start()).rejects.toThrow(/^status 404/)
+    await expect(start()).rejects.toThrow(/^1 of 2 requests failed: status 404/)
     await start()
-    while (seen.length < 8) await once(server, 'request')
+    while (seen.length < 10) await once(server, 'request')
     const { part } = (await runScript(requestLog('probe', 0), {}, home)).answer
     const { requests } = parseRequestLog('a', gunzipSync(Buffer.from(part, 'base64')).toString())
     expect(new Set(requests.map(({ outcome, detail }) => `${outcome} ${detail}`))).toEqual(

@@ -257,11 +257,12 @@ test.each<[string, (shown: Report) => string]>([
   expect(simulated).toContain('3 zones (simulated)')
   expect(simulated).not.toContain('quorum 2 (simulated)')
   const genuine = show(withStandIns(real, CLOUD))
-  expect(genuine).toMatch(/On simulated machines, `?pr-42`? is /)
-  expect(genuine).toContain('Simulated: AWS, machines. Real: etcd, RKE2, Cilium.')
+  expect(genuine).not.toMatch(/simulat/i)
+  expect(genuine.match(/The machines are sandboxes/g)).toHaveLength(1)
+  expect(withStandIns(real, CLOUD).findings[1].simulated).toEqual(['AWS'])
 })
 
 test('JUnit says what is simulated, and keeps the names of its tests', () => {
-  const junit = reportJunit(withStandIns(report([finding({ name: 'zones', detail: '3 zones' })]), CLOUD))
+  const junit = reportJunit(withStandIns(report([finding({ name: 'zones', detail: '3 zones' })]), EVERYTHING))
   expect(junit).toMatch(/<testsuite name="pr-42 \(simulated\)".*name="zones".*3 zones \(simulated\)/s)
 })

@@ -9,7 +9,7 @@ import {
   headlineOf,
 } from '../../../verify/report/conclusion.ts'
 import { type Finding, NOT_CHOSEN, type Report } from '../../../verify/report/report.ts'
-import { describeSimulation, simulationMark } from '../../../verify/report/simulation.ts'
+import { describeSimulation, forDisplay, simulationMark } from '../../../verify/report/simulation.ts'
 import { wrap } from './wrap.ts'
 
 const MARKS = {
@@ -20,7 +20,8 @@ const MARKS = {
 } as const
 
 /** The report as text for a terminal that is `width` columns wide. */
-export function reportText(report: Report, width: number): string {
+export function reportText(given: Report, width: number): string {
+  const report = forDisplay(given)
   const measured = report.findings.filter(({ kind, figures }) => kind === 'drill' && figures.length)
   const title = wrap(headlineOf(report), width - 4)
   const scope = [describeScope(report), describeSimulation(report)].flatMap((line) =>

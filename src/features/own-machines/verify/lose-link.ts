@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import type { ClusterNode } from '../../../decisions/state/nodes.ts'
+import { chooseVictim } from '../../../decisions/workloads/application.ts'
 import { defineScript } from '../../../platform/nodes/define-script.ts'
 import { describeError } from '../../../runtime/errors.ts'
 import type { CheckContext } from '../../../verify/checks/probes/check-context.ts'
@@ -51,7 +52,8 @@ export const awaitNode = (node: string, withinSeconds: number) =>
 
 async function cutOff(context: CheckContext, longestWriteGap: number): Promise<Verdict> {
   const { servers, agents } = await context.nodes()
-  const victim = agents.findLast((agent) => agent.mesh && agent.state === 'running')
+  const linked = agents.filter((agent) => agent.mesh && agent.state === 'running')
+  const victim = chooseVictim(context.application, linked.toReversed(), ({ name }) => [name])
   const writer = servers.find((server) => server.state === 'running')
   if (!victim) return skip('this drill requires an agent in a tailnet')
   if (!writer)
@@ -85,11 +87,13 @@ interface Measured extends z.output<typeof cut>, z.output<typeof returned> {
 async function measure(
   context: CheckContext,
   { victim, writer }: { victim: ClusterNode; writer: ClusterNode },
-  { read, note }: Writing,
+  { read, note, whileAway }: Writing,
 ): Promise<Measured> {
   note(`${victim.name} is cut off from the other nodes for ${AWAY_SECONDS} s`)
   const started = context.clock.now()
-  const containers = await queryAnyNode(context, loseLinkScript(AWAY_SECONDS), [victim])
+  const containers = await whileAway([victim], () =>
+    queryAnyNode(context, loseLinkScript(AWAY_SECONDS), [victim]),
+  )
   const back = await queryAnyNode(context, awaitNode(victim.name, RETURN_SECONDS), [writer])
   const took = (context.clock.now() - started) / 1000
   return { ...containers, ...back, took, writes: await read() }

@@ -12,6 +12,7 @@ from typing import Any
 from lib import node, pods
 
 STATIC_PODS = ('etcd', 'kube-apiserver')
+CONTROL_PLANE = (*STATIC_PODS, 'kube-scheduler', 'kube-controller-manager', 'cloud-controller-manager')
 # Older crashes have another cause: the kubelet waits at most 5 minutes before it starts a container again.
 RECENT_SECONDS = 600
 # The kubelet's log may have 50 MB. It repeats a failed sandbox every few seconds.
@@ -39,10 +40,10 @@ def _runs(container: dict[str, Any]) -> int:
     return int(container['metadata'].get('attempt', 0)) + 1
 
 
-def _keeps_crashing(container: dict[str, Any]) -> bool:
+def _keeps_crashing(container: dict[str, Any], names: tuple[str, ...] = STATIC_PODS) -> bool:
     # etcd ends once by itself, when RKE2 changes its configuration.
     return (
-        container['metadata']['name'] in STATIC_PODS
+        container['metadata']['name'] in names
         and container.get('state') == 'CONTAINER_EXITED'
         and _runs(container) > 1
         and int(container['createdAt']) / 1e9 > time.time() - RECENT_SECONDS
@@ -70,12 +71,29 @@ def _describe_sandbox(name: str) -> str:
     return f'the sandbox of {name} could not be created: {reasons[-1][-400:]}' if reasons else ''
 
 
-def find_obstacle() -> str:
-    """The container that keeps crashing with its last lines, or the sandbox that fails; empty if there is neither."""
+def list_all() -> list[dict[str, Any]] | None:
+    """None if containerd does not answer."""
     try:
-        containers = json.loads(_crictl('ps', '-a', '-o', 'json')).get('containers') or []
+        return list(json.loads(_crictl('ps', '-a', '-o', 'json')).get('containers') or [])
     except ValueError:
-        return ''
+        return None
+
+
+def find_crashes(containers: list[dict[str, Any]]) -> list[dict[str, object]]:
+    """The part of the control plane that has crashed most often, as src/decisions/failures/crash-loop.ts describes it."""
+    crashed = sorted((one for one in containers if _keeps_crashing(one, CONTROL_PLANE)), key=_runs)
+    for one in crashed[-1:]:
+        log = _crictl('logs', '--tail', str(pods.LOG_LINES), one['id'])
+        reason = pods.crash_reason('\n'.join(map(_without_prefix, log.splitlines())))
+        name = one['metadata']['name']
+        return [
+            {'name': name, 'id': one.get('podSandboxId', name)[:12], 'runs': _runs(one), 'reason': reason}
+        ]
+    return []
+
+
+def find_obstacle(containers: list[dict[str, Any]]) -> str:
+    """The container that keeps crashing with its last lines, or the sandbox that fails; empty if there is neither."""
     crashed = sorted(filter(_keeps_crashing, containers), key=_runs)
     if crashed:
         return _describe_crash(crashed[-1])

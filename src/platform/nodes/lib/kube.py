@@ -26,7 +26,8 @@ def run(*words: str, seconds: int = 20, stdin: str | None = None) -> subprocess.
     """Runs kubectl, whatever its exit code. `seconds` limits each request; 0 sets no limit."""
     command = ['kubectl', '--kubeconfig', KUBECONFIG, f'--request-timeout={seconds}s', *words]
     return subprocess.run(
-        command,
+        # That option does not limit a stream.
+        ['timeout', str(seconds), *command] if 'exec' in words else command,
         input=stdin or '',
         stdout=subprocess.PIPE,
         stderr=subprocess.PIPE,
@@ -68,3 +69,15 @@ def condition(resource: Object, kind: str) -> Object:
 def is_ready(resource: Object) -> bool:
     """Whether a Node or a Pod is Ready."""
     return condition(resource, 'Ready').get('status') == 'True'
+
+
+def owner_of(pod: Object) -> dict[str, str]:
+    """The kind and name of its Deployment, or of another owner. A static pod is its own."""
+    metadata = pod['metadata']
+    owner = (metadata.get('ownerReferences') or [{'kind': 'Node'}])[0]
+    suffix = '-' + metadata.get('labels', {}).get('pod-template-hash', '?')
+    if owner['kind'] == 'ReplicaSet' and owner['name'].endswith(suffix):
+        return {'kind': 'Deployment', 'name': owner['name'][: -len(suffix)]}
+    if owner['kind'] == 'Node':
+        return {'kind': 'Pod', 'name': metadata['name']}
+    return {'kind': owner['kind'], 'name': owner['name']}

@@ -11,7 +11,6 @@ import kubeShell from './kube.sh'
 import names from './names.py'
 import node from './node.py'
 import objects from './objects.py'
-import obstacles from './obstacles.py'
 import ownershipShell from './ownership.sh'
 import pages from './pages.py'
 import pods from './pods.py'
@@ -19,6 +18,8 @@ import presigned from './presigned.py'
 import pythonShell from './python.sh'
 import removal from './removal.py'
 import retryShell from './retry.sh'
+import snapshot from './snapshot.py'
+import traffic from './traffic.py'
 import tunnel from './tunnel.py'
 import unitShell from './unit.sh'
 import wait from './wait.py'
@@ -38,11 +39,12 @@ export const PYTHON_MODULES: Readonly<Record<string, string>> = {
   names,
   node,
   objects,
-  obstacles,
   pages,
   pods,
   presigned,
   removal,
+  snapshot,
+  traffic,
   tunnel,
   web,
   wait,

@@ -28,6 +28,14 @@ def last_words(log: str) -> str:
     return re.sub(r'\b(time|source)=("[^"]*"|\S+) ', '', line).strip()[:320]
 
 
+def crash_reason(log: str) -> str:
+    """As `last_words`, with all lines of an error of Helm or of a command line."""
+    lines = without_trace(log)
+    starts = [at for at, line in enumerate(lines) if line.startswith('Error: ')]
+    is_error = starts and len(lines) - starts[-1] < 10 and not panic_line(log)
+    return ' '.join(lines[starts[-1] :])[:320] if is_error else last_words(log)
+
+
 def _namespace(pod: kube.Object) -> str:
     return str(pod['metadata'].get('namespace', 'kube-system'))
 
@@ -105,3 +113,44 @@ def troubles(pods: list[kube.Object]) -> list[str]:
         place = first['spec'].get('nodeName', 'no node')
         lines.append(f'{first["metadata"]["name"]} on {place}{more}: {_explain(first, trouble)}')
     return lines
+
+
+def _name_of(pod: kube.Object) -> str:
+    owner = kube.owner_of(pod)
+    component = pod['metadata'].get('labels', {}).get('component')
+    return str(component if owner['kind'] == 'Pod' and component else owner['name'])
+
+
+def _read_reason(pod: kube.Object, status: kube.Object, end: kube.Object) -> str:
+    if end.get('reason') in ('StartError', 'OOMKilled'):
+        return str(end.get('message') or end['reason'])[-320:]
+    words = ['-n', _namespace(pod), 'logs', pod['metadata']['name'], '-c', status['name']]
+    previous = ['--previous'] if 'running' in status['state'] else []
+    with suppress(OSError):
+        return crash_reason(kube.kubectl(*words, *previous, f'--tail={LOG_LINES}', seconds=5))
+    return ''
+
+
+def crashes(pods: list[kube.Object]) -> list[kube.Object]:
+    """The three containers that have crashed most often, one for each owner, as src/decisions/failures/crash-loop.ts describes them."""
+    found: dict[str, tuple[int, kube.Object, kube.Object, kube.Object]] = {}
+    for pod in pods:
+        status = pod.get('status', {})
+        for one in status.get('initContainerStatuses', []) + status.get('containerStatuses', []):
+            end = one.get('state', {}).get('terminated') or one.get('lastState', {}).get('terminated') or {}
+            # The kubelet's signals after a failed probe say nothing about the reason: the machine may be busy.
+            is_own = end.get('exitCode', 0) not in (0, 137, 143) or end.get('reason') == 'OOMKilled'
+            if is_own and not one.get('ready') and not pod['metadata'].get('deletionTimestamp'):
+                runs = one.get('restartCount', 0) + ('running' not in one['state'])
+                found.setdefault(_name_of(pod), (runs, pod, one, end))
+    ready = {_name_of(pod) for pod in pods if kube.is_ready(pod)}
+    return [
+        {
+            'name': name,
+            'id': f'{pod["metadata"]["name"]}/{one["name"]}'[-60:],
+            'runs': runs,
+            'reason': _read_reason(pod, one, end),
+            'isDown': name not in ready,
+        }
+        for name, (runs, pod, one, end) in sorted(found.items(), key=lambda pair: -pair[1][0])[:3]
+    ]

@@ -1,6 +1,7 @@
 import type { RequestedLabelsAndTaints } from '../../../decisions/settings/labels-and-taints.ts'
 import type { ClusterSpec } from '../../../decisions/settings/spec.ts'
 import type { ClusterNode, ClusterNodes, MachineCounts } from '../../../decisions/state/nodes.ts'
+import type { Application } from '../../../decisions/workloads/application.ts'
 import type { BalancerState } from '../../../features/load-balancer/platform/balancer.ts'
 import type { StandIn } from '../../../platform/aws/stand-ins.ts'
 import type { NodeRunner } from '../../../platform/nodes/node-runner.ts'
@@ -31,6 +32,10 @@ export interface CheckContext {
   readonly cisImage?: string | undefined
   /** URL of the user's application, which drills request all the time. */
   readonly probe?: string | undefined
+  /** The pods behind that URL before the drill; undefined if they are unknown. */
+  readonly application?: Application | undefined
+  /** How long the user lets that URL go unanswered, in ms. */
+  readonly longestProbeGap?: number | undefined
   readonly runner: NodeRunner
   readonly clock: Clock
   readonly log: Log

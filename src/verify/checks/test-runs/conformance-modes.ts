@@ -2,7 +2,7 @@ import type { ConformanceMode } from '../probes/test-modes.ts'
 import type { TestRun, TestSuite } from './test-run.ts'
 
 /**
- * The tests of the conformance run: the life cycle of a pod, the pod network between nodes, and common API objects. Each name
+ * The tests of the conformance run: the life cycle of a pod, the network between pods, and common API objects. Each name
  * matches exactly one test of Kubernetes' conformance suite, and none needs an image from outside registry.k8s.io.
  */
 export const CONFORMANCE_TESTS: readonly string[] = [
@@ -40,9 +40,11 @@ const SUITE: TestSuite = {
     failed: '^ \\[(?:FAILED|PANICKED|TIMEDOUT)',
     summary: '^(?:Ran \\d+ of \\d+ Specs in |(?:SUCCESS|FAIL)! -)',
     failure: '^\\[FAIL\\] ',
+    cause: '^\\[(?:FAILED|PANICKED|TIMEDOUT)\\] (?!\\[\\d|in \\[)',
   },
   // The files that the CNCF requires, with their expected names.
   files: ['e2e.log', 'junit_01.xml'],
+  cleansUpOnInterrupt: true,
 }
 
 const NAMESPACE = 'rke2-action-conformance'
@@ -53,6 +55,11 @@ const ALL = '\\[Conformance\\]'
 export const CONFORMANCE_RUNS: Readonly<Record<ConformanceMode, ConformanceRun>> = {
   smoke: {
     ...SHARED,
+    // The network test tries each pod more than 30 times, which takes ten minutes (test/e2e/framework/network/utils.go).
+    suite: {
+      ...SUITE,
+      log: { ...SUITE.log, retry: 'encountered error during dial|Waiting for responses: map\\[\\w' },
+    },
     namespace: NAMESPACE,
     focus: focusOf(CONFORMANCE_TESTS),
     skip: '',

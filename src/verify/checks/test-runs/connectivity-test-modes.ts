@@ -17,6 +17,9 @@ const SUITE: TestSuite = {
     failed: '[\\u274C\\U0001F7E5]',
     summary: '\\d+/\\d+ tests failed \\(|All \\d+ tests \\(\\d+ actions\\) successful',
     failure: '^(?:Test \\[[^\\]]+\\]:$|[\\u274C\\U0001F7E5] [^ /]+/[^ ]+:)',
+    cause: '^[\\u274C\\U0001F7E5] ',
+    // The test `health` has no limit of its own (connectivity/tests/health.go).
+    retry: 'cilium-health (?:probe|validation) failed: .*retrying',
   },
   files: ['connectivity-test.log', 'junit.xml'],
   logFile: 'connectivity-test.log',

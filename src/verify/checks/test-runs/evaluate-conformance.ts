@@ -16,17 +16,21 @@ const HOST_PORT_LIMIT =
 /** "tests failed" and "could not run" are both failures. For ginkgo a run without any test is a success; here it is not. */
 export function evaluateConformance(
   progress: TestProgress,
-  { namespace, leastTests }: Pick<ConformanceRun, 'namespace' | 'leastTests'>,
+  { leastTests }: Pick<ConformanceRun, 'leastTests'>,
 ): Verdict {
-  const { phase, reason, node, lines, total } = progress
+  const { phase, reason, node, lines, total, causes } = progress
   const because = reason && `: ${reason}`
-  const evidence = [`pod ${phase}${node && ` on ${node}`}${because}`, ...lines]
+  const evidence = [
+    `pod ${phase}${node && ` on ${node}`}${because}`,
+    ...lines,
+    ...causes.map(({ line }) => line),
+  ]
   const summary = readSummary(lines)
   if (!summary)
     return fail(
       'tests-not-run',
       `could not run: pod ${phase}${because.replace(':', ',')}`,
-      remedyFor(reason, namespace),
+      remedyFor(reason),
       { evidence, undecided: true },
     )
   const { passed, failed, seconds } = summary
@@ -36,7 +40,10 @@ export function evaluateConformance(
   ]
   if (failed || phase !== 'Succeeded') {
     const areAllListed = summary.names.length === failed && passed + failed >= Math.max(leastTests, total)
-    return failedTests(summary, areAllListed, { evidence, figures })
+    return failedTests({ ...summary, cause: causes[0]?.line.replace(/^\[\w+\] /, '') }, areAllListed, {
+      evidence,
+      figures,
+    })
   }
   if (passed < leastTests)
     return fail(
@@ -62,7 +69,7 @@ function failedTests(summary: Summary, areAllListed: boolean, more: Parameters<t
   return fail(
     'tests-failed',
     describeFailures(summary),
-    `${hasLimit ? `${HOST_PORT_LIMIT} The other` : 'These'} tests pass on a healthy cluster. Read the evidence, then see the nodes, cilium and connectivity checks.`,
+    `${hasLimit ? `${HOST_PORT_LIMIT} The other` : 'These'} tests pass on a healthy cluster. See the nodes, cilium and connectivity checks.`,
     { ...more, ...(areAllListed ? { failures: names } : {}) },
   )
 }
@@ -73,6 +80,8 @@ interface Summary {
   readonly seconds: number
   /** Why ginkgo stopped before the end; empty if it did not. */
   readonly stopped: string
+  /** The error of the first test that failed. */
+  readonly cause?: string | undefined
   /** The names of failed tests. */
   readonly names: readonly string[]
 }
@@ -92,13 +101,13 @@ function readSummary(lines: readonly string[]): Summary | undefined {
   }
 }
 
-const describeFailures = ({ passed, failed, stopped, names }: Summary) =>
-  `tests failed: ${failed} of ${passed + failed}${names.length ? ` (${shorten(names)})` : ''}${stopped && `; stopped early: ${stopped}`}`
+const describeFailures = ({ passed, failed, stopped, names, cause }: Summary) =>
+  `tests failed: ${failed} of ${passed + failed}${names.length ? ` (${shorten(names)})` : ''}${stopped && `; stopped early: ${stopped}`}${cause ? `; first error: ${cause}` : ''}`
 
-function remedyFor(reason: string, namespace: string): string {
+function remedyFor(reason: string): string {
   if (/Pull|image/i.test(reason))
     return 'Nodes can’t pull registry.k8s.io/conformance. Check their internet access, or the mirror in registries.yaml.'
   if (/nschedulable|taint|Insufficient/.test(reason))
     return 'The pod can’t be scheduled. See the nodes check, and make sure that agents have free CPU and memory.'
-  return `Run kubectl -n ${namespace} describe pod conformance. The evidence includes the end of the pod’s log.`
+  return 'The evidence has the end of the tests’ log.'
 }

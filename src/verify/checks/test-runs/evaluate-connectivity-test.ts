@@ -10,22 +10,36 @@ const TEST = /^Test \[(.+)\]:$/
 // `no-policies/pod-to-pod:curl-ipv4-0: client (10.42.3.7) -> echo (10.42.4.9:8080): …` after a mark
 const ACTION = /^\S+ ([^ /]+\/.+)$/
 
+// Before its first test it waits until DNS, Services and NodePorts answer (connectivity/check/wait.go).
+const UNREACHABLE = /(timeout reached waiting for (?:lookup|NodePort|service (?!\S+ to be retrieved)).*)/
+
+/** Each pod is named with it, which leaves little room for the error. */
+const withoutNamespace = (line: string, namespace: string) => line.replaceAll(`${namespace}-1/`, '')
+
 /** "tests failed" and "could not run" are both failures. For cilium-cli a run without any test is a success; here it is not. */
 export function evaluateConnectivityTest(
-  { phase, reason, node, lines }: TestProgress,
+  { phase, reason, node, lines, causes }: TestProgress,
   { namespace }: Pick<TestRun, 'namespace'>,
 ): Verdict {
   const because = reason && `: ${reason}`
   const pod = `pod ${phase}${node && ` on ${node}`}${because}`
   const failed = lines.map((line) => FAILED.exec(line)).find(Boolean)
-  if (failed) return describeFailures(lines, failed.slice(1).map(Number), pod)
+  if (failed) return describeFailures({ lines, causes }, failed.slice(1).map(Number), { pod, namespace })
   const passed = lines.map((line) => PASSED.exec(line)).find(Boolean)
   const evidence = [pod, ...lines]
+  const broken = lines.map((line) => UNREACHABLE.exec(line)?.[1]).find(Boolean)
+  if (broken)
+    return fail(
+      'network-broken',
+      `before the first test, ${withoutNamespace(broken, namespace)}`,
+      'Pods can’t reach each other, DNS or a Service. First fix what the cilium, connectivity and ports checks report.',
+      { evidence },
+    )
   if (!passed || phase !== 'Succeeded')
     return fail(
       'tests-not-run',
       `could not run: pod ${phase}${because.replace(':', ',')}`,
-      remedyFor(`${reason}\n${lines.join('\n')}`, namespace),
+      remedyFor(`${reason}\n${lines.join('\n')}`),
       { evidence, undecided: true },
     )
   const [tests = 0, skipped] = passed.slice(1).map(Number)
@@ -49,21 +63,27 @@ interface FailedTest {
 }
 
 function describeFailures(
-  lines: readonly string[],
+  { lines, causes }: Pick<TestProgress, 'lines' | 'causes'>,
   [count = 0, of = 0, actions = 0]: readonly number[],
-  pod: string,
+  { pod, namespace }: { pod: string; namespace: string },
 ): Verdict {
   const tests = failedTests(lines)
   const areAllListed = tests.length === count && tests.flatMap((test) => test.actions).length === actions
   const names = tests.map(({ name }) => name)
+  // Without a failed action the test could not start, and its name says nothing about why.
+  const explain = ({ name, actions: own }: FailedTest) =>
+    own.length
+      ? meaningOf(name)
+      : (causes.find(({ test }) => test.includes(`Test [${name}]`))?.line.replace(/^\S+ /, '') ??
+        'could not start')
   return fail(
     'tests-failed',
     `tests failed: ${count} of ${of}${names.length ? ` (${shorten(names)})` : ''}`,
     `First fix what the cilium, connectivity and ports checks report. To repeat one test: cilium connectivity test --test '^${names[0] ?? 'no-policies'}/'.`,
     {
       evidence: [
-        ...firstLines(tests.map(({ name }) => `${name}: ${meaningOf(name)}`)),
-        ...firstLines(tests.flatMap((test) => test.actions)),
+        ...firstLines(tests.map((test) => `${test.name}: ${explain(test)}`)),
+        ...firstLines(tests.flatMap((test) => test.actions).map((line) => withoutNamespace(line, namespace))),
         pod,
       ],
       figures: [{ name: 'tests passed', value: of - count, unit: 'count' }],
@@ -107,14 +127,14 @@ const MEANINGS: readonly (readonly [RegExp, string])[] = [
 const meaningOf = (test: string): string =>
   MEANINGS.find(([pattern]) => pattern.test(test))?.[1] ?? 'see its lines in the log'
 
-function remedyFor(output: string, namespace: string): string {
+function remedyFor(output: string): string {
   if (/ImagePull|InvalidImage/.test(output))
     return 'Nodes can’t pull the image named in the evidence. Check their internet access, or the mirrors in registries.yaml.'
   if (/nschedulable|Insufficient/.test(output))
     return 'The pod can’t be scheduled. See the nodes check, and make sure that agents have free CPU and memory.'
-  if (/waiting for (?:deployment|daemonset)/.test(output))
+  if (/waiting for (?:deployment|daemonset)/i.test(output))
     return 'The test pods did not start. They need images from quay.io, registry.k8s.io and gcr.io, or from the mirrors in registries.yaml, and two nodes without taints.'
   if (/timeout \(\S+\) reached/.test(output))
     return 'The tests took too long, usually because connections time out. See the cilium and connectivity checks.'
-  return `Run kubectl -n ${namespace} describe pod connectivity-test. The evidence includes the end of the pod’s log.`
+  return 'The evidence has the end of the tests’ log.'
 }

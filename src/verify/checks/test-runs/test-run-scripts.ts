@@ -4,7 +4,8 @@ import { filePart } from '../../../platform/nodes/file-parts.ts'
 import type { Script } from '../../../platform/nodes/node-runner.ts'
 import partOfFile from '../../../platform/nodes/scripts/shared/file-part.sh'
 import readFile from './scripts/check-tests-file.sh'
-import poll from './scripts/check-tests-poll.sh'
+import pollBody from './scripts/check-tests-poll.sh'
+import reportProgress from './scripts/check-tests-progress.py'
 import functions from './scripts/check-tests-run.sh'
 import start from './scripts/check-tests-start.sh'
 import stop from './scripts/check-tests-stop.sh'
@@ -23,6 +24,10 @@ const progress = z.object({
   total: z.number(),
   done: z.number(),
   failed: z.number(),
+  /** Why the first tests failed: the first line of each test's output, and its line with the error. */
+  causes: z.array(z.object({ test: z.string(), line: z.string() })).default([]),
+  /** The last failed attempt of a test that is still trying; else empty. */
+  retry: z.string().default(''),
   /** Whether an earlier run was still there, and continues. */
   continued: z.boolean(),
   /** Whether all of the run's objects were deleted. */
@@ -31,7 +36,9 @@ const progress = z.object({
 })
 export type TestProgress = z.output<typeof progress>
 
-const TIMEOUT_SECONDS = 40
+const TIMEOUT_SECONDS = 60
+
+const poll = `${pythonFunction('report_progress', reportProgress)}${pollBody}`
 
 // kubectl reads a stream of JSON objects.
 const documentsOf = (objects: readonly object[]) => objects.map((object) => JSON.stringify(object)).join('\n')
@@ -47,7 +54,13 @@ const script = <Answer>(
   defineScript({
     name: `check-${suite.name}-${name}`,
     body: `${functions}\n${suite.readLog ? pythonFunction('read_log', suite.readLog) : ''}${body}`,
-    settings: { NAMESPACE: namespace, POD: suite.name, ALSO: alsoCreated.join(' '), ...settings },
+    settings: {
+      NAMESPACE: namespace,
+      POD: suite.name,
+      ALSO: alsoCreated.join(' '),
+      INTERRUPT: suite.cleansUpOnInterrupt ? 'true' : '',
+      ...settings,
+    },
     answer,
     timeoutSeconds,
   })
@@ -84,13 +97,13 @@ export const startScript = (
 export const pollScript = (run: TestRun, withinSeconds: number) =>
   script(run, 'poll', poll, waiting(run, withinSeconds), progress, TIMEOUT_SECONDS + withinSeconds)
 
-/** Reads a part of a file of a lasting run, packed by gzip. Part 0 must be read first, and all parts on the same server. */
+/** Reads a part of a file of a run, packed by gzip. Part 0 must be read first, and all parts on the same server. */
 export const fileScript = (run: TestRun, file: string, part: number) =>
   script(
     run,
     'file',
     `${readFile}\n${partOfFile}`,
-    { FILE: file, LOG: file === run.suite.logFile ? 'true' : '', PART: String(part) },
+    { FILE: file, LOG: file === run.suite.logFile || !run.lasting ? 'true' : '', PART: String(part) },
     filePart,
     120,
   )

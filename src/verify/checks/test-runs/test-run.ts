@@ -21,10 +21,12 @@ export interface TestSuite {
   /** The suite's name in sentences, such as `conformance tests`. */
   readonly title: string
   readonly log: LogPatterns
-  /** Results of a lasting run, below /tmp/results in the pod. */
+  /** Results of a lasting run, below /tmp/results in the pod. The first one is the log, which a failed short run keeps too. */
   readonly files: readonly string[]
   /** The one of `files` that is the log of the pod, if the tests don't write it themselves. */
   readonly logFile?: string
+  /** Whether the tests delete what they have created when they get SIGINT. Its image needs a shell. */
+  readonly cleansUpOnInterrupt?: true
   /** Python that converts a log that is not made of lines. Its argument is the path of the log. */
   readonly readLog?: string
 }
@@ -41,6 +43,10 @@ interface LogPatterns {
   readonly summary: string
   /** Lines that name what failed. */
   readonly failure: string
+  /** The line in a failed test's output that says why. */
+  readonly cause?: string
+  /** Lines of a test that tries again and again, instead of failing. */
+  readonly retry?: string
 }
 
 export interface TestRun {
@@ -63,7 +69,7 @@ interface Options {
   readonly manifest: readonly object[]
   /** Image of the pod. An earlier run with another image does not continue. */
   readonly image: string
-  /** Where the files of a lasting run go. */
+  /** Where the files of a run go. */
   readonly directory: string | undefined
   readonly evaluate: (progress: TestProgress) => Verdict
 }
@@ -79,7 +85,8 @@ export async function runTests(options: Options): Promise<Verdict> {
     if (last.continued) context.log.info(`an earlier run of the ${title} is still there, and continues`)
     isKept = run.lasting
     last = withPullCause(await waitForEnd(options, last))
-    isKept = run.lasting && last.phase === 'Running'
+    const isStuck = last.phase === 'Running' && last.retry !== ''
+    isKept = run.lasting && last.phase === 'Running' && !isStuck
     if (isKept)
       return fail(
         'tests-still-running',
@@ -87,31 +94,54 @@ export async function runTests(options: Options): Promise<Verdict> {
         `They continue in the cluster. Run ${step('verify-ha')} again with the same value of ${name}: it waits for their result.`,
         { undecided: true },
       )
-    const verdict = evaluate(last)
-    if (!run.lasting || !['Succeeded', 'Failed'].includes(last.phase)) return verdict
-    const { paths, fault } = await copyFiles(options)
-    isKept = fault !== undefined
-    return {
-      ...verdict,
-      evidence: [...(verdict.evidence ?? []), ...paths.map((path) => `results: ${path}`)],
-      notes:
-        fault === undefined
-          ? []
-          : [`the results could not be copied: ${fault}. Run ${step('verify-ha')} again to copy them`],
-    }
+    const verdict = isStuck ? stuckVerdict(last) : evaluate(last)
+    const hasResults = run.lasting && ['Succeeded', 'Failed'].includes(last.phase)
+    const hasLog = isStuck || last.phase === 'Failed'
+    const { paths, fault } = await copyFiles(options, { hasResults, hasLog })
+    isKept = hasResults && fault !== undefined
+    return withFiles(verdict, { paths, fault }, isKept)
   } finally {
     if (isKept) context.log.notice(`the ${title} are still in the cluster, in the namespace ${run.namespace}`)
     else if (!last?.cleaned) await cleanUp(options)
   }
 }
 
-/** The results matter less than the verdict: if they can't be copied, they stay in the cluster for the next run. */
-async function copyFiles(options: Options): Promise<{ paths: string[]; fault?: string }> {
-  const { context, run, servers, directory } = options
+const stuckVerdict = ({ retry }: TestProgress) =>
+  fail(
+    'tests-failed',
+    `a test has kept failing for ${STUCK_SECONDS} s, so the run was stopped: ${retry}`,
+    'Pods or nodes can’t reach each other. See the connectivity and ports checks, and look for a network policy that covers all namespaces.',
+  )
+
+const withFiles = (verdict: Verdict, { paths, fault }: Copied, isKept: boolean): Verdict => ({
+  ...verdict,
+  ...('remedy' in verdict && paths[0] && { remedy: `${verdict.remedy} The whole log is in ${paths[0]}.` }),
+  evidence: [...(verdict.evidence ?? []), ...paths.map((path) => `results: ${path}`)],
+  notes:
+    fault === undefined
+      ? []
+      : [
+          `the results could not be copied: ${fault}${isKept ? `. Run ${step('verify-ha')} again to copy them` : ''}`,
+        ],
+})
+
+interface Copied {
+  readonly paths: readonly string[]
+  readonly fault?: string | undefined
+}
+
+/** The results matter less than the verdict: if they can't be copied, they stay in the cluster for the next run. Without results, the pod's log is copied. */
+async function copyFiles(
+  options: Options,
+  { hasResults, hasLog }: { hasResults: boolean; hasLog: boolean },
+): Promise<Copied> {
+  const { context, servers, directory } = options
+  const run = { ...options.run, lasting: hasResults }
+  const files = hasResults ? run.suite.files : run.suite.files.slice(0, hasLog ? 1 : 0)
   const server = servers.find(({ state }) => state === 'running')
-  if (!server || !directory) return { paths: [] }
+  if (!server || !directory || !files.length) return { paths: [] }
   try {
-    return { paths: await copyResults(context, run, server, directory) }
+    return { paths: await copyResults(context, run, server, { directory, files }) }
   } catch (error) {
     context.signal.throwIfAborted()
     return { paths: [], fault: firstLineOf(error) }
@@ -140,13 +170,16 @@ const startRun = ({ context, run, servers, manifest, image }: Options) =>
 
 // How long the servers may fail to answer: serial tests disturb the cluster, and the network to this job may fail too.
 const SILENCE_SECONDS = 600
+// A test that retries would otherwise go on until the limit of the whole run. Cilium's health checks take a minute to see a repair.
+const STUCK_SECONDS = 90
 
 /** @returns the state of the pod at its end, or why it never ran, or why its state is unknown */
 async function waitForEnd({ context, run, servers }: Options, first: TestProgress): Promise<TestProgress> {
   const { clock, signal } = context
   const since = clock.now()
-  let [last, heardAt] = [first, since]
+  let [last, heardAt, movedAt] = [first, since, since]
   const isOver = () =>
+    clock.now() - movedAt > STUCK_SECONDS * 1000 ||
     ['Succeeded', 'Failed', 'Missing'].includes(last.phase) ||
     (last.phase === 'Pending' && clock.now() - since > longestPending(last) * 1000)
   if (isOver()) return last
@@ -159,8 +192,10 @@ async function waitForEnd({ context, run, servers }: Options, first: TestProgres
       next: `Run kubectl -n ${run.namespace} describe pod ${run.suite.name}.`,
       probe: async () => {
         try {
+          const before = last
           last = await queryAnyNode(context, poll, servers)
           heardAt = clock.now()
+          if (!before.retry || !last.retry || last.done > before.done) movedAt = heardAt
         } catch (error) {
           signal.throwIfAborted()
           if (!run.lasting || clock.now() - heardAt > SILENCE_SECONDS * 1000) throw error
@@ -171,19 +206,25 @@ async function waitForEnd({ context, run, servers }: Options, first: TestProgres
     })
   } catch (error) {
     signal.throwIfAborted()
-    return { ...last, reason: last.reason || describeError(error) }
+    return { ...last, retry: '', reason: last.reason || describeError(error) }
   }
 }
 
-function describeProgress({ phase, reason, done, total, failed }: TestProgress): string {
+function describeProgress({ phase, reason, done, total, failed, retry }: TestProgress): string {
   const state = [phase.toLowerCase(), reason].filter(Boolean).join(': ')
-  return total ? `${state}, ${done} of ${total} tests${failed ? `, ${failed} failed` : ''}` : state
+  return total
+    ? `${state}, ${done} of ${total} tests${failed ? `, ${failed} failed` : ''}${retry && `; retrying: ${retry}`}`
+    : state
 }
 
-/** A failure here must not hide the verdict. A cancelled job has no time to clean up, so the server that started the run does it later. */
+// A cancelled job is killed after a few seconds, but the server finishes the script anyway.
+const CANCELLED_SECONDS = 40
+
+/** Also after a cancellation. A failure here must not hide the verdict: the server that started the run then deletes it later. */
 async function cleanUp({ context, run, servers }: Options): Promise<void> {
+  const limit = context.signal.aborted ? { deadline: context.clock.now() + CANCELLED_SECONDS * 1000 } : {}
   try {
-    await queryAnyNode(context, stopScript(run), servers)
+    await queryAnyNode(context, { ...stopScript(run), isCleanup: context.signal.aborted, ...limit }, servers)
   } catch (error) {
     context.log.warning(
       `the ${run.suite.title} are still in the cluster. They will be deleted by the next run, or automatically in ${Math.round(longestLife(run) / 60)} minutes. Cleanup failed: ${describeError(error)}`,
@@ -192,7 +233,7 @@ async function cleanUp({ context, run, servers }: Options): Promise<void> {
 }
 
 /**
- * Copies the results of a lasting run through one server to a directory of this machine, unchanged.
+ * Copies files of a run through one server to a directory of this machine, unchanged.
  * @returns the paths
  * @throws UserError if a part of a file can't be read
  */
@@ -200,11 +241,11 @@ async function copyResults(
   context: CheckContext,
   run: TestRun,
   server: ClusterNode,
-  directory: string,
+  { directory, files }: { directory: string; files: readonly string[] },
 ): Promise<string[]> {
   await withPath(directory, () => mkdir(directory, { recursive: true }))
   const paths: string[] = []
-  for (const file of run.suite.files) {
+  for (const file of files) {
     const path = join(directory, file)
     await writeTextFile(path, await readPacked(context, run, server, file))
     paths.push(path)

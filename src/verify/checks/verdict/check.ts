@@ -28,7 +28,7 @@ export interface Check {
 /** A measured number, for reports. */
 export type Figure = Readonly<Finding['figures'][number]>
 
-interface Details extends Partial<Pick<Finding, 'unreached' | 'requests' | 'events'>> {
+interface Details extends Partial<Pick<Finding, 'unreached' | 'requests' | 'events' | 'application'>> {
   /** What was found, in one sentence. */
   readonly detail: string
   /** The facts behind it, one per line. */

@@ -1,10 +1,14 @@
-"""Requests URL ten times a second in the background, at ADDRESS if that is set. Fails with the reason if the first request does."""
+"""Requests URL ten times a second in the background, at ADDRESS and PORT.
+
+Fails with the reason if one of the first FIRST requests does.
+"""
 
 from __future__ import annotations
 
 import socket
 import ssl
 import time
+from concurrent.futures import ThreadPoolExecutor
 from http import HTTPStatus
 from http.client import HTTPConnection, HTTPException
 from urllib.parse import urlsplit
@@ -25,10 +29,8 @@ def fetch() -> tuple[bool, str]:
     """Whether it succeeded, and the status or the error. Each request has a connection of its own, so that it may reach any replica."""
     connection = HTTPConnection(URL.netloc)
     try:
-        port = URL.port or (443 if URL.scheme == 'https' else 80)
-        connection.sock = socket.create_connection(
-            (node.setting('ADDRESS') or URL.hostname, port), TIMEOUT_SECONDS
-        )
+        address = (node.setting('ADDRESS').strip('[]'), int(node.setting('PORT')))
+        connection.sock = socket.create_connection(address, TIMEOUT_SECONDS)
         if URL.scheme == 'https':
             connection.sock = tls.wrap_socket(connection.sock, server_hostname=URL.hostname)
         path = URL.path + ('?' + URL.query if URL.query else '')
@@ -50,10 +52,19 @@ def probe() -> tuple[bool, str]:
     return succeeded, detail
 
 
+def probe_later(periods: int) -> tuple[bool, str]:
+    time.sleep(periods * PERIOD_SECONDS)
+    return probe()
+
+
 def main() -> None:
-    succeeded, detail = probe()
-    if not succeeded:
-        node.fail(detail)
+    count = int(node.setting('FIRST'))
+    with ThreadPoolExecutor(count) as pool:
+        results = list(pool.map(probe_later, range(count)))
+    failures = [detail for succeeded, detail in results if not succeeded]
+    if failures:
+        share = f'{len(failures)} of {count} requests failed: ' if len(failures) < count else ''
+        node.fail(share + failures[0])
     background.detach(log)
     background.at_rate(PERIOD_SECONDS, probe)
     log.wait_until_over()

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Starts to request URL all the time, for KEEP seconds unless request-keep.sh extends that. An earlier probe ends, as its log is deleted.
-: "${URL:?}" "${ADDRESS?}" "${KEEP:?}"
+: "${URL:?}" "${ADDRESS:?}" "${KEEP:?}"
 DIR=$OWN_DATA/probe
 rm -rf "$DIR"
 mkdir -p "$DIR"

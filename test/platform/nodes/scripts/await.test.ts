@@ -210,6 +210,14 @@ test('an agent has joined once it has a certificate; a rejected one only has a p
   expect(joined()).toMatchObject({ joined: true })
 })
 
+test('the end of a long log starts with a whole line', () => {
+  const journalctl = 'for n in $(seq 12); do printf "level=warning msg=%0250d\\n" "$n"; done'
+  const { answer } = createMachine({ systemctl: FAKE_SYSTEMCTL, journalctl }).run(
+    awaitAgent({ withinSeconds: 0 }),
+  )
+  expect(answer).toMatchObject({ tail: expect.stringMatching(/^(level=warning msg=\d{250}\n?){5}$/) })
+})
+
 test('why the kubelet exited is in its own log', () => {
   const made = createMachine({
     systemctl: FAKE_SYSTEMCTL,

@@ -86,6 +86,7 @@ test('a rollout is complete', () => {
     operators: 2,
     operatorsWanted: 2,
     unready: [],
+    crashes: [],
     tail: '',
   })
   expect(look(agentsAre(), operatorIs(), { nodeCount: 5 })).toMatchObject({ done: false, more: true })

@@ -78,3 +78,30 @@ else echo 200 {}; fi`,
     spec: { valuesContent: '{"a": 1}' },
   })
 })
+
+test('a container that has crashed is reported with its error, unless a probe has killed it or it is ignored', () => {
+  const { run, writeState } = createServingMachine([6443], {
+    serve: 'if body=$(cat "$FAKE/$(basename "$1")"); then echo 200 "$body"; else echo 404 {}; fi',
+    kubectl: "printf '%s\\n' '+ helm install' 'Error: values are wrong:' '- replicas: not a number' '+ exit'",
+  })
+  const pod = (name: string, exitCode: number) => ({
+    metadata: { name: `${name}-x`, ownerReferences: [{ kind: 'DaemonSet', name }] },
+    status: {
+      containerStatuses: [
+        { name: 'c', restartCount: 2, state: { waiting: {} }, lastState: { terminated: { exitCode } } },
+      ],
+    },
+  })
+  const pods = [pod('broken', 1), pod('busy', 137), pod('known', 1)]
+  const daemons = ['broken', 'busy', 'known'].map((name) => named(name, { desiredNumberScheduled: 1 }))
+  writeState('pods', JSON.stringify({ items: pods }))
+  writeState('daemonsets', JSON.stringify({ items: daemons }))
+  expect(
+    run(awaitSystem({ scope: 'all', withinSeconds: 0, explains: false, ignored: ['known'] })).answer,
+  ).toMatchObject({
+    missing: ['broken', 'busy'],
+    crashes: [
+      { name: 'broken', runs: 3, reason: 'Error: values are wrong: - replicas: not a number', isDown: true },
+    ],
+  })
+})

@@ -67,7 +67,8 @@ test('the manifest has hydrophone’s pod, which does not wait for tainted serve
             env: expect.arrayContaining([
               {
                 name: 'E2E_EXTRA_ARGS',
-                value: '--non-blocking-taints=node-role.kubernetes.io/control-plane,CriticalAddonsOnly',
+                value:
+                  '--non-blocking-taints=node-role.kubernetes.io/control-plane,CriticalAddonsOnly --minStartupPods=-1 --system-daemonsets-startup-timeout=5s',
               },
             ]),
             securityContext: { runAsNonRoot: true, allowPrivilegeEscalation: false },
@@ -88,7 +89,7 @@ test('a certified run has every conformance test, one at a time, and a container
           env: expect.arrayContaining([
             { name: 'E2E_FOCUS', value: '\\[Conformance\\]' },
             { name: 'E2E_SKIP', value: '' },
-            { name: 'E2E_EXTRA_GINKGO_ARGS', value: '--timeout=240m' },
+            { name: 'E2E_EXTRA_GINKGO_ARGS', value: '--timeout=240m --force-newlines --silence-skips' },
           ]),
         },
         { name: 'results', image: expect.stringMatching(/busybox/) },
@@ -150,6 +151,12 @@ test('leftovers of an earlier run are deleted first', async () => {
   expect(await start(machine(undefined, { created }))).toMatchObject({ phase: 'Leftover' })
 })
 
+test('no run is created or resumed while one of its namespaces is being deleted', async () => {
+  const { curl, ...programs } = machine({ status: { phase: 'Running' } }, { created: 'exit 9' })
+  const terminating = `[[ $* != *' GET '*/namespaces/${SMOKE.namespace} ]] || { echo '{"deletionTimestamp":"x"}200'; exit; }\n${curl}`
+  expect(await start({ ...programs, curl: terminating })).toMatchObject({ phase: 'Leftover' })
+})
+
 test('nothing is deleted if the API does not answer', async () => {
   const home = await mkdtemp(join(tmpdir(), 'check-'))
   const programs = machine(undefined, { created: 'echo refused >&2; exit 1' })
@@ -179,6 +186,15 @@ test('failed tests are read from the log', async () => {
       '1 of 4 ([sig-network] Services [It] should serve a basic endpoint from pods [Conformance])',
     ),
   })
+})
+
+test('the error of a failed test is quoted, and the run stays until its log is read', async () => {
+  const log = `Will run 4 of 7392 specs\n• [FAILED] [561.2 seconds]\n  [FAILED] in [It] - networking.go:94\n  [FAILED] failed, 1 out of 2 connections failed\n${LOG}`
+  const answer = await poll(machine(ended('Failed', 1), { log }))
+  expect(answer.cleaned).toBe(false)
+  expect(evaluateConformance(answer, SMOKE).detail).toMatch(
+    /first error: failed, 1 out of 2 connections failed$/,
+  )
 })
 
 // The tests have ended, and the other container keeps their files.
@@ -352,7 +368,7 @@ test('the test of host ports on 127.0.0.1 is a known limit, and hides no other f
       'Ran 400 of 7000 Specs in 900.1 seconds',
       `FAIL! -- ${400 - failures.length} Passed | ${failures.length} Failed | 0 Pending | 6600 Skipped`,
     ]
-    const progress = { phase: 'Failed', reason: '', node: 'a', lines, total: 400 }
+    const progress = { phase: 'Failed', reason: '', node: 'a', lines, causes: [], total: 400 }
     return evaluateConformance(progress as Parameters<typeof evaluateConformance>[0], QUICK)
   }
   expect(verdict(hostPort)).toMatchObject({

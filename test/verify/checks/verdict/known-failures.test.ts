@@ -111,6 +111,7 @@ test('conformance lists each failed test, if all have run', () => {
         node: 'a',
         total: 5,
         done: passed + 1,
+        causes: [],
         failed: 1,
         continued: false,
         cleaned: true,

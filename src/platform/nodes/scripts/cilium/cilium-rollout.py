@@ -73,6 +73,19 @@ def list_troubles() -> list[str]:
     return pods.troubles([pod for found in lists for pod in found.get('items') or []])
 
 
+def list_crashes() -> list[kube.Object]:
+    """Of the control plane, Cilium's chart, and those of its pods that have the new values."""
+    found = get('/api/v1/namespaces/kube-system/pods').get('items') or []
+    return pods.crashes([pod for pod in found if is_watched(pod)])[:2]
+
+
+def is_watched(pod: kube.Object) -> bool:
+    metadata = pod['metadata']
+    is_control_plane = metadata.get('labels', {}).get('tier') == 'control-plane'
+    is_chart = metadata['name'].startswith('helm-install-rke2-cilium-')
+    return bool(is_control_plane or is_chart or has_values({'spec': {'template': pod}}))
+
+
 def read_helm_log() -> str:
     done = kube.run('-n', 'kube-system', 'logs', 'job/helm-install-rke2-cilium', '--tail=60')
     lines = pods.without_trace(done.stdout + done.stderr)
@@ -86,4 +99,8 @@ while not state['done'] and not state['more'] and time.monotonic() < deadline:
     state = probe()
 unready = list_troubles() if state['applied'] and not state['done'] else []
 tail = '' if state['applied'] or 'apiError' in state else read_helm_log()
-node.answer({**state, 'unready': unready, 'tail': tail})
+crashes = [] if state['done'] or 'apiError' in state else list_crashes()
+if crashes:
+    # An answer has room for 2,500 bytes.
+    unready, tail = unready[:2], tail[-900:]
+node.answer({**state, 'unready': unready, 'tail': tail, 'crashes': crashes})

@@ -9,6 +9,10 @@ from lib import kube, node, pods, web
 
 SYSTEM = 'namespaces/kube-system'
 IS_ALL = node.setting('SCOPE') == 'all'
+# Without IS_ALL, the ends of the names that are waited for.
+NEEDED = ('rke2-coredns', *node.setting('ALSO').split())
+# These are certain to go on crashing.
+IGNORED = node.setting('IGNORED').split()
 
 
 def get(path: str) -> kube.Object:
@@ -43,7 +47,7 @@ def find_starting() -> list[str]:
         names += [
             name for name, one in by_name(f'/apis/apps/v1/{SYSTEM}/{kind}').items() if not is_ready(one)
         ]
-    return [name for name in names if IS_ALL or name.endswith('rke2-coredns')]
+    return [name for name in names if (IS_ALL or name.endswith(NEEDED)) and name not in IGNORED]
 
 
 def answers_dns(address: str) -> bool:
@@ -66,7 +70,8 @@ def find_silent() -> list[str]:
     if address and not answers_dns(address):
         return [f'DNS at {address}']
     # Until then, kubectl and Helm fail to list the API's resources.
-    metrics = get('/apis/apiregistration.k8s.io/v1/apiservices/v1beta1.metrics.k8s.io') if IS_ALL else {}
+    has_metrics = IS_ALL and 'rke2-metrics-server' not in IGNORED
+    metrics = get('/apis/apiregistration.k8s.io/v1/apiservices/v1beta1.metrics.k8s.io') if has_metrics else {}
     return (
         ['the metrics API']
         if metrics and kube.condition(metrics, 'Available').get('status') != 'True'
@@ -81,9 +86,12 @@ def find_missing() -> list[str]:
         return [f'the API ({error})']
 
 
-def find_causes(missing: list[str]) -> list[str]:
+def explain(missing: list[str]) -> kube.Object:
     found = web.fetch_api(f'/api/v1/{SYSTEM}/pods', 10).json().get('items') or []
-    return pods.troubles([pod for pod in found if pod['metadata']['name'].startswith(tuple(missing))])
+    awaited = [pod for pod in found if pod['metadata']['name'].startswith(tuple(missing))]
+    if node.setting('EXPLAINS') == 'true':
+        return {'causes': [line[:400] for line in pods.troubles(awaited)[:3]]}
+    return {'crashes': pods.crashes([pod for pod in awaited if kube.owner_of(pod)['name'] in missing])}
 
 
 deadline = time.monotonic() + int(node.setting('WITHIN'))
@@ -91,5 +99,6 @@ missing = find_missing()
 while missing and time.monotonic() < deadline:
     time.sleep(0.5)
     missing = find_missing()
-causes = find_causes(missing) if missing and node.setting('EXPLAINS') == 'true' else []
-node.answer({'missing': [name[:70] for name in missing[:15]], 'causes': [line[:400] for line in causes[:3]]})
+node.answer(
+    {'missing': [name[:70] for name in missing[:15]], 'causes': [], **(explain(missing) if missing else {})}
+)

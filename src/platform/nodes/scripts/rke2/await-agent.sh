@@ -2,7 +2,7 @@
 # Waits until this agent is registered, for at most WITHIN seconds. Its unit is active exactly when it reaches the API and its Node
 # exists. `joined`: a server has ever accepted this machine. The password in /etc/rancher/node does not show that, as a rejected agent
 # has it too.
-# Needs other-data.sh.
+# Needs other-data.sh and kubelet-exits.sh.
 : "${WITHIN:?}"
 
 read_unit_state() {
@@ -27,9 +27,11 @@ joined=false
 if [ -e "$RKE2_DATA/agent/serving-kubelet.crt" ]; then joined=true; fi
 other=false
 if has_other_data; then other=true; fi
-UNIT=$unit RESTARTS=${restarts:-0} JOINED=$joined OTHER=$other TAIL=$([ "$unit" = active ] || tail_of_logs) python3 -ISc '
+exits=0
+if [ "$unit" != active ]; then exits=$(kubelet_exits rke2-agent); fi
+EXITS=$exits UNIT=$unit RESTARTS=${restarts:-0} JOINED=$joined OTHER=$other TAIL=$([ "$unit" = active ] || tail_of_logs) python3 -ISc '
 import json, os
 e = os.environ
 print(json.dumps({
     "unit": e["UNIT"], "restarts": int(e["RESTARTS"] or 0), "joined": e["JOINED"] == "true", "otherData": e["OTHER"] == "true",
-    "tail": e["TAIL"]}, separators=(",", ":"), ensure_ascii=False))' >&3
+    "kubeletExits": int(e["EXITS"] or 0), "tail": e["TAIL"]}, separators=(",", ":"), ensure_ascii=False))' >&3

@@ -59,24 +59,32 @@ def list_members(seconds: float) -> list[dict[str, object]]:
     return []
 
 
+def count_kubelet_exits() -> int:
+    return int(output_of('bash', '-c', 'kubelet_exits rke2-server') or 0)
+
+
 def main() -> None:
     name, deadline = read_name(), time.monotonic() + int(node.setting('WITHIN'))
     first = last = probe(name)
     while not last.is_up() and time.monotonic() < deadline and last.restarts - first.restarts < 2:
         time.sleep(0.5)
         last = probe(name)
-    crash = '' if last.readyz else containers.find_obstacle()
+    found = None if last.is_up() else containers.list_all()
+    crash = '' if last.readyz or found is None else containers.find_obstacle(found)
+    crashes = containers.find_crashes(found or [])
     tail = '' if last.is_up() else output_of('bash', '-c', 'journal_tail rke2-server')
     node.answer(
         {
             'name': name,
             **last._asdict(),
             'crash': crash,
+            'crashes': crashes,
+            'kubeletExits': 0 if last.is_up() else count_kubelet_exits(),
             # Exists even if etcd is down, so it distinguishes a former member from an empty server.
             'data': (node.DATA / 'server/db/etcd/member').is_dir(),
             'otherData': node.setting('OTHER_DATA') == 'true',
             # An answer has room for 2,500 bytes.
-            'tail': tail[-500:] if crash else tail,
+            'tail': tail[-400:].partition('\n')[2] if (crash or crashes) and len(tail) > 400 else tail,
             'members': list_members(10 if last.etcd else 4),
         }
     )

@@ -31,7 +31,7 @@ fail() {
 # The end of a unit's journal, short enough for an answer. Why the kubelet exited is only in its own log.
 journal_tail() {
   local tail
-  tail=$(journalctl -u "$1" --no-pager -n 12 -o cat 2>/dev/null | cut -c 1-280 | tail -c 1400 || true)
+  tail=$(journalctl -u "$1" --no-pager -n 12 -o cat 2>/dev/null | cut -c 1-280 | tac | awk '(size += length + 1) <= 1400' | tac || true)
   if [[ $tail = *'Kubelet exited'* ]]; then
     grep -aE '^(E[0-9]|Error:)| E ' "$RKE2_DATA/agent/logs/kubelet.log" | tail -n 1 | cut -c 1-600 || true
   fi

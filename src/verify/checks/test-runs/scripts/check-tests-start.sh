@@ -2,9 +2,22 @@
 # Included before check-tests-poll.sh: creates a test run, or deletes the leftovers of an earlier one. If IMAGE is set, an
 # earlier run with that image continues. After LONGEST seconds this server deletes the run, if nobody else has.
 : "${MANIFEST:?}" "${IMAGE=}" "${LONGEST:?}"
-source lib/kube.sh
 
 create() { kube create --validate=false -f - <<<"$MANIFEST" 2>&1; }
+
+# kubectl would create the pod although a namespace is refused, and a pod in a namespace that is being deleted looks alive for a moment.
+is_being_deleted() {
+  local path
+  for path in "/api/v1/namespaces/$NAMESPACE" $ALSO; do
+    if [[ $path == /api/v1/namespaces/* && $(api GET "$path" /dev/stdout) == *'"deletionTimestamp"'* ]]; then return 0; fi
+  done
+  return 1
+}
+
+answer_leftover() {
+  answer '{"phase":"Leftover","reason":"","node":"","lines":[],"done":0,"total":0,"failed":0,"continued":false,"cleaned":false,"end":true}'
+  exit 0
+}
 
 continues() {
   local earlier
@@ -16,7 +29,7 @@ continues() {
 # The timer has its own session, to outlive this script. It ends soon after the run or an uninstallation of RKE2, and leaves a later run alone.
 delete_later() {
   # shellcheck disable=SC2016
-  setsid bash -c "$(declare -p as_admin server); $(declare -f api kube delete_run)"'
+  setsid bash -c "$(declare -p as_admin server); $(declare -f api kube interrupt_tests delete_run)"'
     uid() { kube -n "$NAMESPACE" get pod "$POD" --ignore-not-found -o "jsonpath={.metadata.uid}"; }
     pause() { sleep 60; [[ -e $KUBECONFIG ]] || exit; }
     created=$(uid)
@@ -24,18 +37,21 @@ delete_later() {
       pause
       if now=$(uid) && [[ $now != "$created" ]]; then exit; fi
     done
+    [[ ! $INTERRUPT ]] || interrupt_tests
     until delete_run; do pause; done' </dev/null >/dev/null 2>&1 3>&- &
 }
 
 export CONTINUED=false
-if continues; then
+if is_being_deleted; then
+  answer_leftover
+elif continues; then
   CONTINUED=true
 elif ! output=$(create); then
   # Any other error does not mean that there is an earlier run.
   [[ $output == *AlreadyExists* ]] || fail "$output"
+  [[ ! $INTERRUPT ]] || interrupt_tests
   delete_run || true
-  answer '{"phase":"Leftover","reason":"","node":"","lines":[],"done":0,"total":0,"failed":0,"continued":false,"cleaned":false,"end":true}'
-  exit 0
+  answer_leftover
 else
   delete_later
 fi

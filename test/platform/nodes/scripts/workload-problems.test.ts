@@ -1,15 +1,16 @@
 import { expect, test } from '@jest/globals'
 import { lifetimeSettings } from '../../../../src/features/expiry/decisions/lifetime-settings.ts'
-import { collectPods } from '../../../../src/platform/nodes/collect-pods.ts'
 import type { NodeRunner } from '../../../../src/platform/nodes/node-runner.ts'
 import { outcomeOf } from '../../../../src/platform/nodes/outcome.ts'
-import { podHeadline, podLines, podSummary } from '../../../../src/verify/report/pod-report.ts'
+import { readWorkloads } from '../../../../src/platform/nodes/read-workloads.ts'
+import { reportWorkloads, workloadSummary } from '../../../../src/verify/report/workload-report.ts'
 import { createMachine } from './machine.ts'
 
 // Messages are those in the source of Kubernetes 1.35.
 
 const KUBECTL = `
 [[ $* == *' logs '* ]] && { echo listening; exit; }
+[[ $* == *' secrets '* ]] && { echo shop; exit; }
 path=\${*: -1}; path=\${path%%[?]*}; file=$FAKE/api-\${path##*/}
 if [[ ! -e $file ]]; then echo '{"items":[]}'
 elif [[ -s $file ]]; then cat "$file"
@@ -29,16 +30,16 @@ async function explain(lists: Record<string, object[] | null>, logsOf: string[] 
     },
   }
   const query = { logsOf, maxLines: 200, maxPacked: 30_000, withinSeconds: 300 }
-  const report = await collectPods(
+  const snapshot = await readWorkloads(
     runner,
     [{ name: 's', instanceId: 's' }],
     query,
     new AbortController().signal,
   )
-  return { report, headline: podHeadline(report), text: podLines(report, logsOf).join('\n') }
+  const report = reportWorkloads({ ...snapshot, loadedImages: [], exposed: [] }, logsOf)
+  return { report, headline: report.first.split('\n')[0], text: [report.first, ...report.lines].join('\n') }
 }
 
-const ALL_READY = 'All pods are ready or have completed.'
 const object = (name: string, spec = {}, status = {}, namespace = 'shop') => ({
   metadata: { namespace, name, uid: name },
   spec,
@@ -50,6 +51,7 @@ const event = (
   { reason = 'FailedCreate', name = 'web', second = 1 } = {},
 ) => ({
   involvedObject: { kind, namespace: 'shop', name, uid: name },
+  type: reason.startsWith('Failed') ? 'Warning' : 'Normal',
   reason,
   message,
   lastTimestamp: `2026-01-01T00:00:0${second}Z`,
@@ -105,7 +107,7 @@ test('what has passed by itself is no cause', async () => {
     event('Pod', NO_CPU, { name: 'p', reason: 'FailedScheduling' }),
     event('Pod', '', { name: 'p', reason: 'Scheduled', second: 2 }),
   ]
-  expect((await explain({ events })).headline).toBe(ALL_READY)
+  expect((await explain({ events })).headline).toMatch(/^No cause was found/)
 })
 
 test.each([
@@ -133,10 +135,10 @@ test('a pod that does not fit is named once with its requests, and also after it
   const containers = [{ name: 'app', resources: { requests: { cpu: '8' } } }]
   const conditions = [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message: NO_CPU }]
   const { headline, text } = await explain({ events, pods: [object('web', { containers }, { conditions })] })
-  expect(headline).toBe('1 pod is not ready: shop/web (Unschedulable)')
+  expect(headline).toBe('Pod shop/web fits no node')
   expect(text).toMatch(/app requests cpu=8.*Lower resources.requests.cpu/s)
   expect((await explain({ events })).text).toMatch(
-    /Pod shop\/web was deleted before it found a node.*requests.cpu/s,
+    /A pod of shop\/web fitted no node, and was deleted.*requests.cpu/s,
   )
 })
 
@@ -156,28 +158,23 @@ test('names pending Services, claims and Ingresses, and the classes that exist',
       }),
     ],
     storageclasses: [object('local-path')],
-    ingresses: [object('web', { ingressClassName: 'nginx' }), object('fine', {}, served)],
+    ingresses: [object('web', { ingressClassName: 'nginx' }), object('fine')],
     ingressclasses: [object('traefik')],
   })
   expect(text).toMatch(/Service shop\/lb has no external address\n.*cloud-provider: aws/)
   expect(text).toMatch(/no StorageClass standard\)\n.*storageClassName.*local-path/)
-  expect(text).toMatch(/shop\/unused is Pending\n.*\n.*pod mounts it/)
+  expect(text).toMatch(/shop\/unused is Pending \(no pod mounts it\)/)
   expect(text).toMatch(/no IngressClass nginx\)\n.*ingressClassName.*traefik/)
   expect(text).not.toContain('fine')
-})
-
-test('an Ingress that only lacks an address is listed, but not blamed', async () => {
-  const { headline, text } = await explain({
-    ingresses: [object('web')],
-    ingressclasses: [object('traefik')],
-  })
-  expect([headline, text]).toEqual([ALL_READY, expect.stringContaining('Ingress shop/web has no address')])
 })
 
 test('what could not be read is neither fine nor missing', async () => {
   const ingresses = [object('web', { ingressClassName: 'nginx' })]
   const { headline, text } = await explain({ events: null, ingresses, ingressclasses: null })
-  expect(headline).toBe('No cause was found, but events, ingressclasses could not be read.')
+  expect(headline).toBe(
+    'No cause was found in the cluster. Looked at: 1 Ingress, Hubble’s dropped connections.',
+  )
+  expect(text).toMatch(/Not read.*: events \(connection refused\)\nNot read.*: ingress classes/)
   expect(text).not.toContain('no IngressClass')
 })
 
@@ -193,8 +190,8 @@ test('many long refusals are cut, stay text, and lose known secrets', async () =
   const { report, text } = await explain({
     events: Array.from({ length: 25 }, (_, at) => event('Job', message, { name: `j${at}` })),
   })
-  expect(text).toContain('5 more objects')
-  expect(podSummary('c', report, [])).not.toMatch(/hunter2|^<\/details>/m)
+  expect(text).toContain('5 more problems')
+  expect(workloadSummary('c', report)).not.toMatch(/hunter2|^<\/details>/m)
 })
 
 test.each([

@@ -1,0 +1,162 @@
+import { settingOf } from '../../runtime/next-step.ts'
+import {
+  isIngressController,
+  nodesOf,
+  ownerOf,
+  pathOf,
+  podsOf,
+  portsOf,
+  SYSTEM,
+  targetOf,
+} from './look-up.ts'
+import { type Connection, evaluatePolicies, isOfRke2, isolating, OWN_NAMESPACE } from './network-policies.ts'
+import { listNames, type Problem, type Scene } from './problem.ts'
+import type { Route } from './routes.ts'
+import { type Drop, isComplete, type Pod, type Policy } from './snapshot.ts'
+
+/** A connection that policies don't let through. */
+interface Blocked {
+  readonly connection: Connection
+  /** The pod whose policies block it, and the other end. */
+  readonly pod: string
+  readonly peer: string
+  readonly policies: readonly Pick<Policy, 'kind' | 'namespace' | 'name'>[]
+  /** Whether a rule denies it. Otherwise no rule allows it. */
+  readonly isDenied?: boolean
+  readonly route?: Route
+}
+
+const [API, DNS, NODE, WORLD] = ['the API server', 'the cluster’s DNS', 'a node', 'outside the cluster']
+const NO_POD = { namespace: '', labels: {} }
+const MAX_LINES = 5
+
+/** One problem for each pod and direction: from what Hubble has seen, and from the routes that the policies would not let through. */
+export function blockedProblems(scene: Scene, routes: readonly Route[]): Problem[] {
+  const groups = new Map<string, Blocked[]>()
+  for (const one of [
+    ...routes.flatMap((route) => blockedRoute(scene, route)),
+    ...scene.drops.flatMap((drop) => dropped(scene, drop)),
+  ]) {
+    const key = `${one.connection.direction} ${one.pod}`
+    groups.set(key, [...(groups.get(key) ?? []), one])
+  }
+  return [...groups.values()].flatMap(toProblem)
+}
+
+const portNamesOf = (pod: Pod | undefined, port: number) =>
+  pod && portsOf(pod).flatMap(({ containerPort, name }) => (containerPort === port ? name : []))
+
+/** Hubble keeps only its last few thousand flows, and may be off. */
+function blockedRoute(scene: Scene, route: Route): Blocked[] {
+  const { service, port: servicePort, client } = route
+  const pods = service ? podsOf(scene, service).filter(({ ready, hostNetwork }) => ready && !hostNetwork) : []
+  const [pod] = pods
+  const port = pod && servicePort && targetOf(servicePort, pod)
+  const peer = typeof client === 'string' ? NO_POD : client[0]
+  if (!pod || !port || !peer || !isComplete(scene, 'policies', 'namespaces')) return []
+  // A pod's own node always reaches it.
+  const isOwnNode = (server: string) => nodesOf(pods).every((node) => node === server)
+  if (client === 'api' && scene.nodes.every(({ isServer, name }) => !isServer || isOwnNode(name))) return []
+  const connection: Connection = {
+    direction: 'ingress',
+    pod,
+    peer,
+    port,
+    protocol: 'TCP',
+    portNames: portNamesOf(pod, port),
+  }
+  if (evaluatePolicies(scene, connection) !== 'denied') return []
+  const from = typeof client === 'string' ? { api: API, world: WORLD }[client] : 'the ingress controller'
+  return [{ connection, pod: ownerOf(pod), peer: from, policies: isolating(scene, pod, 'ingress'), route }]
+}
+
+const findPod = ({ pods }: Scene, { namespace, pod: name }: Drop['from']) =>
+  pods.find((pod) => pod.namespace === namespace && pod.replicas.some((one) => one.name === name))
+
+function dropped(scene: Scene, drop: Drop): Blocked[] {
+  const { direction, from, to, port, protocol, at, deniedBy } = drop
+  const [pod, peer] = direction === 'ingress' ? [to, from] : [from, to]
+  const found = findPod(scene, pod)
+  // A new pod has no identity for a moment. RKE2's own pods retry until its policies are complete.
+  const isPassing = [...from.entities, ...to.entities].some((entity) => /^(init|unknown)$/.test(entity))
+  const isInternal = pod.namespace === SYSTEM && (!peer.namespace || peer.namespace === SYSTEM)
+  const createdAt = scene.namespaces.find(({ name }) => name === pod.namespace)?.createdAt ?? Infinity
+  if (isPassing || isInternal || at < createdAt) return []
+  const connection: Connection = {
+    direction,
+    pod,
+    peer,
+    port,
+    protocol,
+    portNames: portNamesOf(findPod(scene, to), port),
+  }
+  // The policies may have changed since, or Helm has deleted them together with the pod.
+  const policies = deniedBy.length ? deniedBy : isolating(scene, pod, direction)
+  const isOver = !deniedBy.length && policies.length > 0 && evaluatePolicies(scene, connection) === 'allowed'
+  if (
+    isOver ||
+    (!policies.length && (found || scene.pods.some(({ namespace }) => namespace === pod.namespace)))
+  )
+    return []
+  const name = found ? ownerOf(found) : `the deleted pod ${pod.namespace}/${pod.pod}`
+  return [
+    { connection, pod: name, peer: describePeer(scene, peer, port), policies, isDenied: deniedBy.length > 0 },
+  ]
+}
+
+function describePeer(scene: Scene, peer: Drop['from'], port: number): string {
+  const pod = findPod(scene, peer)
+  if (peer.labels['k8s-app'] === 'kube-dns') return DNS
+  if (pod) return isIngressController(pod) ? 'the ingress controller' : ownerOf(pod)
+  if (peer.pod) return `the deleted pod ${peer.namespace}/${peer.pod}`
+  if (!peer.entities.some((entity) => /^(host|remote-node|kube-apiserver)$/.test(entity)))
+    return `${peer.ip}, ${WORLD}`
+  return port === 6443 ? API : NODE
+}
+
+function toProblem(all: readonly Blocked[]): Problem[] {
+  // Hubble sees the API server as a node.
+  const isRouted = ({ connection }: Blocked, peer: string) =>
+    all.some(
+      ({ route, connection: other, peer: known }) =>
+        route && other.port === connection.port && (peer === NODE ? known === API : peer.endsWith(known)),
+    )
+  const blocked = all.filter((one) => one.route || !isRouted(one, one.peer))
+  const [first] = blocked
+  if (!first) return []
+  const policies = [
+    ...new Set(blocked.flatMap((one) => one.policies.map((policy) => `${policy.kind} ${pathOf(policy)}`))),
+  ]
+  const way = first.connection.direction === 'ingress' ? `to ${first.pod}` : `from ${first.pod}`
+  const lines = [...new Set(blocked.map(describeConnection))]
+  return [
+    {
+      kind: !policies.length
+        ? 'deleted'
+        : blocked.some(({ route }) => route?.client === 'api')
+          ? 'webhook'
+          : 'blocked',
+      title: `${listNames(policies) || 'A network policy that no longer exists'} ${policies.length > 1 ? 'block' : policies.length ? 'blocks' : 'blocked'} connections ${way}`,
+      details: [
+        ...lines.slice(0, MAX_LINES),
+        lines.length > MAX_LINES ? `and ${lines.length - MAX_LINES} more` : '',
+        ...new Set(blocked.map(policyAdvice)),
+      ],
+    },
+  ]
+}
+
+function describeConnection({ connection: { direction, port, protocol }, peer, route }: Blocked): string {
+  const way =
+    direction === 'ingress' ? `from ${peer} to ${protocol} ${port}` : `to ${peer} on ${protocol} ${port}`
+  return route ? `Not allowed: ${way}, for ${route.from}` : `Hubble saw drops: ${way}`
+}
+
+function policyAdvice({ connection: { direction, port }, peer, policies, isDenied }: Blocked): string {
+  if (policies.some(isOfRke2)) return OWN_NAMESPACE
+  if (isDenied) return `Change its ${direction}Deny rule, which wins over all that allow.`
+  if (peer === DNS) return 'Allow egress to UDP and TCP 53 in kube-system.'
+  if (peer === API || peer === NODE)
+    return `In Cilium an ipBlock matches no node, not even 0.0.0.0/0. Allow port ${port} without ${direction === 'ingress' ? 'from' : 'to'}, or use an ipBlock and set ${settingOf('cilium-values', "'{ policyCIDRMatchMode: nodes }'")}.`
+  return `Add an ${direction} rule for this. Policies name the container’s port, not the Service’s.${peer === 'the ingress controller' ? ' The ingress controller runs in kube-system.' : ''}`
+}

@@ -1,0 +1,85 @@
+import type { Event, Pod, Selector, Service, ServicePort, Snapshot } from './snapshot.ts'
+
+type Labels = Readonly<Record<string, string>>
+
+export const SYSTEM = 'kube-system'
+
+/** `shop/web`, or only the name of an object without a namespace. */
+export const pathOf = ({ namespace, name }: { namespace: string; name: string }): string =>
+  namespace ? `${namespace}/${name}` : name
+
+/** `Deployment shop/web` */
+export const ownerOf = ({ namespace, owner }: Pick<Pod, 'namespace' | 'owner'>): string =>
+  `${owner.kind} ${namespace}/${owner.name}`
+
+const hasLabels = (labels: Labels, wanted: Labels): boolean =>
+  Object.entries(wanted).every(([key, value]) => labels[key] === value)
+
+/** Evaluates a label selector. Cilium's policies may put the label's source before a key. */
+export function matches({ matchLabels, matchExpressions }: Selector, labels: Labels): boolean {
+  const labelOf = (key: string) => labels[key.replace(/^(k8s|any):/, '')]
+  return (
+    Object.entries(matchLabels).every(([key, value]) => labelOf(key) === value) &&
+    matchExpressions.every(({ key, operator, values }) => {
+      const value = labelOf(key)
+      const isFound = value !== undefined && (operator.endsWith('In') ? values.includes(value) : true)
+      return isFound === (operator === 'In' || operator === 'Exists')
+    })
+  )
+}
+
+/** Whether the pod runs, or is yet to. */
+export const isActive = ({ phase, deletedAt }: Pod): boolean =>
+  !deletedAt && phase !== 'Succeeded' && phase !== 'Failed'
+
+export const selects = (service: Service, of: { namespace: string; labels: Labels }): boolean =>
+  of.namespace === service.namespace &&
+  Object.keys(service.selector).length > 0 &&
+  hasLabels(of.labels, service.selector)
+
+export const podsOf = ({ pods }: Snapshot, service: Service): Pod[] =>
+  pods.filter((pod) => isActive(pod) && selects(service, pod))
+
+export const findService = ({ services }: Snapshot, namespace: string, name: string): Service | undefined =>
+  services.find((one) => one.namespace === namespace && one.name === name)
+
+/** The Service that a host name means to a pod in `from`, whether it exists or not. Undefined for a name outside the cluster. */
+export function serviceNamed(
+  { namespaces }: Snapshot,
+  host: string,
+  from: string,
+): { name: string; namespace: string } | undefined {
+  // A StatefulSet's pod is POD.SERVICE.NAMESPACE.svc.
+  const parts = host.includes('.svc') ? host.split('.svc')[0]?.split('.').slice(-2) : host.split('.')
+  const [name = '', namespace = from, more] = parts ?? []
+  const isInCluster = !more && name !== 'localhost' && namespaces.some((one) => one.name === namespace)
+  return isInCluster ? { name, namespace } : undefined
+}
+
+/** The Services that a pod names in its commands and variables, apart from its own. */
+export const servicesUsedBy = (snapshot: Snapshot, pod: Pod): Service[] =>
+  [...new Set(pod.containers.flatMap(({ hosts }) => hosts))].flatMap((host) => {
+    const { name = '', namespace = '' } = serviceNamed(snapshot, host, pod.namespace) ?? {}
+    const service = findService(snapshot, namespace, name)
+    return service && !selects(service, pod) ? service : []
+  })
+
+export const portsOf = (pod: Pod) => pod.containers.flatMap(({ ports }) => ports)
+
+/** The number of the pod's port behind a port of a Service; undefined if the pod has no port of that name. */
+export const targetOf = ({ port, targetPort = port }: ServicePort, pod: Pod): number | undefined =>
+  typeof targetPort === 'number'
+    ? targetPort
+    : portsOf(pod).find(({ name }) => name === targetPort)?.containerPort
+
+/** The newest first. */
+export const eventsOf = ({ events }: Snapshot, { uid }: { uid: string }): Event[] =>
+  events.filter((event) => event.uid === uid)
+
+export const nodesOf = (pods: readonly Pod[]): string[] => [
+  ...new Set(pods.flatMap(({ replicas }) => replicas.flatMap(({ node }) => node || []))),
+]
+
+/** Whether it is one of the ingress controllers that come with RKE2. */
+export const isIngressController = ({ namespace, owner }: Pod): boolean =>
+  namespace === SYSTEM && /^rke2-(traefik|ingress-nginx-controller)$/.test(owner.name)

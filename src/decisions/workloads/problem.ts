@@ -1,0 +1,49 @@
+import type { Snapshot } from './snapshot.ts'
+
+/** Kinds of problems, each before those that it can cause. */
+export const ORDER = [
+  'node',
+  'system',
+  'webhook',
+  'refused',
+  'cannot-start',
+  'blocked',
+  'route',
+  'failing',
+  'deleted',
+  'symptom',
+  'exposed',
+  'minor',
+] as const
+
+/** Something that keeps an application from working. */
+export interface Problem {
+  readonly kind: (typeof ORDER)[number]
+  /** Names the object and what is wrong with it, in one line. */
+  readonly title: string
+  /** The evidence, and then what to change. Empty lines are left out. */
+  readonly details: readonly string[]
+}
+
+/** The cluster's workloads, and what only the runner knows about the cluster. */
+export interface Scene extends Snapshot {
+  /** The full names of the images that were loaded into the nodes. */
+  readonly loadedImages: readonly string[]
+  /** The ports of `expose`, with the nodes that they lead to. */
+  readonly exposed: readonly { port: number; nodes: readonly string[]; isHealthy: boolean }[]
+  /** The node through which the runner reaches external addresses of Services, with `cloud: local`. */
+  readonly entryNode?: string | undefined
+}
+
+/** Shortens a message in the middle, because the cause comes last. */
+export const shortenMessage = (message: string): string =>
+  message.length > 400 ? `${message.slice(0, 120)} … ${message.slice(-280)}` : message
+
+const MAX_NAMES = 8
+
+/** `a, b and 3 more` */
+export function listNames(names: readonly (string | number)[]): string {
+  const all = [...new Set(names)]
+  const more = all.length - MAX_NAMES
+  return `${all.slice(0, MAX_NAMES).join(', ')}${more > 0 ? ` and ${more} more` : ''}`
+}

@@ -1,0 +1,164 @@
+import { advice } from '../../runtime/advice.ts'
+import { isActive, nodesOf, ownerOf, pathOf, podsOf, portsOf, SYSTEM, selects, targetOf } from './look-up.ts'
+import { chooseClass } from './object-problems.ts'
+import { describeServices } from './pod-problems.ts'
+import { listNames, type Problem, type Scene } from './problem.ts'
+import { isInUse, type Route } from './routes.ts'
+import { isComplete, type Pod, type Service, type ServicePort } from './snapshot.ts'
+
+/** Follows each Ingress, webhook and Service to a ready pod, and names where the way ends. Pods that are not ready have their own problems. */
+export function routeProblems(scene: Scene, routes: readonly Route[]): Problem[] {
+  return [
+    ...classProblems(scene),
+    ...(isComplete(scene, 'services') ? routes.flatMap((route) => missingBackend(scene, route)) : []),
+    ...scene.services.flatMap((service) => {
+      const own = routes.filter((route) => route.service === service)
+      const problem = explainService(scene, service, own, isInUse(scene, routes, service))
+      if (!problem) return []
+      const users = own.length ? `It is the target of ${listNames(own.map(({ from }) => from))}.` : ''
+      return {
+        kind: own.some(({ client }) => client === 'api') ? ('webhook' as const) : ('route' as const),
+        title: `Service ${pathOf(service)} ${problem.what}`,
+        details: [...problem.details, users],
+      }
+    }),
+  ]
+}
+
+// RKE2's controllers also serve an Ingress that names no class.
+const classProblems = (scene: Scene): Problem[] =>
+  scene.ingresses
+    .filter(({ className }) =>
+      className ? !scene.ingressClasses.includes(className) : !scene.ingressClasses.length,
+    )
+    .filter(() => isComplete(scene, 'ingressClasses'))
+    .map((ingress) => ({
+      kind: 'route',
+      title: `Ingress ${pathOf(ingress)} has no controller (no IngressClass ${ingress.className || 'exists'})`,
+      details: [chooseClass('spec.ingressClassName', scene.ingressClasses, 'an ingress controller')],
+    }))
+
+function missingBackend(
+  scene: Scene,
+  { from, client, namespace, name, wantedPort, service, port }: Route,
+): Problem[] {
+  if (port || service?.type === 'ExternalName') return []
+  const kind = client === 'api' ? 'webhook' : 'route'
+  const path = `the Service ${namespace}/${name}`
+  if (!service) {
+    const next =
+      client === 'api' ? 'Correct the name. If an uninstalled chart has left it behind, delete it.' : ''
+    return [
+      {
+        kind,
+        title: `${from} leads to ${path}, which does not exist`,
+        details: [describeServices(scene, namespace), next],
+      },
+    ]
+  }
+  const ports = service.ports.map((one) => `${one.port}${one.name ? ` (${one.name})` : ''}`)
+  return [
+    {
+      kind,
+      title: `${from} leads to port ${wantedPort} of ${path}, which has no such port`,
+      details: [`Use a port of the Service, not of the container: ${listNames(ports)}.`],
+    },
+  ]
+}
+
+interface Fault {
+  readonly what: string
+  readonly details: readonly string[]
+}
+
+function explainService(
+  scene: Scene,
+  service: Service,
+  routes: readonly Route[],
+  isUsed: boolean,
+): Fault | undefined {
+  if (!Object.keys(service.selector).length || service.type === 'ExternalName') return undefined
+  if (service.namespace === SYSTEM && !isUsed) return undefined
+  const pods = podsOf(scene, service)
+  if (!pods.length) return withoutPods(scene, service, isUsed)
+  const ready = pods.filter((pod) => pod.ready)
+  const [first] = ready
+  if (!first) return undefined
+  const faults = new Map(service.ports.map((port) => [port, explainPort(scene, port, ready)]))
+  const routed = routes.map(({ port }) => port && faults.get(port)).find(Boolean)
+  // A pod that answers on another port has only a part turned off.
+  const isSilent = !scene.connections.some(
+    ({ ip, result }) => result === 'open' && ip === first.replicas[0]?.ip,
+  )
+  const isDead = [...faults.values()].every(Boolean) && (isUsed || isSilent)
+  return routed ?? (isDead ? [...faults.values()][0] : undefined) ?? missesEntry(scene, service, ready)
+}
+
+const formatLabels = (labels: Readonly<Record<string, string>>) =>
+  Object.entries(labels)
+    .filter(([key]) => !/(-hash|-generation)$|^topology\.kubernetes\.io/.test(key))
+    .map((pair) => pair.join('='))
+    .join(', ') || 'none'
+
+function withoutPods(scene: Scene, service: Service, isUsed: boolean): Fault | undefined {
+  if (!isComplete(scene, 'pods', 'owners', 'services')) return undefined
+  const owner = scene.owners.find((one) => selects(service, one))
+  // An owner that wants pods and has none has its own problem.
+  if (owner)
+    return isUsed && !owner.wanted
+      ? { what: `has no pods, because ${owner.kind} ${pathOf(owner)} has 0 replicas`, details: [] }
+      : undefined
+  const neighbors = scene.pods.filter((pod) => pod.namespace === service.namespace && isActive(pod))
+  const unselected = neighbors.filter(
+    (pod) => portsOf(pod).length && !scene.services.some((one) => selects(one, pod)),
+  )
+  if (!isUsed && !unselected.length) return undefined
+  const candidates = (unselected.length ? unselected : neighbors).slice(0, 3)
+  return {
+    what: `selects no pod: its selector is ${formatLabels(service.selector)}`,
+    details: [
+      ...new Set(
+        candidates.map((pod) => `The pods of ${ownerOf(pod)} have the labels ${formatLabels(pod.labels)}.`),
+      ),
+      candidates.length ? 'Change spec.selector to match.' : `There is no pod in ${service.namespace}.`,
+    ],
+  }
+}
+
+function explainPort({ connections }: Scene, port: ServicePort, pods: readonly Pod[]): Fault | undefined {
+  const pod = pods.find((one) => targetOf(port, one) !== undefined)
+  const declared = pods.flatMap(portsOf)
+  const names = listNames(
+    declared.map(({ containerPort, name }) => `${containerPort}${name ? ` (${name})` : ''}`),
+  )
+  const choose = `Set targetPort to the port on which the program listens.${names && ` Its pods declare ${names}.`}`
+  if (!pod)
+    return { what: `leads to a port named ${port.targetPort}, which its pods don’t have`, details: [choose] }
+  const target = targetOf(port, pod)
+  const tried = connections.find(({ ip, port: number }) => ip === pod.replicas[0]?.ip && number === target)
+  if (port.protocol !== 'TCP' || tried?.result !== 'refused') return undefined
+  const isDeclared = declared.some(({ containerPort }) => containerPort === target)
+  const listen = `Make the program listen on 0.0.0.0:${target}: 127.0.0.1 can’t be reached from outside the pod. If it is still starting, give it a readinessProbe.`
+  return {
+    what: `leads to port ${target} of ${ownerOf(pod)}, which refuses connections`,
+    details: isDeclared ? [listen] : [choose, names ? '' : listen],
+  }
+}
+
+function missesEntry(
+  { entryNode, exposed }: Scene,
+  service: Service,
+  ready: readonly Pod[],
+): Fault | undefined {
+  const ofPort = exposed.find(({ port }) => service.ports.some(({ nodePort }) => nodePort === port))?.nodes
+  const entries = ofPort ?? (entryNode && service.addresses.length ? [entryNode] : [])
+  const nodes = nodesOf(ready)
+  if (!service.isLocal || !entries.length || entries.some((node) => nodes.includes(node))) return undefined
+  return {
+    what: `has externalTrafficPolicy: Local, and no pod on ${listNames(entries)}`,
+    details: [
+      `Requests from ${advice({ aws: 'the load balancer', local: 'the runner' })} arrive there, but its pods run on ${listNames(nodes)}.`,
+      'Set externalTrafficPolicy: Cluster, or run a pod on each agent.',
+    ],
+  }
+}

@@ -1,0 +1,120 @@
+import {
+  type Application,
+  podsOn,
+  type WeakPoint,
+  weakPointsOf,
+} from '../../decisions/workloads/application.ts'
+import { listNames } from '../../decisions/workloads/problem.ts'
+import { settingOf } from '../../runtime/next-step.ts'
+import { isOrAre, pluralize } from '../../runtime/pluralize.ts'
+import { fail, type Verdict, warn } from '../checks/verdict/check.ts'
+import { type Absence, logsOf, type Traffic } from '../report/traffic.ts'
+
+/** A failure this shortly before the machines return means that requests were still failing. */
+const LAST_MS = 5_000
+
+interface Scene {
+  /** Undefined if its pods are unknown. */
+  readonly application: Application | undefined
+  /** The names of all servers. */
+  readonly servers: readonly string[]
+}
+
+/** Adds to the verdict of a drill with `probe` which pods were lost, how requests fared, and whether the application is at fault. */
+export function evaluateApplication(verdict: Verdict, { application, servers }: Scene): Verdict {
+  const { traffic } = verdict
+  if (!traffic?.absence || !logsOf(traffic, 'probe').length) return verdict
+  const { absence } = traffic
+  const outage = outageOf(traffic, absence)
+  const weak = application ? weakPointsOf(application) : []
+  const lost = (application?.parts ?? []).flatMap((part) => {
+    const pods = podsOn(part, absence.nodes)
+    return pods.length
+      ? `${pods.length} of ${pluralize(part.pods.length, 'pod')} of ${part.owner} (${listNames(pods.map(({ name }) => name))})`
+      : []
+  })
+  const story = [...(lost.length ? [`Lost: ${lost.join(', ')}`] : []), outage.text].join('. ')
+  const all: Verdict = {
+    ...verdict,
+    evidence: [...weak.map(({ what }) => `single point of failure: ${what}`), ...(verdict.evidence ?? [])],
+    figures: [...(verdict.figures ?? []), { name: 'probes failed for', value: outage.seconds, unit: 's' }],
+  }
+  // What the application did in a cluster that failed says little about it.
+  if (verdict.status === 'fail' && !verdict.application) return all
+  if (verdict.status === 'fail' || (absence.isNoticed && !outage.hasEnded)) {
+    const causes = weak.filter(({ node }) => absence.nodes.includes(node))
+    return { ...all, ...blame(verdict, causes, { story, ...outage }), application: 'failed' }
+  }
+  if (!lost.length) {
+    const [what, remedy] = describeMiss(application, absence, servers)
+    return { ...all, ...warn('no-pod-hit', `${what}. ${verdict.detail}`, remedy), application: 'untested' }
+  }
+  const survived: Verdict = { ...all, detail: `${verdict.detail}. ${story}`, application: 'survived' }
+  if (!weak.length) return survived
+  const detail = `${survived.detail}. But ${weak.map(({ what }) => what).join('; ')}`
+  return {
+    ...survived,
+    ...warn('single-point-of-failure', detail, weak.map(({ remedy }) => remedy).join(' ')),
+  }
+}
+
+function blame(
+  verdict: Verdict,
+  causes: readonly WeakPoint[],
+  { story, hasEnded }: { story: string; hasEnded: boolean },
+): Verdict {
+  const cause = causes.map(({ what }) => what).join('; ') || 'requests to your application failed'
+  const limit = verdict.status === 'fail' ? ` (${verdict.detail})` : ''
+  const remedy = causes.map((one) => one.remedy).join(' ') || (hasEnded ? UNTIL_NOTICED : NO_WEAK_POINT)
+  return fail('application-failed', `${cause}. ${story}${limit}`, remedy)
+}
+
+const UNTIL_NOTICED =
+  'A Service uses the pods of a lost node until Kubernetes notices, which takes about a minute. More replicas on other nodes lower the share of failed requests; clients must retry the rest. Otherwise raise the limit.'
+const NO_WEAK_POINT =
+  'Check what else the application needs from that machine, such as a database. The request log has the error of each request.'
+
+function describeMiss(
+  application: Application | undefined,
+  { nodes }: Absence,
+  servers: readonly string[],
+): [string, string] {
+  if (!application)
+    return [
+      'it is unknown whether a pod of your application was hit',
+      'Set probe to the URL of a Service, http://NAME.NAMESPACE/PATH, or to a host of an Ingress.',
+    ]
+  const running = application.parts.flatMap(({ isFront, pods }) =>
+    isFront ? pods.map(({ node }) => node) : [],
+  )
+  const what = `no pod of your application was hit: it runs on ${listNames(running)}, not on ${listNames(nodes)}`
+  return running.some((node) => servers.includes(node))
+    ? [what, `To test it, set ${settingOf('drills', 'lose-one-server')}.`]
+    : [what, `To test it, set ${settingOf('drills', 'lose-agent')}, which needs two agents without taints.`]
+}
+
+function outageOf(traffic: Traffic, { nodes, from, until }: Absence) {
+  const failed = logsOf(traffic, 'probe').flatMap(({ requests }) =>
+    requests.filter(({ outcome, at }) => outcome === 'no' && at >= from),
+  )
+  const hasEnded = !failed.some(({ at }) => at > until - LAST_MS && at <= until)
+  const counted = hasEnded ? failed.filter(({ at }) => at <= until) : failed
+  const last = counted.reduce((latest, { at }) => Math.max(latest, at), 0)
+  const seconds = (last - counted.reduce((first, { at, ms }) => Math.min(first, at - ms), last)) / 1000
+  const away = `${listNames(nodes)} ${nodes.length === 1 ? 'was' : 'were'}`
+  const later = failed.length - counted.length
+  const text = !counted.length
+    ? `No request failed in the ${((until - from) / 1000).toFixed(0)} s that ${away} away`
+    : `Requests failed for ${seconds.toFixed(0)} s, and ${hasEnded ? `all succeeded again while ${away} still away` : `kept failing as long as ${away} away`}`
+  return { seconds, hasEnded, text: later ? `${text}; ${later} failed after the return` : text }
+}
+
+/** Says which of RKE2's own pods were not ready when the drill ended. Only a drill with `probe` has waited for them, and warns. */
+export function withStartingPods(verdict: Verdict, hasWaited: boolean): Verdict {
+  const starting = verdict.traffic?.absence?.starting ?? []
+  if (!starting.length || verdict.status === 'fail') return verdict
+  const detail = `${verdict.detail}. In kube-system, ${listNames(starting)} ${isOrAre(starting.length)} not ready${hasWaited ? '' : ' yet'}`
+  return hasWaited && verdict.status === 'pass'
+    ? { ...verdict, ...warn('pods-not-back', detail, 'Run kubectl -n kube-system get pods -o wide.') }
+    : { ...verdict, detail }
+}

@@ -1,0 +1,74 @@
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { awaitSystem } from '../../platform/nodes/system-scripts.ts'
+import { type Probe, waitFor } from '../../runtime/wait-for.ts'
+import type { CheckContext } from '../checks/probes/check-context.ts'
+import { answers, queryNodes } from '../checks/probes/query-nodes.ts'
+import { awaitApplication } from './find-application.ts'
+import { readyNodes, recentProbes } from './probe-scripts.ts'
+
+// node-monitor-grace-period is 50 s, and 300 s with `network: edge`. Before that, another server may have to take over the controller manager.
+const NOTICE_SECONDS = 420
+/** How long all requests must succeed. A request that gets no answer fails after 3 s. */
+const QUIET_MS = 10_000
+/** How long the application gets to serve again, after Kubernetes has noticed. */
+const PATIENCE_MS = 30_000
+const RETURN_SECONDS = 120
+
+/** Waits until Kubernetes counts none of these nodes as Ready. Only then do Services stop using their pods. @throws UserError at the deadline */
+export const waitForNotice = (context: CheckContext, server: ClusterNode, names: readonly string[]) =>
+  waitFor({
+    ...context,
+    what: `Kubernetes to notice the loss of ${names.join(' and ')}`,
+    withinSeconds: NOTICE_SECONDS,
+    next: 'Check that the leases check passes, because the controller manager marks lost nodes.',
+    maxPauseMs: 2_000,
+    probe: async (): Promise<Probe<true>> => {
+      const [result] = answers(await queryNodes(context, readyNodes(names), [server]))
+      return result?.answer.ready === 0 ? { done: true } : { notYet: result ? 'still Ready' : 'no answer' }
+    },
+  })
+
+/**
+ * Waits until the application serves without the lost machines. If it does not, the request log shows that, so the deadline is no error.
+ * @param allowedMs how much longer the user's limit lets it fail
+ */
+export function waitForService(
+  context: CheckContext,
+  probers: readonly ClusterNode[],
+  allowedMs: number,
+): Promise<true> {
+  const since = context.clock.now()
+  return waitFor({
+    ...context,
+    what: `${QUIET_MS / 1000} s without a failed request`,
+    withinSeconds: Math.max(PATIENCE_MS, allowedMs + QUIET_MS) / 1000,
+    next: '',
+    maxPauseMs: 2_000,
+    probe: async (secondsLeft): Promise<Probe<true>> => {
+      const results = answers(await queryNodes(context, recentProbes(), probers))
+      const quietMs = Math.min(context.clock.now() - since, ...results.map(({ answer }) => answer.quietMs))
+      return quietMs >= QUIET_MS || !secondsLeft
+        ? { done: true }
+        : { notYet: `${Math.floor(quietMs / 1000)} s so far` }
+    },
+  })
+}
+
+/** What of kube-system is not ready after this time. Empty also if the server does not say. */
+export async function findStarting(
+  context: CheckContext,
+  server: ClusterNode,
+  withinSeconds: number,
+): Promise<string[]> {
+  const script = awaitSystem({ scope: 'all', withinSeconds, explains: false })
+  const results = await queryNodes(context, script, [server]).catch(() => [])
+  return answers(results).flatMap(({ answer }) => answer.missing)
+}
+
+/** A node is Ready before its pods are. Requests may fail again while they return, so the probes go on until then. */
+export async function waitForPods(context: CheckContext, server: ClusterNode): Promise<void> {
+  await Promise.all([
+    awaitApplication(context, RETURN_SECONDS),
+    findStarting(context, server, RETURN_SECONDS),
+  ])
+}

@@ -1,0 +1,21 @@
+import { readRecorded } from '../../../bench/failures/recorded.ts'
+import type { Scene } from '../../../src/decisions/workloads/problem.ts'
+import { useLocalAdvice } from '../../../src/runtime/advice.ts'
+import { reportWorkloads } from '../../../src/verify/report/workload-report.ts'
+
+const RECORDED = readRecorded()
+
+/** A copy of what a real cluster answered in a case of `npm run bench -- failures`, for a test to change. */
+export const aScene = (name: string): Scene => structuredClone(RECORDED[name])
+
+export const podOf = (scene: Scene, owner: string) => scene.pods.find((pod) => pod.owner.name === owner)
+
+/** The report of a job with `cloud: local`, or on AWS. */
+export function reportOn(scene: Scene, { isLocal = true } = {}) {
+  useLocalAdvice(isLocal)
+  try {
+    return reportWorkloads(scene, [])
+  } finally {
+    useLocalAdvice(false)
+  }
+}

@@ -1,0 +1,83 @@
+import { expect, test } from '@jest/globals'
+import { runPhases } from '../../src/context/phase.ts'
+import { awaitSystemPods } from '../../src/operations/up/await-system.ts'
+import { bootstrapFirstServer } from '../../src/phases/bootstrap-first-server.ts'
+import { installCilium } from '../../src/phases/install-cilium.ts'
+import { joinAgents } from '../../src/phases/join-agents.ts'
+import { provisionNodes } from '../../src/phases/provision-nodes.ts'
+import { recordedCluster } from '../simulator/recorded-cluster.ts'
+
+/** A container that has crashed once more at each look. */
+function crashing(name: string, reason: string) {
+  let runs = 0
+  return () => [{ name, id: name, runs: ++runs, reason }]
+}
+
+test('an API server that can never start ends the wait at its third crash', async () => {
+  const { context, amend, ran } = await recordedCluster({ servers: 1, agents: 0 })
+  await runPhases([provisionNodes], context)
+  const crashes = crashing('kube-apiserver', 'Error: unrecognized feature gate: Typo')
+  amend(
+    'await-server',
+    ({ settings }) => settings['WITHIN'] !== '0' && { voter: false, readyz: false, crashes: crashes() },
+  )
+  await expect(runPhases([bootstrapFirstServer], context)).rejects.toFailWith(
+    'component-crashes',
+    'kube-apiserver has crashed 3 times',
+    'Typo',
+    'rke2-config',
+  )
+  expect(ran(/^await-server/).length).toBeLessThan(8)
+})
+
+test('so does an agent’s kubelet', async () => {
+  const { context, amend } = await recordedCluster({ servers: 1, agents: 1 })
+  await runPhases([provisionNodes, bootstrapFirstServer], context)
+  let kubeletExits = 0
+  const tail = 'Error: invalid configuration: maxPods\nlevel=error msg="Kubelet exited: exit status 1"'
+  amend('await-agent', () => ({ unit: 'activating', kubeletExits: ++kubeletExits, tail }))
+  await expect(runPhases([joinAgents], context)).rejects.toFailWith(
+    'component-crashes',
+    'pr-42-agent-1',
+    'maxPods',
+    'kubelet-arg',
+  )
+})
+
+test('so does a controller manager, without which Cilium never starts', async () => {
+  const { context, amend } = await recordedCluster({ servers: 1, agents: 0 })
+  await runPhases([provisionNodes, bootstrapFirstServer], context)
+  const crashes = crashing('kube-controller-manager', 'Error: invalid value')
+  amend('cilium-rollout', () => ({ done: false, crashes: crashes() }))
+  await expect(runPhases([installCilium], context)).rejects.toFailWith(
+    'component-crashes',
+    'kube-controller-manager-arg',
+  )
+})
+
+async function withCrashingIngress(settings: object) {
+  const cluster = await recordedCluster({ servers: 1, agents: 0, ...settings })
+  await runPhases([provisionNodes, bootstrapFirstServer], cluster.context)
+  const crashes = crashing('rke2-traefik', 'exec /traefik: no such file or directory')
+  cluster.amend(
+    'await-system',
+    ({ settings: { IGNORED } }) => !IGNORED && { missing: ['rke2-traefik'], crashes: crashes() },
+  )
+  return cluster
+}
+
+test('a crashing ingress controller fails the step if port 80 is exposed', async () => {
+  const { context } = await withCrashingIngress({ expose: [80], 'expose-cidrs': ['192.0.2.0/24'] })
+  await expect(awaitSystemPods(context, 'dns')).rejects.toFailWith(
+    'component-crashes',
+    'rke2-traefik',
+    'exec /traefik',
+  )
+})
+
+test('otherwise it is a warning, and the step goes on', async () => {
+  const { context, lines, ran } = await withCrashingIngress({})
+  expect(await awaitSystemPods(context, 'all')).toEqual(['rke2-traefik'])
+  expect(lines.join('\n')).toMatch(/rke2-traefik has crashed 3 times.*goes on/s)
+  expect(ran(/^await-system/)).toHaveLength(4)
+})

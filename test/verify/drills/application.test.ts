@@ -1,0 +1,190 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test } from '@jest/globals'
+import { verifyHa } from '../../../src/operations/verify/definition.ts'
+import { parseInputs } from '../../../src/runtime/inputs.ts'
+import { etcd } from '../../../src/verify/checks/etcd.ts'
+import { headlineOf } from '../../../src/verify/report/conclusion.ts'
+import { verifyWith } from '../../../src/verify/verify-cluster.ts'
+import { verifyOptions } from '../../../src/verify/verify-inputs.ts'
+import { aScene, podOf } from '../../decisions/workloads/a-scene.ts'
+import { packedFile } from '../../simulator/nodes/script.ts'
+import { aCluster } from '../checks/a-cluster.ts'
+import { healthy } from '../checks/a-context.ts'
+import { poweredCluster } from './powered-cluster.ts'
+
+const home = mkdtempSync(join(tmpdir(), 'application-'))
+afterAll(() => rmSync(home, { recursive: true }))
+
+const NOTICE_MS = 50_000
+const { servers, agents } = aCluster(3, 3)
+
+/** Runs a drill on a cluster whose Deployment shop/web has a pod on each of these nodes. Its Service uses lost pods for 50 s. */
+async function drill(nodes: string[], inputs = {}, answers = {}) {
+  const scene = aScene('with-ingress')
+  const replicas = nodes.map((node, at) => ({ name: `web-${at}`, node: `pr-42-${node}`, ip: '' }))
+  Object.assign(podOf(scene, 'web'), { replicas })
+  const seen = {
+    leader: servers[0],
+    lost: [] as string[],
+    cutAt: Infinity,
+    backAt: Infinity,
+    scripts: [] as string[],
+  }
+  const failsAt = (time: number, request: number) => {
+    const isAway = time >= seen.cutAt && time < seen.backAt
+    const usable = replicas.filter(({ node }) => time < seen.cutAt + NOTICE_MS || !seen.lost.includes(node))
+    return isAway && (!usable.length || seen.lost.includes(usable[request % usable.length].node))
+  }
+  const probes = () =>
+    Array.from({ length: (clock.now() - start) / 100 }, (_, at) => ({
+      at: start + at * 100,
+      fails: failsAt(start + at * 100, at),
+    }))
+  const own = {
+    'read-workloads': () => packedFile(JSON.stringify(scene)),
+    'service-address': () => ({ address: '10.43.0.20', end: true }),
+    'probe-start': () => ({ end: true }),
+    'probe-recent': () => ({
+      quietMs: clock.now() - (probes().findLast(({ fails }) => fails)?.at ?? 0),
+      end: true,
+    }),
+    'ready-nodes': () => ({ ready: Number(clock.now() < seen.cutAt + NOTICE_MS), end: true }),
+    'hand-over-leadership': ({ TO }) => {
+      seen.leader = servers.find(({ privateIp }) => privateIp === TO)
+      return { led: true, leader: `${seen.leader.name}-0a1b2c3d` }
+    },
+    'request-log': ({ SOURCE }) =>
+      SOURCE === 'probe' &&
+      packedFile(
+        `${probes()
+          .map(({ at, fails }) => `${at} probe ${fails ? 'no' : 'ok'} 1 x\n`)
+          .join('')}${Math.round(clock.now())} end\n`,
+      ),
+    ...answers,
+  }
+  const { context, power } = poweredCluster((script, node) => {
+    seen.scripts.push(script.name)
+    const answer = own[script.name]?.(script.settings) || healthy(script, node)
+    return script.name === 'drill-writes' ? { ...answer, now: Math.round(clock.now()) } : answer
+  })
+  const { clock, cutPower, restorePower } = context
+  const start = Math.round(clock.now())
+  const powered = {
+    ...context,
+    cutPower: (id: string) => {
+      seen.lost.push([...servers, ...agents].find(({ instanceId }) => instanceId === id).name)
+      seen.cutAt = clock.now()
+      return cutPower(id)
+    },
+    restorePower: (id: string) => {
+      seen.backAt = clock.now()
+      return restorePower(id)
+    },
+  }
+  const given = { 'cluster-name': 'pr-42', drills: 'lose-one-server', probe: 'http://web.shop/', ...inputs }
+  const report = await verifyWith(
+    powered,
+    verifyOptions(parseInputs(verifyHa.inputs, given), { tempDirectory: home }),
+    [etcd],
+  )
+  const finding = report.findings.find(({ kind }) => kind === 'drill')
+  return {
+    ...seen,
+    finding,
+    headline: headlineOf(report),
+    verdict: report.verdict,
+    power,
+    awaySeconds: (seen.backAt - seen.cutAt) / 1000,
+  }
+}
+
+test('one replica fails, wherever it runs: its server becomes the leader first, and the application is blamed', async () => {
+  const { finding, headline, lost, leader } = await drill(['server-3'])
+  expect([lost, leader.name]).toEqual([['pr-42-server-3'], 'pr-42-server-3'])
+  expect(finding).toMatchObject({ status: 'fail', application: 'failed' })
+  expect(finding.detail).toMatch(
+    /^Deployment shop\/web has one replica, on pr-42-server-3\. Lost: 1 of 1 pod .*web-0.* kept failing/,
+  )
+  expect(headline).toBe('pr-42 passed its checks, but your application failed: lose-one-server')
+})
+
+test('three replicas on one node fail', async () => {
+  const { finding } = await drill(['server-2', 'server-2', 'server-2'])
+  expect(finding.detail).toMatch(/^Deployment shop\/web has all 3 replicas on pr-42-server-2/)
+  expect(finding.remedy).toContain('topologySpreadConstraints')
+})
+
+test('spread replicas pass, after the server was away until they served without it', async () => {
+  const { finding, headline, awaySeconds, scripts } = await drill(['server-1', 'server-2', 'server-3'])
+  expect(finding).toMatchObject({ status: 'pass', application: 'survived' })
+  expect(finding.detail).toMatch(
+    /Lost: 1 of 3 pods .*Requests failed for 50 s, and all succeeded again while pr-42-server-1 was still away$/,
+  )
+  expect(headline).toMatch(/, and your application survived lose-one-server$/)
+  expect(awaySeconds).toBeGreaterThanOrEqual(60)
+  expect(scripts).not.toContain('hand-over-leadership')
+})
+
+test('a longer limit keeps the server off for that long, so that pods can move', async () => {
+  const { awaySeconds, verdict } = await drill(['server-1'], { 'longest-probe-gap': '6m' })
+  expect(awaySeconds).toBeGreaterThan(360)
+  expect(verdict).toBe('fail')
+})
+
+test('an application on agents is not hit, which fails no job, and the right drill is named', async () => {
+  const { finding, verdict, headline } = await drill(['agent-1', 'agent-2'])
+  expect(finding).toMatchObject({
+    status: 'warn',
+    application: 'untested',
+    remedy: expect.stringContaining('lose-agent'),
+  })
+  expect(finding.detail).toMatch(/^no pod of your application was hit/)
+  expect([verdict, headline]).toEqual([
+    'pass',
+    expect.stringContaining('no drill is known to have hit your application'),
+  ])
+})
+
+test('pods behind an unknown URL are not said to have survived', async () => {
+  const { finding } = await drill(['agent-1'], { probe: 'https://shop.example.com/' })
+  expect(finding).toMatchObject({ status: 'warn', detail: expect.stringMatching(/^it is unknown whether/) })
+})
+
+test('lose-zone takes the zone of the application, and the follower of lose-one-server stays a follower', async () => {
+  expect((await drill(['agent-3'], { drills: 'lose-zone' })).lost).toEqual([
+    'pr-42-server-3',
+    'pr-42-agent-3',
+  ])
+  const { lost, leader } = await drill(['server-1'], { drills: 'lose-one-server, lose-leader' })
+  expect([lost, leader.name]).toEqual([['pr-42-server-1'], 'pr-42-server-3'])
+})
+
+test('nothing is powered off if some requests already fail', async () => {
+  const answers = {
+    'probe-start': ({ FIRST }) => new Error(`20 of ${FIRST} requests failed: no answer in 3 s`),
+  }
+  const { finding, power } = await drill(['server-1'], {}, answers)
+  expect(finding).toMatchObject({
+    application: 'failed',
+    detail: expect.stringMatching(/already fails .*20 of 30/),
+  })
+  expect(power.cut).toBe(0)
+})
+
+test('a pod of kube-system that does not come back is a warning', async () => {
+  const answers = { 'await-system': () => ({ missing: ['rke2-metrics-server'], causes: [] }) }
+  const { finding } = await drill(['server-1', 'server-2'], {}, answers)
+  expect(finding).toMatchObject({
+    status: 'warn',
+    detail: expect.stringMatching(/rke2-metrics-server is not ready$/),
+  })
+})
+
+test('without a probe, the server comes back at once', async () => {
+  const { awaySeconds, scripts, finding } = await drill(['server-3'], { probe: '' })
+  expect(awaySeconds).toBeLessThan(5)
+  expect(scripts.filter((name) => /^(read-workloads|ready-nodes|hand-over)/.test(name))).toEqual([])
+  expect(finding.application).toBeUndefined()
+})
