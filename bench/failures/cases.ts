@@ -291,9 +291,14 @@ export const FAILURES: Record<string, Case> = {
     objects: [web, service('web'), ingress('web', { number: 80 }, { ingressClassName: 'nginx' })],
     cause: ['Ingress shop/web', 'nginx', 'traefik'],
   },
-  'user-namespace': {
-    objects: [deployment('web', container(), { hostUsers: false })],
-    cause: ['shop/web', 'hostUsers'],
+  'forbidden-sysctl': {
+    objects: [
+      deployment('web', container(), {
+        securityContext: { sysctls: [{ name: 'net.core.somaxconn', value: '1024' }] },
+      }),
+    ],
+    helm: '--wait --timeout 4s',
+    cause: ['shop/web', 'net.core.somaxconn', 'allowed-unsafe-sysctls'],
   },
 
   'local-traffic-policy': {
@@ -420,6 +425,7 @@ export const HEALTHY: Record<string, Case> = {
       service('web', { type: 'LoadBalancer', externalTrafficPolicy: 'Local' }),
     ],
   },
+  'user-namespace': { objects: [deployment('web', container(), { hostUsers: false })] },
   'hardened-own-namespace': {
     cluster: 'hardened',
     objects: [web, service('web'), ingress('web')],
