@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals'
 import { running } from './running.ts'
 
 test.each([
-  ['join-servers', 'every server has already joined'],
+  ['join-servers', 'the only server has joined'],
   ['install-cilium', 'Cilium runs on'],
 ])('%s waits for the only server if it answers too slowly for a moment', async (action, outcome) => {
   const { ok, account } = await running()

@@ -232,7 +232,7 @@ export const checkScripts: Scripts = {
     return packedFile(`${lines.join('')}${now}\n`)
   },
   'node-logs': () => ({ packed: packed('') }),
-  'read-workloads': withApi(({ now }) => packedFile(JSON.stringify({ now: Math.floor(now / 1000) }))),
+  'read-workloads': withApi(() => packedFile(JSON.stringify({ now: 0 }))),
   // Of release 2db64cd4 and earlier.
   'find-pods': withApi(() =>
     packedFile(JSON.stringify({ unready: 0, pods: [], missingNamespaces: [], logs: [], omittedLogs: 0 })),
