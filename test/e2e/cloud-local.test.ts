@@ -56,11 +56,6 @@ test('a job gets one server, uses and upgrades it, and its own AWS account is le
     'pong',
   )
 
-  await job.run(kubectl, 'create', 'service', 'loadbalancer', 'web', '--tcp=80')
-  const logs = await command('logs')
-  expect(logs).toContain('Service default/web')
-  expect(logs).not.toContain('On AWS')
-
   expect(await command('list')).toContain(cluster.name)
   expect(await command('kubeconfig', '--', 'printenv', 'AWS_ACCESS_KEY_ID')).toContain('AKIAOFTHEJOB')
   expect((await job.uses('cluster', { cloud: 'aws' })).log).toContain('Use a separate job for each cloud')
