@@ -69,6 +69,8 @@ test('a healthy voter is reported with the etcd members', () => {
     data: false,
     otherData: false,
     crash: '',
+    crashes: [],
+    kubeletExits: 0,
     tail: '',
     members: [
       { id: '17265005902704969454', name: 's1-993d8281', address: '172.31.0.11', learner: false },
