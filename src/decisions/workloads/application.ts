@@ -3,11 +3,11 @@ import {
   isActive,
   isIngressController,
   ownerOf,
-  pathOf,
   podsOf,
   portsOf,
   serviceNamed,
   servicesUsedBy,
+  titleOf,
 } from './look-up.ts'
 import { evaluatePolicies, isOfRke2, isolating, OWN_NAMESPACE } from './network-policies.ts'
 import { listNames } from './problem.ts'
@@ -122,7 +122,7 @@ function describeBlock(snapshot: Snapshot, [pod]: readonly Pod[]): string {
   })
   const policies = isOpen ? [] : isolating(snapshot, pod, 'ingress')
   if (!policies.length) return ''
-  const names = listNames(policies.map((policy) => `${policy.kind} ${pathOf(policy)}`))
+  const names = listNames(policies.map(titleOf))
   const next = policies.some(isOfRke2)
     ? OWN_NAMESPACE
     : 'Allow its port without from, or probe it through an Ingress.'

@@ -3,11 +3,11 @@ import {
   isIngressController,
   nodesOf,
   ownerOf,
-  pathOf,
   podsOf,
   portsOf,
   SYSTEM,
   targetOf,
+  titleOf,
 } from './look-up.ts'
 import { type Connection, evaluatePolicies, isOfRke2, isolating, OWN_NAMESPACE } from './network-policies.ts'
 import { listNames, type Problem, type Scene } from './problem.ts'
@@ -124,9 +124,7 @@ function toProblem(all: readonly Blocked[]): Problem[] {
   const blocked = all.filter((one) => one.route || !isRouted(one, one.peer))
   const [first] = blocked
   if (!first) return []
-  const policies = [
-    ...new Set(blocked.flatMap((one) => one.policies.map((policy) => `${policy.kind} ${pathOf(policy)}`))),
-  ]
+  const policies = [...new Set(blocked.flatMap((one) => one.policies.map(titleOf)))]
   const way = first.connection.direction === 'ingress' ? `to ${first.pod}` : `from ${first.pod}`
   const lines = [...new Set(blocked.map(describeConnection))]
   return [

@@ -1,7 +1,7 @@
 import { settingOf } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { imageAdvice } from './image-advice.ts'
-import { eventsOf, isActive, ownerOf, pathOf } from './look-up.ts'
+import { eventsOf, isActive, ownerOf, titleOf } from './look-up.ts'
 import { messageAdvice } from './message-advice.ts'
 import { isolating } from './network-policies.ts'
 import { listNames, type Scene, shortenMessage } from './problem.ts'
@@ -117,7 +117,7 @@ function explainEnd(scene: Scene, pod: Pod, container: Container): Trouble | und
 /** Only Hubble knows whether they are to blame. */
 function suspectPolicies(scene: Scene, pod: Pod): string {
   const policies = isComplete(scene, 'drops') ? [] : isolating(scene, pod, 'egress')
-  const names = listNames(policies.map((policy) => `${policy.kind} ${pathOf(policy)}`))
+  const names = listNames(policies.map(titleOf))
   return names && `Its connections are restricted by ${names}. Hubble could not be asked what was dropped.`
 }
 

@@ -8,12 +8,13 @@ export const SYSTEM = 'kube-system'
 export const pathOf = ({ namespace, name }: { namespace: string; name: string }): string =>
   namespace ? `${namespace}/${name}` : name
 
+/** `NetworkPolicy shop/deny` */
+export const titleOf = (object: { kind: string; namespace: string; name: string }): string =>
+  `${object.kind} ${pathOf(object)}`
+
 /** `Deployment shop/web` */
 export const ownerOf = ({ namespace, owner }: Pick<Pod, 'namespace' | 'owner'>): string =>
   `${owner.kind} ${namespace}/${owner.name}`
-
-const hasLabels = (labels: Labels, wanted: Labels): boolean =>
-  Object.entries(wanted).every(([key, value]) => labels[key] === value)
 
 /** Evaluates a label selector. Cilium's policies may put the label's source before a key. */
 export function matches({ matchLabels, matchExpressions }: Selector, labels: Labels): boolean {
@@ -35,7 +36,7 @@ export const isActive = ({ phase, deletedAt }: Pod): boolean =>
 export const selects = (service: Service, of: { namespace: string; labels: Labels }): boolean =>
   of.namespace === service.namespace &&
   Object.keys(service.selector).length > 0 &&
-  hasLabels(of.labels, service.selector)
+  matches({ matchLabels: service.selector, matchExpressions: [] }, of.labels)
 
 export const podsOf = ({ pods }: Snapshot, service: Service): Pod[] =>
   pods.filter((pod) => isActive(pod) && selects(service, pod))

@@ -20,7 +20,6 @@ const container = z.object({
   name: line,
   isInit: z.boolean(),
   image: line,
-  pullPolicy: line,
   ports: list(
     z.object({
       name: line.optional(),
@@ -174,7 +173,6 @@ export const snapshotSchema = z.object({
       wanted: z.number(),
       lacksPods: z.boolean(),
       isComplete: z.boolean(),
-      isHook: z.boolean(),
     }),
   ),
   services: list(service),

@@ -41,10 +41,11 @@ export async function createServicePool({ changes, spec, log, runner, nodes }: C
   const { endpoint } = currentAccount()
   if (!endpoint || changes?.progress === 'started' || hasOwnAddresses(spec)) return
   // With externalTrafficPolicy: Local, only a node that can run the Service's pods answers.
-  const through = exposedNodes(spec, await nodes()).map(({ privateIp }) => privateIp)
+  const all = await nodes()
+  const through = exposedNodes(spec, all).map(({ privateIp }) => privateIp)
   const range = await findServiceRange(endpoint, { cluster: spec.clusterName, through })
   if (!range) return
-  const [outcome] = await runner.run(servicePool(range), (await nodes()).servers.slice(0, 1))
+  const [outcome] = await runner.run(servicePool(range), all.servers.slice(0, 1))
   if (outcome?.ok === false)
     log.warning(
       `Services of type LoadBalancer will get no address, so use NodePort. Cilium’s address pool could not be created: ${outcome.output.trim().split('\n').at(-1) || outcome.reason}`,

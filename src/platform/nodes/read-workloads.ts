@@ -66,7 +66,9 @@ export async function readWorkloads(
       runner.run(workloadsScript(query, id, part), [server], anySignal(signal, answered.signal))
     const [file] = await readFileParts(run, [server])
     if (!file || file.fault) throw new UserError(`${server.name}: ${file?.fault}`, { code: 'node-failed' })
-    return snapshotSchema.parse(JSON.parse(unpack(file.packed, 128).toString()))
+    const { data } = snapshotSchema.safeParse(JSON.parse(unpack(file.packed, 128).toString()))
+    if (!data) throw new UserError(`${server.name} returned unexpected output`, { code: 'node-failed' })
+    return data
   })
   try {
     return await Promise.any(attempts)

@@ -41,19 +41,26 @@ export function evaluateApplication(verdict: Verdict, { application, servers }: 
   }
   // What the application did in a cluster that failed says little about it.
   if (verdict.status === 'fail' && !verdict.application) return all
-  if (verdict.status === 'fail' || (absence.isNoticed && !outage.hasEnded)) {
-    const causes = weak.filter(({ node }) => absence.nodes.includes(node))
+  const causes = weak.filter(({ node }) => absence.nodes.includes(node))
+  if (verdict.status === 'fail' || (!outage.hasEnded && (absence.isNoticed || causes.length)))
     return { ...all, ...blame(verdict, causes, { story, ...outage }), application: 'failed' }
-  }
   if (!lost.length) {
     const [what, remedy] = describeMiss(application, absence, servers)
     return { ...all, ...warn('no-pod-hit', `${what}. ${verdict.detail}`, remedy), application: 'untested' }
   }
-  const survived: Verdict = { ...all, detail: `${verdict.detail}. ${story}`, application: 'survived' }
-  if (!weak.length) return survived
-  const detail = `${survived.detail}. But ${weak.map(({ what }) => what).join('; ')}`
+  return withWeakPoints(
+    outage.hasEnded
+      ? { ...all, detail: `${verdict.detail}. ${story}`, application: 'survived' }
+      : { ...all, detail: `${verdict.detail}. ${story}. ${NOT_NOTICED}` },
+    weak,
+  )
+}
+
+function withWeakPoints(verdict: Verdict, weak: readonly WeakPoint[]): Verdict {
+  if (!weak.length) return verdict
+  const detail = `${verdict.detail}. But ${weak.map(({ what }) => what).join('; ')}`
   return {
-    ...survived,
+    ...verdict,
     ...warn('single-point-of-failure', detail, weak.map(({ remedy }) => remedy).join(' ')),
   }
 }
@@ -69,6 +76,8 @@ function blame(
   return fail('application-failed', `${cause}. ${story}${limit}`, remedy)
 }
 
+const NOT_NOTICED =
+  'In this drill Services went on using the lost pods, so it does not show whether the application serves without them'
 const UNTIL_NOTICED =
   'A Service uses the pods of a lost node until Kubernetes notices, which takes about a minute. More replicas on other nodes lower the share of failed requests; clients must retry the rest. Otherwise raise the limit.'
 const NO_WEAK_POINT =

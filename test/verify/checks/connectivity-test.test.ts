@@ -65,6 +65,22 @@ test('all tests pass', async () => {
   expect(answer.cleaned).toBe(true)
 })
 
+test('before the first test, a pod that it waits for is named', async () => {
+  const state = { waiting: { reason: 'ImagePullBackOff' } }
+  const client = {
+    metadata: { name: 'client-1' },
+    spec: { nodeName: 'a' },
+    status: { containerStatuses: [{ state }] },
+  }
+  const kubectl = `[[ $* = */${NAMESPACE}/pods ]] && echo '${JSON.stringify({ items: [client] })}'`
+  const programs = {
+    ...podApi(SMOKE, ended('Failed', 1), { log: 'timeout reached waiting for deployment client' }),
+    kubectl,
+  }
+  const { answer } = await runScript(pollScript(SMOKE, 0), programs)
+  expect(evaluateConnectivityTest(answer, SMOKE).evidence[0]).toBe('client-1 on a: ImagePullBackOff')
+})
+
 test('each failed test is named with what it means, and can be a known failure', async () => {
   const { verdict } = await verdictOn(ended('Failed', 1), FAILED)
   expect(verdict).toMatchObject({

@@ -19,6 +19,7 @@ afterAll(() => rmSync(home, { recursive: true }))
 
 const NOTICE_MS = 50_000
 const { servers, agents } = aCluster(3, 3)
+const NO_QUORUM = { 'drill-view': () => ({ kubectl: 'refused', containers: 9, end: true }) }
 
 /** Runs a drill on a cluster whose Deployment shop/web has a pod on each of these nodes. Its Service uses lost pods for 50 s. */
 async function drill(nodes: string[], inputs = {}, answers = {}) {
@@ -67,7 +68,13 @@ async function drill(nodes: string[], inputs = {}, answers = {}) {
   const { context, power } = poweredCluster((script, node) => {
     seen.scripts.push(script.name)
     const answer = own[script.name]?.(script.settings) || healthy(script, node)
-    return script.name === 'drill-writes' ? { ...answer, now: Math.round(clock.now()) } : answer
+    if (script.name !== 'drill-writes') return answer
+    const hasQuorum = seen.lost.filter((name) => name.includes('server')).length < 2 || seen.backAt < Infinity
+    return {
+      ...answer,
+      now: Math.round(clock.now()),
+      ...(!hasQuorum && { sinceLastMs: clock.now() - seen.cutAt }),
+    }
   })
   const { clock, cutPower, restorePower } = context
   const start = Math.round(clock.now())
@@ -159,6 +166,20 @@ test('lose-zone takes the zone of the application, and the follower of lose-one-
   ])
   const { lost, leader } = await drill(['server-1'], { drills: 'lose-one-server, lose-leader' })
   expect([lost, leader.name]).toEqual([['pr-42-server-1'], 'pr-42-server-3'])
+})
+
+test('without a quorum, one replica fails although Kubernetes notices nothing', async () => {
+  const { finding } = await drill(['server-1'], { drills: 'lose-quorum' }, NO_QUORUM)
+  expect(finding).toMatchObject({ status: 'fail', application: 'failed' })
+  expect(finding.detail).toMatch(/^Deployment shop\/web has one replica/)
+})
+
+test('without a quorum, spread replicas pass, but are not said to have survived', async () => {
+  const all = ['server-1', 'server-2', 'server-3']
+  const { finding, headline } = await drill(all, { drills: 'lose-quorum' }, NO_QUORUM)
+  expect(finding.status).toBe('pass')
+  expect(finding.detail).toMatch(/kept failing .*Services went on using the lost pods/)
+  expect(headline).not.toMatch(/survived|no drill is known/)
 })
 
 test('nothing is powered off if some requests already fail', async () => {

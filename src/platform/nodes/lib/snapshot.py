@@ -65,7 +65,6 @@ def _container(spec: kube.Object, status: kube.Object, is_init: bool) -> kube.Ob
         'name': spec['name'],
         'isInit': is_init and spec.get('restartPolicy') != 'Always',
         'image': spec.get('image', ''),
-        'pullPolicy': spec.get('imagePullPolicy', ''),
         'ports': spec.get('ports', []),
         'requests': resources.get('requests', {}),
         'memoryLimit': resources.get('limits', {}).get('memory', ''),
@@ -130,7 +129,6 @@ def owner(kind: str, resource: kube.Object) -> kube.Object:
         'wanted': wanted,
         'lacksPods': has < wanted,
         'isComplete': 'Complete' in ends,
-        'isHook': 'helm.sh/hook' in resource['metadata'].get('annotations', {}),
     }
 
 

@@ -18,7 +18,7 @@ const withoutNamespace = (line: string, namespace: string) => line.replaceAll(`$
 
 /** "tests failed" and "could not run" are both failures. For cilium-cli a run without any test is a success; here it is not. */
 export function evaluateConnectivityTest(
-  { phase, reason, node, lines, causes }: TestProgress,
+  { phase, reason, node, lines, causes, unready }: TestProgress,
   { namespace }: Pick<TestRun, 'namespace'>,
 ): Verdict {
   const because = reason && `: ${reason}`
@@ -26,7 +26,7 @@ export function evaluateConnectivityTest(
   const failed = lines.map((line) => FAILED.exec(line)).find(Boolean)
   if (failed) return describeFailures({ lines, causes }, failed.slice(1).map(Number), { pod, namespace })
   const passed = lines.map((line) => PASSED.exec(line)).find(Boolean)
-  const evidence = [pod, ...lines]
+  const evidence = [...unready, pod, ...lines]
   const broken = lines.map((line) => UNREACHABLE.exec(line)?.[1]).find(Boolean)
   if (broken)
     return fail(

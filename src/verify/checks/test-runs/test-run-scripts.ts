@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { crashList } from '../../../decisions/failures/crash-loop.ts'
 import { defineScript, end, pythonFunction } from '../../../platform/nodes/define-script.ts'
 import { filePart } from '../../../platform/nodes/file-parts.ts'
 import type { Script } from '../../../platform/nodes/node-runner.ts'
@@ -28,6 +29,9 @@ const progress = z.object({
   causes: z.array(z.object({ test: z.string(), line: z.string() })).default([]),
   /** The last failed attempt of a test that is still trying; else empty. */
   retry: z.string().default(''),
+  /** Before the first test: the tests' own pods that are not ready, and why. */
+  unready: z.array(z.string()).default([]),
+  crashes: crashList,
   /** Whether an earlier run was still there, and continues. */
   continued: z.boolean(),
   /** Whether all of the run's objects were deleted. */

@@ -1,5 +1,6 @@
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
+import { type Crash, describeCrash, watchCrashes } from '../../../decisions/failures/crash-loop.ts'
 import type { ClusterNode } from '../../../decisions/state/nodes.ts'
 import { readFileParts } from '../../../platform/nodes/file-parts.ts'
 import { unpack } from '../../../platform/nodes/node-text.ts'
@@ -85,7 +86,7 @@ export async function runTests(options: Options): Promise<Verdict> {
     if (last.continued) context.log.info(`an earlier run of the ${title} is still there, and continues`)
     isKept = run.lasting
     last = withPullCause(await waitForEnd(options, last))
-    const isStuck = last.phase === 'Running' && last.retry !== ''
+    const isStuck = last.phase === 'Running' && (last.retry !== '' || last.crashes.length > 0)
     isKept = run.lasting && last.phase === 'Running' && !isStuck
     if (isKept)
       return fail(
@@ -106,12 +107,19 @@ export async function runTests(options: Options): Promise<Verdict> {
   }
 }
 
-const stuckVerdict = ({ retry }: TestProgress) =>
-  fail(
-    'tests-failed',
-    `a test has kept failing for ${STUCK_SECONDS} s, so the run was stopped: ${retry}`,
-    'Pods or nodes can’t reach each other. See the connectivity and ports checks, and look for a network policy that covers all namespaces.',
-  )
+const stuckVerdict = ({ retry, crashes: [crash] }: TestProgress) =>
+  crash
+    ? fail(
+        'tests-not-run',
+        `could not run: ${describeCrash(crash)}`,
+        'That pod belongs to the tests. If its image comes from a mirror, compare it with the original.',
+        { undecided: true },
+      )
+    : fail(
+        'tests-failed',
+        `a test has kept failing for ${STUCK_SECONDS} s, so the run was stopped: ${retry}`,
+        'Pods or nodes can’t reach each other. See the connectivity and ports checks, and look for a network policy that covers all namespaces.',
+      )
 
 const withFiles = (verdict: Verdict, { paths, fault }: Copied, isKept: boolean): Verdict => ({
   ...verdict,
@@ -173,12 +181,15 @@ const SILENCE_SECONDS = 600
 // A test that retries would otherwise go on until the limit of the whole run. Cilium's health checks take a minute to see a repair.
 const STUCK_SECONDS = 90
 
-/** @returns the state of the pod at its end, or why it never ran, or why its state is unknown */
+/** @returns the state of the pod at its end, or why it never ran, or why its state is unknown. Its crashes are those that are certain to go on */
 async function waitForEnd({ context, run, servers }: Options, first: TestProgress): Promise<TestProgress> {
   const { clock, signal } = context
   const since = clock.now()
   let [last, heardAt, movedAt] = [first, since, since]
+  const findCertain = watchCrashes()
+  let crashes: Crash[] = []
   const isOver = () =>
+    crashes.length > 0 ||
     clock.now() - movedAt > STUCK_SECONDS * 1000 ||
     ['Succeeded', 'Failed', 'Missing'].includes(last.phase) ||
     (last.phase === 'Pending' && clock.now() - since > longestPending(last) * 1000)
@@ -195,26 +206,27 @@ async function waitForEnd({ context, run, servers }: Options, first: TestProgres
           const before = last
           last = await queryAnyNode(context, poll, servers)
           heardAt = clock.now()
+          crashes = findCertain(last.crashes)
           if (!before.retry || !last.retry || last.done > before.done) movedAt = heardAt
         } catch (error) {
           signal.throwIfAborted()
           if (!run.lasting || clock.now() - heardAt > SILENCE_SECONDS * 1000) throw error
           return { notYet: firstLineOf(error) }
         }
-        return isOver() ? { done: last } : { notYet: describeProgress(last) }
+        return isOver() ? { done: { ...last, crashes } } : { notYet: describeProgress(last) }
       },
     })
   } catch (error) {
     signal.throwIfAborted()
-    return { ...last, retry: '', reason: last.reason || describeError(error) }
+    return { ...last, retry: '', crashes: [], reason: last.reason || describeError(error) }
   }
 }
 
-function describeProgress({ phase, reason, done, total, failed, retry }: TestProgress): string {
+function describeProgress({ phase, reason, done, total, failed, retry, unready }: TestProgress): string {
   const state = [phase.toLowerCase(), reason].filter(Boolean).join(': ')
   return total
     ? `${state}, ${done} of ${total} tests${failed ? `, ${failed} failed` : ''}${retry && `; retrying: ${retry}`}`
-    : state
+    : [state, ...unready.slice(0, 1)].join('; ')
 }
 
 // A cancelled job is killed after a few seconds, but the server finishes the script anyway.

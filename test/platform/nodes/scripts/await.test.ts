@@ -16,12 +16,14 @@ case "$*" in
 *) exit 1;;
 esac`
 
-const machine = (answers: Record<string, string>) => {
+const WRONG_TOKEN = 'echo "level=fatal msg=\\"Error: token CA hash does not match\\""'
+
+const machine = (answers: Record<string, string>, journalctl = WRONG_TOKEN) => {
   const made = createServingMachine([2379, 2381, 6443], {
     systemctl: FAKE_SYSTEMCTL,
     serve: SERVE,
     crictl: FAKE_CRICTL,
-    journalctl: 'echo "level=fatal msg=\\"Error: token CA hash does not match\\""',
+    journalctl,
   })
   made.enter([
     'sh',
@@ -120,6 +122,20 @@ test.each([
   const { run, writeState } = machine({ ...living, '6443/readyz': '500 failed' })
   writeState('containers', JSON.stringify({ containers }))
   expect(run(awaitServer({ withinSeconds: 0 })).answer).toMatchObject({ readyz: false, crash })
+})
+
+test('the error of a kubelet that exits stays first, also beside a container that crashes', () => {
+  const { run, writeState, enter, disk } = machine(
+    {},
+    `yes 'level=error msg="Kubelet exited: exit status 1"' | head -12`,
+  )
+  const logs = '/var/lib/rancher/rke2/agent/logs'
+  enter(['mkdir', '-p', logs])
+  writeFileSync(`${disk(logs)}/kubelet.log`, 'Error: unknown flag: --max-pod\n')
+  writeState('containers', JSON.stringify({ containers: [container('etcd', 2, 20)] }))
+  expect(run(awaitServer({ withinSeconds: 0 })).answer.tail).toMatch(
+    /^Error: unknown flag.*\n.*Kubelet exited/,
+  )
 })
 
 test.each([

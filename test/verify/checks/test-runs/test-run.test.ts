@@ -42,6 +42,23 @@ test('a test that keeps retrying fails after 90 s with its line, and its log is 
   expect(sent.slice(-2).map(({ name }) => name)).toEqual(['check-conformance-file', 'check-conformance-stop'])
 })
 
+test('a pod of the tests that keeps crashing is named, and ends the run', async () => {
+  let runs = 1
+  const crash = { name: 'echo', id: 'echo-1/dns', reason: 'Unknown directive', isDown: true }
+  const { verdict, context } = smokeRun(() => ({
+    ...RUNNING,
+    total: 0,
+    crashes: [{ ...crash, runs: runs++ }],
+  }))
+  const started = context.clock.now()
+  expect(await verdict).toMatchObject({
+    status: 'fail',
+    undecided: true,
+    detail: 'could not run: echo has crashed 3 times for the same reason: Unknown directive',
+  })
+  expect(context.clock.now() - started).toBeLessThan(60_000)
+})
+
 test('retries that end are no failure', async () => {
   let polls = 0
   const { verdict } = smokeRun(() => (++polls < 10 ? { ...RUNNING, retry: 'Waiting' } : {}))

@@ -63,6 +63,15 @@ def count_kubelet_exits() -> int:
     return int(output_of('bash', '-c', 'kubelet_exits rke2-server') or 0)
 
 
+def shorten_tail(tail: str) -> str:
+    """Whole lines of the journal's end. If the kubelet has exited, the first line is its error."""
+    lines = tail.splitlines()
+    exits = [line for line in lines if 'Kubelet exited' in line]
+    if exits:
+        return f'{lines[0][:300]}\n{exits[-1][-100:]}'
+    return tail[-400:].partition('\n')[2]
+
+
 def main() -> None:
     name, deadline = read_name(), time.monotonic() + int(node.setting('WITHIN'))
     first = last = probe(name)
@@ -84,7 +93,7 @@ def main() -> None:
             'data': (node.DATA / 'server/db/etcd/member').is_dir(),
             'otherData': node.setting('OTHER_DATA') == 'true',
             # An answer has room for 2,500 bytes.
-            'tail': tail[-400:].partition('\n')[2] if (crash or crashes) and len(tail) > 400 else tail,
+            'tail': shorten_tail(tail) if (crash or crashes) and len(tail) > 400 else tail,
             'members': list_members(10 if last.etcd else 4),
         }
     )

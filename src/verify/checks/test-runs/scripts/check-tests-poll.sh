@@ -44,4 +44,4 @@ if declare -F read_log >/dev/null && read_log "$dir/log" >"$dir/lines"; then mv 
 cleaned=false
 if [[ ! $KEEP ]] && grep -Eq '"phase": *"Succeeded"' "$dir/pod" && delete_run; then cleaned=true; fi
 
-CLEANED="$cleaned" DIR="$dir" report_progress
+ALSO="$ALSO" CLEANED="$cleaned" DIR="$dir" report_progress

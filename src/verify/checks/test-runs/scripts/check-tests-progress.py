@@ -5,9 +5,10 @@ from __future__ import annotations
 import json
 import os
 import re
+from contextlib import suppress
 from pathlib import Path
 
-from lib import kube, node
+from lib import kube, node, pods
 
 PATTERNS = json.loads(node.setting('PATTERNS'))
 # An answer has room for 24,000 characters.
@@ -60,6 +61,16 @@ def state_of(pod: kube.Object) -> tuple[str, str, list[str]]:
     return phase, next(filter(None, reasons), '').strip()[:300], messages
 
 
+def explain_setup() -> kube.Object:
+    """Why the pods that the tests create before their start are not ready."""
+    found: list[kube.Object] = []
+    for path in node.setting('ALSO').split():
+        if re.fullmatch('/api/v1/namespaces/[^/]+', path):
+            with suppress(OSError):
+                found += kube.items(f'{path}/pods', 5)
+    return {'unready': [line[:400] for line in pods.troubles(found)[:3]], 'crashes': pods.crashes(found)}
+
+
 def main() -> None:
     pod = json.loads(read('pod').strip() or '{}')
     phase, reason, messages = state_of(pod)
@@ -82,6 +93,7 @@ def main() -> None:
             'failed': len(failed),
             'causes': [{'test': test[:120], 'line': shorten(lines[0])} for test, lines in causes if lines],
             'retry': shorten(['', *matching('retry', tests[-1])][-1]),
+            **({} if total else explain_setup()),
             'continued': os.environ.get('CONTINUED') == 'true',
             'cleaned': node.setting('CLEANED') == 'true',
             'end': True,
