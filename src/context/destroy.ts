@@ -1,15 +1,15 @@
 import type { EtcdMember } from '../decisions/machines/join-plan.ts'
+import type { ClusterView } from '../decisions/state/cluster-view.ts'
 import { isSameRun } from '../decisions/state/lease.ts'
-import { names } from '../decisions/state/names.ts'
 import { type ClusterNode, idsOf, nodeOfMember } from '../decisions/state/nodes.ts'
-import { NOBODY, type Tags, tagKeys, timeOfTag, timeTag } from '../decisions/state/tags.ts'
+import { NOBODY, tagKeys, timeTag } from '../decisions/state/tags.ts'
 import { type S3Location, s3Url } from '../decisions/values/s3-url.ts'
 import { installBackup, saveSnapshotScript } from '../features/backups/platform/backup-scripts.ts'
 import { restoreSnapshot } from '../features/backups/platform/restore-scripts.ts'
 import { isArchiveOf } from '../features/container-images/decisions/loaded-images.ts'
 import { userArchives } from '../features/container-images/platform/image-lists.ts'
 import { type AgeLimit, isPastLimit } from '../features/expiry/decisions/age-limit.ts'
-import { latestTime, NEVER } from '../features/expiry/decisions/expiry.ts'
+import { latestTime } from '../features/expiry/decisions/expiry.ts'
 import { moveExpiry } from '../features/expiry/platform/move-expiry.ts'
 import { type BakedImage, decideImage, orphans } from '../features/machine-images/decisions/baked-image.ts'
 import { forgetMachine, importImages } from '../features/machine-images/platform/bake-scripts.ts'
@@ -22,14 +22,13 @@ import { restoreMachine } from '../features/own-machines/platform/machine-script
 import { decideSave, hasFailed, type Save } from '../features/saves/decisions/saved-cluster.ts'
 import { deleteSave, hasToken } from '../features/saves/platform/saves.ts'
 import type { AwsClients } from '../platform/aws/clients.ts'
-import { deleteClusterBucket } from '../platform/aws/cluster-bucket.ts'
+import { deleteClusterBucket, type ListedBucket } from '../platform/aws/cluster-bucket.ts'
 import { findOrigin } from '../platform/aws/cluster-origin.ts'
-import { findInstances, terminateInstances } from '../platform/aws/instances.ts'
+import { terminateInstances } from '../platform/aws/instances.ts'
 import { deleteVolume } from '../platform/aws/leftovers.ts'
-import { parameterTags } from '../platform/aws/parameters.ts'
 import { retryOutage } from '../platform/aws/retry.ts'
 import { deleteObject } from '../platform/aws/s3.ts'
-import { findSecurityGroups } from '../platform/aws/security-groups.ts'
+import { surveyCluster } from '../platform/aws/survey.ts'
 import { isByHand } from '../platform/github/run-identity.ts'
 import { sourceOf } from '../platform/machines/find-machines.ts'
 import { leaveEtcd } from '../platform/nodes/drain-scripts.ts'
@@ -65,7 +64,7 @@ const permitOf = (context: Reach, reason: Reason) => ({
   terminate: (ids: readonly string[]) =>
     terminateInstances(context.aws.ec2, ids, reason.because === 'too old'),
   deleteVolume: (id: string) => deleteVolume(context.aws.ec2, id),
-  deleteBucket: (cluster: string) => deleteClusterBucket(context, cluster),
+  deleteBucket: (cluster: string) => deleteClusterBucket(context, cluster, reason.because === 'too old'),
   deleteUserArchives: (cluster: string) => deleteUserArchives(context, cluster),
   uninstall: restoreMachine,
   leaveEtcd,
@@ -92,13 +91,15 @@ export async function permitDeletion(
     if (isPastLimit(origin, reason.limit, clock.now())) return permitOf(context, reason)
     throw new ClusterKeptError('it was just created again', { code: 'cluster-recreated' })
   }
-  const expiresAt = await retryOutage(context, 'AWS to list the cluster', () => fetchExpiry(context, cluster))
-  if (protect ?? expiresAt === NEVER) throw protectedCluster(cluster)
+  const view = await retryOutage(context, 'AWS to list the cluster', () => fetchView(context, cluster))
+  const { expiresAt, isProtected, disagreement } = view
+  if (disagreement) context.log.info(`${cluster}: ${disagreement}`)
+  if (protect ?? isProtected) throw protectedCluster(cluster)
   if (reason.because === 'expired' && expiresAt > clock.now())
     throw new ClusterKeptError(`its expiry was just changed to ${timeTag(expiresAt)}`, {
       code: 'expiry-extended',
     })
-  if (reason.because === 'created' && !(await isCreatedByRun(context, cluster)))
+  if (reason.because === 'created' && !(await isCreatedByRun(context, view)))
     throw new ClusterKeptError('another run has created it or taken it over', { code: 'cluster-preexisting' })
   return permitOf(context, reason)
 }
@@ -106,10 +107,9 @@ export async function permitDeletion(
 /** The token names the run that began the cluster. A token that is missing or can't be read keeps no machine running. */
 async function isCreatedByRun(
   { aws, run }: Reach & { run?: Context['run'] },
-  cluster: string,
+  { name: cluster, token: tags = {} }: ClusterView,
 ): Promise<boolean> {
   if (!run) return false
-  const tags = await parameterTags(aws.ssm, names.token(cluster)).catch((): Tags => ({}))
   const { [tagKeys.startedBy]: startedBy = run.id } = tags
   if (startedBy !== NOBODY) return isSameRun({ ...run, run: startedBy }, { ...run, run: run.id })
   // The cluster was continued while it worked, perhaps only by a later step of this run. All runs by hand have the same id.
@@ -118,17 +118,10 @@ async function isCreatedByRun(
 }
 
 /** Every resource has the expiry, so one service that answers is enough, and one that fails keeps no machine running. */
-async function fetchExpiry({ aws }: Reach, cluster: string): Promise<number> {
-  const results = await Promise.allSettled([
-    findInstances(aws.ec2, { cluster }),
-    findSecurityGroups(aws.ec2, { cluster }),
-    parameterTags(aws.ssm, names.token(cluster)).then((tags) => [{ tags }]),
-  ])
-  const found = results.flatMap((one) => (one.status === 'fulfilled' ? [...one.value] : []))
-  const failure = results.find((one) => one.status === 'rejected')
-  const times = found.flatMap(({ tags }) => timeOfTag(tags[tagKeys.expiresAt]) || [])
-  if (failure && !times.length) throw failure.reason
-  return times.reduce(latestTime, Number.NaN)
+async function fetchView({ aws }: Reach, cluster: string): Promise<ClusterView> {
+  const { view, failures } = await surveyCluster(aws, cluster)
+  if (failures.length && Number.isNaN(view.expiresAt)) throw failures[0]
+  return view
 }
 
 export const protectedCluster = (cluster: string): UserError =>
@@ -187,6 +180,16 @@ export async function deleteImageArchives(
         ),
     )
   return deleted
+}
+
+/** Deletes a bucket with all that it has. @throws Error unless it has a pull request's name, and is past the limit */
+export async function deleteOldBucket(
+  context: Reach & { readonly limit: AgeLimit },
+  { cluster, createdAt }: ListedBucket,
+): Promise<void> {
+  if (!isPastLimit({ cluster, createdAt, boundaries: [], profiles: [] }, context.limit, context.clock.now()))
+    throw new Error(`the bucket of ${cluster} is not too old`)
+  await deleteClusterBucket(context, cluster, true)
 }
 
 async function deleteUserArchives(context: Reach, cluster: string): Promise<void> {

@@ -7,15 +7,26 @@ import { ensureSecret, listParameters, replaceSecret } from '../platform/aws/par
 import { DETAIL } from '../runtime/events.ts'
 import type { Context } from './context.ts'
 import { storeSettings } from './resolve-settings.ts'
+import { restoreTokens } from './restore-tokens.ts'
 import { tokenSecret } from './token-secret.ts'
 
 /** Stores the cluster's settings, and generates the tokens that servers and agents join with. All of them are kept in Parameter Store only. */
 export async function ensureToken(context: Context, tags: Tags, existing: ClusterNodes): Promise<void> {
-  const { aws, spec, log, changes } = context
-  const { clusterName: cluster } = spec
   await storeSettings(context)
   if (context.copy) return beginCopy(context, context.copy, tags)
-  const isNew = !existing.servers.length && (changes?.progress ?? 'new') === 'new'
+  // Servers may have a token already. `confirmTokens` asks them, once they respond.
+  if (!existing.servers.length) await createTokens(context, tags)
+}
+
+/** Gives a cluster with servers its tokens back, if their parameters were deleted. @throws UserError if no server answers */
+export async function confirmTokens(context: Context, tags: Tags): Promise<void> {
+  if (!context.copy && !(await restoreTokens(context, tags))) await createTokens(context, tags)
+}
+
+async function createTokens(context: Context, tags: Tags): Promise<void> {
+  const { aws, spec, log, changes } = context
+  const { clusterName: cluster } = spec
+  const isNew = (changes?.progress ?? 'new') === 'new'
   const stored = await listParameters(aws.ssm, names.parameters(cluster))
   for (const name of [names.token(cluster), ...(isNew ? [names.agentToken(cluster)] : [])]) {
     const found = stored.find((one) => one.name === name)

@@ -49,7 +49,7 @@ export const openAccount = (region: string | undefined, { log, clock, signal, en
 })
 
 type Given = ClusterRef &
-  Partial<Pick<ClusterSpec, 'awsRegion' | 'artifactUrl' | 'channelUrl' | 'addressUrl'>>
+  Partial<Pick<ClusterSpec, 'awsRegion' | 'artifactUrl' | 'channelUrl' | 'addressUrl' | 'timeout'>>
 
 /** The context of a spec, with clients for AWS and the nodes. */
 export function openContext<Spec extends Given>(spec: Spec, kit: ContextKit): Context<Spec> {
@@ -62,7 +62,7 @@ export function openContext<Spec extends Given>(spec: Spec, kit: ContextKit): Co
     clock,
     log,
     signal,
-    runner: ssmRunner({ ssm: aws.ssm, clock, signal }),
+    runner: ssmRunner({ ssm: aws.ssm, clock, signal, timeout: spec.timeout }),
     run: runIdentity(env),
     nodes: async () => clusterNodes(await findMachines(aws, spec.clusterName)),
     balancer: () => findBalancer(aws, spec.clusterName),

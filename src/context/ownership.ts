@@ -1,3 +1,4 @@
+import type { ClusterView } from '../decisions/state/cluster-view.ts'
 import { names } from '../decisions/state/names.ts'
 import { allNodes, type ClusterNodes } from '../decisions/state/nodes.ts'
 import { clusterTags, type Ownership, type Tags, tagKeys, timeOfTag } from '../decisions/state/tags.ts'
@@ -13,7 +14,7 @@ import type { Context } from './context.ts'
  * The tags of all the cluster's resources. A run that continues another one's work reads them from the security groups, which
  * are created first: with the same tags a repeated launch is idempotent, and does not create a second machine.
  */
-export async function ownership(context: Context): Promise<Ownership> {
+export async function ownership(context: Context, view = context.changes?.view): Promise<Ownership> {
   const { spec, aws, changes, clock, run } = context
   const tags = await fetchFirstTags(aws, spec.clusterName)
   const { [tagKeys.run]: id = run.id, [tagKeys.repository]: repository = run.repository } = tags
@@ -22,7 +23,7 @@ export async function ownership(context: Context): Promise<Ownership> {
   const customTags = { ...userTagsIn(tags), ...userTags(spec.tags) }
   const owner = { cluster: spec.clusterName, run: id, repository, customTags }
   if (!Number.isNaN(expiresAt)) return { ...owner, expiresAt }
-  return { ...owner, expiresAt: changes?.expiresAt ?? timeFrom(clock.now(), spec.ttl) }
+  return { ...owner, expiresAt: changes?.expiresAt ?? (view?.expiresAt || timeFrom(clock.now(), spec.ttl)) }
 }
 
 /** The tags for a new resource of the cluster. */
@@ -32,13 +33,13 @@ export const ownerTags = async (context: Context): Promise<Tags> => clusterTags(
  * The expiry of a cluster in milliseconds since the epoch. An interrupted run may have moved only some tags; then the latest counts, as for a sweep.
  * The tag of an EC2 instance says what its timer has.
  */
-export async function readExpiry(context: Context, nodes: ClusterNodes) {
+export async function readExpiry(context: Context, nodes: ClusterNodes, view?: ClusterView) {
   const timers = allNodes(nodes)
     .filter((node) => sourceOf(node).hasTimers)
     .map(({ expiresAt }) => expiresAt)
-  const all = [(await ownership(context)).expiresAt, ...timers]
-  const latest = all.reduce(latestTime)
-  return { latest, isUniform: all.every((time) => time === latest) }
+  const all = [(await ownership(context, view)).expiresAt, ...timers]
+  const latest = all.reduce(latestTime, view?.expiresAt ?? Number.NaN)
+  return { latest, isUniform: all.every((time) => time === latest) && !view?.disagreement }
 }
 
 /** The tags of the resource that is created first: a security group, or on the user's own machines the role. Empty without one. */

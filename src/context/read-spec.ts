@@ -15,6 +15,8 @@ export interface Requested {
   readonly names: readonly string[]
   /** The snapshot that this run restores. */
   readonly restore?: Restore
+  /** What the user gave that describes an invitation to a running cluster, and not the cluster. */
+  readonly invitation?: KnownSettings
 }
 
 /**

@@ -3,20 +3,24 @@ import { changedCiliumValues } from '../decisions/cilium/cilium-settings.ts'
 import { type Desired, desiredSettings } from '../decisions/settings/desired-settings.ts'
 import { type KnownSettings, knownOf, parseStored } from '../decisions/settings/kept-settings.ts'
 import { settingsError } from '../decisions/settings/settings.ts'
+import { type ClusterView, hasEverRun } from '../decisions/state/cluster-view.ts'
 import { names } from '../decisions/state/names.ts'
-import { tagKeys, timeOfTag } from '../decisions/state/tags.ts'
-import { NEVER, requestedExpiry } from '../features/expiry/decisions/expiry.ts'
+import type { ClusterNodes } from '../decisions/state/nodes.ts'
+import { requestedExpiry } from '../features/expiry/decisions/expiry.ts'
 import { findCopySource } from '../features/saves/context/copy-source.ts'
 import { ignoreErrors } from '../platform/aws/errors.ts'
 import { parameterTags, readSecret } from '../platform/aws/parameters.ts'
 import { readSettings, writeSettings } from '../platform/aws/settings.ts'
+import { surveyCluster } from '../platform/aws/survey.ts'
 import { sourceFor } from '../platform/machines/find-machines.ts'
+import { findRecords } from '../platform/nodes/repair-scripts.ts'
 import { step } from '../runtime/next-step.ts'
 import type { Context } from './context.ts'
+import { hadSettings, readSettingsBack } from './lost-settings.ts'
 import { ownerTags, readExpiry } from './ownership.ts'
 import { type Progress, readProgress } from './progress.ts'
 import type { Requested } from './read-spec.ts'
-import { withRunningVersions } from './running-versions.ts'
+import { askServers, withRunningVersions } from './running-versions.ts'
 import { withSetupDefaults } from './setup-defaults.ts'
 
 /** How a run changes the settings of a cluster. */
@@ -34,6 +38,12 @@ export interface SettingChanges extends Omit<Desired, 'spec' | 'faults'> {
   /** The stored settings; undefined for a new cluster, and for one of release 20440be9 or earlier. */
   readonly stored: string | undefined
   readonly progress: Progress
+  /** The cluster's resources at the start of the run. */
+  readonly view: ClusterView
+  /** Whether all settings of the cluster are known, and not only those that AWS shows. */
+  readonly isComplete: boolean
+  /** Whether the stored settings were deleted, and neither a server nor this run has them. */
+  readonly areLost: boolean
 }
 
 /**
@@ -47,7 +57,10 @@ export async function resolveSettings(
   restarts = false,
 ): Promise<Context> {
   const { aws, clock } = context
-  const { stored: own, text, nodes, exists, progress, copy, wasProtected } = await readStored(context, chosen)
+  const { stored: own, text, nodes, exists, progress, copy, view, lost } = await readStored(context, chosen)
+  // A workflow gives all settings in each run, and a person shows that by giving the size.
+  const areLost =
+    lost !== undefined && !lost.readBack && !('servers' in chosen && inputs.includes('server-instance-type'))
   const isNew = !exists && progress === 'new' && !sourceFor(own.settings).isInvited
   const { stored, boundary } = await withSetupDefaults(context, { stored: own, chosen, isNew })
 
@@ -57,7 +70,7 @@ export async function resolveSettings(
     ...changes
   } = desiredSettings(stored, chosen, { exists, restarts, names: inputs })
   if (faults.length) throw settingsError(faults)
-  const registries = await resolveRegistries({ ...context, copy }, chosen, exists)
+  const registries = await resolveRegistries({ ...context, copy }, chosen, exists, lost?.readBack?.registries)
   const lacksRegistries = exists && progress === 'started' && registries.isNew
   const spec = {
     ...desired,
@@ -68,7 +81,7 @@ export async function resolveSettings(
   const now = clock.now()
   // The expiry of a new cluster counts from the same instant.
   const atNow = { ...context, spec, clock: { ...clock, now: () => now } }
-  const current = inputs.includes('ttl') ? (await readExpiry(atNow, nodes)).latest : undefined
+  const current = inputs.includes('ttl') ? (await readExpiry(atNow, nodes, view)).latest : undefined
   return await withRunningVersions({
     ...context,
     spec,
@@ -81,7 +94,10 @@ export async function resolveSettings(
       stored: text,
       // The other steps of a chain have inputs for the rest.
       unknown: changes.unknown.filter((name) => !inputs.includes('config') || inputs.includes(name)),
-      wasProtected,
+      view,
+      areLost,
+      isComplete: !changes.unknown.length && (!exists || text !== undefined || lost?.readBack !== undefined),
+      wasProtected: view.isProtected,
       formerExpiry: current,
       expiresAt: current && requestedExpiry({ current, now, ttl: spec.ttl }, chosen),
       cilium: exists ? changedCiliumValues({ ...spec, ...ciliumBefore(stored.settings) }, spec) : [],
@@ -90,9 +106,14 @@ export async function resolveSettings(
 }
 
 /** The registries have a parameter of their own, because nodes read them. */
-async function resolveRegistries({ aws, spec, copy }: Context, chosen: KnownSettings, exists: boolean) {
+async function resolveRegistries(
+  { aws, spec, copy }: Context,
+  chosen: KnownSettings,
+  exists: boolean,
+  readBack = '',
+) {
   const name = copy ? names.saved(copy.id, 'registries') : names.registries(spec.clusterName)
-  const former = ((exists || copy) && (await readSecret(aws.ssm, name))) || ''
+  const former = ((exists || copy) && (await readSecret(aws.ssm, name))) || readBack
   // A deployment may not delete the parameter, so an empty file takes the place of a removed one.
   const text = 'registries' in chosen ? String(chosen['registries']) || (former && '{}') : former
   return { text, isNew: text !== former }
@@ -109,16 +130,25 @@ function assertKeyInRegion(kmsKey: string | undefined, region: string): void {
 /** What a cluster has so far: its own settings, those of release 20440be9 or earlier, or those of the save that it is a copy of. */
 async function readStored(context: Context, chosen: KnownSettings) {
   const { aws, spec } = context
-  const [text, nodes, tags, progress] = await Promise.all([
+  const [text, nodes, { view }, recorded] = await Promise.all([
     readSettings(aws.ssm, spec.clusterName),
     context.nodes(),
-    parameterTags(aws.ssm, names.token(spec.clusterName)),
+    surveyCluster(aws, spec.clusterName),
     readProgress(context),
   ])
+  // A list of parameters may lack a new one.
+  const tags = view.token ?? (await parameterTags(aws.ssm, names.token(spec.clusterName)))
+  const seen = { ...view, token: view.token ?? (Object.keys(tags).length ? tags : undefined) }
+  const progress = recorded === 'new' ? await findProgress(context, seen, nodes) : recorded
   // Agents that have outlived all servers don't prevent a restore.
   const exists = nodes.servers.length > 0 || (nodes.agents.length > 0 && !spec.restoreFrom)
+  const lost =
+    exists && text === undefined && hadSettings(seen)
+      ? { readBack: await readSettingsBack(context, nodes) }
+      : undefined
   let stored = parseStored(text)
-  if (exists) stored = await withEarlierSettings(context, stored, { text, nodes, tags, chosen })
+  if (lost?.readBack) stored = lost.readBack.stored
+  else if (exists) stored = await withEarlierSettings(context, stored, { text, nodes, tags, chosen })
   // After a run that failed before there were machines, the next one may leave out what made it fail. Invited machines may exist already.
   else if (progress === 'new' && !sourceFor(stored.settings).isInvited) stored = parseStored()
   const copy = await findCopySource(context, chosen, exists ? stored.settings : undefined)
@@ -129,8 +159,19 @@ async function readStored(context: Context, chosen: KnownSettings) {
     exists,
     progress,
     copy,
-    wasProtected: timeOfTag(tags[tagKeys.expiresAt]) === NEVER,
+    view,
+    lost,
   }
+}
+
+/** For a cluster without a stored kubeconfig, which somebody may have deleted. */
+async function findProgress(context: Context, view: ClusterView, nodes: ClusterNodes): Promise<Progress> {
+  const published = (await askServers(context, nodes, findRecords())).map(({ hasPublished }) => hasPublished)
+  if (!hasEverRun(view, { hasServers: nodes.servers.length > 0, published })) return 'new'
+  context.log.notice(
+    `the parameter ${names.kubeconfig(view.name)} is missing, although the cluster has run. ${step('cluster')} reads it back from a server`,
+  )
+  return 'started'
 }
 
 /** The settings that decide Cilium's values, as far as they are known. */
@@ -140,7 +181,7 @@ const ciliumBefore = ({ hubble, wireguard, 'cilium-values': ciliumValues, mesh }
 /** Stores the settings for the next run, unless they are unchanged. Call it after the checks that promise to create nothing when they fail. */
 export async function storeSettings(context: Context, text = context.changes?.after): Promise<void> {
   const { aws, spec, changes } = context
-  if (text === undefined || (text === changes?.stored && text === changes.after)) return
+  if (text === undefined || changes?.areLost || (text === changes?.stored && text === changes.after)) return
   await writeSettings(aws.ssm, spec.clusterName, {
     text,
     tags: await ownerTags(context),

@@ -2,8 +2,10 @@ import type { Context } from '../context/context.ts'
 import { lostCluster } from '../context/progress.ts'
 import { allNodes, type ClusterNodes } from '../decisions/state/nodes.ts'
 import { didYouMean } from '../decisions/values/did-you-mean.ts'
-import { clustersIn, NEVER } from '../features/expiry/decisions/expiry.ts'
+import { clustersIn } from '../features/expiry/decisions/expiry.ts'
 import type { AwsClients } from '../platform/aws/clients.ts'
+import type { Leftover } from '../platform/aws/leftover.ts'
+import { sources, surveyCluster } from '../platform/aws/survey.ts'
 import { UserError } from '../runtime/errors.ts'
 import { step } from '../runtime/next-step.ts'
 import { tryFindAll } from './leftovers/find-resources.ts'
@@ -13,12 +15,17 @@ import { securityGroups } from './leftovers/network.ts'
 /** A message that there is no cluster with this name, with the existing ones. With a typo or the wrong region, a teardown would otherwise look successful. */
 export async function describeMissingCluster(aws: AwsClients, cluster: string): Promise<string> {
   // A cluster that costs money has at least one of these.
-  const { found, failedSearches } = await tryFindAll(aws, {}, [machines, securityGroups])
-  const clusters = clustersIn(found.flatMap(({ resources }) => resources))
-  const names = clusters.map(({ name }) => name)
-  const isProtected = clusters.some(({ name, expiresAt }) => name === cluster && expiresAt === NEVER)
-  if (names.includes(cluster))
-    return `${cluster} no longer has machines in ${aws.region}. They were deleted${isProtected ? '' : ', or shut down when the cluster expired'}. You can restore its backups under the same name. To delete its remaining resources, run ${step('teardown', isProtected ? { protect: false } : {})}.`
+  const [{ found, failedSearches }, { view }, invitations] = await Promise.all([
+    tryFindAll(aws, {}, [machines, securityGroups]),
+    surveyCluster(aws, cluster),
+    sources.activations.find(aws, {}).catch(() => []),
+  ])
+  const clustersOf = (resources: readonly Leftover[]) => clustersIn(resources).map(({ name }) => name)
+  const names = clustersOf([...found.flatMap(({ resources }) => resources), ...invitations])
+  if (clustersOf(invitations).includes(cluster))
+    return `${cluster} has an invitation, but no nodes. When its machines have joined, run ${step('cluster')}.`
+  if (view.exists)
+    return `${cluster} no longer has machines in ${aws.region}. They were deleted${view.isProtected ? '' : ', or shut down when the cluster expired'}. You can restore its backups under the same name. To delete its remaining resources, run ${step('teardown', view.isProtected ? { protect: false } : {})}.`
   const others = names.length ? `Existing clusters: ${names.join(', ')}.` : 'The region has no clusters.'
   return `no cluster ${cluster} was found in ${aws.region}${didYouMean(cluster, names) || '.'} ${failedSearches.length && !names.length ? 'Existing clusters could not be listed.' : others} Check aws-region too.`
 }

@@ -1,9 +1,8 @@
 import { permitDeletion, permitExpiry } from '../context/destroy.ts'
 import type { LeaseContext } from '../context/lease/acquire-lease.ts'
 import type { Permitted, TeardownContext } from '../context/teardown-context.ts'
+import { viewOf } from '../decisions/state/cluster-view.ts'
 import { timeTag } from '../decisions/state/tags.ts'
-import { NEVER } from '../features/expiry/decisions/expiry.ts'
-import { latestIn } from '../features/expiry/phases/ensure-expiry.ts'
 import { keptByRun } from '../features/expiry/phases/hold.ts'
 import { planRestore } from '../features/own-machines/phases/restore-machines.ts'
 import { isByHand } from '../platform/github/run-identity.ts'
@@ -56,11 +55,11 @@ export async function teardownUnlessKept(context: RunTeardown): Promise<Teardown
 
 /** Marks the resources as expired while it deletes them, not before: machines cost money while they wait for tags. */
 async function teardownExpired(context: Permitted, found: readonly Found[]): Promise<Teardown> {
-  const { aws, clock, log, reason } = context
+  const { aws, clock, cluster, log, reason } = context
   const expired = tagFound(
     aws,
     found,
-    permitExpiry({ from: latestIn(found), to: clock.now() }, reason).tags,
+    permitExpiry({ from: viewOf(cluster, found).expiresAt, to: clock.now() }, reason).tags,
   ).catch((error: unknown) =>
     log.info(`some resources could not be tagged for the next sweep: ${firstLineOf(error)}`),
   )
@@ -79,7 +78,7 @@ async function holdReason(
   const until = keptByRun(found, run, clock.now())
   if (until === undefined) return undefined
   const costs = (await isCharged(aws, cluster, found))
-    ? ` It costs money until ${timeTag(latestIn(found))}.`
+    ? ` It costs money until ${timeTag(viewOf(cluster, found).expiresAt)}.`
     : ''
   return `${cluster} stays: hold-on-failure of this run keeps it until ${timeTag(until)}.${costs} A teardown in another run deletes it immediately, and a sweep deletes it after that time.`
 }
@@ -92,15 +91,16 @@ function ownerReason(
 ): string | undefined {
   if (keepExisting)
     throwAll(failedSearches.filter(({ kind }) => kind === parameters).map(({ failure }) => failure))
-  if ((onlyOwn || keepExisting) && latestIn(found) === NEVER && protect !== false)
+  const view = viewOf(cluster, found)
+  if ((onlyOwn || keepExisting) && view.isProtected && protect !== false)
     return `${cluster} stays: it is protected`
-  if (keepExisting && workedBefore(found, cluster, run)) return `${cluster} stays: it existed before this run`
-  if (!onlyOwn || isOwnedBy(found, run)) return undefined
+  if (keepExisting && workedBefore(view, run)) return `${cluster} stays: it existed before this run`
+  if (!onlyOwn || isOwnedBy(view, run)) return undefined
   // An owner that could not be read may be another run.
   throwAll(failedSearches.map(({ failure }) => failure))
-  const others = otherRuns(found, run)
+  const others = otherRuns(view, run)
   if (!others.length) return undefined
-  const until = latestIn(found)
+  const until = view.expiresAt
   const sweep = Number.isNaN(until) ? '' : `, and a sweep deletes it after ${timeTag(until)}`
   return `${cluster} stays: it was created by ${others.join(' and ')}, not by this run. A teardown without only-own deletes it immediately${sweep}.`
 }

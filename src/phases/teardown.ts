@@ -15,7 +15,7 @@ import {
 } from '../features/load-balancer/phases/foreign-balancers.ts'
 import { restoreMachines } from '../features/own-machines/phases/restore-machines.ts'
 import { isRetryable } from '../platform/aws/errors.ts'
-import { findConflictingInstances } from '../platform/aws/instances.ts'
+import { findConflictingInstances, type TaggedInstance } from '../platform/aws/instances.ts'
 import type { Search } from '../platform/aws/leftover.ts'
 import { retryOutage } from '../platform/aws/retry.ts'
 import { throwAll, UserError } from '../runtime/errors.ts'
@@ -33,7 +33,7 @@ import {
   warnAboutSnapshots,
   warnAboutUntaggedVolumes,
 } from './leftovers/kept-volumes.ts'
-import { unlockMachines } from './leftovers/machines.ts'
+import { assertUnlocked, terminateUnchecked } from './leftovers/locks.ts'
 import { findLeftovers, hasLateMachine, type Removed, removeAll } from './leftovers/remove-all.ts'
 
 // Kubernetes may create resources while its last machine shuts down, EC2 may list a machine late, or AWS may have an outage.
@@ -61,28 +61,37 @@ export async function teardown(given: TeardownContext | Permitted): Promise<Tear
 
 /** What `teardown` would delete. Changes nothing. */
 export async function planTeardown(context: Permitted): Promise<Teardown> {
-  const removed = namesByKind(await findAll(context.aws, await searchOf(context), allKinds))
+  const search = await searchOf(context)
+  await assertUnlocked(context, search)
+  const removed = namesByKind(await findAll(context.aws, search, allKinds))
   for (const line of listNames(removed)) context.log.info(`would delete ${line}`, { type: 'plan' })
   context.log.info('dry run: nothing was deleted', OUTCOME)
   return { removed, residue: {} }
 }
 
-type PreparedDeletion = VolumeClues & { readonly search: Search }
+type PreparedDeletion = VolumeClues & {
+  readonly search: Search
+  readonly unchecked: readonly TaggedInstance[]
+}
 
-/** Does what needs the cluster's machines: restores the user's own, and reads what can't be found out after the deletion. */
+/**
+ * Does what needs the cluster's machines: restores the user's own, and reads what can't be found out after the deletion.
+ * @throws UserError before anything is deleted, if a protection or a machine that is offline would stop the deletion
+ */
 export async function prepareDeletion(context: Permitted): Promise<PreparedDeletion> {
-  await restoreMachines(context)
   const search = await retryOutage(context, 'EC2 to list machines', () => searchOf(context))
+  const unchecked = await assertUnlocked(context, search)
+  await restoreMachines(context)
   const untagged = await untaggedVolumes(context, search)
-  return { search, untagged, startedAt: await findClusterStart(context.aws, context.cluster) }
+  return { search, unchecked, untagged, startedAt: await findClusterStart(context.aws, context.cluster) }
 }
 
 /** Deletes a cluster as `teardown` does, without the warning about detached volumes: a sweep warns once for all clusters. */
 export async function removeCluster(
   context: Permitted,
-  { search, untagged }: PreparedDeletion,
+  { search, unchecked, untagged }: PreparedDeletion,
 ): Promise<Teardown> {
-  await unlockMachines(context)
+  await terminateUnchecked(context, unchecked)
   const [dependents, foreign] = await Promise.all([
     findDependents(context, search),
     findForeignBalancers(context, search),

@@ -5,7 +5,7 @@ import { expect, test } from '@jest/globals'
 import type { Context } from '../../src/context/context.ts'
 import { runPhases } from '../../src/context/phase.ts'
 import type { PolicyRole } from '../../src/decisions/permissions/permission.ts'
-import { inviteMachines } from '../../src/features/own-machines/phases/invite-machines.ts'
+import { inviteWith } from '../../src/features/own-machines/phases/invite-machines.ts'
 import { planCluster } from '../../src/operations/plan/plan-cluster.ts'
 import { sweep } from '../../src/operations/sweep/sweep-clusters.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
@@ -46,7 +46,7 @@ test('role and profile are created below the path, and a teardown finds them wit
 test('a path that is too long for the role of own machines is refused before anything is created', async () => {
   const path = '/platform-engineering/kubernetes/production/nodes/'
   const { world, context } = await recordedCluster({ ...SETTINGS, machines: 'own', 'iam-path': path })
-  await expect(runPhases([inviteMachines], context)).rejects.toFailWith(
+  await expect(runPhases([inviteWith({})], context)).rejects.toFailWith(
     'role-name-too-long',
     /^iam-path: .* 64 /,
     'shorter',

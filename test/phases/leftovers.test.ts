@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals'
+import { viewOf } from '../../src/decisions/state/cluster-view.ts'
 import { tagKeys } from '../../src/decisions/state/tags.ts'
 import { otherRuns } from '../../src/phases/leftovers/cluster-owner.ts'
 import { matchesSearch } from '../../src/platform/aws/leftover.ts'
@@ -13,7 +14,7 @@ test.each([
   ['a run with the same number in another repository created', [by('7-1', 'acme/blog')], 1],
   ['another run created, with a resource that names none', [by('6-1'), { tags: {} }], 1],
 ])('the other owners of a cluster that %s', (_, resources, count) => {
-  expect(otherRuns([{ resources }], run)).toHaveLength(count)
+  expect(otherRuns(viewOf('shop', [{ kind: { name: 'any' }, resources }]), run)).toHaveLength(count)
 })
 
 const OF_SHOP = 'kubernetes.io/cluster/shop'

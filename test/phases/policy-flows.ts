@@ -17,7 +17,7 @@ import { NEVER } from '../../src/features/expiry/decisions/expiry.ts'
 import { ensureProtection } from '../../src/features/expiry/phases/ensure-protection.ts'
 import { hold } from '../../src/features/expiry/phases/hold.ts'
 import { bakeImage, chooseRecipe } from '../../src/features/machine-images/create-image.ts'
-import { inviteMachines } from '../../src/features/own-machines/phases/invite-machines.ts'
+import { inviteWith } from '../../src/features/own-machines/phases/invite-machines.ts'
 import { saveCluster } from '../../src/features/saves/save-cluster.ts'
 import { writeKubeconfig } from '../../src/operations/frame/api-access.ts'
 import { reportRunningCluster } from '../../src/operations/frame/delete-with-job.ts'
@@ -26,6 +26,7 @@ import { scaleCluster } from '../../src/operations/scale/scale.ts'
 import { sweep } from '../../src/operations/sweep/sweep-clusters.ts'
 import { startPhases } from '../../src/operations/up/up.ts'
 import { clusterPhases } from '../../src/phases/cluster.ts'
+import { repairRoles } from '../../src/phases/provision/repair-roles.ts'
 import { startStopped } from '../../src/phases/provision/switch-machines.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { planScale } from '../../src/phases/remove-nodes.ts'
@@ -197,8 +198,15 @@ async function chainAndProof(cluster: Cluster, context: Context): Promise<void> 
   await writeKubeconfig(context, { log: context.log, tempDirectory: tmpdir() })
   const smaller = { ...context, spec: { ...context.spec, agents: context.spec.agents - 1 }, changes: SMALLER }
   await scaleCluster(smaller, await planScale(smaller), 60)
+  await loseProfile(cluster, context)
   await verify(cluster, context)
   await replaceServer(context)
+}
+
+/** Somebody deletes the servers' instance profile an hour later. */
+async function loseProfile({ world }: Cluster, context: Context): Promise<void> {
+  world.profiles.delete('rke2-pr-42-eu-west-1')
+  await repairRoles({ ...context, clock: hoursLater(context.clock, 1) })
 }
 
 /** A server that is terminated leaves its place in the target groups. Another run takes the cluster over. */
@@ -250,11 +258,11 @@ async function ownMachines(cluster: Cluster): Promise<void> {
   const own = { machines: 'own', 'agent-capacity-type': 'on-demand' }
 
   const context = cluster.contextOf(own)
-  await runPhases([inviteMachines], context)
+  await runPhases([inviteWith({})], context)
   await cluster.join('hv-1', 'server')
   cluster.turnOff(await cluster.join('hv-2', 'agent'))
   // It was reinstalled. The activation has admitted all that it may, so another one takes its place.
-  await runPhases([inviteMachines], context)
+  await runPhases([inviteWith({})], context)
   await cluster.join('hv-2', 'agent')
   await runPhases(clusterPhases, context)
 }

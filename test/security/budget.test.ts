@@ -102,3 +102,19 @@ test('plan and up still tell what the stack denies', async () => {
   expect(obstaclesOf(path)).toMatch(/iam:DeleteRole .* is not allowed/)
   await refused('up prod --cloud-provider aws', 'boundary-insufficient', 'can’t allow cloud-provider: aws')
 })
+
+test('a pull request gets a public load balancer only if the stack says so, and IAM enforces that', async () => {
+  const { actAs, ok, refused, update, world } = await withStack()
+  const line = 'up pr-1 --servers 1 --agents 0 --load-balancer internet-facing --allowed-cidrs 203.0.113.0/24'
+  actAs(PULL_REQUEST)
+  await refused(line, 'budget-exceeded', 'PullRequestPublicBalancer=true')
+  world.tags.delete(world.roles.get(PULL_REQUEST).arn)
+  await refused(
+    `${line} --permissions-boundary arn:aws:iam::123456789012:policy/PullRequestBoundary`,
+    'aws-refused',
+    'CreateLoadBalancer',
+  )
+  await update({ PullRequestPublicBalancer: 'true' })
+  actAs(PULL_REQUEST)
+  await ok(line)
+})

@@ -339,7 +339,14 @@ describe('a pull request’s job', () => {
   test('can’t exceed the budget through such a role', () => {
     const large = createVolume({ 'ec2:volumesize': ['101'] })
     const fast = createVolume({ 'ec2:volumeiops': ['3001'] })
-    const beyond = { large, fast, far: inRegion('us-east-1', createVolume()), pullImage }
+    const other = createVolume({ 'ec2:volumetype': ['io1'] })
+    const wide = createVolume({ 'ec2:volumethroughput': ['126'] })
+    const resize: Request = () => [
+      'ec2:ModifyVolume',
+      'arn:aws:ec2:eu-west-1:123456789012:volume/vol-1',
+      { keys: { 'aws:resourcetag/rke2-action:cluster': ['pr-1'], 'ec2:volumesize': ['20'] } },
+    ]
+    const beyond = { large, fast, other, wide, resize, far: inRegion('us-east-1', createVolume()), pullImage }
     expectAll('made-by-pr', beyond, false)
     expectAll('made-by-main', beyond, true)
     expectAll('made-by-pr', { small: createVolume({ 'ec2:volumesize': ['100'] }) }, true)

@@ -3,7 +3,7 @@ import { authorizeAction } from '../../local-cloud/src/services/authorize.ts'
 import { issueKey } from '../../local-cloud/src/world/issued-key.ts'
 import type { World } from '../../local-cloud/src/world/world.ts'
 import { runPhases } from '../../src/context/phase.ts'
-import { inviteMachines } from '../../src/features/own-machines/phases/invite-machines.ts'
+import { inviteWith } from '../../src/features/own-machines/phases/invite-machines.ts'
 import { ONE, start } from '../operations/running.ts'
 import { refusalOf } from '../simulator/account/node-role.ts'
 import { recordedCluster } from '../simulator/recorded-cluster.ts'
@@ -139,7 +139,7 @@ test('of your own machines, only a server reads the servers’ token or a script
     ...{ servers: 1, agents: 1, balancer: 'nginx', 'balancer-address': '192.168.10.5' },
     'kms-key': KEY,
   })
-  await runPhases([inviteMachines], context)
+  await runPhases([inviteWith({})], context)
   for (const role of ['server', 'agent', 'balancer']) await join(role, role)
   const [server, agent, balancer] = [...world.registrations.keys()].map((id) => ({
     id,
@@ -161,11 +161,11 @@ test('an invitation that gives agents the role of the servers, as in earlier rel
     agents: 1,
     balancer: 'none',
   })
-  await runPhases([inviteMachines], context)
+  await runPhases([inviteWith({})], context)
   const ofServers = 'rke2-pr-42-eu-west-1'
   for (const [id, activation] of world.activations)
     world.activations.set(id, { ...activation, iamRole: ofServers })
-  await runPhases([inviteMachines], context)
+  await runPhases([inviteWith({})], context)
   expect([...world.activations.values()].map(({ iamRole }) => iamRole)).toEqual([
     ofServers,
     'rke2-pr-42-euwest1-a',

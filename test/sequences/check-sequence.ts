@@ -3,6 +3,9 @@ import { observe, type Seen } from '../simulator/observe.ts'
 import { isChange, type Play, play, type Result } from '../simulator/play.ts'
 import type { Program } from '../simulator/process/load-program.ts'
 import { CONFIG_FILE, writeConfig } from '../simulator/user-files.ts'
+import { checkOnDrifted } from './drift/check-drift.ts'
+import { checkTogether } from './drift/check-together.ts'
+import { driftsOf } from './drift/drifts.ts'
 import { adviceIn, adviceWorks } from './invariants/advice-works.ts'
 import { allListed } from './invariants/all-listed.ts'
 import { asPlanned, dryRunOf } from './invariants/as-planned.ts'
@@ -24,7 +27,7 @@ import {
 } from './invariants/turn.ts'
 import { CRASH, workDone } from './invariants/work-done.ts'
 import { loadRelease, RECORDED } from './releases.ts'
-import { type Command, LAST_ADVICE, type Sequence, type Step } from './sequence.ts'
+import { type Command, LAST_ADVICE, type Sequence, type Step, type Together } from './sequence.ts'
 
 export interface Outcome {
   /** What the user has done, a line for each step. */
@@ -203,12 +206,34 @@ async function checkAdvice(session: Session, nth: number): Promise<void> {
   if (line) await checkCommand(session, { line }, true)
 }
 
+/** On a cluster that `up` has just left working. */
+async function checkInterference(session: Session, step: Extract<Step, { drift: number } | Together>) {
+  const { play: user, transcript, covered } = session
+  if (!session.isFresh) return
+  // Until IAM is certain to show the roles.
+  await user.wait('6m')
+  if ('together' in step) {
+    transcript.push(`# at change ${step.at} of ${step.together.join(': ')}`)
+    const { hasMet, ...outcome } = await checkTogether(user, step)
+    if (hasMet) covered.add('together')
+    return Object.assign(session, outcome)
+  }
+  const drifts = driftsOf(user.account, 'shop')
+  const { name, apply } = drifts[step.drift % drifts.length]
+  await Promise.all([apply(), user.time.pass(15_000)])
+  const { violations, result } = await checkOnDrifted(user, step.next)
+  transcript.push(`# ${name}`, `rke2-action ${step.next}  # exit ${result.exitCode}`)
+  covered.add('drift')
+  return Object.assign(session, { violations, text: result.text })
+}
+
 async function checkStep(session: Session, step: Step): Promise<void> {
   const { play: user, transcript } = session
   if ('line' in step) return checkCommand(session, step)
   if ('follow' in step) return checkAdvice(session, step.follow)
   // Advice is for the state in which it is read.
   session.text = ''
+  if ('drift' in step || 'together' in step) return void (await checkInterference(session, step))
   if ('pinned' in step) return checkPinned(session, step.release, step.pinned)
   session.isFresh = false
   transcript.push(`# ${JSON.stringify(step).replace(/^.|"|.$/g, '')}`)

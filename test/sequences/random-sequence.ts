@@ -292,5 +292,26 @@ const followedBy = (first: Arbitrary<Sequence>, next: Arbitrary<Step[]>): Arbitr
     steps: [...one.steps, ...episodes.flatMap((steps) => steps ?? [])],
   }))
 
+const WORK = [
+  'up shop',
+  'backup shop',
+  'scale shop --agents 2',
+  'upgrade shop --restart',
+  'save shop --as late',
+  'down shop',
+]
+const anyCommand = fc.constantFrom(...WORK.map((line) => `${line} --timeout 5m`), 'sweep')
+
+/** These come last, because the other invariants assume that only the product changes a cluster, one command at a time. */
+const ending = weighted<Step>(
+  [2, fc.record({ drift: fc.nat(999), next: fc.oneof(anyCommand, fc.constant('up shop --timeout 5m')) })],
+  [1, fc.record({ together: fc.tuple(anyCommand, anyCommand), at: fc.integer({ min: 2, max: 8 }) })],
+).map((step) => [{ line: 'up shop --ttl 1d --timeout 5m' }, step])
+
 /** A cluster, and what a user may do with it. */
-export const randomSequence = weighted([6, followedBy(start, episode)], [1, followedBy(ownStart, ownEpisode)])
+export const randomSequence = fc
+  .tuple(
+    weighted([6, followedBy(start, episode)], [1, followedBy(ownStart, ownEpisode)]),
+    sometimes(30, ending),
+  )
+  .map(([one, last = []]): Sequence => ({ ...one, steps: [...one.steps, ...last] }))

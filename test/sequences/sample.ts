@@ -15,7 +15,7 @@ export const OPERATIONS = [
   ...['uses provision-nodes', 'uses bootstrap-first-server', 'uses join-servers', 'uses join-agents'],
   ...['uses install-cilium', 'reset-members', 'upgrade-rke2', 'restore-snapshot', 'drain-node', 'leave-etcd'],
   ...['up --config', 'load', 'exec', 'node-setup', 'invite', 'restore-machine', 'powered off', 'faults'],
-  ...['from 20440be9', 'from 2e1b13ca', 'SIGINT', 'SIGKILL'],
+  ...['from 20440be9', 'from 2e1b13ca', 'SIGINT', 'SIGKILL', 'drift', 'together'],
 ]
 
 /** Few seeds that do all that. After a change of the generator, `npm run bench -- sequences` names others. */

@@ -15,7 +15,16 @@ export interface Command {
 /** The highest `follow`. */
 export const LAST_ADVICE = 3
 
+/** The second command runs while the first is suspended at its nth change. */
+export interface Together {
+  readonly together: readonly [string, string]
+  readonly at: number
+}
+
 export type Step =
+  | Together
+  /** The nth change of a resource that a colleague can make, and the command after it. */
+  | { readonly drift: number; readonly next: string }
   | Command
   | { readonly wait: string }
   | { readonly lose: readonly string[] }

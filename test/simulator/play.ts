@@ -15,7 +15,8 @@ import { withFiles } from './user-files.ts'
 import { virtualTime } from './virtual-time.ts'
 
 export interface Interrupt {
-  readonly signal: Signal
+  /** A function runs while the command is suspended. */
+  readonly signal: Signal | (() => Promise<void>)
   /** The first call that matches, or the nth of those that change something. It has its effect, but the run gets no answer first. */
   readonly at: number | RegExp | { readonly seconds: number }
 }
@@ -114,8 +115,10 @@ export async function play({
         calls.push(call)
         if (!interrupt || interruptedAt || !isDue(call, interrupt.at)) return
         interruptedAt = call
-        started.signal(interrupt.signal)
+        send(interrupt)
       }
+      const send = ({ signal }: Interrupt) =>
+        typeof signal === 'function' ? started.suspend(signal) : started.signal(signal)
       const direct = account.observed(onCall)
       const started = startProcess(async () => main(load()), {
         ...{ time, directory, args: parsed.words, env: { ...environmentOf(account), ...variables } },
@@ -127,7 +130,7 @@ export async function play({
             : sendDirectly(direct, client, command, options),
       })
       const { seconds } = Object(interrupt?.at)
-      if (interrupt && seconds) time.after(seconds * 1000, () => started.signal(interrupt.signal))
+      if (interrupt && seconds) time.after(seconds * 1000, () => send(interrupt))
       return started.run()
     }
     const ended = parsed.isAction

@@ -65,6 +65,13 @@ export function virtualTime(start: number) {
     cancelAllOf(owner: unknown) {
       for (const timer of timers) if (timer.owner === owner) timers.delete(timer)
     },
+    /** @returns what lets the timers go on */
+    holdAllOf(owner: unknown) {
+      const held = [...timers].filter((timer) => timer.owner === owner && timers.delete(timer))
+      return () => {
+        for (const timer of held) timers.add(timer)
+      }
+    },
     sleep: (milliseconds: number, signal?: AbortSignal) =>
       new Promise<void>((resolve, reject) => {
         signal?.throwIfAborted()

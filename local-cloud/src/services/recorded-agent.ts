@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import * as z from 'zod'
 import { combineOutput, truncateStream } from '../machines/agent/truncate.ts'
-import type { Call, Handler, Handlers, ServiceName } from '../wire/service.ts'
+import { AwsFault, type Call, type Handler, type Handlers, type ServiceName } from '../wire/service.ts'
 import type { World } from '../world/world.ts'
 
 interface RecordedCommand {
@@ -83,7 +83,23 @@ export async function register({ call, instanceId, privateIp }: RecordedAgent): 
   })
 }
 
+const RETRY_MS = 10_000
+
+/** Runs commands while the machine is on. An agent that has lost its rights tries again. */
 export async function serve(
+  machine: RecordedAgent,
+  isOn: () => boolean,
+  answer: Answer,
+  world: World,
+): Promise<void> {
+  while (isOn() && !world.signal.aborted)
+    await poll(machine, isOn, answer, world).catch((error: unknown) => {
+      if (!(error instanceof AwsFault)) throw error
+      return world.clock.sleep(RETRY_MS, world.signal)
+    })
+}
+
+async function poll(
   machine: RecordedAgent,
   isOn: () => boolean,
   answer: Answer,

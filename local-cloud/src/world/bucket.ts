@@ -27,6 +27,8 @@ export interface Upload {
 }
 
 export interface Bucket {
+  /** Milliseconds since the epoch. */
+  readonly createdAt?: number
   readonly region: string
   readonly objects: Map<string, StoredObject>
   /** By upload id. */

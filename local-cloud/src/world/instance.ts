@@ -1,3 +1,4 @@
+import type { InstanceProfile } from './role.ts'
 export type InstanceState = 'pending' | 'running' | 'stopping' | 'stopped' | 'shutting-down' | 'terminated'
 
 /** EC2's numeric state codes. */
@@ -36,6 +37,8 @@ export interface Instance {
   /** Base64, as passed to RunInstances. */
   userData: string | undefined
   profileName: string | undefined
+  /** It outlasts that profile. A new profile with the same name has another id, and gives the instance no role. */
+  profile?: { arn: string; id: string } | undefined
   clientToken: string | undefined
   state: InstanceState
   reason: StateReason | undefined
@@ -120,3 +123,21 @@ export function reasonOf(cause: keyof typeof USER_REASONS | LaunchFailure, now: 
 
 /** Whether the instance is neither terminated nor shutting down. */
 export const isAlive = ({ state }: Instance) => state !== 'terminated' && state !== 'shutting-down'
+
+type Profiles = { readonly profiles: ReadonlyMap<string, InstanceProfile> }
+
+/** The instance profile of an instance; undefined if it has none, or that was deleted. */
+export function profileOf(
+  { profiles }: Profiles,
+  { profileName, profile }: Instance,
+): InstanceProfile | undefined {
+  const found = profiles.get(profileName ?? '')
+  return !profile || profile.id === found?.id ? found : undefined
+}
+
+export function referenceTo({ profiles }: Profiles, name: string | undefined): Instance['profile'] {
+  const found = profiles.get(name ?? '')
+  return found && { arn: found.arn, id: found.id }
+}
+
+export const associationIdOf = ({ id }: Pick<Instance, 'id'>): string => id.replace('i-', 'iip-assoc-')

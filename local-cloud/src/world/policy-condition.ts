@@ -47,7 +47,15 @@ const KNOWN_KEYS = [
     'ec2:encrypted',
     'ec2:public',
   ],
-  ...['ec2:tenancy', 'ec2:volumesize', 'ec2:volumeiops', 'ec2:vpc', 'ec2:vpcid'],
+  ...[
+    'ec2:tenancy',
+    'ec2:volumesize',
+    'ec2:volumeiops',
+    'ec2:volumetype',
+    'ec2:volumethroughput',
+    'ec2:vpc',
+    'ec2:vpcid',
+  ],
   ...['iam:passedtoservice', 'iam:awsservicename', 'iam:permissionsboundary', 'iam:policyarn'],
   ...['ssm:sessiondocumentaccesscheck', 'ssm:overwrite'],
   ...[

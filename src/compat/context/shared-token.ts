@@ -1,5 +1,6 @@
 import type { Context } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
+import { fetchServerTokens } from '../../context/restore-tokens.ts'
 import { tokenSecret, warnAboutSharedToken } from '../../context/token-secret.ts'
 import { names } from '../../decisions/state/names.ts'
 import { ensureSecret, readSecret } from '../../platform/aws/parameters.ts'
@@ -15,6 +16,9 @@ export async function ensureAgentToken(context: Context): Promise<void> {
   const value = await readSecret(aws.ssm, names.token(spec.clusterName))
   // The node reports a missing token.
   if (!value) return
-  const secret = tokenSecret(context, { name, value, tags: await ownerTags(context) })
-  if (await ensureSecret(aws.ssm, secret)) warnAboutSharedToken(context, 'an earlier release created it')
+  // A later release's cluster may have lost the parameter.
+  const { agentToken = value } = (await fetchServerTokens(context, name)) ?? {}
+  const secret = tokenSecret(context, { name, value: agentToken, tags: await ownerTags(context) })
+  if ((await ensureSecret(aws.ssm, secret)) && agentToken === value)
+    warnAboutSharedToken(context, 'an earlier release created it')
 }

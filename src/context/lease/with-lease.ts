@@ -10,6 +10,7 @@ import {
 } from '../../decisions/state/lease.ts'
 import { names } from '../../decisions/state/names.ts'
 import type { AwsClients } from '../../platform/aws/clients.ts'
+import { ignoreErrors } from '../../platform/aws/errors.ts'
 import { deleteLeases, readLeases, renewLease } from '../../platform/aws/leases.ts'
 import { deleteParameters, findParameters } from '../../platform/aws/parameters.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
@@ -27,6 +28,8 @@ import {
 export interface WithLeaseOptions extends LeaseOptions {
   /** Seconds that the lease stays valid after the work, for the next steps of the run; 0 releases it at once. */
   readonly idleSeconds: number
+  /** Whether the work deletes the cluster. It goes on without a lease if the region has no room for another parameter. */
+  readonly deletes?: boolean
 }
 
 /**
@@ -39,7 +42,16 @@ export async function withLease<Result>(
   options: WithLeaseOptions,
   work: (signal: AbortSignal) => Promise<Result>,
 ): Promise<Result> {
-  const held = await acquireLease(context, options)
+  const held = await ignoreErrors(
+    options.deletes ? ['ParameterLimitExceeded'] : [],
+    acquireLease(context, options),
+  )
+  if (!held) {
+    context.log.warning(
+      `the region has reached its quota of parameters, so ${context.cluster} is deleted without a lease. No other run holds one`,
+    )
+    return work(context.signal)
+  }
   const over = new AbortController()
   const lost = new AbortController()
   const renewing = keepRenewing(context, held, anySignal(over.signal, context.signal), lost)

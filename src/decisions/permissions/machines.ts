@@ -77,9 +77,21 @@ export const machines: readonly Permission[] = [
     OURS,
   ),
   ...on(ec2('instance'), verify, 'start it again', ['ec2:StartInstances'], OURS),
+  ...anywhere(
+    deploy,
+    'find machines whose instance profile was deleted',
+    'ec2:DescribeIamInstanceProfileAssociations',
+  ),
+  ...on(ec2('instance'), deploy, 'give them the new one', ['ec2:ReplaceIamInstanceProfileAssociation'], OURS),
   // A deployment replaces machines that never register.
   ...on(ec2('instance'), keepAndRemove, 'terminate machines', ['ec2:TerminateInstances'], OURS),
-  ...on(ec2('instance'), deploy, 'find termination protection', ['ec2:DescribeInstanceAttribute'], OURS),
+  ...on(
+    ec2('instance'),
+    keepAndRemove,
+    'find termination protection',
+    ['ec2:DescribeInstanceAttribute'],
+    OURS,
+  ),
   ...on(
     ec2('instance'),
     ['protect'],

@@ -1,4 +1,8 @@
-import { snapshotBucket, snapshotStatements } from '../../features/backups/decisions/snapshot-policy.ts'
+import {
+  backupFolder,
+  snapshotBucket,
+  snapshotStatements,
+} from '../../features/backups/decisions/snapshot-policy.ts'
 import { balancerStatements } from '../../features/load-balancer/decisions/balancer-policy.ts'
 import { compact } from '../../runtime/compact.ts'
 import { hasCredentialProvider } from '../settings/credential-provider.ts'
@@ -72,6 +76,7 @@ export type NodeNeeds = Partial<
     | 'balancer'
     | 'tailscaleKey'
     | 'kmsKey'
+    | 'backupTo'
   >
 >
 
@@ -96,9 +101,16 @@ export function nodeRights(needs: NodeNeeds, role: Role = 'server'): string {
 /**
  * The IAM policy of a cluster's servers, or of its other machines. The servers' policy includes the other one. The controllers for volumes and
  * load balancers run on servers, so only servers get their rights.
+ * @param formers settings that nodes may still have, until RKE2 restarts
  */
-export function nodePolicy(place: Place, needs: NodeNeeds = {}, role: Role = 'server'): string {
+export function nodePolicy(
+  place: Place,
+  needs: NodeNeeds = {},
+  role: Role = 'server',
+  formers: readonly NodeNeeds[] = [],
+): string {
   const isServer = role === 'server'
+  const ofSettings = [needs, ...formers].flatMap((one) => settingStatements(one, place.partition, role))
   return JSON.stringify({
     Version: '2012-10-17',
     Statement: [
@@ -108,9 +120,17 @@ export function nodePolicy(place: Place, needs: NodeNeeds = {}, role: Role = 'se
       ...keyStatements(place, needs, role),
       ...(isServer && needs.storage === 'ebs' ? volumeStatements(place) : []),
       ...(isServer && needs.cloudProvider === 'aws' ? balancerStatements(place) : []),
-      ...settingStatements(needs, place.partition, role),
+      ...new Map(ofSettings.map((one) => [JSON.stringify(one), one])).values(),
+      ...(isServer ? backupStatements(place, needs) : []),
     ],
   })
+}
+
+/** Releases up to 2db64cd4 replace these by their Sid. */
+function backupStatements({ cluster, partition }: Place, { backupTo }: NodeNeeds): object[] {
+  const { bucket, key: folder = '' } = backupFolder(backupTo, cluster) ?? {}
+  const statements = bucket ? snapshotStatements({ bucket, folder }, partition) : []
+  return statements.map((one, at) => ({ Sid: `Backup${at}`, ...one }))
 }
 
 /** The ARNs of the parameters that a role reads. The machines of an nginx balancer have the agents' role. */

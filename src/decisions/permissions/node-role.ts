@@ -17,6 +17,7 @@ import {
 export const roles: readonly Permission[] = [
   ...on(OWN_ROLE, deploy, 'create the nodes’ role', ['iam:CreateRole', 'iam:TagRole'], TAGGED),
   ...on(OWN_ROLE, deploy, 'set its policy', ['iam:PutRolePolicy'], OURS),
+  ...on(NAMED_ROLE, deploy, 'check whether its policy is complete', ['iam:GetRolePolicy']),
   ...on(OWN_ROLE, deploy, 'only allows passing the role to EC2', ['iam:PassRole'], TO_EC2),
   ...on(
     OWN_PROFILE,

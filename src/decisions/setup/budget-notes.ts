@@ -11,6 +11,7 @@ const DEFAULT_BUDGET: Budget = {
   volumeSize: PullRequestVolumeSize.Default,
   vpc: undefined,
   ecr: false,
+  publicBalancer: false,
 }
 
 // The largest volume and the most IOPS that EBS has.
@@ -19,6 +20,8 @@ const WITHOUT_LIMITS: readonly Pick<Excess, 'parameter' | 'value'>[] = [
   { parameter: 'PullRequestInstanceTypes', value: '*' },
   { parameter: 'PullRequestVolumeSize', value: '65536' },
   { parameter: 'PullRequestVolumeIops', value: '256000' },
+  { parameter: 'PullRequestAnyVolume', value: 'true' },
+  { parameter: 'PullRequestPublicBalancer', value: 'true' },
   { parameter: 'PullRequestEcr', value: 'true' },
   { parameter: 'PullRequestHours', value: '0' },
 ]
@@ -36,7 +39,7 @@ export function describeBudget(): string {
     'Pull requests get no dedicated hardware, and a budget with these defaults:',
     rows.join('\n'),
     `To change a limit, append it to the command below. Later updates keep it. For GPU nodes: ${overrideOf(gpu)}`,
-    `If the stack exists and has no budget yet, the update adds these limits. To keep what it allows now, append: ${WITHOUT_LIMITS.map(overrideOf).join(' ')}`,
+    `If the stack exists, the update adds the limits that it lacks. To lift them all, append: ${WITHOUT_LIMITS.map(overrideOf).join(' ')}`,
   ].join('\n\n')
 }
 

@@ -36,6 +36,19 @@ export const BUDGET_PARAMETERS = {
     MinValue: 3000,
     Description: 'The most IOPS of a disk for pull requests.',
   },
+  PullRequestAnyVolume: {
+    Type: 'String',
+    Default: 'false',
+    AllowedValues: ['false', 'true'],
+    Description:
+      'Whether pull requests may resize disks, which IAM cannot limit, and use others than gp3 with 125 MiB/s.',
+  },
+  PullRequestPublicBalancer: {
+    Type: 'String',
+    Default: 'false',
+    AllowedValues: ['false', 'true'],
+    Description: 'Whether pull requests may create internet-facing load balancers, in any subnet.',
+  },
   PullRequestVpc: {
     Type: 'String',
     Default: '',
@@ -59,10 +72,14 @@ export const BUDGET_PARAMETERS = {
 
 export type BudgetParameter = keyof typeof BUDGET_PARAMETERS
 
+const isOff = (Ref: BudgetParameter) => ({ 'Fn::Equals': [{ Ref }, 'false'] })
+
 export const BUDGET_CONDITIONS = {
   HasRegions: isSet('PullRequestRegions'),
   HasVpc: isSet('PullRequestVpc'),
-  HasNoEcr: { 'Fn::Equals': [{ Ref: 'PullRequestEcr' }, 'false'] },
+  HasNoEcr: isOff('PullRequestEcr'),
+  HasPlainVolumes: isOff('PullRequestAnyVolume'),
+  HasNoPublicBalancer: isOff('PullRequestPublicBalancer'),
 }
 
 const split = (delimiter: string, text: unknown) => ({ 'Fn::Split': [delimiter, text] })
@@ -90,6 +107,15 @@ const largeVolumes = (actions: readonly string[]) =>
       Resource: ec2('volume'),
       Condition: { NumericGreaterThan: { [`ec2:${key}`]: ref(`PullRequest${key}`) } },
     }),
+  )
+
+const otherVolumes = (action: string) =>
+  Object.entries({
+    VolumeType: otherThan('ec2:VolumeType', 'gp3'),
+    // The baseline of every gp3 volume.
+    VolumeThroughput: { NumericGreaterThan: { 'ec2:VolumeThroughput': '125' } },
+  }).map(([Sid, Condition]) =>
+    onlyIf('HasPlainVolumes', deny(Sid, action, { Resource: ec2('volume'), Condition })),
   )
 
 /** A network with a cluster's tag is a pull request's own, because the role reaches no other cluster. */
@@ -123,6 +149,15 @@ export const withinBudget = (): object[] => [
     Condition: { StringEquals: { 'ec2:Tenancy': ['dedicated', 'host'] } },
   }),
   ...largeVolumes(['ec2:RunInstances']),
+  ...otherVolumes('ec2:RunInstances'),
+  // IAM checks neither the subnets nor the VPC of a load balancer.
+  onlyIf(
+    'HasNoPublicBalancer',
+    deny('PublicBalancers', 'elasticloadbalancing:CreateLoadBalancer', {
+      Resource: '*',
+      Condition: otherThan('elasticloadbalancing:Scheme', 'internal'),
+    }),
+  ),
   otherVpc(
     'SubnetsOfOtherVpcs',
     'ec2:RunInstances',
@@ -139,6 +174,9 @@ export const boundaryBudget = (): object[] => [
     Condition: OUTSIDE_REGIONS,
   }),
   ...largeVolumes(['ec2:CreateVolume', 'ec2:ModifyVolume']),
+  ...otherVolumes('ec2:CreateVolume'),
+  // For this action, ec2:VolumeSize has the size before the change.
+  onlyIf('HasPlainVolumes', deny('Resize', 'ec2:ModifyVolume', { Resource: '*' })),
   onlyIf('HasNoEcr', deny('Ecr', 'ecr:*', { Resource: '*' })),
 ]
 
@@ -155,6 +193,7 @@ export const BUDGET_TAGS = [
   { Key: setupTags.volumeSize, Value: ref('PullRequestVolumeSize') },
   { Key: setupTags.vpc, Value: { 'Fn::If': ['HasVpc', ref('PullRequestVpc'), 'any'] } },
   { Key: setupTags.ecr, Value: ref('PullRequestEcr') },
+  { Key: setupTags.publicBalancer, Value: ref('PullRequestPublicBalancer') },
 ]
 
 /** Tags of the main role, which tell its sweep when to delete the clusters of pull requests, and how to recognize them. */

@@ -12,6 +12,8 @@ const budgetSchema = z.object({
   volumeSize: amount,
   vpc: z.string().transform((id) => (id === 'any' ? undefined : id)),
   ecr: z.stringbool(),
+  // The stacks of release 2db64cd4 have no such limit.
+  publicBalancer: z.stringbool().default(true),
 })
 
 /** What the stack allows a pull request. IAM enforces it; a run only reads it to refuse early. */
@@ -31,6 +33,7 @@ export interface Usage {
   /** Undefined for a VPC of the cluster's own. */
   readonly vpc?: string | undefined
   readonly ecr?: boolean
+  readonly publicBalancer?: boolean
 }
 
 /** Something beyond the budget, and the value of a parameter that would allow it. */
@@ -69,6 +72,12 @@ export function excessOf(usage: Usage, budget: Budget): Excess[] {
       vpc,
     ),
     ...excess(ecr && !budget.ecr, 'ECR, for image-credential-provider-config', 'PullRequestEcr', true),
+    ...excess(
+      usage.publicBalancer && !budget.publicBalancer,
+      'an internet-facing load balancer',
+      'PullRequestPublicBalancer',
+      true,
+    ),
   ]
 }
 
@@ -81,6 +90,7 @@ const SETTINGS: Partial<Record<BudgetParameter, string>> = {
   PullRequestVolumeSize: 'Choose a smaller volume-size or image',
   PullRequestVpc: 'Set vpc-id or create-vpc',
   PullRequestEcr: 'Remove that setting',
+  PullRequestPublicBalancer: 'Set load-balancer to internal',
 }
 
 /** Why a run is refused, and what to do about it. */
@@ -91,7 +101,8 @@ export const describeExcess = (excess: Excess) => ({
 
 const BY_RESOURCE: Readonly<Record<string, string>> = {
   instance: 'the instance types in the stack’s parameter PullRequestInstanceTypes, and no dedicated hardware',
-  volume: 'disks within the stack’s parameters PullRequestVolumeSize and PullRequestVolumeIops',
+  volume:
+    'disks within the stack’s parameters PullRequestVolumeSize, PullRequestVolumeIops and PullRequestAnyVolume',
   subnet:
     'subnets that no other cluster owns, in the VPC of the stack’s parameter PullRequestVpc if that is set',
   vpc: 'a VPC without dedicated tenancy that no other cluster owns, and only that of the stack’s parameter PullRequestVpc if it is set',

@@ -1,7 +1,9 @@
 import { pinnedPermissions } from '../../compat/decisions/earlier-runs.ts'
 import { permissions } from '../permissions/all-permissions.ts'
+import { OWN_ACCOUNT } from '../permissions/bucket-permissions.ts'
 import { ec2, on, type Permission, type PolicyRole, sweep } from '../permissions/permission.ts'
 import { rolePolicy } from '../permissions/role-policy.ts'
+import { BUCKET_PREFIX } from '../state/bucket-name.ts'
 import { tagKeys } from '../state/tags.ts'
 import { PULL_REQUEST_PREFIX } from './repository.ts'
 
@@ -30,10 +32,20 @@ const forAgeLimit = on(
   },
 )
 
+// In an ARN a * also matches a /, so a pull request can store objects outside the bucket's folder.
+const forOldBuckets = on(
+  `s3:::${BUCKET_PREFIX}${PULL_REQUEST_PREFIX}*-an/*`,
+  sweep,
+  'empty a pull request’s bucket',
+  ['s3:DeleteObject', 's3:AbortMultipartUpload'],
+  OWN_ACCOUNT,
+)
+
 /** The rows that only the role for the default branch gets. */
 export const mainPermissions = distinct([
   ...permissions.filter(({ roles }) => roles.some((role) => MAIN_ONLY.includes(role))),
   ...forAgeLimit,
+  ...forOldBuckets,
 ]).filter((row) => !commonPermissions.some((common) => keyOf(common) === keyOf(row)))
 
 // IAM allows 6,144 characters. CloudFormation still fills in the name of a bucket.

@@ -21,6 +21,7 @@ export const setupTags = {
   volumeSize: 'rke2-action:volume-size',
   vpc: 'rke2-action:vpc',
   ecr: 'rke2-action:ecr',
+  publicBalancer: 'rke2-action:public-balancer',
   stack: 'rke2-action:stack',
 } as const
 

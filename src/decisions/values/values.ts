@@ -11,10 +11,13 @@ export const text = (form: RegExp, expected: string) => z.string({ error: expect
 /** A whole number. */
 export const count = (min: number, max: number, unit: string) => {
   const error = `must be a whole number of ${unit} from ${min} to ${max}`
-  return z
-    .union([z.number(), z.string()], { error })
-    .transform(Number)
-    .refine((value) => Number.isInteger(value) && value >= min && value <= max, { error })
+  return (
+    z
+      .union([z.number(), z.string()], { error })
+      // Number makes 0 of an empty text, as a template's unset variable leaves it.
+      .transform((given) => (String(given).trim() ? Number(given) : Number.NaN))
+      .refine((value) => Number.isInteger(value) && value >= min && value <= max, { error })
+  )
 }
 
 /** One of a fixed list of values. */

@@ -36,6 +36,11 @@ export async function runSetup(call: Call): Promise<number> {
       code: 'invalid-repository',
       hint: 'Leave out the host name. For a project on GitLab, add --gitlab gitlab.com.',
     })
+  if (path.toLowerCase().startsWith(`${gitlab}/`) || path.includes('/-/'))
+    throw new UserError(`repository: ${path} is a URL, and not the path of a project`, {
+      code: 'invalid-repository',
+      hint: 'Leave out the host name, and anything from /-/ on.',
+    })
   const repository = { path, gitlab }
   const { stack } = setupNames(repository)
   const file = `${stack}.json`

@@ -17,7 +17,15 @@ export const setupInputs = {
   )
     .meta({ valueName: 'OWNER/NAME' })
     .describe('The repository that may use the roles, as OWNER/NAME. AWS is case-sensitive.'),
-  branch: text(whole(BRANCH_PATTERN), 'must be the name of a branch, such as master')
+  branch: text(
+    whole(BRANCH_PATTERN),
+    'must be the name of a branch, such as master. The roles trust no tag, environment or remote',
+  )
+    .transform((name) => name.replace(/^(refs\/)?heads\//, ''))
+    .refine(
+      (name) => !/^(HEAD$|refs\/|(remotes\/)?(origin|upstream)\/)|\.\.|\/\/|[./]$/.test(name),
+      'must be the name of a branch, such as master. The roles trust no tag, environment or remote',
+    )
     .optional()
     .describe(`The default branch. Default: ${DEFAULT_BRANCH}, or the stack’s current value.`),
   gitlab: text(/^(?=.{1,100}$)[a-z0-9-]+(\.[a-z0-9-]+)+$/, 'must be a host name, such as gitlab.com')

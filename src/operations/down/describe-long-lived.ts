@@ -1,6 +1,7 @@
 import { type ContextKit, openContext } from '../../context/open-context.ts'
 import type { Settings } from '../../decisions/settings/settings.ts'
-import { latestTime, NEVER } from '../../features/expiry/decisions/expiry.ts'
+import { allNodes } from '../../decisions/state/nodes.ts'
+import { surveyCluster } from '../../platform/aws/survey.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 
 const DAY = 86_400_000
@@ -14,11 +15,11 @@ export async function describeLongLived(
   kit: ContextKit,
 ): Promise<string | undefined> {
   try {
-    const { servers, agents } = await openContext({ clusterName, awsRegion }, kit).nodes()
-    const nodes = [...servers, ...agents]
-    const expiresAt = nodes.map((node) => node.expiresAt).reduce(latestTime, Number.NaN)
-    const days = (expiresAt - kit.clock.now()) / DAY
-    if (!(days > 1) || expiresAt === NEVER) return undefined
+    const context = openContext({ clusterName, awsRegion }, kit)
+    const [machines, { view }] = await Promise.all([context.nodes(), surveyCluster(context.aws, clusterName)])
+    const nodes = allNodes(machines)
+    const days = (view.expiresAt - kit.clock.now()) / DAY
+    if (!(days > 1) || view.isProtected || !nodes.length) return undefined
     return `${clusterName} has ${pluralize(nodes.length, 'machine')} and expires in ${pluralize(Math.floor(days), 'day')}.`
   } catch {
     return undefined

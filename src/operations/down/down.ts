@@ -38,7 +38,7 @@ export async function runTeardown(
     teardownUnlessKept({ ...context, signal: held, timeout, reason, protect, onlyOwn, keepExisting, dryRun })
   const { residue, removed } = await (dryRun
     ? remove(signal)
-    : withLease(context, { onBusy: options['on-busy'], timeout, idleSeconds: 0 }, remove))
+    : withLease(context, { onBusy: options['on-busy'], timeout, idleSeconds: 0, deletes: true }, remove))
   if (!listNames(removed).length && !listNames(residue).length)
     log.notice(await describeMissingCluster(context.aws, cluster), OUTCOME)
   await reportSaves(context, cluster)

@@ -58,8 +58,7 @@ export async function execCommand(options: ExecInputs, call: Call): Promise<numb
 /** Input that no node has read stays in stdin, if possible. */
 async function runWithStdin(call: Call, options: ExecOptions, kit: ContextKit): Promise<NodeResult[]> {
   const { input, putBack } = await readStdin(kit)
-  const isCopy = !process.stdout.isTTY && call.output !== 'json'
-  const nodes = await execOnNodes(options, { arguments: call.command, input, isCopy }, kit).catch(
+  const nodes = await execOnNodes(options, { arguments: call.command, input }, kit).catch(
     (error: unknown) => {
       putBack()
       throw error

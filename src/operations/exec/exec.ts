@@ -36,13 +36,11 @@ export interface ExecOptions {
 export interface UserCommand extends Pick<CommandRequest, 'arguments' | 'script'> {
   /** Without input, stdin is /dev/null. */
   readonly input?: Input | undefined
-  /** Whether a file or a program gets the output of a single node, which may then be larger. */
-  readonly isCopy?: boolean
 }
 
 const MIB = 1024 * 1024
 // Limits for each stream, because the output of all nodes is held in memory.
-const MAX_BYTES = { ofNode: MIB, ofCopy: 16 * MIB, ofAll: 32 * MIB }
+const MAX_BYTES = { ofNode: 16 * MIB, ofAll: 64 * MIB }
 // Time after the timeout for a node to stop the command and report that.
 const GRACE_SECONDS = 60
 const COPY_SECONDS = 600
@@ -54,7 +52,7 @@ const STOP_SECONDS = 30
  */
 export async function execOnNodes(
   options: ExecOptions,
-  { input, isCopy, ...command }: UserCommand,
+  { input, ...command }: UserCommand,
   kit: ContextKit,
 ): Promise<NodeResult[]> {
   const spec = { clusterName: options['cluster-name'], awsRegion: options['aws-region'] }
@@ -65,10 +63,7 @@ export async function execOnNodes(
   })
   const nodes = await findNodes(context, options.on)
   const running = nodes.filter(({ state }) => state === 'running')
-  const outputBytes =
-    isCopy && nodes.length === 1
-      ? MAX_BYTES.ofCopy
-      : Math.min(MAX_BYTES.ofNode, Math.floor(MAX_BYTES.ofAll / nodes.length))
+  const outputBytes = Math.min(MAX_BYTES.ofNode, Math.floor(MAX_BYTES.ofAll / nodes.length))
   const request = {
     ...command,
     id: randomUUID(),

@@ -3,9 +3,9 @@ import { ClusterKeptError, permitExpiry } from '../../context/destroy.ts'
 import { ClusterBusyError, type LeaseContext } from '../../context/lease/acquire-lease.ts'
 import { withLease } from '../../context/lease/with-lease.ts'
 import type { ClusterSpec } from '../../decisions/settings/spec.ts'
+import { viewOf } from '../../decisions/state/cluster-view.ts'
 import { tagKeys, timeTag } from '../../decisions/state/tags.ts'
 import { NEVER, timeFrom } from '../../features/expiry/decisions/expiry.ts'
-import { latestIn } from '../../features/expiry/phases/ensure-expiry.ts'
 import {
   findAll,
   formatCounts,
@@ -52,7 +52,7 @@ export async function deleteWithJob(
   try {
     const { removed, residue } = await withLease(
       { ...lease, log },
-      { onBusy: 'fail', timeout, idleSeconds: 0 },
+      { onBusy: 'fail', timeout, idleSeconds: 0, deletes: true },
       (signal) =>
         teardownUnlessKept({
           ...context,
@@ -136,7 +136,7 @@ export async function reportRunningCluster(
   const found = await findAll(aws, { cluster })
   const residue = namesByKind(found)
   if (!listNames(residue).length) return log.info(`the run ${how}, and ${cluster} has no resources`)
-  const latest = latestIn(found)
+  const latest = viewOf(cluster, found).expiresAt
   const to = latest || timeFrom(clock.now(), spec.ttl)
   const until = timeTag(to)
   if (how === 'was interrupted')

@@ -11,6 +11,7 @@ import { isSameRun } from '../../decisions/state/lease.ts'
 import { allNodes } from '../../decisions/state/nodes.ts'
 import { withExpiryExtended } from '../../features/expiry/phases/ensure-expiry.ts'
 import { askEarly } from '../../phases/nodes/ask-early.ts'
+import { assertRolesExist, repairRoles } from '../../phases/provision/repair-roles.ts'
 import { callerIdentity } from '../../platform/aws/identity.ts'
 import { hasIdentityToken, jobRoleOf } from '../../platform/github/renew-credentials.ts'
 import { runUrl } from '../../platform/github/run-url.ts'
@@ -53,6 +54,7 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
   return withClusterLease(spec, kit, async (opened, note) => {
     const run = async () => {
       const startedAt = kit.clock.now()
+      await (operation.repairsRoles ? repairRoles : assertRolesExist)(opened)
       // Only the phases get the cache: checks, drills and changes must see how the nodes change.
       const runner = operation.cachesProbes ? cacheProbes(opened.runner) : opened.runner
       if (runner !== opened.runner) void askEarly({ ...opened, runner })

@@ -1,4 +1,5 @@
 import type { Context } from '../../context/context.ts'
+import { lostSettings } from '../../context/lost-settings.ts'
 import type { Phases, Step } from '../../context/phase.ts'
 import type { Requested } from '../../context/read-spec.ts'
 import { resolveSettings } from '../../context/resolve-settings.ts'
@@ -34,6 +35,8 @@ export interface Planner<Options, Planned extends Plan> extends Tolerance {
   readonly mayBeMissing?: boolean
   /** Whether it restarts RKE2, and so applies pending settings. */
   readonly restarts?: boolean
+  /** Whether it works on a cluster whose stored settings were deleted. */
+  readonly mayLackSettings?: boolean
   /** Adds settings that come from elsewhere than the user. */
   prepare?(context: Context, requested: Requested): Promise<Requested>
   /** @throws UserError with whatever would refuse the run */
@@ -69,6 +72,8 @@ export interface Operation<Inputs, Planned extends Plan, Output extends string =
   readonly reportsSteps?: boolean
   /** Whether its phases share the answers of scripts that only read, which are also requested early. */
   readonly cachesProbes?: boolean
+  /** Whether it creates the roles again that machines have lost. Otherwise it refuses to run without them. */
+  readonly repairsRoles?: boolean
   /** Whether it ends before the job's credentials do. */
   isShort?(inputs: Inputs, kit: Kit): boolean
   work(
@@ -92,6 +97,7 @@ export async function planOperation<Options, Planned extends Plan>(
   if (!planner.mayBeMissing) await assertClusterExists(opened)
   const requested = (await planner.prepare?.(opened, given)) ?? given
   const context = await resolveSettings(opened, requested, planner.restarts)
+  if (context.changes?.areLost && !planner.mayLackSettings) throw lostSettings(context.spec.clusterName)
   await checkUnfinished(planner, context, requested)
   const log = planner.name ? context.log.scoped(planner.name) : context.log
   const plan = await planner.plan({ ...context, log }, options, requested)
@@ -106,6 +112,7 @@ export const numbered = (steps: readonly string[]): string[] => steps.map((text,
 export function reportChanges({ changes, clock, log, spec }: Context): void {
   if (!changes) return
   const { clusterName: cluster } = spec
+  if (changes.view.disagreement) log.info(`${cluster}: ${changes.view.disagreement}`)
   for (const line of changes.changed) log.info(`new setting: ${line}`)
   if (changes.unapplied.length) log.warning(describeUnapplied(cluster, changes.unapplied))
   if (spec.backupKeep !== defaults()['backup-keep'] && 'backup-keep' in changes.chosen && !spec.backupTo)

@@ -4,23 +4,21 @@ import type { Context } from '../../context/context.ts'
 import { askServers } from '../../context/running-versions.ts'
 import type { Spent } from '../../decisions/price/cost-so-far.ts'
 import { parseSettings } from '../../decisions/settings/kept-settings.ts'
+import { viewOf } from '../../decisions/state/cluster-view.ts'
 import { OWN_PATH } from '../../decisions/state/names.ts'
 import { clusterNodes } from '../../decisions/state/nodes.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
 import { compareVersions } from '../../decisions/values/compare-versions.ts'
 import { reportedVersion } from '../../decisions/values/version.ts'
-import { clustersIn, type FoundCluster, latestTime } from '../../features/expiry/decisions/expiry.ts'
-import { targetGroups } from '../../features/load-balancer/phases/balancer-leftovers.ts'
+import { latestTime } from '../../features/expiry/decisions/expiry.ts'
+import { classicBalancers } from '../../features/load-balancer/phases/balancer-leftovers.ts'
 import { findBalancer } from '../../features/load-balancer/platform/find-balancer.ts'
-import { roles } from '../../phases/leftovers/access.ts'
-import { buckets } from '../../phases/leftovers/buckets.ts'
-import { tryFindAll } from '../../phases/leftovers/find-resources.ts'
-import { volumes } from '../../phases/leftovers/machines.ts'
-import { securityGroups, vpcs } from '../../phases/leftovers/network.ts'
+import { hybridNodes, parameters, roles } from '../../phases/leftovers/access.ts'
+import { allKinds } from '../../phases/leftovers/all-kinds.ts'
+import { type Found, tryFindAll } from '../../phases/leftovers/find-resources.ts'
+import { machines } from '../../phases/leftovers/machines.ts'
 import { costSoFar } from '../../phases/plan/estimate-cost.ts'
 import { ignoreErrors } from '../../platform/aws/errors.ts'
-import { findInstances } from '../../platform/aws/instances.ts'
-import { listParameters, parameterTags } from '../../platform/aws/parameters.ts'
 import { readSettings } from '../../platform/aws/settings.ts'
 import { findMachines } from '../../platform/machines/find-machines.ts'
 import { defineScript, end, pythonProgram } from '../../platform/nodes/define-script.ts'
@@ -54,54 +52,46 @@ export interface ListedCluster {
 
 /** Every cluster of the region, by name. Changes nothing. */
 export async function listClusters(context: ListContext): Promise<ListedCluster[]> {
-  const [instances, { found }, oldest] = await Promise.all([
-    findInstances(context.aws.ec2, {}),
-    // All that a killed run may have left, as far as the role may list it.
-    tryFindAll(context.aws, {}, [securityGroups, vpcs, roles, volumes, targetGroups, buckets]),
-    findOldestParameters(context),
-  ])
-  const clusters = clustersIn([...instances, ...found.flatMap(({ resources }) => resources), ...oldest])
-  return await Promise.all(
-    clusters.map((cluster) => {
-      const first = oldest.find(({ tags }) => tags[tagKeys.cluster] === cluster.name)
-      return describe(context, cluster, first?.writtenAt ?? Number.NaN)
-    }),
+  const { aws, log } = context
+  // All that a killed run may have left, as far as the role may list it.
+  const { found, failedSearches } = await tryFindAll(
+    aws,
+    {},
+    allKinds.filter((kind) => kind !== classicBalancers),
   )
-}
-
-/**
- * The first parameter of each cluster, with its tags. A cluster has some from its creation, or the invitation of its machines, to its end. A role
- * that only verifies may not list them.
- */
-async function findOldestParameters({ aws, log }: ListContext) {
-  const found = await listParameters(aws.ssm, OWN_PATH).catch((error: unknown) => {
-    log.warning(`could not list clusters without EC2 machines: ${firstLineOf(error)}`)
-    return []
-  })
-  const oldest = new Map<string, (typeof found)[number]>()
-  for (const parameter of found.toSorted((a, b) => a.writtenAt - b.writtenAt)) {
-    const cluster = CLUSTER_IN_NAME.exec(parameter.name)?.[1]
-    if (cluster && !oldest.has(cluster)) oldest.set(cluster, parameter)
+  for (const { kind, failure } of failedSearches) {
+    if (kind === machines) throw failure.cause
+    if (kind === parameters)
+      log.warning(`could not list clusters without EC2 machines: ${firstLineOf(failure.cause)}`)
   }
-  return await Promise.all(
-    [...oldest.values()].map(async (one) => ({ ...one, tags: await parameterTags(aws.ssm, one.name) })),
-  )
+  const byCluster = new Map<string, Found[]>()
+  for (const { kind, resources } of found)
+    for (const resource of resources.filter(({ id }) => kind !== parameters || CLUSTER_IN_NAME.test(id))) {
+      const name = resource.tags[tagKeys.cluster] ?? ''
+      if (!byCluster.has(name)) byCluster.set(name, [])
+      byCluster.get(name)?.push({ kind, resources: [resource] })
+    }
+  const clusters = [...byCluster].toSorted(([a], [b]) => a.localeCompare(b))
+  return await Promise.all(clusters.map(([name, own]) => describe(context, name, own)))
 }
 
 // Doesn't match the parameters of leases and saves, whose names also have a dot.
 const CLUSTER_IN_NAME = new RegExp(`^${OWN_PATH}(?:settings\\.)?([^/.]+)/`)
 
-async function describe(
-  context: ListContext,
-  { name, expiresAt, heldUntil, run, repository }: FoundCluster,
-  createdAt: number,
-): Promise<ListedCluster> {
+async function describe(context: ListContext, name: string, found: readonly Found[]): Promise<ListedCluster> {
   const { aws } = context
-  const [{ servers, agents, versions }, settings, spent] = await Promise.all([
+  const [byName, { servers, agents, versions }, settings, spent] = await Promise.all([
+    // These can only be listed by cluster, or only by a sweep's role.
+    tryFindAll(aws, { cluster: name }, [roles, hybridNodes]),
     nodesOf(context, name),
     ignoreErrors(['AccessDenied'], readSettings(aws.ssm, name)),
     costSoFar(context, name),
   ])
+  const { expiresAt, heldUntil, run, repository } = viewOf(name, [...found, ...byName.found])
+  // A cluster has parameters from its creation, or the invitation of its machines, to its end.
+  const times = found.flatMap(({ kind, resources }) =>
+    kind === parameters ? resources.flatMap(({ createdAt }) => createdAt || []) : [],
+  )
   const { topology } = parseSettings(settings ?? '{}')
   const nodes = [...servers, ...agents]
   return {
@@ -115,7 +105,7 @@ async function describe(
     notRunning: nodes.filter(({ state }) => state !== 'running').length,
     rke2Version: versions.at(-1) ?? '',
     rke2Versions: versions,
-    createdAt,
+    createdAt: times.length ? Math.min(...times) : Number.NaN,
     endsAt: latestTime(expiresAt, heldUntil),
     spent,
     run,

@@ -34,6 +34,8 @@ export async function runRecover(inputs: Inputs, kit: Kit): Promise<void> {
     finishes: ['removal'],
     tolerates: ['creation', 'drill', 'settings'],
     reportsSteps: true,
+    mayLackSettings: true,
+    repairsRoles: Boolean(confirm),
     async plan(context) {
       const plan = await runPhase('recover', context, planRecovery)
       const { notes, steps } = plan

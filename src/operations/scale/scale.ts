@@ -33,8 +33,8 @@ export const scalePlanner: Planner<unknown, Plan & CheckedPlan> = {
   finishes: ['removal'],
   tolerates: ['drill', 'settings'],
   async plan(context) {
-    const { clusterName, servers, agents } = context.spec
-    await readSurvivingNodes(context)
+    const { clusterName } = context.spec
+    const { servers, agents } = await readSurvivingNodes(context)
     const plan = await planScale(context)
     if (plan.add.servers + plan.add.agents) assertLaunchable(context)
     if (!isGrowing(plan)) assertRemovable(context, plan.faults)
@@ -45,7 +45,7 @@ export const scalePlanner: Planner<unknown, Plan & CheckedPlan> = {
       ...awaited.map((machines) => `wait for ${machines} to run the command from the invitation`),
       ...describeScale(plan, sourceFor(context.spec).wording.add),
     ]
-    const size = `${clusterName} already has ${pluralize(servers, 'server')} and ${pluralize(agents, 'agent')}`
+    const size = `${clusterName} already has ${pluralize(servers.length, 'server')} and ${pluralize(agents.length, 'agent')}`
     const risks = firstLines(
       plan.risks.map(({ text }) => `needs ${settingOf('confirm', clusterName)}: ${text}`),
     )

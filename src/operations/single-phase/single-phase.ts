@@ -4,7 +4,7 @@ import { storeSettings } from '../../context/resolve-settings.ts'
 import type { PHASES } from '../../decisions/settings/setting.ts'
 import { passOnImages } from '../../features/container-images/phases/load-images.ts'
 import { holdOnFailure } from '../../features/expiry/phases/hold.ts'
-import { inviteMachines } from '../../features/own-machines/phases/invite-machines.ts'
+import { invite } from '../../features/own-machines/invite.ts'
 import { undoInterruptedSave } from '../../features/saves/phases/resume-original.ts'
 import { bootstrapFirstServer } from '../../phases/bootstrap-first-server.ts'
 import { installCilium } from '../../phases/install-cilium.ts'
@@ -14,7 +14,6 @@ import { readSurvivingNodes } from '../../phases/known-clusters.ts'
 import { storeRegistries } from '../../phases/nodes/install-on.ts'
 import { provisionNodes } from '../../phases/provision-nodes.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
-import { step } from '../../runtime/next-step.ts'
 import type { Operation, Plan } from '../frame/operation.ts'
 import { type CostOutput, estimateAndReportCost } from '../frame/outputs.ts'
 
@@ -33,13 +32,11 @@ const singlePhase = (name: string, phases: Phases): SinglePhase => ({
 })
 
 export const singlePhases: Record<PhaseName, SinglePhase> = {
-  'invite-machines': {
-    ...singlePhase('invite-machines', [inviteMachines, warnWithoutKey, storeSettings]),
-    tolerates: ['restore', 'removal', 'drill', 'settings'],
-  },
+  'invite-machines': invite,
   'provision-nodes': {
     ...singlePhase('provision-nodes', []),
     finishes: ['save', 'creation', 'drill'],
+    repairsRoles: true,
     plan: (context, inputs) => readSurvivingNodes(context).then(() => planPhase(context, inputs)),
     work: (_plan, inputs, kit) => ({
       // provisionNodes stores the settings itself, after its checks.
@@ -73,12 +70,4 @@ async function storeIfStarted(context: Context): Promise<void> {
   if (!(await context.nodes()).servers.length) return
   await storeSettings(context)
   await storeRegistries(context)
-}
-
-/** Warns now, because the machines would notice the missing key only after they have joined. */
-async function warnWithoutKey({ spec, log }: Context): Promise<void> {
-  if (spec.mesh !== 'tailscale' || spec.tailscaleKey) return
-  log.warning(
-    `machines that are not in your tailnet yet need an auth key. Store the key in Parameter Store and run ${step('invite-machines', { 'tailscale-key': '/edge/tailscale-key' })}`,
-  )
 }

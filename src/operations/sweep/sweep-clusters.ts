@@ -6,6 +6,7 @@ import { runPhase } from '../../context/phase.ts'
 import { type Spent, spentText } from '../../decisions/price/cost-so-far.ts'
 import { clusterName } from '../../decisions/settings/cluster-name.ts'
 import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
+import { viewOf } from '../../decisions/state/cluster-view.ts'
 import { tagKeys, timeTag } from '../../decisions/state/tags.ts'
 import {
   type AgeLimit,
@@ -18,7 +19,6 @@ import {
   decideSweep,
   type FoundCluster,
   isHeldLonger,
-  NEVER,
   type SweepDecision,
 } from '../../features/expiry/decisions/expiry.ts'
 import { describeMissed, moveTimers } from '../../features/expiry/phases/ensure-expiry.ts'
@@ -39,7 +39,6 @@ import {
   namesByKind,
   tagFound,
   tryFindAll,
-  withCurrentExpiry,
 } from '../../phases/leftovers/find-resources.ts'
 import { type VolumeClues, warnAboutDetachedVolumes } from '../../phases/leftovers/kept-volumes.ts'
 import { costSoFar } from '../../phases/plan/estimate-cost.ts'
@@ -51,6 +50,7 @@ import { ssmRunner } from '../../platform/nodes/ssm-runner.ts'
 import { firstLineOf, throwAll } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
+import { sweepPullRequests } from './sweep-pull-requests.ts'
 import { sweepRoles } from './sweep-roles.ts'
 
 export type SweepContext = ImageContext & Pick<LeaseContext, 'run'>
@@ -100,7 +100,7 @@ export async function sweep(context: SweepContext): Promise<Sweep> {
     )
     return undefined
   })
-  for (const { name } of clustersIn(taggedOf(found))) {
+  for (const { name } of clustersIn(found.flatMap(({ resources }) => resources))) {
     context.signal.throwIfAborted()
     try {
       const result =
@@ -114,6 +114,7 @@ export async function sweep(context: SweepContext): Promise<Sweep> {
   }
   if (!clusters.length && !failedSearches.length)
     context.log.info(`no clusters were found in ${context.aws.region}`, OUTCOME)
+  if (limit) await sweepPullRequests({ ...context, limit }, results.failures)
   await warnAboutDetachedVolumes(context, results.volumeClues)
   const images = await sweepImages(context, results.failures)
   const roles = await sweepRoles({ ...context, limit }, results.failures)
@@ -129,11 +130,6 @@ interface SweepResults {
   readonly leases: string[]
 }
 
-const taggedOf = (found: readonly Found[]) =>
-  found.flatMap(({ kind, resources }) =>
-    resources.map(({ tags }) => ({ tags, takesTags: Boolean(kind.tag) })),
-  )
-
 /** Searches again: since the list was made, another run may have created or deleted a cluster of this name. */
 async function sweepOne(
   context: LimitedContext,
@@ -143,17 +139,15 @@ async function sweepOne(
   const { aws, clock, dryRun } = context
   const { found, failedSearches } = await tryFindAll(aws, { cluster: name }, allKinds)
   assertNoHoldHidden(failedSearches)
-  const [cluster] = clustersIn(taggedOf(withCurrentExpiry(found)))
-  if (!cluster) {
+  const { exists, isProtected, disagreement, owners: _, token: _token, ...cluster } = viewOf(name, found)
+  if (disagreement) context.log.info(`${name}: ${disagreement}`)
+  if (!exists) {
     // After a failed search something may still exist.
     if (!failedSearches.length) await sweepLeases(context, name, results)
     return undefined
   }
   const { reason, ...decided } = await decide(context, cluster)
-  const spent =
-    decided.decision === 'remove' || cluster.expiresAt === NEVER
-      ? { spent: await costSoFar(context, name) }
-      : {}
+  const spent = decided.decision === 'remove' || isProtected ? { spent: await costSoFar(context, name) } : {}
   const result = { ...cluster, ...decided, ...spent, resourceNames: namesByKind(found), removed: false }
   // A deletion is reported later: whether it happens is known only once the lease is acquired.
   if (dryRun || decided.decision !== 'remove') reportDecision(context, result)
@@ -216,7 +210,7 @@ function assertNoHoldHidden(failedSearches: readonly FailedSearch[]): void {
 }
 
 /** An idle lease does not save an expired cluster; a working run's lease does. */
-const LEASE = { onBusy: 'fail', timeout: 0, idleSeconds: 0, ignoreIdle: true } as const
+const LEASE = { onBusy: 'fail', timeout: 0, idleSeconds: 0, ignoreIdle: true, deletes: true } as const
 
 async function deleteCluster(
   context: SweepContext & { readonly reason: Reason },

@@ -36,6 +36,7 @@ export function startPhases({ restore, copy }: Pick<UpPlan, 'restore' | 'copy'>)
 export const up: Operation<Parsed<Verification>, UpPlan, CostOutput | 'kubeconfig-path'> = {
   ...upPlanner,
   cachesProbes: true,
+  repairsRoles: true,
   isShort: (inputs, kit) => !outlivesCredentials(verifyOptions(inputs, kit)),
   work(plan, inputs, kit) {
     const { isOnThisMachine, endsWithJob } = currentCloud()

@@ -1,4 +1,3 @@
-import { distinctRoles, findNodeRoles } from '../../compat/context/node-roles.ts'
 import type { Context } from '../../context/context.ts'
 import type { Phases } from '../../context/phase.ts'
 import { storeSettings } from '../../context/resolve-settings.ts'
@@ -9,7 +8,6 @@ import { settingStatements } from '../../decisions/permissions/node-policy.ts'
 import { policySettings } from '../../decisions/settings/server-policies.ts'
 import type { ClusterNode, Role } from '../../decisions/state/nodes.ts'
 import { compareVersions } from '../../decisions/values/compare-versions.ts'
-import { allowNodes } from '../../features/backups/phases/allow-nodes.ts'
 import { checkSnapshotRights } from '../../features/backups/phases/check-snapshot-rights.ts'
 import { returnToBalancer } from '../../features/load-balancer/phases/out-of-balancer.ts'
 import { findSeed } from '../../phases/join-agents.ts'
@@ -19,11 +17,9 @@ import { certificateNames, storePolicies } from '../../phases/nodes/install-on.t
 import { readPlacement } from '../../phases/nodes/read-placement.ts'
 import { ensureLivingServers } from '../../phases/nodes/redirect-nodes.ts'
 import { ensureKubeconfig } from '../../phases/nodes/store-kubeconfig.ts'
-import { awsCode } from '../../platform/aws/errors.ts'
+import { tryEnsurePolicies } from '../../phases/provision/ensure-policies.ts'
 import type { Kit } from '../../runtime/define-action.ts'
-import { firstLineOf } from '../../runtime/errors.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
-import { step } from '../../runtime/next-step.ts'
 import type { ChangeLimitInputs } from '../../verify/change-limits.ts'
 import { publishReport, type ReportOutput } from '../../verify/publish-report.ts'
 import { verifyCluster } from '../../verify/verify-cluster.ts'
@@ -195,19 +191,9 @@ async function prepareSettings(context: Context, servers: ConfigChange): Promise
 }
 
 async function allowSettings(context: Context): Promise<void> {
-  const { spec, changes, log } = context
+  const { spec, changes } = context
   const rightsOf = (settings: Context['spec']) => JSON.stringify(settingStatements(settings, 'aws'))
   if ((changes?.formers ?? []).every((former) => rightsOf(former) === rightsOf(spec))) return
-  try {
-    const roles = spec.instanceProfile ? [] : distinctRoles(await findNodeRoles(context, true))
-    for (const { role, name } of roles)
-      await allowNodes(context, 'Settings', (partition) => settingStatements(spec, partition, role), name)
-  } catch (error) {
-    // Only backup.json lets a role read the policy. `up` replaces the policy without reading it.
-    if (awsCode(error) !== 'AccessDenied') throw error
-    log.warning(
-      `could not grant the nodes’ role the permissions for the new settings: ${firstLineOf(error)}. Run ${step('cluster')} after the upgrade`,
-    )
-  }
+  await tryEnsurePolicies(context)
   if (spec.instanceProfile || spec.permissionsBoundary) await checkSnapshotRights(context)
 }

@@ -1,6 +1,6 @@
 import { tagKeys } from '../../decisions/state/tags.ts'
 import type { AwsClients } from '../../platform/aws/clients.ts'
-import { fetchBucketTags, listBucketClusters, locateBucket } from '../../platform/aws/cluster-bucket.ts'
+import { fetchBucketTags, listBuckets, locateBucket } from '../../platform/aws/cluster-bucket.ts'
 import { awsCode, credentialFault } from '../../platform/aws/errors.ts'
 import type { Leftover } from '../../platform/aws/leftover.ts'
 import { isDenied } from '../../platform/aws/s3.ts'
@@ -34,10 +34,13 @@ const mustFail = (error: unknown): boolean =>
   /^(Internal|ServiceUnavailable|SlowDown|Throttling)/.test(awsCode(error))
 
 const listClusters = (aws: AwsClients): Promise<string[]> =>
-  listBucketClusters(contextOf(aws), LOOKUP_SECONDS).catch((error: unknown) => {
-    if (mustFail(error)) throw error
-    return []
-  })
+  listBuckets(contextOf(aws), LOOKUP_SECONDS).then(
+    (all) => all.map(({ cluster }) => cluster),
+    (error: unknown) => {
+      if (mustFail(error)) throw error
+      return []
+    },
+  )
 
 async function findBucket(aws: AwsClients, cluster: string): Promise<Leftover[]> {
   const failures = lookupFailures.get(aws) ?? new Map()

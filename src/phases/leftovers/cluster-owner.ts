@@ -1,11 +1,11 @@
 import type { Context } from '../../context/context.ts'
+import type { ClusterView } from '../../decisions/state/cluster-view.ts'
 import { isSameRun } from '../../decisions/state/lease.ts'
 import { names } from '../../decisions/state/names.ts'
 import { NOBODY, type Ownership, type Tags, tagKeys } from '../../decisions/state/tags.ts'
 import { tagParameter } from '../../platform/aws/parameters.ts'
 import type { RunIdentity } from '../../platform/github/run-identity.ts'
 import { runUrl } from '../../platform/github/run-url.ts'
-import type { Found } from './find-resources.ts'
 
 export const ownTags = ({ id, repository }: RunIdentity): Tags => ({
   [tagKeys.run]: id,
@@ -25,22 +25,13 @@ export async function takeOver({ aws, run, spec, changes }: Context, owner: Owne
 }
 
 /** Whether the cluster worked before this attempt of this run. Without a token it never has. */
-export function workedBefore(found: readonly Found[], cluster: string, run: RunIdentity): boolean {
-  const token = found.flatMap(({ resources }) => resources).find(({ id }) => id === names.token(cluster))
-  return token !== undefined && token.tags[tagKeys.startedBy] !== run.id
-}
-
-const ownersOf = (found: readonly Found[]) =>
-  found
-    .flatMap(({ resources }) => resources)
-    .flatMap(({ tags: { [tagKeys.run]: id, [tagKeys.repository]: repository = '' } }) =>
-      id ? [{ run: id, repository }] : [],
-    )
+export const workedBefore = ({ token }: ClusterView, run: RunIdentity): boolean =>
+  token !== undefined && token[tagKeys.startedBy] !== run.id
 
 /** Whether this run has created or taken over any of the resources. */
-export const isOwnedBy = (found: readonly Found[], run: RunIdentity): boolean =>
-  ownersOf(found).some((owner) => isSameRun(owner, { run: run.id, repository: run.repository }))
+export const isOwnedBy = ({ owners }: ClusterView, run: RunIdentity): boolean =>
+  owners.some((owner) => isSameRun(owner, { run: run.id, repository: run.repository }))
 
 /** URLs of the runs that created the resources; empty when this run created some of them, or no tag names a run. */
-export const otherRuns = (found: readonly Found[], run: RunIdentity): string[] =>
-  isOwnedBy(found, run) ? [] : [...new Set(ownersOf(found).map(runUrl))]
+export const otherRuns = (view: ClusterView, run: RunIdentity): string[] =>
+  isOwnedBy(view, run) ? [] : [...new Set(view.owners.map(runUrl))]

@@ -1,12 +1,11 @@
 import type { Context } from '../../context/context.ts'
-import { type Tags, tagKeys } from '../../decisions/state/tags.ts'
+import type { Tags } from '../../decisions/state/tags.ts'
 import { balancers, classicBalancers } from '../../features/load-balancer/phases/balancer-leftovers.ts'
 import type { AwsClients } from '../../platform/aws/clients.ts'
 import { findInstances } from '../../platform/aws/instances.ts'
 import type { Leftover, Search } from '../../platform/aws/leftover.ts'
 import { describeError, hintOf, messageOf, UserError } from '../../runtime/errors.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
-import { activations } from './access.ts'
 import { kindsWithoutBuckets } from './all-kinds.ts'
 import type { Kind } from './kind.ts'
 import { volumes } from './machines.ts'
@@ -55,19 +54,6 @@ export async function tryFindAll(
     found: results.filter((one) => 'resources' in one),
     failedSearches: results.filter((one) => 'failure' in one),
   }
-}
-
-/** An activation keeps the tags of its creation, so its expiry counts only if nothing else of its cluster has one. */
-export function withCurrentExpiry(found: readonly Found[]): readonly Found[] {
-  const others = found.filter(({ kind }) => kind !== activations)
-  if (!others.some(({ resources }) => resources.some(({ tags }) => tagKeys.expiresAt in tags))) return found
-  const withoutExpiry = (one: Leftover) => ({
-    ...one,
-    tags: Object.fromEntries(Object.entries(one.tags).filter(([key]) => key !== tagKeys.expiresAt)),
-  })
-  return found.map((one) =>
-    others.includes(one) ? one : { ...one, resources: one.resources.map(withoutExpiry) },
-  )
 }
 
 /** Handles the error of a search that only serves a warning. */

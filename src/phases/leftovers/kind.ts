@@ -1,8 +1,9 @@
 import type { Permit } from '../../context/destroy.ts'
 import type { Tags } from '../../decisions/state/tags.ts'
 import type { AwsClients } from '../../platform/aws/clients.ts'
-import type { Leftover, Search } from '../../platform/aws/leftover.ts'
+import type { Leftover } from '../../platform/aws/leftover.ts'
 import { tagResources } from '../../platform/aws/leftovers.ts'
+import type { Source } from '../../platform/aws/survey.ts'
 import { batches } from '../../runtime/batches.ts'
 import type { RunEvent } from '../../runtime/events.ts'
 
@@ -15,15 +16,11 @@ export interface Removal {
 }
 
 /** A kind of AWS resource that a cluster has: how it is found, tagged and deleted. */
-export interface Kind {
-  /** Plural, as the log says it: `load balancers`. */
-  readonly name: string
+export interface Kind extends Source {
   /** The log message before the deletion; default `deleting <names>`. */
   describeDeletion?(resources: readonly Leftover[]): string
   /** The event that is logged with the deletion. */
   event?(resources: readonly Leftover[], state: 'deleting' | 'deleted'): RunEvent
-  /** Finds resources by tags. */
-  find(aws: AwsClients, search: Search): Promise<readonly Leftover[]>
   /** Undefined when AWS deletes this kind together with another. */
   remove?(aws: AwsClients, resources: readonly Leftover[], permit: Permit): Promise<Removal>
   /** Adds tags. Undefined when AWS accepts none after creation, or we create none of this kind. */

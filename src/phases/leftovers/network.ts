@@ -1,22 +1,14 @@
 import { revokeIngress } from '../../platform/aws/ingress-rules.ts'
-import { findInterfaces, interfacesBy } from '../../platform/aws/leftovers.ts'
+import { interfacesBy } from '../../platform/aws/leftovers.ts'
 import {
   deleteEndpoints,
   deleteGateway,
   deleteRouteTable,
   deleteSubnet,
   deleteVpc,
-  findEndpoints,
-  findGateways,
-  findRouteTables,
-  findSubnets,
-  findVpcs,
 } from '../../platform/aws/network-leftovers.ts'
-import {
-  deleteSecurityGroup,
-  findSecurityGroups,
-  groupsReferencing,
-} from '../../platform/aws/security-groups.ts'
+import { deleteSecurityGroup, groupsReferencing } from '../../platform/aws/security-groups.ts'
+import { sources } from '../../platform/aws/survey.ts'
 import { type Kind, oneByOne, resourceIds, tagInEc2 } from './kind.ts'
 
 const closeGroups = oneByOne(({ ec2 }, { id }) => revokeIngress(ec2, id).then(() => true))
@@ -24,8 +16,7 @@ const deleteGroups = oneByOne(({ ec2 }, { id }) => deleteSecurityGroup(ec2, id))
 
 /** Security groups are held by rules that reference them, and by a load balancer's interfaces for some minutes after its deletion. */
 export const securityGroups: Kind = {
-  name: 'security groups',
-  find: ({ ec2 }, search) => findSecurityGroups(ec2, search),
+  ...sources.securityGroups,
   async remove(aws, resources, permit) {
     // Rules first: groups that reference each other block each other's deletion.
     const closed = await closeGroups(aws, resources, permit)
@@ -40,15 +31,13 @@ export const securityGroups: Kind = {
 
 /** Network interfaces are deleted with their machine. */
 export const interfaces: Kind = {
-  name: 'network interfaces',
-  find: ({ ec2 }, search) => findInterfaces(ec2, search),
+  ...sources.interfaces,
   tag: tagInEc2,
 }
 
 /** Endpoints that were created for the cluster in the user's VPC. They cost money by the hour. */
 export const endpoints: Kind = {
-  name: 'VPC endpoints',
-  find: ({ ec2 }, search) => findEndpoints(ec2, search),
+  ...sources.endpoints,
   async remove({ ec2 }, resources) {
     const shown = await deleteEndpoints(ec2, resourceIds(resources))
     return { held: resources.filter(({ id }) => shown.includes(id)), failures: [] }
@@ -58,16 +47,14 @@ export const endpoints: Kind = {
 
 /** A gateway is held as long as the VPC has public addresses in use. */
 export const gateways: Kind = {
-  name: 'internet gateways',
-  find: ({ ec2 }, search) => findGateways(ec2, search),
+  ...sources.gateways,
   remove: oneByOne(({ ec2 }, { id }) => deleteGateway(ec2, id)),
   tag: tagInEc2,
 }
 
 /** Subnets are held by a load balancer's interfaces for some minutes after its deletion. */
 export const subnets: Kind = {
-  name: 'subnets',
-  find: ({ ec2 }, search) => findSubnets(ec2, search),
+  ...sources.subnets,
   remove: oneByOne(({ ec2 }, { id }) => deleteSubnet(ec2, id)),
   tag: tagInEc2,
   heldByMachines: true,
@@ -76,16 +63,14 @@ export const subnets: Kind = {
 
 /** Route tables are held by their subnets. */
 export const routeTables: Kind = {
-  name: 'route tables',
-  find: ({ ec2 }, search) => findRouteTables(ec2, search),
+  ...sources.routeTables,
   remove: oneByOne(({ ec2 }, { id }) => deleteRouteTable(ec2, id)),
   tag: tagInEc2,
 }
 
 /** A VPC is held by everything in it, including other people's resources. */
 export const vpcs: Kind = {
-  name: 'VPCs',
-  find: ({ ec2 }, search) => findVpcs(ec2, search),
+  ...sources.vpcs,
   remove: oneByOne(({ ec2 }, { id }) => deleteVpc(ec2, id)),
   tag: tagInEc2,
   heldByMachines: true,

@@ -12,7 +12,8 @@ import { DETAIL } from '../../runtime/events.ts'
 /** Stores the server's kubeconfig if none is stored, or if the stored one is invalid or ends soon. RKE2 renews only its own copy. */
 export async function ensureKubeconfig(context: Context, server: ClusterNode): Promise<void> {
   const stored = await readKubeconfig(context)
-  if (!stored) return storeKubeconfig(context, server)
+  // The server may have stored it before, if somebody has deleted the parameter.
+  if (!stored) return storeKubeconfig(context, server, { replace: true })
   const api = validAddress(stored)
   if (!api || impendingExpiry(api, context.clock.now()))
     await storeKubeconfig(context, server, { replace: !api })

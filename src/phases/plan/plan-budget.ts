@@ -35,6 +35,8 @@ export async function planBudget(
     volumeSize: Math.max(...launches.flatMap(({ disks }) => disks.map(({ gib }) => gib))),
     vpc: spec.createVpc ? undefined : network.vpcId,
     ecr: hasCredentialProvider(spec),
+    publicBalancer:
+      spec.balancer === 'nlb' && spec.loadBalancer === 'internet-facing' && !allNodes(existing).length,
   }
   return excessOf(usage, budget).map(describeExcess)
 }

@@ -1,7 +1,8 @@
 import { distinctRoles, findNodeRoles } from '../../compat/context/node-roles.ts'
 import type { Context } from '../../context/context.ts'
 import type { Permit } from '../../context/destroy.ts'
-import { ensureToken } from '../../context/ensure-token.ts'
+import { confirmTokens, ensureToken } from '../../context/ensure-token.ts'
+import { warnAboutLostRegistries } from '../../context/lost-settings.ts'
 import { clusterPlace, reportCaller } from '../../context/open-context.ts'
 import { ownership } from '../../context/ownership.ts'
 import { awaitWithinTimeout, retryUntilVisible } from '../../context/retry-until-visible.ts'
@@ -23,6 +24,7 @@ import { clusterTags, kubernetesTag, type Tags, tagKeys } from '../../decisions/
 import { confirmExpiry } from '../../features/expiry/phases/ensure-expiry.ts'
 import { ensureProtection } from '../../features/expiry/phases/ensure-protection.ts'
 import { findProtections } from '../../features/expiry/platform/instance-protection.ts'
+import { adoptBalancer } from '../../features/load-balancer/phases/adopt-balancer.ts'
 import { ensureBalancer, ensureTargets } from '../../features/load-balancer/phases/ensure-balancer.ts'
 import type { TargetGroup } from '../../features/load-balancer/platform/network-balancer.ts'
 import type { Image } from '../../features/machine-images/platform/find-image.ts'
@@ -46,6 +48,7 @@ import { checkBudget } from '../plan/plan-budget.ts'
 import { ensureEndpoints } from './ensure-endpoints.ts'
 import { ensureMachines } from './ensure-machines.ts'
 import { ensureNetwork } from './ensure-network.ts'
+import { tryEnsurePolicies } from './ensure-policies.ts'
 import { checkLaunches, checkQuorum, checkQuotas } from './preflight.ts'
 
 export const ec2Lifecycle: MachineLifecycle = { provision, remove: terminate, removalObstacles }
@@ -92,7 +95,11 @@ async function provision(context: Context): Promise<void> {
   await ensureProtection(context, launched, expiresAt)
   const images = chosen.pools.map(({ imageFound }) => imageFound)
   await registerAndAwait(context, balancer ? balancer.targetGroups : [], { nodes, images })
+  if (chosen.existing.servers.length) await confirmTokens(context, { ...tags, ...ofRun })
   await confirmExpiry(context)
+  const formerServers = nodes.servers.filter(({ instanceId }) => known.has(instanceId))
+  if (balancer) await adoptBalancer(context, balancer.dnsName, formerServers)
+  if (launched.length) await warnAboutLostRegistries(context, { servers: formerServers, agents: [] })
   warnAboutExtraMachines(context, nodes)
   await setUpNodes(context, allNodes(nodes))
 }
@@ -225,5 +232,6 @@ async function ensureProfiles(
     )
     if (fresh) log.info(`instance profile ${name}, for ${role}s: allows ${nodeRights(spec, role)}`)
   }
+  if (existing.servers.length) await tryEnsurePolicies(context, roles)
   return roles
 }

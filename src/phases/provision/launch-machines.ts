@@ -1,7 +1,7 @@
 import type { Context } from '../../context/context.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
 import { machineDisks } from '../../decisions/machines/disks.ts'
-import { type CallPace, launchDelays, nextCall } from '../../decisions/machines/launch-pace.ts'
+import { launchDelays } from '../../decisions/machines/launch-pace.ts'
 import { type CopiedMachine, launchPlan, type PlannedLaunch } from '../../decisions/machines/launch-plan.ts'
 import { changeForCopy, changeText } from '../../decisions/node-config/config-change.ts'
 import { hopLimitOf } from '../../decisions/node-config/ebs-storage.ts'
@@ -17,7 +17,7 @@ import { onAws } from '../../runtime/advice.ts'
 import { thisStep } from '../../runtime/next-step.ts'
 import { pluralize, pluralizeAll } from '../../runtime/pluralize.ts'
 import type { Choice, ChosenPool } from '../choose/choose-machines.ts'
-import { awaitStarted, type LaunchTurn, launchOnce } from './launch-once.ts'
+import { awaitStarted, launchOnce } from './launch-once.ts'
 import { tryCapacityOptions } from './try-capacity-options.ts'
 
 export interface LaunchSettings {
@@ -51,13 +51,12 @@ export async function launchMachines(context: Context, settings: LaunchSettings)
     launches.map((planned) => ({ pool, load, planned: { ...planned, prefix } })),
   )
   const delays = launchDelays(all.map(({ planned }) => planned.count))
-  const awaitTurn = paceCalls(context)
   const launched: string[] = []
   const launches = all.map((one, at) => async (own: Context) => {
     await clock.sleep((delays[at] ?? 0) * 1000, own.signal)
     await tryCapacityOptions(own, one, async (planned, option) => {
       const launch = launchAt(own, { ...settings, tags }, { pool: one.pool, planned, option })
-      const instances = await launchOnce(own, launch, awaitTurn)
+      const instances = await launchOnce(own, launch)
       launched.push(...instances.map(({ id }) => id))
       return instances.length
     })
@@ -67,16 +66,6 @@ export async function launchMachines(context: Context, settings: LaunchSettings)
   await runTogether(context, launches.slice(1))
   await awaitStarted(context, launched)
   return launched
-}
-
-/** Delays each call, retries included, to stay below EC2's rate limit. */
-function paceCalls({ clock }: Context): LaunchTurn {
-  let pace: CallPace | undefined
-  return (signal) => {
-    const next = nextCall(pace, clock.now() / 1000)
-    pace = next.pace
-    return clock.sleep(next.wait * 1000, signal)
-  }
 }
 
 function launchAt(

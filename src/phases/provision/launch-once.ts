@@ -26,19 +26,12 @@ const VERIFICATION_SECONDS = 600
 // For a day after its machine was terminated, a client token returns that machine. So this is how often a machine can be replaced in a day.
 const MAX_ATTEMPTS = 100
 
-/** Resolves when EC2 may be called. */
-export type LaunchTurn = (signal: AbortSignal) => Promise<void>
-
 /**
  * Launches machines, and retries as long as EC2 doesn't know all referenced resources yet, or AWS validates the account. Idempotent, also
  * for the next run after a crash.
  * @throws the error of EC2, or UserError when a referenced resource stays unknown, or the account is not validated in time
  */
-export function launchOnce(
-  context: Context,
-  launch: Omit<Launch, 'clientToken'>,
-  awaitTurn: LaunchTurn,
-): Promise<TaggedInstance[]> {
+export function launchOnce(context: Context, launch: Omit<Launch, 'clientToken'>): Promise<TaggedInstance[]> {
   const failsAs = (kind: LaunchFailure) => (error: unknown) =>
     launchFailure(awsCode(error), messageOf(error)) === kind
   // `what` is the same for all launches, so that the wait is logged once.
@@ -61,7 +54,7 @@ export function launchOnce(
       retry(
         verified,
         failsAs('being verified'),
-        () => launchWithToken(context, launch, awaitTurn),
+        () => launchWithToken(context, launch),
         () =>
           `the account can’t launch machines in ${context.aws.region} yet, which usually takes minutes (PendingVerification)`,
       ),
@@ -73,15 +66,15 @@ export function launchOnce(
 async function launchWithToken(
   { aws: { ec2 }, signal }: Context,
   launch: Omit<Launch, 'clientToken'>,
-  awaitTurn: LaunchTurn,
 ): Promise<TaggedInstance[]> {
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
     const clientToken = clientTokenOf([launch, attempt])
-    await awaitTurn(signal)
-    const launched = await launchInstances(ec2, { ...launch, clientToken }).catch((error: unknown) => {
-      if (awsCode(error) === 'IdempotentInstanceTerminated') return []
-      throw error
-    })
+    const launched = await launchInstances(ec2, { ...launch, clientToken }, signal).catch(
+      (error: unknown) => {
+        if (awsCode(error) === 'IdempotentInstanceTerminated') return []
+        throw error
+      },
+    )
     if (launched.some((instance) => !['shutting-down', 'terminated'].includes(instance.state)))
       return launched
   }

@@ -13,6 +13,7 @@ import { explainTlsError } from '../../runtime/explain-tls-error.ts'
 import { type Credentials, currentAccount, withRenewal } from './account.ts'
 import { awsCode } from './errors.ts'
 import { explainError } from './explain-error.ts'
+import { paceLaunches } from './pace-launches.ts'
 import { refuseWebPage } from './refuse-web-pages.ts'
 import { type RequestHandler, requestHandler } from './request-handler.ts'
 import { type Middleware, retryRefusals } from './retry-refusals.ts'
@@ -74,6 +75,7 @@ export function awsClients(
     sts: new STSClient(common),
   }
   dontRetryQuotaErrors(clients.iam)
+  paceLaunches(clients.ec2, clock)
   const retrying = retryRefusals(clock, signal)
   let standIns: readonly StandIn[] = []
   const noteStandIns: RequestMiddleware = (next) => async (call) => {

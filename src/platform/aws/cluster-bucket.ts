@@ -117,25 +117,39 @@ async function createBucket(context: S3Context, bucket: S3Location, given: Tags)
   )
 }
 
-/** The clusters that buckets of this account and region are named after. @throws UserError */
-export async function listBucketClusters(context: S3Context, retrySeconds: number): Promise<string[]> {
+/** A bucket that is named after a cluster, with the time of its creation in milliseconds since the epoch. */
+export interface ListedBucket {
+  readonly cluster: string
+  readonly createdAt: number
+}
+
+/** The buckets of this account and region that are named after a cluster. @throws UserError */
+export async function listBuckets(context: S3Context, retrySeconds: number): Promise<ListedBucket[]> {
   const { region, sts } = context.aws
   const { account } = await callerIdentity(sts)
   // One page has 10,000 buckets.
   const request = { query: { prefix: BUCKET_PREFIX, 'bucket-region': region }, retrySeconds }
   const listed = await callS3(context, { bucket: '', key: '' }, request, text)
-  return elements(listed, 'Name').flatMap((name) => clusterOfBucket(name, { account, region }) ?? [])
+  return elements(listed, 'Bucket').flatMap((bucket) => {
+    const cluster = clusterOfBucket(textOf(bucket, 'Name'), { account, region })
+    return cluster ? { cluster, createdAt: Date.parse(textOf(bucket, 'CreationDate')) } : []
+  })
 }
 
 /**
  * Deletes the bucket of a cluster, with the objects and unfinished uploads in its folder. Leaves a bucket without the cluster's tag alone.
+ * @param force whatever its tags and keys, which a pull request can choose
  * @returns false if an upload has ended meanwhile
  * @throws UserError if the bucket has other objects
  */
-export async function deleteClusterBucket(context: S3Context, cluster: string): Promise<boolean> {
+export async function deleteClusterBucket(
+  context: S3Context,
+  cluster: string,
+  force = false,
+): Promise<boolean> {
   const bucket = await locateBucket(context, cluster)
-  if ((await fetchBucketTags(context, bucket))?.[tagKeys.cluster] !== cluster) return true
-  const folder = { ...bucket, key: `${BUCKET_FOLDER}/` }
+  if (!force && (await fetchBucketTags(context, bucket))?.[tagKeys.cluster] !== cluster) return true
+  const folder = { ...bucket, key: force ? '' : `${BUCKET_FOLDER}/` }
   const listFiles = async () => (await listObjects(context, folder, { recursive: true })).files
   try {
     // Unfinished uploads don't keep S3 from deleting a bucket.

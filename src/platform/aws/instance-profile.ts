@@ -75,13 +75,17 @@ async function addRole(iam: IAMClient, name: string): Promise<void> {
   }
 }
 
-/** @param trust policy document that says who may assume the role */
+/**
+ * @param trust policy document that says who may assume the role
+ * @param renew whether an existing role gets the policy too
+ */
 export async function ensureRole(
   iam: IAMClient,
   { name, policy, boundary, path, tags }: RoleOptions,
   trust: string,
+  renew = true,
 ) {
-  await ignoreErrors(
+  const created = await ignoreErrors(
     ['EntityAlreadyExists'],
     iam.send(
       new CreateRoleCommand({
@@ -94,10 +98,10 @@ export async function ensureRole(
       }),
     ),
   )
-  await putPolicy(iam, { name, policy })
+  if (created || renew) await putPolicy(iam, { name, policy })
 }
 
-const putPolicy = (iam: IAMClient, { name, policy }: Pick<RoleOptions, 'name' | 'policy'>) =>
+export const putPolicy = (iam: IAMClient, { name, policy }: Pick<RoleOptions, 'name' | 'policy'>) =>
   iam.send(new PutRolePolicyCommand({ RoleName: name, PolicyName: NODE_POLICY, PolicyDocument: policy }))
 
 const ensureProfile = (iam: IAMClient, { name, path, tags }: RoleOptions) =>

@@ -28,6 +28,8 @@ export interface TaggedInstance {
   readonly imageId: string
   /** ARN of its instance profile. */
   readonly profile?: string | undefined
+  /** It stays when that profile is deleted, and a new one of the same name has another. */
+  readonly profileId?: string | undefined
   readonly spot: boolean
   /** Time of its last start, in milliseconds since the epoch. */
   readonly launchedAt: number
@@ -68,12 +70,19 @@ export const instancesWithTags = (ec2: EC2Client, tags: readonly string[]): Prom
     inState(ALIVE),
   ])
 
-// EC2's limit for the values of a filter.
-export const MAX_VALUES = 200
+// EC2 allows 200 values in all filters of a call together (FilterLimitExceeded). The rest is for the other filters.
+export const MAX_VALUES = 190
 
 /** Existing instances that were launched from one of these images, whoever launched them. */
-export const instancesOfImages = (ec2: EC2Client, images: readonly string[]): Promise<TaggedInstance[]> =>
-  allInstances(ec2, [{ Name: 'image-id', Values: [...images] }, inState(ALIVE)])
+export async function instancesOfImages(
+  ec2: EC2Client,
+  images: readonly string[],
+): Promise<TaggedInstance[]> {
+  const found: TaggedInstance[] = []
+  for (const Values of batches(images, MAX_VALUES))
+    found.push(...(await allInstances(ec2, [{ Name: 'image-id', Values }, inState(ALIVE)])))
+  return found
+}
 
 /** Existing instances with one of these private addresses, whoever launched them. A terminated one has none. */
 export async function instancesWithAddress(
@@ -138,6 +147,7 @@ export function toInstance(instance: Instance): TaggedInstance {
     instanceType,
     imageId: instance.ImageId ?? '',
     profile: instance.IamInstanceProfile?.Arn,
+    profileId: instance.IamInstanceProfile?.Id,
     spot,
     launchedAt: LaunchTime?.getTime() ?? 0,
     firstLaunchedAt: firstLaunchOf(instance),

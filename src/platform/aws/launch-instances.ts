@@ -10,6 +10,7 @@ import type { Tags } from '../../decisions/state/tags.ts'
 import { diskMapping } from './disk-mapping.ts'
 import { awsCode } from './errors.ts'
 import { type TaggedInstance, toInstance } from './instances.ts'
+import { cancellable } from './pace-launches.ts'
 import { tagList } from './tag-list.ts'
 
 export interface Launch {
@@ -35,8 +36,12 @@ export interface Launch {
 }
 
 /** Launches as many machines as there is capacity for. With the same token and settings, a repeated call returns the same machines. */
-export async function launchInstances(ec2: EC2Client, launch: Launch): Promise<TaggedInstance[]> {
-  const command = new RunInstancesCommand(launchRequest(launch))
+export async function launchInstances(
+  ec2: EC2Client,
+  launch: Launch,
+  signal?: AbortSignal,
+): Promise<TaggedInstance[]> {
+  const command = new RunInstancesCommand(cancellable(launchRequest(launch), signal))
   command.middlewareStack.add((next) => (args) => next(args).catch(preventRetry), {
     step: 'deserialize',
     priority: 'high',

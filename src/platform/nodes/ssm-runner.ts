@@ -33,6 +33,8 @@ interface RunnerOptions {
   ssm: SSMClient
   clock: Clock
   signal: AbortSignal
+  /** The run's `timeout` in seconds. If it is short, a node that does not respond is not waited for longer. */
+  timeout?: number | undefined
 }
 
 interface RunOptions extends RunnerOptions {
@@ -50,6 +52,8 @@ const GRACE_SECONDS = 15
 const MAX_TIMER_MS = 2 ** 31 - 1
 // A cancellation has its own timeout, because AWS itself may be unresponsive.
 const CANCEL_MS = 10_000
+
+const isHurried = ({ timeout = Infinity }: RunnerOptions) => timeout <= DELIVERY_SECONDS
 
 /** Runs scripts with SSM Run Command. */
 export function ssmRunner(options: RunnerOptions): NodeRunner {
@@ -103,7 +107,7 @@ async function runBatch<Answer>(
   options: RunOptions,
   script: Script<Answer>,
   nodes: readonly NodeAddress[],
-  deliveries = DELIVERIES,
+  deliveries = isHurried(options) ? 1 : DELIVERIES,
 ): Promise<Outcome<Answer>[]> {
   const commandId = await send(options, script, nodes)
   try {
@@ -145,7 +149,7 @@ async function send(
     DocumentName: 'AWS-RunShellScript',
     InstanceIds: nodes.map((node) => node.instanceId),
     Parameters: { commands: [commandLine(script)], executionTimeout: [String(script.timeoutSeconds)] },
-    TimeoutSeconds: DELIVERY_SECONDS,
+    TimeoutSeconds: isHurried(options) ? Math.max(30, Math.ceil(options.timeout ?? 0)) : DELIVERY_SECONDS,
     // By default Run Command does not start the script on further nodes after the first failure.
     MaxErrors: '100%',
     Comment: `rke2-action ${script.name}`,

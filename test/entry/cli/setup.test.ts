@@ -136,6 +136,22 @@ test('a foreign file stays', async () => {
   expect(readFileSync(FILE, 'utf8')).toBe('mine')
 })
 
+test('a branch may be a ref, and what no token has is refused', async () => {
+  for (const branch of ['refs/heads/release/1', 'heads/release/1'])
+    expect(await setup({ branch })).toContain("'Branch=release/1'")
+  for (const branch of [
+    'refs/tags/v1',
+    'refs/pull/1/merge',
+    'origin/main',
+    'HEAD',
+    'environment:prod',
+    'main/',
+  ])
+    expect(await setup({ branch })).toContain('no tag, environment or remote')
+  for (const repository of ['gitlab.com/acme/shop', 'acme/shop/-/tree/main'])
+    expect(await setup({ repository, gitlab: 'gitlab.com' })).toContain('Leave out the host name')
+})
+
 test('wildcards and addresses are refused, all at once', async () => {
   expect(await setup({ repository: 'acme/*', branch: '*', 'backup-bucket': '*' })).toMatch(
     /repository: .*\n.*branch: .*\n.*backup-bucket: /,

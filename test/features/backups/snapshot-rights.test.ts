@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { runPhases } from '../../../src/context/phase.ts'
 import { checkSnapshotRights } from '../../../src/features/backups/phases/check-snapshot-rights.ts'
-import { inviteMachines } from '../../../src/features/own-machines/phases/invite-machines.ts'
+import { inviteWith } from '../../../src/features/own-machines/phases/invite-machines.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
@@ -29,10 +29,10 @@ test('the role that a run creates for these settings may use it', async () => {
 test('so may the role of own machines, if the invitation has these settings', async () => {
   const { context, contextOf, lines } = await recordedCluster({ machines: 'own', servers: 1, agents: 0 })
   const own = contextOf({ machines: 'own', servers: 1, agents: 0, ...BACKUPS })
-  await runPhases([inviteMachines], context)
+  await runPhases([inviteWith({})], context)
   await checkSnapshotRights(own)
   expect(lines.at(-1)).toContain('will not reach')
-  await runPhases([inviteMachines], own)
+  await runPhases([inviteWith({})], own)
   const before = lines.length
   await checkSnapshotRights(own)
   expect(lines.slice(before)).toEqual([])

@@ -8,7 +8,7 @@ import {
   withoutTraffic,
 } from '../../../src/features/load-balancer/phases/out-of-balancer.ts'
 import { deregisterTargets } from '../../../src/features/load-balancer/platform/target-groups.ts'
-import { inviteMachines } from '../../../src/features/own-machines/phases/invite-machines.ts'
+import { inviteWith } from '../../../src/features/own-machines/phases/invite-machines.ts'
 import { clusterPhases } from '../../../src/phases/cluster.ts'
 import { startRke2, stopRke2 } from '../../simulator/nodes/machine.ts'
 import { recordedCluster } from '../../simulator/recorded-cluster.ts'
@@ -83,7 +83,7 @@ test('both machines of a pair leave a server out, and get it back after a failur
   const { context, fleet } = site
   const upstreams = () =>
     Object.values(fleet.machines).flatMap(({ disk }) => (disk.balancer ? [disk.balancer.servers] : []))
-  await runPhases([inviteMachines], context)
+  await runPhases([inviteWith({})], context)
   for (const at of [1, 2, 3, 4, 5]) await site.join(`hv-${at}`, at <= 3 ? 'server' : 'balancer')
   await runPhases(clusterPhases, context)
   const { servers } = await context.nodes()

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { runPhases } from '../../../src/context/phase.ts'
 import type { MachineFacts } from '../../../src/features/own-machines/decisions/machine-faults.ts'
-import { inviteMachines } from '../../../src/features/own-machines/phases/invite-machines.ts'
+import { inviteWith } from '../../../src/features/own-machines/phases/invite-machines.ts'
 import { scaleCluster } from '../../../src/operations/scale/scale.ts'
 import { bootstrapFirstServer } from '../../../src/phases/bootstrap-first-server.ts'
 import { clusterPhases } from '../../../src/phases/cluster.ts'
@@ -20,7 +20,7 @@ async function joinedSite(settings: Record<string, unknown> = SIZE) {
   /** What is unusual about a machine, by its name. */
   const facts: Record<string, Partial<MachineFacts>> = {}
   site.amend('check-machine', ({ machine }) => facts[machine.hostname ?? ''])
-  await runPhases([inviteMachines], site.context)
+  await runPhases([inviteWith({})], site.context)
   const { servers, agents } = site.context.spec
   for (let at = 1; at <= servers + agents; at++)
     await site.join(`hv-${at}`, at <= servers ? 'server' : 'agent')
@@ -153,15 +153,15 @@ test('at the edge, nodes know one another by their tailnet addresses only', asyn
 
 test('a second invitation keeps the commands of the first, and admits what is missing', async () => {
   const site = await recordedCluster({ machines: 'own', ...SIZE })
-  await runPhases([inviteMachines], site.context)
+  await runPhases([inviteWith({})], site.context)
   const before = [...site.world.activations.keys()]
-  await runPhases([inviteMachines], site.context)
+  await runPhases([inviteWith({})], site.context)
   expect([...site.world.activations.keys()]).toEqual(before)
   await site.join('hv-1', 'server')
   expect(site.lines.join('\n')).toMatch(
     /3 servers can join until 20.*\n {2}aws ssm get-parameter .*join-server/,
   )
-  await runPhases([inviteMachines], site.context)
+  await runPhases([inviteWith({})], site.context)
   expect(site.lines.at(-3)).toMatch(/2 servers can join until/)
 })
 
@@ -198,7 +198,7 @@ test('small machines are accepted with a warning when the user says so, and fire
 
 test('the wait for machines ends with what is missing and what to do', async () => {
   const site = await recordedCluster({ machines: 'own', ...SIZE, timeout: 1 })
-  await runPhases([inviteMachines], site.context)
+  await runPhases([inviteWith({})], site.context)
   await site.join('hv-1', 'server')
   await expect(provisionNodes.run(site.context)).rejects.toFailWith(
     'timeout',
@@ -210,7 +210,7 @@ test('the wait for machines ends with what is missing and what to do', async () 
 test('a machine that is offline is named, the others are restored, and a later teardown finishes', async () => {
   const site = await recordedCluster({ machines: 'own', servers: 1, agents: 1 })
   const { context, lines, ran, world } = site
-  await runPhases([inviteMachines], context)
+  await runPhases([inviteWith({})], context)
   await site.join('hv-1', 'server')
   const agent = await site.join('hv-2', 'agent')
   await provisionNodes.run(context)
@@ -243,9 +243,9 @@ test.each([
 
 test('an agent with the name of a server does not get its registration deleted', async () => {
   const site = await recordedCluster({ machines: 'own', servers: 1, agents: 1 })
-  await runPhases([inviteMachines], site.context)
+  await runPhases([inviteWith({})], site.context)
   site.turnOff(await site.join('hv-2', 'server'))
-  await runPhases([inviteMachines], site.context)
+  await runPhases([inviteWith({})], site.context)
   await site.join('hv-1', 'server')
   await site.join('hv-2', 'agent')
   await provisionNodes.run(site.context)
@@ -255,12 +255,12 @@ test('an agent with the name of a server does not get its registration deleted',
 test('a machine that was reinstalled under its name takes its own place', async () => {
   const site = await recordedCluster({ machines: 'own', servers: 1, agents: 1 })
   const { context, lines } = site
-  await runPhases([inviteMachines], context)
+  await runPhases([inviteWith({})], context)
   await site.join('hv-1', 'server')
   const before = await site.join('hv-2', 'agent')
   await provisionNodes.run(context)
   site.turnOff(before)
-  await runPhases([inviteMachines], context)
+  await runPhases([inviteWith({})], context)
   const after = await site.join('hv-2', 'agent')
   await provisionNodes.run(context)
   expect((await context.nodes()).agents.map(({ name, instanceId }) => [name, instanceId])).toEqual([

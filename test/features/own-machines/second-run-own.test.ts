@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { runPhases } from '../../../src/context/phase.ts'
-import { inviteMachines } from '../../../src/features/own-machines/phases/invite-machines.ts'
+import { inviteWith } from '../../../src/features/own-machines/phases/invite-machines.ts'
 import { clusterPhases } from '../../../src/phases/cluster.ts'
 import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
@@ -19,7 +19,7 @@ test.each([
     const cluster = await recordedCluster()
     const { sent, ran, lines, nextRun, join } = cluster
 
-    await runPhases([inviteMachines], await nextRun(settings))
+    await runPhases([inviteWith({})], await nextRun(settings))
     await join('hv-1', 'server')
     await join('hv-2', 'agent')
     if (settings === PAIR) for (const name of ['hv-3', 'hv-4']) await join(name, 'balancer')

@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals'
+import { isChange } from '../../simulator/play.ts'
 import { ONE, running, start } from '../running.ts'
 
 test.each(['up', 'uses cluster'])(
@@ -30,7 +31,7 @@ test('on a terminal, down gives ten seconds to keep a cluster that has days left
   expect(kept.text).toBe(
     'shop has 2 machines and expires in 89 days. Deleting it in 10 s. Press Ctrl-C to keep it.\n\nCancelled. Nothing was deleted.\n',
   )
-  expect([kept.exitCode, kept.calls, names().length]).toEqual([130, ['DescribeInstances'], 2])
+  expect([kept.exitCode, kept.calls.filter(isChange), names().length]).toEqual([130, [], 2])
   expect((await ok('down shop --dry-run')).text).not.toContain('Deleting it in')
   await ok('down shop')
   expect(names()).toEqual([])

@@ -87,6 +87,14 @@ test.each([
   })
 })
 
+test('2 MB from each of several nodes arrive whole', async () => {
+  const stdout = 'x'.repeat(2_000_000)
+  answer(() => ({ stdout }))
+  const { exitCode, text, scripts } = await played.run('exec shop --on all -- cat x')
+  expect([exitCode, text.length > 3 * stdout.length]).toEqual([0, true])
+  expect(requestOf(scripts[0].settings).outputBytes).toBeGreaterThan(stdout.length)
+})
+
 describe('stdin', () => {
   const key = generateKeyPairSync('rsa', { modulusLength: 2048 }).publicKey.export({
     type: 'spki',

@@ -16,8 +16,8 @@ afterEach(() => {
 
 /** A job with a role, whose STS is that of GitHub's stand-in. */
 async function operateInJob(operation) {
-  const { context, world } = await recordedCluster({ servers: 1, agents: 0 })
-  await provisionNodes.run(context)
+  const { nextRun, world } = await recordedCluster()
+  await provisionNodes.run(await nextRun({ servers: 1, agents: 0 }))
   await assumePolicies(world, [
     JSON.stringify({ Statement: { Effect: 'Allow', Action: '*', Resource: '*' } }),
   ])

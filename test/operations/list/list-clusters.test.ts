@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../../local-cloud/src/wire/service.ts'
 import { runPhases } from '../../../src/context/phase.ts'
 import { storeSettings } from '../../../src/context/resolve-settings.ts'
-import { inviteMachines } from '../../../src/features/own-machines/phases/invite-machines.ts'
+import { inviteWith } from '../../../src/features/own-machines/phases/invite-machines.ts'
 import { listClusters } from '../../../src/operations/list/list-clusters.ts'
 import { listLines, listOutput, listsOf } from '../../../src/operations/list/tables.ts'
 import { clusterPhases } from '../../../src/phases/cluster.ts'
@@ -56,7 +56,7 @@ test('a cluster whose machines have shut down is still there; a role that only v
 test('a cluster of own machines is found without EC2', async () => {
   const cluster = await recordedCluster()
   const context = await cluster.nextRun({ topology: 'edge', servers: 1, agents: 0 })
-  await runPhases([inviteMachines], context)
+  await runPhases([inviteWith({})], context)
   await storeSettings(context)
   await cluster.join('hv-1', 'server')
   expect(await listClusters(context)).toMatchObject([{ name: 'pr-42', topology: 'edge' }])
@@ -64,7 +64,7 @@ test('a cluster of own machines is found without EC2', async () => {
 
 test('own machines without stored settings, a mesh or a load balancer have the topology that a run finds', async () => {
   const cluster = await recordedCluster({ machines: 'own', servers: 1, agents: 0 })
-  await runPhases([inviteMachines], cluster.context)
+  await runPhases([inviteWith({})], cluster.context)
   await cluster.join('hv-1', 'server')
   await runPhases(clusterPhases, cluster.context)
   expect((await cluster.nextRun()).spec.topology).toBe('cloud')

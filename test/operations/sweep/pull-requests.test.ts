@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals'
+import { addBucket } from '../../phases/add-bucket.ts'
 import { addVolume } from '../../phases/attachments.ts'
 import { createRole, MAIN, PULL_REQUEST } from '../../security/stack.ts'
 import { withStack } from '../../security/with-stack.ts'
@@ -149,4 +150,37 @@ test('a cluster that is too old stays while a run has a valid lease on it', asyn
   actAs(MAIN)
   await ok('sweep')
   expect(names()).toHaveLength(2)
+})
+
+test('it deletes a locked load balancer, and buckets and parameters whatever their tags and keys', async () => {
+  const { actAs, ok, wait, world, call, time } = await withStack()
+  actAs(MAIN)
+  await ok(`up pr-main ${ONE} --protect`)
+  actAs(PULL_REQUEST)
+  await ok('up pr-1 --servers 1 --agents 0 --protect')
+  const [LoadBalancerArn] = world.loadBalancers.keys()
+  const Attributes = [{ Key: 'deletion_protection.enabled', Value: 'true' }]
+  await call('elbv2', 'ModifyLoadBalancerAttributes', { LoadBalancerArn, Attributes })
+  for (const cluster of ['pr-1', 'pr-2', 'pr-main', 'prod']) {
+    const bucket = addBucket(world, cluster, { 'rke2-action:cluster': 'pr-1' })
+    bucket.objects.set('x-an/rke2-action.tmp/large', {
+      body: Buffer.from('x'),
+      etag: '""',
+      modified: new Date(0),
+    })
+    await call('ssm', 'PutParameter', { Name: `/rke2-action/${cluster}/junk`, Type: 'String', Value: 'x' })
+  }
+  await wait('25h')
+  Object.assign(addBucket(world, 'pr-young', {}), { createdAt: time.now() })
+  actAs(MAIN)
+  await ok('sweep')
+  const left = [...world.buckets.keys(), ...world.parameters.keys()].filter((name) => /-an$|junk/.test(name))
+  expect(left.map((name) => /pr(-[a-z0-9]+|od)/.exec(name)[0])).toEqual([
+    'pr-main',
+    'prod',
+    'pr-young',
+    'pr-main',
+    'prod',
+  ])
+  expect(world.loadBalancers.size).toBe(0)
 })

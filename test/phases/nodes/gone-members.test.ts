@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { runPhases } from '../../../src/context/phase.ts'
-import { inviteMachines } from '../../../src/features/own-machines/phases/invite-machines.ts'
+import { inviteWith } from '../../../src/features/own-machines/phases/invite-machines.ts'
 import { bootstrapFirstServer } from '../../../src/phases/bootstrap-first-server.ts'
 import { clusterPhases } from '../../../src/phases/cluster.ts'
 import { joinServers } from '../../../src/phases/join-servers.ts'
@@ -47,7 +47,7 @@ test('a machine of the user’s own with another address keeps its member', asyn
     servers: 1,
     agents: 0,
   })
-  await runPhases([inviteMachines], context)
+  await runPhases([inviteWith({})], context)
   await join('hv-1', 'server')
   await runPhases(clusterPhases, context)
   Object.values(fleet.datastores)[0].members[0].address = '100.64.0.17'

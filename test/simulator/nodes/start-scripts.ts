@@ -1,3 +1,4 @@
+import { publicEncrypt } from 'node:crypto'
 import { gzipSync } from 'node:zlib'
 import { parse } from 'yaml'
 import { storedKubeconfig } from '../../decisions/state/stored-kubeconfig.ts'
@@ -126,6 +127,24 @@ export const startScripts: Scripts = {
       writeParameter(PARAMETER, storedKubeconfig({ server: ENDPOINT, owner: datastore.ca }), TAGS, KMS_KEY)
     machine.disk.published = published
     return { fresh }
+  },
+  'server-tokens'({ fleet, machine, settings }) {
+    const { token = '', agentToken = token } = (machine.disk.member && datastoreOf(fleet, machine)) || {}
+    const encrypt = (text: string) =>
+      text && publicEncrypt(settings['PUBLIC_KEY'], Buffer.from(text)).toString('base64')
+    return { token: encrypt(token), agentToken: encrypt(agentToken) }
+  },
+  'find-records': ({ machine: { disk } }) => ({
+    hasPublished: Boolean(disk.published),
+    hasRegistries: false,
+    sealed: disk.backup?.record['sealed'] ?? '',
+  }),
+  'add-server-name'({ machine, settings: { NAME = '' } }) {
+    if (machine.disk.config && !machine.disk.config.includes(NAME)) {
+      machine.disk.config += `tls-san+:\n  - ${NAME}\n`
+      if (machine.rke2) startRke2(machine)
+    }
+    return { isStarted: Boolean(machine.rke2) }
   },
   'cilium-values': withApi(({ ciliumManifest }) => ({
     packed: gzipSync(ciliumValuesOf(ciliumManifest)).toString('base64'),

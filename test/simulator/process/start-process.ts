@@ -75,7 +75,13 @@ export function startProcess(main: () => Promise<void>, { args, env, terminal, .
       end()
     },
   })
-  const running: Running = { ...around, process: simulated as never, hasEnded: false, errors: [] }
+  let meanwhile: (() => Promise<void>) | undefined
+  let resumed: Promise<void> | undefined
+  const gated: Pick<Surroundings, 'serve' | 'shortCut'> = {
+    serve: (request) => around.serve(request).finally(() => resumed),
+    shortCut: (...call) => around.shortCut(...call)?.finally(() => resumed),
+  }
+  const running: Running = { ...around, ...gated, process: simulated as never, hasEnded: false, errors: [] }
 
   async function run(): Promise<Ended> {
     current.running = running
@@ -84,7 +90,17 @@ export function startProcess(main: () => Promise<void>, { args, env, terminal, .
       write(`uncaught ${error?.stack ?? error}\n`)
       simulated.exit(1)
     })
-    await time.runUntil(() => running.hasEnded || time.now() > deadline)
+    const isOver = () => running.hasEnded || time.now() > deadline
+    await time.runUntil(() => isOver() || meanwhile !== undefined)
+    if (meanwhile) {
+      const release = time.holdAllOf(running)
+      resumed = meanwhile().then(() => {
+        current.running = running
+        release()
+      })
+      await resumed
+      await time.runUntil(isOver)
+    }
     if (running.hasEnded) return { exitCode, text, errors: printedErrors(running.errors, text) }
     end()
     throw new Error(`${args.join(' ')} hangs:\n${text.slice(-2000)}`)
@@ -92,6 +108,10 @@ export function startProcess(main: () => Promise<void>, { args, env, terminal, .
 
   return {
     run,
+    /** Stops the process as soon as it waits, and continues it after `work`, which may run another one. */
+    suspend(work: () => Promise<void>) {
+      meanwhile = work
+    },
     signal(name: Signal) {
       if (name === 'SIGKILL' || !events.emit(name, name)) end()
     },

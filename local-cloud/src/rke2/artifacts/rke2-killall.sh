@@ -29,7 +29,7 @@ ip link delete cilium_wg0 2>/dev/null
 nft delete table ip cilium 2>/dev/null
 nft delete table ip cilium_services 2>/dev/null
 rm -f /etc/cni/net.d/05-cilium.conflist
-rm -rf /run/k3s /var/lib/cni
+rm -rf /run/k3s
 for component in etcd kube-apiserver kube-controller-manager cloud-controller-manager kube-scheduler kube-proxy; do
   rm -f "$data/agent/pod-manifests/$component.yaml"
 done

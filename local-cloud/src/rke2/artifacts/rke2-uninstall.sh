@@ -13,6 +13,6 @@ for directory in "$prefix/lib/systemd/system" /etc/systemd/system; do
   find "$directory" \( -name 'rke2-*.service' -o -name 'rke2-*.env' \) -delete
 done
 systemctl daemon-reload || true
-rm -rf /etc/rancher/rke2 /etc/rancher/node /etc/cni /opt/cni/bin /var/lib/rancher/rke2 /var/lib/kubelet /var/log/pods /var/log/containers
+rm -rf /etc/rancher/rke2 /etc/rancher/node /etc/cni /opt/cni/bin /var/lib/cni /var/lib/rancher/rke2 /var/lib/kubelet /var/log/pods /var/log/containers
 rm -rf "$prefix/share/rke2"
 rm -f "$bin/rke2" "$bin/rke2-killall.sh" "$bin/rke2-uninstall.sh"

@@ -66,10 +66,16 @@ function volumeKeys(
   if (!devices.size) return [{}]
   return [...devices].map((name) => {
     const disk = disks.find(({ device }) => device === name)
-    const { VolumeSize = disk?.gib, Iops = disk?.iops } =
-      mappings.find(({ DeviceName }) => DeviceName === name)?.Ebs ?? {}
+    const {
+      VolumeSize = disk?.gib,
+      Iops = disk?.iops,
+      VolumeType = disk?.type,
+      Throughput,
+    } = mappings.find(({ DeviceName }) => DeviceName === name)?.Ebs ?? {}
     return {
       ...(VolumeSize !== undefined && { 'ec2:volumesize': [String(VolumeSize)] }),
+      ...(VolumeType !== undefined && { 'ec2:volumetype': [VolumeType] }),
+      ...(Throughput !== undefined && { 'ec2:volumethroughput': [String(Throughput)] }),
       ...(Iops !== undefined && { 'ec2:volumeiops': [String(Iops)] }),
     }
   })
@@ -164,7 +170,7 @@ const ofGroupAndRules: Rule = (world, input) => [
 ]
 
 const DESCRIBING =
-  'DescribeImages DescribeInstanceStatus DescribeInstanceTypeOfferings DescribeInstanceTypes DescribeInstances DescribeNetworkInterfaces DescribeSecurityGroups DescribeSnapshots DescribeTags DescribeVolumes'
+  'DescribeIamInstanceProfileAssociations DescribeImages DescribeInstanceStatus DescribeInstanceTypeOfferings DescribeInstanceTypes DescribeInstances DescribeNetworkInterfaces DescribeSecurityGroups DescribeSnapshots DescribeTags DescribeVolumes'
 
 /** "Actions, resources, and condition keys for Amazon EC2" of the service authorization reference. */
 export const ec2Rules: Rules = {
@@ -180,6 +186,10 @@ export const ec2Rules: Rules = {
     world,
     { InstanceId = '', Attribute }: { InstanceId?: string; Attribute?: string },
   ) => [existingResource(world, InstanceId, Attribute ? { 'ec2:attribute': [Attribute] } : {})],
+  ReplaceIamInstanceProfileAssociation: (world, { AssociationId = '', IamInstanceProfile }) => [
+    existingResource(world, AssociationId.replace('iip-assoc-', 'i-')),
+    ...passProfile(world, IamInstanceProfile),
+  ],
   GetConsoleOutput: ofInstance,
   DeleteVolume: (world, { VolumeId: id = '' }) => [existingResource(world, id)],
   CreateImage: createImage,

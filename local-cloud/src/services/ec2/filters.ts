@@ -8,7 +8,7 @@ export type FilterTable<Item> = Readonly<Record<string, (item: Item) => readonly
 /**
  * Selects the records that match every filter. The values of one filter are alternatives, `*` and `?` are wildcards.
  * `tag:KEY` and `tag-key` work for all resources with an id.
- * @throws AwsFault InvalidParameterValue for an unsupported filter
+ * @throws AwsFault InvalidParameterValue for an unsupported filter, FilterLimitExceeded
  */
 export function applyFilters<Item extends { id: string }>(
   world: World,
@@ -16,6 +16,12 @@ export function applyFilters<Item extends { id: string }>(
   filters: readonly Filter[] | undefined,
   table: FilterTable<Item>,
 ): Item[] {
+  // The model has no such limit (gjbae1212/gossm, issue 31).
+  if ((filters ?? []).flatMap(({ Values = [] }) => Values).length > 200)
+    throw new AwsFault(
+      'FilterLimitExceeded',
+      'The maximum number of filter values specified on a single call is 200',
+    )
   const tests = (filters ?? []).map((filter) => testOf(world, filter, table))
   return [...items].filter((item) => tests.every((test) => test(item)))
 }

@@ -1,6 +1,6 @@
 import type { GroupIdentifier, Instance as InstanceView } from '@aws-sdk/client-ec2'
 import { hostnameOf } from '../../world/addresses.ts'
-import { type Instance, STATE_CODES } from '../../world/instance.ts'
+import { type Instance, profileOf, STATE_CODES } from '../../world/instance.ts'
 import { INSTANCE_TYPES } from '../../world/instance-type.ts'
 import type { World } from '../../world/world.ts'
 import { tagList } from './tags.ts'
@@ -50,8 +50,8 @@ export function instanceView(world: World, instance: Instance): InstanceView {
   }
 }
 
-function profileView(world: World, { profileName }: Instance): Partial<InstanceView> {
-  const profile = profileName === undefined ? undefined : world.profiles.get(profileName)
+function profileView(world: World, instance: Instance): Partial<InstanceView> {
+  const profile = instance.profile ?? profileOf(world, instance)
   return profile ? { IamInstanceProfile: { Arn: profile.arn, Id: profile.id } } : {}
 }
 

@@ -3,6 +3,7 @@ import { AwsFault } from '../../wire/service.ts'
 import { isUsable, nextAddress, toAddress, toNumber } from '../../world/addresses.ts'
 import { newId } from '../../world/ids.ts'
 import type { Instance } from '../../world/instance.ts'
+import { referenceTo } from '../../world/instance.ts'
 import type { Subnet } from '../../world/network.ts'
 import { macOf } from '../../world/network-interface.ts'
 import type { World } from '../../world/world.ts'
@@ -110,6 +111,7 @@ function newInstance(
     privateIp,
     impaired,
     profileName,
+    profile: referenceTo(world, profileName),
     reservationId: reservation.id,
     launchIndex: reservation.index,
     imageId: image.id,

@@ -1,3 +1,4 @@
+import { profileOf } from '../../world/instance.ts'
 import { type Credentials, isFresh } from '../../world/instance-credentials.ts'
 import { instanceMetadata } from '../../world/instance-metadata.ts'
 import { type IssuedKey, issueKey } from '../../world/issued-key.ts'
@@ -10,7 +11,7 @@ export function metadataOf(world: World, id: string): Record<string, string> {
   const subnet = world.network.subnets.get(instance?.subnetId ?? '')
   const vpc = world.network.vpcs.get(subnet?.vpcId ?? '')
   if (!networkInterface || !subnet || !vpc) return {}
-  const profile = instance.profileName === undefined ? undefined : world.profiles.get(instance.profileName)
+  const profile = profileOf(world, instance)
   return instanceMetadata({
     instance,
     networkInterface,

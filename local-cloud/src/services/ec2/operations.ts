@@ -6,6 +6,7 @@ import * as attributes from './instance-attributes.ts'
 import { describeNetworkInterfaces } from './network-interfaces.ts'
 import { networkOperations } from './network-operations.ts'
 import { startInstances, stopInstances, terminateInstances } from './power-requests.ts'
+import { describeAssociations, replaceAssociation } from './profile-associations.ts'
 import { runInstances } from './run-instances.ts'
 import * as rules from './security-group-rules.ts'
 import * as groups from './security-groups.ts'
@@ -69,6 +70,11 @@ export const ec2Operations: Readonly<Record<string, Operation>> = {
     'InstanceInitiatedShutdownBehavior',
     'SourceDestCheck',
     'Value',
+  ]),
+  DescribeIamInstanceProfileAssociations: operation(describeAssociations, ['Filters']),
+  ReplaceIamInstanceProfileAssociation: operation(replaceAssociation, [
+    'AssociationId',
+    'IamInstanceProfile',
   ]),
   GetConsoleOutput: operation(attributes.getConsoleOutput, ['DryRun', 'InstanceId', 'Latest']),
   DescribeVolumes: operation(describeVolumes, ['Filters', 'MaxResults', 'NextToken', 'VolumeIds']),

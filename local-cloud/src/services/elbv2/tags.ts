@@ -27,7 +27,9 @@ function checkResourcesExist(world: World, arn: string): void {
   else balancerByArn(world, arn)
 }
 
+/** The model has a list, but AWS takes one resource (aws/aws-sdk-go-v2, issue 2715). */
 export function addTags({ world }: Cloud, { ResourceArns: arns = [], Tags: tags }: AddTagsInput) {
+  if (arns.length > 1) throw new AwsFault('ValidationError', 'Only one resource can be tagged at a time')
   for (const arn of arns) checkResourcesExist(world, arn)
   for (const arn of arns) tagResource(world, arn, tags)
   return {}

@@ -34,7 +34,7 @@ function createBucket(request: S3Request): S3Reply {
     )
   const { faults, clock, speed } = world
   world.buckets.set(name, {
-    ...{ region, objects: new Map(), uploads: new Map() },
+    ...{ region, createdAt: clock.now(), objects: new Map(), uploads: new Map() },
     tags: faults.triggers('bucket-without-tags') ? {} : requestedTags(request),
     ...(faults.triggers('bucket-late') && { missingUntil: clock.now() + 30_000 / speed }),
   })
@@ -66,7 +66,12 @@ function listBuckets({ world, query }: S3Request): S3Reply {
   const items = [...world.buckets]
     .filter(([name]) => name.startsWith(query.get('prefix') ?? ''))
     .filter(([, { region }]) => region === (query.get('bucket-region') ?? region))
-    .map(([Name, { region }]) => element('Bucket', xmlFields({ Name, BucketRegion: region })))
+    .map(([Name, { region, createdAt = 0 }]) =>
+      element(
+        'Bucket',
+        xmlFields({ Name, BucketRegion: region, CreationDate: new Date(createdAt).toISOString() }),
+      ),
+    )
   return xmlReply(
     'ListAllMyBucketsResult',
     element('Buckets', items.sort((a, b) => a.localeCompare(b)).join('')),

@@ -1,4 +1,5 @@
 import { AwsFault, type Call } from '../../wire/service.ts'
+import { profileOf } from '../../world/instance.ts'
 import type { World } from '../../world/world.ts'
 
 /** A machine that signed a call with its own credentials. */
@@ -25,7 +26,7 @@ export function callingNode(
 function roleOf(world: World, id: string): string | undefined {
   const instance = world.instances.get(id)
   if (!instance) return world.registrations.get(id)?.activation?.iamRole
-  return world.profiles.get(instance.profileName ?? '')?.roleName
+  return profileOf(world, instance)?.roleName
 }
 
 /**

@@ -62,7 +62,9 @@ function untilRedelivery(world: World, instanceId: string): number {
     const invocation = invocations.get(instanceId)
     return invocation?.released && !invocation.acknowledged ? invocation.deliverableAt : []
   })
-  return Math.max(0, Math.min(...due) - world.clock.now())
+  // What was due, and has not just been delivered, is past its delivery timeout.
+  const now = world.clock.now()
+  return Math.min(...due.filter((at) => at > now)) - now
 }
 
 /** Unfinished commands of a node, oldest first. */

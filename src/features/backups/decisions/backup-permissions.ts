@@ -1,4 +1,4 @@
-import { ec2, OURS, OWN_ROLE, on, type Permission } from '../../../decisions/permissions/permission.ts'
+import { ec2, OURS, on, type Permission } from '../../../decisions/permissions/permission.ts'
 import { BACKUP_KEY } from './backup-secrets.ts'
 import { ANY_KEY, VIA_S3 } from './snapshot-policy.ts'
 
@@ -10,7 +10,6 @@ export const backups: readonly Permission[] = [
   ...on(KEY, backup, 'create that key, but never replace it', ['ssm:PutParameter'], {
     StringNotEquals: { 'ssm:Overwrite': 'true' },
   }),
-  ...on(OWN_ROLE, backup, 'add the bucket to the policy of the nodes', ['iam:GetRolePolicy'], OURS),
   ...on('s3:::BUCKET', backup, 'check the bucket, and list the backups', ['s3:ListBucket']),
   ...on('s3:::BUCKET/*', backup, 'check a snapshot, and let the server download it', ['s3:GetObject']),
   ...on(ANY_KEY, backup, 'the same in a bucket with its own KMS key', ['kms:Decrypt'], VIA_S3),

@@ -2,6 +2,7 @@ import { allow, type Condition } from '../../../decisions/permissions/permission
 import type { SimulatedRequest } from '../../../decisions/permissions/simulation.ts'
 import { mergeSettings } from '../../../decisions/rke2/rke2-settings.ts'
 import type { ClusterSpec } from '../../../decisions/settings/spec.ts'
+import { parseS3Url } from '../../../decisions/values/s3-url.ts'
 
 /** Where RKE2 uploads snapshots of etcd. */
 interface Destination {
@@ -21,6 +22,10 @@ export function snapshotBucket({
     ? { bucket: String(bucket), folder: String(folder ?? '').replace(/^\/+|\/+$/g, '') }
     : undefined
 }
+
+/** Where a cluster's backups go; undefined without `backup-to`. */
+export const backupFolder = (backupTo: string | undefined, cluster: string) =>
+  backupTo ? parseS3Url(`${backupTo.replace(/\/$/, '')}/${cluster}`) : undefined
 
 // RKE2 looks for the bucket, uploads in parts, reads snapshots to restore and to delete them, and deletes old ones (k3s-io/k3s, pkg/etcd/s3/s3.go).
 const ON_BUCKET = ['s3:ListBucket']

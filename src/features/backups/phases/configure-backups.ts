@@ -6,7 +6,8 @@ import { NotListedError, retryUntilVisible } from '../../../context/retry-until-
 import { names } from '../../../decisions/state/names.ts'
 import type { ClusterNode } from '../../../decisions/state/nodes.ts'
 import { formatAge } from '../../../decisions/values/format-age.ts'
-import { parseS3Url, s3Url } from '../../../decisions/values/s3-url.ts'
+import { s3Url } from '../../../decisions/values/s3-url.ts'
+import { ensurePolicies } from '../../../phases/provision/ensure-policies.ts'
 import { ensureSecret, listParameters, readSecret } from '../../../platform/aws/parameters.ts'
 import { listObjects } from '../../../platform/aws/s3.ts'
 import { answersOf } from '../../../platform/nodes/node-failure.ts'
@@ -14,12 +15,10 @@ import { firstLineOf, UserError } from '../../../runtime/errors.ts'
 import { OUTCOME } from '../../../runtime/events.ts'
 import { step, thisStep } from '../../../runtime/next-step.ts'
 import { BACKUP_KEY, bootstrapKeyOf } from '../decisions/backup-secrets.ts'
-import { snapshotStatements } from '../decisions/snapshot-policy.ts'
-import { allowNodes } from './allow-nodes.ts'
-import { sealSecrets } from './seal-secrets.ts'
+import { backupFolder } from '../decisions/snapshot-policy.ts'
+import { sealSecrets } from '../platform/seal-secrets.ts'
 
-const folderOf = ({ spec: { backupTo, clusterName } }: Context) =>
-  backupTo ? parseS3Url(`${backupTo.replace(/\/$/, '')}/${clusterName}`) : undefined
+const folderOf = ({ spec }: Context) => backupFolder(spec.backupTo, spec.clusterName)
 
 /** @throws UserError if the bucket of `backup-to` does not exist, or can't be read */
 export async function assertBucketExists(context: Context): Promise<void> {
@@ -61,7 +60,7 @@ export async function configureBackups(context: Context): Promise<ClusterNode[]>
     })
   const place = folderOf(context)
   const destination = { bucket: place?.bucket ?? '', folder: place?.key ?? '' }
-  if (place) await allowNodes(context, 'Backup', (partition) => snapshotStatements(destination, partition))
+  if (place) await ensurePolicies(context)
   const script = permitBackups(context, {
     ...destination,
     ...(await sealCluster(context)),
@@ -85,7 +84,7 @@ async function sealCluster(context: Context) {
   if (!token)
     throw new UserError(`the parameter ${names.token(cluster)} is missing, and a backup needs it`, {
       code: 'token-missing',
-      hint: 'Create it from /var/lib/rancher/rke2/server/token on a server, without K10…::server:.',
+      hint: `To read it back from a server, run ${step('cluster')}.`,
     })
   log.secret(key)
   log.secret(token)

@@ -20,8 +20,8 @@ import { BACKUP_KEY, type BackupSecrets } from '../decisions/backup-secrets.ts'
 import { isIsolated } from '../decisions/backup-settings.ts'
 import { restoreFaults, type Snapshot } from '../decisions/restore-faults.ts'
 import { restoredSettings } from '../decisions/restored-settings.ts'
+import { unsealSecrets } from '../platform/seal-secrets.ts'
 import { cannotRestore, readSnapshot } from './read-snapshot.ts'
-import { unsealSecrets } from './seal-secrets.ts'
 
 /**
  * With `restore-from`, checks the snapshot and adds its settings to the request. An interrupted restore continues with the snapshot that it began with.

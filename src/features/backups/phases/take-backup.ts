@@ -73,7 +73,7 @@ async function tryServers(
 function commonCause(output: string, cluster: string): string | undefined {
   if (/AccessDenied|KMS/.test(output))
     return `The policies of the bucket and of its KMS key, and any permissions boundary, must allow the servers’ role. If the bucket requires a specific encryption, make that the bucket’s default. A role of your own needs policies/node-snapshots.json. Then run ${thisStep()} again.`
-  if (output.includes('token of the cluster has changed'))
+  if (/(token of the cluster|cluster token) has changed/.test(output))
     return `Store the new token, without K10…::server:, in the parameter ${names.token(cluster)}, and in ${names.agentToken(cluster)} if that parameter also has the old token. Then run ${thisStep()} again.`
   return undefined
 }

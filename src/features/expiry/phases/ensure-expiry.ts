@@ -1,10 +1,11 @@
 import type { ClusterRef, Context } from '../../../context/context.ts'
 import { permitExpiry, type Reason } from '../../../context/destroy.ts'
 import { readExpiry } from '../../../context/ownership.ts'
+import { type ClusterView, viewOf } from '../../../decisions/state/cluster-view.ts'
 import { allNodes, type ClusterNode, idsOf } from '../../../decisions/state/nodes.ts'
-import { type Tags, tagKeys, timeOfTag, timeTag } from '../../../decisions/state/tags.ts'
+import { type Tags, timeTag } from '../../../decisions/state/tags.ts'
 import { hybridNodes } from '../../../phases/leftovers/access.ts'
-import { type Found, findAll, tagFound, withCurrentExpiry } from '../../../phases/leftovers/find-resources.ts'
+import { type Found, findAll, tagFound } from '../../../phases/leftovers/find-resources.ts'
 import { onlineInstances } from '../../../platform/aws/managed-nodes.ts'
 import { sourceOf } from '../../../platform/machines/find-machines.ts'
 import type { Script } from '../../../platform/nodes/node-runner.ts'
@@ -12,16 +13,21 @@ import { anySignal } from '../../../runtime/any-signal.ts'
 import { describeError, firstLineOf, messageOf, UserError } from '../../../runtime/errors.ts'
 import { step, thisStep } from '../../../runtime/next-step.ts'
 import { tagHybridNode } from '../../own-machines/platform/hybrid-nodes.ts'
-import { expiryMargin, latestTime, workingExpiry } from '../decisions/expiry.ts'
+import { expiryMargin, workingExpiry } from '../decisions/expiry.ts'
 
 /**
  * Gives the cluster the expiry that the run asks for, or a later one if it would expire during the run.
  * @param report receives what could not be moved
+ * @param view what the run saw at its start. Later, the resources that it reads anyway are enough
  * @returns the expiry, in milliseconds since the epoch
  */
-async function ensureExpiry(context: Context, report = context.log.warning): Promise<number> {
+async function ensureExpiry(
+  context: Context,
+  report = context.log.warning,
+  view?: ClusterView,
+): Promise<number> {
   const { aws, changes, clock, log, spec } = context
-  const { latest: from, isUniform } = await readExpiry(context, await context.nodes())
+  const { latest: from, isUniform } = await readExpiry(context, await context.nodes(), view)
   const requested = changes?.expiresAt ?? from
   const to = workingExpiry({ current: from, now: clock.now(), ttl: spec.ttl }, requested)
   if (to === from && isUniform) return to
@@ -54,7 +60,7 @@ export async function withExpiryExtended(context: Context, work: () => Promise<v
   const over = new AbortController()
   const signal = anySignal(context.signal, over.signal)
   const margin = expiryMargin(spec.ttl) * 1000
-  let expiresAt = await ensureExpiry(context)
+  let expiresAt = await ensureExpiry(context, log.warning, context.changes?.view)
   const watch = async () => {
     while (
       await clock.sleep(margin / 3, signal).then(
@@ -76,12 +82,6 @@ export async function withExpiryExtended(context: Context, work: () => Promise<v
     await watching
   }
 }
-
-/** The latest time in a tag of these resources, in milliseconds since the epoch; NaN when none has one. */
-export const latestIn = (found: readonly Found[], key: string = tagKeys.expiresAt): number =>
-  withCurrentExpiry(found)
-    .flatMap(({ resources }) => resources.map(({ tags }) => timeOfTag(tags[key])))
-    .reduce(latestTime, Number.NaN)
 
 interface Move {
   readonly found: readonly Found[]
@@ -122,7 +122,11 @@ export async function keepUntil(
     await tagHybridNode(context.aws.ssm, id, permit.tags).catch(noteFault)
   if (move.to < move.from) await tagAllBut(idsOf(due))
   // A tag set by hand may hold the cluster for longer.
-  const missed = await moveTimers(context, due, permit.script(latestIn(found, tagKeys.holdUntil)))
+  const missed = await moveTimers(
+    context,
+    due,
+    permit.script(viewOf(context.spec.clusterName, found).heldUntil),
+  )
   await tagAllBut(idsOf(missed))
   return [...faults, ...describeMissed(missed)]
 }

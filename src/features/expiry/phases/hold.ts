@@ -1,6 +1,7 @@
 import type { ClusterRef, Context } from '../../../context/context.ts'
 import type { Step } from '../../../context/phase.ts'
 import type { ClusterSpec } from '../../../decisions/settings/spec.ts'
+import { viewOf } from '../../../decisions/state/cluster-view.ts'
 import { allNodes } from '../../../decisions/state/nodes.ts'
 import { NOBODY, tagKeys, timeOfTag, timeTag } from '../../../decisions/state/tags.ts'
 import { type Found, findAll, isCharged, tagFound } from '../../../phases/leftovers/find-resources.ts'
@@ -10,7 +11,7 @@ import { sourceOf } from '../../../platform/machines/find-machines.ts'
 import { describeError } from '../../../runtime/errors.ts'
 import { OUTCOME } from '../../../runtime/events.ts'
 import { latestTime, timeFrom } from '../decisions/expiry.ts'
-import { keepUntil, latestIn } from './ensure-expiry.ts'
+import { keepUntil } from './ensure-expiry.ts'
 
 /**
  * Keeps a cluster for at least `seconds` from now, also from this run's own teardown, and prints how to reach its
@@ -22,7 +23,7 @@ export async function hold(context: Context<ClusterRef>, seconds: number): Promi
   const found = await findAll(aws, { cluster: spec.clusterName })
   if (found.every(({ resources }) => !resources.length)) return undefined
   const wanted = timeFrom(clock.now(), seconds)
-  const from = latestIn(found)
+  const from = viewOf(context.spec.clusterName, found).expiresAt
   const until = latestTime(wanted, from)
   const costs = (await isCharged(aws, spec.clusterName, found)) ? ' and costs money until then' : ''
   log.notice(`${spec.clusterName} is kept until ${timeTag(until)}${costs}`)

@@ -65,6 +65,7 @@ export const balancers: readonly Permission[] = [
     [`${elbv2}:DeregisterTargets`],
     OURS,
   ),
+  ...anywhere(remove, 'find deletion protection', `${elbv2}:DescribeLoadBalancerAttributes`),
   ...on(BALANCER, remove, 'delete it with its listeners', [`${elbv2}:DeleteLoadBalancer`], OURS),
   ...on(TARGET_GROUP, remove, 'delete them after the load balancer', [`${elbv2}:DeleteTargetGroup`], OURS),
   ...on(

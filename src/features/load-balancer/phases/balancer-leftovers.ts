@@ -1,16 +1,22 @@
 import { type Kind, oneByOne, resourceIds } from '../../../phases/leftovers/kind.ts'
+import { sources } from '../../../platform/aws/survey.ts'
 import { deleteClassicBalancer, findClassicBalancers } from '../platform/classic-balancers.ts'
+import { liftDeletionProtection } from '../platform/deletion-protection.ts'
 import { deleteLoadBalancer } from '../platform/network-balancer.ts'
-import { findTaggedBalancers, findTaggedTargetGroups, tagElbResources } from '../platform/tagged-balancers.ts'
+import { tagElbResources } from '../platform/tagged-balancers.ts'
 import { deleteTargetGroup } from '../platform/target-groups.ts'
 
 const tag: Kind['tag'] = ({ elb }, resources, tags) => tagElbResources(elb, resourceIds(resources), tags)
 
 /** The cluster's own load balancer, and those that Kubernetes created for Services. Their listeners are deleted with them. */
 export const balancers: Kind = {
-  name: 'load balancers',
-  find: ({ elb }, search) => findTaggedBalancers(elb, search),
-  remove: oneByOne(({ elb }, { id }) => deleteLoadBalancer(elb, id).then(() => true)),
+  ...sources.balancers,
+  remove: oneByOne(async (aws, { id }, { reason }) => {
+    // A pull request can set the protection itself. The deletion reports what still prevents it.
+    if (reason.because === 'too old') await liftDeletionProtection(aws, id).catch(() => undefined)
+    await deleteLoadBalancer(aws.elb, id)
+    return true
+  }),
   tag,
 }
 
@@ -23,8 +29,7 @@ export const classicBalancers: Kind = {
 
 /** Target groups are in use until their load balancer is deleted. */
 export const targetGroups: Kind = {
-  name: 'target groups',
-  find: ({ elb }, search) => findTaggedTargetGroups(elb, search),
+  ...sources.targetGroups,
   remove: oneByOne(({ elb }, { id }) => deleteTargetGroup(elb, id)),
   tag,
 }

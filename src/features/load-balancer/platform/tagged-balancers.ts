@@ -47,7 +47,7 @@ export async function findTaggedTargetGroups(
   return filterByTags(all, search, tagsByArn(elb))
 }
 
-// The limit of DescribeTags and AddTags. ELB can't filter by tag.
+// The limit of DescribeTags. ELB can't filter by tag.
 const AT_ONCE = 20
 const NOT_FOUND = ['LoadBalancerNotFound', 'TargetGroupNotFound']
 
@@ -75,14 +75,12 @@ async function withTags(resources: readonly Untagged[], fetchTags: FetchTags): P
   return resources.map((one) => ({ ...one, tags: tagsById.get(one.id) ?? {} }))
 }
 
-/** Tags load balancers or target groups. If one of them no longer exists, the others are tagged separately. */
+/** Tags load balancers or target groups. The model has a list, but AWS takes one resource (aws/aws-sdk-go-v2, issue 2715). */
 export async function tagElbResources(
   elb: ElasticLoadBalancingV2Client,
   arns: readonly string[],
   tags: Tags,
 ): Promise<void> {
-  const tag = (ResourceArns: string[]) =>
-    ignoreErrors(NOT_FOUND, elb.send(new AddTagsCommand({ ResourceArns, Tags: tagList(tags) })))
-  for (const batch of batches(arns, AT_ONCE))
-    if (!(await tag(batch))) for (const arn of batch) await tag([arn])
+  for (const arn of arns)
+    await ignoreErrors(NOT_FOUND, elb.send(new AddTagsCommand({ ResourceArns: [arn], Tags: tagList(tags) })))
 }

@@ -16,8 +16,12 @@ import { isBalanced } from '../../../decisions/network/port-matrix.ts'
 import type { Tags } from '../../../decisions/state/tags.ts'
 import { ignoreErrors, isDeleted } from '../../../platform/aws/errors.ts'
 import { tagList } from '../../../platform/aws/tag-list.ts'
+import { batches } from '../../../runtime/batches.ts'
 import type { TargetHealth } from '../decisions/target-health.ts'
 import type { TargetGroup } from './network-balancer.ts'
+
+// AWS rejects larger calls now and then (kubernetes/kubernetes, pull request 101592).
+const MAX_TARGETS = 100
 
 /** Health checks: the seconds between them, and how many in a row must succeed or fail. */
 const HEALTH_CHECKS = {
@@ -123,9 +127,8 @@ export async function registerTargets(
   arn: string,
   instanceIds: readonly string[],
 ): Promise<void> {
-  await elb.send(
-    new RegisterTargetsCommand({ TargetGroupArn: arn, Targets: instanceIds.map((Id) => ({ Id })) }),
-  )
+  for (const batch of batches(instanceIds, MAX_TARGETS))
+    await elb.send(new RegisterTargetsCommand({ TargetGroupArn: arn, Targets: batch.map((Id) => ({ Id })) }))
 }
 
 /**
@@ -149,9 +152,10 @@ export async function deregisterTargets(
   arn: string,
   instanceIds: readonly string[],
 ): Promise<void> {
-  await elb.send(
-    new DeregisterTargetsCommand({ TargetGroupArn: arn, Targets: instanceIds.map((Id) => ({ Id })) }),
-  )
+  for (const batch of batches(instanceIds, MAX_TARGETS))
+    await elb.send(
+      new DeregisterTargetsCommand({ TargetGroupArn: arn, Targets: batch.map((Id) => ({ Id })) }),
+    )
 }
 
 /** Target groups of a VPC, for these ports or for all, with the ARNs of their load balancers. */

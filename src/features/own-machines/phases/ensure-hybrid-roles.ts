@@ -4,6 +4,7 @@ import { clusterPlace } from '../../../context/open-context.ts'
 import { nodePolicy } from '../../../decisions/permissions/node-policy.ts'
 import type { Role } from '../../../decisions/state/nodes.ts'
 import type { Tags } from '../../../decisions/state/tags.ts'
+import { tryEnsurePolicies } from '../../../phases/provision/ensure-policies.ts'
 import { ensureHybridRole } from '../platform/hybrid-nodes.ts'
 
 /** Creates the roles that Systems Manager gives to the user's own machines, and sets their policies. @returns their names */
@@ -14,13 +15,18 @@ export async function ensureHybridRoles(
   const { aws, spec } = context
   const [roles, place] = await Promise.all([findNodeRoles(context, hasMachines), clusterPlace(context)])
   for (const { role, name } of distinctRoles(roles))
-    await ensureHybridRole(aws.iam, {
-      ...place,
-      name,
-      policy: nodePolicy(place, spec, role),
-      boundary: spec.permissionsBoundary,
-      path: spec.iamPath,
-      tags,
-    })
+    await ensureHybridRole(
+      aws.iam,
+      {
+        ...place,
+        name,
+        policy: nodePolicy(place, spec, role),
+        boundary: spec.permissionsBoundary,
+        path: spec.iamPath,
+        tags,
+      },
+      !hasMachines,
+    )
+  if (hasMachines) await tryEnsurePolicies(context, roles)
   return roles
 }

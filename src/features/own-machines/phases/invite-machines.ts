@@ -2,6 +2,7 @@ import type { Context } from '../../../context/context.ts'
 import { reportCaller } from '../../../context/open-context.ts'
 import { ownership } from '../../../context/ownership.ts'
 import type { Phase } from '../../../context/phase.ts'
+import type { ClusterSpec } from '../../../decisions/settings/spec.ts'
 import { names } from '../../../decisions/state/names.ts'
 import { MACHINE_ROLES, type MachineRole } from '../../../decisions/state/nodes.ts'
 import { clusterTags, type Tags, tagKeys, timeTag } from '../../../decisions/state/tags.ts'
@@ -17,12 +18,15 @@ import { joinCommand, joinScript } from '../platform/machine-scripts.ts'
 import { ensureHybridRoles } from './ensure-hybrid-roles.ts'
 import { registeredMachines, wantedMachines } from './registered-machines.ts'
 
+/** For a running cluster: the size to invite for, and the seconds that the invitation lasts. By default those of the cluster. */
+export type InvitationOptions = Partial<Pick<ClusterSpec, 'servers' | 'agents' | 'ttl'>>
+
 /**
  * Lets the user's own machines join a cluster: for each role it stores a script that registers a machine with Systems Manager.
  * The script contains the activation code, which is as good as a password, and logs of a workflow are often public. So the
  * log only has a command that reads the script from Parameter Store, where IAM controls the access.
  */
-export const inviteMachines: Phase = {
+export const inviteWith = (options: InvitationOptions): Phase => ({
   name: 'invite-machines',
   async run(context) {
     const { aws, spec } = context
@@ -37,23 +41,34 @@ export const inviteMachines: Phase = {
     const tags = clusterTags(owner)
     const registered = await registeredMachines(context)
     const roles = await ensureHybridRoles(context, { tags, hasMachines: registered.length > 0 })
+    const size = { ...spec, ...options }
+    const expiresAt = Math.min(owner.expiresAt, context.clock.now() + (options.ttl ?? Infinity) * 1000)
     let hasInvited = false
     for (const role of MACHINE_ROLES) {
-      const wanted = wantedMachines(spec)[role]
+      const wanted = wantedMachines(size)[role]
       // A machine that is offline may have been reinstalled, and has to join again.
       const joined = registered.filter((machine) => machine.role === role && machine.online)
       const missing = wanted - joined.length
       // The activation sets the IAM role and the tag of a machine, so a machine can't choose either.
       const iamRole = withPath(context, role === 'server' ? roles.server : roles.agent)
-      if (missing > 0) await invite(context, { role, iamRole, missing, expiresAt: owner.expiresAt, tags })
+      if (missing > 0) await invite(context, { role, iamRole, missing, expiresAt, tags })
       else if (wanted) context.log.info(`${pluralize(wanted, role)} already joined`)
       hasInvited ||= missing > 0
     }
-    if (!hasInvited)
-      context.log.notice(
-        `no machine is missing. To add one, give the new size, as in ${step('invite-machines', { agents: spec.agents + 1 })}`,
-      )
+    reportNextStep(context, size, hasInvited)
   },
+})
+
+function reportNextStep({ log, spec }: Context, size: ClusterSpec, hasInvited: boolean): void {
+  const larger = (['servers', 'agents'] as const).filter((role) => size[role] > spec[role])
+  if (larger.length)
+    log.notice(
+      `an invitation does not change the size of ${spec.clusterName}. When the machines have joined, run ${step('scale', Object.fromEntries(larger.map((role) => [role, size[role]])))}`,
+    )
+  else if (!hasInvited)
+    log.notice(
+      `no machine is missing. To add one, give the new size, as in ${step('invite-machines', { agents: spec.agents + 1 })}`,
+    )
 }
 
 /** The name of the role as CreateActivation takes it: with its path, without the first slash. */
@@ -76,7 +91,7 @@ interface Invitation {
   readonly role: MachineRole
   readonly iamRole: string
   readonly missing: number
-  /** When the cluster expires, in milliseconds since the epoch. */
+  /** When the invitation ends at the latest, in milliseconds since the epoch. */
   readonly expiresAt: number
   readonly tags: Tags
 }
@@ -91,7 +106,12 @@ async function invite(context: Context, invitation: Invitation): Promise<void> {
     (activation) => activation.tags[tagKeys.role] === role,
   )
   const stored = (await findParameters(aws.ssm, names.parameters(cluster))).includes(parameter)
-  const valid = activations.find((one) => one.admits >= missing && nameOf(one.iamRole) === nameOf(iamRole))
+  const valid = activations.find(
+    (one) =>
+      one.admits >= missing &&
+      one.expiresAt <= invitation.expiresAt &&
+      nameOf(one.iamRole) === nameOf(iamRole),
+  )
   const until =
     stored && valid
       ? valid.expiresAt

@@ -1,7 +1,7 @@
 import { markAdvice } from '../../../compat/phases/unmarked-rke2.ts'
 import type { Context } from '../../../context/context.ts'
 import { permitExpiry } from '../../../context/destroy.ts'
-import { ensureToken } from '../../../context/ensure-token.ts'
+import { confirmTokens, ensureToken } from '../../../context/ensure-token.ts'
 import { reportCaller } from '../../../context/open-context.ts'
 import { ownership } from '../../../context/ownership.ts'
 import { awaitWithinTimeout } from '../../../context/retry-until-visible.ts'
@@ -94,9 +94,9 @@ async function provision(context: Context): Promise<void> {
   const address = floatingAddress(context, machines)
   const checked = await checkMachines(context, machines, { address, rke2Version })
   const tags = clusterTags(owner)
-  // invite-machines may have run without the key.
-  if (spec.kmsKey && !existing.servers.length) await ensureHybridRoles(context, { tags, hasMachines: true })
+  await ensureHybridRoles(context, { tags, hasMachines: true })
   await ensureToken(context, { ...tags, ...ofRun }, existing)
+  if (existing.servers.length) await confirmTokens(context, { ...tags, ...ofRun })
   const members = await joinTailnet(context, checked)
   const nodeTags = nodeTagsOf(
     members.map(({ machine }) => machine),
@@ -202,7 +202,7 @@ async function checkMachines(
   if (faults.length)
     throw new UserError(faults.join('\n'), {
       code: 'machines-unsuitable',
-      hint: `Nothing was installed.${small.length ? ' To use small machines anyway, set small-machines: warn.' : ''}${markAdvice(checked, machines)}`,
+      hint: `Nothing was installed.${small.length && spec.smallMachines === 'refuse' ? ' To use small machines anyway, set small-machines: warn.' : ''}${markAdvice(checked, machines)}`,
     })
   if (small.length) log.warning(small.join('\n'))
   for (const warning of firewallWarnings(checked)) log.warning(warning)

@@ -13,32 +13,34 @@ import { findRke2, type Restored } from '../platform/machine-scripts.ts'
 
 /**
  * Removes what we installed from the user's own machines, checks the result, and deregisters them.
- * @throws UserError or AggregateError with each machine that is offline or not clean. It stays registered and needs its IAM role, so
- * the rest of the cluster must not be deleted yet. That costs nothing, and a later run finishes the work.
+ * @throws UserError or AggregateError with each machine that is offline, before any is changed; or with each that is not clean. That stays
+ * registered and needs its IAM role, so the rest of the cluster must not be deleted yet. That costs nothing, and a later run finishes the work.
  */
 export async function restoreMachines(context: Permitted): Promise<void> {
   const { aws, cluster, clock, log, signal } = context
   const machines = await findOwnMachines(aws.ssm, cluster)
   if (!machines.length) return
-  const online = machines.filter((machine) => machine.online)
-  const nodes = online.map(addressOf)
+  const runner = ssmRunner({ ssm: aws.ssm, clock, signal })
+  const nodes = machines.map(addressOf)
+  // Systems Manager calls a machine online for some minutes after its last sign of life.
+  const asked =
+    machines.every(({ online }) => online) && nodes.length > 1 ? await runner.run(findRke2(), nodes) : []
+  throwAll(
+    machines
+      .filter(({ online }, at) => !online || asked[at]?.ok === false)
+      .map(
+        ({ id, hostname }) =>
+          new UserError(`${hostname} (${id}) is offline, so nothing of ${cluster} was deleted`, {
+            code: 'machine-offline',
+            hint: `Start it and run ${step('teardown')} again. If it no longer exists: aws ssm deregister-managed-instance --instance-id ${id} --region ${aws.region}`,
+          }),
+      ),
+  )
+  log.info(`restoring ${nodes.map(({ name }) => name).join(', ')}`, nodesAre('deleting', nodes))
+  const outcomes = await runner.run(context.permit.uninstall(), nodes)
   const failures: Error[] = []
-  if (nodes.length) {
-    log.info(`restoring ${nodes.map(({ name }) => name).join(', ')}`, nodesAre('deleting', nodes))
-    const outcomes = await ssmRunner({ ssm: aws.ssm, clock, signal }).run(context.permit.uninstall(), nodes)
-    for (const outcome of outcomes) failures.push(...(await deregisterIfClean(context, outcome)))
-  }
-  const offline = machines.filter((machine) => !machine.online)
-  throwAll([
-    ...failures,
-    ...offline.map(
-      ({ id, hostname }) =>
-        new UserError(`${hostname} (${id}) is offline, so what the cluster installed is still on it`, {
-          code: 'machine-offline',
-          hint: `Start it and run ${step('teardown')} again. If it no longer exists: aws ssm deregister-managed-instance --instance-id ${id} --region ${aws.region}`,
-        }),
-    ),
-  ])
+  for (const outcome of outcomes) failures.push(...(await deregisterIfClean(context, outcome)))
+  throwAll(failures)
 }
 
 const addressOf = ({ id, hostname }: OwnMachine): NodeAddress => ({ instanceId: id, name: hostname })

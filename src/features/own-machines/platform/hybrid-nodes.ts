@@ -86,13 +86,21 @@ const validName = (name = '') => (/^\w[\w.-]{0,252}$/.test(name) ? name : '')
 
 export async function findHybridNodes(ssm: SSMClient, { cluster }: Search): Promise<Leftover[]> {
   if (!cluster) return []
-  return (await listHybridNodes(ssm, ofCluster(cluster))).map(
-    ({ InstanceId: id = '', Name, ComputerName }) => {
-      const name = validName(Name) || validName(ComputerName)
-      return { id, name: name ? `${name} (${id})` : id, tags: { [tagKeys.cluster]: cluster } }
-    },
-  )
+  const toLeftover = async ({ InstanceId: id = '', Name, ComputerName }: InstanceInformation) => {
+    const name = validName(Name) || validName(ComputerName)
+    // Only own-machines.json allows this.
+    const tags = await ignoreErrors(['AccessDenied'], tagsInSsm(ssm, 'ManagedInstance', id))
+    return { id, name: name ? `${name} (${id})` : id, tags: { ...tags, [tagKeys.cluster]: cluster } }
+  }
+  const found: Leftover[] = []
+  for (const batch of batches(await listHybridNodes(ssm, ofCluster(cluster)), CONCURRENCY))
+    found.push(...(await Promise.all(batch.map(toLeftover))))
+  return found
 }
+
+/** The names of the roles that a cluster's machines have registered with, without their paths. */
+export const findRolesOfMachines = async (ssm: SSMClient, cluster: string): Promise<string[]> =>
+  (await listHybridNodes(ssm, ofCluster(cluster))).flatMap(({ IamRole }) => IamRole?.split('/').at(-1) ?? [])
 
 /** A machine outside EC2, as its SSM agent describes it. */
 export interface OwnMachine {
@@ -184,5 +192,5 @@ const trustOfSsm = ({ account, region, partition }: HybridRoleOptions) =>
   })
 
 /** The role that Systems Manager gives to machines outside EC2. Safe to repeat. */
-export const ensureHybridRole = (iam: IAMClient, options: HybridRoleOptions): Promise<void> =>
-  ensureRole(iam, options, trustOfSsm(options))
+export const ensureHybridRole = (iam: IAMClient, options: HybridRoleOptions, renew = true): Promise<void> =>
+  ensureRole(iam, options, trustOfSsm(options), renew)

@@ -68,7 +68,10 @@ export const joinScript = ({ cluster, region, activation }: Join): string =>
     REGION: region,
     ACTIVATION_ID: activation.id,
     ACTIVATION_CODE: activation.code,
-  })}${joinMachineBody}`
+  })}${withoutComments(joinMachineBody)}`
+
+/** A parameter has room for 4,096 characters. */
+const withoutComments = (script: string) => script.replace(/^ *# .*\n/gm, '')
 
 /** A command that prints the script. It needs the AWS CLI and permission to read the parameter. */
 export const joinCommand = (parameter: string, region: string): string =>

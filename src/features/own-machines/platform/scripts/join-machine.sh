@@ -46,6 +46,13 @@ install_agent() {
 
 # A function, so that no program can read the rest of this script from standard input.
 main() {
+  # A machine that has just left a cluster ends its registration 30 s later, which would end the new one.
+  waited=0
+  while [ "$waited" -lt 60 ] && systemctl list-units --no-legend --state=active,activating 'rke2-action-leave.*' 2>/dev/null | grep -q rke2-action-leave; do
+    [ "$waited" -gt 0 ] || echo "Waiting until this machine has left its former cluster."
+    sleep 1
+    waited=$((waited + 1))
+  done
   find_agent || { install_agent && find_agent; } || fail "The SSM agent is installed, but its program is missing."
   if [ "$(cat "$mark" 2>/dev/null)" = "$CLUSTER $ACTIVATION_ID" ]; then
     systemctl restart "$unit"

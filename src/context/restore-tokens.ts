@@ -1,0 +1,56 @@
+import { generateKeyPairSync, privateDecrypt } from 'node:crypto'
+import { names } from '../decisions/state/names.ts'
+import type { Tags } from '../decisions/state/tags.ts'
+import { ensureSecret, readSecret } from '../platform/aws/parameters.ts'
+import { readServerTokens } from '../platform/nodes/repair-scripts.ts'
+import { UserError } from '../runtime/errors.ts'
+import { step } from '../runtime/next-step.ts'
+import type { Context } from './context.ts'
+import { askServers } from './running-versions.ts'
+import { tokenSecret } from './token-secret.ts'
+
+/**
+ * The tokens that the servers accept. Only this process can decrypt their answers.
+ * @param parameter the one that is missing
+ * @returns undefined if no server has ever started
+ * @throws UserError if that is unknown
+ */
+export async function fetchServerTokens(context: Context, parameter: string) {
+  const { publicKey, privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
+  const nodes = await context.nodes()
+  const script = readServerTokens(publicKey.export({ type: 'spki', format: 'pem' }).toString())
+  const answers = await askServers(context, nodes, script)
+  const found = answers.find(({ token }) => token)
+  const decrypt = (text: string) => privateDecrypt(privateKey, Buffer.from(text, 'base64')).toString()
+  if (found) return { token: decrypt(found.token), agentToken: decrypt(found.agentToken || found.token) }
+  if (answers.length === nodes.servers.length) return undefined
+  throw new UserError(`the parameter ${parameter} is missing, and no server responds that has this token`, {
+    code: 'token-missing',
+    hint: `A new token would lock the servers out. Start a server, check that it reaches Systems Manager and has openssl, and run ${step('cluster')} again.`,
+  })
+}
+
+/**
+ * Stores the tokens of a cluster with servers again, if their parameters were deleted.
+ * @returns false if the token is missing because no server has ever started
+ * @throws UserError if no server answers
+ */
+export async function restoreTokens(context: Context, tags: Tags): Promise<boolean> {
+  const { aws, log, spec } = context
+  const [ofServers, ofAgents] = [names.token(spec.clusterName), names.agentToken(spec.clusterName)]
+  const [stored, storedOfAgents] = await Promise.all(
+    [ofServers, ofAgents].map((name) => readSecret(aws.ssm, name)),
+  )
+  if (stored && storedOfAgents) return true
+  const tokens = await fetchServerTokens(context, stored ? ofAgents : ofServers)
+  if (!tokens) return Boolean(stored)
+  // Up to release 2e1b13ca there was one token, and one parameter.
+  const values = {
+    [ofServers]: tokens.token,
+    ...(tokens.agentToken !== tokens.token && { [ofAgents]: tokens.agentToken }),
+  }
+  for (const [name, value] of Object.entries(values))
+    if (await ensureSecret(aws.ssm, tokenSecret(context, { name, value, tags })))
+      log.notice(`the parameter ${name} was missing, so the token was read back from a server`)
+  return true
+}

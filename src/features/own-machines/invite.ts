@@ -1,0 +1,65 @@
+import type { Context } from '../../context/context.ts'
+import type { Requested } from '../../context/read-spec.ts'
+import { storeSettings } from '../../context/resolve-settings.ts'
+import { parseSettings } from '../../decisions/settings/kept-settings.ts'
+import { settingsError } from '../../decisions/settings/settings.ts'
+import type { Operation, Plan } from '../../operations/frame/operation.ts'
+import { readSettings } from '../../platform/aws/settings.ts'
+import type { Parsed } from '../../runtime/inputs.ts'
+import { step } from '../../runtime/next-step.ts'
+import { holdOnFailure } from '../expiry/phases/hold.ts'
+import { type InvitationOptions, inviteWith } from './phases/invite-machines.ts'
+
+type InvitePlan = Plan & { readonly options: InvitationOptions }
+
+/** In a cluster that has servers, these describe the invitation. Only `scale` and `up` change the size and the expiry. */
+const OF_INVITATION = ['servers', 'agents', 'ttl', 'protect']
+
+/** Lets the user's own machines join a cluster. */
+export const invite: Operation<Parsed, InvitePlan> = {
+  name: 'invite-machines',
+  mayBeMissing: true,
+  repairsRoles: true,
+  finishes: ['creation'],
+  tolerates: ['restore', 'removal', 'drill', 'settings'],
+  isShort: () => true,
+  prepare,
+  async plan(_context, _inputs, { invitation = {} }) {
+    return { steps: [], options: invitation }
+  },
+  work: ({ options }) => ({
+    phases: [inviteWith(options), warnWithoutKey, storeSettings],
+    onFailure: holdOnFailure,
+  }),
+}
+
+async function prepare({ aws, spec, nodes, log }: Context, requested: Requested): Promise<Requested> {
+  const { chosen } = requested
+  if (chosen['machines'] === 'ec2')
+    throw settingsError([
+      { input: 'machines', message: 'an invitation is for your own machines. Set it to own, or remove it' },
+    ])
+  if (spec.teardown !== 'never')
+    log.notice(
+      `teardown: ${spec.teardown} applies only to the root action. Use actions/teardown to delete this cluster`,
+    )
+  if (!(await nodes()).servers.length) {
+    const stored = parseSettings((await readSettings(aws.ssm, spec.clusterName)) ?? '{}')
+    const isOwn = spec.machines === 'own' || (stored['machines'] === 'own' && !('topology' in chosen))
+    // Otherwise `up` would launch machines in EC2.
+    return isOwn ? requested : { ...requested, chosen: { ...chosen, machines: 'own' } }
+  }
+  const part = (isOfInvitation: boolean) =>
+    Object.fromEntries(
+      Object.entries(chosen).filter(([name]) => OF_INVITATION.includes(name) === isOfInvitation),
+    )
+  return { ...requested, chosen: part(false), invitation: part(true) }
+}
+
+/** Warns now, because the machines would notice the missing key only after they have joined. */
+async function warnWithoutKey({ spec, log }: Context): Promise<void> {
+  if (spec.mesh !== 'tailscale' || spec.tailscaleKey) return
+  log.warning(
+    `machines that are not in your tailnet yet need an auth key. Store the key in Parameter Store and run ${step('invite-machines', { 'tailscale-key': '/edge/tailscale-key' })}`,
+  )
+}

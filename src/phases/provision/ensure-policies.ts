@@ -1,0 +1,37 @@
+import { distinctRoles, findNodeRoles } from '../../compat/context/node-roles.ts'
+import type { Context } from '../../context/context.ts'
+import { clusterPlace } from '../../context/open-context.ts'
+import { retryUntilVisible } from '../../context/retry-until-visible.ts'
+import { nodePolicy } from '../../decisions/permissions/node-policy.ts'
+import { statementsToWrite } from '../../decisions/permissions/statements-to-write.ts'
+import type { Role } from '../../decisions/state/nodes.ts'
+import { awsCode } from '../../platform/aws/errors.ts'
+import { putPolicy } from '../../platform/aws/instance-profile.ts'
+import { fetchStatements, parseStatements } from '../../platform/aws/role-statements.ts'
+import { describeError } from '../../runtime/errors.ts'
+import { DETAIL } from '../../runtime/events.ts'
+
+/** The one place that changes the policies of a cluster's existing roles: each gets what all settings of the cluster need. A role of the user's own is not changed. */
+export async function ensurePolicies(context: Context, given?: Record<Role, string>): Promise<void> {
+  const { aws, spec, changes, log } = context
+  if (spec.instanceProfile) return
+  const [roles, place] = await Promise.all([given ?? findNodeRoles(context, true), clusterPlace(context)])
+  for (const { role, name } of distinctRoles(roles))
+    await retryUntilVisible(context, name, async () => {
+      const desired = parseStatements(nodePolicy(place, spec, role, changes?.formers))
+      const current = await fetchStatements(aws.iam, name)
+      const Statement = statementsToWrite(desired, current, changes?.isComplete ?? true)
+      if (!Statement) return
+      await putPolicy(aws.iam, { name, policy: JSON.stringify({ Version: '2012-10-17', Statement }) })
+      if (current) log.info(`the policy of the role ${name} now has what the settings need`, DETAIL)
+    })
+}
+
+/** The same for a run that has other work. A role without the boundary of a later stack, for example, can't be changed. */
+export const tryEnsurePolicies = (context: Context, roles?: Record<Role, string>): Promise<void> =>
+  ensurePolicies(context, roles).catch((error: unknown) => {
+    if (awsCode(error) !== 'AccessDenied') throw error
+    context.log.warning(
+      `the nodes’ role may lack permissions that the settings need: ${describeError(error)}`,
+    )
+  })

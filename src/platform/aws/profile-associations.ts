@@ -1,0 +1,21 @@
+import {
+  DescribeIamInstanceProfileAssociationsCommand,
+  type EC2Client,
+  ReplaceIamInstanceProfileAssociationCommand,
+} from '@aws-sdk/client-ec2'
+
+/**
+ * Gives a running instance another instance profile. An instance refers to its profile by id, so a new profile with the name of a deleted one
+ * needs this too. EC2 refuses it for a stopped instance (aws/aws-cli, issue 5251).
+ */
+export async function replaceProfile(ec2: EC2Client, instanceId: string, Name: string): Promise<void> {
+  const Filters = [
+    { Name: 'instance-id', Values: [instanceId] },
+    { Name: 'state', Values: ['associated'] },
+  ]
+  const found = await ec2.send(new DescribeIamInstanceProfileAssociationsCommand({ Filters }))
+  for (const { AssociationId } of found.IamInstanceProfileAssociations ?? [])
+    await ec2.send(
+      new ReplaceIamInstanceProfileAssociationCommand({ AssociationId, IamInstanceProfile: { Name } }),
+    )
+}
