@@ -17,6 +17,8 @@ import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
 const denied = () => new AwsFault('UnauthorizedOperation', 'not authorized')
 
+const OTHER_SOURCES = ['DescribeSecurityGroups', 'DescribeVolumes', 'DescribeNetworkInterfaces', 'GetRole']
+
 async function provisioned() {
   const cluster = await recordedCluster({ servers: 1, agents: 1, balancer: 'none' })
   await provisionNodes.run(cluster.context)
@@ -36,8 +38,7 @@ test('a cluster is only deleted if a service has shown that it is not protected'
   const permit = () => permitDeletion({ ...context, cluster: 'pr-42', reason })
   failCall('DescribeInstances', denied)
   await expect(permit()).resolves.toMatchObject({ reason })
-  failCall('DescribeSecurityGroups', denied)
-  failCall('ListTagsForResource', denied)
+  for (const call of [...OTHER_SOURCES, 'ListTagsForResource']) failCall(call, denied)
   await expect(permit()).rejects.toFailWith('aws-refused', 'not authorized')
 })
 
@@ -68,7 +69,7 @@ test('a service that shows nothing of a cluster has not shown that it is not pro
   const { context, world, failCall } = await provisioned()
   world.parameters.clear()
   failCall('DescribeInstances', denied)
-  failCall('DescribeSecurityGroups', denied)
+  for (const call of OTHER_SOURCES) failCall(call, denied)
   await expect(permitDeletion({ ...context, cluster: 'pr-42', reason })).rejects.toFailWith('aws-refused')
 })
 

@@ -101,10 +101,13 @@ const otherThan = (key: string, patterns: unknown, operator = 'StringNotLike') =
   [operator]: { [key]: patterns },
 })
 
-const largeVolumes = (actions: readonly string[]) =>
+/** The boundary is close to IAM's limit of 6,144 characters. */
+const volumesOf = (action: string) => (action === 'ec2:CreateVolume' ? '*' : ec2('volume'))
+
+const largeVolumes = (action: string) =>
   ['VolumeSize', 'VolumeIops'].map((key) =>
-    deny(key, actions, {
-      Resource: ec2('volume'),
+    deny(key, action, {
+      Resource: volumesOf(action),
       Condition: { NumericGreaterThan: { [`ec2:${key}`]: ref(`PullRequest${key}`) } },
     }),
   )
@@ -115,7 +118,7 @@ const otherVolumes = (action: string) =>
     // The baseline of every gp3 volume.
     VolumeThroughput: { NumericGreaterThan: { 'ec2:VolumeThroughput': '125' } },
   }).map(([Sid, Condition]) =>
-    onlyIf('HasPlainVolumes', deny(Sid, action, { Resource: ec2('volume'), Condition })),
+    onlyIf('HasPlainVolumes', deny(Sid, action, { Resource: volumesOf(action), Condition })),
   )
 
 /** A network with a cluster's tag is a pull request's own, because the role reaches no other cluster. */
@@ -148,7 +151,7 @@ export const withinBudget = (): object[] => [
     Resource: [ec2('instance'), ec2('vpc')],
     Condition: { StringEquals: { 'ec2:Tenancy': ['dedicated', 'host'] } },
   }),
-  ...largeVolumes(['ec2:RunInstances']),
+  ...largeVolumes('ec2:RunInstances'),
   ...otherVolumes('ec2:RunInstances'),
   // IAM checks neither the subnets nor the VPC of a load balancer.
   onlyIf(
@@ -173,7 +176,7 @@ export const boundaryBudget = (): object[] => [
     Resource: '*',
     Condition: OUTSIDE_REGIONS,
   }),
-  ...largeVolumes(['ec2:CreateVolume', 'ec2:ModifyVolume']),
+  ...largeVolumes('ec2:CreateVolume'),
   ...otherVolumes('ec2:CreateVolume'),
   // For this action, ec2:VolumeSize has the size before the change.
   onlyIf('HasPlainVolumes', deny('Resize', 'ec2:ModifyVolume', { Resource: '*' })),

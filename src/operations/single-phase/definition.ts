@@ -43,7 +43,7 @@ export const inviteMachines = phaseAction({
     name: 'invite',
     position: 140,
     summary: 'Print the commands that join your own machines to a cluster.',
-    examples: ['invite berlin --topology datacenter --servers 3 --agents 2 --ttl 30d'],
+    examples: ['invite berlin --topology edge --ttl 30d'],
     word: 'cluster-name',
   },
 })

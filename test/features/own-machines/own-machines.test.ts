@@ -207,7 +207,7 @@ test('the wait for machines ends with what is missing and what to do', async () 
   )
 })
 
-test('a machine that is offline is named, the others are restored, and a later teardown finishes', async () => {
+test('a machine that is offline is named, the others keep their RKE2, and a later teardown finishes', async () => {
   const site = await recordedCluster({ machines: 'own', servers: 1, agents: 1 })
   const { context, lines, ran, world } = site
   await runPhases([inviteWith({})], context)
@@ -220,10 +220,10 @@ test('a machine that is offline is named, the others are restored, and a later t
     agent,
     /run teardown again.*deregister-managed-instance/,
   )
-  expect(ran(/^restore-machine/)).toHaveLength(1)
+  expect(ran(/^restore-machine/)).toEqual([])
   await expect(tearDown(context)).rejects.toFailWith('machine-offline')
   // Without its role the agent of that machine could not come back.
-  expect([world.registrations.size, world.roles.size]).toEqual([1, 2])
+  expect([world.registrations.size, world.roles.size]).toEqual([2, 2])
   await site.turnOn(agent)
   await tearDown(context)
   expect([world.registrations.size, world.roles.size, world.parameters.size]).toEqual([0, 0, 0])
