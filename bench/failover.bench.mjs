@@ -28,6 +28,7 @@ export async function measure(args) {
       values: [runs.filter(({ isRight }) => !isRight).length],
       target: 0,
     },
+    { name: `${name}: warnings`, unit: 'runs', values: [runs.filter(({ hasWarning }) => hasWarning).length] },
     { name: `${name}: requests failed for`, unit: 's', values: runs.map(({ failedFor }) => failedFor) },
     { name: `${name}: recovery`, unit: 's', values: runs.map(({ recovery }) => recovery) },
     { name: `${name}: drill`, unit: 's', values: runs.map(({ seconds }) => seconds) },

@@ -1,5 +1,5 @@
 # A real RKE2 on this runner: by cloud: local alone, as users start it. Then the chain as on AWS, on the local cloud, and then what a user does with a cluster.
-# A private repository's runner (2 cores, 7 GB, 13 GiB of free disk) fits one node, so the jobs with four are skipped there. Not tried on GitHub.
+# A private repository's runner (2 cores, 7 GB, 13 GiB of free disk) fits three servers that share RKE2, so the jobs with four machines are skipped there. Not tried on GitHub.
 # With day-2, which upstream sets each week, a second cluster is upgraded, recovered and restored, and must keep its data.
 name: real-cluster
 
@@ -56,8 +56,60 @@ jobs:
         with: { cloud: local, images: 'shop:pr' }
       - run: helm install shop ./chart --wait && npm test
 
+      - run: ../check-start.sh
       - name: Start a container that must outlive the cluster's post step
         run: ../bystander/container.sh start shop:pr
+
+  hardened:
+    if: inputs.rke2 == '' || inputs.rke2 == 'stable'
+    runs-on: ubuntu-26.04
+    timeout-minutes: 30
+    permissions:
+      contents: read
+    defaults:
+      run:
+        working-directory: test/real-cluster/recipes
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - name: Room for a release that is larger than expected
+        if: github.event.repository.private
+        run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
+      - run: docker build -t shop:pr .
+
+      - uses: $/actions/cluster
+        with: { cloud: local, images: 'shop:pr', rke2-config: 'profile: cis' }
+      - run: helm install shop ./chart --namespace shop --create-namespace --wait --timeout 2m
+
+      - run: kubectl exec --namespace shop deployment/shop -- wget -qO- http://shop/health
+      - run: ../check-start.sh
+
+  failover:
+    if: inputs.rke2 == '' || inputs.rke2 == 'stable'
+    runs-on: ubuntu-26.04
+    timeout-minutes: 30
+    permissions:
+      contents: read
+    defaults:
+      run:
+        working-directory: test/real-cluster/recipes
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - name: Room for a release that is larger than expected
+        if: github.event.repository.private
+        run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
+      - run: docker build -t shop:pr .
+
+      - uses: $/actions/cluster
+        with: { cloud: local, images: 'shop:pr', servers: 3 }
+      - run: helm install shop ./chart --set replicaCount=3 --wait
+      - uses: $/actions/verify-ha
+        with: { drills: lose-one-server, probe: 'http://shop.default/health' }
+
+      - run: ../check-start.sh
 
   one-step:
     strategy:
@@ -81,6 +133,7 @@ jobs:
           cloud: local
           rke2-version: ${{ inputs.rke2 || 'stable' }}
           expose: 80, 30080
+      - run: test/real-cluster/check-start.sh
       - name: A pod has DNS and the internet, and an exposed port answers
         run: |
           kubectl create deployment web --image=nginx:1.28-alpine

@@ -12,7 +12,8 @@ const APPLICATIONS = {
   'three spread': {
     replicas: 3,
     affinity: { podAntiAffinity: required },
-    expected: /^pass .*Lost: 1 of 3 pods/,
+    // A warning passes the job. It names pods of kube-system that are not ready again.
+    expected: /^(pass|warn) .*Lost: 1 of 3 pods.*all succeeded again/,
   },
   'three on one node': {
     replicas: 3,
@@ -70,6 +71,7 @@ async function runDrill(job: Job, { replicas, affinity, expected }: (typeof APPL
   const figure = (name: string) => figures.find((one) => one.name === name)?.value ?? Number.NaN
   return {
     isRight: expected.test(`${status} ${detail}`),
+    hasWarning: status === 'warn',
     failedFor: figure('probes failed for'),
     recovery: figure('cluster recovered after'),
     seconds,

@@ -29,6 +29,7 @@ export const HELP = `The local cloud: AWS's APIs on loopback, with real sandboxe
                          space among its machines; default: a check for 1 server, a warning if 3 do not fit, and disks of 20 GiB
       --image-bytes      size of the container images that will be loaded into that cluster, for the check of the disk
       --preinstall       install a real RKE2 once for all machines, and keep the result for the next start. Needs zstd
+      --temporary-cache  the cache is deleted after this run, so that result is not written out
       --internet         machines and pods reach the internet, and resolve its names, through this host, and this host reaches
                          the machines. Needs root
       --kubectl          with a real RKE2, download kubectl if none is on PATH
@@ -77,6 +78,7 @@ const Flags = z.object({
   agents: z.coerce.number().int().min(0).default(0),
   'image-bytes': z.coerce.number().int().min(0).default(0),
   preinstall: z.boolean().default(false),
+  'temporary-cache': z.boolean().default(false),
   internet: z.boolean().default(false),
   kubectl: z.boolean().default(false),
   'ssm-agent': z.string().optional(),
@@ -138,6 +140,7 @@ export function readFlags(args: string[]): Flags {
         kubelet: { type: 'boolean' },
         'image-bytes': text,
         preinstall: { type: 'boolean' },
+        'temporary-cache': { type: 'boolean' },
         internet: { type: 'boolean' },
         kubectl: { type: 'boolean' },
       },

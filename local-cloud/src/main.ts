@@ -6,7 +6,7 @@ import { surviveLostOutput } from '../../src/runtime/lost-output.ts'
 import type { FaultSettings } from './fault-options.ts'
 import { type Flags, HELP, readFlags } from './flags.ts'
 import { assertLinux } from './launcher/assert-linux.ts'
-import { type DiskContents, planDisks } from './launcher/check-disk.ts'
+import { measureRelease, planDisks } from './launcher/check-disk.ts'
 import { checkMemory, type Nodes } from './launcher/check-memory.ts'
 import { cleanHost } from './launcher/clean-host.ts'
 import { planMachines } from './launcher/plan-machines.ts'
@@ -74,10 +74,12 @@ async function startWith(flags: Flags): Promise<void> {
   const downloads = await downloadsRelease(flags)
   const local = downloads ? undefined : await openRelease(flags)
   const genuine = downloads || (local !== undefined && isGenuine(local))
+  if (genuine) checkMemory({ servers: flags.servers ?? 1, agents: flags.agents })
   const host = thisHost()
   const { root, access } = prepareHost({ genuine, hasUplink, base }, rootHint(flags), host, log)
   const parts = await renewingTicket(root, host, async () => {
-    const preparation = flags.preinstall && genuine ? prepareRelease(log) : undefined
+    const isKept = !flags['temporary-cache']
+    const preparation = flags.preinstall && genuine ? prepareRelease(log, { isKept }) : undefined
     const artifacts = downloads ? await openRelease(flags, preparation?.onDownload) : local
     const release = artifacts && defaultRelease(artifacts, normalizeVersion(flags['rke2-version']))
     const releaseDisk = release && (await preparation?.finish(release))
@@ -102,7 +104,7 @@ async function startWith(flags: Flags): Promise<void> {
   })
 }
 
-type Parts = Pick<StartOptions, 'artifacts' | 'fetchRelease' | 'diskBytes' | 'kubectl' | 'tools' | 'setup'>
+type Parts = Pick<StartOptions, 'artifacts' | 'fetchRelease' | 'disks' | 'kubectl' | 'tools' | 'setup'>
 
 /** Downloads the programs that machines need besides the release. */
 async function fetchParts(
@@ -125,13 +127,7 @@ async function fetchParts(
   return {
     artifacts,
     fetchRelease: await releaseFetcher(flags, artifacts),
-    diskBytes: genuine
-      ? await planMachines(
-          flags,
-          planRoom({ ...artifacts, releaseDisk, imageBytes: flags['image-bytes'] }),
-          log,
-        )
-      : undefined,
+    disks: genuine ? await planRoom(flags, artifacts, releaseDisk) : undefined,
     kubectl:
       tools.kubectl ||
       (onPath('kubectl') ?? (flags.kubectl ? ensureKubernetesClients(log).kubectl : 'kubectl')),
@@ -162,9 +158,18 @@ function clean(flags: Flags): void {
   cleanHost(base, askForRoot(['remove what a killed local cloud has left'], rootHint(flags), host), print)
 }
 
-const planRoom = (contents: DiskContents) => async (nodes: Nodes) => {
-  checkMemory(nodes)
-  return await planDisks(nodes, contents)
+/** @returns undefined if the size of the cluster is unknown @throws UserError if it doesn't fit */
+async function planRoom(flags: Flags, { releases }: Artifacts, releaseDisk: ReleaseDisk | undefined) {
+  const releaseBytes = Math.min(...(await Promise.all(releases.map(measureRelease))))
+  const contents = { releaseBytes, imageBytes: flags['image-bytes'] }
+  const plan = (nodes: Nodes) => {
+    checkMemory(nodes)
+    return planDisks(nodes, { ...contents, releaseDisk })
+  }
+  const bytes = planMachines(flags, plan, log)
+  return bytes === undefined
+    ? undefined
+    : { bytes, contents, nodes: { servers: flags.servers ?? 1, agents: flags.agents } }
 }
 
 const sourcesOf = (flags: Pick<Flags, 'channel-url' | 'artifact-url'>) => ({

@@ -9,6 +9,7 @@ import { faultSettings } from './fault-options.ts'
 import { createPublishedPorts } from './host-access/publish-ports.ts'
 import { createHostRoutes, type Uplink } from './host-access/routes.ts'
 import { createHostApi } from './host-api.ts'
+import { diskPlan } from './launcher/check-disk.ts'
 import { type CloudEvent, PULLS } from './launcher/cloud-event.ts'
 import { askLauncher } from './launcher/host-services.ts'
 import { hostArchitecture } from './launcher/releases/architecture.ts'
@@ -18,12 +19,8 @@ import { bucketName, createMirror, MIRROR_NAME } from './machines/mirror.ts'
 import { requestListener } from './machines/request-listener.ts'
 import { routedIpOf } from './machines/sandbox.ts'
 import { nameStandIns } from './name-stand-ins.ts'
-import {
-  mountReleaseDisk,
-  notPreinstalled,
-  type ReleaseDisk,
-  releaseDisk,
-} from './preinstall/release-disk.ts'
+import { releaseDisk } from './preinstall/release-disk.ts'
+import { shareRelease } from './preinstall/share-release.ts'
 import { RELEASES, type Releases } from './releases.ts'
 import { addRelease, standInReleases, userMirror, userReleases } from './serve-releases.ts'
 import { authorityOf } from './services/authority.ts'
@@ -57,7 +54,7 @@ const Settings = z.object({
   userPolicy: policySchema.optional(),
   isNewAccount: z.boolean(),
   hasUplink: z.boolean(),
-  diskBytes: z.int().optional(),
+  disks: diskPlan.optional(),
   realCluster: z.string().optional(),
   releaseDisk: releaseDisk.optional(),
   mirror: userMirror.optional(),
@@ -65,14 +62,6 @@ const Settings = z.object({
 })
 
 const report = (error: unknown) => console.error(describeError(error))
-
-/** @returns undefined if machines have to install the release themselves */
-const tryMount = async (disk: ReleaseDisk | undefined, store: string) =>
-  disk &&
-  mountReleaseDisk(disk, store, report).then(
-    () => disk,
-    (error: unknown) => void console.error(notPreinstalled(error)),
-  )
 
 /** Undefined if the host can't have routes to the machines. */
 function readUplink(): Uplink | undefined {
@@ -106,8 +95,7 @@ export async function runCloud(program: string, settings: string): Promise<void>
     hostResources,
     genuineCilium,
     hasUplink: given.hasUplink,
-    diskBytes: given.diskBytes,
-    preinstalled: await tryMount(given.releaseDisk, join(state, 'store')),
+    ...(await shareRelease(given, join(state, 'store'), console.error)),
   }
   const launcher = join(state, PULLS)
   const uplink = readUplink()
@@ -188,5 +176,5 @@ export async function runCloud(program: string, settings: string): Promise<void>
   await once(hostServer, 'listening')
   // The launcher may run as another user. The directory's mode keeps everybody else out.
   await chmod(socket, 0o666)
-  emit({ event: 'ready', ...world.userKey })
+  emit({ event: 'ready', ...world.userKey, isPreinstalled: store.preinstalled !== undefined })
 }

@@ -1,6 +1,8 @@
+import { names } from '../decisions/state/names.ts'
 import type { Tags } from '../decisions/state/tags.ts'
 import { readSecret, writeSecret } from '../platform/aws/parameters.ts'
 import { UserError } from '../runtime/errors.ts'
+import { step } from '../runtime/next-step.ts'
 import type { Context } from './context.ts'
 
 /** A join token as Parameter Store takes it. Masks its value. */
@@ -16,11 +18,15 @@ interface Tokens {
 type Parameters = readonly [token: string, agentToken: string]
 
 /** The tokens of a cluster or a save. Up to release 2e1b13ca, servers and agents shared one. @throws UserError if the servers' token is missing */
-export async function readTokens({ aws }: Context, parameters: Parameters): Promise<Tokens> {
+export async function readTokens({ aws, spec }: Context, parameters: Parameters): Promise<Tokens> {
   const [token, agentToken] = await Promise.all(parameters.map((name) => readSecret(aws.ssm, name)))
   if (!token)
     throw new UserError(`the join token ${parameters[0]} was deleted, and copies need it`, {
       code: 'token-missing',
+      hint:
+        parameters[0] === names.token(spec.clusterName)
+          ? `Run ${step('cluster')}, which reads it back from a server.`
+          : 'Save the cluster again.',
     })
   return { token, agentToken: agentToken ?? token }
 }

@@ -124,3 +124,23 @@ test('a cluster is not taken for lost because EC2 has left its machines out of a
     account.world.clock.now() < until ? { Reservations: [] } : DescribeInstances(input, call)
   expect((await ok('up shop')).calls).not.toContain('RunInstances')
 })
+
+test('target groups get a new expiry, although AddTags takes one resource', async () => {
+  const { call, ok, world } = await running('--servers 3 --agents 0 --protect --ttl 1d')
+  const ResourceArns = [...world.targetGroups.keys()]
+  await expect(call('elbv2', 'AddTags', { ResourceArns, Tags: [] })).rejects.toThrow('Only one resource')
+  await ok('up shop --protect=false')
+  const years = ResourceArns.map((arn) => world.tags.get(arn)['rke2-action:expires-at'].slice(0, 2))
+  expect(years).toEqual(['20', '20'])
+})
+
+test('dry runs and launches together stay within RunInstances’ five calls at once, and two a second', async () => {
+  const { before, ok, time } = await start()
+  const times: number[] = []
+  before('ec2', 'RunInstances', () => times.push(time.now()))
+  await ok('up shop --servers 3 --agents 3')
+  expect(times.length).toBeGreaterThan(5)
+  const isAbove = (first: number, at: number) =>
+    times.slice(at).some((last, more) => more + 1 > 5 + (last - first) / 500)
+  expect(times.filter(isAbove)).toEqual([])
+})

@@ -144,3 +144,12 @@ test('an empty value in a config file is not 0', async () => {
   const { exitCode, text } = await (await start()).run(`plan shop --config '{agents: ""}'`)
   expect([exitCode, text]).toEqual([2, expect.stringMatching(/agents: must be a whole number/)])
 })
+
+test.each([
+  [/^lock the stop of instance shop-agent-1/, 'machine-protected', '--no-disable-api-stop'],
+  [/^delete parameter .*shop\/token/, 'token-missing', 'rke2-action up shop'],
+])('after %s, save refuses before it removes a pod', async (drift, code, advice) => {
+  const played = await running()
+  await change(played, drift)
+  expect(await played.refused('save shop --as golden', code, advice)).not.toContain('removing the pods')
+})

@@ -1,8 +1,10 @@
+import { spawnSync } from 'node:child_process'
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from '@jest/globals'
 import { parse, stringify } from 'yaml'
+import { notPreinstalled } from '../../local-cloud/src/preinstall/release-disk.ts'
 import { runWorkflow } from './act.ts'
 import { makeCaller, OURS, OURS_REF, root, writeWorkflow } from './repositories.ts'
 import { actionOf, REUSABLE, type Step, textOf, workflowOf } from './workflow-files.ts'
@@ -11,13 +13,34 @@ const FILE = `${REUSABLE}/real-cluster.yml`
 const { jobs } = workflowOf(FILE)
 const CLUSTER = '$/actions/cluster'
 
-test('the job readme has the README’s three steps, word for word', () => {
-  const [, steps = ''] = /^```yaml\n(.*?)^```/ms.exec(textOf('README.md')) ?? []
-  expect(parse(steps)).toHaveLength(3)
-  const ours = steps.replace(`${OURS}@${OURS_REF}`, () => CLUSTER).replaceAll(/^(?=.)/gm, '      ')
+test.each([
+  ['readme', 0],
+  ['hardened', 1],
+  ['failover', 2],
+])('the job %s has the README’s steps, word for word, and is red after a warning', (job, nth) => {
+  const [, steps = ''] = [...textOf('README.md').matchAll(/^```yaml\n(.*?)^```/gms)][nth] ?? []
+  const ours = steps
+    .replace(`${OURS}@${OURS_REF}`, () => CLUSTER)
+    .replace(new RegExp(`${OURS}(/\\S+)@${OURS_REF}`), (_, path) => `$${path}`)
+    .replaceAll(/^(?=.)/gm, '      ')
   // With an empty line after them, so that the last one has no further keys.
-  expect(/^ {2}readme:\n.*?^ {2}\S/ms.exec(textOf(FILE))?.[0]).toContain(`\n${ours}\n`)
+  expect(new RegExp(`^ {2}${job}:\\n.*?^ {2}\\S`, 'ms').exec(textOf(FILE))?.[0]).toContain(`\n${ours}\n`)
+  expect(jobs[job]?.steps).toContainEqual(expect.objectContaining({ run: '../check-start.sh' }))
   expect(actionOf('actions/cluster/action.yml').inputs).toEqual(actionOf('action.yml').inputs)
+})
+
+test.each([
+  ['unpacking RKE2', 0, 0],
+  [notPreinstalled('containerd did not start'), 0, 1],
+  ['unpacking RKE2', 1, 1],
+])('after "%s", with kubectl’s exit code %i, check-start.sh exits with %i', (line, ofKubectl, expected) => {
+  const home = mkdtempSync(join(tmpdir(), 'check-start-'))
+  writeFileSync(join(home, 'local-cloud.log'), `${line}\n`)
+  writeFileSync(join(home, 'kubectl'), `#!/bin/sh\nexit ${ofKubectl}`, { mode: 0o755 })
+  const env = { RUNNER_TEMP: home, PATH: `${home}:/usr/bin:/bin` }
+  const { status } = spawnSync(join(root, 'test/real-cluster/check-start.sh'), { env })
+  rmSync(home, { recursive: true })
+  expect(status).toBe(expected)
 })
 
 test('it runs on both versions of Ubuntu, and on arm64', () => {
@@ -32,11 +55,16 @@ test('without a version, every job runs the release that users get', () => {
   expect([...new Set([...defaults, rke2.default])]).toEqual(['stable'])
 })
 
-test('a private repository skips the jobs with more than one node', () => {
+test('a private repository skips the jobs with more than three servers', () => {
   const inPrivate = Object.values(jobs).filter((job) => !job.if?.includes('!github.event.repository.private'))
   const clusters = inPrivate.flatMap(({ steps }) => steps.filter(({ uses }) => uses === CLUSTER))
   const sizes = clusters.map(({ with: { cloud, servers, agents } }) => ({ cloud, servers, agents }))
-  expect(sizes).toEqual([{ cloud: 'local' }, { cloud: 'local' }])
+  expect(sizes).toEqual([
+    { cloud: 'local' },
+    { cloud: 'local' },
+    { cloud: 'local', servers: 3 },
+    { cloud: 'local' },
+  ])
 })
 
 describe('the job readme under act, with stand-ins for the cluster and for Docker', () => {
@@ -55,6 +83,7 @@ describe('the job readme under act, with stand-ins for the cluster and for Docke
     'action.yml': 'name: cluster\ndescription: x\nruns: { using: node24, main: main.cjs, post: post.cjs }\n',
     'main.cjs': `const fs = require('fs'), file = process.env.STATE + '/cluster'
       fs.writeFileSync(file, '')
+      fs.writeFileSync(process.env.RUNNER_TEMP + '/local-cloud.log', '')
       fs.appendFileSync(process.env.GITHUB_ENV, 'KUBECONFIG=' + file + '\\n')`,
     'post.cjs': `for (const name of process.env.DELETES.split(' ')) require('fs').rmSync(process.env.STATE + '/' + name)`,
   }

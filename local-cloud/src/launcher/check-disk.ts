@@ -1,11 +1,12 @@
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
+import * as z from 'zod'
+import { UserError } from '../../../src/runtime/errors.ts'
 import { pluralize } from '../../../src/runtime/pluralize.ts'
 import type { ReleaseDisk } from '../preinstall/release-disk.ts'
 import { checkDiskSpace } from '../tools/check-disk-space.ts'
 import type { Nodes } from './check-memory.ts'
 import type { Release } from './releases/inspect-release.ts'
-import type { Artifacts } from './releases/open-artifacts.ts'
 
 /** Directory for the disk images of machines that run containers (machines/disk.ts). */
 const DISKS = '/var/tmp'
@@ -31,11 +32,25 @@ const MIB = 1024 ** 2
 
 const FREE_SPACE = 'On GitHub’s runners: sudo rm -rf /usr/local/lib/android /usr/share/dotnet'
 
-export interface DiskContents extends Artifacts {
+/** What the machines' disks have to hold. Sizes are in bytes. */
+const diskContents = z.object({
+  /** Of the smallest release's archives. */
+  releaseBytes: z.int(),
+  /** Of the user's images, unpacked. */
+  imageBytes: z.int(),
+})
+
+/** The size of each machine's disk in bytes, and what it was planned for. */
+export const diskPlan = z.object({
+  bytes: z.int(),
+  nodes: z.object({ servers: z.int(), agents: z.int() }),
+  contents: diskContents,
+})
+export type DiskPlan = z.output<typeof diskPlan>
+
+interface DiskContents extends z.output<typeof diskContents> {
   /** Set if the machines share a release. Its archives are extracted by now. */
   releaseDisk?: ReleaseDisk | undefined
-  /** Size of the user's images. */
-  imageBytes?: number
 }
 
 /** @param bytes size of the release @throws UserError with the space needed and the space free */
@@ -52,15 +67,13 @@ export const checkSpaceToExtract = (bytes: number, directory: string): void =>
  * @returns the size of each disk, in bytes
  * @throws UserError with the space needed and the space free
  */
-export async function planDisks(
+export function planDisks(
   { servers, agents }: Nodes,
-  { releases, releaseDisk, imageBytes = 0 }: DiskContents,
+  { releaseBytes, releaseDisk, imageBytes }: DiskContents,
   directory: string = DISKS,
-): Promise<number> {
+): number {
   const machines = Math.max(servers + agents, 1)
-  const rke2 = releaseDisk
-    ? PREINSTALLED_BYTES
-    : RELEASES_PER_DISK * Math.min(...(await Promise.all(releases.map(releaseBytes))))
+  const rke2 = releaseDisk ? PREINSTALLED_BYTES : RELEASES_PER_DISK * releaseBytes
   const images = COPIES_OF_IMAGES * imageBytes
   const host = HOST_BYTES + images + (releaseDisk?.parts ? UNPACKED_RELEASES * releaseDisk.bytes : 0)
   const free = checkDiskSpace({
@@ -72,8 +85,23 @@ export async function planDisks(
   return Math.min(LARGEST_BYTES, Math.floor((free - host) / machines / MIB) * MIB)
 }
 
+/**
+ * Plans the disks again for machines that install RKE2 themselves.
+ * @param reason why they can't share one installation
+ * @throws UserError with both reasons if they don't fit
+ */
+export function planOwnInstallations({ nodes, contents }: DiskPlan, reason: string): number {
+  try {
+    return planDisks(nodes, contents)
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error
+    const message = `RKE2 could not be installed once for all nodes: ${reason}\nWith a copy on each node, ${error.message}`
+    throw new UserError(message, { hint: error.hint })
+  }
+}
+
 /** The size of a release's files, in bytes. */
-export async function releaseBytes({ directory }: Release): Promise<number> {
+export async function measureRelease({ directory }: Release): Promise<number> {
   const files = await readdir(directory)
   const sizes = await Promise.all(files.map(async (file) => (await stat(join(directory, file))).size))
   return sizes.reduce((total, size) => total + size, 0)

@@ -18,7 +18,16 @@ export function entriesOf(directory: string): string[] {
 /** Clouds that have ended without returning their cgroups. */
 export const staleHolders = (): string[] => entriesOf(HOLDERS).filter(hasEnded)
 
+const hasUplinkRules = () => existsSync(`/run/rke2-local-cloud-uplink.${statSync('/proc/self/ns/net').ino}`)
+
+/** The clouds' links. Each is named after the process that would remove it. */
+const uplinks = (): string[] => readFileSync('/proc/self/net/dev', 'utf8').match(/\brke2up\d+(?=:)/g) ?? []
+
 /** Whether the firewall rules for internet access exist, and no cloud has a link that uses them. */
-export const hasStaleUplink = (): boolean =>
-  existsSync(`/run/rke2-local-cloud-uplink.${statSync('/proc/self/ns/net').ino}`) &&
-  !/^ *rke2up\d+:/m.test(readFileSync('/proc/self/net/dev', 'utf8'))
+export const hasStaleUplink = (): boolean => hasUplinkRules() && !uplinks().length
+
+/** The links that keep those rules, although their clouds were killed. None while a running cloud needs the rules. */
+export function lingeringUplinks(): string[] {
+  const links = hasUplinkRules() ? uplinks() : []
+  return links.some((link) => existsSync(`/proc/${link.replace('rke2up', '')}`)) ? [] : links
+}

@@ -9,6 +9,7 @@ import type { ReleaseDisk } from '../preinstall/release-disk.ts'
 import type { Tools } from '../tools/ensure-tools.ts'
 import type { ControlPlaneSetup } from '../tools/kubernetes/ensure-control-plane.ts'
 import { createBalancerRelays } from './balancer-relays.ts'
+import type { DiskPlan } from './check-disk.ts'
 import { type CloudEvent, cloudEvent, PULLS } from './cloud-event.ts'
 import { forwardDns } from './forward-dns.ts'
 import { planHostResources, withHostResources } from './host-resources.ts'
@@ -41,7 +42,7 @@ export interface StartOptions {
   fetchRelease: ((requested: string) => Promise<Release>) | undefined
   /** Whether machines and their pods reach the internet. */
   hasUplink: boolean
-  diskBytes: number | undefined
+  disks: DiskPlan | undefined
   releaseDisk: ReleaseDisk | undefined
   /** What the ready line names as kubectl. */
   kubectl: string
@@ -81,9 +82,9 @@ export async function start(options: StartOptions): Promise<void> {
   for (const signal of ['SIGINT', 'SIGHUP'] as const)
     process.on(signal, () => options.sharesTerminal || stop())
   if (options.stopWithStdin) process.stdin.on('end', stop).on('error', stop).resume()
-  follow(cloud, state, async ({ accessKeyId, secretAccessKey }) => {
+  follow(cloud, state, async ({ event: _, ...started }) => {
     const relay = await openRelay(join(state, 'api.sock'), options.port)
-    console.log(JSON.stringify({ ...readyOf(relay.port, options), accessKeyId, secretAccessKey }))
+    console.log(JSON.stringify({ ...readyOf(relay.port, options), ...started }))
   })
   await cloud.ended
   if (!stopping) throw new UserError('the local cloud exited unexpectedly', { hint: 'See its output above.' })
@@ -130,7 +131,7 @@ function launch(options: StartOptions, access: NamespaceAccess, state: string): 
     userPolicy: options.userPolicy,
     isNewAccount: options.isNewAccount,
     hasUplink: options.hasUplink,
-    diskBytes: options.diskBytes,
+    disks: options.disks,
     releaseDisk: options.releaseDisk,
     realCluster: options.realCluster,
   }
@@ -151,7 +152,7 @@ function follow(
   })
 }
 
-const readyOf = (port: number, { region, artifacts, setup, kubectl, releaseDisk }: StartOptions) => ({
+const readyOf = (port: number, { region, artifacts, setup, kubectl }: StartOptions) => ({
   endpoint: `http://127.0.0.1:${port}`,
   region,
   channelUrl: `http://127.0.0.1:${port}/v1-release/channels`,
@@ -159,7 +160,6 @@ const readyOf = (port: number, { region, artifacts, setup, kubectl, releaseDisk 
   parts: describeParts(artifacts),
   runsWorkloads: artifacts !== undefined && isGenuine(artifacts),
   hasHubble: !artifacts?.releases.some(needsOwnCilium),
-  isPreinstalled: releaseDisk !== undefined,
   controlPlane: setup.description,
   kubectl,
   pid: process.pid,

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, rmSync, statfsSync, statSync, utimesSync, writ
 import { open } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { allOf } from '../../../src/runtime/all-of.ts'
-import { checkSpaceToExtract, releaseBytes } from '../launcher/check-disk.ts'
+import { checkSpaceToExtract, measureRelease } from '../launcher/check-disk.ts'
 import { hostArchitecture } from '../launcher/releases/architecture.ts'
 import type { OnDownload } from '../launcher/releases/fetch-release.ts'
 import type { Release } from '../launcher/releases/inspect-release.ts'
@@ -31,8 +31,11 @@ export interface ReleasePreparation {
   finish(release: Release): Promise<ReleaseDisk | undefined>
 }
 
-/** The part of preinstalling a release that needs no root. */
-export function prepareRelease(log: (line: string) => void): ReleasePreparation {
+/**
+ * The part of preinstalling a release that needs no root.
+ * @param isKept whether a new disk is kept for the next start
+ */
+export function prepareRelease(log: (line: string) => void, { isKept = true } = {}): ReleasePreparation {
   const [cache, arch] = [cacheDirectory('preinstalled'), hostArchitecture()]
   for (const stale of staleStateDirectories(cache)) remove(stale)
   const work = makeStateDirectory(cache)
@@ -59,7 +62,7 @@ export function prepareRelease(log: (line: string) => void): ReleasePreparation 
       if (rke2 !== 'genuine' || cilium !== 'genuine') return discard()
       const checksum = await sha256Of(join(directory, checksumList(arch)))
       const file = join(cache, `${version}-${checksum.slice(0, 16)}${SUFFIX}`)
-      const disk = { version, file, bytes: await releaseBytes(release) }
+      const disk = { version, file, bytes: await measureRelease(release) }
       if (existsSync(file)) {
         markUsed(file)
         return discard().then(() => disk)
@@ -75,7 +78,8 @@ export function prepareRelease(log: (line: string) => void): ReleasePreparation 
       }
       const [empty, program] = [join(work, 'disk'), join(directory, programArchive(arch))]
       writeFileSync(empty, '')
-      return { ...disk, parts: { file: empty, program, images: archives.map((name) => join(work, name)) } }
+      const images = archives.map((name) => join(work, name))
+      return { ...disk, parts: { file: empty, program, images, isKept } }
     },
   }
 }

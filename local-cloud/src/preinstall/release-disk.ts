@@ -20,7 +20,9 @@ export const releaseDisk = z.object({
   /** The disk image in the cache. */
   file: z.string(),
   /** Set if that does not exist yet: an empty file for it, the archive of the program, and the extracted archives of images. */
-  parts: z.object({ file: z.string(), program: z.string(), images: z.array(z.string()) }).optional(),
+  parts: z
+    .object({ file: z.string(), program: z.string(), images: z.array(z.string()), isKept: z.boolean() })
+    .optional(),
 })
 export type ReleaseDisk = z.output<typeof releaseDisk>
 
@@ -53,7 +55,7 @@ export async function mountReleaseDisk(
   } finally {
     for (const directory of parts?.images ?? []) await rm(directory, { recursive: true, force: true })
   }
-  if (parts) keep(parts.file, file, target).catch(report)
+  if (parts?.isKept) keep(parts.file, file, target).catch(report)
 }
 
 /** Only a disk that would survive a power loss gets its name in the cache. The cluster does not wait for that. */

@@ -36,6 +36,11 @@ const hasCurrentExpiry = (kind: string, { tags }: Resource): boolean =>
 
 const expiryOf = ({ tags }: Resource) => timeOfTag(tags[tagKeys.expiresAt])
 
+const withoutExpiry = <One extends Resource>(one: One): One => ({
+  ...one,
+  tags: Object.fromEntries(Object.entries(one.tags).filter(([key]) => key !== tagKeys.expiresAt)),
+})
+
 /** The one place that decides whether a cluster exists, whose it is, and until when it stays. */
 export function viewOf(name: string, found: readonly FoundKind[]): ClusterView {
   const all = found.flatMap(({ kind, resources }) =>
@@ -46,9 +51,7 @@ export function viewOf(name: string, found: readonly FoundKind[]): ClusterView {
     })),
   )
   const current = all.filter((one) => one.isCurrent && !Number.isNaN(expiryOf(one)))
-  const counted = all.map((one) =>
-    one.isCurrent || !current.length ? one : { ...one, tags: { ...one.tags, [tagKeys.expiresAt]: '' } },
-  )
+  const counted = all.map((one) => (one.isCurrent || !current.length ? one : withoutExpiry(one)))
   const cluster = clustersIn(counted).find((one) => one.name === name)
   return {
     ...(cluster ?? { ...NOTHING, name }),

@@ -19,6 +19,9 @@ export const [USED, STARTED, SUCCEEDED] = ['local-cloud', 'local-cloud-process',
 /** Key of a step's state: the runner's settings before the local cloud started. */
 export const HOST_BEFORE = 'local-cloud-host'
 
+/** Key of a step's state: when it started the local cloud, in ms. */
+export const STARTED_AT = 'local-cloud-start'
+
 /** Shortens the local cloud's simulated AWS delays, which only matter when testing programs against it. */
 const SPEED = 100
 /** The start includes the download of RKE2, about 1 GB. */
@@ -92,6 +95,7 @@ export async function startJobCloud<Inputs extends Parsed>(
   const { awsRegion: region, rke2Version: rke2 } = spec
   const planned = await (await import('./plan-local-cloud.ts')).planLocalCloud(spec, kit.signal)
   kit.log.scoped('local-cloud').info(`preparing RKE2 ${rke2} on this runner`)
+  kit.state.save(STARTED_AT, String(kit.clock.now()))
   kit.state.save(HOST_BEFORE, JSON.stringify(readHostSettings()))
   const { ready, process: started } = await startDetachedCloud(
     {
@@ -104,6 +108,7 @@ export async function startJobCloud<Inputs extends Parsed>(
         speed: SPEED,
         state: DISK_BASE,
         internet: true,
+        'temporary-cache': !kit.env['XDG_CACHE_HOME'],
       }),
       // The runner deletes this directory after the job.
       env: { XDG_CACHE_HOME: join(kit.tempDirectory, 'cache'), ...kit.env },

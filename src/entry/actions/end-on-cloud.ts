@@ -19,7 +19,8 @@ import {
 import type { ActionDefinition, EndedStep, Kit } from '../../runtime/define-action.ts'
 import { JobFailure } from '../../runtime/errors.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
-import { HOST_BEFORE, STARTED, SUCCEEDED, USED } from './cloud-of-step.ts'
+import { describeDenials } from './apparmor-denials.ts'
+import { HOST_BEFORE, STARTED, STARTED_AT, SUCCEEDED, USED } from './cloud-of-step.ts'
 import { programOfCloud } from './detached-cloud.ts'
 
 const run = promisify(execFile)
@@ -54,28 +55,39 @@ export async function endOnCloud(
     if (started) {
       const launcher = backgroundProcess.parse(JSON.parse(started))
       if (hasFailed) await describeHost(launcher, kit)
+      else if (kit.env['INPUT_JOB-STATUS'] === 'failure') await reportDenials(kit)
       await stopCloud(launcher, kit)
     }
   }
 }
+
+const KERNEL_LOG = '{ dmesg 2>/dev/null || sudo -n dmesg; }'
+
+/** Empty if the command fails. */
+const outputOf = (command: string): Promise<string> =>
+  run('sh', ['-c', `exec 2>&1; ${command}`], { timeout: 10_000 }).then(
+    ({ stdout }) => stdout.trimEnd(),
+    () => '',
+  )
 
 /** Commands that show the runner's resources, and the kernel's reasons for killing a process. */
 const HOST_FACTS = {
   'free disk': `df -h ${DISK_BASE}`,
   'free memory': 'free -m',
   'cgroup controllers': 'cat /sys/fs/cgroup/cgroup.controllers 2>/dev/null || cat /proc/cgroups',
-  'the end of the kernel log': '{ dmesg 2>/dev/null || sudo -n dmesg; } | tail -n 40',
+  'the end of the kernel log': `${KERNEL_LOG} | tail -n 40`,
 }
 
 async function describeHost(launcher: BackgroundProcess, kit: Kit): Promise<void> {
   const log = kit.log.scoped('local-cloud')
   log.info(`the end of the local cloud’s log:\n${lastLinesOf(launcher.log)}`)
-  for (const [what, command] of Object.entries(HOST_FACTS)) {
-    const { stdout } = await run('sh', ['-c', `exec 2>&1; ${command}`], { timeout: 10_000 }).catch(() => ({
-      stdout: '',
-    }))
-    log.info(`${what}:\n${stdout.trimEnd() || '(can’t be read)'}`)
-  }
+  for (const [what, command] of Object.entries(HOST_FACTS))
+    log.info(`${what}:\n${(await outputOf(command)) || '(can’t be read)'}`)
+}
+
+async function reportDenials({ log, state }: Kit<string>): Promise<void> {
+  const denials = await outputOf(`${KERNEL_LOG} | grep 'apparmor="DENIED"' | tail -n 1000`)
+  for (const line of describeDenials(denials, Number(state.get(STARTED_AT)))) log.warning(line)
 }
 
 /** The local cloud restores the host by itself, also after a kill. `clean` does so if its helper processes were killed too. */

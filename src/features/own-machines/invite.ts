@@ -1,10 +1,12 @@
 import type { Context } from '../../context/context.ts'
+import { readProgress } from '../../context/progress.ts'
 import type { Requested } from '../../context/read-spec.ts'
 import { storeSettings } from '../../context/resolve-settings.ts'
 import { parseSettings } from '../../decisions/settings/kept-settings.ts'
 import { settingsError } from '../../decisions/settings/settings.ts'
 import type { Operation, Plan } from '../../operations/frame/operation.ts'
 import { readSettings } from '../../platform/aws/settings.ts'
+import { sourceFor } from '../../platform/machines/find-machines.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { step } from '../../runtime/next-step.ts'
 import { holdOnFailure } from '../expiry/phases/hold.ts'
@@ -12,7 +14,7 @@ import { type InvitationOptions, inviteWith } from './phases/invite-machines.ts'
 
 type InvitePlan = Plan & { readonly options: InvitationOptions }
 
-/** In a cluster that has servers, these describe the invitation. Only `scale` and `up` change the size and the expiry. */
+/** In a cluster that has servers, or has lost them, these describe the invitation. Only `scale` and `up` change the size and the expiry. */
 const OF_INVITATION = ['servers', 'agents', 'ttl', 'protect']
 
 /** Lets the user's own machines join a cluster. */
@@ -33,9 +35,10 @@ export const invite: Operation<Parsed, InvitePlan> = {
   }),
 }
 
-async function prepare({ aws, spec, nodes, log }: Context, requested: Requested): Promise<Requested> {
+async function prepare(context: Context, requested: Requested): Promise<Requested> {
+  const { aws, spec, nodes, log } = context
   const { chosen } = requested
-  if (chosen['machines'] === 'ec2')
+  if ('machines' in chosen && !sourceFor(chosen).isInvited)
     throw settingsError([
       { input: 'machines', message: 'an invitation is for your own machines. Set it to own, or remove it' },
     ])
@@ -43,9 +46,9 @@ async function prepare({ aws, spec, nodes, log }: Context, requested: Requested)
     log.notice(
       `teardown: ${spec.teardown} applies only to the root action. Use actions/teardown to delete this cluster`,
     )
-  if (!(await nodes()).servers.length) {
+  if (!(await nodes()).servers.length && (await readProgress(context)) === 'new') {
     const stored = parseSettings((await readSettings(aws.ssm, spec.clusterName)) ?? '{}')
-    const isOwn = spec.machines === 'own' || (stored['machines'] === 'own' && !('topology' in chosen))
+    const isOwn = sourceFor(spec).isInvited || (sourceFor(stored).isInvited && !('topology' in chosen))
     // Otherwise `up` would launch machines in EC2.
     return isOwn ? requested : { ...requested, chosen: { ...chosen, machines: 'own' } }
   }

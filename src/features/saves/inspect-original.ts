@@ -1,5 +1,7 @@
 import type { Context } from '../../context/context.ts'
+import { readTokens } from '../../context/token-secret.ts'
 import { parseStored, settingsText } from '../../decisions/settings/kept-settings.ts'
+import { names } from '../../decisions/state/names.ts'
 import {
   allNodes,
   type ClusterNode,
@@ -8,6 +10,7 @@ import {
   nodePrefixOf,
   subnetsInUse,
 } from '../../decisions/state/nodes.ts'
+import { assertStoppable } from '../../phases/provision/switch-machines.ts'
 import { instancesById } from '../../platform/aws/instances.ts'
 import { volumesBy } from '../../platform/aws/leftovers.ts'
 import { findNetwork } from '../../platform/aws/network.ts'
@@ -42,6 +45,9 @@ export async function inspectOriginal(
     })
   const known = settingFaults(spec, nodes)
   if (known.length) throw refuse(known)
+  // Both would fail only after the pods were removed.
+  await readTokens(context, [names.token(spec.clusterName), names.agentToken(spec.clusterName)])
+  await assertStoppable(context, all)
   const [found, { cidrs, subnets }] = await Promise.all([
     belongingsOf(context, all),
     findNetwork(aws.ec2, { ...spec, subnetIds: subnetsInUse(nodes) }, []),

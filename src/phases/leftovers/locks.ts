@@ -1,15 +1,16 @@
 import type { Permitted } from '../../context/teardown-context.ts'
 import { isLockedByUs } from '../../decisions/state/nodes.ts'
-import { findProtections, liftOwnLocks } from '../../features/expiry/platform/instance-protection.ts'
+import {
+  findProtections,
+  liftOwnLocks,
+  MOST_CHECKED,
+} from '../../features/expiry/platform/instance-protection.ts'
 import { findDeletionProtection } from '../../features/load-balancer/platform/deletion-protection.ts'
 import { findInstances, type TaggedInstance } from '../../platform/aws/instances.ts'
 import type { Search } from '../../platform/aws/leftover.ts'
 import { leftoverOfInstance, sources } from '../../platform/aws/survey.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { thisStep } from '../../runtime/next-step.ts'
-
-// Each takes two calls, and EC2 allows a burst of 100 for all that only read.
-const MAX_READ = 20
 
 const isServer = ({ node }: TaggedInstance) => node?.role === 'server'
 const idsOf = (instances: readonly TaggedInstance[]) => instances.map(({ id }) => id)
@@ -29,7 +30,7 @@ export async function assertUnlocked(context: Permitted, search: Search): Promis
     findMachines(context),
     sources.balancers.find(aws, search).catch(() => []),
   ])
-  const read = machines.toSorted((a, b) => Number(isServer(b)) - Number(isServer(a))).slice(0, MAX_READ)
+  const read = machines.toSorted((a, b) => Number(isServer(b)) - Number(isServer(a))).slice(0, MOST_CHECKED)
   const found = await Promise.all([
     ...read.map(async (one) => ({
       ...leftoverOfInstance(one),

@@ -2,6 +2,7 @@ import { assertTimersWait } from '../../compat/phases/earlier-timers.ts'
 import type { Context } from '../../context/context.ts'
 import { allNodes, type ClusterNode, idsOf } from '../../decisions/state/nodes.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
+import { findProtections, MOST_CHECKED } from '../../features/expiry/platform/instance-protection.ts'
 import {
   type StartRefusal,
   stopInstances,
@@ -15,6 +16,21 @@ import { UserError } from '../../runtime/errors.ts'
 import { step, thisStep } from '../../runtime/next-step.ts'
 import { type Probe, waitFor } from '../../runtime/wait-for.ts'
 import { summarizeNames } from '../nodes/await-ready.ts'
+
+/** Checks as many machines as a deletion does, if the role may. @throws UserError with the commands that lift their stop protection */
+export async function assertStoppable({ aws }: Context, nodes: readonly ClusterNode[]): Promise<void> {
+  const found = await Promise.all(
+    idsOf(nodes.slice(0, MOST_CHECKED)).map((id) =>
+      findProtections(aws.ec2, id, { unlocks: true }).catch(() => []),
+    ),
+  )
+  const locked = nodes.filter((_, at) => found[at]?.length).map(({ name }) => name)
+  if (locked.length)
+    throw new UserError(`nothing was stopped, because somebody has protected ${locked.join(', ')} in AWS`, {
+      code: 'machine-protected',
+      hint: `Remove the protection, then run ${thisStep()} again:\n  ${found.flat().join('\n  ')}`,
+    })
+}
 
 /** Shuts machines down at the same time, and waits until they are stopped. */
 export async function stopMachines(context: Context, nodes: readonly ClusterNode[]): Promise<void> {

@@ -6,6 +6,7 @@ import {
   StopInstancesCommand,
 } from '@aws-sdk/client-ec2'
 import { tagKeys } from '../../decisions/state/tags.ts'
+import { explainProtection } from '../../features/expiry/platform/instance-protection.ts'
 import { awsCode } from './errors.ts'
 
 /**
@@ -16,12 +17,18 @@ export async function cutPower(ec2: EC2Client, instanceId: string): Promise<void
   await ec2.send(
     new CreateTagsCommand({ Resources: [instanceId], Tags: [{ Key: tagKeys.drill, Value: 'power cut' }] }),
   )
-  await ec2.send(new StopInstancesCommand({ InstanceIds: [instanceId], SkipOsShutdown: true }))
+  await stopInstances(ec2, [instanceId], { SkipOsShutdown: true })
 }
 
-/** Shuts machines down, and keeps their disks. */
-export const stopInstances = (ec2: EC2Client, InstanceIds: string[]) =>
-  ec2.send(new StopInstancesCommand({ InstanceIds }))
+/** Shuts machines down, and keeps their disks. @throws UserError with the command that lifts a stop protection */
+export const stopInstances = (
+  ec2: EC2Client,
+  InstanceIds: string[],
+  options: { SkipOsShutdown?: true } = {},
+) =>
+  ec2.send(new StopInstancesCommand({ InstanceIds, ...options })).catch(async (error: unknown) => {
+    throw await explainProtection(ec2, [error])
+  })
 
 /** EC2 refuses this while an instance is still stopping. Running instances are not affected. */
 const startInstances = (ec2: EC2Client, InstanceIds: string[]) =>

@@ -112,9 +112,10 @@ function nextStep(found: readonly Diagnosis[]): string {
   const unready = found
     .map(({ log }) => /^== pods that are not ready\n(\S.*)/m.exec(log)?.[1])
     .find((line) => line !== undefined)
-  return unready
-    ? `Start with this pod: ${unready}`
-    : 'RKE2 is running on all nodes, and the system pods are ready.'
+  if (unready) return `Start with this pod: ${unready}`
+  return found.some(({ log }) => /^== pods that are not ready$/m.test(log))
+    ? 'RKE2 is running on all nodes, and the system pods are ready.'
+    : 'No server has listed the system pods.'
 }
 
 /** The diagnosis as Markdown for the job summary, with a table of all machines. */

@@ -9,8 +9,16 @@ import { stepKit } from '../../operations/step-kit.ts'
 
 const [CLOUD, LAUNCHER] = [1, 2]
 const readScene = jest.fn()
+const denial = (seconds: number, profile: string, name: string) =>
+  `[9.1] audit: type=1400 audit(${seconds}.120:7): apparmor="DENIED" operation="open" class="file" profile="${profile}" name="${name}" pid=7 comm="x"`
+const KERNEL_LOG = [
+  denial(99, 'before-the-job', '/a'),
+  denial(100, 'dig', '/etc/resolv.conf'),
+  denial(101, 'dig', '/etc/hosts'),
+  denial(102, 'docker-default', '/b'),
+].join('\n')
 const mocks = {
-  'node:child_process': { ...childProcess, execFile: (...all) => all.at(-1)(null, { stdout: '' }) },
+  'node:child_process': { ...childProcess, execFile: (...all) => all.at(-1)(null, { stdout: KERNEL_LOG }) },
   '../../../local-cloud/client.ts': {
     DISK_BASE: '',
     describeCleanup: () => '',
@@ -21,6 +29,7 @@ const mocks = {
   '../../../src/entry/actions/cloud-of-step.ts': {
     HOST_BEFORE: 'host',
     STARTED: 'started',
+    STARTED_AT: 'at',
     SUCCEEDED: 'succeeded',
     USED: 'used',
   },
@@ -71,3 +80,20 @@ test.each([
     expect(lines.join().includes('kernel log')).toBe(printed)
   },
 )
+
+test.each([
+  ['failure', [expect.stringContaining('profile dig has denied open on /etc/resolv.conf')]],
+  ['success', []],
+])('after a job’s %s, AppArmor’s denials since the start are %j', async (status, expected) => {
+  const { kit, lines, state } = stepKit({
+    'INPUT_JOB-STATUS': status,
+    RUNNER_TEMP: mkdtempSync(join(directory, 'job-')),
+  })
+  state.set('used', JSON.stringify({ process: { pid: CLOUD }, account: {} })).set('at', '100500')
+  state
+    .set('started', JSON.stringify({ pid: LAUNCHER }))
+    .set('succeeded', 'true')
+    .set('host', '{}')
+  await endOnCloud(async () => {}, kit, { ended: true })
+  expect(lines.filter((line) => line.includes('AppArmor'))).toEqual(expected)
+})

@@ -18,14 +18,14 @@ export function imageOf(layers: readonly string[], architecture = 'amd64', os = 
 }
 export type Image = ReturnType<typeof imageOf>
 
-export type Files = Record<string, string | { link: string }>
+export type Files = Record<string, string | Buffer | { link: string }>
 
 /** Packs files with the tar of this machine. */
 export function writeArchive(path: string, files: Files, ...options: string[]): string {
   const folder = mkdtempSync(`${path}-`)
   for (const [name, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true })
-    if (typeof content === 'string') writeFileSync(join(folder, name), content)
+    if (typeof content === 'string' || Buffer.isBuffer(content)) writeFileSync(join(folder, name), content)
     else symlinkSync(content.link, join(folder, name))
   }
   execFileSync('tar', ['-cf', path, '--sort=name', ...options, '-C', folder, '.'])

@@ -196,6 +196,16 @@ test('small machines are accepted with a warning when the user says so, and fire
   expect(lines.join('\n')).toMatch(/warning .*firewalld is on, .*: hv-1\. .*disable --now firewalld/)
 })
 
+test.each([
+  ['refuse', true],
+  ['warn', false],
+])('with small-machines: %s, an error recommends warn: %s', async (value, recommends) => {
+  const { contextOf, facts } = await joinedSite({ servers: 1, agents: 0 })
+  Object.assign(facts, { 'hv-1': { cores: 2, clock: -90 } })
+  const { hint } = await provisionNodes.run(contextOf({ 'small-machines': value })).catch((error) => error)
+  expect(hint.includes('small-machines: warn')).toBe(recommends)
+})
+
 test('the wait for machines ends with what is missing and what to do', async () => {
   const site = await recordedCluster({ machines: 'own', ...SIZE, timeout: 1 })
   await runPhases([inviteWith({})], site.context)

@@ -7,7 +7,7 @@ import { awsClients } from '../../../src/platform/aws/clients.ts'
 import {
   deleteClusterBucket,
   ensureClusterBucket,
-  listBucketClusters,
+  listBuckets,
   locateBucket,
 } from '../../../src/platform/aws/cluster-bucket.ts'
 import { awsCode } from '../../../src/platform/aws/errors.ts'
@@ -42,9 +42,9 @@ test('our client for S3 creates, fills and deletes a cluster’s bucket in moto 
     expect(await headObject(context, file)).toEqual({ bytes: content.length })
     expect(content.equals(await getObject(context, file, buffer))).toBe(true)
     await callS3(context, file, { method: 'POST', query: { uploads: '' }, body: '' }, buffer)
-    expect(await listBucketClusters(context, 5)).toEqual(['shop'])
+    expect(await listBuckets(context, 5)).toEqual([{ cluster: 'shop', createdAt: expect.any(Number) }])
     expect(await deleteClusterBucket(context, 'shop')).toBe(true)
-    expect(await listBucketClusters(context, 5)).toEqual([])
+    expect(await listBuckets(context, 5)).toEqual([])
   } finally {
     useAccount({})
     await close()

@@ -70,6 +70,7 @@ test('without a known cause they say where to look first', () => {
   const pods = '== pods that are not ready\n'
   expect(lineOf(`${pods}coredns-x on no node: no room\n`)).toMatch(/this pod: coredns-x on no node: no room$/)
   expect(lineOf(`${pods}\n== warnings\n`)).toMatch(/the system pods are ready/)
+  expect(lineOf('ActiveState=active\n')).toMatch(/No server has listed the system pods/)
 })
 
 test('there are at most ten lines', () => {

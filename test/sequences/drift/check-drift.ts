@@ -15,7 +15,7 @@ const UNPROTECT = `${UP} --protect=false`
 const DOWN = `down shop ${WAITS}`
 
 /** Each list gets a drifted cluster of its own. A command that repairs or deletes it comes first or last. */
-export const COMMANDS: Readonly<Record<string, readonly string[]>> = {
+const COMMANDS: Readonly<Record<string, readonly string[]>> = {
   others: [
     ...[
       'plan shop',

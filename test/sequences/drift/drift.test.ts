@@ -17,6 +17,7 @@ test.each([
   ['cloud', 'lock load-balancer 1', 'down', [0, 1, 1, 1]],
   ['cloud', 'protect target-group 2', 'down', [0, 1, 1, 0]],
   ['cloud', 'protect target-group 2', 'up', [0, 0]],
+  ['datacenter', 'delete hybrid-node server-0', 'others', Array(12).fill(expect.any(Number))],
   ['datacenter', 'nothing', 'others', Array(11).fill(expect.any(Number))],
 ])('a %s cluster, %s, then %s', async (cluster, drift, command, exitCodes) => {
   const { text, ...outcome } = await checkDrift({ cluster, drift, command })

@@ -47,7 +47,8 @@ nsenter --net="$router" ip -batch - <<ROUTER
 link set $LINK up
 $join_network
 ROUTER
-hostname "$MACHINE_HOSTNAME"
+# Ubuntu's AppArmor confines the program. The file can't be written from a user namespace or a container.
+echo "$MACHINE_HOSTNAME" 2>/dev/null >/proc/sys/kernel/hostname || hostname "$MACHINE_HOSTNAME"
 
 mount --bind "$root" "$root"
 mount -t overlay -o "lowerdir=$STORE/usr:${SITE:+$STORE/site:}/usr,upperdir=$DISK/usr,workdir=$DISK/usr.work$OVERLAY_OPTIONS" usr "$root/usr"

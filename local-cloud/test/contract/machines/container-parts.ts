@@ -34,12 +34,16 @@ export const missingParts = (): Part[] => PARTS.filter((part) => !existsSync(pat
 export const readPart = (name: string): Buffer | undefined =>
   isPart(name) ? readFileSync(pathOf(name)) : undefined
 
-/** Creates an image archive like `docker save`, with one static program, because images can't be pulled here. */
-export function packImage(tag: string): Buffer {
+/**
+ * Creates an image archive like `docker save`, with one static program, because images can't be pulled here.
+ * @param mark the name of an empty file beside it
+ */
+export function packImage(tag: string, mark?: string): Buffer {
   const work = mkdtempSync(join(tmpdir(), 'image-'))
   try {
     mkdirSync(join(work, 'layer/bin'), { recursive: true })
     copyFileSync(join(directory, 'busybox'), join(work, 'layer/bin/busybox'))
+    if (mark) writeFileSync(join(work, 'layer/bin', mark), '')
     tar(work, 'layer.tar', '-C', 'layer', 'bin')
     const [digest] = execFileSync('sha256sum', ['layer.tar'], { cwd: work, encoding: 'utf8' }).split(' ')
     const config = {

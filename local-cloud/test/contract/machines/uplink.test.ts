@@ -157,7 +157,12 @@ test('clean restores the host after the cloud was killed with its cleanup proces
   await runner.run(`kill -9 $(pgrep -P ${launcher.pid}) ${launcher.pid}`)
   await eventually(() => runner.run('ip -o link | grep -c rke2up || true'), '0')
   expect(await runner.state()).not.toBe(before)
-  await runner.run(`${process.execPath} ${program} clean --state ${directory}`)
+  const clean = () => runner.run(`${process.execPath} ${program} clean --state ${directory} 2>&1`)
+  // As when an open connection keeps the cloud's network namespace. No process has such a high number.
+  await runner.run('ip link add rke2up9999999 type veth peer name other-end')
+  expect(await clean()).toMatch(/firewall rules .* stay while its link rke2up9999999 exists.* clean/)
+  await runner.run('ip link delete rke2up9999999')
+  expect(await clean()).toBe('removed the firewall rules of a cloud that was killed')
   expect(await runner.state()).toBe(before)
 })
 

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from '@jest/globals'
-import { planDisks } from '../../../src/launcher/check-disk.ts'
+import { measureRelease, planDisks } from '../../../src/launcher/check-disk.ts'
 import { hostArchitecture } from '../../../src/launcher/releases/architecture.ts'
 import { chooseRelease } from '../../../src/launcher/releases/choose-release.ts'
 import { elfHead, packRelease } from './pack-release.ts'
@@ -91,22 +91,25 @@ test('a mirror can’t be combined with a specific release', async () => {
   await expect(choose(mirror, sources())).rejects.toThrow('so there is nothing to look up')
 })
 
+async function contentsOf(source: string) {
+  const { releases } = await choose(source)
+  return { releaseBytes: await measureRelease(releases[0]), imageBytes: 0 }
+}
+
 test('too little disk space is reported with both figures', async () => {
-  const artifacts = await choose(directory)
-  await expect(planDisks({ servers: 1, agents: 0 }, artifacts, cache)).resolves.toBeGreaterThan(0)
-  await expect(planDisks({ servers: 1e12, agents: 3 }, artifacts, cache)).rejects.toThrow(
+  const contents = await contentsOf(directory)
+  expect(planDisks({ servers: 1, agents: 0 }, contents, cache)).toBeGreaterThan(0)
+  expect(() => planDisks({ servers: 1e12, agents: 3 }, contents, cache)).toThrow(
     /^a real RKE2 on 1000000000003 machines needs [\d.]+ GB of disk space, but .* has only [\d.]+ GB$/,
   )
 })
 
 test('the disks of a cluster together are no larger than the free space, and too many are refused', async () => {
-  const artifacts = await choose(directory)
+  const contents = await contentsOf(directory)
   const { bavail, bsize } = statfsSync(cache)
   const agents = Math.floor((bavail * bsize) / 4e9)
-  const bytes = await planDisks({ servers: 1, agents }, artifacts, cache)
+  const bytes = planDisks({ servers: 1, agents }, contents, cache)
   expect(bytes).toBeGreaterThan(1e9)
   expect(bytes * (agents + 1)).toBeLessThan(bavail * bsize - 1e9)
-  await expect(planDisks({ servers: 1, agents: 8 * agents + 8 }, artifacts, cache)).rejects.toThrow(
-    'of disk space',
-  )
+  expect(() => planDisks({ servers: 1, agents: 8 * agents + 8 }, contents, cache)).toThrow('of disk space')
 })

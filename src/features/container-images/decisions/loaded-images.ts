@@ -58,7 +58,11 @@ export const isArchiveOf = (cluster: string, { key }: S3Location): boolean =>
   /(?:^|\/)rke2-images\/([^/]+)\/[0-9a-f]{12}-[0-9a-f]{8}\.tar$/.exec(key)?.[1] === cluster
 
 /** An image with all its names. */
-export type NamedImage = LoadedImage & { readonly names: readonly string[] }
+export type NamedImage = LoadedImage & {
+  readonly names: readonly string[]
+  /** Known only while the image is on this machine. */
+  readonly unpackedBytes?: number
+}
 
 export function groupById(images: readonly LoadedImage[]): NamedImage[] {
   const groups = new Map<string, NamedImage>()

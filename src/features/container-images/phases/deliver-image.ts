@@ -53,6 +53,8 @@ async function storeUrl(context: Context, name: string, value: string): Promise<
   const secret = { name, value, kmsKey: spec.kmsKey }
   const last = storedAt.get(context)
   if (last === undefined) {
+    // With the user's bucket, the lease, the settings and the list of archives may just have used up this second's writes.
+    if (spec.imagesBucket) await clock.sleep(WRITE_GAP_MS, signal)
     const description = 'Where the nodes of an RKE2 cluster find an image'
     await writeSecret(aws.ssm, { ...secret, description, tags: await ownerTags(context) })
   } else {

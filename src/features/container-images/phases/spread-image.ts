@@ -61,7 +61,7 @@ export async function spreadImage(
   let stored: Spread['stored']
   if (local) {
     // The stored archive may be from another source, with layers that are compressed differently.
-    const sized = { ...image, bytes: local.source.bytes }
+    const sized = { ...image, bytes: local.source.bytes, unpackedBytes: local.source.unpackedBytes }
     await attempt(async (nodes) => {
       const upload = await local.upload(context, local.source)
       if ('refused' in upload) return notArrived(nodes, upload.refused)

@@ -33,7 +33,7 @@ type Source = { URL_PARAMETER: string; FILE: string } | { PORT: string }
 const SLOWEST = { disk: 1e6, session: 1e5 }
 
 /** Imports an image, names and pins it, and removes the build that it replaces. Without a source, the import is skipped. */
-export const loadImage = ({ id, names, bytes }: NamedImage, source?: Source) =>
+export const loadImage = ({ id, names, bytes, unpackedBytes = bytes }: NamedImage, source?: Source) =>
   defineScript({
     name: 'load-image',
     body: `${PARAMETER_STORE}${pythonFunction('load_image', loadProgram)}${loadBody}`,
@@ -43,6 +43,7 @@ export const loadImage = ({ id, names, bytes }: NamedImage, source?: Source) =>
       NAMES: names.join(' '),
       STAGING_NAME: stagingName(id),
       BYTES: String(bytes),
+      UNPACKED_BYTES: String(unpackedBytes),
       ...source,
     },
     // Run Command allows two days.

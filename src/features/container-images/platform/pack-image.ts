@@ -4,10 +4,13 @@ import { UserError } from '../../../runtime/errors.ts'
 import { stagingName } from '../decisions/loaded-images.ts'
 import type { ArchivedImage } from './read-archive.ts'
 import { END, headerOf, type Member, padding } from './tar.ts'
+import { unpackedBytes } from './unpacked-size.ts'
 
 /** An archive that is put together while it is read. */
 export interface Packed {
   readonly bytes: number
+  /** At least what its layers take unpacked. */
+  readonly unpackedBytes: number
   read(): AsyncGenerator<Buffer>
 }
 
@@ -33,6 +36,7 @@ export function packImage(file: number, { id, config, layers }: ArchivedImage): 
   ]
   return {
     bytes: parts.reduce((sum, part) => sum + ('size' in part ? part.size : part.length), 0),
+    unpackedBytes: unpackedBytes(file, layers),
     async *read() {
       for (const part of parts) {
         if (!('size' in part)) yield part

@@ -75,7 +75,7 @@ export async function liftCommand(
   return ids.length > 1 ? `for id in ${ids.join(' ')}; do ${command}; done` : command
 }
 
-/** The first refusal to terminate. If a protection is the cause, the error gets the command that lifts it from all instances. */
+/** The first refusal to terminate or stop. If a protection is the cause, the error gets the command that lifts it from all instances. */
 export async function explainProtection(ec2: EC2Client, refusals: readonly unknown[]): Promise<unknown> {
   const [cause] = refusals
   const named = refusals.map(
@@ -87,6 +87,9 @@ export async function explainProtection(ec2: EC2Client, refusals: readonly unkno
   const hint = `Remove the protection, then run ${thisStep()} again:\n  ${await liftCommand(ec2, ids, attribute)}`
   return new UserError(messageOf(cause), { code: 'machine-protected', hint, cause })
 }
+
+/** Machines whose protections are read in advance. Each takes two calls, and EC2 allows a burst of 100 for all that only read. */
+export const MOST_CHECKED = 20
 
 /**
  * The commands that lift an instance's termination protection and its stop protection, which also prevents termination.

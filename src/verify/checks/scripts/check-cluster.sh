@@ -23,7 +23,8 @@ get() {
   done
 }
 
-first_at=$(date +%s%3N)
+# Not %3N: the date of uutils 0.8 ignores that width.
+first_at=$(($(date +%s%N) / 1000000))
 # Nodes come first, so that an API without a quorum takes one timeout, not one for each object.
 get 'nodes /api/v1/nodes'
 get 'leases /apis/coordination.k8s.io/v1/leases' \
@@ -79,7 +80,7 @@ else
   first_read=$SECONDS
   while
     sleep 0.4
-    second_at=$(date +%s%3N)
+    second_at=$(($(date +%s%N) / 1000000))
     get 'leases-again /apis/coordination.k8s.io/v1/namespaces/kube-system/leases'
     ! renewed "$((SECONDS - first_read))"
   do :; done

@@ -99,3 +99,9 @@ test('after a failure the name keeps its former build, and nothing of the new on
   })
   expect(node.states(good, next)).toEqual(['loaded', 'missing'])
 })
+
+test('an image whose compressed layers fit is refused if the unpacked ones don’t', () => {
+  expect(createNode().load({ ...image('1', 'r/shop:pr'), unpackedBytes: 1e15 })).toMatchObject({
+    fault: 'disk',
+  })
+})

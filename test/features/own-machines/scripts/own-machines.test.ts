@@ -24,6 +24,8 @@ const join = (machine: ReturnType<typeof createMachine>) => {
   return { status, output: stdout + stderr }
 }
 
+const changesOf = (machine) => machine.calls().replace(/^systemctl list-units.*\n/gm, '')
+
 test('the join script registers a machine, and does nothing the second time', () => {
   const machine = createMachine({ systemctl: FAKE_SYSTEMCTL, 'amazon-ssm-agent': AGENT })
   expect(join(machine)).toEqual({ status: 0, output: expect.stringContaining('has joined berlin.') })
@@ -51,7 +53,7 @@ test('on Red Hat’s systems, the agent is AWS’s own package, and only with it
     status: 1,
     output: expect.stringMatching(/rpm --import[\s\S]*verify-agent-signature/),
   })
-  expect(machine.calls()).toBe(
+  expect(changesOf(machine)).toBe(
     'dnf install -y --setopt=localpkg_gpgcheck=1 https://s3.eu-west-1.amazonaws.com/amazon-ssm-eu-west-1/latest/linux_arm64/amazon-ssm-agent.rpm\n'.repeat(
       6,
     ),
@@ -66,9 +68,17 @@ test('a machine that still has the RKE2 of another cluster does not join', () =>
     `mkdir -p /var/lib/rke2-action /usr/local/bin; cd /var/lib/rke2-action; touch installed /usr/local/bin/rke2; echo ${cluster} a-0 >joined`
   machine.enter(['sh', '-c', joinedTo('paris')])
   expect(join(machine)).toEqual({ status: 1, output: expect.stringContaining('data of the cluster paris') })
-  expect(machine.calls()).toBe('')
+  expect(changesOf(machine)).toBe('')
   machine.enter(['sh', '-c', joinedTo('berlin')])
   expect(join(machine).status).toBe(0)
+})
+
+test('a machine that is still leaving a cluster registers when that is done', () => {
+  const systemctl = `if [ "$1" = list-units ]; then [ -e "$FAKE/left" ] || echo rke2-action-leave.timer; exit; fi${FAKE_SYSTEMCTL}`
+  const sleep = 'touch "$FAKE/left"; rm -f "$FAKE/registered"'
+  const machine = createMachine({ systemctl, sleep, 'amazon-ssm-agent': AGENT })
+  machine.writeState('registered', '')
+  expect(join(machine)).toEqual({ status: 0, output: expect.stringMatching(/^Waiting until.*has joined/s) })
 })
 
 test('the join script fits into a free parameter', () => {

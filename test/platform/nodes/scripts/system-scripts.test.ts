@@ -34,6 +34,10 @@ test('all of kube-system is every chart of RKE2 and every workload, even one wit
   expect(missingWith('dns', objects)).toEqual([])
 })
 
+test('Hubble’s UI is not waited for', () => {
+  expect(missingWith('all', { deployments: [named('hubble-ui', {}, { replicas: 1 })] })).toEqual([])
+})
+
 test.each([
   [{ jobs: [named('helm-install-rke2-coredns', {})] }, ['helm-install-rke2-coredns']],
   [{ deployments: [named(DNS, {}, { replicas: 1 })] }, [DNS]],

@@ -110,6 +110,15 @@ const nodesWith = (names: readonly string[], labels: object = {}, taints: readon
     return { ...node, metadata, spec: { ...node?.spec, taints } }
   })
 
+test('leases are fresh with the date of uutils 0.8, which ignores a width', async () => {
+  const script = clusterScript([])
+  const { answer } = await runScript(
+    { ...script, settings: { ...script.settings, LEASES: 'kube-scheduler' } },
+    { curl: curl({}), date: '[ "$1" != +%s%3N ] || set -- +%s%N; exec /bin/date "$@"' },
+  )
+  expect(evaluateLeases(answer, ['n1', 'n2', 'n3'])).toMatchObject({ status: 'pass' })
+})
+
 test('nodes and leases as recorded from RKE2', async () => {
   const { answer, bytes } = await ask()
   expect(answer.nodes).toEqual([
@@ -179,7 +188,7 @@ test('an API server that has not renewed its identity for a minute does not coun
 async function evaluateAfterRenewal(seconds: number, leaseDurationSeconds: number) {
   const then = leases(0)
   for (const { spec } of then.items) spec.leaseDurationSeconds = leaseDurationSeconds
-  const isLate = `(( $(date +%s%3N) < ${Date.now() + seconds * 1000} ))`
+  const isLate = `(( $(date +%s%N) / 1000000 < ${Date.now() + seconds * 1000} ))`
   const before = curl({ '/v1/leases': then, [AGAIN]: then })
   const after = curl({ '/v1/leases': then, [AGAIN]: leases(-500) })
   const { answer } = await run(`if ${isLate}; then\n${before}\nelse\n${after}\nfi`)

@@ -33,7 +33,7 @@ class LoadError(Exception):
 def check_disk() -> None:
     """containerd keeps the layers, and their unpacked files."""
     disk = shutil.disk_usage(str(node.DATA / 'agent/containerd'))
-    needed = 2 * BYTES + disk.total * RESERVE
+    needed = BYTES + int(node.setting('UNPACKED_BYTES')) + disk.total * RESERVE
     if disk.free < needed:
         raise LoadError('disk', f'{disk.free // 10**6} MB are free, and {int(needed) // 10**6} MB are needed')
 

@@ -11,8 +11,8 @@ SYSTEM = 'namespaces/kube-system'
 IS_ALL = node.setting('SCOPE') == 'all'
 # Without IS_ALL, the ends of the names that are waited for.
 NEEDED = ('rke2-coredns', *node.setting('ALSO').split())
-# These are certain to go on crashing.
-IGNORED = node.setting('IGNORED').split()
+# No application needs Hubble's UI. The others are certain to go on crashing.
+IGNORED = ('hubble-ui', *node.setting('IGNORED').split())
 
 
 def get(path: str) -> kube.Object:

@@ -1,0 +1,2 @@
+image: shop:pr
+replicaCount: 1
