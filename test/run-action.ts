@@ -77,7 +77,7 @@ export function startAction({ file, inputs, env, directory, enter = [], signal, 
 export const runAction = (call: ActionCall): Promise<ActionRun> => startAction(call).ended
 
 /** The runner passes every input of action.yml. Expressions such as `job.status` are left to the caller. */
-function defaultInputs(file: string): Record<string, string> {
+export function defaultInputs(file: string): Record<string, string> {
   const metadata = join(file, '../../../actions', basename(dirname(file)), 'action.yml')
   if (!existsSync(metadata)) return {}
   const { inputs } = parse(readFileSync(metadata, 'utf8'))

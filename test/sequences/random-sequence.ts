@@ -295,7 +295,8 @@ const followedBy = (first: Arbitrary<Sequence>, next: Arbitrary<Step[]>): Arbitr
 const WORK = [
   'up shop',
   'backup shop',
-  'scale shop --agents 2',
+  // More than any cluster has, so that no loss is asked for.
+  'scale shop --agents 6',
   'upgrade shop --restart',
   'save shop --as late',
   'down shop',

@@ -19,4 +19,4 @@ export const OPERATIONS = [
 ]
 
 /** Few seeds that do all that. After a change of the generator, `npm run bench -- sequences` names others. */
-export const SAMPLE = [392, 79, 465, 305, 186, 7, 35, 37, 85, 181, 43]
+export const SAMPLE = [392, 79, 465, 305, 186, 7, 35, 37, 85, 181, 43, 144]

@@ -91,14 +91,14 @@ function follow(child) {
 }
 export type Program = ReturnType<typeof follow>
 
-/** Linux is told that the processor's counter ticks at 10 GHz. On a host with 2.5 GHz, a second of the guest then lasts four. */
-const SLOW_CLOCK = 'tsc_early_khz=10000000 tsc=reliable clocksource=tsc'
+/** Linux is told that the processor's counter ticks faster than it does. The factor holds for a host with 2.5 GHz. */
+const slowClockOf = (factor: number) => `tsc_early_khz=${factor * 2_500_000} tsc=reliable clocksource=tsc`
 
 /**
  * Boots a new copy of the image, and waits until systemd has started everything.
- * @param slowClock lets the emulated processor meet deadlines that were set for real ones. The guest's date falls behind the host's
+ * @param slowdown how many real seconds a second of the guest lasts. That lets the emulated processor meet deadlines that were set for real ones
  */
-export async function bootGuest({ slowClock = false } = {}) {
+export async function bootGuest({ slowdown = 1, memory = '4G' } = {}) {
   const image = process.env['VM_IMAGE'] ?? ''
   const directory = mkdtempSync('/var/tmp/rke2-action-vm-')
   writePayload(join(directory, 'payload'))
@@ -106,7 +106,14 @@ export async function bootGuest({ slowClock = false } = {}) {
   // ssh refuses a key that belongs to another user.
   writeFileSync(join(directory, 'key'), readFileSync(join(image, 'key')), { mode: 0o600 })
   const sealed = ['--net', '--pid', '--fork', '--kill-child']
-  const boot = ['bash', 'test/vm/boot.sh', image, directory, slowClock ? SLOW_CLOCK : '']
+  const boot = [
+    'bash',
+    'test/vm/boot.sh',
+    image,
+    directory,
+    slowdown > 1 ? slowClockOf(slowdown) : '',
+    memory,
+  ]
   const machine = spawn('unshare', [...sealed, ...boot], {
     stdio: ['pipe', 'ignore', 'inherit'],
     env: { ...process.env, NODE: process.execPath },

@@ -4,7 +4,7 @@ import { allowUserNamespaces, buildImage, hostState, typePassword } from './prog
 
 let guest: Guest
 beforeAll(async () => {
-  guest = await bootGuest({ slowClock: true })
+  guest = await bootGuest({ slowdown: 4 })
 })
 afterAll(() => guest.stop())
 

@@ -1,5 +1,5 @@
 import { parseLine } from '../../simulator/command-line.ts'
-import type { Play, Result } from '../../simulator/play.ts'
+import { isChange, type Play, type Result } from '../../simulator/play.ts'
 import type { Violation } from '../invariants/turn.ts'
 import { CRASH } from '../invariants/work-done.ts'
 import type { Together } from '../sequence.ts'
@@ -16,9 +16,10 @@ export async function checkTogether(user: Play, { together: [first, second], at 
   const own = await user.run(first, { signal, at })
   const text = `${own.text}${other?.text ?? ''}`
   const violations: Violation[] = CRASH.test(text) ? [['two commands at once have crashed', '']] : []
-  // The first one's last change is the release of its lease.
-  const isAmid = own.calls.slice(own.calls.indexOf(own.interruptedAt) + 1).includes('DeleteParameters')
-  if (other?.exitCode === 0 && isAmid && second !== 'sweep')
+  // The first one's last two changes release its lease: they mark it as idle, and delete it.
+  const isAmid = at <= own.calls.filter(isChange).length - 2
+  // A sweep works on other clusters.
+  if (other?.exitCode === 0 && isAmid && ![first, second].includes('sweep'))
     violations.push(['two commands have worked at once', ''])
   const isDeleted = [[first, own] as const, [second, other] as const].some(
     ([line, result]) => parseLine(line).command === 'down' && result?.exitCode === 0,

@@ -65,6 +65,8 @@ export function openAccount(clock: Clock, { hasTimers = true, ...options }: Acco
     if (refusal) throw scriptFailure(refusal)
   }
 
+  let writing: Promise<unknown> | undefined
+
   function writeParameter(
     instanceId: string,
     Name: string,
@@ -83,9 +85,14 @@ export function openAccount(clock: Clock, { hasTimers = true, ...options }: Acco
     assertAllowed(instanceId, 'ssm:PutParameter', input)
     const call = { service: 'ssm', operation: 'PutParameter', region: world.region, requestId: '' } as const
     const caller = { accessKeyId: undefined, sourceAddress: undefined }
-    Promise.resolve(handlers.ssm?.['PutParameter']?.(input, { ...call, ...caller })).catch((error) =>
-      errors.push(error),
-    )
+    const put = async () => handlers.ssm?.['PutParameter']?.(input, { ...call, ...caller })
+    // A real script answers only after its write, so the next one never overlaps it.
+    const written = (writing ? writing.then(put) : put())
+      .catch((error) => errors.push(error))
+      .finally(() => {
+        if (writing === written) writing = undefined
+      })
+    writing = written
   }
 
   /** Scripts that only look change nothing, and they are most of them. */

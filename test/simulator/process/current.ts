@@ -37,3 +37,6 @@ export interface Running extends Surroundings {
 
 /** One process runs at a time. Globals and modules belong to that one. */
 export const current = {} as { running: Running }
+
+/** The pids of processes that will go on after the current one. */
+export const suspended = new Set<number>()

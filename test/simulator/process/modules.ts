@@ -3,7 +3,7 @@ import { createRequire } from 'node:module'
 import * as os from 'node:os'
 import { join } from 'node:path'
 import { execFile, spawn } from './children.ts'
-import { current } from './current.ts'
+import { current, suspended } from './current.ts'
 import { simulatedProcess } from './globals.ts'
 import { request } from './request.ts'
 
@@ -12,11 +12,12 @@ const real = createRequire(join(process.cwd(), 'package.json'))
 // The first undici that loads sets the dispatcher of every fetch in this process. It must be Node's own, not the program's without sockets.
 real('node:vm').runInThisContext('new Headers()')
 
-/** Of all processes only the one that runs has an entry, with its start time in field 22: see proc(5). */
+/** Of all processes only those that run or are suspended have an entry, with its start time in field 22: see proc(5). */
 function readFileSync(path, ...options) {
   const [, pid] = /^\/proc\/(\d+)\/stat$/.exec(String(path)) ?? []
   if (pid === undefined) return fs.readFileSync(path, ...options)
-  if (Number(pid) === simulatedProcess.pid) return `${pid} (node) R${' 1'.repeat(19)}`
+  if (Number(pid) === simulatedProcess.pid || suspended.has(Number(pid)))
+    return `${pid} (node) R${' 1'.repeat(19)}`
   throw Object.assign(new Error(`ENOENT: ${path}`), { code: 'ENOENT' })
 }
 

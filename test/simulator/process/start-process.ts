@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events'
 import { Readable } from 'node:stream'
-import { current, type Running, type Surroundings } from './current.ts'
+import { current, type Running, type Surroundings, suspended } from './current.ts'
 
 export interface Ended {
   /** Null after a kill. */
@@ -94,7 +94,9 @@ export function startProcess(main: () => Promise<void>, { args, env, terminal, .
     await time.runUntil(() => isOver() || meanwhile !== undefined)
     if (meanwhile) {
       const release = time.holdAllOf(running)
+      suspended.add(simulated.pid)
       resumed = meanwhile().then(() => {
+        suspended.delete(simulated.pid)
         current.running = running
         release()
       })

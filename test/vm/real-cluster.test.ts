@@ -1,0 +1,70 @@
+import { readdirSync, symlinkSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { afterAll, beforeAll, describe, expect, jest, test } from '@jest/globals'
+import { bootGuest, CLONE, type Guest, INTERNET } from './guest.ts'
+import { type Job, startJob } from './job.ts'
+import { allowUserNamespaces, hostState } from './programs.ts'
+
+// The README's three steps with a real RKE2, on cgroup v2 beside systemd, AppArmor and Docker. It needs a directory with releases in
+// GENUINE_RKE2, and uses the first one.
+
+const releases = process.env['GENUINE_RKE2'] ?? ''
+const RECIPES = `${CLONE}/test/real-cluster/recipes`
+
+jest.setTimeout(2 * 3_600_000)
+
+;(releases ? describe : describe.skip)('with a real RKE2', () => {
+  let guest: Guest
+  let job: Job
+  let step: Awaited<ReturnType<Job['uses']>>
+  let before: string
+
+  beforeAll(async () => {
+    // As much memory as the runner of a private repository has.
+    guest = await bootGuest({ slowdown: 10, memory: '7G' })
+    symlinkSync(resolve(releases), guest.served('rke2'))
+    await allowUserNamespaces(guest, false)
+    await guest.run(
+      'root',
+      `for name in helm kubectl; do ln -s /opt/clients/$name-* /usr/local/bin/$name; done
+      apt-get -qq update && apt-get -qq install -y nftables
+      mkdir -p busybox/bin && cp /bin/busybox busybox/bin && chroot busybox busybox --install /bin
+      tar -C busybox -c . | docker import - busybox:1.37.0`,
+    )
+    job = await startJob(guest)
+    before = await hostState(guest)
+  })
+  afterAll(() => guest.stop())
+
+  test('the step gives a verified cluster with the image that Docker has built', async () => {
+    expect(await job.run(`docker build -t shop:pr ${RECIPES}`)).toMatchObject({ code: 0 })
+    step = await job.uses('cluster', {
+      ...{ cloud: 'local', images: 'shop:pr', expose: '80' },
+      ...{ 'artifact-url': `${INTERNET}/rke2`, 'rke2-version': readdirSync(releases).sort()[0] ?? '' },
+      'rke2-config': 'ingress-controller: traefik',
+    })
+    expect(step).toMatchObject({ code: 0, outputs: { verdict: 'pass' } })
+    expect(await job.run(`${RECIPES}/../check-start.sh`)).toMatchObject({ code: 0 })
+  })
+
+  test('the chart installs, and a pod finds its Service by name', async () => {
+    const script = `helm install shop ${RECIPES}/chart --wait
+      kubectl exec deployment/shop -- wget -qO- http://shop/health`
+    expect(await job.run(script)).toMatchObject({ code: 0 })
+  })
+
+  test('a pod’s limit on memory holds', async () => {
+    const script = `kubectl set resources deployment/shop --limits memory=32Mi
+      kubectl rollout status deployment/shop --timeout 2m
+      kubectl exec deployment/shop -- cat /sys/fs/cgroup/memory.max`
+    expect(await job.run(script)).toMatchObject({
+      code: 0,
+      output: expect.stringContaining(`${32 * 2 ** 20}`),
+    })
+  })
+
+  test('the post step leaves the machine as it was', async () => {
+    expect(await step.post()).toMatchObject({ code: 0 })
+    expect(await hostState(guest)).toBe(before)
+  })
+})
