@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import * as z from 'zod'
 import { startLocalCloud } from '../local-cloud/client.ts'
-import type { ExistingResource } from '../local-cloud/src/world/existing-resources.ts'
+import type { ExistingResource } from '../local-cloud/src/simulated-aws/world/existing-resources.ts'
 import type { Account, Inputs } from './measure-action.ts'
 
 /** A local cloud with sandboxed or recorded machines. */

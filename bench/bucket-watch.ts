@@ -1,6 +1,6 @@
-import { createAccountBuckets } from '../local-cloud/src/services/throttling/account-buckets.ts'
-import { tokenDemands } from '../local-cloud/src/services/throttling/token-demands.ts'
-import type { Handlers } from '../local-cloud/src/wire/service.ts'
+import { createAccountBuckets } from '../local-cloud/src/simulated-aws/services/throttling/account-buckets.ts'
+import { tokenDemands } from '../local-cloud/src/simulated-aws/services/throttling/token-demands.ts'
+import type { Handlers } from '../local-cloud/src/simulated-aws/wire/service.ts'
 import { type Around, aroundHandlers } from '../test/simulator/account/wrap-handlers.ts'
 
 /**

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { AwsFault } from '../local-cloud/src/wire/service.ts'
+import { AwsFault } from '../local-cloud/src/simulated-aws/wire/service.ts'
 import { dockerFiles, imageOf, writeArchive } from '../test/features/container-images/make-archive.ts'
 import {
   documentedCalls,

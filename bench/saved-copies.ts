@@ -1,7 +1,7 @@
 import { execFile, execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { ensureTools } from '../local-cloud/src/tools/ensure-tools.ts'
+import { ensureTools } from '../local-cloud/src/host/tools/ensure-tools.ts'
 import { startRealCloud } from './bench-cloud.ts'
 import { type Job, runAction, startJob } from './measure-action.ts'
 

@@ -68,7 +68,7 @@ for (const [name, get] of Object.entries(parts)) {
     await get()
     say(`${name}: in ${cache}`)
   } catch (error) {
-    // A contributor's machine may lack what it takes. Never silent: the tests say so in their names as well.
+    // A download or a build may fail on a contributor's machine, for example without Go. Only the gate fails for that; elsewhere the tests are skipped.
     console.error(`NOT RUN: whatever needs ${name}: ${error.message}`)
     if (mustRunEverything) process.exitCode = 1
   }

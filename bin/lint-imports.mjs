@@ -30,7 +30,7 @@ const DESTRUCTIVE = {
   'platform/aws/s3.ts': ['deleteObject'],
   'platform/aws/cluster-bucket.ts': ['deleteClusterBucket', 'deleteObject'],
   'platform/nodes/scripts.ts': ['removeMember', 'remove-member.py'],
-  'features/expiry/platform/move-expiry.ts': ['moveExpiry', 'move-expiry.sh'],
+  'platform/nodes/move-expiry.ts': ['moveExpiry', 'move-expiry.sh'],
   'features/machine-images/platform/bake-scripts.ts': [
     'importImages',
     'import-images.sh',
@@ -151,9 +151,19 @@ const QUESTIONS = [
   },
   {
     what: 'which cloud this is',
-    pattern: /currentAccount\(\)\.local\b|\blocal\b[^=\n]*\} = currentAccount\(\)/,
-    // The mirror is a part of the local cloud.
-    askedIn: [/^platform\/aws\/cloud\.ts$|^operations\/frame\/local-mirror\.ts$/],
+    pattern:
+      /currentAccount\(\)\.local\b|\blocal\b[^=\n]*\} = currentAccount\(\)|\b(readJobCloud|useLocalAdvice)\(/,
+    // The entry points choose the cloud.
+    askedIn: [
+      /^platform\/aws\/cloud\.ts$|^runtime\/advice\.ts$|^features\/local\//,
+      /^entry\/(actions\/run-step|cli\/main)\.ts$/,
+    ],
+    instead: 'Cloud in src/platform/aws/cloud.ts',
+  },
+  {
+    what: 'which cloud this is, by the style of the log',
+    pattern: /\bisLogBrief\(/,
+    askedIn: [/^runtime\/runner-log\.ts$|^verify\/report\/log-report\.ts$/],
     instead: 'Cloud in src/platform/aws/cloud.ts',
   },
 ]

@@ -2,6 +2,7 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { importFaults } from './lint-imports.mjs'
+import { localCloudFaults } from './lint-local-cloud.mjs'
 import { checkedPython, nodePython, pythonFaults, versionFaults } from './lint-python.mjs'
 import { root, run } from './set-up.mjs'
 import { ensureActionlint, ensureShellcheck, ensureZizmor } from './tools.mjs'
@@ -26,7 +27,7 @@ const updates = '.github/dependabot.yml'
 
 const linters = {
   imports: () => {
-    const faults = importFaults()
+    const faults = [...importFaults(), ...localCloudFaults()]
     if (faults.length) throw new Error(faults.join('\n'))
   },
   shellcheck: () =>

@@ -20,7 +20,7 @@ import {
   run,
 } from './set-up.mjs'
 
-// `npm test` runs the quick stages, `npm test -- slow` the slow ones, and `npm test -- unit e2e` only those that are named.
+// `npm test -- slow vm` runs the stages that are named, and `npm test` the stage `quick`. Their parts, such as `unit`, can be named too.
 // With `--check` it only fails if they can't run here.
 
 requireNode()
@@ -140,6 +140,8 @@ const stages = {
   },
   light: () => inTurn('e2e', { only: `${COLUMNS}light` }),
   'every-workflow': () => inTurn('workflows', { only: EVERY_WORKFLOW }),
+  simulation: () => stages.contract(),
+  clusters: () => stages.upstream().then(stages.light),
   vm: () => jest('vm', '--maxWorkers=2'),
 }
 
@@ -159,6 +161,8 @@ const requirements = {
   upstream: ROOT,
   light: ROOT,
   'every-workflow': ROOT,
+  simulation: ROOT,
+  clusters: ROOT,
   vm: ROOT,
 }
 
@@ -168,10 +172,12 @@ const groups = {
   quick: ['cluster', 'flows', 'unit', 'types', 'lint'],
   slow: ['build', 'kubernetes', 'e2e', 'workflows', 'machines', 'peers', 'scripts', 'security'],
 }
+/** What a contributor needs to know. CONTRIBUTING.md has their table. */
+const STAGES = ['quick', 'slow', 'clusters', 'simulation', 'every-workflow', 'vm']
 /** Other stages use what these build or download. */
 const FIRST = ['build', 'kubernetes']
 /** Without the stage `kubernetes`, tests of these would skip themselves. */
-const WITH_KUBERNETES = ['machines', 'upstream']
+const WITH_KUBERNETES = ['machines', 'upstream', 'clusters']
 /** More would overload two cores. */
 const AT_ONCE = 2
 
@@ -181,7 +187,9 @@ const asked = (named.length ? named : ['quick']).flatMap((name) => groups[name] 
 const unknown = asked.filter((name) => !(name in stages))
 if (unknown.length) {
   console.error(
-    `no stage ${unknown.join(', ')}; there are ${Object.keys({ ...groups, ...stages }).join(', ')}`,
+    `no stage ${unknown.join(', ')}; there are ${STAGES.join(', ')}. Their parts: ${Object.keys(stages)
+      .filter((name) => !STAGES.includes(name))
+      .join(', ')}`,
   )
   process.exit(2)
 }

@@ -29,7 +29,7 @@ ensurePackages()
 
 installIfRoot('zstd', 'zstd')
 const [compare, releases] = await Promise.all(
-  ['bin/build/upstream/main.ts', 'local-cloud/src/launcher/releases/open-release.ts'].map(loadTypeScript),
+  ['bin/build/upstream/main.ts', 'bin/build/upstream/open-release.ts'].map(loadTypeScript),
 )
 
 try {

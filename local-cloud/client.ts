@@ -1,17 +1,19 @@
 import type { ChildProcess, ChildProcessWithoutNullStreams } from 'node:child_process'
 import * as z from 'zod'
 import { UserError } from '../src/runtime/errors.ts'
-import headscaleScript from './src/tools/tailnet/start-headscale.sh'
-import { terminalOfProcess } from './src/tools/terminal.ts'
+import { mode } from './src/host/releases/mode.ts'
+import headscaleScript from './src/host/tools/tailnet/start-headscale.sh'
+import { terminalOfProcess } from './src/host/tools/terminal.ts'
 
-// The entry point for other code: starts the local cloud and reads its ready line. Nothing else here is to be imported from outside.
+// The entry point for other code: starts the local cloud and reads its ready line. `src` may import nothing else of the local cloud.
 
-export { assertLinux } from './src/launcher/assert-linux.ts'
-export { hostResidue } from './src/launcher/host-residue.ts'
-export { describeCleanup, hostSettings, readHostSettings } from './src/launcher/host-settings.ts'
-export { asRootHint, shellWords } from './src/launcher/root-hint.ts'
-export { DISK_BASE, defaultBase, makeStateDirectory } from './src/launcher/state-directory.ts'
-export { controlPlaneChoice } from './src/tools/kubernetes/control-plane-choice.ts'
+export { assertLinux } from './src/host/launcher/assert-linux.ts'
+export { hostResidue } from './src/host/launcher/host-residue.ts'
+export { describeCleanup, hostSettings, readHostSettings } from './src/host/launcher/host-settings.ts'
+export { asRootHint, shellWords } from './src/host/launcher/root-hint.ts'
+export { DISK_BASE, defaultBase, makeStateDirectory } from './src/host/launcher/state-directory.ts'
+export type { Mode } from './src/host/releases/mode.ts'
+export { controlPlaneChoice } from './src/host/tools/kubernetes/control-plane-choice.ts'
 
 const readyLine = z.object({
   endpoint: z.url(),
@@ -20,9 +22,8 @@ const readyLine = z.object({
   artifactUrl: z.url(),
   /** A sentence that says which parts of RKE2 and Cilium are real. */
   parts: z.string(),
-  /** Whether clusters can run containers, which takes a real RKE2. */
-  runsWorkloads: z.boolean(),
-  /** Whether clusters can run Hubble's relay and UI: the local cloud's own Cilium in real containers has neither. */
+  rke2: mode,
+  /** Whether clusters can run Hubble's relay and UI: a simulated Cilium beside a real RKE2 has neither. */
   hasHubble: z.boolean(),
   /** Whether new machines share one installation of RKE2. */
   isPreinstalled: z.boolean(),

@@ -1,8 +1,8 @@
 import './runtime/parse-without-compiling.ts'
 
-export { localCloud } from './entry/actions/local-cloud.ts'
 export { main } from './entry/actions/run-step.ts'
 export * from './entry/all-operations.ts'
 export { cli } from './entry/cli/main.ts'
 export { verification } from './entry/verification-entry.ts'
+export { localCloud } from './features/local/definition.ts'
 export { session } from './platform/nodes/session/entry.ts'

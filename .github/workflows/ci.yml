@@ -19,9 +19,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: ['', contract, upstream, light, every-workflow] # the first is `npm test` and the slow stages
+        stage: ['', clusters, simulation, every-workflow] # the first is `npm test` and the slow stages
     runs-on: ubuntu-24.04
-    timeout-minutes: 75 # twice the longest stage on two cores, and the downloads
+    timeout-minutes: 100 # twice the longest stage on two cores, and the downloads
     permissions:
       contents: read
     steps:
@@ -43,7 +43,7 @@ jobs:
           path: |
             ~/.cache/rke2-action
             ~/.npm
-          key: tools-${{ runner.os }}-${{ hashFiles('package-lock.json', 'bin/tools.mjs', 'bin/genuine-parts.mjs', 'local-cloud/test/contract/upstream-kubernetes.ts', 'local-cloud/src/tools/**/*.ts') }}
+          key: tools-${{ runner.os }}-${{ hashFiles('package-lock.json', 'bin/tools.mjs', 'bin/genuine-parts.mjs', 'local-cloud/test/contract/upstream-kubernetes.ts', 'local-cloud/src/host/tools/**/*.ts') }}
           restore-keys: tools-${{ runner.os }}-
       # With this job's variables, the programs under test would take it for their own job, and write to its outputs and summary.
       - run: |

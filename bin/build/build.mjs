@@ -41,14 +41,14 @@ const localCloud = build({
   ...cloudProgram,
   entryPoints: {
     index: 'local-cloud/src/main.ts',
-    rke2: 'local-cloud/src/rke2/main.ts',
+    rke2: 'local-cloud/src/simulated-rke2/main.ts',
     agent: 'local-cloud/src/machines/agent/main.ts',
   },
   splitting: true,
   chunkNames: 'chunks/[name]-[hash]',
 })
 rmSync('dist/local-cloud/charts', { recursive: true, force: true })
-cpSync('local-cloud/src/rke2/helm/charts', 'dist/local-cloud/charts', { recursive: true })
+cpSync('local-cloud/src/simulated-rke2/helm/charts', 'dist/local-cloud/charts', { recursive: true })
 
 const actions = process.argv.includes('--local-cloud-only')
   ? undefined

@@ -1,3 +1,4 @@
+import { balancerStatements } from '../../src/decisions/balancer/balancer-policy.ts'
 import { permissions } from '../../src/decisions/permissions/all-permissions.ts'
 import { keyStatements, nodePolicy } from '../../src/decisions/permissions/node-policy.ts'
 import { POLICY_ROLES } from '../../src/decisions/permissions/permission.ts'
@@ -6,7 +7,6 @@ import { trustPolicy } from '../../src/decisions/permissions/trust-policy.ts'
 import { volumeStatements } from '../../src/decisions/permissions/volume-policy.ts'
 import { snapshotStatements } from '../../src/features/backups/decisions/snapshot-policy.ts'
 import { imagesBucketStatements } from '../../src/features/container-images/decisions/images-bucket-policy.ts'
-import { balancerStatements } from '../../src/features/load-balancer/decisions/balancer-policy.ts'
 import { table } from '../../src/runtime/markdown-table.ts'
 
 const json = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`

@@ -51,18 +51,33 @@ ${lines.map(lineOf)}</svg>
 `.markup
 }
 
-/** Each column has its own position, so that tables stay aligned in any font. */
-function lineOf(line: string, row: number): Markup {
+/** The parts of a line that have one style each, with the column at which they start. */
+function styledParts(line: string): { style: string | undefined; text: string; column: number }[] {
+  const parts = []
+  let style: string | undefined
   let column = 0
-  const [first = '', ...rest] = line.split(STYLE)
-  const runs = [['', first], ...rest.flatMap((code, at) => (at % 2 ? [] : [[code, rest[at + 1] ?? '']]))]
-  const spans = runs.flatMap(([code = '', text = '']) => {
-    const start = column
-    column += text.length
-    return [...text.matchAll(/\S+( \S+)*/g)].map(
-      ({ 0: words, index }) =>
-        html`<tspan x="${(MARGIN + (start + index) * CHARACTER).toFixed(1)}"${CLASSES[code] && html` class="${CLASSES[code]}"`}>${words}</tspan>`,
-    )
-  })
+  // Splitting by a pattern with a group gives the texts and the codes between them in turn.
+  for (const [index, piece] of line.split(STYLE).entries()) {
+    if (index % 2) {
+      style = CLASSES[piece]
+      continue
+    }
+    parts.push({ style, text: piece, column })
+    column += piece.length
+  }
+  return parts
+}
+
+/** Words that are separated by single spaces, such as a cell of a table. */
+const CELL = /\S+( \S+)*/g
+
+/** Each cell has its own position, so that tables stay aligned in any font. */
+function lineOf(line: string, row: number): Markup {
+  const spans = styledParts(line).flatMap(({ style, text, column }) =>
+    [...text.matchAll(CELL)].map(({ 0: cell, index }) => {
+      const x = MARGIN + (column + index) * CHARACTER
+      return html`<tspan x="${x.toFixed(1)}"${style && html` class="${style}"`}>${cell}</tspan>`
+    }),
+  )
   return html`${spans.length > 0 && html`<text y="${MARGIN + FONT + row * LINE}">${spans}</text>\n`}`
 }

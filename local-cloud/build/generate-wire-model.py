@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Generates local-cloud/src/wire/model/ from AWS's service models in botocore.
+"""Generates local-cloud/src/simulated-aws/wire/model/ from AWS's service models in botocore.
 
-Keeps only the operations named in local-cloud/src/wire/operations.json, with what the codec needs: names on the
+Keeps only the operations named in local-cloud/src/simulated-aws/wire/operations.json, with what the codec needs: names on the
 wire, required members, enums, ranges, patterns and errors. Constraints are kept only on inputs, because AWS does not validate
 its responses. `shapes.ts` describes the format. After a change to operations.json:
 

@@ -1,9 +1,9 @@
 import { parseArgs } from 'node:util'
 import * as z from 'zod'
 import { UserError } from '../../src/runtime/errors.ts'
-import { TOPOLOGIES } from './tools/ensure-tools.ts'
-import { BUILT } from './tools/kubernetes/build-binaries.ts'
-import { controlPlaneChoice } from './tools/kubernetes/control-plane-choice.ts'
+import { TOPOLOGIES } from './host/tools/ensure-tools.ts'
+import { BUILT } from './host/tools/kubernetes/build-binaries.ts'
+import { controlPlaneChoice } from './host/tools/kubernetes/control-plane-choice.ts'
 
 export const HELP = `The local cloud: AWS's APIs on loopback, with real sandboxed machines behind them.
 
@@ -17,11 +17,11 @@ export const HELP = `The local cloud: AWS's APIs on loopback, with real sandboxe
       --speed            divides AWS's waiting times by this factor, default 20
       --region           default eu-west-1
       --state            parent of the state directory, default $XDG_RUNTIME_DIR or /tmp
-      --rke2             run a real RKE2, whose clusters run workloads, instead of the lightweight stand-in: today's stable
+      --rke2             run a real RKE2, whose clusters run workloads, instead of the simulated one: today's stable
                          release, or a version (v1.35.4+rke2r1) or channel (latest, v1.35), downloaded once, about 1 GB; a directory with
                          <version>/{rke2.linux-amd64.tar.gz, rke2-images-{core,cilium}.linux-amd64.tar.zst, sha256sum-amd64.txt};
                          or the URL of one release. Needs root, and 1.6 GiB of memory per server. With
-                         rke2-images-cilium.linux-amd64.txt instead of Cilium's images, the local cloud's own Cilium is used
+                         rke2-images-cilium.linux-amd64.txt instead of Cilium's images, Cilium is simulated
       --channel-url      release channels for --rke2, default: RKE2's own
       --artifact-url     mirror from which --rke2 downloads <version>/<file>, default: RKE2's own releases
       --artifacts        like --rke2, but only for a directory or a URL
@@ -33,8 +33,8 @@ export const HELP = `The local cloud: AWS's APIs on loopback, with real sandboxe
       --internet         machines and pods reach the internet, and resolve its names, through this host, and this host reaches
                          the machines. Needs root
       --kubectl          with a real RKE2, download kubectl if none is on PATH
-      --real-cluster     the advice for getting a real cluster, shown in the stand-in's errors; default: start the local cloud with --rke2
-      --ssm-agent        directory with the real SSM agent's programs, to run it in every machine instead of the stand-in
+      --real-cluster     the advice for getting a real cluster, shown in the simulation's errors; default: start the local cloud with --rke2
+      --ssm-agent        directory with the real SSM agent's programs, to run it in every machine instead of the simulated one
       --stop-with-stdin  stop at the end of standard input
       --shares-terminal  once the cloud runs, leave Ctrl-C and a closed terminal to the calling program
       --root-hint        the advice shown when root is needed and sudo can't ask for a password; default: this command with sudo

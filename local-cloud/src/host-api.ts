@@ -4,15 +4,15 @@ import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 import * as z from 'zod'
 import { messageOf } from '../../src/runtime/errors.ts'
-import { faultSchema } from './fault-options.ts'
-import type { PublishedPorts } from './host-access/publish-ports.ts'
-import type { HostRoutes } from './host-access/routes.ts'
-import { ENDPOINTS_FILE } from './launcher/balancer-relays.ts'
+import type { PublishedPorts } from './host/access/publish-ports.ts'
+import type { HostRoutes } from './host/access/routes.ts'
+import { ENDPOINTS_FILE } from './host/launcher/balancer-relays.ts'
+import { type Releases, releaseOf } from './host/releases/known-releases.ts'
 import type { Cloud } from './machines/create-hypervisor.ts'
 import { siteMachine } from './machines/site.ts'
-import { type Releases, releaseOf } from './releases.ts'
-import { listExistingResources } from './world/existing-resources.ts'
-import type { World } from './world/world.ts'
+import { faultSchema } from './simulated-aws/fault-options.ts'
+import { listExistingResources } from './simulated-aws/world/existing-resources.ts'
+import type { World } from './simulated-aws/world/world.ts'
 
 export interface HostApi {
   world: World
@@ -23,7 +23,7 @@ export interface HostApi {
   hostRoutes: HostRoutes | undefined
   /** Releases in the mirror, newest first. */
   releases: Releases
-  /** Adds a version or channel to the mirror, and returns the exact version. Undefined with the stand-in's releases. */
+  /** Adds a version or channel to the mirror, and returns the exact version. Undefined with a simulated RKE2. */
   addRelease?: ((requested: string) => Promise<string>) | undefined
   /** AWS's APIs. */
   aws: (request: IncomingMessage, response: ServerResponse) => Promise<void>

@@ -3,38 +3,33 @@ import { resolve } from 'node:path'
 import { normalizeVersion } from '../../src/decisions/values/version.ts'
 import { describeError, hintOf, UserError } from '../../src/runtime/errors.ts'
 import { surviveLostOutput } from '../../src/runtime/lost-output.ts'
-import type { FaultSettings } from './fault-options.ts'
 import { type Flags, HELP, readFlags } from './flags.ts'
-import { assertLinux } from './launcher/assert-linux.ts'
-import { measureRelease, planDisks } from './launcher/check-disk.ts'
-import { checkMemory, type Nodes } from './launcher/check-memory.ts'
-import { cleanHost } from './launcher/clean-host.ts'
-import { planMachines } from './launcher/plan-machines.ts'
-import { prepareHost, setUpPackages } from './launcher/prepare-host.ts'
-import type { OnDownload } from './launcher/releases/fetch-release.ts'
-import {
-  type Artifacts,
-  defaultRelease,
-  isGenuine,
-  openArtifacts,
-} from './launcher/releases/open-artifacts.ts'
-import { asRootHint, shellWords } from './launcher/root-hint.ts'
-import { type StartOptions, start } from './launcher/start.ts'
-import { defaultBase } from './launcher/state-directory.ts'
-import { prepareRelease } from './preinstall/prepare-release.ts'
-import type { ReleaseDisk } from './preinstall/release-disk.ts'
-import { releasesFrom } from './releases.ts'
-import { ensureTools } from './tools/ensure-tools.ts'
-import { buildBinaries } from './tools/kubernetes/build-binaries.ts'
-import { ensureControlPlane } from './tools/kubernetes/ensure-control-plane.ts'
-import { ensureKubernetesClients } from './tools/kubernetes-clients.ts'
-import { onPath } from './tools/on-path.ts'
-import { ownCommand } from './tools/own-command.ts'
-import { askForRoot, findRoot, renewingTicket, thisHost } from './tools/root.ts'
-import { buildTailscale } from './tools/tailnet/build-tailscale.ts'
+import { assertLinux } from './host/launcher/assert-linux.ts'
+import { measureRelease, planDisks } from './host/launcher/check-disk.ts'
+import { checkMemory, type Nodes } from './host/launcher/check-memory.ts'
+import { cleanHost } from './host/launcher/clean-host.ts'
+import { planMachines } from './host/launcher/plan-machines.ts'
+import { prepareHost, setUpPackages } from './host/launcher/prepare-host.ts'
+import { asRootHint, shellWords } from './host/launcher/root-hint.ts'
+import { defaultBase } from './host/launcher/state-directory.ts'
+import { prepareRelease } from './host/preinstall/prepare-release.ts'
+import type { ReleaseDisk } from './host/preinstall/release-disk.ts'
+import type { OnDownload } from './host/releases/fetch-release.ts'
+import { releasesFrom } from './host/releases/known-releases.ts'
+import { type Artifacts, defaultRelease, modeOf, openArtifacts } from './host/releases/open-artifacts.ts'
+import { ensureTools } from './host/tools/ensure-tools.ts'
+import { buildBinaries } from './host/tools/kubernetes/build-binaries.ts'
+import { ensureControlPlane } from './host/tools/kubernetes/ensure-control-plane.ts'
+import { ensureKubernetesClients } from './host/tools/kubernetes-clients.ts'
+import { onPath } from './host/tools/on-path.ts'
+import { ownCommand } from './host/tools/own-command.ts'
+import { askForRoot, findRoot, renewingTicket, thisHost } from './host/tools/root.ts'
+import { buildTailscale } from './host/tools/tailnet/build-tailscale.ts'
+import type { FaultSettings } from './simulated-aws/fault-options.ts'
+import { type StartOptions, start } from './start.ts'
 
 // A real RKE2 includes its own control plane.
-const GENUINE_CONTROL_PLANE = {
+const REAL_CONTROL_PLANE = {
   controlPlane: 'light',
   kubernetes: {},
   description: "the real RKE2's own",
@@ -68,18 +63,18 @@ async function startWith(flags: Flags): Promise<void> {
   assertLinux()
   const { port, speed, region, state: base = defaultBase(process.env), internet: hasUplink } = flags
   const faults = await readFaults(flags)
-  const ssmAgent = await genuineAgent(flags['ssm-agent'])
+  const ssmAgent = await findSsmAgent(flags['ssm-agent'])
   const userPolicy = await iamPolicy(flags['iam-policy'])
-  // What this user can't do is found before any download. A published release is real; a directory may hold the stand-in.
+  // What this user can't do is found before any download. A published release is real; a directory may hold a simulated one.
   const downloads = await downloadsRelease(flags)
   const local = downloads ? undefined : await openRelease(flags)
-  const genuine = downloads || (local !== undefined && isGenuine(local))
-  if (genuine) checkMemory({ servers: flags.servers ?? 1, agents: flags.agents })
+  const rke2 = downloads ? 'real' : modeOf(local)
+  if (rke2 === 'real') checkMemory({ servers: flags.servers ?? 1, agents: flags.agents })
   const host = thisHost()
-  const { root, access } = prepareHost({ genuine, hasUplink, base }, rootHint(flags), host, log)
+  const { root, access } = prepareHost({ rke2, hasUplink, base }, rootHint(flags), host, log)
   const parts = await renewingTicket(root, host, async () => {
     const isKept = !flags['temporary-cache']
-    const preparation = flags.preinstall && genuine ? prepareRelease(log, { isKept }) : undefined
+    const preparation = flags.preinstall && rke2 === 'real' ? prepareRelease(log, { isKept }) : undefined
     const artifacts = downloads ? await openRelease(flags, preparation?.onDownload) : local
     const release = artifacts && defaultRelease(artifacts, normalizeVersion(flags['rke2-version']))
     const releaseDisk = release && (await preparation?.finish(release))
@@ -104,7 +99,10 @@ async function startWith(flags: Flags): Promise<void> {
   })
 }
 
-type Parts = Pick<StartOptions, 'artifacts' | 'fetchRelease' | 'disks' | 'kubectl' | 'tools' | 'setup'>
+type Parts = Pick<
+  StartOptions,
+  'rke2' | 'artifacts' | 'fetchRelease' | 'disks' | 'kubectl' | 'tools' | 'setup'
+>
 
 /** Downloads the programs that machines need besides the release. */
 async function fetchParts(
@@ -113,21 +111,23 @@ async function fetchParts(
   releaseDisk: ReleaseDisk | undefined,
 ): Promise<Parts> {
   const choice = { choice: flags['control-plane'], named: flags.kubernetes }
-  const genuine = artifacts !== undefined && isGenuine(artifacts)
-  if (genuine && (choice.choice !== 'auto' || choice.named !== undefined))
+  const rke2 = modeOf(artifacts)
+  if (rke2 === 'real' && (choice.choice !== 'auto' || choice.named !== undefined))
     log('--control-plane and --kubernetes have no effect: a real RKE2 includes its own control plane')
-  const setup = genuine
-    ? GENUINE_CONTROL_PLANE
-    : await ensureControlPlane(
-        { ...choice, releases: releasesFrom(normalizeVersion(flags['rke2-version'])) },
-        log,
-      )
-  const hasStandIn = !artifacts?.releases.every(({ rke2 }) => rke2 === 'genuine')
-  const tools = ensureTools(log, flags.topology, { hasStandIn })
+  const setup =
+    rke2 === 'real'
+      ? REAL_CONTROL_PLANE
+      : await ensureControlPlane(
+          { ...choice, releases: releasesFrom(normalizeVersion(flags['rke2-version'])) },
+          log,
+        )
+  const hasSimulatedRke2 = !artifacts?.releases.every((release) => release.rke2 === 'real')
+  const tools = ensureTools(log, flags.topology, { hasSimulatedRke2 })
   return {
+    rke2,
     artifacts,
     fetchRelease: await releaseFetcher(flags, artifacts),
-    disks: genuine ? await planRoom(flags, artifacts, releaseDisk) : undefined,
+    disks: artifacts && rke2 === 'real' ? await planRoom(flags, artifacts, releaseDisk) : undefined,
     kubectl:
       tools.kubectl ||
       (onPath('kubectl') ?? (flags.kubectl ? ensureKubernetesClients(log).kubectl : 'kubectl')),
@@ -181,7 +181,7 @@ const sourcesOf = (flags: Pick<Flags, 'channel-url' | 'artifact-url'>) => ({
 async function releaseFetcher(flags: Flags, artifacts: Artifacts | undefined) {
   const [first] = artifacts?.releases ?? []
   if (flags.rke2 === undefined || !first) return undefined
-  const { chooseVersion, isLocation } = await import('./launcher/releases/choose-release.ts')
+  const { chooseVersion, isLocation } = await import('./host/releases/choose-release.ts')
   if (isLocation(flags.rke2)) return undefined
   return (requested: string) =>
     requested === flags.rke2 ? Promise.resolve(first) : chooseVersion(requested, sourcesOf(flags), log)
@@ -199,7 +199,7 @@ async function downloadsRelease({ rke2, artifacts, ...flags }: Flags): Promise<b
       hint: 'Add --rke2, or a version or a channel: --rke2 v1.35.',
     })
   if (/^https?:\/\//.test(rke2 ?? artifacts ?? '')) return true
-  return rke2 !== undefined && !(await import('./launcher/releases/choose-release.ts')).isLocation(rke2)
+  return rke2 !== undefined && !(await import('./host/releases/choose-release.ts')).isLocation(rke2)
 }
 
 async function openRelease(
@@ -207,7 +207,7 @@ async function openRelease(
   onDownload?: OnDownload,
 ): Promise<Artifacts | undefined> {
   if (rke2 === undefined) return artifacts === undefined ? undefined : openArtifacts(artifacts, log)
-  const { chooseRelease } = await import('./launcher/releases/choose-release.ts')
+  const { chooseRelease } = await import('./host/releases/choose-release.ts')
   return chooseRelease(rke2, { ...sourcesOf(flags), onDownload }, log)
 }
 
@@ -216,7 +216,7 @@ async function readFaults(flags: Flags): Promise<FaultSettings> {
   const { fault, faults, 'fault-seed': seed, throttling } = flags
   if (!fault.length && [faults, seed, throttling].every((flag) => flag === undefined))
     return { faults: [], throttling: 'off' }
-  const { readFaultFlags } = await import('./fault-options.ts')
+  const { readFaultFlags } = await import('./simulated-aws/fault-options.ts')
   return readFaultFlags({ fault, faults, 'fault-seed': seed, throttling })
 }
 
@@ -224,17 +224,17 @@ async function readFaults(flags: Flags): Promise<FaultSettings> {
  * Checks the real SSM agent's programs before anything is started.
  * @throws UserError
  */
-async function genuineAgent(directory: string | undefined): Promise<string> {
+async function findSsmAgent(directory: string | undefined): Promise<string> {
   if (directory === undefined) return ''
-  const { findGenuineAgent } = await import('./machines/agent/genuine-agent.ts')
-  await findGenuineAgent(resolve(directory), process.arch)
+  const { findRealAgent } = await import('./machines/agent/real-agent.ts')
+  await findRealAgent(resolve(directory), process.arch)
   return resolve(directory)
 }
 
 /** Reads the IAM policy. The parser is loaded on demand. @throws UserError */
 async function iamPolicy(file: string | undefined): Promise<string | undefined> {
   if (file === undefined) return undefined
-  const { readIamPolicy } = await import('./read-iam-policy.ts')
+  const { readIamPolicy } = await import('./simulated-aws/read-iam-policy.ts')
   return readIamPolicy(file)
 }
 

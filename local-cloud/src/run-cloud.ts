@@ -5,37 +5,39 @@ import { dirname, join } from 'node:path'
 import * as z from 'zod'
 import { systemClock } from '../../src/runtime/clock.ts'
 import { describeError } from '../../src/runtime/errors.ts'
-import { faultSettings } from './fault-options.ts'
-import { createPublishedPorts } from './host-access/publish-ports.ts'
-import { createHostRoutes, type Uplink } from './host-access/routes.ts'
+import { createPublishedPorts } from './host/access/publish-ports.ts'
+import { createHostRoutes, type Uplink } from './host/access/routes.ts'
+import { diskPlan } from './host/launcher/check-disk.ts'
+import { type CloudEvent, PULLS } from './host/launcher/cloud-event.ts'
+import { askLauncher } from './host/launcher/host-services.ts'
+import { releaseDisk } from './host/preinstall/release-disk.ts'
+import { shareRelease } from './host/preinstall/share-release.ts'
+import { hostArchitecture } from './host/releases/architecture.ts'
+import { RELEASES, type Releases } from './host/releases/known-releases.ts'
+import { mode } from './host/releases/mode.ts'
+import { controlPlaneChoice } from './host/tools/kubernetes/control-plane-choice.ts'
 import { createHostApi } from './host-api.ts'
-import { diskPlan } from './launcher/check-disk.ts'
-import { type CloudEvent, PULLS } from './launcher/cloud-event.ts'
-import { askLauncher } from './launcher/host-services.ts'
-import { hostArchitecture } from './launcher/releases/architecture.ts'
 import { hostResourcesSchema } from './machines/cgroups.ts'
 import { createHypervisor } from './machines/create-hypervisor.ts'
 import { bucketName, createMirror, MIRROR_NAME } from './machines/mirror.ts'
 import { requestListener } from './machines/request-listener.ts'
 import { routedIpOf } from './machines/sandbox.ts'
+import { tunnelToMachine } from './machines/tunnel-to-machine.ts'
 import { nameStandIns } from './name-stand-ins.ts'
-import { releaseDisk } from './preinstall/release-disk.ts'
-import { shareRelease } from './preinstall/share-release.ts'
-import { RELEASES, type Releases } from './releases.ts'
-import { addRelease, standInReleases, userMirror, userReleases } from './serve-releases.ts'
-import { authorityOf } from './services/authority.ts'
-import { createServices } from './services/create-services.ts'
-import { serveS3 } from './services/s3/serve-s3.ts'
-import { createSessionChannels } from './services/ssm/sessions/channels.ts'
-import { createSessionGateway } from './services/ssm/sessions/gateway.ts'
-import { controlPlaneChoice } from './tools/kubernetes/control-plane-choice.ts'
-import { tunnelToMachine } from './tunnel-to-machine.ts'
-import { createWire } from './wire/create-wire.ts'
-import { formatFault } from './world/faults.ts'
-import { policySchema } from './world/policy.ts'
-import { createWorld } from './world/world.ts'
+import { addRelease, simulatedReleases, userMirrorSchema, userReleases } from './serve-releases.ts'
+import { faultSettings } from './simulated-aws/fault-options.ts'
+import { authorityOf } from './simulated-aws/services/authority.ts'
+import { createServices } from './simulated-aws/services/create-services.ts'
+import { serveS3 } from './simulated-aws/services/s3/serve-s3.ts'
+import { createSessionChannels } from './simulated-aws/services/ssm/sessions/channels.ts'
+import { createSessionGateway } from './simulated-aws/services/ssm/sessions/gateway.ts'
+import { createWire } from './simulated-aws/wire/create-wire.ts'
+import { formatFault } from './simulated-aws/world/faults.ts'
+import { policySchema } from './simulated-aws/world/policy.ts'
+import { createWorld } from './simulated-aws/world/world.ts'
 
 const Settings = z.object({
+  rke2: mode,
   state: z.string(),
   speed: z.number(),
   region: z.string(),
@@ -57,7 +59,7 @@ const Settings = z.object({
   disks: diskPlan.optional(),
   realCluster: z.string().optional(),
   releaseDisk: releaseDisk.optional(),
-  mirror: userMirror.optional(),
+  mirror: userMirrorSchema.optional(),
   hostResources: hostResourcesSchema.optional(),
 })
 
@@ -81,19 +83,19 @@ const emit = (event: CloudEvent) => console.log(JSON.stringify(event))
  */
 export async function runCloud(program: string, settings: string): Promise<void> {
   const given = Settings.parse(JSON.parse(settings))
-  const { state, speed, region, tools, controlPlane, kubernetes, ssmAgent } = given
-  const { userNamespace, mirror: own, hostResources, faults } = given
+  const { rke2, state, speed, region, tools, controlPlane, kubernetes, ssmAgent } = given
+  const { userNamespace, mirror: userMirror, hostResources, faults } = given
   const bundled = (name: string) => join(dirname(program), name)
   // Keeps the relative paths of sockets below the limit of 107 bytes.
   process.chdir(state)
-  const genuineCilium = Boolean(
-    hostResources && own?.versions.some((version) => !own.withOurCilium.includes(version)),
-  )
+  const hasRealCilium =
+    rke2 === 'real' &&
+    userMirror?.versions.some((version) => !userMirror.withSimulatedCilium.includes(version))
   const store = {
     path: join(state, 'store'),
     overlayOptions: userNamespace ? ',userxattr' : '',
     hostResources,
-    genuineCilium,
+    hasRealCilium,
     hasUplink: given.hasUplink,
     ...(await shareRelease(given, join(state, 'store'), console.error)),
   }
@@ -114,7 +116,7 @@ export async function runCloud(program: string, settings: string): Promise<void>
     programs: {
       node: process.execPath,
       ...tools,
-      agent: { bundle: bundled('agent.js'), genuine: ssmAgent, region },
+      agent: { bundle: bundled('agent.js'), real: ssmAgent, region },
       kubernetes,
     },
     onBalancerSockets(sockets) {
@@ -148,22 +150,24 @@ export async function runCloud(program: string, settings: string): Promise<void>
   const gateway = createSessionGateway({ handlers, authority, region, channels })
   const aws = nameStandIns(
     serveS3(world, gateway.before(createWire(handlers, { region, authority })), join(state, 's3')),
-    // Only a real RKE2 gets resources of the host.
-    () => ({ rke2: hostResources !== undefined, cilium: !own?.withOurCilium.length }),
+    () => ({ rke2, cilium: userMirror?.withSimulatedCilium.length ? 'simulated' : rke2 }),
   )
   // Channels keep pointing to the releases of the start.
-  const releases: Releases = own ? [...own.versions] : RELEASES
+  const releases: Releases = userMirror ? [...userMirror.versions] : RELEASES
   const add =
-    own && ((version: string) => addRelease(own, version, askLauncher.bind(undefined, launcher, '/releases')))
+    userMirror &&
+    ((version: string) => addRelease(userMirror, version, askLauncher.bind(undefined, launcher, '/releases')))
   const releaseOptions = { directory: join(store.path, 'artifacts'), arch: hostArchitecture(), bundled }
-  const mirror = createMirror(own ? userReleases(own, releaseOptions) : standInReleases(releaseOptions))
+  const mirror = createMirror(
+    userMirror ? userReleases(userMirror, releaseOptions) : simulatedReleases(releaseOptions),
+  )
   const mirrorNames = [MIRROR_NAME, bucketName(region)]
   await cloud.serve(
     (request, response) =>
       mirrorNames.includes(request.headers.host ?? '') ? mirror(request, response) : aws(request, response),
     gateway.upgrade,
-    // Only machines that run containers pull images.
-    hostResources && launcher,
+    // The launcher pulls images for the machines.
+    rke2 === 'real' ? launcher : undefined,
   )
   const socket = join(state, 'api.sock')
   const hostServer = createServer(

@@ -2,23 +2,23 @@ import { mkdir, symlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as z from 'zod'
 import { UserError } from '../../src/runtime/errors.ts'
-import type { Architecture } from './launcher/releases/architecture.ts'
+import type { Architecture } from './host/releases/architecture.ts'
+import { RELEASES, releaseOf } from './host/releases/known-releases.ts'
 import type { MirrorOptions } from './machines/mirror.ts'
 import { createQueue } from './machines/queue.ts'
-import { RELEASES, releaseOf } from './releases.ts'
-import { assembleRelease } from './rke2/artifacts/assemble-release.ts'
-import { buildArtifacts } from './rke2/artifacts.ts'
+import { assembleRelease } from './simulated-rke2/artifacts/assemble-release.ts'
+import { buildArtifacts } from './simulated-rke2/artifacts.ts'
 
-/** The user's own mirror, already checked by the launcher. */
-export const userMirror = z.object({
+/** The user's mirror, already checked by the launcher. */
+export const userMirrorSchema = z.object({
   directory: z.string(),
   versions: z.tuple([z.string()], z.string()),
-  /** Versions that are served with images of our own Cilium. */
-  withOurCilium: z.array(z.string()),
+  /** Versions that are served with images of the simulated Cilium. */
+  withSimulatedCilium: z.array(z.string()),
   /** Whether the launcher can download more releases into the directory. */
   canFetch: z.boolean(),
 })
-type UserMirror = z.output<typeof userMirror>
+type UserMirror = z.output<typeof userMirrorSchema>
 
 interface ReleaseOptions {
   /** Where releases are built. */
@@ -28,8 +28,8 @@ interface ReleaseOptions {
   bundled(name: string): string
 }
 
-/** Releases of the stand-in, built on first request. */
-export function standInReleases({ directory, arch, bundled }: ReleaseOptions): MirrorOptions {
+/** Releases of the simulated RKE2, built on first request. */
+export function simulatedReleases({ directory, arch, bundled }: ReleaseOptions): MirrorOptions {
   const build = oncePerKey((version) =>
     buildArtifacts({
       version,
@@ -47,23 +47,26 @@ export function standInReleases({ directory, arch, bundled }: ReleaseOptions): M
   return { directory, provide }
 }
 
-/** The user's own releases, completed with our Cilium where they have none. */
-export function userReleases(own: UserMirror, { directory, arch, bundled }: ReleaseOptions): MirrorOptions {
+/** The user's releases, completed with the simulated Cilium where they have none. */
+export function userReleases(
+  mirror: UserMirror,
+  { directory, arch, bundled }: ReleaseOptions,
+): MirrorOptions {
   const build = oncePerKey(async (version) => {
-    const [genuine, served] = [join(own.directory, version), join(directory, version)]
-    if (own.withOurCilium.includes(version))
-      await assembleRelease({ genuine, directory: served, program: bundled('rke2.js'), arch })
-    else await mkdir(directory, { recursive: true }).then(() => symlink(genuine, served))
+    const [real, served] = [join(mirror.directory, version), join(directory, version)]
+    if (mirror.withSimulatedCilium.includes(version))
+      await assembleRelease({ real, directory: served, program: bundled('rke2.js'), arch })
+    else await mkdir(directory, { recursive: true }).then(() => symlink(real, served))
   })
   const provide = async (version: string) => {
-    if (!own.versions.includes(version)) return false
+    if (!mirror.versions.includes(version)) return false
     await build(version)
     return true
   }
   return { directory, provide }
 }
 
-const fetchedRelease = z.object({ version: z.string(), withOurCilium: z.boolean() })
+const fetchedRelease = z.object({ version: z.string(), withSimulatedCilium: z.boolean() })
 
 /**
  * Adds a release to the user's mirror, unless it is there.
@@ -73,19 +76,21 @@ const fetchedRelease = z.object({ version: z.string(), withOurCilium: z.boolean(
  * @throws UserError when the release can't be had
  */
 export async function addRelease(
-  own: UserMirror,
+  mirror: UserMirror,
   requested: string,
   fetch: (requested: string) => Promise<Buffer>,
 ): Promise<string> {
-  if (own.versions.includes(requested)) return requested
-  if (!own.canFetch) {
-    const found = releaseOf(requested, own.versions)
+  if (mirror.versions.includes(requested)) return requested
+  if (!mirror.canFetch) {
+    const found = releaseOf(requested, mirror.versions)
     if (found) return found
-    throw new UserError(`RKE2 ${requested} is not in ${own.directory}, which has ${own.versions.join(', ')}`)
+    throw new UserError(
+      `RKE2 ${requested} is not in ${mirror.directory}, which has ${mirror.versions.join(', ')}`,
+    )
   }
-  const { version, withOurCilium } = fetchedRelease.parse(JSON.parse(String(await fetch(requested))))
-  if (!own.versions.includes(version)) own.versions.push(version)
-  if (withOurCilium) own.withOurCilium.push(version)
+  const { version, withSimulatedCilium } = fetchedRelease.parse(JSON.parse(String(await fetch(requested))))
+  if (!mirror.versions.includes(version)) mirror.versions.push(version)
+  if (withSimulatedCilium) mirror.withSimulatedCilium.push(version)
   return version
 }
 

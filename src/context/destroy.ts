@@ -1,5 +1,7 @@
 import type { EtcdMember } from '../decisions/machines/join-plan.ts'
+import { type AgeLimit, isPastLimit } from '../decisions/state/age-limit.ts'
 import type { ClusterView } from '../decisions/state/cluster-view.ts'
+import { latestTime } from '../decisions/state/expiry.ts'
 import { isSameRun } from '../decisions/state/lease.ts'
 import { type ClusterNode, idsOf, nodeOfMember } from '../decisions/state/nodes.ts'
 import { NOBODY, tagKeys, timeTag } from '../decisions/state/tags.ts'
@@ -8,9 +10,6 @@ import { installBackup, saveSnapshotScript } from '../features/backups/platform/
 import { restoreSnapshot } from '../features/backups/platform/restore-scripts.ts'
 import { isArchiveOf } from '../features/container-images/decisions/loaded-images.ts'
 import { userArchives } from '../features/container-images/platform/image-lists.ts'
-import { type AgeLimit, isPastLimit } from '../features/expiry/decisions/age-limit.ts'
-import { latestTime } from '../features/expiry/decisions/expiry.ts'
-import { moveExpiry } from '../features/expiry/platform/move-expiry.ts'
 import { type BakedImage, decideImage, orphans } from '../features/machine-images/decisions/baked-image.ts'
 import { forgetMachine, importImages } from '../features/machine-images/platform/bake-scripts.ts'
 import {
@@ -32,6 +31,7 @@ import { surveyCluster } from '../platform/aws/survey.ts'
 import { isByHand } from '../platform/github/run-identity.ts'
 import { sourceOf } from '../platform/machines/find-machines.ts'
 import { leaveEtcd } from '../platform/nodes/drain-scripts.ts'
+import { moveExpiry } from '../platform/nodes/move-expiry.ts'
 import { dropData, resetMembers } from '../platform/nodes/recovery-scripts.ts'
 import { removeMember } from '../platform/nodes/scripts.ts'
 import { firstLineOf, UserError } from '../runtime/errors.ts'
@@ -39,7 +39,8 @@ import { step } from '../runtime/next-step.ts'
 import type { Context } from './context.ts'
 import { fetchFirstTags } from './ownership.ts'
 
-// The one door for destruction: bin/lint-imports.mjs lets no other file import these calls. Each checks its reason.
+// Everything that can destroy a user's data goes through this file: bin/lint-imports.mjs lets no other file import those calls.
+// Each function first checks that there is a reason, and then makes the call or hands it to its caller.
 
 /** Why something may be destroyed. A default or omitted input never justifies that. */
 export type Reason =
@@ -54,12 +55,12 @@ export type Reason =
 /** The cluster stays, as it is protected, belongs to another run, or has not expired after all. */
 export class ClusterKeptError extends UserError {}
 
-type Reach = Pick<Context, 'aws' | 'clock' | 'log' | 'signal'>
+type DestroyContext = Pick<Context, 'aws' | 'clock' | 'log' | 'signal'>
 
 /** The calls that destroy machines, disks and the cluster's bucket. Only the functions below hand them out. */
 export type Permit = ReturnType<typeof permitOf>
 
-const permitOf = (context: Reach, reason: Reason) => ({
+const permitOf = (context: DestroyContext, reason: Reason) => ({
   reason,
   terminate: (ids: readonly string[]) =>
     terminateInstances(context.aws.ec2, ids, reason.because === 'too old'),
@@ -76,7 +77,7 @@ const permitOf = (context: Reach, reason: Reason) => ({
  * @throws ClusterKeptError
  */
 export async function permitDeletion(
-  context: Reach & {
+  context: DestroyContext & {
     readonly cluster: string
     readonly reason: Reason
     readonly protect?: boolean | undefined
@@ -104,21 +105,25 @@ export async function permitDeletion(
   return permitOf(context, reason)
 }
 
-/** The token names the run that began the cluster. A token that is missing or can't be read keeps no machine running. */
+/**
+ * Whether this run created the cluster. The join token's tag `started-by` says so. If the token is missing or can't be read, the answer is
+ * yes: the caller has seen this run create it, and machines must not keep running because of a failed read.
+ */
 async function isCreatedByRun(
-  { aws, run }: Reach & { run?: Context['run'] },
+  { aws, run }: DestroyContext & { run?: Context['run'] },
   { name: cluster, token: tags = {} }: ClusterView,
 ): Promise<boolean> {
   if (!run) return false
   const { [tagKeys.startedBy]: startedBy = run.id } = tags
   if (startedBy !== NOBODY) return isSameRun({ ...run, run: startedBy }, { ...run, run: run.id })
-  // The cluster was continued while it worked, perhaps only by a later step of this run. All runs by hand have the same id.
+  // The tag is reset when a run continues a working cluster, which may have been a later step of this very run. Then the tag `run` decides,
+  // except on the command line, where all runs have the same id.
   if (isByHand(run) || tags[tagKeys.run] !== run.id) return false
   return (await fetchFirstTags(aws, cluster))[tagKeys.run] === run.id
 }
 
-/** Every resource has the expiry, so one service that answers is enough, and one that fails keeps no machine running. */
-async function fetchView({ aws }: Reach, cluster: string): Promise<ClusterView> {
+/** Every resource is tagged with the expiry, so a service that fails is ignored if another one shows it. @throws the first failure otherwise */
+async function fetchView({ aws }: DestroyContext, cluster: string): Promise<ClusterView> {
   const { view, failures } = await surveyCluster(aws, cluster)
   if (failures.length && Number.isNaN(view.expiresAt)) throw failures[0]
   return view
@@ -133,14 +138,14 @@ export const protectedCluster = (cluster: string): UserError =>
     },
   )
 
-/** Why a node may leave its cluster: this run gives the size for its role, or one that did was interrupted. */
+/** Why a node may be removed: the user has set the number of nodes of its role, in this run or in one that was interrupted. */
 export function reasonToRemove({ changes }: Context, { role, leaving }: ClusterNode): Reason | undefined {
   const sizes = role === 'server' ? ['servers'] : ['agents', 'node-groups']
   const by = leaving ? 'an earlier scale' : sizes.find((name) => name in (changes?.chosen ?? {}))
   return by === undefined ? undefined : { because: 'named', by }
 }
 
-/** Allows the removal of a node. One that began to leave before the protection can't stay. @throws UserError if it may not leave */
+/** Allows the removal of a node. A removal that has begun is finished even if the cluster is protected now. @throws UserError if it may not leave */
 export async function permitRemoval(context: Context, node: ClusterNode): Promise<Permit> {
   const reason = reasonToRemove(context, node)
   if (!reason) throw new Error(`nobody has asked to remove ${node.name}`)
@@ -151,7 +156,7 @@ export async function permitRemoval(context: Context, node: ClusterNode): Promis
 
 /** Terminates the given machines, if this invocation launched them. @returns the terminated ones */
 export async function terminateLaunched(
-  { aws }: Reach,
+  { aws }: DestroyContext,
   nodes: readonly ClusterNode[],
   launched: readonly string[],
 ): Promise<ClusterNode[]> {
@@ -166,7 +171,7 @@ export async function terminateLaunched(
  * @returns the keys of those that are deleted
  */
 export async function deleteImageArchives(
-  context: Reach,
+  context: DestroyContext,
   cluster: string,
   archives: readonly S3Location[],
 ): Promise<string[]> {
@@ -184,7 +189,7 @@ export async function deleteImageArchives(
 
 /** Deletes a bucket with all that it has. @throws Error unless it has a pull request's name, and is past the limit */
 export async function deleteOldBucket(
-  context: Reach & { readonly limit: AgeLimit },
+  context: DestroyContext & { readonly limit: AgeLimit },
   { cluster, createdAt }: ListedBucket,
 ): Promise<void> {
   if (!isPastLimit({ cluster, createdAt, boundaries: [], profiles: [] }, context.limit, context.clock.now()))
@@ -192,7 +197,7 @@ export async function deleteOldBucket(
   await deleteClusterBucket(context, cluster, true)
 }
 
-async function deleteUserArchives(context: Reach, cluster: string): Promise<void> {
+async function deleteUserArchives(context: DestroyContext, cluster: string): Promise<void> {
   const archives = await userArchives.read(context.aws.ssm, cluster).catch(() => undefined)
   if (archives) await deleteImageArchives(context, cluster, archives)
   else
@@ -233,7 +238,7 @@ export function deleteOrphan(
   return deleteSnapshot(ec2, snapshot.id)
 }
 
-/** Deletes a save that has ended, if no copy could start from it. */
+/** Deletes a save whose images are no longer being made, if one has failed or its token is missing. No copy could start from it. */
 export async function deleteSaveIfFailed(aws: AwsClients, save: Save): Promise<void> {
   if (save.images.some(hasFailed) || !(await hasToken(aws, save))) await deleteSave(aws, save)
 }

@@ -36,7 +36,7 @@ export async function runInFrame<Inputs extends Parsed, Planned extends Plan, Ou
   inputs: NoInfer<Inputs>,
   kit: Kit<NoInfer<Output>>,
 ): Promise<Planned> {
-  const { withLocalMirror } = await import('../operations/frame/local-mirror.ts')
+  const { withLocalMirror } = await import('../features/local/context/local-mirror.ts')
   const { operate } = await import('../operations/frame/operate.ts')
   return operate(operation, await withLocalMirror(inputs, kit), kit)
 }

@@ -1,12 +1,12 @@
 import { accessSettings } from '../decisions/settings/access.ts'
 import { accountSettings } from '../decisions/settings/account.ts'
+import { backupSettings } from '../decisions/settings/backups.ts'
+import { jobStatusInput, lifetimeSettings } from '../decisions/settings/lifetime.ts'
 import { machineSettings } from '../decisions/settings/machines.ts'
 import { networkSettings } from '../decisions/settings/network.ts'
-import { cloudInput } from '../decisions/settings/on-local-cloud.ts'
 import { rke2Settings } from '../decisions/settings/rke2.ts'
-import { backupSettings } from '../features/backups/decisions/backup-settings.ts'
 import { containerImageSettings } from '../features/container-images/decisions/image-settings.ts'
-import { jobStatusInput, lifetimeSettings } from '../features/expiry/decisions/lifetime-settings.ts'
+import { cloudInput } from '../features/local/decisions/local-settings.ts'
 import { verifyInputs, waitForInput } from '../verify/verify-inputs.ts'
 
 /** Names of inputs by subject, the most important first: for docs/inputs.md and the help of the command line. */

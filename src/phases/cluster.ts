@@ -1,7 +1,7 @@
 import type { Context } from '../context/context.ts'
 import { type Phase, runPhases } from '../context/phase.ts'
+import { isIsolated } from '../decisions/settings/backups.ts'
 import type { ClusterNode } from '../decisions/state/nodes.ts'
-import { isIsolated } from '../features/backups/decisions/backup-settings.ts'
 import { renewBackups } from '../features/backups/phases/configure-backups.ts'
 import { runTogether } from '../platform/nodes/run-together.ts'
 import { bootstrapBeside } from './bootstrap-first-server.ts'

@@ -3,7 +3,6 @@ import type { LeaseContext } from '../context/lease/acquire-lease.ts'
 import type { Permitted, TeardownContext } from '../context/teardown-context.ts'
 import { viewOf } from '../decisions/state/cluster-view.ts'
 import { timeTag } from '../decisions/state/tags.ts'
-import { keptByRun } from '../features/expiry/phases/hold.ts'
 import { planRestore } from '../features/own-machines/phases/restore-machines.ts'
 import { isByHand } from '../platform/github/run-identity.ts'
 import { firstLineOf, throwAll } from '../runtime/errors.ts'
@@ -17,6 +16,7 @@ import {
   tagFound,
   tryFindAll,
 } from './leftovers/find-resources.ts'
+import { keptByRun } from './lifetime/hold.ts'
 import { planTeardown, type Teardown, teardown } from './teardown.ts'
 
 type RunTeardown = TeardownContext &

@@ -9,10 +9,6 @@ import {
 } from '../context/teardown-context.ts'
 import type { Dependent } from '../decisions/state/dependents.ts'
 import { kubernetesTag } from '../decisions/state/tags.ts'
-import {
-  findForeignBalancers,
-  warnAboutForeignBalancers,
-} from '../features/load-balancer/phases/foreign-balancers.ts'
 import { restoreMachines } from '../features/own-machines/phases/restore-machines.ts'
 import { isRetryable } from '../platform/aws/errors.ts'
 import { findConflictingInstances, type TaggedInstance } from '../platform/aws/instances.ts'
@@ -21,6 +17,7 @@ import { retryOutage } from '../platform/aws/retry.ts'
 import { throwAll, UserError } from '../runtime/errors.ts'
 import { OUTCOME } from '../runtime/events.ts'
 import { step } from '../runtime/next-step.ts'
+import { findForeignBalancers, warnAboutForeignBalancers } from './balancer/foreign-balancers.ts'
 import { allKinds } from './leftovers/all-kinds.ts'
 import { buckets, describeUnknownBucket } from './leftovers/buckets.ts'
 import { commandsIn, findDependents } from './leftovers/dependents.ts'
@@ -110,7 +107,7 @@ export async function removeCluster(
   }
 }
 
-// Enough for everything that AWS deletes by itself: a load balancer's interfaces take two minutes.
+// The wait when other people's resources are in the way. It still covers the two minutes that AWS takes to delete a load balancer's interfaces.
 const SECONDS_WITH_DEPENDENTS = 300
 
 /** Other people's resources block the deletion until somebody deletes them, so a long wait rarely helps. */
@@ -159,7 +156,7 @@ export interface Teardown {
   readonly residue: NamesByKind
 }
 
-/** Kubernetes tags resources with the cluster's name only, so they may belong to another cluster of the same name. */
+/** What to search for. Resources that Kubernetes created have only the cluster's name as a tag, so they are left out if another cluster has that name. */
 async function searchOf({ aws, cluster, log }: TeardownContext): Promise<Search> {
   const conflicting = await findConflictingInstances(aws.ec2, cluster)
   if (!conflicting.length) return { cluster, fromKubernetes: true }

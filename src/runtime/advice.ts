@@ -1,4 +1,5 @@
 // Advice for AWS misleads in a job with `cloud: local`: there is no account, no sweep, and no instance type to choose.
+// This only selects words. It is apart from Cloud in src/platform/aws, because a step can fail before it has a cloud.
 
 let isLocal = false
 let isStep = false
@@ -9,8 +10,8 @@ export function useLocalAdvice(next: boolean, { isCommand = false } = {}): void 
   isStep = !isCommand
 }
 
-/** Whether this is a step of a job with `cloud: local`. */
-export const isLocalJob = (): boolean => isLocal && isStep
+/** Whether the log leaves out what is routine, as in the steps of a job with `cloud: local`. */
+export const isLogBrief = (): boolean => isLocal && isStep
 
 /** The advice for the cloud that this step uses. */
 export const advice = ({ aws, local }: { aws: string; local: string }): string => (isLocal ? local : aws)

@@ -1,5 +1,5 @@
 import * as core from '@actions/core'
-import { isLocalJob } from './advice.ts'
+import { isLogBrief } from './advice.ts'
 import { createBriefFilter } from './brief-log.ts'
 import { formatEntry, type Sink } from './log.ts'
 import { withoutWorkflowCommands } from './printable-text.ts'
@@ -36,7 +36,7 @@ export function createRunnerLog(secrets: Secrets): RunnerLog {
     print,
     write(entry) {
       const { level, phase } = entry
-      if (isLocalJob() && !core.isDebug() && !isInBrief(entry)) return
+      if (isLogBrief() && !core.isDebug() && !isInBrief(entry)) return
       if (level === 'info') return print(formatEntry(entry))
       // An annotation is shown outside of the log, where the time means nothing.
       const message = phase ? `${phase}: ${entry.message}` : entry.message

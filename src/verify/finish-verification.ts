@@ -1,7 +1,7 @@
 import { rm } from 'node:fs/promises'
 import { runSteps } from '../context/phase.ts'
 import { allNodes } from '../decisions/state/nodes.ts'
-import { holdOnFailure } from '../features/expiry/phases/hold.ts'
+import { holdOnFailure } from '../phases/lifetime/hold.ts'
 import { endsSoon, lastLinesOf, stopProcess } from '../runtime/background-process.ts'
 import type { Kit } from '../runtime/define-action.ts'
 import { UserError } from '../runtime/errors.ts'

@@ -27,3 +27,10 @@ test.each(['sourceOf(node).hasTimers', 'currentCloud().hasPrices', 'const { endp
   'any file may have %j',
   (text) => expect(providerFaults('phases/tidy.ts', text)).toEqual([]),
 )
+
+test.each(['readJobCloud(env)', 'useLocalAdvice(true)', 'isLogBrief()'])(
+  'a phase may not call %s',
+  (text) => {
+    expect(providerFaults('phases/cluster.ts', text)).toEqual([expect.stringContaining('Cloud')])
+  },
+)

@@ -12,9 +12,9 @@ import {
   permitSnapshot,
   reasonToRemove,
 } from '../../src/context/destroy.ts'
-import { moveExpiry } from '../../src/features/expiry/platform/move-expiry.ts'
 import { takeOver } from '../../src/phases/leftovers/cluster-owner.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
+import { moveExpiry } from '../../src/platform/nodes/move-expiry.ts'
 import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
 const now = Date.parse('2027-01-04T09:00:00Z')

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { AwsFault } from '../../local-cloud/src/wire/service.ts'
+import { AwsFault } from '../../local-cloud/src/simulated-aws/wire/service.ts'
 import type { LeaseContext } from '../../src/context/lease/acquire-lease.ts'
 import { releaseLeases, type WithLeaseOptions, withLease } from '../../src/context/lease/with-lease.ts'
 import { readLeases } from '../../src/platform/aws/leases.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { iamPolicies } from '../../bin/build/iam-policies.ts'
-import { decide, policySchema } from '../../local-cloud/src/world/policy.ts'
+import { decide, policySchema } from '../../local-cloud/src/simulated-aws/world/policy.ts'
 
 const text = iamPolicies()['policies/kubernetes.json'] ?? ''
 const policy = policySchema.parse(text.replaceAll('CLUSTER', 'pr-42'))

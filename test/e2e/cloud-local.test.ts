@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals'
-import { ensureTools } from '../../local-cloud/src/tools/ensure-tools.ts'
+import { ensureTools } from '../../local-cloud/src/host/tools/ensure-tools.ts'
 import { dist } from './cloud.ts'
 import { type Job, startJob } from './job.ts'
 import { type LocalRunner, startLocalRunner } from './local-runner.ts'

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { environmentOf, startLocalCloud } from '../../local-cloud/client.ts'
-import { type KubernetesBinaries, minorOf } from '../../local-cloud/src/tools/kubernetes/binaries.ts'
+import { type KubernetesBinaries, minorOf } from '../../local-cloud/src/host/tools/kubernetes/binaries.ts'
 import { type ActionRun, readOutputs, runAction } from '../run-action.ts'
 
 export const dist = join(import.meta.dirname, '../../dist')

@@ -3,9 +3,9 @@ import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { hostArchitecture } from '../../local-cloud/src/launcher/releases/architecture.ts'
-import { buildArtifacts } from '../../local-cloud/src/rke2/artifacts.ts'
-import { cacheDirectory } from '../../local-cloud/src/tools/cache-directory.ts'
+import { hostArchitecture } from '../../local-cloud/src/host/releases/architecture.ts'
+import { cacheDirectory } from '../../local-cloud/src/host/tools/cache-directory.ts'
+import { buildArtifacts } from '../../local-cloud/src/simulated-rke2/artifacts.ts'
 import { type FakeRunner, startFakeRunner } from '../../local-cloud/test/contract/machines/fake-runner.ts'
 import { dist } from './cloud.ts'
 
@@ -43,9 +43,9 @@ export interface LocalRunner extends FakeRunner {
  * A runner for `cloud: local`, with a mirror of RKE2's releases.
  * @param real a directory with real releases. Default: two releases of the stand-in
  */
-export async function startLocalRunner(genuine?: string): Promise<LocalRunner> {
+export async function startLocalRunner(real?: string): Promise<LocalRunner> {
   const directory = mkdtempSync(join(tmpdir(), 'rke2-action-runner-'))
-  const releases = genuine ?? (await buildStandIns(directory))
+  const releases = real ?? (await buildStandIns(directory))
   const runner = await startFakeRunner()
   const [nsenter, ...args] = runner.enter
   const server = spawn(nsenter, [...args, process.execPath, '-e', SERVER, releases], {
@@ -69,7 +69,7 @@ export async function startLocalRunner(genuine?: string): Promise<LocalRunner> {
       AWS_ACCESS_KEY_ID: 'AKIAOFTHEJOB',
       AWS_SECRET_ACCESS_KEY: 'of-the-job',
       AWS_EC2_METADATA_DISABLED: 'true',
-      ...(!genuine && { XDG_CACHE_HOME: directory }),
+      ...(!real && { XDG_CACHE_HOME: directory }),
     },
     callsToAws: async () => Number(await runner.run(`curl -s --noproxy '*' ${mirror}/calls`)),
     stop() {

@@ -12,8 +12,8 @@ import {
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals'
-import { cacheDirectory } from '../../local-cloud/src/tools/cache-directory.ts'
-import { ensureTools } from '../../local-cloud/src/tools/ensure-tools.ts'
+import { cacheDirectory } from '../../local-cloud/src/host/tools/cache-directory.ts'
+import { ensureTools } from '../../local-cloud/src/host/tools/ensure-tools.ts'
 import { dist } from './cloud.ts'
 import { leftOf, livingIn, treeOf } from './process-tree.ts'
 

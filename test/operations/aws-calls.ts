@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { listExistingResources } from '../../local-cloud/src/world/existing-resources.ts'
+import { listExistingResources } from '../../local-cloud/src/simulated-aws/world/existing-resources.ts'
 import { deployStack, MAIN, sessionOf } from '../security/stack.ts'
 import { play, type Result } from '../simulator/play.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { AwsFault } from '../../local-cloud/src/wire/service.ts'
+import { AwsFault } from '../../local-cloud/src/simulated-aws/wire/service.ts'
 import { documentedCalls, LINES, operationsOf, playUntil, refusalOf, warningsOf } from './aws-calls.ts'
 import { running, start } from './running.ts'
 

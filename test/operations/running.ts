@@ -1,5 +1,5 @@
 import { expect } from '@jest/globals'
-import { AwsFault } from '../../local-cloud/src/wire/service.ts'
+import { AwsFault } from '../../local-cloud/src/simulated-aws/wire/service.ts'
 import { play } from '../simulator/play.ts'
 
 export const ONE = '--servers 1 --agents 1 --balancer none'

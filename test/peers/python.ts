@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createOnce } from '../../bin/create-once.mjs'
 import { pipInstall } from '../../bin/tools.mjs'
-import { cacheDirectory } from '../../local-cloud/src/tools/cache-directory.ts'
+import { cacheDirectory } from '../../local-cloud/src/host/tools/cache-directory.ts'
 
 const requirements = join(import.meta.dirname, 'requirements.txt')
 const python = process.env['PYTHON'] ?? 'python3'

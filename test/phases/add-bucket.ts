@@ -1,5 +1,5 @@
-import type { Bucket } from '../../local-cloud/src/world/bucket.ts'
-import type { World } from '../../local-cloud/src/world/world.ts'
+import type { Bucket } from '../../local-cloud/src/simulated-aws/world/bucket.ts'
+import type { World } from '../../local-cloud/src/simulated-aws/world/world.ts'
 import { BUCKET_FOLDER, bucketName } from '../../src/decisions/state/bucket-name.ts'
 import { type Tags, tagKeys, timeTag } from '../../src/decisions/state/tags.ts'
 

@@ -1,5 +1,5 @@
-import { type OwnImage, snapshotOf } from '../../local-cloud/src/world/image.ts'
-import { imageById, type World } from '../../local-cloud/src/world/world.ts'
+import { type OwnImage, snapshotOf } from '../../local-cloud/src/simulated-aws/world/image.ts'
+import { imageById, type World } from '../../local-cloud/src/simulated-aws/world/world.ts'
 import { bakedImageTags } from '../../src/features/machine-images/decisions/baked-image.ts'
 
 const UBUNTU = 'ami-0a1b2c3d4e5f60001'

@@ -12,7 +12,7 @@ import {
   CreateTargetGroupCommand,
   type ElasticLoadBalancingV2Client,
 } from '@aws-sdk/client-elastic-load-balancing-v2'
-import type { World } from '../../local-cloud/src/world/world.ts'
+import type { World } from '../../local-cloud/src/simulated-aws/world/world.ts'
 
 interface Clients {
   ec2: EC2Client

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import * as z from 'zod'
-import { AwsFault } from '../../local-cloud/src/wire/service.ts'
+import { AwsFault } from '../../local-cloud/src/simulated-aws/wire/service.ts'
 import type { Context } from '../../src/context/context.ts'
 import { runPhases } from '../../src/context/phase.ts'
 import { inputs } from '../../src/decisions/settings/inputs.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import type { World } from '../../local-cloud/src/world/world.ts'
+import type { World } from '../../local-cloud/src/simulated-aws/world/world.ts'
 import { runPhases } from '../../src/context/phase.ts'
 import { planCluster } from '../../src/operations/plan/plan-cluster.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'

@@ -1,11 +1,11 @@
 import { StopInstancesCommand } from '@aws-sdk/client-ec2'
 import { expect, test } from '@jest/globals'
-import { eventually } from '../../local-cloud/test/services/start-cloud.ts'
+import { eventually } from '../../local-cloud/test/simulated-aws/services/start-cloud.ts'
 import type { Context } from '../../src/context/context.ts'
 import { runPhases } from '../../src/context/phase.ts'
-import { registerTargets } from '../../src/features/load-balancer/platform/target-groups.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { terminateInstances } from '../../src/platform/aws/instances.ts'
+import { registerTargets } from '../../src/platform/balancer/target-groups.ts'
 import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
 test('a machine that never registers is replaced, and the others are kept', async () => {

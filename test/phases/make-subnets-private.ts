@@ -1,4 +1,4 @@
-import type { World } from '../../local-cloud/src/world/world.ts'
+import type { World } from '../../local-cloud/src/simulated-aws/world/world.ts'
 
 /** Makes the subnets of the account's VPC private: no public addresses, and a default route through `gateway`, or none. */
 export function makeSubnetsPrivate({ network }: World, gateway?: string): void {

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { AwsFault } from '../../local-cloud/src/wire/service.ts'
+import { AwsFault } from '../../local-cloud/src/simulated-aws/wire/service.ts'
 import { runPhases } from '../../src/context/phase.ts'
 import { planCluster } from '../../src/operations/plan/plan-cluster.ts'
 import { headlineOf, obstaclesOf } from '../../src/operations/plan/plan-markdown.ts'

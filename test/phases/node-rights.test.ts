@@ -6,7 +6,7 @@ import {
   PutRolePolicyCommand,
 } from '@aws-sdk/client-iam'
 import { expect, test } from '@jest/globals'
-import { AwsFault } from '../../local-cloud/src/wire/service.ts'
+import { AwsFault } from '../../local-cloud/src/simulated-aws/wire/service.ts'
 import type { Context } from '../../src/context/context.ts'
 import { runPhases } from '../../src/context/phase.ts'
 import { nodePolicy } from '../../src/decisions/permissions/node-policy.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { AwsFault } from '../../local-cloud/src/wire/service.ts'
+import { AwsFault } from '../../local-cloud/src/simulated-aws/wire/service.ts'
 import { planCluster } from '../../src/operations/plan/plan-cluster.ts'
 import { estimateCost } from '../../src/phases/plan/estimate-cost.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'

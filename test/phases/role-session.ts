@@ -1,6 +1,6 @@
 import { CreateRoleCommand, PutRolePolicyCommand } from '@aws-sdk/client-iam'
 import { AssumeRoleCommand } from '@aws-sdk/client-sts'
-import type { World } from '../../local-cloud/src/world/world.ts'
+import type { World } from '../../local-cloud/src/simulated-aws/world/world.ts'
 import { permissions } from '../../src/decisions/permissions/all-permissions.ts'
 import type { Permission, PolicyRole } from '../../src/decisions/permissions/permission.ts'
 import { rolePolicy } from '../../src/decisions/permissions/role-policy.ts'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
-import { mayUseEbsKey } from '../../local-cloud/src/services/ec2/ebs-key.ts'
+import { mayUseEbsKey } from '../../local-cloud/src/simulated-aws/services/ec2/ebs-key.ts'
 import { ONE } from '../operations/running.ts'
 import { addImage } from '../phases/add-image.ts'
 import { earlierTemplate, keyOf, MAIN, PULL_REQUEST, sessionOf } from './stack.ts'

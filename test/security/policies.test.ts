@@ -1,9 +1,14 @@
 import { expect, test } from '@jest/globals'
-import { rules } from '../../local-cloud/src/services/authorization/rules.ts'
-import { SIGNING_NAMES } from '../../local-cloud/src/wire/router.ts'
-import type { Handlers } from '../../local-cloud/src/wire/service.ts'
-import { decide, type Policy, policySchema, type Question } from '../../local-cloud/src/world/policy.ts'
-import type { World } from '../../local-cloud/src/world/world.ts'
+import { rules } from '../../local-cloud/src/simulated-aws/services/authorization/rules.ts'
+import { SIGNING_NAMES } from '../../local-cloud/src/simulated-aws/wire/router.ts'
+import type { Handlers } from '../../local-cloud/src/simulated-aws/wire/service.ts'
+import {
+  decide,
+  type Policy,
+  policySchema,
+  type Question,
+} from '../../local-cloud/src/simulated-aws/world/policy.ts'
+import type { World } from '../../local-cloud/src/simulated-aws/world/world.ts'
 import { type Permission, POLICY_ROLES, type PolicyRole } from '../../src/decisions/permissions/permission.ts'
 import { rolePolicy } from '../../src/decisions/permissions/role-policy.ts'
 import { describeError } from '../../src/runtime/errors.ts'

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
-import { openSession } from '../../local-cloud/src/world/role-session.ts'
-import type { World } from '../../local-cloud/src/world/world.ts'
+import { openSession } from '../../local-cloud/src/simulated-aws/world/role-session.ts'
+import type { World } from '../../local-cloud/src/simulated-aws/world/world.ts'
 import { setupNames } from '../../src/decisions/setup/repository.ts'
 import { setupTemplate } from '../../src/decisions/setup/template.ts'
 

@@ -1,18 +1,22 @@
 import { randomUUID } from 'node:crypto'
-import type { WireOptions } from '../../local-cloud/src/wire/create-wire.ts'
-import { models } from '../../local-cloud/src/wire/models.ts'
-import { AwsFault, type Handlers, type ServiceName } from '../../local-cloud/src/wire/service.ts'
+import type { WireOptions } from '../../local-cloud/src/simulated-aws/wire/create-wire.ts'
+import { models } from '../../local-cloud/src/simulated-aws/wire/models.ts'
+import {
+  AwsFault,
+  type Handlers,
+  type ServiceName,
+} from '../../local-cloud/src/simulated-aws/wire/service.ts'
 import {
   type ServiceModel,
   type Shape,
   type StructureShape,
   shapeOf,
   structureOf,
-} from '../../local-cloud/src/wire/shapes.ts'
-import { directHandler } from '../../local-cloud/test/wire/direct-handler.ts'
+} from '../../local-cloud/src/simulated-aws/wire/shapes.ts'
+import { directHandler } from '../../local-cloud/test/simulated-aws/wire/direct-handler.ts'
 import { inputFaults } from '../platform/aws/model/input-faults.ts'
 
-// Signing, serializing and parsing take nine tenths of a call's time. The sample of test/sequences and local-cloud/test/wire cover them.
+// Signing, serializing and parsing take nine tenths of a call's time. The sample of test/sequences and local-cloud/test/simulated-aws/wire cover them.
 
 /** By the SDK's ids. */
 const SERVICES: Readonly<Record<string, ServiceName>> = {

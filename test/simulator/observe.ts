@@ -1,4 +1,4 @@
-import { listExistingResources } from '../../local-cloud/src/world/existing-resources.ts'
+import { listExistingResources } from '../../local-cloud/src/simulated-aws/world/existing-resources.ts'
 import { ownerOf } from '../decisions/state/stored-kubeconfig.ts'
 import type { Account } from './account/open-account.ts'
 import { datastoreOf, readyNodesOf, votersOf } from './nodes/kubernetes.ts'

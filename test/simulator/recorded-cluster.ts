@@ -1,6 +1,6 @@
 import { afterAll, afterEach } from '@jest/globals'
 import { Client } from '@smithy/core/client'
-import { directHandler } from '../../local-cloud/test/wire/direct-handler.ts'
+import { directHandler } from '../../local-cloud/test/simulated-aws/wire/direct-handler.ts'
 import type { Context } from '../../src/context/context.ts'
 import { openContext } from '../../src/context/open-context.ts'
 import { resolveSettings } from '../../src/context/resolve-settings.ts'

@@ -4,9 +4,9 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, wri
 import { basename, dirname, join, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { stripVTControlCharacters } from 'node:util'
-import { ensureKubernetesClients } from '../../local-cloud/src/tools/kubernetes-clients.ts'
-import { onPath } from '../../local-cloud/src/tools/on-path.ts'
-import { elfHead, packRelease } from '../../local-cloud/test/launcher/releases/pack-release.ts'
+import { ensureKubernetesClients } from '../../local-cloud/src/host/tools/kubernetes-clients.ts'
+import { onPath } from '../../local-cloud/src/host/tools/on-path.ts'
+import { elfHead, packRelease } from '../../local-cloud/test/host/releases/pack-release.ts'
 import { quote } from '../../src/platform/nodes/quote.ts'
 
 /** `runner` has sudo without a password, `laptop` with one, and `guest` has none. All may use Docker. */

@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
 import { launchSettings } from '../../src/compat/platform/launch-settings.ts'
-import { moveExpiry } from '../../src/features/expiry/platform/move-expiry.ts'
 import { forgetMachine } from '../../src/features/machine-images/platform/bake-scripts.ts'
 import { pauseNode, resumeNode } from '../../src/features/saves/platform/save-scripts.ts'
 import { bootScript, copyBootScript } from '../../src/platform/nodes/boot.ts'
+import { moveExpiry } from '../../src/platform/nodes/move-expiry.ts'
 import { nodeSetup } from '../../src/platform/nodes/user-scripts.ts'
 import { bootGuest, eventually, type Guest } from './guest.ts'
 import {

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { unitFile } from '../../local-cloud/src/rke2/artifacts/systemd-units.ts'
+import { unitFile } from '../../local-cloud/src/simulated-rke2/artifacts/systemd-units.ts'
 import { installBackup } from '../../src/features/backups/platform/backup-scripts.ts'
 import { commandLine } from '../../src/platform/nodes/script.ts'
 import { type Guest, INTERNET } from './guest.ts'
@@ -10,7 +10,7 @@ import { type Guest, INTERNET } from './guest.ts'
 
 export const RELEASE = { version: 'v1.35.4+rke2r1', artifactsUrl: `${INTERNET}/rke2` }
 
-const shipped = (name: string) => readFileSync(`local-cloud/src/rke2/artifacts/${name}`, 'utf8')
+const shipped = (name: string) => readFileSync(`local-cloud/src/simulated-rke2/artifacts/${name}`, 'utf8')
 
 /** Puts a release with RKE2's units on the guest's internet. */
 export function serveRelease(guest: Guest) {

@@ -1,11 +1,8 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { keepalivedConfig } from '../../src/features/load-balancer/decisions/keepalived-config.ts'
-import { nginxConfig } from '../../src/features/load-balancer/decisions/nginx-config.ts'
-import {
-  configureBalancer,
-  installBalancer,
-} from '../../src/features/load-balancer/platform/balancer-scripts.ts'
+import { keepalivedConfig } from '../../src/decisions/balancer/keepalived-config.ts'
+import { nginxConfig } from '../../src/decisions/balancer/nginx-config.ts'
 import { joinMesh, restoreMachine } from '../../src/features/own-machines/platform/machine-scripts.ts'
+import { configureBalancer, installBalancer } from '../../src/platform/balancer/balancer-scripts.ts'
 import { installRke2, PARAMETER_STORE } from '../../src/platform/nodes/scripts.ts'
 import { bootGuest, eventually, type Guest } from './guest.ts'
 import {

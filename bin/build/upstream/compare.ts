@@ -253,7 +253,7 @@ function imageFindings({ images, chartImages }: Release, known: Known): Finding[
     }),
     ...each(missingIn(known.images, all), {
       ...{ part: 'images', change: 'gone', effect: 'differs', why: 'the local cloud still has it' },
-      fix: 'local-cloud/src/rke2/helm/images.ts',
+      fix: 'local-cloud/src/simulated-rke2/helm/images.ts',
     }),
   ]
 }
@@ -291,7 +291,7 @@ function fileFindings({ files, programFiles }: Release, known: Known): Finding[]
 }
 
 function unitFindings({ units }: Release, known: Known): Finding[] {
-  const about = { part: 'units', fix: 'local-cloud/src/rke2/artifacts/systemd-units.ts' } as const
+  const about = { part: 'units', fix: 'local-cloud/src/simulated-rke2/artifacts/systemd-units.ts' } as const
   return Object.entries(known.units).flatMap(([name, lines]) => {
     const named = (some: readonly string[]) => some.map((line) => `${name}: ${line}`)
     return differences(named(units[name] ?? []), named(lines), about, {

@@ -13,7 +13,7 @@ interface Numbers {
 /** Adds a release, with its minor of Cilium. */
 export function withRelease(known: KnownReleases, { minor, patch }: Numbers, cilium: number): KnownReleases {
   const { newest = 0, cilium: firsts = {} } = known[minor] ?? {}
-  // The first one that is seen of a new minor stands for all before it.
+  // For each minor of Cilium, the table has the first patch of RKE2 that ships it. A new minor of RKE2 starts at patch 0, whichever patch was checked.
   const first = Object.keys(firsts).length ? Math.min(firsts[cilium] ?? patch, patch) : 0
   return { ...known, [minor]: { newest: Math.max(newest, patch), cilium: { ...firsts, [cilium]: first } } }
 }

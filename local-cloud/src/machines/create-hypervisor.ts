@@ -26,7 +26,7 @@ export interface HypervisorOptions {
   speed: number
   /** The control plane that servers start: light, upstream, or upstream if its programs are available (auto). */
   controlPlane: string
-  /** What the stand-in's errors name as the way to a real RKE2. */
+  /** What the errors of the simulated RKE2 name as the way to a real RKE2. */
   realCluster?: string | undefined
   /** Directory for the load balancers' Unix sockets, which the launcher connects to. */
   balancerDirectory: string

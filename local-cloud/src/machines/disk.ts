@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { lstat, mkdir, readlink, rm, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { linkRelease } from '../preinstall/release-disk.ts'
+import { linkRelease } from '../host/preinstall/release-disk.ts'
 import { prefixOf } from './address-prefix.ts'
 import { writeContainerSettings } from './container-settings.ts'
 import type { MachineSpec } from './hypervisor.ts'

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { lstat, mkdir, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { ReleaseDisk } from '../preinstall/release-disk.ts'
+import type { ReleaseDisk } from '../host/preinstall/release-disk.ts'
 import { type AgentPrograms, installAgent } from './agent/install-agent.ts'
 import type { HostResources } from './cgroups.ts'
 import { runCommand } from './run-command.ts'
@@ -38,8 +38,8 @@ export interface Store {
   overlayOptions: string
   /** Set when machines run containers. */
   hostResources: HostResources | undefined
-  /** Whether the real Cilium runs here, which has more requirements for the kernel than our stand-in. */
-  genuineCilium?: boolean
+  /** Whether the real Cilium runs here, which has more requirements for the kernel than the simulated one. */
+  hasRealCilium?: boolean | undefined
   /** Whether the router has a link to the internet. */
   hasUplink?: boolean
   /** Size of each disk of machines that run containers, if it is limited by the host's free space. */
@@ -116,7 +116,7 @@ async function linkShims(path: (...parts: string[]) => string, store: Store): Pr
   for (const name of SHIMS_IN_BIN) await symlink('/opt/local-cloud/shim.sh', path('usr/bin', name))
   for (const name of SHIMS_IN_SBIN) await symlink('/opt/local-cloud/shim.sh', path(sbin, name))
   // EC2's images have modprobe; a container host often doesn't.
-  if (store.genuineCilium) await writeFile(path('programs/genuine-cilium'), '')
+  if (store.hasRealCilium) await writeFile(path('programs/real-cilium'), '')
   if (!store.hostResources || !existsSync('/sbin/modprobe'))
     await writeScript(path(sbin, 'modprobe'), modprobeScript)
 }

@@ -1,5 +1,5 @@
-import type { Architecture } from '../../features/machine-images/decisions/image-setting.ts'
 import { type AgentGroup, agentGroups } from '../settings/agent-groups.ts'
+import type { Architecture } from '../settings/machine-image.ts'
 import type { ClusterSpec } from '../settings/spec.ts'
 import type { Role } from '../state/nodes.ts'
 

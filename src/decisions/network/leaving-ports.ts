@@ -1,4 +1,4 @@
-import type { TargetHealth } from '../../features/load-balancer/decisions/target-health.ts'
+import type { TargetHealth } from '../balancer/target-health.ts'
 
 /**
  * Sorts the ports on which a machine is a target. It `leaves` those that have another healthy target, and `stays` on the others: a target

@@ -3,8 +3,8 @@ import {
   snapshotBucket,
   snapshotStatements,
 } from '../../features/backups/decisions/snapshot-policy.ts'
-import { balancerStatements } from '../../features/load-balancer/decisions/balancer-policy.ts'
 import { compact } from '../../runtime/compact.ts'
+import { balancerStatements } from '../balancer/balancer-policy.ts'
 import { hasCredentialProvider } from '../settings/credential-provider.ts'
 import type { ClusterSpec } from '../settings/spec.ts'
 import { names } from '../state/names.ts'

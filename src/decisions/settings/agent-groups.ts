@@ -1,8 +1,8 @@
 import * as z from 'zod'
-import { type Architecture, imageFault } from '../../features/machine-images/decisions/image-setting.ts'
 import { checked, choice, count, instanceTypes, labels, taints, text } from '../values/values.ts'
 import { yamlValue } from '../values/yaml-object.ts'
 import type { CapacityType } from './capacity-options.ts'
+import { type Architecture, imageFault } from './machine-image.ts'
 import { setupScript } from './node-setup.ts'
 import type { ClusterSpec } from './spec.ts'
 

@@ -50,57 +50,107 @@ interface Situation {
 export function desiredSettings(
   stored: StoredSettings,
   chosen: KnownSettings,
-  { exists, restarts, names }: Situation,
+  situation: Situation,
 ): Desired {
-  const isSameTopology = [undefined, stored.settings['topology']].includes(chosen['topology'])
-  // Clusters of release 2e1b13ca or earlier have no key, and their nodes may use none.
-  const withoutKey = exists && 'kms-key' in chosen && { 'kms-key': undefined }
-  // Another topology selects other machines, numbers and links.
-  const kept: KnownSettings = exists || isSameTopology ? { ...withoutKey, ...stored.settings } : {}
-  const unfinished = exists ? stored.pending : []
-  const asked: KnownSettings = {
-    ...(restarts && unfinished.at(-1)),
-    ...(exists && !isSameTopology && chosenMachines(chosen)),
-    ...chosen,
-  }
-  const differing = Object.keys(asked).filter(
-    (name) => exists && name in kept && !isSame(asked[name], kept[name]),
-  )
-  const fixed = differing.filter((name) => unappliedChange(name)?.fixed)
-  const { agents, ...merged }: KnownSettings = { ...kept, ...asked, ...pick(kept, fixed) }
-  // The groups have a number of their own.
-  const settings =
-    agents === undefined || (groupsIn(merged).length && !('agents' in chosen))
-      ? merged
-      : { ...merged, agents }
+  const comparison = compareSettings(stored, chosen, situation)
+  const { current, requested, changed, immutable } = comparison
+  const settings = withoutStaleAgents({ ...current, ...requested, ...pick(current, immutable) }, chosen)
   const spec = toSpec(settings)
-
-  const waiting = Object.keys({ ...unfinished.at(-1), ...pick(asked, differing) }).filter(
-    (name) => unappliedChange(name)?.restarts,
-  )
-  const next = pick({ ...unfinished.at(-1), ...asked }, waiting)
-  const pending = waiting.length && !isSame(next, unfinished.at(-1)) ? [...unfinished, next] : unfinished
+  const restart = planRestart(comparison)
+  const beforeRestart = pick(current, restart.names)
   const unknown = unknownIn(settings)
-  // Without agents `spec` has no taints for servers, but existing ones keep theirs.
-  const asGiven = [...unknown, ...(exists && 'server-taints' in settings ? ['server-taints'] : [])]
-  const all = { ...valuesOf(spec, [...names, ...Object.keys(settings)]), ...pick(settings, asGiven) }
-  const known = withoutUnknown(settings) as Partial<Settings>
-  const faults = [...groupFaults(chosen, settings), ...validateCombinations(known), ...backupFaults(known)]
+  const toStore = valuesToStore(spec, settings, situation)
+  const isAppliedByRestart = (name: string) => situation.restarts && restart.names.includes(name)
   return {
     spec,
-    faults: faults.filter(({ input }) => !unknown.includes(input)),
-    changed: differing
-      .filter((name) => !fixed.includes(name))
-      .map((name) => `${name}: ${describeChange(name, kept[name], asked[name])}`),
-    unapplied: differing.filter(
-      (name) => isUnapplied(name, asked, kept) && !(restarts && waiting.includes(name)),
-    ),
+    faults: validateSettings(settings, chosen).filter(({ input }) => !unknown.includes(input)),
+    changed: changed
+      .filter((name) => !immutable.includes(name))
+      .map((name) => `${name}: ${describeChange(name, current[name], requested[name])}`),
+    unapplied: changed.filter((name) => isUnapplied(name, requested, current) && !isAppliedByRestart(name)),
     unknown: unknown.filter((name) => name !== 'ttl'),
-    pending: waiting,
-    formers: [{}, ...unfinished].map((some) => toSpec({ ...settings, ...pick(kept, waiting), ...some })),
-    after: settingsText({ ...all, ...pick(kept, waiting) }, pending),
-    afterRestart: settingsText(all),
+    pending: restart.names,
+    formers: [{}, ...comparison.pending].map((values) =>
+      toSpec({ ...settings, ...beforeRestart, ...values }),
+    ),
+    after: settingsText({ ...toStore, ...beforeRestart }, restart.pending),
+    afterRestart: settingsText(toStore),
   }
+}
+
+interface Comparison {
+  /** The stored settings that still apply. */
+  readonly current: KnownSettings
+  /** What this run asks for. */
+  readonly requested: KnownSettings
+  /** The changes of earlier runs that wait for a restart, oldest first. Each node may have any of them. */
+  readonly pending: StoredSettings['pending']
+  /** Names of the settings whose requested value differs from the current one. */
+  readonly changed: readonly string[]
+  /** Those of them that can't change while the cluster exists. */
+  readonly immutable: readonly string[]
+}
+
+function compareSettings(
+  stored: StoredSettings,
+  chosen: KnownSettings,
+  { exists, restarts }: Situation,
+): Comparison {
+  const isSameTopology = [undefined, stored.settings['topology']].includes(chosen['topology'])
+  // A topology selects machines, numbers and links, so what was stored for another one does not apply to a new cluster.
+  if (!exists)
+    return {
+      current: isSameTopology ? stored.settings : {},
+      requested: chosen,
+      pending: [],
+      changed: [],
+      immutable: [],
+    }
+  // Clusters of release 2e1b13ca or earlier have stored no kms-key. That means that they have none, so setting one is a change.
+  const current: KnownSettings = { ...('kms-key' in chosen && { 'kms-key': undefined }), ...stored.settings }
+  const requested: KnownSettings = {
+    ...(restarts && stored.pending.at(-1)),
+    ...(!isSameTopology && chosenMachines(chosen)),
+    ...chosen,
+  }
+  const changed = Object.keys(requested).filter(
+    (name) => name in current && !isSame(requested[name], current[name]),
+  )
+  const immutable = changed.filter((name) => unappliedChange(name)?.fixed)
+  return { current, requested, pending: stored.pending, changed, immutable }
+}
+
+/** With node groups, their counts give the number of agents. A number that the user gives now stays, so that `groupFaults` can check it. */
+function withoutStaleAgents({ agents, ...others }: KnownSettings, chosen: KnownSettings): KnownSettings {
+  const isStale = groupsIn(others).length > 0 && !('agents' in chosen)
+  return agents === undefined || isStale ? others : { ...others, agents }
+}
+
+/** The settings that nodes only get with a restart of RKE2, and the pending changes once this run's is added. */
+function planRestart({ requested, changed, pending }: Comparison) {
+  const latest = pending.at(-1)
+  const names = Object.keys({ ...latest, ...pick(requested, changed) }).filter(
+    (name) => unappliedChange(name)?.restarts,
+  )
+  const values = pick({ ...latest, ...requested }, names)
+  return { names, pending: names.length && !isSame(values, latest) ? [...pending, values] : pending }
+}
+
+/** The settings with their defaults. An unknown value stays unknown, though `spec` has a default for it. */
+function valuesToStore(
+  spec: ClusterSpec,
+  settings: KnownSettings,
+  { exists, names }: Situation,
+): KnownSettings {
+  // Without agents `spec` has no taints for servers, but existing servers keep theirs.
+  const keepsTaints = exists && 'server-taints' in settings
+  const verbatim = [...unknownIn(settings), ...(keepsTaints ? ['server-taints'] : [])]
+  return { ...valuesOf(spec, [...names, ...Object.keys(settings)]), ...pick(settings, verbatim) }
+}
+
+function validateSettings(settings: KnownSettings, chosen: KnownSettings): Fault[] {
+  const known = withoutUnknown(settings) as Partial<Settings>
+  return [...groupFaults(chosen, settings), ...validateCombinations(known), ...backupFaults(known)]
 }
 
 const pick = (settings: KnownSettings, names: readonly string[]): KnownSettings =>
@@ -143,11 +193,14 @@ export function unappliedChange(name: string): Unapplied | undefined {
   return typeof onChange === 'object' ? onChange : undefined
 }
 
-function isUnapplied(name: string, asked: KnownSettings, kept: KnownSettings): boolean {
+function isUnapplied(name: string, requested: KnownSettings, current: KnownSettings): boolean {
   const change = unappliedChange(name)
-  const [next, old] = [itemsOf(asked[name]), itemsOf(name === 'expose-cidrs' ? openRanges(kept) : kept[name])]
+  const [next, old] = [
+    itemsOf(requested[name]),
+    itemsOf(name === 'expose-cidrs' ? openRanges(current) : current[name]),
+  ]
   if (!change?.when || !Array.isArray(next) || !Array.isArray(old)) return change !== undefined
-  // The nodes themselves say whether they have run a group's script.
+  // A group's count and its node-setup apply to existing nodes, so an edit of those is no unapplied change.
   const machineOf = (group: object) => ({ ...group, count: undefined, 'node-setup': undefined })
   if (change.when === 'edited')
     return next.some((one) =>
@@ -157,13 +210,14 @@ function isUnapplied(name: string, asked: KnownSettings, kept: KnownSettings): b
   return removes || (change.when === 'added-or-removed' && next.some((one) => !old.includes(one)))
 }
 
+/** A flag counts as a list that has one item while it is set. */
 const itemsOf = (value: unknown) => (typeof value === 'boolean' ? [value].filter(Boolean) : value)
 
 const isEmpty = (list: unknown) => isSame(list ?? [], [])
 
 /** Exposed ports without ranges of their own are open to `allowed-cidrs`. */
-const openRanges = (kept: KnownSettings) =>
-  kept[isEmpty(kept['expose-cidrs']) && !isEmpty(kept['expose']) ? 'allowed-cidrs' : 'expose-cidrs']
+const openRanges = (current: KnownSettings) =>
+  current[isEmpty(current['expose-cidrs']) && !isEmpty(current['expose']) ? 'allowed-cidrs' : 'expose-cidrs']
 
 /** One line per setting, with the advice on how to apply it. */
 export const describeUnapplied = (cluster: string, names: readonly string[]): string =>

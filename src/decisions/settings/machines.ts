@@ -1,9 +1,9 @@
 import * as z from 'zod'
-import { imageFault } from '../../features/machine-images/decisions/image-setting.ts'
 import { serversFault } from '../state/quorum.ts'
 import { checked, choice, cidr, count, flag, httpUrl, instanceTypes, text } from '../values/values.ts'
 import { capacityType, nodeGroups } from './agent-groups.ts'
 import { clusterName } from './cluster-name.ts'
+import { imageFault } from './machine-image.ts'
 import { setupScript } from './node-setup.ts'
 import { NEW_CLUSTER, NEW_MACHINES, PHASES, SERVER_PHASES, type Setting } from './setting.ts'
 

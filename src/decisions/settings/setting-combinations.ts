@@ -1,11 +1,11 @@
+import { meshFaults } from '../../features/own-machines/decisions/mesh-faults.ts'
+import { compact } from '../../runtime/compact.ts'
 import {
   balancerSettingsWithoutBalancer,
   exposeFaults,
   pairFaults,
   publicWithoutRanges,
-} from '../../features/load-balancer/decisions/balancer-faults.ts'
-import { meshFaults } from '../../features/own-machines/decisions/mesh-faults.ts'
-import { compact } from '../../runtime/compact.ts'
+} from '../balancer/balancer-faults.ts'
 import { ciliumFaults } from '../cilium/cilium-values.ts'
 import { timeoutFaults } from '../rke2/network-timeouts.ts'
 import { mergeSettings } from '../rke2/rke2-settings.ts'

@@ -1,4 +1,4 @@
-import { endOfLimit } from '../../features/expiry/decisions/age-limit.ts'
+import { endOfLimit } from '../state/age-limit.ts'
 import { type Budget, type Excess, excessOf, overrideOf, type Usage } from './budget.ts'
 import { BUDGET_PARAMETERS, type BudgetParameter } from './budget-template.ts'
 

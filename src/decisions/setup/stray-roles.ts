@@ -1,5 +1,5 @@
-import { type AgeLimit, endOfLimit, PULL_REQUEST_ROLES } from '../../features/expiry/decisions/age-limit.ts'
-import { clustersIn, decideSweep, GRACE_MS } from '../../features/expiry/decisions/expiry.ts'
+import { type AgeLimit, endOfLimit, PULL_REQUEST_ROLES } from '../state/age-limit.ts'
+import { clustersIn, decideSweep, GRACE_MS } from '../state/expiry.ts'
 import { roleNames } from '../state/names.ts'
 import { type Tags, tagKeys, timeTag } from '../state/tags.ts'
 

@@ -1,4 +1,4 @@
-import { clustersIn, type FoundCluster, NEVER } from '../../features/expiry/decisions/expiry.ts'
+import { clustersIn, type FoundCluster, NEVER } from './expiry.ts'
 import { names } from './names.ts'
 import { NOBODY, type Tags, tagKeys, timeOfTag, timeTag } from './tags.ts'
 
@@ -26,7 +26,10 @@ export interface ClusterView extends FoundCluster {
   readonly disagreement: string | undefined
 }
 
-/** These get the expiry that the cluster had at its invitation or creation, however late they appear. A bucket's is that of its own creation. */
+/**
+ * Whether a resource's expiry tag follows changes of `ttl`. Activations and buckets are never tagged again. Volumes of the EBS driver, and
+ * machines that have only just registered, get the tags that the cluster had at its creation or invitation.
+ */
 const hasCurrentExpiry = (kind: string, { tags }: Resource): boolean =>
   !(
     ['activations', 'buckets'].includes(kind) ||
@@ -81,8 +84,8 @@ function describeDisagreement(resources: readonly Resource[]): string | undefine
 }
 
 /**
- * Whether a cluster without a stored kubeconfig has ever run. Its servers know best. Without their answer, the token shows it: a run has
- * continued the cluster while it worked, or the token, which is older than any machine, was deleted too.
+ * Whether a cluster without a stored kubeconfig has ever run. It has if a server says so, or if the token's tag shows that a run continued
+ * it. If no server answers and the token is missing too, parameters were deleted, and the cluster is assumed to have data.
  * @param published for each server that has answered, whether it has ever stored the kubeconfig
  */
 export function hasEverRun(

@@ -1,5 +1,15 @@
 import * as z from 'zod'
 import { flag } from '../../decisions/values/values.ts'
+import {
+  chooseCloud,
+  parseLocalInputs,
+  STARTED,
+  SUCCEEDED,
+  startJobCloud,
+  USED,
+} from '../../features/local/entry/step/cloud-of-step.ts'
+import { endOnCloud } from '../../features/local/entry/step/end-on-cloud.ts'
+import { withLocalProfile } from '../../features/local/entry/step/with-local-profile.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
 import { addProgramToPath } from '../../platform/github/add-program-to-path.ts'
 import { updateJobCluster } from '../../platform/github/job-clusters.ts'
@@ -8,10 +18,7 @@ import type { ActionDefinition, EndedStep, Kit } from '../../runtime/define-acti
 import { firstLineOf } from '../../runtime/errors.ts'
 import { type Given, inputValues, NOT_GIVEN, type Parsed, parseInputs } from '../../runtime/inputs.ts'
 import { main as runInProcess } from '../../runtime/main.ts'
-import { chooseCloud, parseLocalInputs, STARTED, SUCCEEDED, startJobCloud, USED } from './cloud-of-step.ts'
-import { endOnCloud } from './end-on-cloud.ts'
 import { type SelectedCluster, selectCluster } from './job-cluster.ts'
-import { withLocalProfile } from './with-local-profile.ts'
 
 /** An action as a step of a GitHub job: it reads its own inputs, with the job's cluster for a missing name. */
 export const asStep = (action: ActionDefinition, env: NodeJS.ProcessEnv = process.env): ActionDefinition => ({

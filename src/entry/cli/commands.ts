@@ -1,9 +1,9 @@
 import type * as z from 'zod'
+import { localInputs } from '../../features/local/entry/cli/local-inputs.ts'
 import type { WithoutName } from '../../runtime/define-action.ts'
 import { allActions } from '../all-actions.ts'
 import type { CommandDefinition, OperationDefinition } from '../define-operation.ts'
 import type { CommandLine } from './command-line.ts'
-import { localInputs } from './local-inputs.ts'
 import { reportInputs } from './report-inputs.ts'
 import { setupInputs } from './setup-inputs.ts'
 
@@ -67,7 +67,7 @@ const WITHOUT_ACTION: readonly Command[] = [
     examples: ['local', 'local --keep --rke2'],
     inputs: localInputs,
     word: 'name',
-    run: async (call) => (await import('./run-local.ts')).runLocal(call),
+    run: async (call) => (await import('../../features/local/entry/cli/run-local.ts')).runLocal(call),
   },
 ]
 

@@ -1,4 +1,4 @@
-import { NEVER } from '../../features/expiry/decisions/expiry.ts'
+import { NEVER } from '../../decisions/state/expiry.ts'
 import type { RunEvent } from '../../runtime/events.ts'
 import { step } from '../../runtime/next-step.ts'
 

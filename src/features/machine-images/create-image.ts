@@ -3,11 +3,13 @@ import { deleteUnneededImage, permitBaking } from '../../context/destroy.ts'
 import { runPhases } from '../../context/phase.ts'
 import { resolveVersion } from '../../context/resolve-version.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
+import { timeFrom } from '../../decisions/state/expiry.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { userTags } from '../../decisions/state/user-tags.ts'
 import { installOn } from '../../phases/nodes/install-on.ts'
 import { stopMachines } from '../../phases/provision/switch-machines.ts'
 import { provisionNodes } from '../../phases/provision-nodes.ts'
+import { findImage } from '../../platform/aws/find-image.ts'
 import { describeTypes } from '../../platform/aws/instance-types.ts'
 import { despiteOutages } from '../../platform/aws/retry.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
@@ -15,7 +17,6 @@ import { firstLineOf, UserError } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import { silentLog } from '../../runtime/log.ts'
 import { step } from '../../runtime/next-step.ts'
-import { timeFrom } from '../expiry/decisions/expiry.ts'
 import {
   type BakedImage,
   bakedImageName,
@@ -24,7 +25,6 @@ import {
   type Recipe,
 } from './decisions/baked-image.ts'
 import { createImage, findBakedImages } from './platform/baked-images.ts'
-import { findImage } from './platform/find-image.ts'
 
 /**
  * Resolves what the image is made of to exact versions, because a channel and the name of an operating system change their meaning over time.

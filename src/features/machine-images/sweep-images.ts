@@ -1,6 +1,7 @@
 import { deleteOrphan, deleteUnneededImage, deleteUnneededSave } from '../../context/destroy.ts'
 import type { TeardownContext } from '../../context/teardown-context.ts'
 import { type Spent, spentText } from '../../decisions/price/cost-so-far.ts'
+import type { ImageDecision } from '../../decisions/state/expiry.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
 import { snapshotCosts } from '../../phases/plan/estimate-cost.ts'
 import { awsCode } from '../../platform/aws/errors.ts'
@@ -8,7 +9,6 @@ import { findInstances, instancesOfImages } from '../../platform/aws/instances.t
 import { UserError } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
-import type { ImageDecision } from '../expiry/decisions/expiry.ts'
 import { decideSave } from '../saves/decisions/saved-cluster.ts'
 import { findSaves } from '../saves/platform/saves.ts'
 import {

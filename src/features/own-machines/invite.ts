@@ -5,11 +5,11 @@ import { storeSettings } from '../../context/resolve-settings.ts'
 import { parseSettings } from '../../decisions/settings/kept-settings.ts'
 import { settingsError } from '../../decisions/settings/settings.ts'
 import type { Operation, Plan } from '../../operations/frame/operation.ts'
+import { holdOnFailure } from '../../phases/lifetime/hold.ts'
 import { readSettings } from '../../platform/aws/settings.ts'
 import { sourceFor } from '../../platform/machines/find-machines.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { step } from '../../runtime/next-step.ts'
-import { holdOnFailure } from '../expiry/phases/hold.ts'
 import { type InvitationOptions, inviteWith } from './phases/invite-machines.ts'
 
 type InvitePlan = Plan & { readonly options: InvitationOptions }

@@ -1,6 +1,7 @@
 import type { Context } from '../../context/context.ts'
 import { withRunningVersions } from '../../context/running-versions.ts'
 import { readTokens, writeTokens } from '../../context/token-secret.ts'
+import { NEVER, timeFrom } from '../../decisions/state/expiry.ts'
 import { names } from '../../decisions/state/names.ts'
 import { allNodes, type ClusterNode, idsOf } from '../../decisions/state/nodes.ts'
 import { type Tags, tagKeys, timeTag } from '../../decisions/state/tags.ts'
@@ -21,7 +22,6 @@ import { step, thisStep } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { type Probe, waitFor } from '../../runtime/wait-for.ts'
 import { readImages } from '../container-images/phases/store-images.ts'
-import { NEVER, timeFrom } from '../expiry/decisions/expiry.ts'
 import {
   createImage,
   fetchSnapshotProgress,

@@ -1,9 +1,9 @@
 import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
+import { jobStatusInput } from '../../decisions/settings/lifetime.ts'
 import { flag } from '../../decisions/values/values.ts'
 import { describeUnknown } from '../../entry/cli/kept-cluster.ts'
 import { defineOperation } from '../../entry/define-operation.ts'
 import { dryRunInput, inputsOf } from '../../entry/inputs-of.ts'
-import { jobStatusInput } from '../../features/expiry/decisions/lifetime-settings.ts'
 
 export const teardown = defineOperation({
   id: 'teardown',

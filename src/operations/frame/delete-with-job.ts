@@ -4,8 +4,8 @@ import { ClusterBusyError, type LeaseContext } from '../../context/lease/acquire
 import { withLease } from '../../context/lease/with-lease.ts'
 import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import { viewOf } from '../../decisions/state/cluster-view.ts'
+import { NEVER, timeFrom } from '../../decisions/state/expiry.ts'
 import { tagKeys, timeTag } from '../../decisions/state/tags.ts'
-import { NEVER, timeFrom } from '../../features/expiry/decisions/expiry.ts'
 import {
   findAll,
   formatCounts,

@@ -9,7 +9,7 @@ import { withRenewedCredentials } from '../../context/with-renewed-credentials.t
 import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import { isSameRun } from '../../decisions/state/lease.ts'
 import { allNodes } from '../../decisions/state/nodes.ts'
-import { withExpiryExtended } from '../../features/expiry/phases/ensure-expiry.ts'
+import { withExpiryExtended } from '../../phases/lifetime/ensure-expiry.ts'
 import { askEarly } from '../../phases/nodes/ask-early.ts'
 import { assertRolesExist, repairRoles } from '../../phases/provision/repair-roles.ts'
 import { callerIdentity } from '../../platform/aws/identity.ts'

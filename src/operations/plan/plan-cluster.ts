@@ -13,7 +13,6 @@ import {
 } from '../../decisions/machines/plan.ts'
 import { allNodes } from '../../decisions/state/nodes.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
-import type { Image } from '../../features/machine-images/platform/find-image.ts'
 import { chooseMachines } from '../../phases/choose/choose-machines.ts'
 import { findConflictingResources } from '../../phases/choose/conflicting-resources.ts'
 import { lifecycleFor } from '../../phases/machine-lifecycle.ts'
@@ -22,6 +21,7 @@ import { planBudget } from '../../phases/plan/plan-budget.ts'
 import { planPermissions, type TriedCall } from '../../phases/plan/plan-permissions.ts'
 import { planQuotas, type Quotas } from '../../phases/plan/plan-quotas.ts'
 import { planResources } from '../../phases/plan/plan-resources.ts'
+import type { Image } from '../../platform/aws/find-image.ts'
 import { type SimulatedRights, simulateRights, withoutRefuted } from './simulate-rights.ts'
 
 /** What a run would do. Written to a JSON file, so its keys stay as they are. It contains no secret. */

@@ -1,5 +1,5 @@
 import { describeBursting, usdText } from '../../decisions/price/price.ts'
-import { NEVER } from '../../features/expiry/decisions/expiry.ts'
+import { NEVER } from '../../decisions/state/expiry.ts'
 import { refusalsOf, type TriedCall } from '../../phases/plan/plan-permissions.ts'
 import { exceededQuotas } from '../../phases/plan/plan-quotas.ts'
 import { plain, table } from '../../runtime/markdown-table.ts'

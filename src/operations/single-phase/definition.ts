@@ -1,5 +1,6 @@
 import type * as z from 'zod'
 import { inputsFor } from '../../decisions/settings/inputs.ts'
+import { jobStatusInput } from '../../decisions/settings/lifetime.ts'
 import {
   type CommandDefinition,
   defineOperation,
@@ -9,7 +10,6 @@ import {
 } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
 import { clusterOutputs, costOutput, nameOutput } from '../../entry/outputs.ts'
-import { jobStatusInput } from '../../features/expiry/decisions/lifetime-settings.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import type { PhaseName } from './single-phase.ts'
 

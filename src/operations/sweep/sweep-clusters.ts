@@ -6,22 +6,16 @@ import { runPhase } from '../../context/phase.ts'
 import { type Spent, spentText } from '../../decisions/price/cost-so-far.ts'
 import { clusterName } from '../../decisions/settings/cluster-name.ts'
 import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
+import { type AgeLimit, ageLimitOf, decideByAge, isPastLimit } from '../../decisions/state/age-limit.ts'
 import { viewOf } from '../../decisions/state/cluster-view.ts'
-import { tagKeys, timeTag } from '../../decisions/state/tags.ts'
-import {
-  type AgeLimit,
-  ageLimitOf,
-  decideByAge,
-  isPastLimit,
-} from '../../features/expiry/decisions/age-limit.ts'
 import {
   clustersIn,
   decideSweep,
   type FoundCluster,
   isHeldLonger,
   type SweepDecision,
-} from '../../features/expiry/decisions/expiry.ts'
-import { describeMissed, moveTimers } from '../../features/expiry/phases/ensure-expiry.ts'
+} from '../../decisions/state/expiry.ts'
+import { tagKeys, timeTag } from '../../decisions/state/tags.ts'
 import {
   type ImageContext,
   type SweptImage,
@@ -41,6 +35,7 @@ import {
   tryFindAll,
 } from '../../phases/leftovers/find-resources.ts'
 import { type VolumeClues, warnAboutDetachedVolumes } from '../../phases/leftovers/kept-volumes.ts'
+import { describeMissed, moveTimers } from '../../phases/lifetime/ensure-expiry.ts'
 import { costSoFar } from '../../phases/plan/estimate-cost.ts'
 import { prepareDeletion, removeCluster } from '../../phases/teardown.ts'
 import { findOrigin } from '../../platform/aws/cluster-origin.ts'

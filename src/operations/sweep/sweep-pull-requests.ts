@@ -1,16 +1,17 @@
 import { deleteOldBucket } from '../../context/destroy.ts'
+import type { TeardownContext } from '../../context/teardown-context.ts'
 import { clusterName } from '../../decisions/settings/cluster-name.ts'
 import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
+import { type AgeLimit, endOfLimit } from '../../decisions/state/age-limit.ts'
 import { OWN_PATH } from '../../decisions/state/names.ts'
-import { type AgeLimit, endOfLimit } from '../../features/expiry/decisions/age-limit.ts'
-import type { ImageContext } from '../../features/machine-images/sweep-images.ts'
 import { listBuckets } from '../../platform/aws/cluster-bucket.ts'
 import { deleteParameters, listParameters } from '../../platform/aws/parameters.ts'
 import { surveyCluster } from '../../platform/aws/survey.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 
-type LimitedContext = Pick<ImageContext, 'aws' | 'clock' | 'log' | 'signal' | 'dryRun'> & {
+type LimitedContext = Pick<TeardownContext, 'aws' | 'clock' | 'log' | 'signal'> & {
+  readonly dryRun: boolean
   readonly limit: AgeLimit
 }
 

@@ -1,12 +1,13 @@
+import type { TeardownContext } from '../../context/teardown-context.ts'
 import { type IamEntity, whyStray } from '../../decisions/setup/stray-roles.ts'
-import type { AgeLimit } from '../../features/expiry/decisions/age-limit.ts'
-import type { ImageContext } from '../../features/machine-images/sweep-images.ts'
+import type { AgeLimit } from '../../decisions/state/age-limit.ts'
 import { deleteProfile, deleteRole, removeFromProfile } from '../../platform/aws/delete-roles.ts'
 import { ignoreErrors } from '../../platform/aws/errors.ts'
 import { findOwnProfiles, findOwnRoles } from '../../platform/aws/iam-entities.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 
-type RoleContext = Pick<ImageContext, 'aws' | 'clock' | 'log' | 'signal' | 'dryRun'> & {
+type RoleContext = Pick<TeardownContext, 'aws' | 'clock' | 'log' | 'signal'> & {
+  readonly dryRun: boolean
   readonly limit: AgeLimit | undefined
 }
 

@@ -1,9 +1,9 @@
 import { inputs } from '../../decisions/settings/inputs.ts'
-import { cloudInput } from '../../decisions/settings/on-local-cloud.ts'
+import { jobStatusInput } from '../../decisions/settings/lifetime.ts'
 import { defineOperation, endJob, runInFrame } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
 import { clusterOutputs, costOutput, nameOutput, reportOutputs } from '../../entry/outputs.ts'
-import { jobStatusInput } from '../../features/expiry/decisions/lifetime-settings.ts'
+import { cloudInput } from '../../features/local/decisions/local-settings.ts'
 import { verifyInputs, waitForInput } from '../../verify/verify-inputs.ts'
 
 /** The root action: brings the whole cluster up in one process, and proves that it is highly available. */

@@ -1,5 +1,6 @@
 import type { Context } from '../../context/context.ts'
 import { clusterPlace } from '../../context/open-context.ts'
+import { balancerRequests } from '../../decisions/balancer/balancer-policy.ts'
 import {
   channelRequests,
   foreignRequest,
@@ -10,7 +11,6 @@ import {
 } from '../../decisions/permissions/node-policy.ts'
 import type { SimulatedRequest } from '../../decisions/permissions/simulation.ts'
 import { volumeRequests } from '../../decisions/permissions/volume-policy.ts'
-import { balancerRequests } from '../../features/load-balancer/decisions/balancer-policy.ts'
 import { awsCode } from '../../platform/aws/errors.ts'
 import { canFallBack, describeFailedCall, warnOfFallback } from '../../platform/aws/fallback.ts'
 import { findSetup } from '../../platform/aws/find-setup.ts'

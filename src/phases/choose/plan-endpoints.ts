@@ -10,7 +10,7 @@ import {
   unreachableArtifacts,
   unreachableBalancer,
 } from '../../decisions/network/egress.ts'
-import { isIsolated } from '../../features/backups/decisions/backup-settings.ts'
+import { isIsolated } from '../../decisions/settings/backups.ts'
 import {
   allowsPrivateDns,
   findGatewayEndpoints,

@@ -1,6 +1,6 @@
 import { names } from '../../decisions/state/names.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
-import { deleteActivation, deregister } from '../../features/own-machines/platform/hybrid-nodes.ts'
+import { deleteActivation, deregister } from '../../platform/aws/hybrid-nodes.ts'
 import { deleteOwnInstanceProfile, tagOwnInstanceProfile } from '../../platform/aws/own-instance-profile.ts'
 import { deleteParameters, tagParameter } from '../../platform/aws/parameters.ts'
 import { sources } from '../../platform/aws/survey.ts'

@@ -1,8 +1,4 @@
-import {
-  balancers,
-  classicBalancers,
-  targetGroups,
-} from '../../features/load-balancer/phases/balancer-leftovers.ts'
+import { balancers, classicBalancers, targetGroups } from '../balancer/balancer-leftovers.ts'
 import { activations, hybridNodes, parameters, roles } from './access.ts'
 import { buckets } from './buckets.ts'
 import type { Kind } from './kind.ts'

@@ -5,8 +5,6 @@ import {
   type DependentInterface,
   dependentOf,
 } from '../../decisions/state/dependents.ts'
-import { balancers, classicBalancers } from '../../features/load-balancer/phases/balancer-leftovers.ts'
-import { findBalancerByName } from '../../features/load-balancer/platform/network-balancer.ts'
 import type { AwsClients } from '../../platform/aws/clients.ts'
 import {
   classicBalancerExists,
@@ -15,7 +13,9 @@ import {
   interfacesIn,
 } from '../../platform/aws/dependents.ts'
 import { matchesSearch, type Search } from '../../platform/aws/leftover.ts'
+import { findBalancerByName } from '../../platform/balancer/network-balancer.ts'
 import { describeError } from '../../runtime/errors.ts'
+import { balancers, classicBalancers } from '../balancer/balancer-leftovers.ts'
 import { machines } from './machines.ts'
 import { endpoints, securityGroups, vpcs } from './network.ts'
 

@@ -1,11 +1,11 @@
 import type { TeardownContext } from '../../context/teardown-context.ts'
 import { kubernetesTag, timeTag } from '../../decisions/state/tags.ts'
-import { balancers } from '../../features/load-balancer/phases/balancer-leftovers.ts'
 import type { AwsClients } from '../../platform/aws/clients.ts'
 import { ANY_STATE, findInstances } from '../../platform/aws/instances.ts'
 import { type Leftover, matchesSearch, type Search } from '../../platform/aws/leftover.ts'
 import { findSnapshots, findUnownedVolumes, volumesBy } from '../../platform/aws/leftovers.ts'
 import { describeError } from '../../runtime/errors.ts'
+import { balancers } from '../balancer/balancer-leftovers.ts'
 import { warnUnlisted } from './find-resources.ts'
 import { resourceIds } from './kind.ts'
 

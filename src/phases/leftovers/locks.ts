@@ -1,21 +1,17 @@
 import type { Permitted } from '../../context/teardown-context.ts'
 import { isLockedByUs } from '../../decisions/state/nodes.ts'
-import {
-  findProtections,
-  liftOwnLocks,
-  MOST_CHECKED,
-} from '../../features/expiry/platform/instance-protection.ts'
-import { findDeletionProtection } from '../../features/load-balancer/platform/deletion-protection.ts'
+import { findProtections, liftOwnLocks, MOST_CHECKED } from '../../platform/aws/instance-protection.ts'
 import { findInstances, type TaggedInstance } from '../../platform/aws/instances.ts'
 import type { Search } from '../../platform/aws/leftover.ts'
 import { leftoverOfInstance, sources } from '../../platform/aws/survey.ts'
+import { findDeletionProtection } from '../../platform/balancer/deletion-protection.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { thisStep } from '../../runtime/next-step.ts'
 
 const isServer = ({ node }: TaggedInstance) => node?.role === 'server'
 const idsOf = (instances: readonly TaggedInstance[]) => instances.map(({ id }) => id)
 
-// The deletion reports an outage.
+// An error is ignored here, because the deletion repeats this search and reports it.
 const findMachines = ({ aws, cluster }: Permitted) => findInstances(aws.ec2, { cluster }).catch(() => [])
 
 /**

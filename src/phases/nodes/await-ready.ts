@@ -7,7 +7,7 @@ import {
   type Role,
   wantedOf,
 } from '../../decisions/state/nodes.ts'
-import type { Image } from '../../features/machine-images/platform/find-image.ts'
+import type { Image } from '../../platform/aws/find-image.ts'
 import { onlineInstances } from '../../platform/aws/managed-nodes.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { ready } from '../../platform/nodes/scripts.ts'

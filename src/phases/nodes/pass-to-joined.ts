@@ -1,7 +1,7 @@
 import type { Context } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
-import { updateHealthChecks } from '../../features/load-balancer/phases/update-health-checks.ts'
-import { watchHealthChecks } from '../../features/load-balancer/phases/watch-health-checks.ts'
+import { updateHealthChecks } from '../balancer/update-health-checks.ts'
+import { watchHealthChecks } from '../balancer/watch-health-checks.ts'
 import { probeServers } from './await-nodes.ts'
 
 /**

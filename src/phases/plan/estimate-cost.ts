@@ -18,9 +18,8 @@ import {
   machinesByType,
 } from '../../decisions/price/price.ts'
 import { priceListRegion } from '../../decisions/price/price-list.ts'
+import { NEVER } from '../../decisions/state/expiry.ts'
 import { tagKeys, timeOfTag } from '../../decisions/state/tags.ts'
-import { NEVER } from '../../features/expiry/decisions/expiry.ts'
-import { balancers } from '../../features/load-balancer/phases/balancer-leftovers.ts'
 import { type AwsClients, priceListClient } from '../../platform/aws/clients.ts'
 import { awsCode } from '../../platform/aws/errors.ts'
 import { describeFailedCall, isUnexpectedRefusal } from '../../platform/aws/fallback.ts'
@@ -29,6 +28,7 @@ import { endpointInterfaces } from '../../platform/aws/network-leftovers.ts'
 import { readPrice } from '../../platform/aws/prices.ts'
 import { sourceFor } from '../../platform/machines/find-machines.ts'
 import { UserError } from '../../runtime/errors.ts'
+import { balancers } from '../balancer/balancer-leftovers.ts'
 import type { Choice } from '../choose/choose-machines.ts'
 import { chargedNetwork, dataDisksGib } from './charged-resources.ts'
 

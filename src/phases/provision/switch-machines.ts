@@ -2,13 +2,13 @@ import { assertTimersWait } from '../../compat/phases/earlier-timers.ts'
 import type { Context } from '../../context/context.ts'
 import { allNodes, type ClusterNode, idsOf } from '../../decisions/state/nodes.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
-import { findProtections, MOST_CHECKED } from '../../features/expiry/platform/instance-protection.ts'
 import {
   type StartRefusal,
   stopInstances,
   tryStart,
   untagInstances,
 } from '../../platform/aws/instance-power.ts'
+import { findProtections, MOST_CHECKED } from '../../platform/aws/instance-protection.ts'
 import { instancesById } from '../../platform/aws/instances.ts'
 import { despiteOutages } from '../../platform/aws/retry.ts'
 import { onAws } from '../../runtime/advice.ts'

@@ -1,6 +1,6 @@
+import { findEntryAddress, findRelays } from '../../features/local/platform/local-cloud-api.ts'
 import { FIRST_PAUSE_MS } from '../../runtime/wait-for.ts'
 import { type Account, currentAccount } from './account.ts'
-import { findEntryAddress, findRelays } from './local-cloud-api.ts'
 
 /** Where clusters run: in AWS, or in a local cloud that runs workloads. One that stands in for AWS in a test counts as AWS. */
 export interface Cloud {

@@ -6,8 +6,8 @@ import {
   StopInstancesCommand,
 } from '@aws-sdk/client-ec2'
 import { tagKeys } from '../../decisions/state/tags.ts'
-import { explainProtection } from '../../features/expiry/platform/instance-protection.ts'
 import { awsCode } from './errors.ts'
+import { explainProtection } from './instance-protection.ts'
 
 /**
  * Simulates a power loss: the machine can't shut down cleanly. With Force instead of SkipOsShutdown it would try to, and etcd would

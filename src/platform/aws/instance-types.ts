@@ -5,7 +5,7 @@ import {
   paginateDescribeInstanceTypes,
 } from '@aws-sdk/client-ec2'
 import type { TypeFacts } from '../../decisions/machines/machine-pools.ts'
-import { architectureOf } from '../../features/machine-images/decisions/image-setting.ts'
+import { architectureOf } from '../../decisions/settings/machine-image.ts'
 import { allPages } from './pages.ts'
 
 /**

@@ -8,13 +8,9 @@ import {
 } from '@aws-sdk/client-ec2'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { kubernetesTag, nodeOfTags, type Tags, tagKeys } from '../../decisions/state/tags.ts'
-import {
-  explainProtection,
-  liftOwnLocks,
-  liftProtections,
-} from '../../features/expiry/platform/instance-protection.ts'
 import { batches } from '../../runtime/batches.ts'
 import { ignoreErrors } from './errors.ts'
+import { explainProtection, liftOwnLocks, liftProtections } from './instance-protection.ts'
 import { withOurTag } from './leftover.ts'
 import { tagsOf } from './tag-list.ts'
 

@@ -1,12 +1,9 @@
 import { type ClusterView, viewOf } from '../../decisions/state/cluster-view.ts'
 import { names, OWN_PATH, roleNames } from '../../decisions/state/names.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
-import {
-  findTaggedBalancers,
-  findTaggedTargetGroups,
-} from '../../features/load-balancer/platform/tagged-balancers.ts'
-import { findActivations, findHybridNodes } from '../../features/own-machines/platform/hybrid-nodes.ts'
+import { findTaggedBalancers, findTaggedTargetGroups } from '../balancer/tagged-balancers.ts'
 import type { AwsClients } from './clients.ts'
+import { findActivations, findHybridNodes } from './hybrid-nodes.ts'
 import { findInstances, type TaggedInstance } from './instances.ts'
 import type { Leftover, Search } from './leftover.ts'
 import { findInterfaces, findVolumes } from './leftovers.ts'

@@ -1,7 +1,7 @@
 import { type ClusterNode, isOwnMachine } from '../../decisions/state/nodes.ts'
-import { findOwnMachines } from '../../features/own-machines/platform/hybrid-nodes.ts'
 import { ownMachines } from '../../features/own-machines/platform/own-machines.ts'
 import type { AwsClients } from '../aws/clients.ts'
+import { findOwnMachines } from '../aws/hybrid-nodes.ts'
 import { ec2Machines } from './ec2.ts'
 import type { MachineSource } from './machine-source.ts'
 

@@ -1,8 +1,8 @@
 import { type ClusterNode, isOwnMachine } from '../../decisions/state/nodes.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
-import { findManagedMachines, type OwnMachine } from '../../features/own-machines/platform/hybrid-nodes.ts'
 import { UserError } from '../../runtime/errors.ts'
 import type { AwsClients } from '../aws/clients.ts'
+import { findManagedMachines, type OwnMachine } from '../aws/hybrid-nodes.ts'
 import { instancesById, instancesWithTags, type TaggedInstance } from '../aws/instances.ts'
 import type { MachineSelection } from './selection.ts'
 

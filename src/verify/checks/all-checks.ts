@@ -9,7 +9,7 @@ const CHECKS: Readonly<Record<string, () => Promise<Check>>> = {
   machines: async () => (await import('./machines.ts')).machines,
   etcd: async () => (await import('./etcd.ts')).etcd,
   api: async () => (await import('./api.ts')).api,
-  balancer: async () => (await import('../../features/load-balancer/verify/balancer.ts')).balancer,
+  balancer: async () => (await import('./balancer.ts')).balancer,
   ingress: async () => (await import('./ingress.ts')).ingress,
   leases: async () => (await import('./leases.ts')).leases,
   nodes: async () => (await import('./nodes.ts')).nodes,

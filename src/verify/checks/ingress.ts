@@ -1,9 +1,6 @@
+import { isTerminatedTarget, type TargetHealth } from '../../decisions/balancer/target-health.ts'
 import { INGRESS_PORTS } from '../../decisions/settings/exposed-ports.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
-import {
-  isTerminatedTarget,
-  type TargetHealth,
-} from '../../features/load-balancer/decisions/target-health.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import type { Facts } from './probes/facts.ts'
 import { type Check, pass, skip, type Verdict, warn } from './verdict/check.ts'

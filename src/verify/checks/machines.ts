@@ -34,8 +34,8 @@ export type LoadProbe = z.output<typeof loadProbe>
 export const loadScript = () =>
   defineScript({ name: 'check-load', body, answer: loadProbe, timeoutSeconds: 60 })
 
-/** A Cilium agent that says nothing has timed out, unless it has no container to ask, as after RKE2 was stopped. */
-const messageOf = ({ agent, error }: NodeProbe) =>
+/** The error of the request to a node's Cilium agent. No answer counts as a timeout, except if the agent's container is missing: then RKE2 is stopped, not slow. */
+const ciliumErrorOf = ({ agent, error }: NodeProbe) =>
   agent || error.startsWith('no cilium-agent container') ? error : 'timed out'
 
 /** Whether the error is from a request that an etcd member answers without its peers. */
@@ -49,7 +49,7 @@ export function slowNodes(
   const isSlow = (one: NodeAnswer<unknown>, ...messages: readonly string[]) =>
     one.node.state === 'running' && ('reason' in one || messages.some(isTimeout))
   const slow = [
-    ...nodes.filter((one) => isSlow(one, ...('answer' in one ? [messageOf(one.answer)] : []))),
+    ...nodes.filter((one) => isSlow(one, ...('answer' in one ? [ciliumErrorOf(one.answer)] : []))),
     // Without a quorum, other requests to etcd and the API time out too.
     ...servers.filter((one) =>
       isSlow(one, ...('answer' in one ? one.answer.etcd.errors.filter(isLocal) : [])),
@@ -83,17 +83,22 @@ export function evaluateMachines(
   const silent = missingAnswers(loads)
   const busy = answers(loads).filter(({ answer }) => isBusy(answer))
   const groups = [
-    { names: stopped.map(({ name }) => name), what: stopped[0]?.state ?? '', remedy: 'Start NAMES.' },
+    {
+      names: stopped.map(({ name }) => name),
+      what: stopped[0]?.state ?? '',
+      remedy: (names: string) => `Start ${names}.`,
+    },
     {
       names: busy.map(({ node }) => node.name),
       what: 'overloaded and slow to respond',
-      remedy: `Use top to see what is keeping NAMES busy, or use larger machines. EC2 charges extra for busy T instances, or throttles them in standard credit mode. Then run ${step('verify-ha')} again. Slow responses don’t mean that etcd or RKE2 is broken.`,
+      remedy: (names: string) =>
+        `Use top to see what is keeping ${names} busy, or use larger machines. EC2 charges extra for busy T instances, or throttles them in standard credit mode. Then run ${step('verify-ha')} again. Slow responses don’t mean that etcd or RKE2 is broken.`,
     },
     {
       names: silent.map(({ name }) => name),
       what: 'not responding to Systems Manager',
-      remedy:
-        'Check that NAMES can reach Systems Manager, and that the SSM agent is running. The state of a machine is unknown until it responds.',
+      remedy: (names: string) =>
+        `Check that ${names} can reach Systems Manager, and that the SSM agent is running. The state of a machine is unknown until it responds.`,
     },
   ].filter(({ names }) => names.length)
   const evidence = groupedEvidence([
@@ -108,7 +113,7 @@ export function evaluateMachines(
     'machines-unavailable',
     groups.map(({ names, what }) => `${formatNames(names)} ${isOrAre(names.length)} ${what}`).join('; ') +
       (worst ? ` (${describeLoad(worst.answer)})` : ''),
-    groups.map(({ names, remedy }) => remedy.replace('NAMES', formatNames(names))).join(' '),
+    groups.map(({ names, remedy }) => remedy(formatNames(names))).join(' '),
     {
       evidence,
       ...(stopped.length ? {} : { undecided: true }),

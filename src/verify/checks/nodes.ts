@@ -6,7 +6,7 @@ import { step } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { MISSING_SERVERS, missingMachines } from './etcd/missing-machines.ts'
 import { type ClusterProbe, describeLabelsAndTaints, type NodeGroup } from './probes/cluster-script.ts'
-import { type Check, fail, pass, type Verdict, warn } from './verdict/check.ts'
+import { type Check, type FailOptions, fail, pass, type Verdict, warn } from './verdict/check.ts'
 
 export const nodes: Check = {
   name: 'nodes',
@@ -16,7 +16,7 @@ export const nodes: Check = {
   async run(facts) {
     const [probe, machines, wanted] = await Promise.all([facts.cluster(), facts.nodes(), facts.wanted()])
     const expected = expectedNodes(facts.context.labelsAndTaints, machines)
-    return evaluateNodes(probe, machines, expected, wanted, facts.context.isForeign)
+    return evaluateNodes(probe, machines, { expected, wanted, isForeign: facts.context.isForeign })
   },
 }
 
@@ -24,18 +24,22 @@ const SERVER_ROLES = ['control-plane', 'etcd']
 // RKE2 itself gives agents no role.
 const OUR_AGENT_ROLES = ['worker']
 
-/** @param expected the labels and taints that the script compared with */
+interface Expectations {
+  /** The labels and taints that the script compared with. */
+  readonly expected: readonly ExpectedNodes[]
+  readonly wanted?: MachineCounts | undefined
+  /** Whether another tool has created the cluster. */
+  readonly isForeign?: boolean | undefined
+}
+
 export function evaluateNodes(
   { nodes: groups }: ClusterProbe,
   { servers, agents }: ClusterNodes,
-  expected: readonly ExpectedNodes[],
-  wanted?: MachineCounts,
-  isForeign = false,
+  { expected, wanted, isForeign }: Expectations,
 ): Verdict {
   const missing = missingMachines({ servers, agents }, wanted)
   const machines = [...servers, ...agents]
-  const agentRoles = isForeign ? [] : OUR_AGENT_ROLES
-  const remarks = faultsOfAll(groups, machines, expected, agentRoles, isForeign)
+  const remarks = faultsOfAll(groups, machines, { expected, isForeign })
   const faults = [...missing.faults, ...remarks.map(({ name, what }) => `${name} ${what}`)]
   const complete = new Set(groups.flatMap(({ names, lacks }) => (lacks.length ? [] : names)))
   const evidence = [
@@ -112,11 +116,8 @@ function remedyFor(faults: readonly NodeFault[]): string {
   return REMEDIES[first](faults.filter(({ remedy }) => remedy === first).map(({ name }) => name))
 }
 
-/** Whether a deeper fault may explain all of this, and what it explains itself. */
-function originOf(
-  faults: readonly NodeFault[],
-  missing: ReturnType<typeof missingMachines>,
-): Parameters<typeof fail>[3] {
+/** Links this failure to others, so that the report shows the cause first: which failures may explain it, and which nodes it breaks. */
+function originOf(faults: readonly NodeFault[], missing: ReturnType<typeof missingMachines>): FailOptions {
   const of = (...kinds: readonly NodeFault['kind'][]) => [
     ...new Set(faults.filter(({ kind }) => kinds.includes(kind)).map(({ name }) => name)),
   ]
@@ -137,10 +138,9 @@ function originOf(
 function faultsOfAll(
   groups: readonly NodeGroup[],
   machines: readonly ClusterNode[],
-  expected: readonly ExpectedNodes[],
-  agentRoles: readonly string[],
-  isForeign: boolean,
+  { expected, isForeign }: Expectations,
 ): NodeFault[] {
+  const agentRoles = isForeign ? [] : OUR_AGENT_ROLES
   const registered = new Map(groups.flatMap((group) => group.names.map((name) => [name, group] as const)))
   const expectedOf = new Map(
     expected.flatMap((some) => some.names.map((name) => [name, describeLabelsAndTaints(some)] as const)),

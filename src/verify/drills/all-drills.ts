@@ -11,8 +11,7 @@ const DRILLS: Readonly<Record<string, () => Promise<Drill>>> = {
   'lose-agent': async () => (await import('./lose-agent.ts')).loseAgent,
   'partition-server': async () => (await import('./partition-server.ts')).partitionServer,
   'lose-zone': async () => (await import('./lose-zone.ts')).loseZone,
-  'lose-balancer': async () =>
-    (await import('../../features/load-balancer/verify/lose-balancer.ts')).loseBalancer,
+  'lose-balancer': async () => (await import('./lose-balancer.ts')).loseBalancer,
   'lose-link': async () => (await import('../../features/own-machines/verify/lose-link.ts')).loseLink,
   'lose-quorum': async () => (await import('./lose-quorum.ts')).loseQuorum,
 }

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import type { BalancerState } from '../../features/load-balancer/platform/balancer.ts'
+import type { BalancerState } from '../../platform/balancer/balancer.ts'
 import { defineScript, end, pythonFunction } from '../../platform/nodes/define-script.ts'
 import { EXPECTED_LEASES } from '../checks/probes/cluster-script.ts'
 import find from './scripts/drill-find.sh'

@@ -1,4 +1,4 @@
-import { isLocalJob } from '../../runtime/advice.ts'
+import { isLogBrief } from '../../runtime/advice.ts'
 import { DETAIL, type RunEvent } from '../../runtime/events.ts'
 import type { Log } from '../../runtime/log.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
@@ -13,7 +13,7 @@ import { describeSimulation, forDisplay, isOnSandboxes, simulationMark } from '.
  */
 export function logReport(given: Report, log: Log, isWritten = true): void {
   const report = forDisplay(given)
-  const routine = isLocalJob() ? report.findings.filter(isRoutine) : []
+  const routine = isLogBrief() ? report.findings.filter(isRoutine) : []
   const passed = routine.flatMap(({ name, status }) => (status === 'pass' ? name : []))
   if (passed.length)
     log.info(`${MARKS.pass} ${pluralize(passed.length, 'check')} passed: ${passed.join(', ')}`)

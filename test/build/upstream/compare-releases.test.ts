@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, expect, test } from '@jest/globals'
 import { knownRelease } from '../../../bin/build/upstream/known-release.ts'
 import { compareDirectory } from '../../../bin/build/upstream/main.ts'
-import { ensureKubernetesClients } from '../../../local-cloud/src/tools/kubernetes-clients.ts'
+import { ensureKubernetesClients } from '../../../local-cloud/src/host/tools/kubernetes-clients.ts'
 import { type Content, writeRelease } from './small-release.ts'
 
 const scratch = mkdtempSync(join(tmpdir(), 'rke2-action-upstream-'))

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path'
 import { stringify } from 'yaml'
 import type { ChartTree } from '../../../bin/build/upstream/chart-tree.ts'
 import type { Setting } from '../../../bin/build/upstream/release.ts'
-import { writeStored } from '../../../local-cloud/src/rke2/artifacts/stored-zstd.ts'
+import { writeStored } from '../../../local-cloud/src/simulated-rke2/artifacts/stored-zstd.ts'
 
 /** What is in a small release. Its form is that of a real one: names, archives, the program's help, charts inside the runtime image. */
 export interface Content {

@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals'
 import { parseAllDocuments } from 'yaml'
-import { decide, policySchema } from '../../../local-cloud/src/world/policy.ts'
+import { decide, policySchema } from '../../../local-cloud/src/simulated-aws/world/policy.ts'
+import { balancerRequests } from '../../../src/decisions/balancer/balancer-policy.ts'
 import { cloudProviderManifest } from '../../../src/decisions/node-config/cloud-provider.ts'
 import { nodePolicy } from '../../../src/decisions/permissions/node-policy.ts'
 import { manifestBatches } from '../../../src/decisions/settings/manifests.ts'
-import { balancerRequests } from '../../../src/features/load-balancer/decisions/balancer-policy.ts'
 import { faultsOf } from '../read-all.ts'
 
 const PLACE = { cluster: 'pr-42', region: 'eu-west-1', account: '123456789012', partition: 'aws' }

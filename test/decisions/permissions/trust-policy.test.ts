@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { decide, policySchema } from '../../../local-cloud/src/world/policy.ts'
+import { decide, policySchema } from '../../../local-cloud/src/simulated-aws/world/policy.ts'
 import { trustPolicy } from '../../../src/decisions/permissions/trust-policy.ts'
 import { callers, callInputsOf, jobs, workflowOf } from '../../workflows/workflow-files.ts'
 

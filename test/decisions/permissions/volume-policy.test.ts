@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { decide, policySchema } from '../../../local-cloud/src/world/policy.ts'
+import { decide, policySchema } from '../../../local-cloud/src/simulated-aws/world/policy.ts'
 import { nodePolicy } from '../../../src/decisions/permissions/node-policy.ts'
 import { volumeRequests } from '../../../src/decisions/permissions/volume-policy.ts'
 

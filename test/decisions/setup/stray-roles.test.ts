@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { whyStray } from '../../../src/decisions/setup/stray-roles.ts'
+import { GRACE_MS } from '../../../src/decisions/state/expiry.ts'
 import { tagKeys, timeTag } from '../../../src/decisions/state/tags.ts'
-import { GRACE_MS } from '../../../src/features/expiry/decisions/expiry.ts'
 
 const HOUR = 3_600_000
 const now = 1000 * HOUR

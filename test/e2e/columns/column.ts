@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import type { KubernetesBinaries } from '../../../local-cloud/src/tools/kubernetes/binaries.ts'
+import type { KubernetesBinaries } from '../../../local-cloud/src/host/tools/kubernetes/binaries.ts'
 import { startCloud, startUpstreamCloud } from '../cloud.ts'
 import type { Column, Row, Seen } from './row.ts'
 import { ROWS } from './rows.ts'

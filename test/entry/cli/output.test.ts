@@ -1,6 +1,6 @@
 import { afterEach, expect, jest, test } from '@jest/globals'
 import { print, printFiles } from '../../../src/entry/cli/output.ts'
-import { realClusterHint } from '../../../src/entry/cli/real-cluster-hint.ts'
+import { realClusterHint } from '../../../src/features/local/entry/cli/real-cluster-hint.ts'
 
 const { columns } = process.stdout
 

@@ -1,6 +1,9 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import { bootstrapKey, encryptBootstrap } from '../../../local-cloud/src/rke2/pki/stored-bootstrap.ts'
+import {
+  bootstrapKey,
+  encryptBootstrap,
+} from '../../../local-cloud/src/simulated-rke2/pki/stored-bootstrap.ts'
 
 const PAGE = 4096
 

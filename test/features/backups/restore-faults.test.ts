@@ -1,5 +1,8 @@
 import { expect, test } from '@jest/globals'
-import { bootstrapKey, encryptBootstrap } from '../../../local-cloud/src/rke2/pki/stored-bootstrap.ts'
+import {
+  bootstrapKey,
+  encryptBootstrap,
+} from '../../../local-cloud/src/simulated-rke2/pki/stored-bootstrap.ts'
 import { restoreFaults } from '../../../src/features/backups/decisions/restore-faults.ts'
 
 const secrets = { count: 2, hash: 'a' }

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { reachesInternet } from '../../../local-cloud/src/world/egress.ts'
+import { reachesInternet } from '../../../local-cloud/src/simulated-aws/world/egress.ts'
 import { runPhases } from '../../../src/context/phase.ts'
 import { restoredSettings } from '../../../src/features/backups/decisions/restored-settings.ts'
 import { snapshotContent } from '../../../src/features/backups/decisions/snapshot-content.ts'

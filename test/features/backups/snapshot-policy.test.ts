@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { decide, policySchema } from '../../../local-cloud/src/world/policy.ts'
+import { decide, policySchema } from '../../../local-cloud/src/simulated-aws/world/policy.ts'
 import { nodePolicy, nodeRights } from '../../../src/decisions/permissions/node-policy.ts'
 import { clusterSpec, validateSettings } from '../../../src/decisions/settings/spec.ts'
 import { snapshotRequests } from '../../../src/features/backups/decisions/snapshot-policy.ts'

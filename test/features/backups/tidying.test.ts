@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { AwsFault } from '../../../local-cloud/src/wire/service.ts'
+import { AwsFault } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
 import { ONE, running, start } from '../../operations/running.ts'
 
 /** Denies the calls of an operation for which `when` is true. */

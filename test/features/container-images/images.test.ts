@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from '@jest/globals'
-import { policySchema } from '../../../local-cloud/src/world/policy.ts'
+import { policySchema } from '../../../local-cloud/src/simulated-aws/world/policy.ts'
 import { ONE, start } from '../../operations/running.ts'
 import { dockerFiles, type Image, imageOf, writeArchive } from './make-archive.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import type { World } from '../../../local-cloud/src/world/world.ts'
+import type { World } from '../../../local-cloud/src/simulated-aws/world/world.ts'
 import { runBakeImage } from '../../../src/features/machine-images/bake-image.ts'
 import { bakeImage } from '../../../src/features/machine-images/definition.ts'
 import { endJob } from '../../../src/operations/frame/end-job.ts'

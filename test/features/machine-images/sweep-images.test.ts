@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { AwsFault } from '../../../local-cloud/src/wire/service.ts'
+import { AwsFault } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
 import type { Context } from '../../../src/context/context.ts'
 import { sweepMarkdown } from '../../../src/operations/sweep/sweep.ts'
 import { sweep } from '../../../src/operations/sweep/sweep-clusters.ts'

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { expect, test } from '@jest/globals'
-import { listExistingResources } from '../../../local-cloud/src/world/existing-resources.ts'
+import { listExistingResources } from '../../../local-cloud/src/simulated-aws/world/existing-resources.ts'
 import { commands } from '../../../src/entry/cli/commands.ts'
 import { start } from '../../operations/running.ts'
 import { dockerFiles, imageOf, writeArchive } from '../container-images/make-archive.ts'

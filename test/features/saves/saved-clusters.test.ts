@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { listExistingResources } from '../../../local-cloud/src/world/existing-resources.ts'
+import { listExistingResources } from '../../../local-cloud/src/simulated-aws/world/existing-resources.ts'
 import type { Context } from '../../../src/context/context.ts'
 import { runPhases } from '../../../src/context/phase.ts'
 import { names } from '../../../src/decisions/state/names.ts'

@@ -1,5 +1,5 @@
 import { afterEach, expect, jest, test } from '@jest/globals'
-import { AwsFault } from '../../../local-cloud/src/wire/service.ts'
+import { AwsFault } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
 import { names } from '../../../src/decisions/state/names.ts'
 import { parameters } from '../../../src/phases/leftovers/access.ts'
 import { allKinds } from '../../../src/phases/leftovers/all-kinds.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import type { World } from '../../../local-cloud/src/world/world.ts'
+import type { World } from '../../../local-cloud/src/simulated-aws/world/world.ts'
 import type { Context } from '../../../src/context/context.ts'
 import { withLease } from '../../../src/context/lease/with-lease.ts'
 import { tagKeys } from '../../../src/decisions/state/tags.ts'

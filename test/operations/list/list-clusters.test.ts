@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { AwsFault } from '../../../local-cloud/src/wire/service.ts'
+import { AwsFault } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
 import { runPhases } from '../../../src/context/phase.ts'
 import { storeSettings } from '../../../src/context/resolve-settings.ts'
 import { inviteWith } from '../../../src/features/own-machines/phases/invite-machines.ts'

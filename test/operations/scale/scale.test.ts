@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { ModifyInstanceAttributeCommand } from '@aws-sdk/client-ec2'
 import { expect, test } from '@jest/globals'
-import { AwsFault } from '../../../local-cloud/src/wire/service.ts'
+import { AwsFault } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
 import type { Context } from '../../../src/context/context.ts'
 import { runPhases } from '../../../src/context/phase.ts'
 import { describeScale, scaleCluster, scalePlanner } from '../../../src/operations/scale/scale.ts'

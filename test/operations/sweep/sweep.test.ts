@@ -6,7 +6,7 @@ import {
   GetInstanceProfileCommand,
 } from '@aws-sdk/client-iam'
 import { expect, test } from '@jest/globals'
-import { AwsFault } from '../../../local-cloud/src/wire/service.ts'
+import { AwsFault } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
 import type { Context } from '../../../src/context/context.ts'
 import { acquireLease } from '../../../src/context/lease/acquire-lease.ts'
 import { withLease } from '../../../src/context/lease/with-lease.ts'

@@ -1,7 +1,11 @@
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals'
-import { AwsFault } from '../../../local-cloud/src/wire/service.ts'
-import { startWireServer, testKey, type WireServer } from '../../../local-cloud/test/wire/wire-server.ts'
+import { AwsFault } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
+import {
+  startWireServer,
+  testKey,
+  type WireServer,
+} from '../../../local-cloud/test/simulated-aws/wire/wire-server.ts'
 import { runPython } from '../python.ts'
 import { ERROR_TEXT, type Exchange, everyError, everyExchange, handlersOf, mapLeaves } from './exchanges.ts'
 

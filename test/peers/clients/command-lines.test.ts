@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { authorityOf } from '../../../local-cloud/src/services/authority.ts'
-import { startCloud, UBUNTU } from '../../../local-cloud/test/services/start-cloud.ts'
-import { startWireServer, type WireServer } from '../../../local-cloud/test/wire/wire-server.ts'
+import { authorityOf } from '../../../local-cloud/src/simulated-aws/services/authority.ts'
+import { startCloud, UBUNTU } from '../../../local-cloud/test/simulated-aws/services/start-cloud.ts'
+import { startWireServer, type WireServer } from '../../../local-cloud/test/simulated-aws/wire/wire-server.ts'
 import { runPython } from '../python.ts'
 
 let cloud: ReturnType<typeof startCloud>

@@ -1,7 +1,7 @@
-import { models } from '../../../local-cloud/src/wire/models.ts'
-import operations from '../../../local-cloud/src/wire/operations.json' with { type: 'json' }
-import type { Handler, Handlers } from '../../../local-cloud/src/wire/service.ts'
-import { populator } from '../../../local-cloud/test/wire/populate.ts'
+import { models } from '../../../local-cloud/src/simulated-aws/wire/models.ts'
+import operations from '../../../local-cloud/src/simulated-aws/wire/operations.json' with { type: 'json' }
+import type { Handler, Handlers } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
+import { populator } from '../../../local-cloud/test/simulated-aws/wire/populate.ts'
 
 type Service = keyof typeof operations
 

@@ -3,8 +3,8 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { createInterface } from 'node:readline'
 import { expect, test } from '@jest/globals'
-import { onPath } from '../../../local-cloud/src/tools/on-path.ts'
-import { startSessionCloud } from '../../../local-cloud/test/services/ssm/session-cloud.ts'
+import { onPath } from '../../../local-cloud/src/host/tools/on-path.ts'
+import { startSessionCloud } from '../../../local-cloud/test/simulated-aws/services/ssm/session-cloud.ts'
 
 const PLUGIN = 'session-manager-plugin'
 const runOrSkip = onPath(PLUGIN) ? test : test.skip

@@ -1,4 +1,4 @@
-import type { SdkService } from '../../../local-cloud/test/wire/sdk-clients.ts'
+import type { SdkService } from '../../../local-cloud/test/simulated-aws/wire/sdk-clients.ts'
 
 /** A call and its outcome. */
 export interface Step {

@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { environmentOf, startLocalCloud } from '../../../local-cloud/client.ts'
-import operations from '../../../local-cloud/src/wire/operations.json' with { type: 'json' }
-import { AwsFault, type Handler, type Handlers } from '../../../local-cloud/src/wire/service.ts'
-import { type SdkService, sdkSender } from '../../../local-cloud/test/wire/sdk-clients.ts'
-import { startWireServer } from '../../../local-cloud/test/wire/wire-server.ts'
+import operations from '../../../local-cloud/src/simulated-aws/wire/operations.json' with { type: 'json' }
+import { AwsFault, type Handler, type Handlers } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
+import { type SdkService, sdkSender } from '../../../local-cloud/test/simulated-aws/wire/sdk-clients.ts'
+import { startWireServer } from '../../../local-cloud/test/simulated-aws/wire/wire-server.ts'
 import { runAction } from '../../run-action.ts'
 import { condensed, type RecordedStep } from './conversation.ts'
 

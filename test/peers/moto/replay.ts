@@ -1,4 +1,4 @@
-import { type SdkService, sdkSender } from '../../../local-cloud/test/wire/sdk-clients.ts'
+import { type SdkService, sdkSender } from '../../../local-cloud/test/simulated-aws/wire/sdk-clients.ts'
 import { leavesOf, type Step } from './conversation.ts'
 
 interface Peer {

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { beforeAll, expect, test } from '@jest/globals'
-import { matches } from '../../../local-cloud/src/world/policy-pattern.ts'
+import { matches } from '../../../local-cloud/src/simulated-aws/world/policy-pattern.ts'
 import { setupTemplate } from '../../../src/decisions/setup/template.ts'
 import { MAIN, PULL_REQUEST, SHOP } from '../../security/stack.ts'
 import { runPython } from '../python.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { eventually } from '../../../local-cloud/test/services/start-cloud.ts'
+import { eventually } from '../../../local-cloud/test/simulated-aws/services/start-cloud.ts'
 import { planCluster } from '../../../src/operations/plan/plan-cluster.ts'
 import { estimateCost } from '../../../src/phases/plan/estimate-cost.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'

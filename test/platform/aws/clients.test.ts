@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net'
 import { DescribeVpcsCommand } from '@aws-sdk/client-ec2'
 import { afterEach, expect, test } from '@jest/globals'
 import { nameStandIns } from '../../../local-cloud/src/name-stand-ins.ts'
-import { testKey } from '../../../local-cloud/test/wire/wire-server.ts'
+import { testKey } from '../../../local-cloud/test/simulated-aws/wire/wire-server.ts'
 import { awsClients } from '../../../src/platform/aws/clients.ts'
 import { isRetryable } from '../../../src/platform/aws/errors.ts'
 
@@ -31,13 +31,17 @@ async function useServer(answer: (response: ServerResponse) => void): Promise<vo
 
 test.each([
   ['AWS behind a custom endpoint', undefined, []],
-  ['the local cloud', { rke2: false, cilium: true }, ['AWS', 'machines', 'RKE2', 'Cilium']],
-  ['a real RKE2 with our Cilium', { rke2: true, cilium: false }, ['AWS', 'machines', 'Cilium']],
-  ['a real RKE2', { rke2: true, cilium: true }, ['AWS', 'machines']],
-])('the stand-ins of %s', async (_, genuine, standIns) => {
+  ['the local cloud', { rke2: 'simulated', cilium: 'simulated' }, ['AWS', 'machines', 'RKE2', 'Cilium']],
+  [
+    'a real RKE2 with a simulated Cilium',
+    { rke2: 'real', cilium: 'simulated' },
+    ['AWS', 'machines', 'Cilium'],
+  ],
+  ['a real RKE2', { rke2: 'real', cilium: 'real' }, ['AWS', 'machines']],
+])('the stand-ins of %s', async (_, modes, standIns) => {
   const aws = async (_request: IncomingMessage, response: ServerResponse) =>
     void response.writeHead(200, { 'Content-Type': 'text/xml' }).end('<DescribeVpcsResponse/>')
-  const handle = genuine ? nameStandIns(aws, () => genuine) : aws
+  const handle = modes ? nameStandIns(aws, () => modes) : aws
   await useServer((response) => handle(response.req, response))
   const clients = awsClients('eu-west-1')
   await clients.ec2.send(new DescribeVpcsCommand({}))

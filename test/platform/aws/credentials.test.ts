@@ -5,8 +5,11 @@ import { DescribeVpcsCommand } from '@aws-sdk/client-ec2'
 import { GetParameterCommand } from '@aws-sdk/client-ssm'
 import { GetCallerIdentityCommand } from '@aws-sdk/client-sts'
 import { afterEach, expect, test } from '@jest/globals'
-import { credentialsDocument, newCredentials } from '../../../local-cloud/src/world/instance-credentials.ts'
-import { startWireServer, testKey } from '../../../local-cloud/test/wire/wire-server.ts'
+import {
+  credentialsDocument,
+  newCredentials,
+} from '../../../local-cloud/src/simulated-aws/world/instance-credentials.ts'
+import { startWireServer, testKey } from '../../../local-cloud/test/simulated-aws/wire/wire-server.ts'
 import { reportCaller } from '../../../src/context/open-context.ts'
 import { useAccount } from '../../../src/platform/aws/account.ts'
 import { awsClients } from '../../../src/platform/aws/clients.ts'

@@ -1,6 +1,6 @@
 import { PricingClient } from '@aws-sdk/client-pricing'
 import { afterEach, expect, test } from '@jest/globals'
-import { startWireServer, testKey } from '../../../local-cloud/test/wire/wire-server.ts'
+import { startWireServer, testKey } from '../../../local-cloud/test/simulated-aws/wire/wire-server.ts'
 import { chargesOf } from '../../../src/decisions/price/price.ts'
 import { readPrice } from '../../../src/platform/aws/prices.ts'
 

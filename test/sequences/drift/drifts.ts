@@ -1,4 +1,4 @@
-import type { ServiceName } from '../../../local-cloud/src/wire/service.ts'
+import type { ServiceName } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
 import type { Account } from '../../simulator/account/open-account.ts'
 import { observe, type Seen } from '../../simulator/observe.ts'
 

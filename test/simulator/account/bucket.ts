@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
-import { answerS3, s3Caller } from '../../../local-cloud/src/services/s3/answer-s3.ts'
-import type { World } from '../../../local-cloud/src/world/world.ts'
+import { answerS3, s3Caller } from '../../../local-cloud/src/simulated-aws/services/s3/answer-s3.ts'
+import type { World } from '../../../local-cloud/src/simulated-aws/world/world.ts'
 import type { Request, Response } from '../process/current.ts'
 
 /** The user's bucket, which every account has. */

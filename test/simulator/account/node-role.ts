@@ -1,7 +1,7 @@
-import { authorize } from '../../../local-cloud/src/services/authorize.ts'
-import { AwsFault, type ServiceName } from '../../../local-cloud/src/wire/service.ts'
-import { issueKey } from '../../../local-cloud/src/world/issued-key.ts'
-import type { World } from '../../../local-cloud/src/world/world.ts'
+import { authorize } from '../../../local-cloud/src/simulated-aws/services/authorize.ts'
+import { AwsFault, type ServiceName } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
+import { issueKey } from '../../../local-cloud/src/simulated-aws/world/issued-key.ts'
+import type { World } from '../../../local-cloud/src/simulated-aws/world/world.ts'
 
 /** Why the local cloud's IAM refuses a call to a machine; undefined if it allows it. @param action `ssm:GetParameter` */
 export function refusalOf(world: World, machine: string, action: string, input: object): string | undefined {

@@ -1,8 +1,8 @@
 import type { Hypervisor, MachineSpec } from '../../../local-cloud/src/machines/hypervisor.ts'
-import { recordHypervisor } from '../../../local-cloud/src/services/record-hypervisor.ts'
-import type { Answer } from '../../../local-cloud/src/services/recorded-agent.ts'
-import { recordPing } from '../../../local-cloud/src/services/ssm/instance-information.ts'
-import type { World } from '../../../local-cloud/src/world/world.ts'
+import { recordHypervisor } from '../../../local-cloud/src/simulated-aws/services/record-hypervisor.ts'
+import type { Answer } from '../../../local-cloud/src/simulated-aws/services/recorded-agent.ts'
+import { recordPing } from '../../../local-cloud/src/simulated-aws/services/ssm/instance-information.ts'
+import type { World } from '../../../local-cloud/src/simulated-aws/world/world.ts'
 import { converge, datastoreOf } from '../nodes/kubernetes.ts'
 import {
   type Disk,

@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { gunzipSync, gzipSync } from 'node:zlib'
-import type { Cloud } from '../../../local-cloud/src/services/cloud.ts'
-import { metadataOf } from '../../../local-cloud/src/services/ec2/metadata.ts'
-import { startHealthChecks } from '../../../local-cloud/src/services/elbv2/health-checks.ts'
+import type { Cloud } from '../../../local-cloud/src/simulated-aws/services/cloud.ts'
+import { metadataOf } from '../../../local-cloud/src/simulated-aws/services/ec2/metadata.ts'
+import { startHealthChecks } from '../../../local-cloud/src/simulated-aws/services/elbv2/health-checks.ts'
 import type { VirtualTime } from '../virtual-time.ts'
 import type { Account } from './open-account.ts'
 

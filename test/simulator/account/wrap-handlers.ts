@@ -1,4 +1,4 @@
-import type { Call, Handlers } from '../../../local-cloud/src/wire/service.ts'
+import type { Call, Handlers } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
 
 export type Around = (call: Call, input: Readonly<Record<string, unknown>>, work: () => unknown) => unknown
 

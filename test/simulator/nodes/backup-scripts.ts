@@ -1,6 +1,9 @@
 import { createHash } from 'node:crypto'
 import { gunzipSync } from 'node:zlib'
-import { bootstrapKey, encryptBootstrap } from '../../../local-cloud/src/rke2/pki/stored-bootstrap.ts'
+import {
+  bootstrapKey,
+  encryptBootstrap,
+} from '../../../local-cloud/src/simulated-rke2/pki/stored-bootstrap.ts'
 import { snapshotOf } from '../../features/backups/made-snapshot.ts'
 import { createDatastore } from './kubernetes.ts'
 import { type Datastore, nodeName, stopRke2 } from './machine.ts'

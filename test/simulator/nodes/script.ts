@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib'
-import type { Bucket } from '../../../local-cloud/src/world/bucket.ts'
+import type { Bucket } from '../../../local-cloud/src/simulated-aws/world/bucket.ts'
 import { datastoreOf, isHealthy } from './kubernetes.ts'
 import type { Datastore, Fleet, Machine } from './machine.ts'
 

@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from '@jest/globals'
-import { pullFailure } from '../../../local-cloud/src/rke2/kubelet/images.ts'
+import { pullFailure } from '../../../local-cloud/src/simulated-rke2/kubelet/images.ts'
 import {
   CILIUM_CLI_IMAGE,
   connectivityTest,

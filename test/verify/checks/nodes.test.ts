@@ -19,7 +19,7 @@ const marked = (machines: ClusterNodes) =>
     machines,
   )
 const nodes = (groups?: NodeGroup[], machines = aCluster(3, 3), wanted?: MachineCounts) =>
-  evaluateNodes(cluster(groups), machines, marked(machines), wanted)
+  evaluateNodes(cluster(groups), machines, { expected: marked(machines), wanted })
 const agents = group('agent', 3)
 test.each<[string, Partial<NodeGroup>, RegExp]>([
   ['a label that speaks of a role', { lacks: [0] }, /^Set it with kubectl label node/],
@@ -140,7 +140,7 @@ cases('nodes', [
       evaluateNodes(
         cluster(),
         { servers, agents: [aNode('agent', 1, { state: 'stopped' }), aNode('agent', 2), aNode('agent', 3)] },
-        [],
+        { expected: [] },
       ),
     'fail: nodes-faulty',
     /pr-42-agent-1 is stopped/,

@@ -1,6 +1,6 @@
-import { randomOf } from '../../../local-cloud/src/world/random.ts'
+import { randomOf } from '../../../local-cloud/src/simulated-aws/world/random.ts'
 import type { ClusterNode, ClusterNodes } from '../../../src/decisions/state/nodes.ts'
-import type { BalancerState } from '../../../src/features/load-balancer/platform/balancer.ts'
+import type { BalancerState } from '../../../src/platform/balancer/balancer.ts'
 import { loadChecks } from '../../../src/verify/checks/all-checks.ts'
 import type { CheckContext } from '../../../src/verify/checks/probes/check-context.ts'
 import type { ClusterProbe } from '../../../src/verify/checks/probes/cluster-script.ts'

@@ -1,5 +1,5 @@
 import { type ClusterNode, clusterNodes } from '../../../src/decisions/state/nodes.ts'
-import type { BalancerState } from '../../../src/features/load-balancer/platform/balancer.ts'
+import type { BalancerState } from '../../../src/platform/balancer/balancer.ts'
 import type { CheckContext } from '../../../src/verify/checks/probes/check-context.ts'
 import type { ClusterProbe } from '../../../src/verify/checks/probes/cluster-script.ts'
 import type { NodeProbe } from '../../../src/verify/checks/probes/node-script.ts'

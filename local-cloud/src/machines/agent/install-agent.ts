@@ -1,15 +1,15 @@
 import { chmod, copyFile, mkdir, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { copyProgram } from '../../copy-program.ts'
+import { copyProgram } from '../copy-program.ts'
 import { API_ADDRESS } from '../firewall.ts'
-import { findGenuineAgent } from './genuine-agent.ts'
+import { findRealAgent } from './real-agent.ts'
 import workerScript from './run-step.sh'
 
 export interface AgentPrograms {
-  /** The bundle of the stand-in. */
+  /** The bundle of the simulated one. */
   bundle: string
-  /** Directory with the real agent's programs; empty to run the stand-in. */
-  genuine: string
+  /** Directory with the real agent's programs; empty to run the simulated one. */
+  real: string
   region: string
 }
 
@@ -19,25 +19,23 @@ const SHARED = '/opt/local-cloud'
 
 /**
  * Installs the SSM agent for all machines: its configuration, unit and programs. Everything but the programs is the same for the real
- * agent and the stand-in.
+ * agent and the simulated one.
  * @param store directory whose `usr` and `etc` are layers of every machine's file system
  * @throws UserError for a real agent that can't run here
  */
-export async function installAgent(store: string, { bundle, genuine, region }: AgentPrograms): Promise<void> {
+export async function installAgent(store: string, { bundle, real, region }: AgentPrograms): Promise<void> {
   const path = (...parts: string[]) => join(store, ...parts)
   for (const directory of ['programs/ssm-agent', 'usr/bin', 'usr/lib/systemd/system', 'etc/amazon/ssm'])
     await mkdir(path(directory), { recursive: true })
-  const names = genuine
-    ? await copyGenuine(genuine, path('programs/ssm-agent'))
-    : await installStandIn(path, bundle)
+  const names = real ? await copyReal(real, path('programs/ssm-agent')) : await installSimulated(path, bundle)
   for (const name of names) await symlink(`${SHARED}/ssm-agent/${name}`, path('usr/bin', name))
   await writeFile(path('usr/lib/systemd/system/amazon-ssm-agent.service'), agentUnit)
   await writeFile(path('etc/amazon/ssm/amazon-ssm-agent.json'), configuration(region))
 }
 
 /** Copies the programs, so that machines can't modify those of the host. */
-async function copyGenuine(from: string, to: string): Promise<string[]> {
-  const names = await findGenuineAgent(from, process.arch)
+async function copyReal(from: string, to: string): Promise<string[]> {
+  const names = await findRealAgent(from, process.arch)
   for (const name of names) {
     await copyFile(join(from, name), join(to, name))
     await chmod(join(to, name), 0o755)
@@ -46,14 +44,14 @@ async function copyGenuine(from: string, to: string): Promise<string[]> {
 }
 
 // The agent is idle most of the time, so node.js' heap is kept small.
-const standIn = `#!/bin/sh
+const simulatedAgent = `#!/bin/sh
 exec ${SHARED}/node --max-semi-space-size=1 --max-old-space-size=64 ${SHARED}/agent.js "$@"
 `
 
-async function installStandIn(path: (...parts: string[]) => string, bundle: string): Promise<string[]> {
+async function installSimulated(path: (...parts: string[]) => string, bundle: string): Promise<string[]> {
   await copyProgram(bundle, path('programs/agent.js'))
   await writeFile(path('programs/run-step.sh'), workerScript, { mode: 0o755 })
-  await writeFile(path('programs/ssm-agent/amazon-ssm-agent'), standIn, { mode: 0o755 })
+  await writeFile(path('programs/ssm-agent/amazon-ssm-agent'), simulatedAgent, { mode: 0o755 })
   return ['amazon-ssm-agent']
 }
 

@@ -1,5 +1,5 @@
 import { constants, createHmac, createPrivateKey, sign } from 'node:crypto'
-import { stringToSign } from '../../wire/agent/node-signature.ts'
+import { stringToSign } from './string-to-sign.ts'
 
 export interface Credentials {
   accessKeyId: string

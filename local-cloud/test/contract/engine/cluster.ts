@@ -4,8 +4,8 @@ import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { build } from 'esbuild'
-import { ensureEtcd } from '../../../src/tools/etcd.ts'
-import { ensureKubernetesClients } from '../../../src/tools/kubernetes-clients.ts'
+import { ensureEtcd } from '../../../src/host/tools/etcd.ts'
+import { ensureKubernetesClients } from '../../../src/host/tools/kubernetes-clients.ts'
 
 /** API users with client certificates: name → subject. */
 const SUBJECTS = {

@@ -6,7 +6,7 @@ import { gunzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
 import { placementSchema } from '../../../../src/decisions/placement/placement.ts'
 import { readyWorkloads } from '../../../../src/decisions/placement/ready-workloads.ts'
-import { ensureKubernetesClients } from '../../../src/tools/kubernetes-clients.ts'
+import { ensureKubernetesClients } from '../../../src/host/tools/kubernetes-clients.ts'
 import { startCluster } from './cluster.ts'
 import { newNode, startKubelets } from './fake-kubelet.ts'
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { Agent, request } from 'node:https'
-import type { NodeObject, Pod } from '../../../src/rke2/engine/kubernetes.ts'
+import type { NodeObject, Pod } from '../../../src/simulated-rke2/engine/kubernetes.ts'
 
 interface Files {
   file(name: string): string

@@ -6,9 +6,9 @@ import { EC2Client, GetConsoleOutputCommand } from '@aws-sdk/client-ec2'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
 import { startTimeOf } from '../../../../src/runtime/start-time.ts'
 import type { Ready } from '../../../client.ts'
-import { planHostResources } from '../../../src/launcher/host-resources.ts'
+import { planHostResources } from '../../../src/host/launcher/host-resources.ts'
 import { childOf } from '../../../src/machines/processes.ts'
-import { CILIUM_NAMES, elfHead, packRelease } from '../../launcher/releases/pack-release.ts'
+import { CILIUM_NAMES, elfHead, packRelease } from '../../host/releases/pack-release.ts'
 import { bundleCloud, clientOf, launchMachine, startCloud } from './started-cloud.ts'
 import { bundlePrograms } from './test-hypervisor.ts'
 
@@ -23,7 +23,7 @@ const [arch, machine] = process.arch === 'arm64' ? (['arm64', 183] as const) : (
 beforeAll(async () => {
   packRelease(join(mirror, VERSION), { program: elfHead(machine), arch })
   await bundleCloud(programs)
-  await bundlePrograms(programs, { rke2: 'local-cloud/src/rke2/main.ts' })
+  await bundlePrograms(programs, { rke2: 'local-cloud/src/simulated-rke2/main.ts' })
 })
 afterAll(() => {
   for (const directory of [base, states]) rmSync(directory, { recursive: true, force: true })
@@ -99,7 +99,7 @@ test('a release without Cilium’s images is served with ours, under the listed 
     '--servers',
     '1',
   )
-  expect(ready.parts).toContain(`RKE2 ${VERSION} is real, its Cilium is a lightweight stand-in`)
+  expect(ready.parts).toContain(`RKE2 ${VERSION} is real, its Cilium is simulated`)
   try {
     // Like the node scripts.
     const { output } = await bootWith(

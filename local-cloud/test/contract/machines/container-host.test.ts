@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
 import { startTimeOf } from '../../../../src/runtime/start-time.ts'
-import { planHostResources } from '../../../src/launcher/host-resources.ts'
+import { planHostResources } from '../../../src/host/launcher/host-resources.ts'
 import { machineSpec, startTestHypervisor, type TestHypervisor } from './test-hypervisor.ts'
 
 const SYSCTLS = [

@@ -10,8 +10,8 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { cacheDirectory } from '../../../src/tools/cache-directory.ts'
-import { ensureEtcd } from '../../../src/tools/etcd.ts'
+import { cacheDirectory } from '../../../src/host/tools/cache-directory.ts'
+import { ensureEtcd } from '../../../src/host/tools/etcd.ts'
 import { findKubernetes } from '../upstream-kubernetes.ts'
 
 /** Real programs that `node bin/genuine-parts.mjs` has downloaded into the cache. */

@@ -3,7 +3,7 @@ import { resolve } from 'node:path'
 import { expect, test } from '@jest/globals'
 import { startTimeOf } from '../../../../src/runtime/start-time.ts'
 
-const SCRIPT = resolve('local-cloud/src/launcher/scripts/host-resources.sh')
+const SCRIPT = resolve('local-cloud/src/host/launcher/scripts/host-resources.sh')
 const LIMIT = '/proc/sys/fs/inotify/max_user_instances'
 const CLOUD = `bash ${SCRIPT} run cloud-${process.pid}-${startTimeOf(process.pid)} --`
 

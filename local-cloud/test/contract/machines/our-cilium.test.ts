@@ -7,9 +7,9 @@ import { parseAllDocuments } from 'yaml'
 import { scriptText } from '../../../../src/platform/nodes/script.ts'
 import { type NodeProbe, nodeScript } from '../../../../src/verify/checks/probes/node-script.ts'
 import { aNode } from '../../../../test/verify/checks/a-cluster.ts'
-import { hostArchitecture } from '../../../src/launcher/releases/architecture.ts'
-import type { KubernetesObject } from '../../../src/rke2/kubernetes/api-client.ts'
-import { objectCollection } from '../../../src/rke2/kubernetes/resources.ts'
+import { hostArchitecture } from '../../../src/host/releases/architecture.ts'
+import type { KubernetesObject } from '../../../src/simulated-rke2/kubernetes/api-client.ts'
+import { objectCollection } from '../../../src/simulated-rke2/kubernetes/resources.ts'
 import { BUSYBOX, firewall, startUpstreamCluster, type UpstreamCluster } from './cilium/upstream-cluster.ts'
 import { missingParts } from './container-parts.ts'
 import { bundlePrograms } from './test-hypervisor.ts'
@@ -64,8 +64,8 @@ interface Pod {
 
 /** Runs in a separate process, from a bundle like the local cloud's, because jest removes the first line of every script. */
 async function packImages(work: string, file: string): Promise<void> {
-  const pack = 'local-cloud/src/rke2/artifacts/pack-cilium-images.ts'
-  await bundlePrograms(work, { rke2: 'local-cloud/src/rke2/main.ts', pack })
+  const pack = 'local-cloud/src/simulated-rke2/artifacts/pack-cilium-images.ts'
+  await bundlePrograms(work, { rke2: 'local-cloud/src/simulated-rke2/main.ts', pack })
   const options = { file, images: IMAGES, program: join(work, 'rke2.js'), arch: hostArchitecture() }
   const run = `import { packCiliumImages } from '${work}/pack.js'; await packCiliumImages(${JSON.stringify(options)})`
   execFileSync(process.execPath, ['--input-type=module', '-e', run])

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { keepalivedConfig } from '../../../../src/features/load-balancer/decisions/keepalived-config.ts'
-import { nginxConfig } from '../../../../src/features/load-balancer/decisions/nginx-config.ts'
+import { keepalivedConfig } from '../../../../src/decisions/balancer/keepalived-config.ts'
+import { nginxConfig } from '../../../../src/decisions/balancer/nginx-config.ts'
+import { restoreMachine } from '../../../../src/features/own-machines/platform/machine-scripts.ts'
 import {
   awaitBalancer,
   checkAddress,
@@ -9,13 +10,12 @@ import {
   installBalancer,
   loseSide,
   publishIdentity,
-} from '../../../../src/features/load-balancer/platform/balancer-scripts.ts'
-import { restoreMachine } from '../../../../src/features/own-machines/platform/machine-scripts.ts'
+} from '../../../../src/platform/balancer/balancer-scripts.ts'
 import type { Script } from '../../../../src/platform/nodes/node-runner.ts'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
+import { ensureBalancerPrograms } from '../../../src/host/tools/balancer-programs.ts'
 import type { MachineSpec } from '../../../src/machines/hypervisor.ts'
 import { siteMachine } from '../../../src/machines/site.ts'
-import { ensureBalancerPrograms } from '../../../src/tools/balancer-programs.ts'
 import { startTestHypervisor, type TestHypervisor } from './test-hypervisor.ts'
 
 // The scripts of the load balancer with the real nginx and keepalived, in front of a small server that asks for a certificate, as RKE2 does.

@@ -1,5 +1,5 @@
-import { linkRelease } from '../../../src/preinstall/release-disk.ts'
-import { shareRelease } from '../../../src/preinstall/share-release.ts'
+import { linkRelease } from '../../../src/host/preinstall/release-disk.ts'
+import { shareRelease } from '../../../src/host/preinstall/share-release.ts'
 
 // What the cloud does with a release, in the namespaces of share-release.test.ts.
 

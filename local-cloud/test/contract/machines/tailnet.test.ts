@@ -5,10 +5,10 @@ import { loseLinkScript } from '../../../../src/features/own-machines/verify/los
 import { meshScript } from '../../../../src/features/own-machines/verify/mesh.ts'
 import type { Script } from '../../../../src/platform/nodes/node-runner.ts'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
+import headscale from '../../../src/host/tools/tailnet/start-headscale.sh'
+import { ensureTailnetPrograms, tailscaleLayer } from '../../../src/host/tools/tailnet/tailnet-programs.ts'
 import type { MachineSpec } from '../../../src/machines/hypervisor.ts'
 import { siteMachine } from '../../../src/machines/site.ts'
-import headscale from '../../../src/tools/tailnet/start-headscale.sh'
-import { ensureTailnetPrograms, tailscaleLayer } from '../../../src/tools/tailnet/tailnet-programs.ts'
 import { startTestHypervisor, type TestHypervisor } from './test-hypervisor.ts'
 
 // The scripts of the edge with the real Tailscale and Headscale. It takes ten seconds, so it only runs when asked for:

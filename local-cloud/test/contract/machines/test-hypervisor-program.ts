@@ -8,8 +8,8 @@ import type { MachineSpec } from '../../../src/machines/hypervisor.ts'
 
 /** Serves the hypervisor's functions to a test in another process, as `{ name, args }` over a Unix socket. */
 const [directory = '', bundle = '', settings = '{}'] = process.argv.slice(2)
-const { hostResources, genuineAgent, site } = z
-  .object({ hostResources: hostResourcesSchema.optional(), genuineAgent: z.string(), site: z.string() })
+const { hostResources, realAgent, site } = z
+  .object({ hostResources: hostResourcesSchema.optional(), realAgent: z.string(), site: z.string() })
   .parse(JSON.parse(settings))
 const poweredOff: string[] = []
 let sockets: unknown[] = []
@@ -27,7 +27,7 @@ const cloud = await createHypervisor({
     etcdctl: '',
     kubernetes: {},
     site,
-    agent: { bundle, genuine: genuineAgent, region: 'eu-west-1' },
+    agent: { bundle, real: realAgent, region: 'eu-west-1' },
   },
   speed: 20,
   controlPlane: 'light',

@@ -6,10 +6,10 @@ import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 import { build } from 'esbuild'
 import { startTimeOf } from '../../../../src/runtime/start-time.ts'
-import { hostResourcesCommand, planHostResources } from '../../../src/launcher/host-resources.ts'
+import { hostResourcesCommand, planHostResources } from '../../../src/host/launcher/host-resources.ts'
 import { childOf } from '../../../src/machines/processes.ts'
 
-const HOST_RESOURCES = 'local-cloud/src/launcher/scripts/host-resources.sh'
+const HOST_RESOURCES = 'local-cloud/src/host/launcher/scripts/host-resources.sh'
 
 interface CommandResult {
   code: number | null
@@ -48,11 +48,11 @@ export async function bundlePrograms(directory: string, entryPoints: Record<stri
 
 /**
  * `aws` handles requests of machines to 169.254.169.251. With `containers`, machines can run containers;
- * `genuineAgent` is a directory with an SSM agent's programs to run instead of the stand-in, `site` one to lay over /usr of machines outside EC2.
+ * `realAgent` is a directory with an SSM agent's programs to run instead of the stand-in, `site` one to lay over /usr of machines outside EC2.
  */
 export async function startTestHypervisor(
   aws: RequestListener = (_, response) => response.end('aws\n'),
-  { containers = false, genuineAgent = '', site = '' } = {},
+  { containers = false, realAgent = '', site = '' } = {},
 ): Promise<TestHypervisor> {
   const hostResources = containers
     ? planHostResources(`test-hypervisor-cloud-${process.pid}-${startTimeOf(process.pid)}`)
@@ -71,7 +71,7 @@ export async function startTestHypervisor(
       ...(hostResources ? [...before, 'unshare'] : []),
       ...['--mount', '--net', '--pid', '--ipc', '--fork', '--kill-child', '--mount-proc', 'bash', '-c'],
       'mount -t tmpfs store "$1/store"; "$0" "$1/hypervisor.js" "$1" "$1/agent.js" "$2" & wait -n',
-      ...[process.execPath, directory, JSON.stringify({ hostResources, genuineAgent, site })],
+      ...[process.execPath, directory, JSON.stringify({ hostResources, realAgent, site })],
     ],
     { stdio: ['ignore', 'pipe', 'inherit'] },
   )

@@ -10,16 +10,16 @@ import {
 import { ciliumConfig, ciliumRollout } from '../../../../src/platform/nodes/cilium-scripts.ts'
 import type { Script } from '../../../../src/platform/nodes/node-runner.ts'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
-import { STABLE } from '../../../src/releases.ts'
-import { readObjects } from '../../../src/rke2/helm/deploy-manifests.ts'
-import { imageLists } from '../../../src/rke2/helm/images.ts'
-import { templateChart } from '../../../src/rke2/helm/run-helm.ts'
-import { pullFault } from '../../../src/rke2/kubelet/images.ts'
-import { ensureKubernetesClients } from '../../../src/tools/kubernetes-clients.ts'
+import { STABLE } from '../../../src/host/releases/known-releases.ts'
+import { ensureKubernetesClients } from '../../../src/host/tools/kubernetes-clients.ts'
+import { readObjects } from '../../../src/simulated-rke2/helm/deploy-manifests.ts'
+import { imageLists } from '../../../src/simulated-rke2/helm/images.ts'
+import { templateChart } from '../../../src/simulated-rke2/helm/run-helm.ts'
+import { pullFault } from '../../../src/simulated-rke2/kubelet/images.ts'
 import { isUp } from './requests.ts'
 import { createSandbox, until } from './sandbox.ts'
 
-const CHARTS = new URL('../../../src/rke2/helm/charts', import.meta.url).pathname
+const CHARTS = new URL('../../../src/simulated-rke2/helm/charts', import.meta.url).pathname
 // Helm is slow on a busy machine.
 const { helm } = ensureKubernetesClients(() => undefined)
 

@@ -3,15 +3,15 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } 
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { build } from 'esbuild'
-import { buildArtifacts } from '../../../src/rke2/artifacts.ts'
-import { ensureEtcd } from '../../../src/tools/etcd.ts'
-import { type KubernetesBinaries, minorOf } from '../../../src/tools/kubernetes/binaries.ts'
-import { ensureKubernetesClients } from '../../../src/tools/kubernetes-clients.ts'
+import { ensureEtcd } from '../../../src/host/tools/etcd.ts'
+import { type KubernetesBinaries, minorOf } from '../../../src/host/tools/kubernetes/binaries.ts'
+import { ensureKubernetesClients } from '../../../src/host/tools/kubernetes-clients.ts'
+import { buildArtifacts } from '../../../src/simulated-rke2/artifacts.ts'
 
 // Relative to the root of the repository, because benchmarks bundle this file elsewhere.
 const SCRIPT = resolve('local-cloud/test/contract/rke2/sandbox.sh')
-const CHARTS = resolve('local-cloud/src/rke2/helm/charts')
-const ENTRY = resolve('local-cloud/src/rke2/main.ts')
+const CHARTS = resolve('local-cloud/src/simulated-rke2/helm/charts')
+const ENTRY = resolve('local-cloud/src/simulated-rke2/main.ts')
 
 /** A node of a private VPC in Linux namespaces. */
 export interface SandboxNode {

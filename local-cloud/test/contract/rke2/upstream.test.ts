@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import killall from '../../../src/rke2/artifacts/rke2-killall.sh'
+import killall from '../../../src/simulated-rke2/artifacts/rke2-killall.sh'
 import { describeUpstream } from '../describe-upstream.ts'
 import { findKubernetes } from '../upstream-kubernetes.ts'
 import { createSandbox, type Sandbox, type SandboxNode, until } from './sandbox.ts'

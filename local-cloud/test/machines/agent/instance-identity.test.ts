@@ -5,10 +5,10 @@ import { afterAll, expect, test } from '@jest/globals'
 import { readInstanceIdentity } from '../../../src/machines/agent/instance-identity.ts'
 import { openInstanceMetadata } from '../../../src/machines/agent/instance-metadata.ts'
 import { createMetadataService } from '../../../src/machines/metadata-service.ts'
-import { authorityOf } from '../../../src/services/authority.ts'
-import { metadataOf } from '../../../src/services/ec2/metadata.ts'
-import { errorCode, startCloud } from '../../services/start-cloud.ts'
-import { startWireServer } from '../../wire/wire-server.ts'
+import { authorityOf } from '../../../src/simulated-aws/services/authority.ts'
+import { metadataOf } from '../../../src/simulated-aws/services/ec2/metadata.ts'
+import { errorCode, startCloud } from '../../simulated-aws/services/start-cloud.ts'
+import { startWireServer } from '../../simulated-aws/wire/wire-server.ts'
 
 const directory = mkdtempSync(join(tmpdir(), 'instance-identity-'))
 const closing: (() => unknown)[] = [() => rmSync(directory, { recursive: true })]

@@ -2,7 +2,7 @@ import { constants, createHash, createPublicKey, verify } from 'node:crypto'
 import { expect, test } from '@jest/globals'
 import { newKeyPair } from '../../../src/machines/agent/registration-store.ts'
 import { unsigned, withNodeKey, withSecret, withSecretAndNodeKey } from '../../../src/machines/agent/sign.ts'
-import { isSignedByNode } from '../../../src/wire/agent/node-signature.ts'
+import { isSignedByNode } from '../../../src/simulated-aws/wire/agent/node-signature.ts'
 
 const request = {
   service: 'ssm',

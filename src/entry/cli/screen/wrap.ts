@@ -1,15 +1,18 @@
 import { stripVTControlCharacters } from 'node:util'
 
+// Messages are plain text, because they also go to logs and to JSON. So these patterns guess where a command begins and ends. A wrong guess
+// only moves a line break.
+
 /** This program in all forms of `typedCommand`, and the programs that messages tell the user to run. */
 const PROGRAM =
   /(?:npx|npm start|node \S+\.js|rke2-action|aws|kubectl|crictl|helm|docker|sudo|curl|systemctl|journalctl|export)/
 /** Quoted text may contain spaces. */
 const ARGUMENT = /(?:'[^'\n]*'|"[^"\n]*"|[^\s'"])+/
-/** After punctuation, or with one of these words, the sentence goes on. */
-const NOT_PROSE =
+/** A space inside of a command. One after punctuation, or before one of these English words, ends the command. */
+const SPACE_IN_COMMAND =
   /(?<![.,;:)]) +(?!(?:again|and|as|first|for|if|in|is|lists|on|or|shows|then|to|which|with)\b(?!-))/
 const COMMAND_OR_WORD = new RegExp(
-  `\\(?${PROGRAM.source}(?:${NOT_PROSE.source}${ARGUMENT.source})+(?!\\S)|--[\\w-]+${NOT_PROSE.source}[^\\s-]\\S*|\\S+`,
+  `\\(?${PROGRAM.source}(?:${SPACE_IN_COMMAND.source}${ARGUMENT.source})+(?!\\S)|--[\\w-]+${SPACE_IN_COMMAND.source}[^\\s-]\\S*|\\S+`,
   'g',
 )
 

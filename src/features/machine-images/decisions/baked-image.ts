@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
+import type { Architecture } from '../../../decisions/settings/machine-image.ts'
+import type { ImageDecision } from '../../../decisions/state/expiry.ts'
 import { type Tags, tagKeys, timeOfTag, timeTag } from '../../../decisions/state/tags.ts'
-import type { ImageDecision } from '../../expiry/decisions/expiry.ts'
-import type { Architecture } from './image-setting.ts'
 
 /** What a baked image is made of: an RKE2 version on an operating system. */
 export interface Recipe {

@@ -2,16 +2,16 @@ import type { Context } from '../../../context/context.ts'
 import type { CopiedMachine, PoolRequest } from '../../../decisions/machines/launch-plan.ts'
 import type { MachinePool } from '../../../decisions/machines/machine-pools.ts'
 import { DEFAULT_GROUP } from '../../../decisions/settings/agent-groups.ts'
+import { type Architecture, imageParameter } from '../../../decisions/settings/machine-image.ts'
 import { names } from '../../../decisions/state/names.ts'
 import { timeTag } from '../../../decisions/state/tags.ts'
+import { fetchImage, findImage, type Image } from '../../../platform/aws/find-image.ts'
 import { allOf } from '../../../runtime/all-of.ts'
 import { firstLineOf, UserError } from '../../../runtime/errors.ts'
 import { step } from '../../../runtime/next-step.ts'
 import type { CopySource } from '../../saves/decisions/saved-cluster.ts'
 import { type BakedImage, usableImage } from '../decisions/baked-image.ts'
-import { type Architecture, imageParameter } from '../decisions/image-setting.ts'
 import { findBakedImages } from '../platform/baked-images.ts'
-import { fetchImage, findImage, type Image } from '../platform/find-image.ts'
 
 interface Options {
   /** The setting `image` of the machines. */

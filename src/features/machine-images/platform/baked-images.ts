@@ -9,12 +9,12 @@ import {
   paginateDescribeImages,
   paginateDescribeSnapshots,
 } from '@aws-sdk/client-ec2'
+import { architectureOf } from '../../../decisions/settings/machine-image.ts'
 import { type Tags, tagKeys } from '../../../decisions/state/tags.ts'
 import { ignoreErrors, isDeleted } from '../../../platform/aws/errors.ts'
 import { allPages } from '../../../platform/aws/pages.ts'
 import { tagList, tagsOf } from '../../../platform/aws/tag-list.ts'
 import { type BakedImage, bakedImageOf } from '../decisions/baked-image.ts'
-import { architectureOf } from '../decisions/image-setting.ts'
 
 const withTag = (key: string): Filter[] => [{ Name: 'tag-key', Values: [key] }]
 

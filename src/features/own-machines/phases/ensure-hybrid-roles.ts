@@ -5,7 +5,7 @@ import { nodePolicy } from '../../../decisions/permissions/node-policy.ts'
 import type { Role } from '../../../decisions/state/nodes.ts'
 import type { Tags } from '../../../decisions/state/tags.ts'
 import { tryEnsurePolicies } from '../../../phases/provision/ensure-policies.ts'
-import { ensureHybridRole } from '../platform/hybrid-nodes.ts'
+import { ensureHybridRole } from '../../../platform/aws/hybrid-nodes.ts'
 
 /** Creates the roles that Systems Manager gives to the user's own machines, and sets their policies. @returns their names */
 export async function ensureHybridRoles(

@@ -10,22 +10,17 @@ import { clusterTags, type Tags, tagKeys } from '../../../decisions/state/tags.t
 import { artifactsUrl } from '../../../decisions/values/version.ts'
 import { chooseVersion } from '../../../phases/choose/choose-version.ts'
 import { takeOver } from '../../../phases/leftovers/cluster-owner.ts'
+import { confirmExpiry } from '../../../phases/lifetime/ensure-expiry.ts'
 import type { MachineLifecycle } from '../../../phases/machine-lifecycle.ts'
 import { deleteNodesByName } from '../../../phases/nodes/nodes-by-name.ts'
 import { setUpNodes } from '../../../phases/nodes/set-up-nodes.ts'
+import { deregister, tagHybridNode } from '../../../platform/aws/hybrid-nodes.ts'
 import { ec2Machines } from '../../../platform/machines/ec2.ts'
 import { answersOf } from '../../../platform/nodes/node-failure.ts'
 import { fetchRke2 } from '../../../platform/nodes/scripts.ts'
 import { UserError } from '../../../runtime/errors.ts'
 import { nodesAre } from '../../../runtime/events.ts'
 import { pluralize } from '../../../runtime/pluralize.ts'
-import { confirmExpiry } from '../../expiry/phases/ensure-expiry.ts'
-import {
-  findAddressFaults,
-  floatingAddress,
-  pairTags,
-  preparePair,
-} from '../../load-balancer/phases/prepare-pair.ts'
 import {
   type CheckedMachine,
   firewallWarnings,
@@ -33,10 +28,10 @@ import {
   slowDisks,
   smallMachines,
 } from '../decisions/machine-faults.ts'
-import { deregister, tagHybridNode } from '../platform/hybrid-nodes.ts'
 import { checkMachine } from '../platform/machine-scripts.ts'
 import { ensureHybridRoles } from './ensure-hybrid-roles.ts'
 import { joinTailnet } from './join-tailnet.ts'
+import { findAddressFaults, floatingAddress, pairTags, preparePair } from './prepare-pair.ts'
 import {
   assertEnoughStay,
   awaitedMachines,

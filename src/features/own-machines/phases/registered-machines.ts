@@ -2,11 +2,11 @@ import type { Context } from '../../../context/context.ts'
 import type { ClusterSpec } from '../../../decisions/settings/spec.ts'
 import { allNodes, type MachineRole } from '../../../decisions/state/nodes.ts'
 import { tagKeys } from '../../../decisions/state/tags.ts'
+import { findActivations, type HybridNode, ownMachinesWithTags } from '../../../platform/aws/hybrid-nodes.ts'
 import { UserError } from '../../../runtime/errors.ts'
 import { formatNames } from '../../../runtime/name-ranges.ts'
 import { step, thisStep } from '../../../runtime/next-step.ts'
 import { pluralize } from '../../../runtime/pluralize.ts'
-import { findActivations, type HybridNode, ownMachinesWithTags } from '../platform/hybrid-nodes.ts'
 
 /** A machine that has joined with the command from invite-machines. */
 export interface RegisteredMachine extends HybridNode {

@@ -1,6 +1,7 @@
 import type { Context } from '../../../context/context.ts'
 import type { Permit } from '../../../context/destroy.ts'
 import type { Permitted, TeardownContext } from '../../../context/teardown-context.ts'
+import { deregister, findOwnMachines, type OwnMachine } from '../../../platform/aws/hybrid-nodes.ts'
 import { retryOutage } from '../../../platform/aws/retry.ts'
 import { nodeFailure } from '../../../platform/nodes/node-failure.ts'
 import type { NodeAddress, Outcome } from '../../../platform/nodes/node-runner.ts'
@@ -8,7 +9,6 @@ import { ssmRunner } from '../../../platform/nodes/ssm-runner.ts'
 import { firstLineOf, throwAll, UserError } from '../../../runtime/errors.ts'
 import { nodesAre } from '../../../runtime/events.ts'
 import { step } from '../../../runtime/next-step.ts'
-import { deregister, findOwnMachines, type OwnMachine } from '../platform/hybrid-nodes.ts'
 import { findRke2, type Restored } from '../platform/machine-scripts.ts'
 
 /**

@@ -2,9 +2,9 @@ import type { ClusterNode, MachineRole } from '../../../decisions/state/nodes.ts
 import { nodeOfTags, tagKeys } from '../../../decisions/state/tags.ts'
 import type { AwsClients } from '../../../platform/aws/clients.ts'
 import { ignoreErrors } from '../../../platform/aws/errors.ts'
+import { type HybridNode, ownMachinesWithTags, tagHybridNode } from '../../../platform/aws/hybrid-nodes.ts'
 import type { MachineSource } from '../../../platform/machines/machine-source.ts'
 import { UserError } from '../../../runtime/errors.ts'
-import { type HybridNode, ownMachinesWithTags, tagHybridNode } from './hybrid-nodes.ts'
 
 /** The user's own machines: hybrid nodes of Systems Manager that provision-nodes has checked and tagged. */
 export const ownMachines: MachineSource = {

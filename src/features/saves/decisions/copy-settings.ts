@@ -1,3 +1,4 @@
+import { backupSettings } from '../../../decisions/settings/backups.ts'
 import { entries } from '../../../decisions/settings/inputs.ts'
 import { type KnownSettings, parseSettings } from '../../../decisions/settings/kept-settings.ts'
 import type { Setting } from '../../../decisions/settings/setting.ts'
@@ -5,7 +6,6 @@ import type { Fault } from '../../../decisions/settings/settings.ts'
 import { defaults } from '../../../decisions/settings/spec.ts'
 import { withoutBucket } from '../../../decisions/settings/without-bucket.ts'
 import { excludes } from '../../../decisions/values/version.ts'
-import { backupSettings } from '../../backups/decisions/backup-settings.ts'
 import type { CopySource } from './saved-cluster.ts'
 
 const settingsThatAre = (kind: Setting['inCopy']) =>

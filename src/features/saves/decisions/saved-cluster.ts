@@ -1,8 +1,8 @@
 import * as z from 'zod'
+import type { ImageDecision } from '../../../decisions/state/expiry.ts'
 import { timeTag } from '../../../decisions/state/tags.ts'
 import { cidr } from '../../../decisions/values/values.ts'
 import { loadedImage } from '../../container-images/decisions/loaded-images.ts'
-import type { ImageDecision } from '../../expiry/decisions/expiry.ts'
 
 const ID = /^([a-z0-9-]+)\/(\d{4})(\d\d)(\d\dT\d\d)(\d\d)(\d\dZ)-([a-z0-9-]+)$/
 

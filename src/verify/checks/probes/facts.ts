@@ -6,8 +6,8 @@ import {
   type MachineCounts,
   wantedOf,
 } from '../../../decisions/state/nodes.ts'
-import type { BalancerState } from '../../../features/load-balancer/platform/balancer.ts'
-import { type BalancerProbe, balancerScript } from '../../../features/load-balancer/verify/balancer-script.ts'
+import type { BalancerState } from '../../../platform/balancer/balancer.ts'
+import { type BalancerProbe, balancerScript } from './balancer-script.ts'
 import type { CheckContext } from './check-context.ts'
 import { type ClusterProbe, clusterScript } from './cluster-script.ts'
 import { type NodeProbe, nodeScript } from './node-script.ts'

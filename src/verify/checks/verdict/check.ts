@@ -74,7 +74,7 @@ interface ListedFailures {
   readonly failures?: readonly string[]
 }
 
-interface FailOptions extends Origin, ListedFailures {
+export interface FailOptions extends Origin, ListedFailures {
   /** The check found no fault, but could not find out whether there is one. */
   readonly undecided?: true
   /** Seconds that the failure may take to clear by itself. The check is retried for at least that long. */

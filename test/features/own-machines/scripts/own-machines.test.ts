@@ -1,11 +1,11 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
-import { installBalancer } from '../../../../src/features/load-balancer/platform/balancer-scripts.ts'
 import {
   checkMachine,
   joinScript,
   restoreMachine,
 } from '../../../../src/features/own-machines/platform/machine-scripts.ts'
+import { installBalancer } from '../../../../src/platform/balancer/balancer-scripts.ts'
 import { createMachine, DEBIAN_ONLY, FAKE_SYSTEMCTL } from '../../../platform/nodes/scripts/machine.ts'
 
 const CODE = 'activation-code-of-20'

@@ -37,7 +37,7 @@ test.each<[string, Parameters<typeof inputFaults>, string[]]>([
   [
     'an operation without a model',
     ['ec2', 'CreateFleet', {}],
-    ["is not in local-cloud/src/wire/operations.json, so it can't be validated"],
+    ["is not in local-cloud/src/simulated-aws/wire/operations.json, so it can't be validated"],
   ],
 ])('%s', (_, call, faults) => {
   expect(inputFaults(...call)).toEqual(faults)

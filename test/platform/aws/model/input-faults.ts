@@ -1,20 +1,20 @@
-import { models } from '../../../../local-cloud/src/wire/models.ts'
-import type { ServiceName } from '../../../../local-cloud/src/wire/service.ts'
+import { models } from '../../../../local-cloud/src/simulated-aws/wire/models.ts'
+import type { ServiceName } from '../../../../local-cloud/src/simulated-aws/wire/service.ts'
 import {
   type Reference,
   type ServiceModel,
   type Shape,
   shapeOf,
   structureOf,
-} from '../../../../local-cloud/src/wire/shapes.ts'
-import { validate } from '../../../../local-cloud/src/wire/validate.ts'
+} from '../../../../local-cloud/src/simulated-aws/wire/shapes.ts'
+import { validate } from '../../../../local-cloud/src/simulated-aws/wire/validate.ts'
 import {
   type PathStyle,
   type Report,
   unknownParameter,
   type Violation,
   wrongType,
-} from '../../../../local-cloud/src/wire/violation.ts'
+} from '../../../../local-cloud/src/simulated-aws/wire/violation.ts'
 
 const style: PathStyle = {
   member: (path, name) => (path ? `${path}.${name}` : name),
@@ -34,7 +34,8 @@ interface Reading {
 export function inputFaults(service: ServiceName, operation: string, input: unknown): string[] {
   const model = models[service]
   const described = model.operations[operation]
-  if (!described) return [`is not in local-cloud/src/wire/operations.json, so it can't be validated`]
+  if (!described)
+    return [`is not in local-cloud/src/simulated-aws/wire/operations.json, so it can't be validated`]
   const violations: Violation[] = []
   const report: Report = (violation) => violations.push(violation)
   const shape = structureOf(model, described.input)

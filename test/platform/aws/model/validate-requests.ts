@@ -1,6 +1,6 @@
 import { afterEach } from '@jest/globals'
 import { Client } from '@smithy/core/client'
-import type { ServiceName } from '../../../../local-cloud/src/wire/service.ts'
+import type { ServiceName } from '../../../../local-cloud/src/simulated-aws/wire/service.ts'
 
 // Set-up of every test file: validates each request of an SDK client against AWS's model, before the SDK drops unknown members.
 // An invalid request fails the test, even if the code under test handles the error.

@@ -1,8 +1,8 @@
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { beforeAll, expect, test } from '@jest/globals'
-import { buildArtifacts } from '../../../../local-cloud/src/rke2/artifacts.ts'
-import { imageLists } from '../../../../local-cloud/src/rke2/helm/images.ts'
+import { buildArtifacts } from '../../../../local-cloud/src/simulated-rke2/artifacts.ts'
+import { imageLists } from '../../../../local-cloud/src/simulated-rke2/helm/images.ts'
 import { installRke2 } from '../../../../src/platform/nodes/scripts.ts'
 import { downloadRke2 } from '../../../../src/platform/nodes/upgrade-scripts.ts'
 import { createMachine, FAKE_SYSTEMCTL } from './machine.ts'
@@ -20,7 +20,7 @@ const imagesOf = (version: string) => [...imageLists(version).core, ...imageList
 beforeAll(async () => {
   const program = join(mirror, 'program.js')
   writeFileSync(program, '')
-  const charts = 'local-cloud/src/rke2/helm/charts'
+  const charts = 'local-cloud/src/simulated-rke2/helm/charts'
   for (const version of [OLD, NEW])
     await buildArtifacts({ version, directory: join(mirror, version), program, charts, arch })
 })

@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, test } from '@jest/globals'
-import { buildArtifacts } from '../../../../local-cloud/src/rke2/artifacts.ts'
-import { importArchives } from '../../../../local-cloud/src/rke2/kubelet/images.ts'
+import { buildArtifacts } from '../../../../local-cloud/src/simulated-rke2/artifacts.ts'
+import { importArchives } from '../../../../local-cloud/src/simulated-rke2/kubelet/images.ts'
 import { restoreMachine } from '../../../../src/features/own-machines/platform/machine-scripts.ts'
 import { installRke2 } from '../../../../src/platform/nodes/scripts.ts'
 import { createMachine, FAKE_SYSTEMCTL } from './machine.ts'
@@ -62,7 +62,7 @@ test('the images that the kubelet needs first are imported first', async () => {
   const release = join(source, 'release')
   const program = join(source, 'program.js')
   writeFileSync(program, '')
-  const charts = 'local-cloud/src/rke2/helm/charts'
+  const charts = 'local-cloud/src/simulated-rke2/helm/charts'
   await buildArtifacts({ version: VERSION, directory: release, program, charts, arch: architecture })
   expect(run(script(`file://${release}`)).code).toBe(0)
   const { all, late } = importArchives(disk('/var/lib/rancher/rke2/agent/images'))

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { lifetimeSettings } from '../../../../src/features/expiry/decisions/lifetime-settings.ts'
+import { lifetimeSettings } from '../../../../src/decisions/settings/lifetime.ts'
 import type { NodeRunner } from '../../../../src/platform/nodes/node-runner.ts'
 import { outcomeOf } from '../../../../src/platform/nodes/outcome.ts'
 import { readWorkloads } from '../../../../src/platform/nodes/read-workloads.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { pullFailure } from '../../../../local-cloud/src/rke2/kubelet/images.ts'
+import { pullFailure } from '../../../../local-cloud/src/simulated-rke2/kubelet/images.ts'
 import { longestPending, withPullCause } from '../../../../src/verify/checks/test-runs/pull-failure.ts'
 
 const IMAGE = 'quay.io/cilium/cilium-cli:v0.19'

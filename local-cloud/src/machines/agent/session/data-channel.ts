@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto'
 import { WebSocket } from 'ws'
 import { messageOf } from '../../../../../src/runtime/errors.ts'
-import { batchMessages } from '../../../wire/agent/batch-messages.ts'
-import type { SessionMessage } from '../../../wire/agent/session-message.ts'
+import { batchMessages } from './batch-messages.ts'
 import { createDataStream } from './data-stream.ts'
 import { type ChannelOptions, openDataChannel } from './open-channel.ts'
+import type { SessionMessage } from './session-message.ts'
 
 /** Intervals of the real agent, milliseconds. */
 const RESEND_INTERVAL = 100

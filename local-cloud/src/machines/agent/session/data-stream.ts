@@ -1,9 +1,4 @@
-import {
-  acknowledgement,
-  decodeMessage,
-  encodeMessage,
-  type SessionMessage,
-} from '../../../wire/agent/session-message.ts'
+import { acknowledgement, decodeMessage, encodeMessage, type SessionMessage } from './session-message.ts'
 
 /** Milliseconds. */
 const FIRST_RESEND_TIMEOUT = 200

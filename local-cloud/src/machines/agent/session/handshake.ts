@@ -1,8 +1,8 @@
 import * as z from 'zod/mini'
 import { deferred } from '../../../../../src/runtime/deferred.ts'
-import { jsonPayload, PAYLOAD, type SessionMessage } from '../../../wire/agent/session-message.ts'
 import { AGENT_VERSION } from '../report-instance.ts'
 import type { DataChannel } from './data-channel.ts'
+import { jsonPayload, PAYLOAD, type SessionMessage } from './session-message.ts'
 
 const TIMEOUT_MS = 15_000
 const SUCCESS = 1

@@ -1,12 +1,12 @@
 import * as z from 'zod/mini'
 import { deferred } from '../../../../../src/runtime/deferred.ts'
-import { encodeMessage, FLAG, jsonPayload, PAYLOAD } from '../../../wire/agent/session-message.ts'
 import { clientFeatures } from './client-version.ts'
 import { type Connections, createConnections } from './connections.ts'
 import { createDataChannel, type DataChannel } from './data-channel.ts'
 import { createHandshake } from './handshake.ts'
 import type { ChannelOptions } from './open-channel.ts'
 import { createPump } from './pump.ts'
+import { encodeMessage, FLAG, jsonPayload, PAYLOAD } from './session-message.ts'
 
 const Properties = z.object({ portNumber: z.string(), type: z.string(), localPortNumber: z.string() })
 

@@ -1,6 +1,6 @@
-import { PAYLOAD } from '../../../wire/agent/session-message.ts'
 import type { Connections } from './connections.ts'
 import type { DataChannel } from './data-channel.ts'
+import { PAYLOAD } from './session-message.ts'
 
 /** The real agent sends this many bytes, then sleeps for a millisecond. */
 const PIECE_BYTES = 1_024

@@ -2,9 +2,9 @@ import { once } from 'node:events'
 import type { WebSocket } from 'ws'
 import * as z from 'zod/mini'
 import { messageOf } from '../../../../../src/runtime/errors.ts'
-import { decodeMessage, encodeMessage, jsonPayload } from '../../../wire/agent/session-message.ts'
 import { type ChannelOptions, openControlChannel } from './open-channel.ts'
 import { PortTask, runPortSession } from './port-session.ts'
+import { decodeMessage, encodeMessage, jsonPayload } from './session-message.ts'
 
 /** Waits of the real agent between two attempts to connect. */
 const FIRST_PAUSE_SECONDS = 5

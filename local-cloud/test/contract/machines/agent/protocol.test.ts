@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals'
 import { INSTANCE, startTestAgent, type TestAgent } from './test-agent.ts'
 
 // Requests of the real agent (3.3.0.0) in order. What it reads from the metadata service is tested in
-// local-cloud/test/machines/agent/instance-identity.test.ts, how a hybrid node registers in local-cloud/test/services/hybrid-nodes.test.ts.
+// local-cloud/test/machines/agent/instance-identity.test.ts, how a hybrid node registers in local-cloud/test/simulated-aws/services/hybrid-nodes.test.ts.
 let hypervisor: TestAgent
 beforeAll(async () => {
   hypervisor = await startTestAgent()

@@ -12,8 +12,8 @@ import {
 import { GetConnectionStatusCommand, SSMClient, StartSessionCommand } from '@aws-sdk/client-ssm'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
 import type { Ready } from '../../../../client.ts'
-import { openClient } from '../../../services/ssm/session-client.ts'
-import { eventually, UBUNTU } from '../../../services/start-cloud.ts'
+import { openClient } from '../../../simulated-aws/services/ssm/session-client.ts'
+import { eventually, UBUNTU } from '../../../simulated-aws/services/start-cloud.ts'
 import { bundleCloud, clientOf, startCloud } from '../started-cloud.ts'
 
 const programs = mkdtempSync('/tmp/sessions-test-')

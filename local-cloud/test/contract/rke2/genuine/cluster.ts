@@ -1,4 +1,4 @@
-import type { KubernetesBinaries } from '../../../../src/tools/kubernetes/binaries.ts'
+import type { KubernetesBinaries } from '../../../../src/host/tools/kubernetes/binaries.ts'
 import { condition, type Item, isUp, type Member, members, nodeNamed, nodesSeenBy } from '../requests.ts'
 import { createSandbox, type Sandbox, type SandboxNode, until } from '../sandbox.ts'
 

@@ -1,0 +1,99 @@
+import { existsSync, readdirSync, rmSync, statfsSync, statSync, utimesSync, writeFileSync } from 'node:fs'
+import { open } from 'node:fs/promises'
+import { basename, join } from 'node:path'
+import { allOf } from '../../../../src/runtime/all-of.ts'
+import { checkSpaceToExtract, measureRelease } from '../launcher/check-disk.ts'
+import { makeStateDirectory, staleStateDirectories } from '../launcher/state-directory.ts'
+import { hostArchitecture } from '../releases/architecture.ts'
+import type { OnDownload } from '../releases/fetch-release.ts'
+import type { Release } from '../releases/inspect-release.ts'
+import { checksumList, ciliumImages, coreImages, programArchive } from '../releases/release-files.ts'
+import { cacheDirectory } from '../tools/cache-directory.ts'
+import { sha256Of } from '../tools/sha256-of.ts'
+import { extractArchive } from './extract-archive.ts'
+import { notPreinstalled, type ReleaseDisk } from './release-disk.ts'
+
+/** Ends the name of a disk in the cache. Count up when its layout changes. */
+const SUFFIX = '.1.ext4'
+/** A disk takes several GB, and `stable` moves every month. */
+const KEPT_DISKS = 2
+/** With less free space, nothing is extracted before the release's size has been checked. */
+const AMPLE_BYTES = 8e9
+
+export interface ReleasePreparation {
+  /** Extracts an archive of images while it is being downloaded. */
+  onDownload: OnDownload
+  /**
+   * Finds the release's disk in the cache, or finishes its parts.
+   * @returns undefined if machines have to install the release themselves
+   * @throws UserError if there is too little disk space
+   */
+  finish(release: Release): Promise<ReleaseDisk | undefined>
+}
+
+/**
+ * The part of preinstalling a release that needs no root.
+ * @param isKept whether a new disk is kept for the next start
+ */
+export function prepareRelease(log: (line: string) => void, { isKept = true } = {}): ReleasePreparation {
+  const [cache, arch] = [cacheDirectory('preinstalled'), hostArchitecture()]
+  for (const stale of staleStateDirectories(cache)) remove(stale)
+  const work = makeStateDirectory(cache)
+  process.on('exit', () => remove(work))
+  const archives = [coreImages(arch), ciliumImages(arch)]
+  const started = new Map<string, Promise<void>>()
+  const extract = async (name: string, { directory }: Release) =>
+    started.get(name) ??
+    extractArchive(await open(join(directory, name)), Promise.resolve(), join(work, name))
+  const discard = () => Promise.allSettled(started.values()).then(() => void remove(work))
+  return {
+    async onDownload(part, download) {
+      const [name, { bavail, bsize }] = [basename(part, '.part'), statfsSync(work)]
+      if (!archives.includes(name) || bavail * bsize < AMPLE_BYTES) return download()
+      const [file, downloaded] = [await open(part, 'a+'), download()]
+      const extracted = extractArchive(file, downloaded, join(work, name))
+      started.set(name, extracted)
+      // `finish` reports a failure.
+      extracted.catch(() => undefined)
+      return downloaded
+    },
+    async finish(release) {
+      const { version, directory, rke2, cilium } = release
+      if (rke2 !== 'real' || cilium !== 'real') return discard()
+      const checksum = await sha256Of(join(directory, checksumList(arch)))
+      const file = join(cache, `${version}-${checksum.slice(0, 16)}${SUFFIX}`)
+      const disk = { version, file, bytes: await measureRelease(release) }
+      if (existsSync(file)) {
+        markUsed(file)
+        return discard().then(() => disk)
+      }
+      deleteOldDisks(cache)
+      if (started.size < archives.length) checkSpaceToExtract(disk.bytes, work)
+      log(`unpacking RKE2 ${version}`)
+      try {
+        await allOf(archives.map((name) => extract(name, release)))
+      } catch (error) {
+        log(notPreinstalled(error))
+        return discard()
+      }
+      const [empty, program] = [join(work, 'disk'), join(directory, programArchive(arch))]
+      writeFileSync(empty, '')
+      const images = archives.map((name) => join(work, name))
+      return { ...disk, parts: { file: empty, program, images, isKept } }
+    },
+  }
+}
+
+const remove = (path: string) => rmSync(path, { recursive: true, force: true, maxRetries: 3 })
+
+/** Only the owner may set a file's time, and a run with sudo may have created this one. */
+function markUsed(file: string): void {
+  if (statSync(file).uid === process.getuid?.()) utimesSync(file, new Date(), new Date())
+}
+
+/** Makes room for one more. A cloud that has mounted a deleted disk keeps it until it ends. */
+function deleteOldDisks(cache: string): void {
+  const usedAt = (file: string) => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0
+  const disks = readdirSync(cache).flatMap((name) => (name.endsWith('.ext4') ? join(cache, name) : []))
+  for (const file of disks.sort((a, b) => usedAt(b) - usedAt(a)).slice(KEPT_DISKS - 1)) remove(file)
+}

@@ -1,0 +1,48 @@
+import { existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { UserError } from '../../../../src/runtime/errors.ts'
+import { downloadWithApt } from './apt.ts'
+import { cacheDirectory } from './cache-directory.ts'
+import { onPath } from './on-path.ts'
+import { run } from './run.ts'
+
+const PACKAGES = ['nginx', 'libnginx-mod-stream', 'keepalived']
+
+/**
+ * Returns a directory to lay over /usr of the machines that have no cloud, with nginx, its module for TCP, and keepalived. Like etcd, the
+ * packages are unpacked into the cache, with the libraries that this host lacks: installed ones would start daemons. Empty on a host
+ * without apt that has both programs.
+ * @throws UserError when they are neither on PATH nor available from apt.
+ */
+export function ensureBalancerPrograms(log: (line: string) => void): string {
+  if (!onPath('apt-get') || !onPath('dpkg-deb')) {
+    if (onPath('nginx') && onPath('keepalived')) return ''
+    throw new UserError(
+      'set-up: nginx or keepalived is missing. The datacenter topology needs both for its load balancer',
+      {
+        hint: 'Install keepalived and nginx with its stream module, then try again.',
+      },
+    )
+  }
+  const layer = join(cacheDirectory(), `balancer-${hostRelease()}`)
+  if (existsSync(layer)) return layer
+  log('downloading nginx and keepalived (Debian packages, unpacked into the cache, not installed)')
+  const scratch = mkdtempSync(`${layer}.part-`)
+  try {
+    downloadWithApt(['install', '-y', '--download-only', '--no-install-recommends', ...PACKAGES], scratch)
+    const archives = join(scratch, 'archives')
+    for (const file of readdirSync(archives).filter((name) => name.endsWith('.deb')))
+      run('dpkg-deb', ['-x', join(archives, file), join(scratch, 'root')])
+    // Where /lib is a link to /usr/lib, packages may still use the former.
+    run('cp', ['-a', join(scratch, 'root/lib'), join(scratch, 'root/usr')])
+    rmSync(join(scratch, 'root/usr/share'), { recursive: true })
+    renameSync(join(scratch, 'root/usr'), layer)
+  } finally {
+    rmSync(scratch, { recursive: true, force: true })
+  }
+  return layer
+}
+
+/** The libraries are those of one release. */
+const hostRelease = () =>
+  /^VERSION_CODENAME=(\w+)/m.exec(readFileSync('/etc/os-release', 'utf8'))?.[1] ?? 'any'

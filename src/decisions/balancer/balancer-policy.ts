@@ -1,0 +1,104 @@
+import { allow, type Place } from '../permissions/permission.ts'
+import type { SimulatedRequest } from '../permissions/simulation.ts'
+import { kubernetesTag } from '../state/tags.ts'
+
+const ELB = 'elasticloadbalancing'
+
+const READS = [
+  'ec2:DescribeAvailabilityZones',
+  'ec2:DescribeInstances',
+  'ec2:DescribeRouteTables',
+  'ec2:DescribeSecurityGroups',
+  'ec2:DescribeSubnets',
+  'ec2:DescribeVpcs',
+  ...[
+    'Listeners',
+    'LoadBalancerAttributes',
+    'LoadBalancerPolicies',
+    'LoadBalancers',
+    'TargetGroupAttributes',
+    'TargetGroups',
+    'TargetHealth',
+  ].map((what) => `${ELB}:Describe${what}`),
+]
+
+const CHANGES_OF_BALANCERS = [
+  'ApplySecurityGroupsToLoadBalancer',
+  'AttachLoadBalancerToSubnets',
+  'ConfigureHealthCheck',
+  'CreateListener',
+  'CreateLoadBalancerListeners',
+  'CreateLoadBalancerPolicy',
+  'DeleteLoadBalancer',
+  'DeleteLoadBalancerListeners',
+  'DeregisterInstancesFromLoadBalancer',
+  'DetachLoadBalancerFromSubnets',
+  'ModifyLoadBalancerAttributes',
+  'RegisterInstancesWithLoadBalancer',
+  'SetLoadBalancerPoliciesForBackendServer',
+  'SetLoadBalancerPoliciesOfListener',
+  'SetSecurityGroups',
+].map((action) => `${ELB}:${action}`)
+
+const CHANGES_OF_TARGETS = [
+  'DeleteTargetGroup',
+  'DeregisterTargets',
+  'ModifyTargetGroup',
+  'ModifyTargetGroupAttributes',
+  'RegisterTargets',
+].map((action) => `${ELB}:${action}`)
+
+// The cloud controller's load balancers are called "a" and 31 characters of the Service's UID. Their listeners have no tags.
+const OF_SERVICE = `a${'?'.repeat(31)}`
+
+/**
+ * What AWS's cloud controller needs on the nodes’ role for Services of type LoadBalancer: it may only change what has the tag of this
+ * cluster (kubernetes/cloud-provider-aws, page "Prerequisites", without its rights for nodes, routes and volumes).
+ */
+export function balancerStatements({ cluster, partition }: Pick<Place, 'cluster' | 'partition'>): object[] {
+  const { key, value } = kubernetesTag(cluster)
+  const tagged = (kind: 'RequestTag' | 'ResourceTag') => ({ StringEquals: { [`aws:${kind}/${key}`]: value } })
+  const any = (service: string, type: string) => `arn:${partition}:${service}:*:*:${type}/*`
+  const [group, balancer, targets] = [
+    any('ec2', 'security-group'),
+    any(ELB, 'loadbalancer'),
+    any(ELB, 'targetgroup'),
+  ]
+  return [
+    allow(READS, '*'),
+    allow('ec2:CreateSecurityGroup', any('ec2', 'vpc')),
+    allow('ec2:CreateSecurityGroup', group, tagged('RequestTag')),
+    allow('ec2:CreateTags', group, { StringEquals: { 'ec2:CreateAction': 'CreateSecurityGroup' } }),
+    allow(
+      ['ec2:AuthorizeSecurityGroupIngress', 'ec2:DeleteSecurityGroup', 'ec2:RevokeSecurityGroupIngress'],
+      group,
+      tagged('ResourceTag'),
+    ),
+    allow(`${ELB}:CreateLoadBalancer`, balancer, tagged('RequestTag')),
+    allow(`${ELB}:CreateTargetGroup`, targets, tagged('RequestTag')),
+    allow(`${ELB}:AddTags`, [balancer, targets], {
+      StringEquals: { [`${ELB}:CreateAction`]: ['CreateLoadBalancer', 'CreateTargetGroup'] },
+    }),
+    allow(CHANGES_OF_BALANCERS, balancer, tagged('ResourceTag')),
+    allow(CHANGES_OF_TARGETS, targets, tagged('ResourceTag')),
+    allow([`${ELB}:DeleteListener`, `${ELB}:ModifyListener`], any(ELB, `listener/net/${OF_SERVICE}`)),
+  ]
+}
+
+/** Requests that the policy allows, to check the user’s own role. */
+export function balancerRequests({ cluster, region, account, partition }: Place): SimulatedRequest[] {
+  const { key, value } = kubernetesTag(cluster)
+  const one = (service: string, type: string) => `arn:${partition}:${service}:${region}:${account}:${type}/*`
+  return [
+    {
+      actions: [`${ELB}:CreateLoadBalancer`],
+      resources: [one(ELB, 'loadbalancer')],
+      context: { [`aws:RequestTag/${key}`]: [value] },
+    },
+    {
+      actions: ['ec2:AuthorizeSecurityGroupIngress'],
+      resources: [one('ec2', 'security-group')],
+      context: { [`aws:ResourceTag/${key}`]: [value] },
+    },
+  ]
+}

@@ -1,0 +1,62 @@
+import * as z from 'zod'
+import { s3UrlFault } from '../values/s3-url.ts'
+import { checked, count, duration, durationOrNone, flag } from '../values/values.ts'
+import { NEW_CLUSTER, type Setting } from './setting.ts'
+import type { ClusterSpec } from './spec.ts'
+
+/** Backups of a cluster, and a new cluster from one. */
+export const backupSettings = {
+  'backup-to': {
+    schema: checked(s3UrlFault).optional(),
+    description:
+      'Where to store backups: s3://BUCKET/FOLDER, with a subfolder per cluster. Default: a server’s disk.',
+    onChange: 'applied',
+    actions: ['backup'],
+    valueName: 'S3-URL',
+  },
+  'backup-every': {
+    schema: durationOrNone
+      .refine((seconds) => seconds === 0 || seconds >= 60, 'must be at least 1m, or 0s')
+      .optional(),
+    description: 'Backup interval, such as 6h, or 1d for midnight UTC. 0s turns it off. Requires backup-to.',
+    onChange: 'applied',
+    actions: ['backup'],
+  },
+  'backup-keep': {
+    schema: count(1, 1000, 'backups').prefault('14'),
+    description: 'Number of backups to keep in S3. Older ones are deleted once a new backup is verified.',
+    onChange: 'applied',
+    actions: ['backup'],
+  },
+  'restore-from': {
+    schema: checked((text) => (text.includes('://') ? s3UrlFault(text) : undefined)).optional(),
+    description:
+      'Create the cluster from an etcd snapshot: a file, s3://BUCKET/KEY, or the newest in an S3 folder.',
+    onChange: NEW_CLUSTER,
+    actions: [],
+    valueName: 'FILE|S3-URL',
+  },
+  'restore-token-file': {
+    schema: z.string().optional(),
+    description:
+      'File with the original cluster’s token (/var/lib/rancher/rke2/server/token). Not needed for rke2-action’s backups.',
+    onChange: 'not-kept',
+    actions: [],
+  },
+  'restore-max-age': {
+    schema: duration.optional(),
+    description: 'Refuse older snapshots, so that a nightly test notices when backups stop.',
+    onChange: 'not-kept',
+    actions: [],
+  },
+  isolate: {
+    schema: flag.optional(),
+    description:
+      'Restore without agents, into a VPC with no outbound access. With false, workloads start with the original cluster’s credentials. Default: true.',
+    onChange: NEW_CLUSTER,
+    actions: [],
+  },
+} as const satisfies Record<string, Setting>
+
+export const isIsolated = ({ restoreFrom, isolate }: Pick<ClusterSpec, 'restoreFrom' | 'isolate'>): boolean =>
+  restoreFrom !== undefined && isolate !== false

@@ -1,0 +1,71 @@
+import * as z from 'zod'
+import { PULL_REQUEST_PREFIX, setupTags } from '../setup/repository.ts'
+import type { FoundCluster, SweepDecision } from './expiry.ts'
+import { OWN_PATH } from './names.ts'
+import { type Tags, timeTag } from './tags.ts'
+
+const limitSchema = z.object({ hours: z.coerce.number().positive(), boundary: z.string().min(1) })
+
+/** A stack's rule to delete the clusters of its pull requests after `hours`. `boundary` is the ARN that their roles have. */
+export type AgeLimit = z.output<typeof limitSchema>
+
+/** The limit in the tags of a role; undefined unless it is the main role of a stack that has one. */
+export const ageLimitOf = (tags: Tags): AgeLimit | undefined =>
+  limitSchema.safeParse({ hours: tags[setupTags.hours], boundary: tags[setupTags.pullRequestBoundary] }).data
+
+/** What AWS itself records of a cluster, so that a pull request can't forge it. */
+export interface Origin {
+  readonly cluster: string
+  /** The creation time of its oldest machine, disk, load balancer or role, in milliseconds since the epoch; NaN if it has none. */
+  readonly createdAt: number
+  /** ARN of the permissions boundary of each of its roles; empty for a role without one. */
+  readonly boundaries: readonly string[]
+  /** ARNs of its machines' instance profiles. */
+  readonly profiles: readonly string[]
+}
+
+/** What the names of a pull request's roles and instance profiles begin with, including the path. */
+export const PULL_REQUEST_ROLES = `${OWN_PATH}rke2-${PULL_REQUEST_PREFIX}`
+
+/**
+ * The name is not enough, because somebody may have protected a cluster with such a name on purpose. A pull request can neither create a
+ * role without its boundary, nor pass another role to a machine. So either proves that somebody else created the cluster.
+ */
+export function isOfPullRequest(
+  { cluster, boundaries, profiles }: Origin,
+  { boundary }: Pick<AgeLimit, 'boundary'>,
+): boolean {
+  if (!cluster.startsWith(PULL_REQUEST_PREFIX)) return false
+  if (boundaries.length) return boundaries.includes(boundary)
+  return profiles.every((arn) => arn.includes(`:instance-profile${PULL_REQUEST_ROLES}`))
+}
+
+/** When the limit is reached for something that begins at `start`. Both are in milliseconds since the epoch. */
+export const endOfLimit = (start: number, { hours }: Pick<AgeLimit, 'hours'>): number =>
+  start + hours * 3_600_000
+
+/** Whether the limit allows the deletion: it is a pull request's cluster, and either too old or without anything that has an age. */
+export const isPastLimit = (origin: Origin, limit: AgeLimit, now: number): boolean =>
+  isOfPullRequest(origin, limit) && !(endOfLimit(origin.createdAt, limit) > now)
+
+/** The decision to delete a cluster whatever its tags say; undefined if they decide. */
+export function decideByAge(
+  { expiresAt, heldUntil, markedAt, unreadableHold }: FoundCluster,
+  origin: Origin,
+  { limit, now }: { limit: AgeLimit; now: number },
+): SweepDecision | undefined {
+  if (!isPastLimit(origin, limit, now)) return undefined
+  const order = `the stack’s PullRequestHours is ${limit.hours}`
+  if (!Number.isNaN(origin.createdAt))
+    return {
+      decision: 'remove',
+      why: `a pull request created it at ${timeTag(origin.createdAt)}, and ${order}`,
+    }
+  // Security groups, for example, have no time of creation. If their tags expire within the limit, that is soon enough.
+  const isKeptLonger =
+    unreadableHold !== undefined ||
+    [expiresAt, heldUntil, markedAt].some((time) => time > endOfLimit(now, limit))
+  return isKeptLonger
+    ? { decision: 'remove', why: `it has no machines, disks or roles, and ${order}` }
+    : undefined
+}

@@ -1,0 +1,143 @@
+import { dirname, join } from 'node:path'
+import * as z from 'zod'
+import { controlPlaneChoice, environmentOf, type Ready, startFlags } from '../../../local-cloud/client.ts'
+import { choice } from '../../decisions/values/values.ts'
+import { defineOperation } from '../../entry/define-operation.ts'
+import { useLocalAdvice } from '../../runtime/advice.ts'
+import type { Kit } from '../../runtime/define-action.ts'
+import { UserError } from '../../runtime/errors.ts'
+import { startDetachedCloud } from './entry/detached-cloud.ts'
+import { readJobCloud } from './platform/job-cloud.ts'
+
+const REAL_CLUSTER = 'rke2: stable'
+
+export const localCloud = defineOperation({
+  id: 'local-cloud',
+  name: 'Start the local cloud',
+  description:
+    'Starts a simulated AWS with sandboxed machines for the rest of the job. Needs no account or secrets.',
+  icon: 'cloud',
+  inputs: z.object({
+    speed: z
+      .string()
+      .prefault('20')
+      .transform(Number)
+      .pipe(z.number().min(1).max(100))
+      .describe(
+        'How many times faster than AWS the local cloud runs, 1 to 100. The order of events stays the same.',
+      ),
+    rke2: z
+      .string()
+      .optional()
+      .describe(
+        'Run real RKE2, so that workloads, Services, volumes, `kubectl create` and `helm install` work. Set a channel (`stable`, `v1.35`), a version (`v1.35.4+rke2r1`), a release URL, or a directory with the tarball, images and checksums in `<version>/`. Requires sudo, and 1.6 GiB of memory per server and 0.7 GiB per agent. Default: a simulation that runs no containers.',
+      ),
+    'channel-url': z
+      .string()
+      .optional()
+      .describe('URL of the release channels for `rke2`. Default: update.rke2.io.'),
+    'artifact-url': z
+      .string()
+      .optional()
+      .describe('URL of a mirror with `<version>/<file>` for `rke2`. Default: RKE2’s releases on GitHub.'),
+    artifacts: z
+      .string()
+      .optional()
+      .meta({ valueName: 'DIRECTORY|URL' })
+      .describe('The same as `rke2` with a directory or the URL of a release.'),
+    'ssm-agent': z
+      .string()
+      .optional()
+      .meta({ valueName: 'DIRECTORY' })
+      .describe(
+        'Directory with the real SSM agent’s binaries, to run on every machine instead of the simulated agent.',
+      ),
+    'iam-policy': z
+      .string()
+      .optional()
+      .meta({ valueName: 'FILE' })
+      .describe(
+        'Path of an IAM policy to enforce, such as policies/deploy.json. Default: all calls are allowed.',
+      ),
+    account: choice('established', 'new')
+      .prefault('established')
+      .describe(
+        'new simulates the limits of a new AWS account, which refuses load balancers, most instance types, and the first launches.',
+      ),
+    'control-plane': controlPlaneChoice
+      .prefault('auto')
+      .describe(
+        'The servers’ control plane. `upstream`: unmodified kube-apiserver, kube-controller-manager and kube-scheduler, downloaded if missing. `light`: a simulation. `auto`: `upstream` if its binaries are cached or on PATH, otherwise `light`.',
+      ),
+    topology: choice('cloud', 'datacenter', 'edge')
+      .prefault('cloud')
+      .describe(
+        'datacenter adds real nginx and keepalived for machines outside EC2, downloaded if missing. edge adds a tailnet, with real Tailscale if it was built, otherwise a plain tunnel.',
+      ),
+  }),
+  outputs: {
+    endpoint: 'URL of the AWS APIs, also exported as AWS_ENDPOINT_URL for later steps.',
+    'channel-url': 'Value for `channel-url` of the cluster actions: the local RKE2 release channels.',
+    'artifact-url':
+      'Value for `artifact-url` of the cluster actions: the local mirror of the RKE2 artifacts, at its address on the nodes.',
+  },
+  async run({ given: _, ...options }, kit) {
+    const { speed } = options
+    useLocalAdvice(true)
+    const ready = await start(options, kit)
+    for (const [name, value] of Object.entries(environmentOf(ready))) kit.exportVariable(name, value)
+    kit.output('endpoint', ready.endpoint)
+    kit.output('channel-url', ready.channelUrl)
+    kit.output('artifact-url', ready.artifactUrl)
+    kit.log.info(`control plane: ${ready.controlPlane}`)
+    kit.log.info(
+      `the local cloud listens at ${ready.endpoint} (${ready.region}), ${speed} times faster than AWS`,
+    )
+    kit.log.info(
+      ready.rke2 === 'real'
+        ? ready.parts
+        : `${ready.parts}. For kubectl create, helm install, Services and volumes, set ${REAL_CLUSTER}`,
+    )
+  },
+  post(kit) {
+    const pid = Number(kit.state.get('pid'))
+    if (pid) stop(pid, kit)
+    return Promise.resolve()
+  },
+})
+
+type Options = z.output<typeof localCloud.inputs>
+
+async function start(options: Options, kit: Kit): Promise<Ready> {
+  if (readJobCloud(kit.env))
+    throw new UserError('this job already has a local cloud, from a step with cloud: local', {
+      code: 'local-cloud-exists',
+      hint: 'Remove one of the two steps.',
+    })
+  const { ready } = await startDetachedCloud(
+    {
+      // Relative to this program, dist/local-cloud/action/index.js.
+      program: join(dirname(process.argv[1] ?? ''), '../index.js'),
+      flags: startFlags({
+        ...options,
+        'real-cluster': `set ${REAL_CLUSTER} in the step that uses local-cloud`,
+      }),
+      // It may have to download a release of RKE2, about 1 GB, or the upstream control plane first.
+      withinSeconds: (options.rke2 ?? options.artifacts) ? 2_400 : 300,
+      onSpawn: ({ pid }) => kit.state.save('pid', String(pid)),
+    },
+    kit,
+  )
+  return ready
+}
+
+/** At SIGTERM the local cloud deletes everything itself. It is no error when it has ended already. */
+function stop(pid: number, kit: Kit): void {
+  try {
+    process.kill(pid, 'SIGTERM')
+    kit.log.info('stopping the local cloud and deleting its machines')
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error
+    kit.log.info('the local cloud has already ended')
+  }
+}

@@ -1,0 +1,132 @@
+import { join } from 'node:path'
+import type * as z from 'zod'
+import { assertLinux, DISK_BASE, readHostSettings, startFlags } from '../../../../../local-cloud/client.ts'
+import { readRequest } from '../../../../context/read-spec.ts'
+import type { SelectedCluster } from '../../../../entry/actions/job-cluster.ts'
+import { useAccount } from '../../../../platform/aws/account.ts'
+import { readJobClusters, updateJobCluster } from '../../../../platform/github/job-clusters.ts'
+import type { Kit } from '../../../../runtime/define-action.ts'
+import { UserError } from '../../../../runtime/errors.ts'
+import { DETAIL } from '../../../../runtime/events.ts'
+import { NOT_GIVEN, type Parsed, parseInputs } from '../../../../runtime/inputs.ts'
+import { localDefaults, localFaults, unreachableMirrors } from '../../decisions/local-settings.ts'
+import { enterJobCloud, type JobCloud, readJobCloud, writeJobCloud } from '../../platform/job-cloud.ts'
+import { accountOf, programOfCloud, startDetachedCloud } from '../detached-cloud.ts'
+
+/** Keys of a step's state: the cloud that it has used, the process that it has started, and whether its cluster came up. */
+export const [USED, STARTED, SUCCEEDED] = ['local-cloud', 'local-cloud-process', 'local-cloud-succeeded']
+
+/** Key of a step's state: the runner's settings before the local cloud started. */
+export const HOST_BEFORE = 'local-cloud-host'
+
+/** Key of a step's state: when it started the local cloud, in ms. */
+export const STARTED_AT = 'local-cloud-start'
+
+/** Shortens the local cloud's simulated AWS delays, which only matter when testing programs against it. */
+const SPEED = 100
+/** The start includes the download of RKE2, about 1 GB. */
+const START_SECONDS = 2_400
+
+/**
+ * Decides where a step's calls to AWS go, before anything can fail: after a step with `cloud: local`, even one with invalid inputs,
+ * they never reach AWS.
+ * @returns `start` if this step has to start the local cloud
+ * @throws UserError if the job would use both, or its local cloud has ended
+ */
+export function chooseCloud(
+  values: Readonly<Record<string, string>>,
+  kit: Kit<string>,
+): 'aws' | 'local' | 'start' {
+  const asked = values['cloud']?.trim()
+  if (asked === 'local' && !readJobCloud(kit.env)) {
+    const [other] = readJobClusters(kit.env)
+    if (other) throw bothClouds(`has the cluster ${other.name} on AWS`)
+    writeJobCloud(kit.env)
+    return 'start'
+  }
+  const cloud = 'aws-region' in values ? enterJobCloud(kit.env) : undefined
+  if (!cloud) return 'aws'
+  if (asked === 'aws') throw bothClouds('has a local cloud')
+  kit.state.save(USED, JSON.stringify(cloud))
+  kit.log.info('this job has a local cloud, so this step does not use AWS')
+  return 'local'
+}
+
+const bothClouds = (what: string) =>
+  new UserError(`cloud: this job ${what}, and later steps could confuse the two clouds`, {
+    code: 'two-clouds',
+    hint: 'Nothing was created. Use a separate job for each cloud.',
+  })
+
+/**
+ * Parses the root action's inputs with the local cloud's defaults.
+ * @param isFirst whether the local cloud is still empty. Later steps can create what a setting names, such as a bucket
+ * @throws UserError with all faults
+ */
+export function parseLocalInputs(
+  schema: z.ZodObject,
+  { values, config }: SelectedCluster,
+  { env, isFirst }: { env: Kit['env']; isFirst: boolean },
+) {
+  const typed = Object.entries(values).map(([input, value]) => [input, value.trim()])
+  const given = { ...config, ...Object.fromEntries(typed.filter(([, value]) => value)) }
+  const exists = readJobClusters(env).some(({ name }) => name === given['cluster-name'])
+  const { profile, ...ofNewCluster } = localDefaults((input) => input in given)
+  const refusing = schema.superRefine(
+    (_, context) => {
+      for (const { input, message } of localFaults(given, { isEmpty: isFirst }))
+        context.addIssue({ code: 'custom', path: [input], message })
+    },
+    { when: () => true },
+  )
+  return parseInputs(refusing, { ...values, ...(profile && { profile }), ...(!exists && ofNewCluster) })
+}
+
+/** Starts the local cloud for the rest of the job, with the release and the room that the inputs ask for. */
+export async function startJobCloud<Inputs extends Parsed>(
+  inputs: Inputs,
+  kit: Kit<string>,
+): Promise<Inputs> {
+  assertLinux()
+  const { spec, requested } = readRequest(inputs.given)
+  for (const warning of unreachableMirrors(spec)) kit.log.warning(warning)
+  const chosen = (input: 'channel-url' | 'artifact-url') => requested.chosen[input] as string | undefined
+  const sources = { 'channel-url': chosen('channel-url'), 'artifact-url': chosen('artifact-url') }
+  const { awsRegion: region, rke2Version: rke2 } = spec
+  const planned = await (await import('../plan-local-cloud.ts')).planLocalCloud(spec, kit.signal)
+  kit.log.scoped('local-cloud').info(`preparing RKE2 ${rke2} on this runner`)
+  kit.state.save(STARTED_AT, String(kit.clock.now()))
+  kit.state.save(HOST_BEFORE, JSON.stringify(readHostSettings()))
+  const { ready, process: started } = await startDetachedCloud(
+    {
+      program: programOfCloud(),
+      flags: startFlags({
+        rke2,
+        ...sources,
+        ...planned,
+        region,
+        speed: SPEED,
+        state: DISK_BASE,
+        internet: true,
+        'temporary-cache': !kit.env['XDG_CACHE_HOME'],
+      }),
+      // The runner deletes this directory after the job.
+      env: { XDG_CACHE_HOME: join(kit.tempDirectory, 'cache'), ...kit.env },
+      withinSeconds: START_SECONDS,
+      onSpawn: (child) => kit.state.save(STARTED, JSON.stringify(child)),
+    },
+    { ...kit, log: kit.log.scoped('local-cloud') },
+  )
+  const cloud: JobCloud = { process: started, account: accountOf(ready, { sources, endsWithJob: true }) }
+  kit.state.save(USED, JSON.stringify(cloud))
+  writeJobCloud(kit.env, cloud)
+  updateJobCluster(kit.env, spec.clusterName, { region: ready.region })
+  useAccount(cloud.account)
+  kit.log
+    .scoped('local-cloud')
+    .info(ready.parts, ready.rke2 === 'real' && ready.hasHubble ? DETAIL : undefined)
+  // A simulated Cilium has no Hubble, whose pods would crash for ever.
+  const hubble =
+    ready.hasHubble || 'hubble' in requested.chosen ? (inputs.given['hubble'] ?? NOT_GIVEN) : false
+  return { ...inputs, given: { ...inputs.given, hubble } }
+}

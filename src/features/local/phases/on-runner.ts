@@ -1,0 +1,72 @@
+import type { Context } from '../../../context/context.ts'
+import { serverConfig } from '../../../decisions/node-config/rke2-config.ts'
+import { exposedNodes } from '../../../decisions/settings/exposed-ports.ts'
+import { objectsIn } from '../../../decisions/settings/manifests.ts'
+import type { ClusterSpec } from '../../../decisions/settings/spec.ts'
+import { currentAccount } from '../../../platform/aws/account.ts'
+import { servicePool } from '../../../platform/nodes/system-scripts.ts'
+import { UserError } from '../../../runtime/errors.ts'
+import { pluralize } from '../../../runtime/pluralize.ts'
+import { findRelays, findServiceRange, publishPort } from '../platform/local-cloud-api.ts'
+
+// What `up` adds on a local cloud that runs workloads, so that this machine reaches them as it would with kind.
+
+/**
+ * Makes each exposed port answer on loopback. One that is taken keeps the random port of its relay.
+ * @throws UserError if the user has chosen a port that is taken
+ */
+export async function publishPorts({ spec, log, balancer }: Context): Promise<void> {
+  const [{ endpoint }, host] = [currentAccount(), (await balancer())?.host]
+  if (!endpoint || !host) return
+  for (const port of spec.expose) {
+    const hostPort = spec.hostPorts[port] ?? port
+    const fault = await publishPort(endpoint, { host, port, hostPort })
+    if (!fault) continue
+    const message = `expose: localhost:${hostPort} ${fault === 'EADDRINUSE' ? 'is in use' : `can’t be opened (${fault})`}`
+    const hint = `To choose another port, set expose to PORT:${port}.`
+    if (port in spec.hostPorts) throw new UserError(message, { code: 'host-port-unavailable', hint })
+    log.warning(`${message}, so port ${port} answers at ${(await findRelays(endpoint, host))[port]}. ${hint}`)
+  }
+}
+
+/** Whether RKE2's ServiceLB, or the user's pool for Cilium or MetalLB, gives out addresses. */
+const hasOwnAddresses = (spec: ClusterSpec) =>
+  String(serverConfig(spec)['enable-servicelb']) === 'true' ||
+  objectsIn(spec.manifests).some(
+    ({ kind }) => kind === 'CiliumLoadBalancerIPPool' || kind === 'IPAddressPool',
+  )
+
+/** Gives Services of type LoadBalancer addresses that this machine reaches. Only in a new cluster: the user may have deleted the pool since. */
+export async function createServicePool({ changes, spec, log, runner, nodes }: Context): Promise<void> {
+  const { endpoint } = currentAccount()
+  if (!endpoint || changes?.progress === 'started' || hasOwnAddresses(spec)) return
+  // With externalTrafficPolicy: Local, only a node that can run the Service's pods answers.
+  const all = await nodes()
+  const through = exposedNodes(spec, all).map(({ privateIp }) => privateIp)
+  const range = await findServiceRange(endpoint, { cluster: spec.clusterName, through })
+  if (!range) return
+  const [outcome] = await runner.run(servicePool(range), all.servers.slice(0, 1))
+  if (outcome?.ok === false)
+    log.warning(
+      `Services of type LoadBalancer will get no address, so use NodePort. Cilium’s address pool could not be created: ${outcome.output.trim().split('\n').at(-1) || outcome.reason}`,
+    )
+}
+
+/** The step's last line. @param missing what is not ready in kube-system; undefined if the step has not waited for that */
+export async function reportReady(context: Context, missing: readonly string[] | undefined): Promise<void> {
+  const { spec, log } = context
+  const [{ servers, agents }, balancer] = await Promise.all([context.nodes(), context.balancer()])
+  const relays = await findRelays(currentAccount().endpoint ?? '', balancer?.host ?? '')
+  const nodes = [...servers, ...agents]
+  const state = !missing
+    ? 'has ready nodes, and kube-system may still be starting'
+    : missing.length
+      ? `is up, but still lacks ${missing.join(', ')}`
+      : 'is ready'
+  const places = [
+    `RKE2 ${servers[0]?.rke2Version} on ${pluralize(nodes.length, 'node')} (${nodes.map(({ privateIp }) => privateIp).join(', ')})`,
+    `API at ${relays[6443]}${spec.apiAccess === 'none' ? '' : ' (KUBECONFIG is set)'}`,
+    ...spec.expose.map((port) => `port ${port} at ${relays[port]}`),
+  ]
+  log.info(`${spec.clusterName} ${state}: ${places.join(', ')}`)
+}

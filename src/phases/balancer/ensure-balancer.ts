@@ -1,0 +1,114 @@
+import type { Context } from '../../context/context.ts'
+import { retryUntilVisible } from '../../context/retry-until-visible.ts'
+import { isTerminatedTarget } from '../../decisions/balancer/target-health.ts'
+import { type Subnet, zonesWithoutBalancers } from '../../decisions/network/network-faults.ts'
+import { BALANCED_PORTS } from '../../decisions/network/port-matrix.ts'
+import { names } from '../../decisions/state/names.ts'
+import { type ClusterNode, idsOf } from '../../decisions/state/nodes.ts'
+import type { Tags } from '../../decisions/state/tags.ts'
+import { lastFreeAddress } from '../../decisions/values/cidr.ts'
+import type { Network } from '../../platform/aws/network.ts'
+import {
+  ensureLoadBalancer,
+  findLoadBalancer,
+  type LoadBalancer,
+  type TargetGroup,
+} from '../../platform/balancer/network-balancer.ts'
+import {
+  deregisterTargets,
+  ensureTargetGroup,
+  registerTargets,
+  targetHealth,
+} from '../../platform/balancer/target-groups.ts'
+import { runTogether } from '../../platform/nodes/run-together.ts'
+import { messageOf } from '../../runtime/errors.ts'
+
+/** Finds or creates the NLB, with a listener for each port. */
+export async function ensureBalancer(
+  context: Context,
+  options: { network: Network; securityGroup: string; tags: Tags },
+): Promise<LoadBalancer> {
+  const { spec, aws, log } = context
+  const { network, securityGroup, tags } = options
+  const name = names.loadBalancer(spec.clusterName)
+  const existing = await findLoadBalancer(aws.elb, name)
+  // AWS lists a target group only once its listener exists, which is created last.
+  const isComplete = (port: number) => existing?.targetGroups.some((group) => group.port === port)
+  const missing = [...BALANCED_PORTS, ...spec.expose].filter((port) => !isComplete(port))
+  if (existing && !missing.length) return existing
+  // AWS might choose an address that a machine of a copy needs.
+  const taken = context.copy?.machines.map(({ privateIp }) => privateIp)
+  const create = (subnets: readonly Subnet[]) =>
+    retryUntilVisible(context, name, () =>
+      ensureLoadBalancer(aws.elb, {
+        name,
+        scheme: spec.loadBalancer,
+        subnetIds: subnets.map(({ id }) => id),
+        addresses: taken && subnets.map(({ cidr }) => lastFreeAddress(cidr, taken)),
+        securityGroupId: securityGroup,
+        // A repeated call must have the same tags, or AWS may reject it.
+        tags,
+      }),
+    )
+  const balancer =
+    existing && BALANCED_PORTS.every(isComplete)
+      ? existing
+      : await createInSupportedZones(log, network.subnets, create)
+  const targetGroup = (port: number) =>
+    ensureTargetGroup(aws.elb, {
+      name: names.targetGroup(spec.clusterName, port),
+      port,
+      vpcId: network.vpcId,
+      balancerArn: balancer.arn,
+      healthCheck: spec.healthCheck,
+      // Port 9345 is checked on 6443 too: RKE2 opens 9345 before the server has joined, so the server could get its own join request.
+      ...(spec.expose.includes(port) ? {} : { healthPort: 6443 }),
+      tags,
+    })
+  const targetGroups = await runTogether(
+    context,
+    missing.map(
+      (port) => (own: Context) =>
+        retryUntilVisible(own, `the target group of ${port}`, () => targetGroup(port)),
+    ),
+  )
+  log.info(`load balancer ${balancer.dnsName}: TCP ${missing.join(', ')}, cross-zone`)
+  return { ...balancer, targetGroups: [...(existing?.targetGroups ?? []), ...targetGroups] }
+}
+
+/** Cross-zone load balancing reaches machines in zones without load balancers too (Network Load Balancers guide, "Availability Zones"). */
+async function createInSupportedZones<T>(
+  log: Context['log'],
+  subnets: readonly Subnet[],
+  create: (subnets: readonly Subnet[]) => Promise<T>,
+): Promise<T> {
+  try {
+    return await create(subnets)
+  } catch (error) {
+    const refused = zonesWithoutBalancers(messageOf(error))
+    const others = subnets.filter(({ zone }) => !refused.includes(zone))
+    if (!others.length || others.length === subnets.length) throw error
+    log.info(
+      `AWS offers no network load balancers in ${refused.join(', ')}: the load balancer reaches its machines from the other zones`,
+    )
+    return await createInSupportedZones(log, others, create)
+  }
+}
+
+/** Registers nodes with a target group, and removes terminated ones, which AWS would list for a while. Idempotent. */
+export async function ensureTargets(
+  { aws, log }: Context,
+  group: TargetGroup,
+  nodes: readonly ClusterNode[],
+): Promise<void> {
+  await registerTargets(aws.elb, group.arn, idsOf(nodes))
+  const targets = await targetHealth(aws.elb, group)
+  const terminated = targets
+    .filter((target) => isTerminatedTarget(target, nodes))
+    .map(({ instanceId }) => instanceId)
+  if (!terminated.length) return
+  await deregisterTargets(aws.elb, group.arn, terminated)
+  log.info(
+    `${terminated.join(', ')} removed from the target group of port ${group.port}: the machine is terminated`,
+  )
+}

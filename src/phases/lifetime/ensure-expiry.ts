@@ -1,0 +1,158 @@
+import type { ClusterRef, Context } from '../../context/context.ts'
+import { permitExpiry, type Reason } from '../../context/destroy.ts'
+import { readExpiry } from '../../context/ownership.ts'
+import { type ClusterView, viewOf } from '../../decisions/state/cluster-view.ts'
+import { expiryMargin, workingExpiry } from '../../decisions/state/expiry.ts'
+import { allNodes, type ClusterNode, idsOf } from '../../decisions/state/nodes.ts'
+import { type Tags, timeTag } from '../../decisions/state/tags.ts'
+import { tagHybridNode } from '../../platform/aws/hybrid-nodes.ts'
+import { onlineInstances } from '../../platform/aws/managed-nodes.ts'
+import { sourceOf } from '../../platform/machines/find-machines.ts'
+import type { Script } from '../../platform/nodes/node-runner.ts'
+import { anySignal } from '../../runtime/any-signal.ts'
+import { describeError, firstLineOf, messageOf, UserError } from '../../runtime/errors.ts'
+import { step, thisStep } from '../../runtime/next-step.ts'
+import { hybridNodes } from '../leftovers/access.ts'
+import { type Found, findAll, tagFound } from '../leftovers/find-resources.ts'
+
+/**
+ * Gives the cluster the expiry that the run asks for, or a later one if it would expire during the run.
+ * @param report receives what could not be moved
+ * @param view what the run saw at its start. Later, the resources that it reads anyway are enough
+ * @returns the expiry, in milliseconds since the epoch
+ */
+async function ensureExpiry(
+  context: Context,
+  report = context.log.warning,
+  view?: ClusterView,
+): Promise<number> {
+  const { aws, changes, clock, log, spec } = context
+  const { latest: from, isUniform } = await readExpiry(context, await context.nodes(), view)
+  const requested = changes?.expiresAt ?? from
+  const to = workingExpiry({ current: from, now: clock.now(), ttl: spec.ttl }, requested)
+  if (to === from && isUniform) return to
+  const found = await findAll(aws, { cluster: spec.clusterName })
+  if (found.every(({ resources }) => !resources.length)) return to
+  if (to !== requested)
+    log.warning(
+      `${spec.clusterName} would have expired during this run, so its expiry was extended to ${timeTag(to)}. To keep it longer, run ${step('cluster', { ttl: '1d' })}`,
+    )
+  const by = ['ttl', 'protect'].find((name) => name in (changes?.chosen ?? {}))
+  const faults = await keepUntil(context, {
+    found,
+    from,
+    to,
+    reason: by ? { because: 'named', by } : undefined,
+  })
+  if (faults.length) report(faults.join('\n'))
+  return to
+}
+
+/** Sets the expiry again once all machines answer: stopped or new ones may have another. @throws UserError unless all have the new expiry */
+export const confirmExpiry = (context: Context): Promise<number> =>
+  ensureExpiry(context, (faults) => {
+    throw new UserError(faults, { code: 'expiry-not-moved', hint: `Run ${thisStep()} again.` })
+  })
+
+/** Runs `work`, and extends the expiry whenever the cluster would expire meanwhile. */
+export async function withExpiryExtended(context: Context, work: () => Promise<void>): Promise<void> {
+  const { clock, log, spec } = context
+  const over = new AbortController()
+  const signal = anySignal(context.signal, over.signal)
+  const margin = expiryMargin(spec.ttl) * 1000
+  let expiresAt = await ensureExpiry(context, log.warning, context.changes?.view)
+  const watch = async () => {
+    while (
+      await clock.sleep(margin / 3, signal).then(
+        () => !signal.aborted,
+        () => false,
+      )
+    )
+      if (expiresAt - clock.now() < margin)
+        expiresAt = await ensureExpiry({ ...context, signal }).catch((error: unknown) => {
+          if (!signal.aborted) log.warning(`the expiry could not be changed: ${firstLineOf(error)}`)
+          return expiresAt
+        })
+  }
+  const watching = watch()
+  try {
+    await work()
+  } finally {
+    over.abort()
+    await watching
+  }
+}
+
+interface Move {
+  readonly found: readonly Found[]
+  /** Milliseconds since the epoch. */
+  readonly from: number
+  readonly to: number
+  readonly reason?: Reason | undefined
+  readonly tags?: Tags
+}
+
+/**
+ * Moves the expiry in the machines' own shutdown timers, and in the tags for sweeps. Wherever this is interrupted, the tags show the next run that
+ * it is unfinished: a machine gets its tag only after its timer.
+ * @returns what could not be moved
+ */
+export async function keepUntil(
+  context: Context<ClusterRef>,
+  { found, reason, tags, ...move }: Move,
+): Promise<string[]> {
+  const permit = permitExpiry(move, reason)
+  const faults = new Set<string>()
+  const noteFault = (error: unknown) =>
+    faults.add(`some resources could not be tagged: ${describeError(error)}`)
+  const tagAllBut = (ids: readonly string[]) =>
+    tagFound(
+      context.aws,
+      found.map(({ kind, resources }) => ({
+        kind,
+        resources: resources.filter(({ id }) => !ids.includes(id)),
+      })),
+      { ...tags, ...permit.tags },
+    ).catch(noteFault)
+  const due = allNodes(await context.nodes()).filter(
+    (node) => sourceOf(node).hasTimers && node.expiresAt !== move.to,
+  )
+  // A sweep's role may not tag the user's own machines, so their kind takes no tags.
+  for (const { id } of found.find(({ kind }) => kind === hybridNodes)?.resources ?? [])
+    await tagHybridNode(context.aws.ssm, id, permit.tags).catch(noteFault)
+  if (move.to < move.from) await tagAllBut(idsOf(due))
+  // A tag set by hand may hold the cluster for longer.
+  const missed = await moveTimers(
+    context,
+    due,
+    permit.script(viewOf(context.spec.clusterName, found).heldUntil),
+  )
+  await tagAllBut(idsOf(missed))
+  return [...faults, ...describeMissed(missed)]
+}
+
+/** Moves the shutdown timers. Never throws. @returns the machines that could not be reached */
+export async function moveTimers(
+  { aws, log, runner }: Pick<Context, 'aws' | 'log' | 'runner'>,
+  nodes: readonly ClusterNode[],
+  script: Script<unknown>,
+): Promise<ClusterNode[]> {
+  try {
+    const running = nodes.filter(({ state }) => state === 'running')
+    const online = running.length ? await onlineInstances(aws.ssm, idsOf(running)) : undefined
+    const reachable = running.filter(({ instanceId }) => online?.has(instanceId))
+    const outcomes = reachable.length ? await runner.run(script, reachable) : []
+    return nodes.filter((node) => !outcomes[reachable.indexOf(node)]?.ok)
+  } catch (error) {
+    log.warning(`the machines’ shutdown timers could not be changed: ${messageOf(error)}`)
+    return [...nodes]
+  }
+}
+
+/** The timer of a stopped machine is moved by the run that starts it. */
+export function describeMissed(missed: readonly ClusterNode[]): string[] {
+  const silent = missed.filter(({ state }) => state === 'running').map(({ name }) => name)
+  return silent.length
+    ? [`${silent.join(', ')} did not respond, and will shut down at the previous expiry`]
+    : []
+}

@@ -1,0 +1,118 @@
+import * as z from 'zod'
+import { addressUse } from '../../decisions/balancer/floating-address.ts'
+import ownPackages from '../../features/own-machines/platform/scripts/own-packages.sh'
+import { defineScript } from '../nodes/define-script.ts'
+import { PARAMETER_STORE, type Published, parameterSettings } from '../nodes/scripts.ts'
+import awaitBalancerBody from './scripts/await-balancer.sh'
+import checkAddressBody from './scripts/check-address.sh'
+import checkServers from './scripts/check-servers.sh'
+import checkSideBody from './scripts/check-side.sh'
+import checkTrafficBody from './scripts/check-traffic.sh'
+import configureBalancerBody from './scripts/configure-balancer.sh'
+import installBalancerBody from './scripts/install-balancer.sh'
+import loseSideBody from './scripts/lose-side.sh'
+import publishIdentityBody from './scripts/publish-identity.sh'
+
+// Scripts for the two machines with nginx and keepalived, and for the servers behind them.
+
+/** Checks whether a machine can use the floating address. `peers` are the addresses of the whole pair. */
+export const checkAddress = (floating: string, peers: readonly string[]) =>
+  defineScript({
+    name: 'check-address',
+    body: checkAddressBody,
+    settings: { FLOATING: floating, PEERS: peers.join(' ') },
+    answer: addressUse,
+    timeoutSeconds: 60,
+  })
+
+/** Installs nginx and keepalived, and starts neither. */
+export const installBalancer = () =>
+  defineScript({
+    name: 'install-balancer',
+    body: `${ownPackages}${installBalancerBody}`,
+    answer: z.object({ fresh: z.boolean() }),
+    timeoutSeconds: 900,
+  })
+
+/** Stores a client certificate for the pair in Parameter Store. Runs on a server. */
+export const publishIdentity = (published: Published) =>
+  defineScript({
+    name: 'publish-identity',
+    body: `${PARAMETER_STORE}${publishIdentityBody}`,
+    settings: parameterSettings(published),
+    answer: z.object({ published: z.literal(true) }),
+  })
+
+/** Configures and starts one side, or updates it without closing a connection. */
+export const configureBalancer = (options: {
+  nginx: string
+  keepalived: string
+  floating: string
+  ownAddress: string
+  /** The parameter that `publishIdentity` has written. */
+  identity: string
+}) =>
+  defineScript({
+    name: 'configure-balancer',
+    body: `${PARAMETER_STORE}${configureBalancerBody}`,
+    settings: {
+      // nginx itself reads a variable NGINX.
+      NGINX_CONFIG: options.nginx,
+      KEEPALIVED_CONFIG: options.keepalived,
+      FLOATING: options.floating,
+      OWN_ADDRESS: options.ownAddress,
+      IDENTITY: options.identity,
+      CHECK_SERVERS: checkServers,
+    },
+    answer: z.object({ changed: z.boolean() }),
+  })
+
+/** Waits until a server reaches the API and RKE2 through the floating address. `error` is empty when it does. */
+export const awaitBalancer = (floating: string, withinSeconds: number) =>
+  defineScript({
+    name: 'await-balancer',
+    body: awaitBalancerBody,
+    settings: { FLOATING: floating, WITHIN: String(withinSeconds) },
+    answer: z.object({ error: z.string() }),
+    timeoutSeconds: withinSeconds + 30,
+  })
+
+/** Whether one of so many connections to each address of the load balancer ends at the server that runs the script. */
+export const checkTraffic = (
+  { dnsName, addresses }: { dnsName: string; addresses: readonly string[] },
+  connections: number,
+) =>
+  defineScript({
+    name: 'check-traffic',
+    body: checkTrafficBody,
+    settings: { BALANCER: dnsName, ADDRESSES: addresses.join(' '), CONNECTIONS: String(connections) },
+    answer: z.object({ reached: z.boolean() }),
+  })
+
+const side = z.object({
+  nginx: z.boolean(),
+  keepalived: z.boolean(),
+  /** Whether this machine has the floating address. */
+  active: z.boolean(),
+  /** The addresses of the servers in the configuration of nginx. */
+  servers: z.array(z.string()),
+})
+
+export const checkSide = (floating: string) =>
+  defineScript({
+    name: 'check-side',
+    body: checkSideBody,
+    settings: { FLOATING: floating },
+    answer: side,
+    timeoutSeconds: 30,
+  })
+
+/** Makes a machine of the load balancer silent for some seconds, as a power loss does. It comes back by itself. */
+export const loseSide = (floating: string, seconds: number) =>
+  defineScript({
+    name: 'lose-side',
+    body: loseSideBody,
+    settings: { FLOATING: floating, AWAY: String(seconds) },
+    answer: z.object({ back: z.literal(true) }),
+    timeoutSeconds: seconds + 60,
+  })

@@ -1,0 +1,139 @@
+import { keepalivedConfig } from '../../decisions/balancer/keepalived-config.ts'
+import { nginxConfig } from '../../decisions/balancer/nginx-config.ts'
+import { names } from '../../decisions/state/names.ts'
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { tagKeys } from '../../decisions/state/tags.ts'
+import { findOwn } from '../../features/own-machines/platform/own-machines.ts'
+import { throwAll, UserError } from '../../runtime/errors.ts'
+import { thisStep } from '../../runtime/next-step.ts'
+import type { AwsClients } from '../aws/clients.ts'
+import { findParameters, tagParameter } from '../aws/parameters.ts'
+import { answersOf, failureOf } from '../nodes/node-failure.ts'
+import type { Balancer, BalancerReach, BalancerSide } from './balancer.ts'
+import { awaitBalancer, checkSide, configureBalancer, publishIdentity } from './balancer-scripts.ts'
+
+/** One of the two machines. */
+interface Side {
+  readonly instanceId: string
+  readonly name: string
+  readonly address: string
+  readonly online: boolean
+}
+
+interface Pair {
+  /** The floating address. */
+  readonly address: string
+  readonly idleTimeout: number
+  readonly sides: readonly Side[]
+}
+
+/** Two of the user's own machines with nginx and keepalived, which provision-nodes has installed and tagged. */
+export async function findPair(aws: AwsClients, cluster: string): Promise<Balancer | undefined> {
+  const machines = (await findOwn(aws, cluster, ['balancer'])).filter(
+    ({ tags }) => tags[tagKeys.balancerAddress],
+  )
+  const [first] = machines
+  if (!first) return undefined
+  const { [tagKeys.balancerAddress]: address = '', [tagKeys.balancerTimeout]: timeout } = first.tags
+  const sides = machines.map(({ id, hostname, online, tags, ...machine }) => ({
+    instanceId: id,
+    online,
+    name: tags[tagKeys.hostname] ?? hostname,
+    address: tags[tagKeys.address] ?? machine.address,
+  }))
+  const pair = { address, sides, idleTimeout: Number(timeout) }
+  return {
+    name: sides.map(({ name }) => name).join(' and '),
+    host: address,
+    joinAddress: address,
+    readState: async ({ runner }) => ({
+      dnsName: address,
+      // Each side is also tested at its own address: the floating address shows only the active one.
+      addresses: [address, ...sides.map((side) => side.address)],
+      sides: await checkSides(runner, pair),
+    }),
+    passTo: (reach, servers) => passTo(reach, pair, servers),
+  }
+}
+
+async function checkSides(
+  runner: BalancerReach['runner'],
+  { address, sides }: Pair,
+): Promise<BalancerSide[]> {
+  const online = sides.filter((side) => side.online)
+  const outcomes = online.length ? await runner.run(checkSide(address), online) : []
+  return sides.map(({ name, instanceId }) => {
+    const outcome = outcomes.find(({ node }) => node.instanceId === instanceId)
+    return { name, instanceId, ...(outcome?.ok ? { answer: outcome.answer } : {}) }
+  })
+}
+
+// The address moves within seconds, but a server under load may answer late.
+const ANSWER_SECONDS = 60
+
+/**
+ * Configures both sides to pass connections to these servers. Existing connections stay open. Only fails if neither side works.
+ * @throws UserError if neither side works, or the floating address doesn't answer
+ */
+async function passTo(reach: BalancerReach, pair: Pair, servers: readonly ClusterNode[]): Promise<void> {
+  const { runner, log } = reach
+  const [first] = servers
+  if (!first) return
+  const identity = await ensureIdentity(reach, first)
+  const nginx = nginxConfig({
+    servers: servers.map(({ privateIp }) => privateIp),
+    idleTimeout: pair.idleTimeout,
+  })
+  const configure = async (side: Side) => {
+    const peer = pair.sides.find((other) => other !== side)
+    const script = configureBalancer({
+      nginx,
+      identity,
+      floating: pair.address,
+      ownAddress: side.address,
+      keepalived: keepalivedConfig({ address: pair.address, own: side.address, peer: peer?.address }),
+    })
+    return runner.run(script, [side])
+  }
+  const online = pair.sides.filter((side) => side.online)
+  const offline = pair.sides.filter((side) => !side.online).map(({ name }) => name)
+  if (!online.length)
+    throw new UserError(`no machine of the load balancer is online: ${offline.join(', ')}`, {
+      code: 'balancer-offline',
+      hint: `Start one of them, then run ${thisStep()} again.`,
+    })
+  const outcomes = (await Promise.all(online.map(configure))).flat()
+  const failures = outcomes.flatMap(failureOf)
+  if (failures.length === outcomes.length) throwAll(failures)
+  for (const failure of failures) log.warning(failure.message)
+  if (offline.length)
+    log.warning(
+      `${offline.join(', ')} of the load balancer is offline, so nothing replaces the other machine. Start it, then run ${thisStep()} again.`,
+    )
+  await awaitAnswer(reach, pair, first)
+  if (outcomes.some((outcome) => outcome.ok && outcome.answer.changed))
+    log.info(`${pair.address} passes connections to ${servers.map(({ name }) => name).join(', ')}`)
+}
+
+/** The client certificate for the pair's health checks. @returns the parameter that contains it */
+async function ensureIdentity(
+  { aws, runner, cluster, tags, spec }: BalancerReach,
+  server: ClusterNode,
+): Promise<string> {
+  const parameter = names.balancerIdentity(cluster)
+  if ((await findParameters(aws.ssm, names.parameters(cluster))).includes(parameter)) return parameter
+  answersOf(await runner.run(publishIdentity({ parameter, tags, kmsKey: spec.kmsKey }), [server]))
+  // A server may not set the expiry.
+  await tagParameter(aws.ssm, parameter, tags)
+  return parameter
+}
+
+async function awaitAnswer({ runner }: BalancerReach, pair: Pair, server: ClusterNode): Promise<void> {
+  const [answer] = answersOf(await runner.run(awaitBalancer(pair.address, ANSWER_SECONDS), [server]))
+  if (!answer?.error) return
+  const sides = pair.sides.map(({ name }) => name).join(' and ')
+  throw new UserError(`${server.name} gets no answer through ${pair.address}: ${answer.error}`, {
+    code: 'balancer-unreachable',
+    hint: `Read journalctl -u rke2-action-keepalived -u rke2-action-nginx on ${sides}. Firewalls must let 6443 and 9345 pass from them to the servers, and the IP protocol 112 between the two.`,
+  })
+}

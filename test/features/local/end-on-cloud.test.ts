@@ -1,0 +1,99 @@
+import * as childProcess from 'node:child_process'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, jest, test } from '@jest/globals'
+import * as z from 'zod'
+import { snapshotSchema } from '../../../src/decisions/workloads/snapshot.ts'
+import { stepKit } from '../../operations/step-kit.ts'
+
+const [CLOUD, LAUNCHER] = [1, 2]
+const readScene = jest.fn()
+const denial = (seconds: number, profile: string, name: string) =>
+  `[9.1] audit: type=1400 audit(${seconds}.120:7): apparmor="DENIED" operation="open" class="file" profile="${profile}" name="${name}" pid=7 comm="x"`
+const KERNEL_LOG = [
+  denial(99, 'before-the-job', '/a'),
+  denial(100, 'dig', '/etc/resolv.conf'),
+  denial(101, 'dig', '/etc/hosts'),
+  denial(102, 'docker-default', '/b'),
+].join('\n')
+const mocks = {
+  'node:child_process': { ...childProcess, execFile: (...all) => all.at(-1)(null, { stdout: KERNEL_LOG }) },
+  '../../../local-cloud/client.ts': {
+    DISK_BASE: '',
+    describeCleanup: () => '',
+    hostResidue: () => [],
+    hostSettings: z.any(),
+    readHostSettings: () => ({}),
+  },
+  '../../../src/features/local/entry/step/cloud-of-step.ts': {
+    HOST_BEFORE: 'host',
+    STARTED: 'started',
+    STARTED_AT: 'at',
+    SUCCEEDED: 'succeeded',
+    USED: 'used',
+  },
+  '../../../src/features/local/entry/detached-cloud.ts': { programOfCloud: () => '' },
+  '../../../src/platform/aws/account.ts': { account: z.any(), useAccount: () => {} },
+  '../../../src/runtime/background-process.ts': {
+    backgroundProcess: z.any(),
+    isRunning: ({ pid }) => pid === CLOUD,
+    lastLinesOf: () => '',
+  },
+  '../../../src/context/open-context.ts': {
+    openContext: () => ({ nodes: async () => ({ servers: [{ state: 'running' }] }) }),
+  },
+  '../../../src/operations/frame/read-scene.ts': { readScene },
+}
+for (const [path, module] of Object.entries(mocks)) jest.unstable_mockModule(path, () => module)
+const { endOnCloud } = await import('../../../src/features/local/entry/step/end-on-cloud.ts')
+const { explainFailure } = await import('../../../src/operations/frame/explain-failure.ts')
+
+const directory = mkdtempSync(join(tmpdir(), 'end-on-cloud-'))
+afterAll(() => rmSync(directory, { recursive: true }))
+const HEALTHY = { ...snapshotSchema.parse({ now: 0 }), loadedImages: [], exposed: [] }
+const NODE = { name: 'n', faults: ['NotReady'], message: '' }
+
+test.each([
+  ['only the user’s test failed', false, {}],
+  ['the cluster did not come up', true, { succeeded: '' }],
+  ['a later operation failed', true, { failed: true }],
+  ['the API does not answer', true, { read: () => Promise.reject(new Error('refused')) }],
+  ['a node is not ready', true, { read: async () => ({ ...HEALTHY, nodes: [NODE] }) }],
+])(
+  '%s: the kernel log is printed: %s',
+  async (_, printed, { succeeded = 'true', failed = false, read = async () => HEALTHY }) => {
+    const env = {
+      'INPUT_JOB-STATUS': 'failure',
+      GITHUB_ACTIONS: 'true',
+      RUNNER_TEMP: mkdtempSync(join(directory, 'job-')),
+    }
+    const { kit, lines, state } = stepKit(env)
+    state.set('used', JSON.stringify({ process: { pid: CLOUD }, account: {} }))
+    state
+      .set('started', JSON.stringify({ pid: LAUNCHER }))
+      .set('succeeded', succeeded)
+      .set('host', '{}')
+    readScene.mockImplementation(read)
+    await explainFailure({ clusterName: 'c', failed }, stepKit(env).kit)
+    await endOnCloud(() => explainFailure({ clusterName: 'c', logsOf: [] }, kit), kit, { ended: true })
+    expect(lines.join().includes('kernel log')).toBe(printed)
+  },
+)
+
+test.each([
+  ['failure', [expect.stringContaining('profile dig has denied open on /etc/resolv.conf')]],
+  ['success', []],
+])('after a job’s %s, AppArmor’s denials since the start are %j', async (status, expected) => {
+  const { kit, lines, state } = stepKit({
+    'INPUT_JOB-STATUS': status,
+    RUNNER_TEMP: mkdtempSync(join(directory, 'job-')),
+  })
+  state.set('used', JSON.stringify({ process: { pid: CLOUD }, account: {} })).set('at', '100500')
+  state
+    .set('started', JSON.stringify({ pid: LAUNCHER }))
+    .set('succeeded', 'true')
+    .set('host', '{}')
+  await endOnCloud(async () => {}, kit, { ended: true })
+  expect(lines.filter((line) => line.includes('AppArmor'))).toEqual(expected)
+})

@@ -1,0 +1,30 @@
+import { afterEach, expect, test } from '@jest/globals'
+import { withLocalMirror } from '../../../src/features/local/context/local-mirror.ts'
+import { useAccount } from '../../../src/platform/aws/account.ts'
+
+afterEach(() => useAccount({}))
+
+function runWith(given: object, { isPreinstalled = true } = {}) {
+  const local = { region: 'eu-west-1', mirror: {}, sources: {}, endsWithJob: true, isPreinstalled }
+  useAccount({ endpoint: 'http://127.0.0.1:1', local })
+  return withLocalMirror({ given: { 'cluster-name': 'shop', ...given } }, {})
+}
+
+test('a later step can’t set what the shared installation of RKE2 can’t do', async () => {
+  const run = runWith({
+    'rke2-config': { snapshotter: 'native' },
+    'rke2-server-config': { 'embedded-registry': true },
+  })
+  await expect(run).rejects.toFailWith(
+    'settings-invalid',
+    'rke2-config: snapshotter',
+    'rke2-server-config: embedded-registry',
+  )
+})
+
+test('it can where each node has its own, and can always turn such a setting off', async () => {
+  const own = { 'rke2-config': { snapshotter: 'native' } }
+  expect(await runWith(own, { isPreinstalled: false })).toMatchObject({ given: own })
+  const off = { 'rke2-server-config': { 'embedded-registry': false } }
+  expect(await runWith(off)).toMatchObject({ given: off })
+})
