@@ -2,20 +2,15 @@ import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { loadTypeScript } from '../bin/load-typescript.mjs'
 
-const BASELINE = 'c687163b'
+const BASELINE = '2db64cd4'
 
-export const title = `time and disk of the whole step with cloud: local and a real RKE2, beside ${BASELINE}`
+export const title = `time and disk of the whole step with cloud: local and a real RKE2, beside ${BASELINE} and an installation by hand`
 
-/** As ratios to the baseline. */
-const TARGETS = {
-  default: { seconds: 0.65, second: 0.5, gigabytes: 0.6, lines: 25 },
-  slim: { seconds: 0.6 },
-  three: { seconds: 0.6, gigabytes: 0.35 },
-}
+const CLUSTERS = ['default', 'three']
 
 /**
  * `--rke2 DIR` with a directory for each release, of which the oldest is used. `--images FILE` is loaded by each step. `--runs N`, default 1.
- * `--only default,slim,three` chooses clusters. `--log` prints the steps' logs.
+ * `--only default,three` chooses clusters. `--log` prints the steps' logs.
  */
 export async function measure(args) {
   const { values } = parseArgs({
@@ -24,14 +19,14 @@ export async function measure(args) {
       rke2: { type: 'string' },
       images: { type: 'string', default: '' },
       runs: { type: 'string', default: '1' },
-      only: { type: 'string', default: Object.keys(TARGETS).join() },
+      only: { type: 'string', default: CLUSTERS.join() },
       log: { type: 'boolean', default: false },
       json: { type: 'boolean' },
     },
   })
   if (!values.rke2) throw new Error('--rke2 DIR is required: a directory with <version>/ of a real RKE2')
   const clusters = values.only.split(',')
-  if (!clusters.every((one) => one in TARGETS)) throw new Error(`--only takes ${Object.keys(TARGETS)}`)
+  if (!clusters.every((one) => CLUSTERS.includes(one))) throw new Error(`--only takes ${CLUSTERS}`)
   const { measureOneStep } = await loadTypeScript('bench/one-step.ts')
   const options = {
     releases: resolve(values.rke2),
@@ -49,23 +44,18 @@ export async function measure(args) {
 }
 
 function figuresOf(cluster, runs) {
-  const targets = TARGETS[cluster]
-  const figure = (name, unit, read, target) => ({
-    name: `${cluster}: ${name}`,
-    unit,
-    values: runs.map(read),
-    target,
-  })
-  const compare = (name, unit, key, which, target) => [
-    figure(name, unit, (run) => run[which][key]),
-    figure(name, 'times', (run) => run[which][key] / run.before[key], target),
+  const figure = (name, unit, read) => ({ name: `${cluster}: ${name}`, unit, values: runs.map(read) })
+  const byHand = [
+    figure('by hand', 's', (run) => run.byHand),
+    figure('step, to that', 'times', (run) => run.now.seconds / run.byHand),
   ]
   return [
+    figure('step', 's', ({ now }) => now.seconds),
     figure(`step of ${BASELINE}`, 's', ({ before }) => before.seconds),
-    ...compare('step', 's', 'seconds', 'first', targets.seconds),
-    ...(targets.second ? compare('second start', 's', 'seconds', 'second', targets.second) : []),
+    figure('step, to that', 'times', ({ now, before }) => now.seconds / before.seconds),
+    ...(cluster === 'default' ? byHand : []),
+    figure('disk', 'GB', ({ now }) => now.gigabytes),
     figure(`disk of ${BASELINE}`, 'GB', ({ before }) => before.gigabytes),
-    ...compare('disk', 'GB', 'gigabytes', 'first', targets.gigabytes),
-    figure('log', 'lines', ({ first }) => first.lines, targets.lines),
+    figure('log', 'lines', ({ now }) => now.lines),
   ]
 }

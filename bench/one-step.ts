@@ -5,19 +5,11 @@ import { DISK_BASE } from '../local-cloud/client.ts'
 import { dist } from '../test/e2e/cloud.ts'
 import { startJob } from '../test/e2e/job.ts'
 import { type LocalRunner, startLocalRunner } from '../test/e2e/local-runner.ts'
-
-const SLIM = {
-  hubble: 'false',
-  'rke2-config':
-    '{ ingress-controller: none, disable: [rke2-metrics-server, rke2-snapshot-controller, rke2-snapshot-controller-crd] }',
-}
+import { measureByHand } from './by-hand.ts'
 
 /** Traefik is RKE2's default since v1.36. */
-const CLUSTERS = {
-  default: { 'rke2-config': 'ingress-controller: traefik' },
-  slim: SLIM,
-  three: { ...SLIM, servers: '3' },
-}
+const TRAEFIK = { 'rke2-config': 'ingress-controller: traefik' }
+const CLUSTERS = { default: TRAEFIK, three: { ...TRAEFIK, servers: '3' } }
 
 interface Options {
   /** A directory with real releases, of which the oldest is used. */
@@ -30,7 +22,7 @@ interface Options {
   showsLog: boolean
 }
 
-/** Runs the step of the baseline, then that of this checkout, each with an empty cache. The default cluster then starts a second time. */
+/** Runs the step of the baseline, then that of this checkout, each with an empty cache. The default cluster is then installed by hand. */
 export async function measureOneStep({ releases, baseline, cluster, images, showsLog }: Options) {
   const directory = mkdtempSync(join(DISK_BASE, 'one-step-'))
   const runner = await startLocalRunner(releases)
@@ -41,8 +33,8 @@ export async function measureOneStep({ releases, baseline, cluster, images, show
     execFileSync('tar', ['-x', '-C', directory], { input })
     return {
       before: await run(join(directory, 'dist'), 'cache-before'),
-      first: await run(dist, 'cache'),
-      second: cluster === 'default' ? await run(dist, 'cache') : undefined,
+      now: await run(dist, 'cache'),
+      byHand: cluster === 'default' ? await measureByHand(runner, releases) : undefined,
     }
   } finally {
     runner.stop()

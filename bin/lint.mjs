@@ -16,6 +16,8 @@ const filesBelow = (folder, ...endings) =>
 
 const scripts = [
   '.ci/run',
+  ...filesBelow('bin', '.sh'),
+  ...filesBelow('bench', '.sh'),
   ...filesBelow('src', '.sh'),
   ...filesBelow('local-cloud/src', '.sh'),
   ...filesBelow('actions', '.sh'),

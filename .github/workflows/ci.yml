@@ -60,6 +60,28 @@ jobs:
             ~/.npm
           key: ${{ steps.tools.outputs.cache-primary-key }}
 
+  # The scripts for the host and for nodes, with Rust's coreutils, sudo-rs and a new Python.
+  userland:
+    runs-on: ubuntu-26.04
+    timeout-minutes: 45
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 24
+          package-manager-cache: false
+      - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+        with:
+          go-version: '1.26'
+          cache: false
+      - run: |
+          unset "${!GITHUB_@}" "${!RUNNER_@}"
+          bash .ci/run scripts machines e2e
+
   # Beside the gate, which may have no Docker: the image that a release pushes.
   image:
     runs-on: ubuntu-24.04

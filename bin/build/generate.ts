@@ -82,9 +82,9 @@ writePart('docs/inputs.md', 'outputs', outputTable(cluster.outputs))
 writePart('docs/command-line.md', 'commands', commandTable())
 writePart('docs/command-line.md', 'exit codes', exitCodeTable())
 writePart('docs/verify.md', 'checks', await checkTable())
-writePart('docs/report-format.md', 'fields', reportFields())
-writePart('docs/troubleshooting.md', 'messages of AWS', awsRefusals())
-writePart('docs/troubleshooting.md', 'messages of nodes', nodeMessages())
+writePart('schema/README.md', 'fields', reportFields())
+writePart('docs/aws-errors.md', 'messages of AWS', awsRefusals())
+writePart('actions/node-logs/README.md', 'messages of nodes', nodeMessages())
 write('dist/package.json', '{ "type": "module" }\n')
 
 /** As input, so that a schema allows properties of later releases where its zod schema ignores them. */

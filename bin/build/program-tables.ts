@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { commands } from '../../src/entry/cli/commands.ts'
 import { exitCodes } from '../../src/entry/cli/exit-codes.ts'
 import { inputGroups } from '../../src/entry/input-groups.ts'
+import { describeLocalInput } from '../../src/features/local/decisions/local-settings.ts'
 import { cluster } from '../../src/operations/up/definition.ts'
 import { table } from '../../src/runtime/markdown-table.ts'
 import { loadChecks } from '../../src/verify/checks/all-checks.ts'
@@ -79,6 +80,9 @@ export function groupedInputs(): string {
       ([title, names]) => [title, names.flatMap((name) => rows.filter((row) => row.name === name))] as const,
     )
     .filter(([, members]) => members.length)
-    .map(([title, members]) => `### ${title}\n\n${inputTable(members)}`)
+    .map(
+      ([title, members]) =>
+        `### ${title}\n\n${inputTable(members, members.some(({ name }) => describeLocalInput(name)) ? describeLocalInput : undefined)}`,
+    )
     .join('\n\n')
 }

@@ -11,9 +11,10 @@ export const prose = (text: string) =>
     .map((part, at) => (at % 2 ? part : part.replaceAll('<', '&lt;')))
     .join('`')
 
-export const inputTable = (rows: readonly InputRow[]): string =>
+/** @param onLocalCloud gives the cell of a column for `cloud: local` */
+export const inputTable = (rows: readonly InputRow[], onLocalCloud?: (input: string) => string): string =>
   table(
-    ['input', 'meaning', 'default'],
+    ['input', 'meaning', 'default', ...(onLocalCloud ? ['`cloud: local`'] : [])],
     rows.map((row) => {
       const words = row.description.split(/[^\w-]+/)
       const areNamed = row.choices.every((choice) => words.includes(choice))
@@ -22,6 +23,7 @@ export const inputTable = (rows: readonly InputRow[]): string =>
         code(row.name),
         prose(row.description + choices),
         row.required ? '**required**' : defaultOf(row),
+        ...(onLocalCloud ? [onLocalCloud(row.name)] : []),
       ]
     }),
   )

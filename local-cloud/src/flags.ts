@@ -18,7 +18,7 @@ export const HELP = `The local cloud: AWS's APIs on loopback, with real sandboxe
       --region           default eu-west-1
       --state            parent of the state directory, default $XDG_RUNTIME_DIR or /tmp
       --rke2             run a real RKE2, whose clusters run workloads, instead of the simulated one: today's stable
-                         release, or a version (v1.35.4+rke2r1) or channel (latest, v1.35), downloaded once, about 1 GB; a directory with
+                         release, or a version (v1.35.4+rke2r1) or channel (latest, v1.35), downloaded once, about 1.2 GB; a directory with
                          <version>/{rke2.linux-amd64.tar.gz, rke2-images-{core,cilium}.linux-amd64.tar.zst, sha256sum-amd64.txt};
                          or the URL of one release. Needs root, and 1.6 GiB of memory per server. With
                          rke2-images-cilium.linux-amd64.txt instead of Cilium's images, Cilium is simulated

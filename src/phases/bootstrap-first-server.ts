@@ -12,6 +12,7 @@ import { failurePolicy } from '../decisions/rke2/failure-policy.ts'
 import { manifestBatches } from '../decisions/settings/manifests.ts'
 import type { ClusterNode } from '../decisions/state/nodes.ts'
 import { checkSnapshotRights } from '../features/backups/phases/check-snapshot-rights.ts'
+import { currentCloud } from '../platform/aws/cloud.ts'
 import { answersOf } from '../platform/nodes/node-failure.ts'
 import { runTogether } from '../platform/nodes/run-together.ts'
 import {
@@ -160,7 +161,9 @@ export async function startFirst(
     config,
     ...(await secretParameters(context, 'server')),
     ciliumManifest: helmChartConfig(ciliumValues(cilium), policy),
-    chartValues: chartValues(serverConfig(spec), first.rke2Version),
+    chartValues: chartValues(serverConfig(spec), first.rke2Version, {
+      inSandboxes: currentCloud().isOnThisMachine,
+    }),
     storageManifest: storageManifest(spec, { region: context.aws.region, tags }, policy),
   })
   answersOf(await runStartScript(context, script, [first]))

@@ -6,7 +6,7 @@ test.each([
   "import {\n  findSaves,\n  deleteSave as forget,\n} from '../platform/aws/saves.ts'",
   "import { DeleteVolumeCommand } from '@aws-sdk/client-ec2'",
   "import * as scripts from '../platform/nodes/drain-scripts.ts'",
-  "const { moveExpiry } = await import('../features/expiry/platform/move-expiry.ts')",
+  "const { moveExpiry } = await import('../platform/nodes/move-expiry.ts')",
   "import body from './scripts/remove-member.py'",
   "import { restoreSnapshot } from '../platform/nodes/restore-scripts.ts'",
   "import { forgetMachine } from '../features/machine-images/platform/bake-scripts.ts'",

@@ -9,9 +9,9 @@ export const LINES = {
   down: 'down shop --json',
 }
 
-/** The rows of docs/aws-calls.md, one for each call and command. */
+/** The rows of policies/aws-calls.md, one for each call and command. */
 export function documentedCalls() {
-  const sections = readFileSync('docs/aws-calls.md', 'utf8').split(/^## /m)
+  const sections = readFileSync('policies/aws-calls.md', 'utf8').split(/^## /m)
   const spans = (cell = '') => [...cell.matchAll(/`(\w+)`/g)].map(([, word = '']) => word)
   return sections
     .filter((section) => /^(Optional|Essential) calls/.test(section))

@@ -8,7 +8,7 @@ import { running, start } from './running.ts'
 const protocolsOf = ({ targetGroups }) =>
   [...targetGroups.values()].map(({ healthCheck }) => (healthCheck.https ? 'HTTPS' : 'TCP'))
 
-test('docs/aws-calls.md lists exactly the calls of up, load and down, which warn of nothing', async () => {
+test('policies/aws-calls.md lists exactly the calls of up, load and down, which warn of nothing', async () => {
   const { run } = await playUntil('up')
   for (const [name, line] of Object.entries(LINES)) {
     const result = await run(line)

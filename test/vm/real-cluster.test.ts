@@ -28,7 +28,7 @@ jest.setTimeout(2 * 3_600_000)
       'root',
       `for name in helm kubectl; do ln -s /opt/clients/$name-* /usr/local/bin/$name; done
       apt-get -qq update && apt-get -qq install -y nftables
-      mkdir -p busybox/bin && cp /bin/busybox busybox/bin && chroot busybox busybox --install /bin
+      mkdir -p busybox/bin && cp /bin/busybox busybox/bin && chroot busybox /bin/busybox --install /bin
       tar -C busybox -c . | docker import - busybox:1.37.0`,
     )
     job = await startJob(guest)

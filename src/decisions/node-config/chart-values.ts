@@ -10,7 +10,8 @@ const probe = (toleratedSeconds: number) => ({
 const VALUES = {
   // An agent that misses its first probe, and a relay that starts before DNS, would each wait 30 s for the next try.
   'rke2-cilium': {
-    readinessProbe: { periodSeconds: 2, failureThreshold: 45 },
+    startupProbe: { periodSeconds: 1, failureThreshold: 600 },
+    readinessProbe: { periodSeconds: 1, failureThreshold: 90 },
     hubble: { relay: { retryTimeout: '2s' } },
   },
   'rke2-coredns': probe(5),
@@ -19,13 +20,22 @@ const VALUES = {
   'rke2-traefik': probe(5),
 }
 
+/** Each of Cilium's init containers takes a second. This one only keeps systemd-sysctl away from Cilium's interfaces, and a sandbox has none. */
+const IN_SANDBOXES = { ...VALUES, 'rke2-cilium': { ...VALUES['rke2-cilium'], sysctlfix: { enabled: false } } }
+
 /** Values for the charts that RKE2 installs in a new cluster, by their names. The user's HelmChartConfigs take precedence. */
-export function chartValues(servers: Rke2Settings, version: string): Record<string, object> {
+export function chartValues(
+  servers: Rke2Settings,
+  version: string,
+  { inSandboxes = false } = {},
+): Record<string, object> {
   const disabled = String(servers['disable']).split(/\s*,\s*/)
   const installed = ['cilium', 'coredns', 'metrics-server', ...ingressControllers(servers, version)].map(
     (name) => `rke2-${name}`,
   )
   return Object.fromEntries(
-    Object.entries(VALUES).filter(([name]) => installed.includes(name) && !disabled.includes(name)),
+    Object.entries(inSandboxes ? IN_SANDBOXES : VALUES).filter(
+      ([name]) => installed.includes(name) && !disabled.includes(name),
+    ),
   )
 }

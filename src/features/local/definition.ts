@@ -122,7 +122,7 @@ async function start(options: Options, kit: Kit): Promise<Ready> {
         ...options,
         'real-cluster': `set ${REAL_CLUSTER} in the step that uses local-cloud`,
       }),
-      // It may have to download a release of RKE2, about 1 GB, or the upstream control plane first.
+      // It may have to download a release of RKE2, about 1.2 GB, or the upstream control plane first.
       withinSeconds: (options.rke2 ?? options.artifacts) ? 2_400 : 300,
       onSpawn: ({ pid }) => kit.state.save('pid', String(pid)),
     },

@@ -47,7 +47,7 @@ export const stoppedBetween = (reason: unknown, stop: Stop): UserError =>
 export function stoppedAt(names: readonly string[], stop: Stop): UserError {
   const former = formerVersion(stop)
   const rollback = former
-    ? ` RKE2 can’t be downgraded. To roll back, restore the etcd snapshot ${snapshotName(former)} with RKE2 ${former} (docs/running-a-cluster.md).`
+    ? ` RKE2 can’t be downgraded. To roll back, restore the etcd snapshot ${snapshotName(former)} with RKE2 ${former} (actions/upgrade/README.md).`
     : ''
   return new UserError(
     `The upgrade stopped at ${formatNames(names)}.${sentence(describeState(stop, names))}`,

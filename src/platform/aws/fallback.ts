@@ -3,7 +3,7 @@ import { firstLineOf, UserError } from '../../runtime/errors.ts'
 import type { Log } from '../../runtime/log.ts'
 import { awsCode, credentialFault } from './errors.ts'
 
-// An optional call must not fail a run, because AWS may not behave as we expect. docs/aws-calls.md lists these calls.
+// An optional call must not fail a run, because AWS may not behave as we expect. policies/aws-calls.md lists these calls.
 
 /** Whether the run may go on without a call that has failed: it is not cancelled, and its credentials work. */
 export const canFallBack = (error: unknown, signal: AbortSignal | undefined): boolean =>

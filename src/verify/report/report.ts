@@ -123,7 +123,7 @@ const changes = z.object({
     .describe('Drill timings that are in both reports.'),
 })
 
-/** ha-report.json. Summary, annotations and log are views of it. It holds no secret. docs/report-format.md lists its fields. */
+/** ha-report.json. Summary, annotations and log are views of it. It holds no secret. schema/README.md lists its fields. */
 export const reportSchema = z.object({
   version: z.literal(1).describe('Version of this format.'),
   cluster: z.string().describe('Name of the cluster.'),

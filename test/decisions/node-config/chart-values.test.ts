@@ -8,3 +8,10 @@ test.each([
 ])('only charts that RKE2 installs get values: %j, %s', (settings, version, charts) => {
   expect(Object.keys(chartValues(settings, version))).toEqual(['rke2-cilium', ...charts])
 })
+
+test('only sandboxes do without Cilium’s protection from systemd-sysctl', () => {
+  const ciliumWith = (inSandboxes: boolean) =>
+    chartValues({}, 'v1.36.6+rke2r1', { inSandboxes })['rke2-cilium']
+  expect(ciliumWith(true)).toMatchObject({ sysctlfix: { enabled: false } })
+  expect(ciliumWith(false)).not.toHaveProperty('sysctlfix')
+})

@@ -144,7 +144,7 @@ test('the main role has every action of the table, and every denied action exist
     ])
 })
 
-// A new row that appears here needs a denial in limits.ts, or a line in docs/aws-account.md.
+// A new row that appears here needs a denial in limits.ts, or a line in policies/pull-requests.md.
 test('the role for pull requests changes nothing without a cluster’s tag or name, except for these', () => {
   const denied = withinPrefix().flatMap(({ Action, Condition }) => (Condition ? [] : Action))
   const free = commonPermissions.filter(

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
 import { parse } from 'yaml'
 import {
+  describeLocalInput,
   localDefaults,
   localFaults,
   unreachableMirrors,
@@ -64,4 +65,14 @@ test.each([
   const ranges = { clusterCidr: '10.42.0.0/16', serviceCidr: '10.43.0.0/16' }
   expect(unreachableMirrors({ registries, ...ranges })).toHaveLength(count)
   expect(unreachableMirrors({ registries: '', ...ranges })).toEqual([])
+})
+
+test.each([
+  ['servers', 'default `1`'],
+  ['volume-size', 'refused'],
+  ['vpc-id', 'refused at first'],
+  ['teardown', 'not `never`, not `on-failure`'],
+  ['images', ''],
+])('the manual marks %s', (input, mark) => {
+  expect(describeLocalInput(input)).toBe(mark)
 })

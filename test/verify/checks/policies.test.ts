@@ -59,8 +59,8 @@ test('if a server can’t measure it, the next one is tried; without any the che
 
 test('the example in the documentation is the tested policy', () => {
   const [, yaml = ''] =
-    /## Network policies[\s\S]*?```yaml\n([\s\S]*?)```/.exec(
-      readFileSync('docs/cluster-settings.md', 'utf8'),
+    /## The policy of the check[\s\S]*?```yaml\n([\s\S]*?)```/.exec(
+      readFileSync('actions/verify-ha/README.md', 'utf8'),
     ) ?? []
   const [isolation] = parseAllDocuments(yaml).map((document) => document.toJS())
   expect(isolation).toMatchObject({ kind: ISOLATION_POLICY.kind, metadata: ISOLATION_POLICY.metadata })

@@ -21,9 +21,9 @@ tar -c --exclude bin/rke2 usr-local | tar -xC "$DISK"
 link_into "$DISK/usr-local/bin" usr-local/bin/rke2
 
 cp -a --parents data/*/{charts,.extracted} "$rke2"
-# The jobs of bootstrap charts don't wait for Cilium, so these run while the cores are idle. A chart that misses its CRDs would back off for
-# 10 s or more, and metrics-server takes longest to get ready.
-find "$rke2/data" -regextype egrep -regex '.*-(crd|runtimeclasses|metrics-server)\.yaml' \
+# The jobs of bootstrap charts don't wait for Cilium, so these run while the cores are idle. A job that starts before its CRDs exist is
+# repeated, usually before Cilium is ready.
+find "$rke2/data" -regextype egrep -regex '.*-(crd|runtimeclasses|metrics-server|traefik|snapshot-controller)\.yaml' \
   -exec sed -i 's/^  bootstrap: false$/  bootstrap: true/' {} +
 for directory in data/*/bin; do link_into "$rke2/$directory" "$directory"/*; done
 

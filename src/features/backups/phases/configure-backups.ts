@@ -97,7 +97,7 @@ async function warnAboutDefaultKey({ aws, log }: Context): Promise<void> {
   const listed = await listParameters(aws.ssm, posix.dirname(BACKUP_KEY))
   if (listed.some(({ name, kmsKey }) => name === BACKUP_KEY && !kmsKey))
     log.warning(
-      `kms-key: the parameter ${BACKUP_KEY}, which unlocks the backups, was created earlier and is still encrypted with aws/ssm. To change its key, see docs/aws-account.md`,
+      `kms-key: the parameter ${BACKUP_KEY}, which unlocks the backups, was created earlier and is still encrypted with aws/ssm. To change its key, see policies/nodes.md`,
     )
 }
 

@@ -114,14 +114,39 @@ export const localFaults = (given: Values, { isEmpty }: { isEmpty: boolean }): F
       },
   ])
 
+/** How `cloud: local` treats an input, for the manual: its other default, and the values that it refuses. */
+export function describeLocalInput(input: string): string {
+  const refusalsIn = (refusals: Refusals, when = '') =>
+    Object.values(refusals)
+      .flat()
+      .map((rule) => rule.split('='))
+      .filter(([name]) => name === input)
+      .map(([, value]) => (value === undefined ? `refused${when}` : `not \`${value}\``))
+  const fallback = localDefaults(() => false)[input]
+  return compact([
+    fallback && `default \`${fallback}\``,
+    ...refusalsIn(REFUSED),
+    ...refusalsIn(REFUSED_AT_START, ' at first'),
+    PARTLY_DIFFERENT[input],
+  ]).join(', ')
+}
+
+const MACHINE_KEYS = ['instance-type', 'architecture', 'capacity-type', 'image']
+
+const PARTLY_DIFFERENT: Readonly<Record<string, string>> = {
+  'node-groups': `no ${MACHINE_KEYS.map((key) => `\`${key}\``).join(', ')}`,
+  'node-setup': 'no packages',
+  'api-access': 'default `balancer`',
+  'restore-from': 'only a file at first',
+  expose: 'also `8080:80`, which AWS refuses',
+}
+
 const groupFaults = (groups: unknown): Fault[] =>
   (nodeGroups.safeParse(groups).data ?? []).flatMap((group) =>
-    ['instance-type', 'architecture', 'capacity-type', 'image']
-      .filter((key) => key in group)
-      .map((key) => ({
-        input: 'node-groups',
-        message: `${group.name}: ${key} can’t be used with cloud: local, because ${SHARED}`,
-      })),
+    MACHINE_KEYS.filter((key) => key in group).map((key) => ({
+      input: 'node-groups',
+      message: `${group.name}: ${key} can’t be used with cloud: local, because ${SHARED}`,
+    })),
   )
 
 const INSTALLS = /^(?:sudo +|\w+=\S+ +)*(apt-get|apt|dnf|yum|zypper) (?:.* )?install /

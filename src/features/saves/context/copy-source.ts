@@ -40,7 +40,7 @@ export async function findCopySource(
   return source
 }
 
-const SAVE_AGAIN = 'Save a cluster under this name: docs/saved-clusters.md.'
+const SAVE_AGAIN = 'Save a cluster under this name: actions/save/README.md.'
 
 async function requestedSave({ aws, clock, spec: { from } }: Context): Promise<Save | undefined> {
   if (!from) return undefined

@@ -1,4 +1,4 @@
-/** A network policy: pods with this label reach one another in their namespace, and nothing else. docs/cluster-settings.md has it too. */
+/** A network policy: pods with this label reach one another in their namespace, and nothing else. actions/verify-ha/README.md has it too. */
 export const ISOLATION_POLICY = {
   apiVersion: 'cilium.io/v2',
   kind: 'CiliumNetworkPolicy',

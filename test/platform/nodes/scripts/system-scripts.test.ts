@@ -39,6 +39,19 @@ test('Hubble’s UI is not waited for', () => {
 })
 
 test.each([
+  ['runs', [{ state: { running: {} }, restartCount: 0 }], []],
+  ['has restarted', [{ state: { running: {} }, restartCount: 1 }], ['hubble-relay']],
+  ['is being created', [{ state: { waiting: {} } }], ['hubble-relay']],
+  ['is not scheduled', undefined, ['hubble-relay']],
+])('Hubble’s relay is not ready, and its pod %s', (_, containerStatuses, missing) => {
+  const objects = {
+    deployments: [named('hubble-relay', {}, { replicas: 1, selector: { matchLabels: { app: 'relay' } } })],
+    'pods?labelSelector=app%3Drelay': [named('hubble-relay-x', { containerStatuses })],
+  }
+  expect(missingWith('all', objects)).toEqual(missing)
+})
+
+test.each([
   [{ jobs: [named('helm-install-rke2-coredns', {})] }, ['helm-install-rke2-coredns']],
   [{ deployments: [named(DNS, {}, { replicas: 1 })] }, [DNS]],
   [{ [DNS]: { spec: { clusterIP: '127.0.0.10' } } }, ['DNS at 127.0.0.10']],

@@ -24,7 +24,7 @@ export const STARTED_AT = 'local-cloud-start'
 
 /** Shortens the local cloud's simulated AWS delays, which only matter when testing programs against it. */
 const SPEED = 100
-/** The start includes the download of RKE2, about 1 GB. */
+/** The start includes the download of RKE2, about 1.2 GB. */
 const START_SECONDS = 2_400
 
 /**

@@ -10,7 +10,7 @@ rm -f /var/lib/rke2-action/kubeconfig.sha256
 # A copy's backups would replace those of the original.
 rm -rf /etc/systemd/system/rke2-action-backup.service /var/lib/rke2-action/{backups,restore}
 
-# RKE2 would import its archives again, about 1 GB from a cold disk, though containerd has their images. For a list it only looks each image up and
+# RKE2 would import its archives again, about 1.2 GB from a cold disk, though containerd has their images. For a list it only looks each image up and
 # pins it (k3s, pkg/agent/containerd/containerd.go). Unlike RKE2's .cache.json, that works in every release. install.sh deletes the list at an upgrade.
 replace_archives() {
   local images=$RKE2_DATA/agent/images

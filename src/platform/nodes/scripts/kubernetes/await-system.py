@@ -14,6 +14,9 @@ NEEDED = ('rke2-coredns', *node.setting('ALSO').split())
 # No application needs Hubble's UI. The others are certain to go on crashing.
 IGNORED = ('hubble-ui', *node.setting('IGNORED').split())
 
+# These work as soon as they run, but their charts fix probes that take another 10 s. The check `hubble` asks the relay itself.
+RUNNING_IS_ENOUGH = ('hubble-relay', 'rke2-snapshot-controller')
+
 
 def get(path: str) -> kube.Object:
     """Empty if there is no such object. Raises KubeError."""
@@ -36,6 +39,22 @@ def is_ready(workload: kube.Object) -> bool:
     return bool(is_current and ready >= (wanted if IS_ALL else min(wanted, 1)))
 
 
+def is_running(deployment: kube.Object) -> bool:
+    """Whether all its pods run for the first time. One that has restarted may be crashing, so it has to get ready."""
+    selector = ','.join(
+        f'{key}%3D{value}' for key, value in deployment['spec']['selector']['matchLabels'].items()
+    )
+    found = by_name(f'/api/v1/{SYSTEM}/pods?labelSelector={selector}').values()
+    containers = [one for pod in found for one in pod.get('status', {}).get('containerStatuses') or [{}]]
+    return len(found) >= deployment['spec']['replicas'] and all(
+        'running' in one.get('state', {}) and not one.get('restartCount') for one in containers
+    )
+
+
+def is_starting(name: str, workload: kube.Object) -> bool:
+    return not is_ready(workload) and not (IS_ALL and name in RUNNING_IS_ENOUGH and is_running(workload))
+
+
 def find_starting() -> list[str]:
     """Jobs are read first: the workloads of one that has ended exist."""
     names = [
@@ -45,7 +64,7 @@ def find_starting() -> list[str]:
     ]
     for kind in 'deployments', 'daemonsets':
         names += [
-            name for name, one in by_name(f'/apis/apps/v1/{SYSTEM}/{kind}').items() if not is_ready(one)
+            name for name, one in by_name(f'/apis/apps/v1/{SYSTEM}/{kind}').items() if is_starting(name, one)
         ]
     return [name for name in names if (IS_ALL or name.endswith(NEEDED)) and name not in IGNORED]
 

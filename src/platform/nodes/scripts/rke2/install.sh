@@ -16,7 +16,7 @@ fetch() {
   cause=$(download "$1" "$2") || fail "cannot download $1: $cause"
 }
 
-# Without these images the first start would pull about 1 GB from a registry.
+# Without these images the first start would pull about 1.2 GB from a registry.
 artifacts_of() { printf '%s\n' "rke2.linux-$1.tar.gz" "rke2-images-core.linux-$1.tar.zst" "rke2-images-cilium.linux-$1.tar.zst"; }
 
 stage_one() {

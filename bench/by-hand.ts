@@ -1,0 +1,36 @@
+import { join } from 'node:path'
+import { DISK_BASE, startFlags } from '../local-cloud/client.ts'
+import { ciliumValues, helmChartConfig } from '../src/decisions/cilium/cilium-values.ts'
+import { quote } from '../src/platform/nodes/quote.ts'
+import { dist } from '../test/e2e/cloud.ts'
+import type { LocalRunner } from '../test/e2e/local-runner.ts'
+import script from './by-hand.sh'
+
+const PORT = 8100
+const ONE_NODE = { servers: 1, agents: 0, hubble: true, wireguard: false, ciliumValues: {} }
+
+/**
+ * Installs RKE2 by hand in one sandbox of a local cloud that shares no installation.
+ * @returns the seconds of the script alone. A runner exists already, so the start of the sandbox does not count
+ */
+export async function measureByHand(runner: LocalRunner, releases: string): Promise<number> {
+  const flags = startFlags({ rke2: releases, port: PORT, state: DISK_BASE, internet: true })
+  const start = [process.execPath, join(dist, 'local-cloud/index.js'), 'start', ...flags].map(quote).join(' ')
+  const curl = `curl -sS --fail-with-body --noproxy '*' http://127.0.0.1:${PORT}/_local-cloud`
+  const ask = (request: object) => runner.run(`${curl}/site -d ${quote(JSON.stringify(request))}`)
+  const pid = await runner.run(`${start} </dev/null >/dev/null 2>&1 & echo $!`)
+  try {
+    await runner.run(`${curl}/machines --retry 120 --retry-delay 1 --retry-connrefused`)
+    await ask({ machine: 1 })
+    const release = `http://mirror.local-cloud.internal/rke2/${encodeURIComponent(runner.versions[0] ?? '')}`
+    const variables = `RELEASE=${quote(release)} CILIUM=${quote(helmChartConfig(ciliumValues(ONE_NODE)))}`
+    const started = performance.now()
+    const { code, output } = JSON.parse(
+      await ask({ machine: 1, script: `${variables} bash -c ${quote(script)}` }),
+    )
+    if (code) throw new Error(`the installation by hand failed:\n${output}`)
+    return (performance.now() - started) / 1000
+  } finally {
+    await runner.run(`kill ${pid}; timeout 90 tail --pid ${pid} -f /dev/null`)
+  }
+}
