@@ -13,11 +13,16 @@ if [ "$(head -c 2 "$instance/user-data.txt")" != '#!' ]; then
   finish
   exit 0
 fi
+: >>/var/log/cloud-init-output.log
 install -m 0700 "$instance/user-data.txt" "$instance/scripts/part-001"
 {
   "$instance/scripts/part-001" </dev/null 2>&1
   echo $? >"$instance/sem/part-001.status"
-} | tee -a /var/log/cloud-init-output.log
+} | while IFS= read -r line || [ -n "$line" ]; do
+  # Not tee: that of uutils 0.8.0 ends after its first short read, which would kill the script.
+  printf '%s\n' "$line" >>/var/log/cloud-init-output.log
+  printf '%s\n' "$line"
+done
 status=$(cat "$instance/sem/part-001.status")
 [ "$status" = 0 ] || echo "Failed to run $instance/scripts/part-001 [$status]"
 finish

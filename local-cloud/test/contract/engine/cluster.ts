@@ -79,7 +79,7 @@ async function bundleEngine(directory: string) {
   await build({
     stdin: {
       contents: `import { readFileSync } from 'node:fs'
-        import { runEngine } from './local-cloud/src/rke2/engine/run-engine.ts'
+        import { runEngine } from './local-cloud/src/simulated-rke2/engine/run-engine.ts'
         await runEngine(JSON.parse(readFileSync(process.argv[2], 'utf8')))`,
       resolveDir: process.cwd(),
     },

@@ -10,7 +10,9 @@ add_packages() {
     export DEBIAN_FRONTEND=noninteractive LC_ALL=C
     "${apt[@]}" update -q || true
     # What is there already keeps its version.
-    "${apt[@]}" install -q -y --no-install-recommends --no-upgrade "$@" | tee -a "$dir/apt.log" || status=1
+    "${apt[@]}" install -q -y --no-install-recommends --no-upgrade "$@" >>"$dir/apt.log" || status=1
+    # Not through tee: that of uutils 0.8.0 ends after its first short read, which would kill apt halfway.
+    tail -n 20 "$dir/apt.log"
     # A package that is updated is unpacked "over" its former version.
     sed -n 's/^Unpacking \([^ ]*\) ([^ ]*) \.\.\..*/\1/p' "$dir/apt.log" >"$dir/packages.new"
   elif command -v dnf >/dev/null; then

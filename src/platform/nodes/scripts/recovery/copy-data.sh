@@ -7,7 +7,7 @@ rm -rf "$COPY.part"
 if [ ! -d "$COPY" ]; then
   # RKE2 makes another, temporary copy when it starts (k3s, pkg/cluster/bootstrap.go, reconcileEtcd).
   needed=$((2 * $(du -sm "$ETCD_DATA" | cut -f 1)))
-  free=$(df -Pm "$RKE2_DATA" | awk 'NR == 2 { print $4 }')
+  free=$(df -Pk "$RKE2_DATA" | awk 'NR == 2 { print int($4 / 1024) }')
   ((free >= needed)) || fail "no space left on device for a copy of etcd: $needed MiB are needed in $RKE2_DATA, $free are free"
 fi
 stop_rke2
