@@ -180,7 +180,7 @@ export const machineSettings = {
   'volume-size': {
     schema: count(20, 16_384, 'GiB').prefault('30'),
     description:
-      'Root volume size in GiB, at least the image’s. Its data disks keep their size. Volumes are gp3, encrypted, and deleted with the node.',
+      'Root volume size in GiB, at least the image’s. The image’s other disks keep their size. Volumes are gp3, encrypted, and deleted with the node.',
     only: { machines: 'ec2' },
     onChange: NEW_MACHINES,
     actions: ['provision-nodes', 'bake-image'],

@@ -71,7 +71,7 @@ test.each([
   ['servers', 'default `1`'],
   ['volume-size', 'refused'],
   ['vpc-id', 'refused at first'],
-  ['teardown', 'not `never`, not `on-failure`'],
+  ['teardown', '`never` is refused; `on-failure` is refused'],
   ['images', ''],
 ])('the manual marks %s', (input, mark) => {
   expect(describeLocalInput(input)).toBe(mark)

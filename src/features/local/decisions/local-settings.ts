@@ -121,14 +121,14 @@ export function describeLocalInput(input: string): string {
       .flat()
       .map((rule) => rule.split('='))
       .filter(([name]) => name === input)
-      .map(([, value]) => (value === undefined ? `refused${when}` : `not \`${value}\``))
+      .map(([, value]) => (value === undefined ? `refused${when}` : `\`${value}\` is refused`))
   const fallback = localDefaults(() => false)[input]
   return compact([
     fallback && `default \`${fallback}\``,
     ...refusalsIn(REFUSED),
     ...refusalsIn(REFUSED_AT_START, ' at first'),
     PARTLY_DIFFERENT[input],
-  ]).join(', ')
+  ]).join('; ')
 }
 
 const MACHINE_KEYS = ['instance-type', 'architecture', 'capacity-type', 'image']
