@@ -64,7 +64,7 @@ inputs:
     description: Script or file to run as root on each node before RKE2 first starts. At most 16 KiB; none removes it. Exit code 194 reboots and reruns it. Don’t include secrets, because Systems Manager keeps commands for 30 days.
     required: false
   volume-size:
-    description: "Root volume size in GiB, at least the image’s. Its data disks keep their size. Volumes are gp3, encrypted, and deleted with the node. Default: 30."
+    description: "Root volume size in GiB, at least the image’s. The image’s other disks keep their size. Volumes are gp3, encrypted, and deleted with the node. Default: 30."
     required: false
   image:
     description: "Operating system: ubuntu-24.04, ubuntu-22.04, amazon-linux-2023, or the id of an AMI with the SSM agent. Default: ubuntu-24.04."

@@ -29,6 +29,8 @@ export interface Result extends Ended {
   readonly scripts: readonly SentScript[]
   /** The call at which it was interrupted. */
   readonly interruptedAt: string | undefined
+  /** How many calls it had made when it was suspended. That happens at its next wait, so it may be later. */
+  readonly suspendedAfter: number | undefined
   /** Milliseconds since the epoch. */
   readonly startedAt: number
   readonly endedAt: number
@@ -108,6 +110,7 @@ export async function play({
     const startedAt = time.now()
     let changes = 0
     let interruptedAt: string | undefined
+    let suspendedAfter: number | undefined
     const isDue = (call: string, at: Interrupt['at']) =>
       typeof at === 'number' ? isChange(call) && ++changes === at : 'test' in at && at.test(call)
     const runProcess: RunProcess = (main, variables) => {
@@ -117,8 +120,13 @@ export async function play({
         interruptedAt = call
         send(interrupt)
       }
-      const send = ({ signal }: Interrupt) =>
-        typeof signal === 'function' ? started.suspend(signal) : started.signal(signal)
+      const send = ({ signal }: Interrupt) => {
+        if (typeof signal !== 'function') return started.signal(signal)
+        started.suspend(() => {
+          suspendedAfter = calls.length
+          return signal()
+        })
+      }
       const direct = account.observed(onCall)
       const started = startProcess(async () => main(load()), {
         ...{ time, directory, args: parsed.words, env: { ...environmentOf(account), ...variables } },
@@ -151,6 +159,7 @@ export async function play({
       calls,
       scripts: account.sent.slice(sentBefore),
       interruptedAt,
+      suspendedAfter,
       startedAt,
       endedAt,
     }

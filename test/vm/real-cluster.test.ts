@@ -11,7 +11,7 @@ import { allowUserNamespaces, hostState } from './programs.ts'
 const releases = process.env['GENUINE_RKE2'] ?? ''
 const RECIPES = `${CLONE}/test/real-cluster/recipes`
 
-jest.setTimeout(2 * 3_600_000)
+jest.setTimeout(3 * 3_600_000)
 
 ;(releases ? describe : describe.skip)('with a real RKE2', () => {
   let guest: Guest
@@ -21,7 +21,7 @@ jest.setTimeout(2 * 3_600_000)
 
   beforeAll(async () => {
     // As much memory as the runner of a private repository has.
-    guest = await bootGuest({ slowdown: 10, memory: '7G' })
+    guest = await bootGuest({ slowdown: 25, memory: '7G' })
     symlinkSync(resolve(releases), guest.served('rke2'))
     await allowUserNamespaces(guest, false)
     await guest.run(

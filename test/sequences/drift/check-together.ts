@@ -16,8 +16,8 @@ export async function checkTogether(user: Play, { together: [first, second], at 
   const own = await user.run(first, { signal, at })
   const text = `${own.text}${other?.text ?? ''}`
   const violations: Violation[] = CRASH.test(text) ? [['two commands at once have crashed', '']] : []
-  // The first one's last two changes release its lease: they mark it as idle, and delete it.
-  const isAmid = at <= own.calls.filter(isChange).length - 2
+  // The first one's last change deletes its lease, which may be idle by then.
+  const isAmid = own.calls.slice(own.suspendedAfter).filter(isChange).length > 1
   // A sweep works on other clusters.
   if (other?.exitCode === 0 && isAmid && ![first, second].includes('sweep'))
     violations.push(['two commands have worked at once', ''])

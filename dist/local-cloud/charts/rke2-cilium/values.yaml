@@ -3,7 +3,7 @@ kubeProxyReplacement: "false"
 k8sServiceHost: ""
 k8sServicePort: ""
 image:
-  # RKE2's stand-in sets that of its release.
+  # The simulated RKE2 sets that of its release.
   tag: v1.20.4
 bpf:
   masquerade: false
