@@ -10,7 +10,7 @@ paths:
     ignore:
       - reusable workflow call "\$/\.github/workflows/(ci|real-cluster)\.yml" at "uses" is not following the format
       - unexpected key "queue" for "concurrency" section
-  .github/workflows/real-cluster.yml:
+  .github/workflows/{ci,real-cluster}.yml:
     ignore:
       # Newer than actionlint 1.7.12.
       - label "ubuntu-26.04" is unknown

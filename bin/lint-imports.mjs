@@ -145,7 +145,7 @@ const QUESTIONS = [
     askedIn: [
       /^platform\/machines\/|^phases\/machine-lifecycle\.ts$|^decisions\/state\/nodes\.ts$|^compat\//,
       // Rules for which settings may be combined name the setting.
-      /^decisions\/settings\/|\/decisions\/[\w-]+-faults\.ts$/,
+      /^decisions\/settings\/|(\/decisions|^decisions\/balancer)\/[\w-]+-faults\.ts$/,
     ],
     instead: 'MachineSource in src/platform/machines, or MachineLifecycle in src/phases',
   },

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from '@jest/globals'
 import { findCause, KNOWN_MESSAGES } from '../../../src/decisions/failures/causes.ts'
-import { isLocalJob, useLocalAdvice } from '../../../src/runtime/advice.ts'
+import { isLogBrief, useLocalAdvice } from '../../../src/runtime/advice.ts'
 import { filesOf } from '../../docs/examples.ts'
 import { textOf } from '../../workflows/workflow-files.ts'
 
@@ -26,7 +26,7 @@ test('a full disk has a remedy for each cloud', () => {
 test('a command in such a job gets its advice, and keeps its own output', () => {
   useLocalAdvice(true, { isCommand: true })
   expect(findCause('no space left on device')?.change).toMatch(/^free disk space on the runner/)
-  expect(isLocalJob()).toBe(false)
+  expect(isLogBrief()).toBe(false)
 })
 
 test('a kernel that is too new for Cilium has a cause', () => {
