@@ -15,8 +15,8 @@ const CLUSTER = '$/actions/cluster'
 
 test.each([
   ['readme', 0],
-  ['hardened', 1],
-  ['failover', 2],
+  ['failover', 1],
+  ['hardened', 2],
 ])('the job %s has the README’s steps, word for word, and is red after a warning', (job, nth) => {
   const [, steps = ''] = [...textOf('README.md').matchAll(/^```yaml\n(.*?)^```/gms)][nth] ?? []
   const ours = steps
