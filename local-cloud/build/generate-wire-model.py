@@ -22,7 +22,7 @@ import zipfile
 
 VERSION = "1.44.5"
 SHA256 = "8f16a56d1dff125dd65322ae021efa7ba5195a6db5102b96862566055b748921"
-WIRE = pathlib.Path(__file__).resolve().parents[1] / "src" / "wire"
+WIRE = pathlib.Path(__file__).resolve().parents[1] / "src" / "simulated-aws" / "wire"
 API_VERSIONS = {
     "ec2": "2016-11-15",
     "elb": "2012-06-01",
