@@ -118,3 +118,22 @@ test('a pull request gets a public load balancer only if the stack says so, and 
   actAs(PULL_REQUEST)
   await ok(line)
 })
+
+test('a pull request’s load balancer stays in the subnets that the stack names, and IAM enforces that', async () => {
+  const { actAs, ok, refused, update, world } = await withStack()
+  const [first, ...others] = world.network.subnets.keys()
+  const line = 'up pr-1 --servers 1 --agents 0'
+  await update({ PullRequestBalancerSubnets: first })
+  actAs(PULL_REQUEST)
+  await refused(line, 'budget-exceeded', `PullRequestBalancerSubnets=${first},${others[0]}`)
+  await refused(`${line} --create-vpc`, 'budget-exceeded', "'PullRequestBalancerSubnets='")
+  await ok(`up pr-2 ${ONE}`)
+  await ok(`up pr-3 --servers 1 --agents 0 --min-zones 1 --subnet-ids ${first}`)
+  world.tags.delete(world.roles.get(PULL_REQUEST).arn)
+  await refused(
+    `${line} --permissions-boundary arn:aws:iam::123456789012:policy/PullRequestBoundary`,
+    'aws-refused',
+    'CreateLoadBalancer',
+  )
+  expect(world.loadBalancers.size).toBe(1)
+})

@@ -12,6 +12,7 @@ const DEFAULT_BUDGET: Budget = {
   vpc: undefined,
   ecr: false,
   publicBalancer: false,
+  balancerSubnets: undefined,
 }
 
 // The largest volume and the most IOPS that EBS has.

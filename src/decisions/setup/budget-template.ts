@@ -47,7 +47,15 @@ export const BUDGET_PARAMETERS = {
     Type: 'String',
     Default: 'false',
     AllowedValues: ['false', 'true'],
-    Description: 'Whether pull requests may create internet-facing load balancers, in any subnet.',
+    Description: 'Whether pull requests may create internet-facing load balancers.',
+  },
+  PullRequestBalancerSubnets: {
+    Type: 'String',
+    Default: '',
+    AllowedPattern: `(${listOf('subnet-[0-9a-f]+')})?`,
+    // The maximum length of a tag's value.
+    MaxLength: 256,
+    Description: 'The only subnets for load balancers of pull requests, separated by commas. Empty: any.',
   },
   PullRequestVpc: {
     Type: 'String',
@@ -77,6 +85,7 @@ const isOff = (Ref: BudgetParameter) => ({ 'Fn::Equals': [{ Ref }, 'false'] })
 export const BUDGET_CONDITIONS = {
   HasRegions: isSet('PullRequestRegions'),
   HasVpc: isSet('PullRequestVpc'),
+  HasBalancerSubnets: isSet('PullRequestBalancerSubnets'),
   HasNoEcr: isOff('PullRequestEcr'),
   HasPlainVolumes: isOff('PullRequestAnyVolume'),
   HasNoPublicBalancer: isOff('PullRequestPublicBalancer'),
@@ -153,12 +162,23 @@ export const withinBudget = (): object[] => [
   }),
   ...largeVolumes('ec2:RunInstances'),
   ...otherVolumes('ec2:RunInstances'),
-  // IAM checks neither the subnets nor the VPC of a load balancer.
   onlyIf(
     'HasNoPublicBalancer',
     deny('PublicBalancers', 'elasticloadbalancing:CreateLoadBalancer', {
       Resource: '*',
       Condition: otherThan('elasticloadbalancing:Scheme', 'internal'),
+    }),
+  ),
+  // IAM sees neither the VPC of a load balancer nor the tags of its subnets, only their IDs.
+  onlyIf(
+    'HasBalancerSubnets',
+    deny('BalancerSubnets', 'elasticloadbalancing:CreateLoadBalancer', {
+      Resource: '*',
+      Condition: {
+        'ForAnyValue:StringNotEquals': {
+          'elasticloadbalancing:Subnet': split(',', ref('PullRequestBalancerSubnets')),
+        },
+      },
     }),
   ),
   otherVpc(
@@ -197,6 +217,10 @@ export const BUDGET_TAGS = [
   { Key: setupTags.vpc, Value: { 'Fn::If': ['HasVpc', ref('PullRequestVpc'), 'any'] } },
   { Key: setupTags.ecr, Value: ref('PullRequestEcr') },
   { Key: setupTags.publicBalancer, Value: ref('PullRequestPublicBalancer') },
+  {
+    Key: setupTags.balancerSubnets,
+    Value: { 'Fn::If': ['HasBalancerSubnets', replace(ref('PullRequestBalancerSubnets'), ',', ' '), 'any'] },
+  },
 ]
 
 /** Tags of the main role, which tell its sweep when to delete the clusters of pull requests, and how to recognize them. */

@@ -12,8 +12,12 @@ const budgetSchema = z.object({
   volumeSize: amount,
   vpc: z.string().transform((id) => (id === 'any' ? undefined : id)),
   ecr: z.stringbool(),
-  // The stacks of release 2db64cd4 have no such limit.
+  // The stacks of release 2db64cd4 have no limits for load balancers.
   publicBalancer: z.stringbool().default(true),
+  balancerSubnets: z
+    .string()
+    .default('any')
+    .transform((ids) => (ids === 'any' ? undefined : ids.split(' '))),
 })
 
 /** What the stack allows a pull request. IAM enforces it; a run only reads it to refuse early. */
@@ -34,6 +38,8 @@ export interface Usage {
   readonly vpc?: string | undefined
   readonly ecr?: boolean
   readonly publicBalancer?: boolean
+  /** The subnets of a new load balancer; `new` if the run creates them. */
+  readonly balancerSubnets?: readonly string[] | 'new'
 }
 
 /** Something beyond the budget, and the value of a parameter that would allow it. */
@@ -78,7 +84,20 @@ export function excessOf(usage: Usage, budget: Budget): Excess[] {
       'PullRequestPublicBalancer',
       true,
     ),
+    ...excessSubnets(usage, budget),
   ]
+}
+
+function excessSubnets(
+  { balancerSubnets: used = [] }: Usage,
+  { balancerSubnets: allowed }: Budget,
+): Excess[] {
+  const parameter = 'PullRequestBalancerSubnets'
+  if (!allowed) return []
+  if (used === 'new') return [{ what: 'a load balancer with create-vpc', parameter, value: '' }]
+  const others = used.filter((id) => !allowed.includes(id))
+  const what = `a load balancer in ${others.join(', ')}, but only in ${allowed.join(', ')}`
+  return others.length ? [{ what, parameter, value: [...allowed, ...others].join(',') }] : []
 }
 
 /** Formats a parameter as an argument of `--parameter-overrides`. */
@@ -91,6 +110,7 @@ const SETTINGS: Partial<Record<BudgetParameter, string>> = {
   PullRequestVpc: 'Set vpc-id or create-vpc',
   PullRequestEcr: 'Remove that setting',
   PullRequestPublicBalancer: 'Set load-balancer to internal',
+  PullRequestBalancerSubnets: 'Set subnet-ids to the stack’s subnets',
 }
 
 /** Why a run is refused, and what to do about it. */

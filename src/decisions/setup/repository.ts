@@ -22,6 +22,7 @@ export const setupTags = {
   vpc: 'rke2-action:vpc',
   ecr: 'rke2-action:ecr',
   publicBalancer: 'rke2-action:public-balancer',
+  balancerSubnets: 'rke2-action:balancer-subnets',
   stack: 'rke2-action:stack',
 } as const
 

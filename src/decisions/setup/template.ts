@@ -181,7 +181,7 @@ function resourcesOf(repository: Repository) {
 /** JSON with one line for each statement of a policy. More indentation would exceed the 51,200 bytes of a template without S3. */
 function format(value: unknown, indent = ''): string {
   const line = JSON.stringify(value)
-  if (typeof value !== 'object' || value === null || 'Effect' in value || line.length < 100) return line
+  if (typeof value !== 'object' || value === null || 'Effect' in value || line.length < 200) return line
   const inner = `${indent}  `
   const [open, close] = Array.isArray(value) ? '[]' : '{}'
   const items = Object.entries(value).map(

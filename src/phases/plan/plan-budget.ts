@@ -1,6 +1,7 @@
 import type { Context } from '../../context/context.ts'
 import { hasCredentialProvider } from '../../decisions/settings/credential-provider.ts'
-import { type Budget, budgetOf, describeExcess, excessOf } from '../../decisions/setup/budget.ts'
+import { type Budget, budgetOf, describeExcess, excessOf, type Usage } from '../../decisions/setup/budget.ts'
+import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
 import { endOfLimit } from '../../decisions/state/age-limit.ts'
 import { timeFrom } from '../../decisions/state/expiry.ts'
 import { allNodes, type ClusterNodes } from '../../decisions/state/nodes.ts'
@@ -27,18 +28,31 @@ export async function planBudget(
     return {}
   })
   const budget = budgetOf(tags)
-  if (!budget) return []
+  if (!budget) {
+    warnAboutName(context)
+    return []
+  }
   if (budget.hours) await warnAboutAge(context, budget, existing)
   if (!launches.length) return []
-  const usage = {
+  const createsBalancer = spec.balancer === 'nlb' && !allNodes(existing).length
+  const subnets = spec.createVpc ? 'new' : network.subnets.map(({ id }) => id)
+  const usage: Usage = {
     instanceTypes: launches.flatMap(({ instanceTypes }) => instanceTypes),
     volumeSize: Math.max(...launches.flatMap(({ disks }) => disks.map(({ gib }) => gib))),
     vpc: spec.createVpc ? undefined : network.vpcId,
     ecr: hasCredentialProvider(spec),
-    publicBalancer:
-      spec.balancer === 'nlb' && spec.loadBalancer === 'internet-facing' && !allNodes(existing).length,
+    publicBalancer: createsBalancer && spec.loadBalancer === 'internet-facing',
+    balancerSubnets: createsBalancer ? subnets : [],
   }
   return excessOf(usage, budget).map(describeExcess)
+}
+
+/** Such a cluster has no role of its own, so only its machines show that no pull request has created it: see `isOfPullRequest`. */
+function warnAboutName({ spec, log }: Context): void {
+  if (spec.protect && spec.instanceProfile && spec.clusterName.startsWith(PULL_REQUEST_PREFIX))
+    log.warning(
+      `once ${spec.clusterName} has lost its last machine, a sweep with the role of rke2-action setup takes it for a pull request’s cluster, and deletes its volumes and secrets even if it is protected. Use a name that does not start with ${PULL_REQUEST_PREFIX}`,
+    )
 }
 
 async function warnAboutAge(

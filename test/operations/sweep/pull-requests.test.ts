@@ -184,3 +184,22 @@ test('it deletes a locked load balancer, and buckets and parameters whatever the
   ])
   expect(world.loadBalancers.size).toBe(0)
 })
+
+test('a cluster that only its machines tell from a pull request’s is warned about, and spared while it has one', async () => {
+  const { actAs, ok, wait, world, iam, names } = await withStack()
+  await createRole(iam, 'nodes', [ANYTHING])
+  await iam('CreateInstanceProfile', { InstanceProfileName: 'nodes' })
+  await iam('AddRoleToInstanceProfile', { InstanceProfileName: 'nodes', RoleName: 'nodes' })
+  const warningOf = async (line: string) => /.*last machine.*/.exec((await ok(`${line} ${ONE}`)).text)?.[0]
+  expect(await warningOf('up pr-demo --protect --instance-profile nodes')).toContain(
+    'even if it is protected',
+  )
+  expect(await warningOf('plan demo --protect --instance-profile nodes')).toBeUndefined()
+  expect(await warningOf('plan pr-other --protect')).toBeUndefined()
+  expect(await warningOf('plan pr-other --instance-profile nodes')).toBeUndefined()
+  await wait('25h')
+  actAs(MAIN)
+  await ok('sweep')
+  expect(names()).toHaveLength(2)
+  expect(world.parameters.has('/rke2-action/pr-demo/token')).toBe(true)
+})

@@ -37,6 +37,7 @@ const KNOWN_KEYS = [
     'elasticloadbalancing:resourcetag/*',
     'elasticloadbalancing:createaction',
     'elasticloadbalancing:scheme',
+    'elasticloadbalancing:subnet',
   ],
   ...[
     'ec2:region',

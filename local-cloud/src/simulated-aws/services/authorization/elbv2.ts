@@ -39,9 +39,16 @@ const firstBalancer = (world: World): Demand[] =>
 export const creating = (
   world: World,
   resource: string,
-  { Scheme: scheme = 'internet-facing', Tags: tags }: Pick<CreateAccessPointInput, 'Scheme' | 'Tags'>,
+  {
+    Scheme: scheme = 'internet-facing',
+    Subnets: subnets = [],
+    Tags: tags,
+  }: Pick<CreateAccessPointInput, 'Scheme' | 'Subnets' | 'Tags'>,
 ): Demand[] => [
-  { resource, keys: { ...requestTags(tags), [`${SERVICE}:scheme`]: [scheme] } },
+  {
+    resource,
+    keys: { ...requestTags(tags), [`${SERVICE}:scheme`]: [scheme], [`${SERVICE}:subnet`]: subnets },
+  },
   ...tagging(resource, 'CreateLoadBalancer', tags),
   ...firstBalancer(world),
 ]
@@ -58,10 +65,13 @@ const tagging = (resource: string, createAction: string, tags: readonly Tag[] | 
       ]
     : []
 
+const subnetsOf = ({ Subnets, SubnetMappings = [] }: CreateLoadBalancerInput) =>
+  Subnets ?? SubnetMappings.flatMap(({ SubnetId }) => SubnetId ?? [])
+
 /** ELB checks with the caller's permissions whether the security groups are in the load balancer's VPC. */
 function readSecurityGroups(world: World, input: CreateLoadBalancerInput): Demand[] {
   if (!input.SecurityGroups?.length) return []
-  const subnet = input.Subnets?.[0] ?? input.SubnetMappings?.[0]?.SubnetId ?? ''
+  const [subnet = ''] = subnetsOf(input)
   const vpc = world.network.subnets.get(subnet)?.vpcId ?? 'vpc-'
   return [{ ...inEc2(world, vpc), action: 'ec2:GetSecurityGroupsForVpc' }]
 }
@@ -69,7 +79,10 @@ function readSecurityGroups(world: World, input: CreateLoadBalancerInput): Deman
 function createLoadBalancer(world: World, input: CreateLoadBalancerInput): Demand[] {
   const kind = input.Type === 'network' ? 'net' : 'app'
   const resource = arnOf(world, `loadbalancer/${kind}/${input.Name}/*`)
-  return [...creating(world, resource, input), ...readSecurityGroups(world, input)]
+  return [
+    ...creating(world, resource, { ...input, Subnets: subnetsOf(input) }),
+    ...readSecurityGroups(world, input),
+  ]
 }
 
 function createTargetGroup(world: World, { Name: name, Tags: tags }: CreateTargetGroupInput): Demand[] {
