@@ -122,3 +122,13 @@ test('a container that has crashed is reported with its error, unless a probe ha
     ],
   })
 })
+
+test('the snapshot controller has to be ready, because no check would notice a later crash', () => {
+  const objects = {
+    deployments: [
+      named('rke2-snapshot-controller', {}, { replicas: 1, selector: { matchLabels: { app: 'snapshots' } } }),
+    ],
+    'pods?labelSelector=app%3Dsnapshots': [named('x', { containerStatuses: [{ state: { running: {} } }] })],
+  }
+  expect(missingWith('all', objects)).toEqual(['rke2-snapshot-controller'])
+})

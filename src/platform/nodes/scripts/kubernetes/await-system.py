@@ -14,8 +14,8 @@ NEEDED = ('rke2-coredns', *node.setting('ALSO').split())
 # No application needs Hubble's UI. The others are certain to go on crashing.
 IGNORED = ('hubble-ui', *node.setting('IGNORED').split())
 
-# These work as soon as they run, but their charts fix probes that take another 10 s. The check `hubble` asks the relay itself.
-RUNNING_IS_ENOUGH = ('hubble-relay', 'rke2-snapshot-controller')
+# It works as soon as it runs, but its chart fixes a probe that takes another 10 s. The check `hubble` asks the relay itself.
+RUNNING_IS_ENOUGH = 'hubble-relay'
 
 
 def get(path: str) -> kube.Object:
@@ -52,7 +52,7 @@ def is_running(deployment: kube.Object) -> bool:
 
 
 def is_starting(name: str, workload: kube.Object) -> bool:
-    return not is_ready(workload) and not (IS_ALL and name in RUNNING_IS_ENOUGH and is_running(workload))
+    return not is_ready(workload) and not (IS_ALL and name == RUNNING_IS_ENOUGH and is_running(workload))
 
 
 def find_starting() -> list[str]:
