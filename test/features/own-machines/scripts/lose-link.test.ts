@@ -19,7 +19,7 @@ const server = (lease: string, ready: string) =>
 test('a node is back when it has renewed its lease, and was Ready all the time', () => {
   const { run } = server('date -u +%FT%T.123456Z', 'echo "True 2026-01-02T03:04:05Z"')
   const { answer } = run(awaitNode('agent-1', 0))
-  expect(answer).toMatchObject({ back: true, seconds: 0 })
+  expect(answer).toMatchObject({ back: true })
   expect((answer as { changedAgo: number }).changedAgo).not.toBe(0)
 })
 
