@@ -1,5 +1,4 @@
 import { deleteOldBucket } from '../../context/destroy.ts'
-import type { TeardownContext } from '../../context/teardown-context.ts'
 import { clusterName } from '../../decisions/settings/cluster-name.ts'
 import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
 import { type AgeLimit, endOfLimit } from '../../decisions/state/age-limit.ts'
@@ -9,11 +8,9 @@ import { deleteParameters, listParameters } from '../../platform/aws/parameters.
 import { surveyCluster } from '../../platform/aws/survey.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
+import type { StraysContext } from './sweep-roles.ts'
 
-type LimitedContext = Pick<TeardownContext, 'aws' | 'clock' | 'log' | 'signal'> & {
-  readonly dryRun: boolean
-  readonly limit: AgeLimit
-}
+type LimitedContext = StraysContext & { readonly limit: AgeLimit }
 
 /**
  * Deletes the buckets and parameters with a pull request's name that belong to no cluster, by their age. IAM limits their names, but not

@@ -6,7 +6,7 @@ import { ignoreErrors } from '../../platform/aws/errors.ts'
 import { findOwnProfiles, findOwnRoles } from '../../platform/aws/iam-entities.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 
-type RoleContext = Pick<TeardownContext, 'aws' | 'clock' | 'log' | 'signal'> & {
+export type StraysContext = Pick<TeardownContext, 'aws' | 'clock' | 'log' | 'signal'> & {
   readonly dryRun: boolean
   readonly limit: AgeLimit | undefined
 }
@@ -15,7 +15,7 @@ type RoleContext = Pick<TeardownContext, 'aws' | 'clock' | 'log' | 'signal'> & {
  * Deletes the expired roles and instance profiles below our path that belong to no cluster. Never throws: errors are added to `failures`.
  * @returns what was deleted, or would be in a dry run
  */
-export async function sweepRoles(context: RoleContext, failures: unknown[]): Promise<string[]> {
+export async function sweepRoles(context: StraysContext, failures: unknown[]): Promise<string[]> {
   const { aws, clock, limit } = context
   const fail = (error: unknown) => void failures.push(error)
   const swept: string[] = []
@@ -31,7 +31,7 @@ export async function sweepRoles(context: RoleContext, failures: unknown[]): Pro
   return swept
 }
 
-async function sweepOne({ aws: { iam }, log, dryRun }: RoleContext, entity: IamEntity, why: string) {
+async function sweepOne({ aws: { iam }, log, dryRun }: StraysContext, entity: IamEntity, why: string) {
   const { kind, name, role } = entity
   if (!dryRun && role) await removeFromProfile(iam, name, role)
   const isDeleted =

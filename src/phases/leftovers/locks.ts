@@ -1,12 +1,16 @@
 import type { Permitted } from '../../context/teardown-context.ts'
 import { isLockedByUs } from '../../decisions/state/nodes.ts'
-import { findProtections, liftOwnLocks, MOST_CHECKED } from '../../platform/aws/instance-protection.ts'
+import {
+  assertUnprotected,
+  findProtections,
+  liftOwnLocks,
+  MOST_CHECKED,
+} from '../../platform/aws/instance-protection.ts'
 import { findInstances, type TaggedInstance } from '../../platform/aws/instances.ts'
 import type { Search } from '../../platform/aws/leftover.ts'
 import { leftoverOfInstance, sources } from '../../platform/aws/survey.ts'
 import { findDeletionProtection } from '../../platform/balancer/deletion-protection.ts'
 import { UserError } from '../../runtime/errors.ts'
-import { thisStep } from '../../runtime/next-step.ts'
 
 const isServer = ({ node }: TaggedInstance) => node?.role === 'server'
 const idsOf = (instances: readonly TaggedInstance[]) => instances.map(({ id }) => id)
@@ -39,15 +43,7 @@ export async function assertUnlocked(context: Permitted, search: Search): Promis
       commands: await findDeletionProtection(aws, one.id).catch(() => undefined),
     })),
   ])
-  const locked = found.filter(({ commands }) => commands?.length)
-  if (locked.length)
-    throw new UserError(
-      `nothing of ${cluster} was deleted, because somebody has protected ${locked.map(({ name }) => name).join(', ')} in AWS`,
-      {
-        code: 'machine-protected',
-        hint: `Remove the protection, then run ${thisStep()} again:\n  ${locked.flatMap(({ commands }) => commands).join('\n  ')}`,
-      },
-    )
+  assertUnprotected(found, `nothing of ${cluster} was deleted`)
   return machines.filter(({ id }) => !found.some((one) => one.id === id && one.commands))
 }
 

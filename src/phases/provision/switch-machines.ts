@@ -8,7 +8,7 @@ import {
   tryStart,
   untagInstances,
 } from '../../platform/aws/instance-power.ts'
-import { findProtections, MOST_CHECKED } from '../../platform/aws/instance-protection.ts'
+import { assertUnprotected, findProtections, MOST_CHECKED } from '../../platform/aws/instance-protection.ts'
 import { instancesById } from '../../platform/aws/instances.ts'
 import { despiteOutages } from '../../platform/aws/retry.ts'
 import { onAws } from '../../runtime/advice.ts'
@@ -20,16 +20,12 @@ import { summarizeNames } from '../nodes/await-ready.ts'
 /** Checks as many machines as a deletion does, if the role may. @throws UserError with the commands that lift their stop protection */
 export async function assertStoppable({ aws }: Context, nodes: readonly ClusterNode[]): Promise<void> {
   const found = await Promise.all(
-    idsOf(nodes.slice(0, MOST_CHECKED)).map((id) =>
-      findProtections(aws.ec2, id, { unlocks: true }).catch(() => []),
-    ),
+    nodes.slice(0, MOST_CHECKED).map(async ({ name, instanceId }) => ({
+      name,
+      commands: await findProtections(aws.ec2, instanceId, { unlocks: true }).catch(() => []),
+    })),
   )
-  const locked = nodes.filter((_, at) => found[at]?.length).map(({ name }) => name)
-  if (locked.length)
-    throw new UserError(`nothing was stopped, because somebody has protected ${locked.join(', ')} in AWS`, {
-      code: 'machine-protected',
-      hint: `Remove the protection, then run ${thisStep()} again:\n  ${found.flat().join('\n  ')}`,
-    })
+  assertUnprotected(found, 'nothing was stopped')
 }
 
 /** Shuts machines down at the same time, and waits until they are stopped. */

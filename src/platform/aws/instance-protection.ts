@@ -75,6 +75,9 @@ export async function liftCommand(
   return ids.length > 1 ? `for id in ${ids.join(' ')}; do ${command}; done` : command
 }
 
+const liftHint = (commands: readonly string[]) =>
+  `Remove the protection, then run ${thisStep()} again:\n  ${commands.join('\n  ')}`
+
 /** The first refusal to terminate or stop. If a protection is the cause, the error gets the command that lifts it from all instances. */
 export async function explainProtection(ec2: EC2Client, refusals: readonly unknown[]): Promise<unknown> {
   const [cause] = refusals
@@ -84,7 +87,7 @@ export async function explainProtection(ec2: EC2Client, refusals: readonly unkno
   const attribute = named[0]?.['attribute']
   if (!attribute) return cause
   const ids = named.flatMap((one) => (one?.['attribute'] === attribute && one['id']) || [])
-  const hint = `Remove the protection, then run ${thisStep()} again:\n  ${await liftCommand(ec2, ids, attribute)}`
+  const hint = liftHint([await liftCommand(ec2, ids, attribute)])
   return new UserError(messageOf(cause), { code: 'machine-protected', hint, cause })
 }
 
@@ -107,4 +110,20 @@ export async function findProtections(
       commands.push(await liftCommand(ec2, [InstanceId], Attribute))
   }
   return commands
+}
+
+/**
+ * @param outcome what the run has not done, such as "nothing was stopped"
+ * @throws UserError with the commands that lift the protections, if any resource has one
+ */
+export function assertUnprotected(
+  found: readonly { name: string; commands: readonly string[] | undefined }[],
+  outcome: string,
+): void {
+  const locked = found.filter(({ commands }) => commands?.length)
+  if (!locked.length) return
+  throw new UserError(
+    `${outcome}, because somebody has protected ${locked.map(({ name }) => name).join(', ')} in AWS`,
+    { code: 'machine-protected', hint: liftHint(locked.flatMap(({ commands = [] }) => commands)) },
+  )
 }
