@@ -34,7 +34,7 @@ export interface Outcome {
   readonly transcript: string[]
   /** Those of the first step that has any. The sequence ends there. */
   readonly violations: Violation[]
-  /** What has ended with 0, and its scripts: `scale`, `uses scale`, `up --from`, `drain-node`. Also signals, and the earlier release. */
+  /** What has ended with 0, and its scripts: `scale`, `uses scale`, `up --from`, `drain-node`. Also signals, and the earlier release. Only what every run repeats. */
   readonly covered: Set<string>
   /** What the last command has printed. */
   text: string
@@ -262,6 +262,11 @@ async function featuresOf({ run }: Play) {
 const withoutProtect = (step: Step): Step =>
   'line' in step ? { ...step, line: step.line.replace(/ --protect\S*/, '') } : step
 
+const DISTURBANCES = ['faults', 'SIGINT', 'SIGKILL']
+
+/** Which call a fault, a signal or the expiry hits depends on how often the command has polled, so two runs may differ from here on. */
+const isDisturbed = (step: Step) => 'line' in step && (step.faults || step.interrupt || step.secondsLeft)
+
 /** Plays a sequence, and checks the invariants after each step. */
 export async function checkSequence({ from, steps }: Sequence, program?: Program): Promise<Outcome> {
   if (!features.has(program)) features.set(program, play({ program }).then(featuresOf))
@@ -291,7 +296,9 @@ export async function checkSequence({ from, steps }: Sequence, program?: Program
     Object.assign(session.requests['shop'] ?? {}, { groupsOnlyOnAgents: from === '20440be9-groups' })
     session.covered.add(`from ${from.replace(/-.*/, '')}`)
   }
+  let repeatable: string[] | undefined
   for (const step of steps) {
+    if (isDisturbed(step)) repeatable ??= [...session.covered, ...DISTURBANCES]
     await checkStep(session, canProtect ? step : withoutProtect(step)).catch((error) =>
       session.violations.push(['the account has failed', `${JSON.stringify(step)}: ${error.stack}`]),
     )
@@ -299,6 +306,7 @@ export async function checkSequence({ from, steps }: Sequence, program?: Program
     if (session.violations.length) break
   }
   user.close()
-  const { transcript, violations, covered, text } = session
+  const { transcript, violations, text } = session
+  const covered = new Set([...session.covered].filter((name) => repeatable?.includes(name) ?? true))
   return { transcript, violations, covered, text }
 }

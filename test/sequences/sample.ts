@@ -1,3 +1,6 @@
+import { CONFIG_FILE } from '../simulator/user-files.ts'
+import type { Sequence } from './sequence.ts'
+
 /** What the sample has to finish at least once: commands, actions, the scripts that are their core, earlier releases and signals. */
 export const OPERATIONS = [
   ...['up', 'up --restore-from', 'up --from', 'up --teardown', 'plan', 'scale', 'upgrade', 'backup'],
@@ -18,5 +21,34 @@ export const OPERATIONS = [
   ...['from 20440be9', 'from 2e1b13ca', 'SIGINT', 'SIGKILL', 'drift', 'together'],
 ]
 
-/** Few seeds that do all that. After a change of the generator, `npm run bench -- sequences` names others. */
-export const SAMPLE = [392, 79, 465, 305, 186, 7, 35, 37, 85, 181, 43, 144]
+/** Few seeds that do all that, together with `UNDISTURBED`. After a change of the generator, `npm run bench -- sequences` names others. */
+export const SAMPLE = [392, 79, 465, 305, 186, 7, 35, 85, 144]
+
+/** What those seeds only do after a fault or a signal, and so may or may not finish. */
+export const UNDISTURBED: Record<string, Sequence> = {
+  'day two': {
+    steps: [
+      { line: 'up shop --servers 3 --agents 1 --rke2-version v1.34' },
+      { line: 'scale shop --servers 1' },
+      { line: 'upgrade shop --rke2-version v1.35' },
+      { line: 'load shop ./first.tar' },
+      ...['plan shop', 'verify shop', 'logs shop', 'kubeconfig shop -- true'].map((line) => ({ line })),
+      { line: `up shop --config ${CONFIG_FILE} --teardown never`, config: { ttl: '1d' } },
+      { together: ['upgrade shop --restart --timeout 5m', 'sweep'], at: 2 },
+    ],
+  },
+  'chained actions and a restore': {
+    steps: [
+      { line: 'uses provision-nodes shop --servers 1 --agents 1' },
+      ...['bootstrap-first-server', 'join-servers', 'join-agents', 'install-cilium'].map((action) => ({
+        line: `uses ${action} shop`,
+      })),
+      { line: 'backup shop --backup-to s3://acme' },
+      { line: 'uses teardown shop' },
+      { line: 'sweep' },
+      { line: 'bake-image' },
+      { line: 'up shop --restore-from s3://acme/shop' },
+      { drift: 0, next: 'up shop --timeout 5m' },
+    ],
+  },
+}
