@@ -120,7 +120,8 @@ describe('with all packages', () => {
       const shell = guest.start('laptop', 'bash --norc', inTerminal)
       shell.type(`${CLOUD} start &\n`)
       await shell.waitFor(/Run sudo -v first/)
-      shell.type(`sudo -v && { ${CLOUD} start & }\n`)
+      // At its prompt, bash may read the end of the terminal before it gets SIGHUP. It then exits, and tells its jobs nothing.
+      shell.type(`sudo -v && { ${CLOUD} start & wait; }\n`)
       await typePassword(shell)
       await bootMachine(guest, shell)
       shell.hangUp()
