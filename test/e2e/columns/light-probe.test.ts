@@ -40,8 +40,10 @@ async function shrinkUnnoticed(cluster: LiveCluster) {
   expect(await logOf(cluster, 'plan', { agents: 1, 'rke2-version': NEW })).toMatch(
     /Plan for scale.*remove bench-agent-2.*Plan for upgrade/s,
   )
-  await cluster.run('scale', { agents: 1, probe: SHOP_URL, 'max-failed-probes': 0 })
+  const { code } = await cluster.start('scale', { agents: 1, probe: SHOP_URL, 'max-failed-probes': 0 }).ended
   const log = readFileSync(cluster.report().findings[0]?.requestLog ?? '', 'utf8')
+  expect(log.split('\n').filter((line) => /,probe,(?!ok)/.test(line))).toEqual([])
+  expect(code).toBe(0)
   for (const line of ['server-1,write,ok', 'server-1,probe,ok', 'agent-1,probe,ok'])
     expect(log).toContain(line)
 }

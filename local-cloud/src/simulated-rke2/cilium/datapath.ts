@@ -54,7 +54,8 @@ export async function createTunnel(self: PeerNode, encrypted: boolean, mtu: numb
 // In a container /proc/sys is read-only, and the chart mounts the node's own there.
 const SYSCTLS = ['/host/proc/sys/net', '/proc/sys/net']
 
-async function setSysctl(name: string, value: string): Promise<void> {
+/** @param name its path below /proc/sys/net */
+export async function setSysctl(name: string, value: string): Promise<void> {
   const directory = SYSCTLS.find((each) => existsSync(each)) ?? ''
   await writeFile(`${directory}/${name}`, value)
 }

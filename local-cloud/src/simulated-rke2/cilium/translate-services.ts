@@ -1,4 +1,5 @@
 import { runCommand } from '../kubelet/command.ts'
+import { setSysctl } from './datapath.ts'
 
 /** A Service's address and port with its backends. */
 export interface Frontend {
@@ -11,6 +12,9 @@ export interface Frontend {
 /** Atomically replaces the node's NAT rules. Open connections are not affected. */
 export async function translateServices(podCidr: string, frontends: readonly Frontend[]): Promise<void> {
   await runCommand('nft', ['-f', '-'], serviceTable(podCidr, frontends))
+  // By default, conntrack remembers an unanswered connection to a lost pod for two minutes, and sends each new one with the same
+  // source port there too. Cilium checks that the backend still exists. Older kernels hide this setting in a user namespace.
+  await setSysctl('netfilter/nf_conntrack_tcp_timeout_syn_sent', '5').catch(() => undefined)
 }
 
 /**
