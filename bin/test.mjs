@@ -75,7 +75,7 @@ async function builtFilesAreFresh() {
 
 const COLUMNS = 'e2e/columns/'
 /** How the local cloud runs upstream's control plane. */
-const UPSTREAM_CONTRACTS = 'rke2/(genuine-)?upstream.test|machines/our-cilium.test'
+const UPSTREAM_CONTRACTS = 'rke2/(like-real-)?upstream.test|machines/our-cilium.test'
 const MACHINES = 'contract/machines'
 /** These run the scripts of nodes in real bash and Python, in namespaces, or pack the npm package. */
 const SCRIPTS = 'test/(.*/scripts/|build/package)'
@@ -127,7 +127,7 @@ const stages = {
   scripts: () => jest('unit', '--maxWorkers=2', `--testPathPatterns=${SCRIPTS}`),
   cluster: () => inTurn('cluster'),
   build: builtFilesAreFresh,
-  kubernetes: () => node('bin/genuine-parts.mjs'),
+  kubernetes: () => node('bin/real-parts.mjs'),
   e2e: () => inTurn('e2e', { without: `${COLUMNS}(upstream|light)` }),
   workflows: () => inTurn('workflows', { without: EVERY_WORKFLOW }),
   // Those that lend this machine's cgroups to containers go one after another; the others have namespaces of their own.

@@ -43,7 +43,7 @@ jobs:
           path: |
             ~/.cache/rke2-action
             ~/.npm
-          key: tools-${{ runner.os }}-${{ hashFiles('package-lock.json', 'bin/tools.mjs', 'bin/genuine-parts.mjs', 'local-cloud/test/contract/upstream-kubernetes.ts', 'local-cloud/src/host/tools/**/*.ts') }}
+          key: tools-${{ runner.os }}-${{ hashFiles('package-lock.json', 'bin/tools.mjs', 'bin/real-parts.mjs', 'local-cloud/test/contract/upstream-kubernetes.ts', 'local-cloud/src/host/tools/**/*.ts') }}
           restore-keys: tools-${{ runner.os }}-
       # With this job's variables, the programs under test would take it for their own job, and write to its outputs and summary.
       - run: |

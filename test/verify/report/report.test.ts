@@ -256,9 +256,9 @@ test.each<[string, (shown: Report) => string]>([
   expect(simulated).toContain('Simulated: AWS, machines, RKE2, Cilium. Real: etcd. No containers run.')
   expect(simulated).toContain('3 zones (simulated)')
   expect(simulated).not.toContain('quorum 2 (simulated)')
-  const genuine = show(withStandIns(real, CLOUD))
-  expect(genuine).not.toMatch(/simulat/i)
-  expect(genuine.match(/The machines are sandboxes/g)).toHaveLength(1)
+  const onSandboxes = show(withStandIns(real, CLOUD))
+  expect(onSandboxes).not.toMatch(/simulat/i)
+  expect(onSandboxes.match(/The machines are sandboxes/g)).toHaveLength(1)
   expect(withStandIns(real, CLOUD).findings[1].simulated).toEqual(['AWS'])
 })
 

@@ -51,7 +51,7 @@ async function readPlacement() {
 const drain = async (NODE: string, WITHIN: string) =>
   JSON.parse(await runProgram('drain-node', { NODE, WITHIN, ORDER: '1', KEEP_ONE: 'true', MARK: 'a/b' }))
 
-test('the programs for a drain work with the genuine kubectl, and an API without volumes or StatefulSets', async () => {
+test('the programs for a drain work with the real kubectl, and an API without volumes or StatefulSets', async () => {
   const [metadata, labels] = [{ name: 'shop' }, { app: 'shop' }]
   const selector = { matchLabels: labels }
   const template = { metadata: { labels }, spec: { containers: [{ name: 'c', image: 'pause' }] } }

@@ -14,7 +14,7 @@ import { cacheDirectory } from '../../../src/host/tools/cache-directory.ts'
 import { ensureEtcd } from '../../../src/host/tools/etcd.ts'
 import { findKubernetes } from '../upstream-kubernetes.ts'
 
-/** Real programs that `node bin/genuine-parts.mjs` has downloaded into the cache. */
+/** Real programs that `node bin/real-parts.mjs` has downloaded into the cache. */
 const CONTAINERS = ['containerd', 'containerd-shim-runc-v2', 'ctr', 'runc', 'busybox'] as const
 const KUBERNETES = ['kubelet', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const
 const PARTS = ['etcd', ...CONTAINERS, ...KUBERNETES] as const

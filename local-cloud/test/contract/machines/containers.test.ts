@@ -75,9 +75,9 @@ function serve(request: IncomingMessage, response: ServerResponse): void {
 
 const missing = missingParts()
 const hypervisor = missing.length ? describe.skip : describe
-const why = missing.length ? ` NOT RUN: no ${missing.join(', ')} (node bin/genuine-parts.mjs)` : ''
+const why = missing.length ? ` NOT RUN: no ${missing.join(', ')} (node bin/real-parts.mjs)` : ''
 
-hypervisor(`genuine containerd, runc and kubelet in a machine${why}`, () => {
+hypervisor(`real containerd, runc and kubelet in a machine${why}`, () => {
   let machines: TestHypervisor
   const runScript = async (script: string) => (await machines.run('i-1', script)).stdout.trim()
   const until = (command: string, seconds: number) =>

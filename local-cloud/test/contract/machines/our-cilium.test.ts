@@ -16,7 +16,7 @@ import { bundlePrograms } from './test-hypervisor.ts'
 
 const missing = missingParts()
 const withParts = missing.length ? describe.skip : describe
-const why = missing.length ? ` NOT RUN: no ${missing.join(', ')} (node bin/genuine-parts.mjs)` : ''
+const why = missing.length ? ` NOT RUN: no ${missing.join(', ')} (node bin/real-parts.mjs)` : ''
 
 const IMAGES = [
   'docker.io/rancher/hardened-cni-plugins:v1.8.0-build20251010',
@@ -72,7 +72,7 @@ async function packImages(work: string, file: string): Promise<void> {
 }
 
 withParts(
-  `our Cilium in genuine containerd, kubelets and control plane, as RKE2’s chart starts it${why}`,
+  `our Cilium in real containerd, kubelets and control plane, as RKE2’s chart starts it${why}`,
   () => {
     const work = mkdtempSync(join(tmpdir(), 'our-cilium-'))
     const archive = join(work, 'images.tar.zst')

@@ -5,7 +5,7 @@ import { table } from '../../../src/simulated-rke2/commands/table.ts'
 
 const fixture = (name: string) => readFileSync(`test/fixtures/rke2/${name}`, 'utf8')
 
-test('columns have the genuine widths', () => {
+test('columns have the real widths', () => {
   const recorded = fixture('certificate-check.txt').split('\n').slice(2)
   const rows = recorded.filter(Boolean).map((line) => line.split(/ {2,}/))
   expect(rows.length).toBeGreaterThan(10)

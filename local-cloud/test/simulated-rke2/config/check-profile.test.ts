@@ -34,7 +34,7 @@ test.each([
   expect(profileFault(profile, role, settings)).toBe(fault)
 })
 
-test('the messages are the genuine ones', () => {
+test('the messages are the real ones', () => {
   const journal = readFileSync('test/fixtures/rke2/journals/cis-without-etcd-user.txt', 'utf8')
   expect(journal).toContain(`level=fatal msg=${JSON.stringify(USER)}`)
 })

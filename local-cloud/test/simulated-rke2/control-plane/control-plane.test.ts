@@ -73,7 +73,7 @@ interface Recorded {
 const recorded = JSON.parse(
   readFileSync(new URL('../../../../test/fixtures/rke2/static-pods.json', import.meta.url), 'utf8'),
 ) as Recorded
-const genuine = (component: string) =>
+const real = (component: string) =>
   recorded.items.find(({ metadata }) => metadata.name.startsWith(component))?.spec.containers[0].args ?? []
 
 const { critical } = toNodeConfig(
@@ -88,8 +88,8 @@ test.each([
   ['kube-apiserver', apiServerFlags(critical), ['egress-selector-config-file']],
   ['kube-controller-manager', controllerManagerFlags(critical, 1), ['flex-volume-plugin-dir']],
   ['kube-scheduler', schedulerFlags(1), []],
-])('%s gets the flags of a genuine server, except the listed ones', (component, flags, without) => {
-  const expected = genuine(component).filter((flag) => !without.some((name) => flag.startsWith(`--${name}=`)))
+])('%s gets the flags of a real server, except the listed ones', (component, flags, without) => {
+  const expected = real(component).filter((flag) => !without.some((name) => flag.startsWith(`--${name}=`)))
   expect(expected.length).toBeGreaterThan(8)
   expect(new Set(toArguments(flags))).toEqual(new Set(expected))
 })

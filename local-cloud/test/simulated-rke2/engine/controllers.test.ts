@@ -275,7 +275,7 @@ test('leaseTransitions counts takeovers, not renewals', () => {
   })
 })
 
-test('an API server’s lease has the form of the genuine one', () => {
+test('an API server’s lease has the form of the real one', () => {
   expect(apiServerLeaseName('n1')).toMatch(/^apiserver-[a-z2-7]{26}$/)
   expect(apiServerLeaseName('n1')).not.toBe(apiServerLeaseName('n2'))
 })

@@ -26,7 +26,7 @@ test.each([
   expect(mismatches({ ...base, ...change }, base)).toEqual(warnings)
 })
 
-test('servers may differ in disable-kube-proxy, as genuine ones', () => {
+test('servers may differ in disable-kube-proxy, as real ones', () => {
   const settings = (value: string) =>
     toControlConfig(
       toNodeConfig(

@@ -8,7 +8,7 @@ jest.spyOn(process.stderr, 'write').mockReturnValue(true)
 const endsWithin = (work: Promise<void>, ms: number) =>
   Promise.race([work.then(() => true), new Promise((resolve) => setTimeout(() => resolve(false), ms))])
 
-test('a server with data that gets SIGTERM in its first seconds hangs, like a genuine one', async () => {
+test('a server with data that gets SIGTERM in its first seconds hangs, like a real one', async () => {
   jest.useFakeTimers()
   const signals = new EventEmitter()
   const work = endsWithin(reconcileData(scaleBy(1), signals), 85_000)

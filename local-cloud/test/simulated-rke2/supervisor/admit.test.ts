@@ -41,7 +41,7 @@ test.each([
   expect(rejectionOf(path, identity, phase)?.status).toBe(status)
 })
 
-test('the error response has the genuine format', () => {
+test('the error response has the real format', () => {
   expect(statusBody({ status: 503, message: 'starting' })).toBe(
     '{"kind":"Status","metadata":{},"status":"Failure","message":"starting","reason":"ServiceUnavailable","code":503}\n',
   )

@@ -140,7 +140,7 @@ test('no alarm and no answer are different', () => {
 
 test('metrics as recorded from RKE2', () => {
   const metrics = Object.fromEntries(
-    readFileSync('test/fixtures/checks/etcd/genuine-metrics.txt', 'utf8')
+    readFileSync('test/fixtures/checks/etcd/real-metrics.txt', 'utf8')
       .split('\n')
       .filter((line) => line && !line.startsWith('#'))
       .map((line) => [line.replace(/ \S+$/, ''), Number(line.replace(/.* /, ''))]),

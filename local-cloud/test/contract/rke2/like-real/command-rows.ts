@@ -22,7 +22,7 @@ export function commandRows(cluster: Cluster): void {
   const rke2 = (command: string) => cluster.n1.bash(`/run/rke2/bin/rke2 ${command} 2>&1 || true`)
   const warnings = (text: string) => text.match(/Unknown flag --[\w-]+/g) ?? []
 
-  test('etcd-snapshot save and ls have the genuine output', () => {
+  test('etcd-snapshot save and ls have the real output', () => {
     const saved = rke2('etcd-snapshot save --name probe')
     expect(lines(saved).at(-1)).toBe(lines(fixture('snapshot-save.txt')).at(-1))
     const listed = rke2('etcd-snapshot ls')
@@ -51,7 +51,7 @@ export function commandRows(cluster: Cluster): void {
     expect(rke2(command)).toBe(fixture(recorded))
   })
 
-  test('certificate check: the genuine rows, except those that the stand-in doesn’t need', () => {
+  test('certificate check: the real rows, except those that the stand-in doesn’t need', () => {
     const rows = (text: string) =>
       lines(text).filter((line) => !/^time|^$|kube-proxy|rke2-controller/.test(line))
     const maskTime = (text: string) => text.replace(/@\d+|@UNIX/g, '@BORN')

@@ -30,7 +30,7 @@ const nameOf = (path) => path.slice(path.lastIndexOf('/') + 1)
 
 function unpack(name, paths) {
   if (paths.some((path) => existsSync(join(target, nameOf(path))))) return
-  const scratch = mkdtempSync(join(tmpdir(), 'genuine-parts-'))
+  const scratch = mkdtempSync(join(tmpdir(), 'real-parts-'))
   try {
     unpackPackage(name, scratch)
     for (const path of paths) if (existsSync(join(scratch, path))) keep(join(scratch, path), nameOf(path))

@@ -87,7 +87,7 @@ export function failureRows(cluster: Cluster): void {
       for (const [at, [row, role, config]] of rows.entries()) await starts(row, role, config, at)
     })
 
-    test.each(ROWS.map(({ recorded: row }) => row))('%s: exits with the genuine message', async (row) => {
+    test.each(ROWS.map(({ recorded: row }) => row))('%s: exits with the real message', async (row) => {
       await until(() => journal(row).includes('level=fatal'), row)
       expect(lastWord(journal(row), 'fatal')).toBe(lastWord(recorded(row), 'fatal'))
       expect(findCause(journal(row))).toEqual(findCause(recorded(row)))

@@ -5,24 +5,24 @@ import type { Cluster } from './cluster.ts'
 
 /** Nodes, static pods, leases and secrets, as the API shows them. */
 export function objectRows(cluster: Cluster): void {
-  test('a server’s Node has the genuine labels, annotations, finalizers, conditions', () => {
-    const genuine = JSON.parse(readFileSync('test/fixtures/rke2/node.json', 'utf8')) as Item
+  test('a server’s Node has the real labels, annotations, finalizers, conditions', () => {
+    const real = JSON.parse(readFileSync('test/fixtures/rke2/node.json', 'utf8')) as Item
     const own = nodeNamed(cluster.n1, 'n1')
     const keys = (object: object | undefined) => new Set(Object.keys(object ?? {}))
-    expect(keys({ ...own?.metadata.labels, 'example.com/zone': 'a' })).toEqual(keys(genuine.metadata.labels))
+    expect(keys({ ...own?.metadata.labels, 'example.com/zone': 'a' })).toEqual(keys(real.metadata.labels))
     for (const label of ['control-plane', 'etcd'].map((role) => `node-role.kubernetes.io/${role}`))
       expect(own?.metadata.labels?.[label]).toBe('true')
     expect(own?.metadata.labels).toMatchObject({ 'node.kubernetes.io/instance-type': 'rke2' })
-    expect(keys(own?.metadata.annotations)).toEqual(keys(genuine.metadata.annotations))
-    expect(own?.metadata.finalizers?.toSorted()).toEqual(genuine.metadata.finalizers?.toSorted())
+    expect(keys(own?.metadata.annotations)).toEqual(keys(real.metadata.annotations))
+    expect(own?.metadata.finalizers?.toSorted()).toEqual(real.metadata.finalizers?.toSorted())
     expect(own?.spec).toMatchObject({ providerID: 'rke2://n1' })
     expect(own?.spec['taints']).toBeUndefined()
-    for (const { type, status, reason, message } of genuine.status.conditions ?? [])
+    for (const { type, status, reason, message } of real.status.conditions ?? [])
       expect(condition(own, type)).toMatchObject({ type, status, reason, message })
   })
 
-  test('annotations have the genuine format', () => {
-    const genuine =
+  test('annotations have the real format', () => {
+    const real =
       (JSON.parse(readFileSync('test/fixtures/rke2/node.json', 'utf8')) as Item).metadata.annotations ?? {}
     const own = nodeNamed(cluster.n1, 'n1')?.metadata.annotations ?? {}
     const forms: Record<string, RegExp> = {
@@ -33,7 +33,7 @@ export function objectRows(cluster: Cluster): void {
       'rke2.io/node-args': /^\["server",/,
     }
     for (const [name, form] of Object.entries(forms))
-      for (const annotations of [genuine, own]) expect(annotations[name]).toMatch(form)
+      for (const annotations of [real, own]) expect(annotations[name]).toMatch(form)
     expect(nodeNamed(cluster.n1, 'n2')?.metadata.annotations?.['rke2.io/node-args']).toContain(
       '"--token","********"',
     )
@@ -48,9 +48,9 @@ export function objectRows(cluster: Cluster): void {
   })
 
   test('static pods: names, labels and the kubelet’s annotations', () => {
-    const genuine = JSON.parse(readFileSync('test/fixtures/rke2/node-pods.json', 'utf8')) as Item[]
+    const real = JSON.parse(readFileSync('test/fixtures/rke2/node-pods.json', 'utf8')) as Item[]
     const own = list(cluster.n1, '/api/v1/namespaces/kube-system/pods') ?? []
-    for (const { metadata } of genuine) {
+    for (const { metadata } of real) {
       const pod = own.find((one) => one.metadata.name === metadata.name)
       expect(pod?.metadata.labels).toEqual(metadata.labels)
       const notes = Object.keys(metadata.annotations ?? {}).filter((name) =>
@@ -61,7 +61,7 @@ export function objectRows(cluster: Cluster): void {
   })
 
   test('leases: RKE2’s by the node’s name, Kubernetes’ by NODE_uuid, one identity a server', () => {
-    const genuine = JSON.parse(readFileSync('test/fixtures/checks/leases.json', 'utf8')) as {
+    const real = JSON.parse(readFileSync('test/fixtures/checks/leases.json', 'utf8')) as {
       items: Item[]
     }
     const form = (item: Item) =>
@@ -72,7 +72,7 @@ export function objectRows(cluster: Cluster): void {
     const forms = (items: readonly Item[]) =>
       items.map((item) => [item.metadata.name.replace(/^(apiserver-)[a-z0-9]+/, '$1HASH'), form(item)]).sort()
     const own = list(cluster.n1, '/apis/coordination.k8s.io/v1/namespaces/kube-system/leases') ?? []
-    expect(forms(own.filter(({ metadata }) => !/cilium/.test(metadata.name)))).toEqual(forms(genuine.items))
+    expect(forms(own.filter(({ metadata }) => !/cilium/.test(metadata.name)))).toEqual(forms(real.items))
   })
 
   test('secrets: a password per node, and the certificate of port 9345', () => {

@@ -17,7 +17,7 @@ export function fileRows(cluster: Cluster): void {
   })
 
   test.each(['n1', 'n2'] as const)(
-    'files have the genuine modes on %s, whether it began the cluster or joined',
+    'files have the real modes on %s, whether it began the cluster or joined',
     (name) => {
       const rows = [
         ...readFileSync('test/fixtures/rke2/files.txt', 'utf8').matchAll(/^(\d{3}) root \d+ \.\/(\S+)$/gm),

@@ -54,7 +54,7 @@ export function answerRows(cluster: Cluster): void {
       body: expect.stringMatching(/"health": ?"true"/),
     })
     const { body } = http(cluster.n1, 'http://127.0.0.1:2381/metrics')
-    const names = readFileSync('test/fixtures/checks/etcd/genuine-metrics.txt', 'utf8').match(
+    const names = readFileSync('test/fixtures/checks/etcd/real-metrics.txt', 'utf8').match(
       /^etcd_server_(is_leader|quota_backend_bytes)/gm,
     )
     expect(names).toHaveLength(2)
