@@ -1,21 +1,11 @@
-import { readFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
 import type { Phase } from '../../../src/simulated-rke2/supervisor/admit.ts'
 import { answerFrom } from '../../../src/simulated-rke2/supervisor/serve.ts'
+import { recorded } from './recorded-answers.ts'
 
 // Compares the stand-in's responses on port 9345 with recordings of a real RKE2: status, content type, body.
-
-interface Recorded {
-  moment: string
-  port: number
-  path: string
-  as: string
-  status: number
-  type: string
-  body: string
-}
 
 const PHASES: Readonly<Record<string, Phase>> = {
   starting: 'starting',
@@ -65,8 +55,6 @@ async function request(path: string, as: string, moment: string) {
     body: await response.text(),
   }
 }
-
-const recorded = JSON.parse(readFileSync('test/fixtures/rke2/http.json', 'utf8')) as Recorded[]
 
 test.each(
   recorded

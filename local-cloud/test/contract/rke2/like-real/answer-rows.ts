@@ -1,17 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
+import { recorded } from '../../../simulated-rke2/supervisor/recorded-answers.ts'
 import { api, etcdHealth, http, supervisor } from '../requests.ts'
 import { type Cluster, credentials, FIRST, RKE2 } from './cluster.ts'
-
-const recorded = JSON.parse(readFileSync('test/fixtures/rke2/http.json', 'utf8')) as {
-  moment: string
-  port: number
-  path: string
-  as: string
-  status: number
-  type: string
-  body: string
-}[]
 
 /** Responses on ports 9345, 6443 and 2381 of a healthy cluster. */
 export function answerRows(cluster: Cluster): void {
