@@ -5,8 +5,8 @@ import { join, relative } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import { root } from './set-up.mjs'
 
-/** Far above what the longest project takes on a slow machine. */
-const DEADLINE_MINUTES = 60
+/** Far above what a project takes on a slow machine. `vm` emulates its processors, and needs hours for a real RKE2. */
+const deadlineMinutes = (project) => (project === 'vm' ? 360 : 60)
 /** Jest's own end, after its report is written. */
 const LINGERING_SECONDS = 30
 
@@ -73,7 +73,7 @@ export async function runJest(project, scratch, options) {
     },
   )
   groups.add(child.pid)
-  const hung = watch(child.pid, file)
+  const hung = watch(child.pid, file, deadlineMinutes(project))
   const [status] = await once(child, 'close')
   hung.stop()
   kill(child.pid, 'SIGKILL')
@@ -102,7 +102,7 @@ const firstLines = (text) =>
   stripVTControlCharacters(text).trim().split('\n').slice(0, REASON_LINES).join('\n    ')
 
 /** Ends what does not end by itself. */
-function watch(group, file) {
+function watch(group, file, minutes) {
   const started = Date.now()
   let reported
   const watching = {
@@ -111,7 +111,7 @@ function watch(group, file) {
   }
   const timer = setInterval(() => {
     if (existsSync(file)) reported ??= Date.now()
-    watching.why = whyHung(Date.now(), started, reported)
+    watching.why = whyHung(Date.now(), started, reported, minutes)
     if (!watching.why) return
     watching.stop()
     kill(group, 'SIGKILL')
@@ -119,11 +119,11 @@ function watch(group, file) {
   return watching
 }
 
-function whyHung(now, started, reported) {
+function whyHung(now, started, reported, minutes) {
   if (reported && now - reported > LINGERING_SECONDS * 1_000)
     return `its tests are over, but something that one of them started was still open after ${LINGERING_SECONDS} s: killed`
-  if (now - started > DEADLINE_MINUTES * 60_000)
-    return `no end within ${DEADLINE_MINUTES} minutes: killed. The suite that hangs is the one without PASS or FAIL above`
+  if (now - started > minutes * 60_000)
+    return `no end within ${minutes} minutes: killed. The suite that hangs is the one without PASS or FAIL above`
   return undefined
 }
 
