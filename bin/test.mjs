@@ -140,7 +140,7 @@ const stages = {
   },
   light: () => inTurn('e2e', { only: `${COLUMNS}light` }),
   'every-workflow': () => inTurn('workflows', { only: EVERY_WORKFLOW }),
-  simulation: () => stages.contract(),
+  simulation: () => stages.contract().then(peers),
   clusters: () => stages.upstream().then(stages.light),
   vm: () => jest('vm', '--maxWorkers=2'),
 }
@@ -170,7 +170,7 @@ const requirements = {
 const groups = {
   // The longest start first, so that no core is idle while the cluster waits.
   quick: ['cluster', 'flows', 'unit', 'types', 'lint'],
-  slow: ['build', 'kubernetes', 'e2e', 'workflows', 'machines', 'peers', 'scripts', 'security'],
+  slow: ['build', 'kubernetes', 'e2e', 'workflows', 'machines', 'scripts', 'security'],
 }
 /** What a contributor needs to know. CONTRIBUTING.md has their table. */
 const STAGES = ['quick', 'slow', 'clusters', 'simulation', 'every-workflow', 'vm']
