@@ -8,9 +8,9 @@ import { type Job, startJob } from './job.ts'
 import { type LocalRunner, startLocalRunner } from './local-runner.ts'
 
 // `cloud: local` with a real RKE2, as an ordinary user with sudo. It takes several minutes, and a directory with two releases in
-// GENUINE_RKE2, whose core images contain BUSYBOX.
+// REAL_RKE2, whose core images contain BUSYBOX.
 
-const releases = process.env['GENUINE_RKE2']
+const releases = process.env['REAL_RKE2']
 const BUSYBOX = 'rancher/mirrored-library-busybox:1.37.0'
 const AS_NOBODY = [
   'bash',

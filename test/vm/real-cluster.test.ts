@@ -6,9 +6,9 @@ import { type Job, startJob } from './job.ts'
 import { allowUserNamespaces, hostState } from './programs.ts'
 
 // The README's three steps with a real RKE2, on cgroup v2 beside systemd, AppArmor and Docker. It needs a directory with releases in
-// GENUINE_RKE2, and uses the first one.
+// REAL_RKE2, and uses the first one.
 
-const releases = process.env['GENUINE_RKE2'] ?? ''
+const releases = process.env['REAL_RKE2'] ?? ''
 const RECIPES = `${CLONE}/test/real-cluster/recipes`
 
 jest.setTimeout(3 * 3_600_000)

@@ -5,9 +5,9 @@ import { startLocalRunner } from '../e2e/local-runner.ts'
 import { pullRequest } from './pull-request.ts'
 import { asInputs, startReal } from './real.ts'
 
-// It needs a directory with real releases of RKE2 in GENUINE_RKE2. Helm, npm and the action are real, and Docker is a stand-in.
+// It needs a directory with real releases of RKE2 in REAL_RKE2. Helm, npm and the action are real, and Docker is a stand-in.
 
-const releases = process.env['GENUINE_RKE2']
+const releases = process.env['REAL_RKE2']
 
 const PAGE = 'built by this job'
 

@@ -8,10 +8,10 @@ import { missingParts, packImage } from './container-parts.ts'
 import { bundlePrograms } from './test-hypervisor.ts'
 
 // The shared installation depends on containerd's private layout, so this runs a real one: the distribution's, or the containerd, ctr and
-// containerd-shim-runc-v2 in the directory GENUINE_CONTAINERD.
+// containerd-shim-runc-v2 in the directory REAL_CONTAINERD.
 
 const PARTS = cacheDirectory('container-parts')
-const CONTAINERD = process.env['GENUINE_CONTAINERD'] ?? PARTS
+const CONTAINERD = process.env['REAL_CONTAINERD'] ?? PARTS
 const [IMAGE, OPTIONAL] = ['docker.io/rancher/app:v1', 'docker.io/rancher/klipper-lb:v1']
 
 /** Debian 12 has containerd 1.6, which lacks two spellings of version 2. */
