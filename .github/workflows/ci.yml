@@ -21,7 +21,7 @@ jobs:
       matrix:
         stage: ['', clusters, simulation, every-workflow] # the first is `npm test` and the slow stages
     runs-on: ubuntu-24.04
-    timeout-minutes: 100 # twice the longest stage on two cores, and the downloads
+    timeout-minutes: 130 # twice the longest stage on two cores, and the downloads
     permissions:
       contents: read
     steps:
