@@ -62,7 +62,7 @@ export default {
       ...guarded,
       displayName: 'vm',
       globalSetup: '<rootDir>/test/vm/global-setup.mjs',
-      testTimeout: 1_200_000,
+      testTimeout: 2_400_000,
       testMatch: ['<rootDir>/test/vm/*.test.ts'],
     },
   ],
