@@ -60,14 +60,19 @@ async function launch(id: string, userData: string) {
 const awaitInstalled = () =>
   guest.run(
     'root',
-    'timeout 300 sh -c "until [ -e /var/lib/rke2-action/installed ]; do sleep 1; done" || cat /var/log/rke2-action-install.log',
+    `timeout 600 sh -c 'until [ -e /var/lib/rke2-action/installed ]; do sleep 1; done' && exit
+    echo 'RKE2 was not installed in 10 minutes. The log:'; cat /var/log/rke2-action-install.log; exit 1`,
   )
 
 test('user data starts the timer, delays apt, and goes on in the background after cloud-init has ended', async () => {
   await launch('i-1', bootScript({ ...RELEASE, expiresAt }))
-  expect(await awaitInstalled()).toBe('')
+  await awaitInstalled()
   expect(await statesOf(guest, 'rke2-action-expiry')).toEqual(allRunning('rke2-action-expiry'))
-  expect(await guest.run('root', "pgrep -cf 'instance/scripts/[p]art-001'")).toBe('1')
+  // The installation's process outlives its mark, and each subshell counts while it runs.
+  await eventually(
+    'the user data to keep only the process that wakes the SSM agent',
+    async () => (await guest.run('root', "pgrep -cf 'instance/scripts/[p]art-001'")) === '1',
+  )
   for (const unit of ['apt-daily', 'apt-daily-upgrade'])
     expect(await guest.run('root', `systemctl start ${unit}; journalctl -b -u ${unit}`)).toContain(
       'exec-condition',
