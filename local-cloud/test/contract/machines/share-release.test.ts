@@ -82,6 +82,8 @@ rke2=$PWD/disk/root/var/lib/rancher/rke2
 cat "$rke2/agent/images/rke2-images-imported.txt"
 printf 'version = 2\\ndisabled_plugins = ["io.containerd.grpc.v1.cri", "io.containerd.nri.v1.nri"]\\n' >config.toml
 PATH=$(echo "$rke2"/data/*/bin):${CONTAINERD}:${PARTS}:$PATH
+# Since 2.2, ctr warns of cgroup v1.
+export CONTAINERD_SUPPRESS_DEPRECATION_WARNINGS=1
 containerd --config config.toml --root "$rke2/agent/containerd" 2>containerd.log &
 until ctr version &>/dev/null; do kill -0 $! || { cat containerd.log; exit; }; sleep 0.1; done
 for image in ${IMAGE} ${OPTIONAL}; do ctr -n k8s.io run --rm --cgroup '' $image "share-$RANDOM" /bin/busybox ls /bin; done`
