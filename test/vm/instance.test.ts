@@ -57,22 +57,23 @@ async function launch(id: string, userData: string) {
   expect((await guest.attempt('root', 'cloud-init status --wait')).output).toMatch(/status: done/)
 }
 
-const awaitInstalled = () =>
-  guest.run(
-    'root',
-    `timeout 600 sh -c 'until [ -e /var/lib/rke2-action/installed ]; do sleep 1; done' && exit
-    echo 'RKE2 was not installed in 10 minutes. The log:'; cat /var/log/rke2-action-install.log; exit 1`,
-  )
+/** The process that wakes the SSM agent ends after ten minutes, so this must end earlier. */
+const AWAIT_INSTALLED = `timeout 480 sh -c 'until [ -e /var/lib/rke2-action/installed ]; do sleep 1; done' && exit
+  echo 'RKE2 was not installed in 8 minutes. The log:'; cat /var/log/rke2-action-install.log; exit 1`
+
+/** Prints where the user data's processes write. It allows the installation a moment to end after its mark. */
+const LOGS_IN_USE = `for _ in $(seq 15); do
+    logs=$(for pid in $(pgrep -f 'instance/scripts/[p]art-001'); do readlink /proc/$pid/fd/1 || true; done)
+    if [ "$(echo "$logs" | wc -l)" = 1 ]; then break; fi
+    sleep 1
+  done
+  echo "$logs"`
 
 test('user data starts the timer, delays apt, and goes on in the background after cloud-init has ended', async () => {
   await launch('i-1', bootScript({ ...RELEASE, expiresAt }))
-  await awaitInstalled()
+  await guest.run('root', AWAIT_INSTALLED)
   expect(await statesOf(guest, 'rke2-action-expiry')).toEqual(allRunning('rke2-action-expiry'))
-  // The installation's process outlives its mark, and each subshell counts while it runs.
-  await eventually(
-    'the user data to keep only the process that wakes the SSM agent',
-    async () => (await guest.run('root', "pgrep -cf 'instance/scripts/[p]art-001'")) === '1',
-  )
+  expect(await guest.run('root', LOGS_IN_USE)).toBe('/var/log/rke2-action-agent.log')
   for (const unit of ['apt-daily', 'apt-daily-upgrade'])
     expect(await guest.run('root', `systemctl start ${unit}; journalctl -b -u ${unit}`)).toContain(
       'exec-condition',
