@@ -3,7 +3,7 @@ import { CLUSTER, type Row } from './row.ts'
 import { BREAKING } from './rows/breaking.ts'
 import { JOINING } from './rows/joining.ts'
 import { LEAVING } from './rows/leaving.ts'
-import { again, killed, NAMED, phase, WHOLE } from './rows/phases.ts'
+import { again, killed, NAMED, phase, serversJoined, WHOLE } from './rows/phases.ts'
 import { VERIFYING } from './rows/verifying.ts'
 
 /** Life of one cluster. Each phase is killed in the middle once, and has to find its way when it is run again. */
@@ -14,7 +14,7 @@ export const ROWS: readonly Row[] = [
   phase('bootstrap-first-server', WHOLE, /API ready, etcd has its first voter/),
   ...JOINING,
   killed('join-servers', WHOLE, /joins? through/),
-  phase('join-servers', WHOLE, /3 voters: quorum is 2, so the cluster tolerates the loss of 1/),
+  serversJoined(),
   killed('join-agents', NAMED, /joins? through/),
   phase('join-agents', NAMED, /(?<=both agents are (already )?)registered/),
   killed('install-cilium', WHOLE, /values (are up to date|applied)/),

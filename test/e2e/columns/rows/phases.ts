@@ -25,6 +25,16 @@ export function phase(door: string, inputs: Record<string, string>, said: RegExp
   }
 }
 
+/** A server goes on joining after its run was killed, so the next run either waits for it or finds that it has joined. */
+export function serversJoined(): Row {
+  const row = phase(
+    'join-servers',
+    WHOLE,
+    /3 voters: quorum is 2, so the cluster tolerates the loss of 1|all 3 servers have joined/,
+  )
+  return { ...row, run: async (column) => ({ ...(await row.run(column)), cause: 'three voters' }) }
+}
+
 /** Killed so that no handler of it runs, as when its runner is lost. The row after it finds what was left. */
 export function killed(door: string, inputs: Record<string, string>, at: RegExp, of = door): Row {
   return {
