@@ -132,3 +132,28 @@ test('the snapshot controller has to be ready, because no check would notice a l
   }
   expect(missingWith('all', objects)).toEqual(['rke2-snapshot-controller'])
 })
+
+test.each([
+  ['x:8080/proxy/healthz/leader-election', 0, []],
+  ['x:8080/proxy/healthz/leader-election', 1, ['rke2-snapshot-controller']],
+  ['another:8080/proxy/healthz/leader-election', 0, ['rke2-snapshot-controller']],
+])(
+  'the snapshot controller need not wait for its next probe: %s responds, %i restarts',
+  (path, restartCount, missing) => {
+    const { run, writeState } = createServingMachine([6443], {
+      serve: `case $1 in
+*/deployments | */pods?labelSelector=*) echo 200 "$(cat "$FAKE/$(basename "\${1%%\\?*}")")";;
+*/pods/${path}) echo 200 ok;;
+*/proxy/*) echo 503 {};;
+*) echo 404 {};;
+esac`,
+    })
+    const spec = { replicas: 1, selector: { matchLabels: { app: 'snapshots' } } }
+    const containerStatuses = [{ state: { running: {} }, restartCount }]
+    writeState('deployments', JSON.stringify({ items: [named('rke2-snapshot-controller', {}, spec)] }))
+    writeState('pods', JSON.stringify({ items: [named('x', { containerStatuses })] }))
+    expect(run(awaitSystem({ scope: 'all', withinSeconds: 0, explains: true })).answer.missing).toEqual(
+      missing,
+    )
+  },
+)

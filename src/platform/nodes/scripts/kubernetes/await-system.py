@@ -14,8 +14,11 @@ NEEDED = ('rke2-coredns', *node.setting('ALSO').split())
 # No application needs Hubble's UI. The others are certain to go on crashing.
 IGNORED = ('hubble-ui', *node.setting('IGNORED').split())
 
-# It works as soon as it runs, but its chart fixes a probe that takes another 10 s. The check `hubble` asks the relay itself.
-RUNNING_IS_ENOUGH = 'hubble-relay'
+# The charts of these two hard-code probes that pass up to 10 s after the pod works (rancher/rke2-charts). The check `hubble` asks the relay
+# itself, so it only has to run. No check asks the snapshot controller, so this script sends its readiness probe through the API server.
+RELAY = 'hubble-relay'
+SNAPSHOT_CONTROLLER = 'rke2-snapshot-controller'
+SNAPSHOT_PROBE = '8080/proxy/healthz/leader-election'
 
 
 def get(path: str) -> kube.Object:
@@ -39,20 +42,30 @@ def is_ready(workload: kube.Object) -> bool:
     return bool(is_current and ready >= (wanted if IS_ALL else min(wanted, 1)))
 
 
-def is_running(deployment: kube.Object) -> bool:
-    """Whether all its pods run for the first time. One that has restarted may be crashing, so it has to get ready."""
+def is_running(pod: kube.Object) -> bool:
+    """For the first time. A pod that has restarted may be crashing, so it has to get ready."""
+    containers = pod.get('status', {}).get('containerStatuses') or [{}]
+    return all('running' in one.get('state', {}) and not one.get('restartCount') for one in containers)
+
+
+def passes_snapshot_probe(pod_name: str) -> bool:
+    return web.fetch_api(f'/api/v1/{SYSTEM}/pods/{pod_name}:{SNAPSHOT_PROBE}', 1).status == 200
+
+
+def works_already(name: str, deployment: kube.Object) -> bool:
+    """Whether a Deployment that isn't ready only waits for the kubelet's next probe."""
+    if not IS_ALL or name not in (RELAY, SNAPSHOT_CONTROLLER):
+        return False
     selector = ','.join(
         f'{key}%3D{value}' for key, value in deployment['spec']['selector']['matchLabels'].items()
     )
-    found = by_name(f'/api/v1/{SYSTEM}/pods?labelSelector={selector}').values()
-    containers = [one for pod in found for one in pod.get('status', {}).get('containerStatuses') or [{}]]
-    return len(found) >= deployment['spec']['replicas'] and all(
-        'running' in one.get('state', {}) and not one.get('restartCount') for one in containers
-    )
+    found = by_name(f'/api/v1/{SYSTEM}/pods?labelSelector={selector}')
+    all_run = len(found) >= deployment['spec']['replicas'] and all(map(is_running, found.values()))
+    return all_run and (name == RELAY or all(map(passes_snapshot_probe, found)))
 
 
 def is_starting(name: str, workload: kube.Object) -> bool:
-    return not is_ready(workload) and not (IS_ALL and name == RUNNING_IS_ENOUGH and is_running(workload))
+    return not is_ready(workload) and not works_already(name, workload)
 
 
 def find_starting() -> list[str]:
