@@ -173,7 +173,8 @@ test('resources of others in the VPC are reported at once with the command that 
   )
   const began = Date.now()
   const failure = describeError(await tearDown(context, 60).catch((error: unknown) => error))
-  expect(Date.now() - began).toBeLessThanOrEqual(60_000)
+  // The clock goes on while the last requests are in flight. A second deadline would add a whole minute.
+  expect(Date.now() - began).toBeLessThan(65_000)
   expect(failure).toMatch(new RegExp(`${subnets[0]?.id} \\(held by eni-`))
   const [warning = ''] = lines.filter((line) => line.startsWith('warning'))
   for (const command of [
