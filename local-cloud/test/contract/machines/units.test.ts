@@ -34,6 +34,7 @@ const runScript = async (script: string) => (await hypervisor.run('i-1', script)
 const until = (command: string, seconds = 20) =>
   runScript(`for i in $(seq ${seconds * 10}); do ${command} && break; sleep 0.1; done`)
 const properties = (names: string) => `systemctl show -p ${names} node`
+const killMain = 'kill -9 $(systemctl show -p MainPID --value node)'
 
 test('enable --now starts a notify unit, with the same properties as in systemd', async () => {
   await runScript(
@@ -58,7 +59,7 @@ test('enable --now starts a notify unit, with the same properties as in systemd'
 })
 
 test('a killed main process is restarted and counted', async () => {
-  await runScript('kill -9 $(systemctl show -p MainPID --value node)')
+  await runScript(killMain)
   await until('[ $(systemctl show -p NRestarts --value node) = 1 ] && systemctl -q is-active node')
   expect(await runScript(properties('NRestarts,ExecMainStatus,ActiveState'))).toBe(
     'NRestarts=1\nExecMainStatus=9\nActiveState=active',
@@ -86,9 +87,15 @@ test('an enabled unit starts with the machine; /run is empty, the disk and the j
   expect(await runScript('journalctl -u node -o cat --no-pager')).toContain('before blue')
 })
 
-// In one script, because a unit that is stopped during a failing attempt has the state failed.
-const STOP_BETWEEN = `for i in $(seq 200); do systemctl show node | grep -qx SubState=auto-restart && break; sleep 0.05; done
-systemctl stop node`
+const setRestartSec = (time: string) =>
+  `sed -i 's/^RestartSec=.*/RestartSec=${time}/' /usr/local/lib/systemd/system/node.service; systemctl daemon-reload`
+
+/** Kills the running unit, and stops it before its restart. That pause is made long, because a busy host misses a short one. */
+async function stopBetweenAttempts() {
+  await runScript(`${setRestartSec('1h')}; ${killMain}`)
+  await until('systemctl show node | grep -qx SubState=auto-restart')
+  await runScript(`systemctl stop node; ${setRestartSec('5s')}`)
+}
 
 test('for a failing unit start exits with 1, and restarts continue until stop', async () => {
   await runScript('systemctl stop node; touch /broken')
@@ -100,22 +107,25 @@ test('for a failing unit start exits with 1, and restarts continue until stop', 
   await until('[ $(systemctl show -p NRestarts --value node) -gt 0 ]')
   expect(await runScript(properties('ExecMainStatus,Result'))).toBe('Result=exit-code\nExecMainStatus=7')
   expect(Number(await runScript('systemctl show -p NRestarts --value node'))).toBeGreaterThan(0)
-  expect(await runScript(`${STOP_BETWEEN}; systemctl is-active node; rm /broken`)).toBe('inactive')
+  await runScript('rm /broken')
+  await until('systemctl -q is-active node')
+  await stopBetweenAttempts()
+  expect(await runScript('systemctl is-active node')).toBe('inactive')
 })
 
 const counter = 'systemctl show -p NRestarts --value node'
 test('the counter of restarts is kept over a restart between two attempts, and ends with reset-failed or a clean stop', async () => {
-  await runScript('touch /broken; systemctl start --no-block node')
-  // In one script, so that the stop comes between two attempts.
-  await runScript(
-    `for i in $(seq 200); do [ $(${counter}) -ge 2 ] && systemctl show node | grep -qx SubState=auto-restart && break; sleep 0.05; done
-systemctl stop node; rm /broken; systemctl start node`,
-  )
+  await runScript('systemctl reset-failed node; touch /broken; systemctl start --no-block node')
+  await until(`[ $(${counter}) -ge 2 ]`)
+  await runScript('rm /broken')
+  await until('systemctl -q is-active node')
+  await stopBetweenAttempts()
+  await runScript('systemctl start node')
   expect(Number(await runScript(counter))).toBeGreaterThanOrEqual(2)
   expect(await runScript(`systemctl reset-failed node; ${counter}; systemctl is-active node`)).toBe(
     '0\nactive',
   )
-  await runScript('kill -9 $(systemctl show -p MainPID --value node)')
+  await runScript(killMain)
   await until(`[ $(${counter}) = 1 ] && systemctl -q is-active node`)
   expect(await runScript(`systemctl stop node; ${counter}; systemctl start node; ${counter}`)).toBe('1\n0')
   await runScript('systemctl stop node')
