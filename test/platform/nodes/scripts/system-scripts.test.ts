@@ -123,22 +123,13 @@ test('a container that has crashed is reported with its error, unless a probe ha
   })
 })
 
-test('the snapshot controller has to be ready, because no check would notice a later crash', () => {
-  const objects = {
-    deployments: [
-      named('rke2-snapshot-controller', {}, { replicas: 1, selector: { matchLabels: { app: 'snapshots' } } }),
-    ],
-    'pods?labelSelector=app%3Dsnapshots': [named('x', { containerStatuses: [{ state: { running: {} } }] })],
-  }
-  expect(missingWith('all', objects)).toEqual(['rke2-snapshot-controller'])
-})
-
+// It is waited for, because no check would notice a later crash.
 test.each([
   ['x:8080/proxy/healthz/leader-election', 0, []],
   ['x:8080/proxy/healthz/leader-election', 1, ['rke2-snapshot-controller']],
   ['another:8080/proxy/healthz/leader-election', 0, ['rke2-snapshot-controller']],
 ])(
-  'the snapshot controller need not wait for its next probe: %s responds, %i restarts',
+  'an unready snapshot controller counts only if its own probe passes: %s responds, %i restarts',
   (path, restartCount, missing) => {
     const { run, writeState } = createServingMachine([6443], {
       serve: `case $1 in
