@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { UserError } from '../../../../src/runtime/errors.ts'
 import { downloadWithApt } from './apt.ts'
@@ -7,6 +7,8 @@ import { onPath } from './on-path.ts'
 import { run } from './run.ts'
 
 const PACKAGES = ['nginx', 'libnginx-mod-stream', 'keepalived']
+/** Packages of older distributions, such as Debian 12, still have files there. */
+const LINKS_INTO_USR = ['bin', 'sbin', 'lib']
 
 /**
  * Returns a directory to lay over /usr of the machines that have no cloud, with nginx, its module for TCP, and keepalived. Like etcd, the
@@ -30,13 +32,15 @@ export function ensureBalancerPrograms(log: (line: string) => void): string {
   const scratch = mkdtempSync(`${layer}.part-`)
   try {
     downloadWithApt(['install', '-y', '--download-only', '--no-install-recommends', ...PACKAGES], scratch)
-    const archives = join(scratch, 'archives')
+    const [archives, root] = [join(scratch, 'archives'), join(scratch, 'root')]
+    // apt downloads nothing if this host has all packages.
+    mkdirSync(join(root, 'usr'), { recursive: true })
     for (const file of readdirSync(archives).filter((name) => name.endsWith('.deb')))
-      run('dpkg-deb', ['-x', join(archives, file), join(scratch, 'root')])
-    // Where /lib is a link to /usr/lib, packages may still use the former.
-    run('cp', ['-a', join(scratch, 'root/lib'), join(scratch, 'root/usr')])
-    rmSync(join(scratch, 'root/usr/share'), { recursive: true })
-    renameSync(join(scratch, 'root/usr'), layer)
+      run('dpkg-deb', ['-x', join(archives, file), root])
+    for (const name of LINKS_INTO_USR)
+      if (existsSync(join(root, name))) run('cp', ['-a', join(root, name), join(root, 'usr')])
+    rmSync(join(root, 'usr/share'), { recursive: true, force: true })
+    renameSync(join(root, 'usr'), layer)
   } finally {
     rmSync(scratch, { recursive: true, force: true })
   }
