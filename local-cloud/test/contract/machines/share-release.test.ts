@@ -53,7 +53,7 @@ function writeRelease(programs: Record<string, string>) {
 function share(programs: Record<string, string>, { releaseBytes = 1, next = '' } = {}) {
   const { work, releaseDisk } = writeRelease(programs)
   const disks = { bytes: 7, nodes: { servers: 1, agents: 0 }, contents: { releaseBytes, imageBytes: 0 } }
-  const script = `mount -t tmpfs run /run; mount -t tmpfs opt /opt; "$@" "$PWD/store" "$PWD/disk"\n${next}`
+  const script = `mount -t tmpfs run /run; "$@" "$PWD/store" "$PWD/disk"\n${next}`
   const { stdout, stderr } = spawnSync(
     'unshare',
     [
@@ -76,8 +76,11 @@ function share(programs: Record<string, string>, { releaseBytes = 1, next = '' }
   return `${stdout}${stderr}`
 }
 
-/** As a node does: the release is below /opt, and containerd has the machine's copy of its database. */
-const RUN_CONTAINERS = `mkdir /opt/local-cloud; mount --rbind store/programs /opt/local-cloud
+/**
+ * As a node does: the release is below /opt, and containerd has the machine's copy of its database.
+ * /opt is covered only now, because GitHub's runners have Node.js there.
+ */
+const RUN_CONTAINERS = `mount -t tmpfs opt /opt; mkdir /opt/local-cloud; mount --rbind store/programs /opt/local-cloud
 rke2=$PWD/disk/root/var/lib/rancher/rke2
 cat "$rke2/agent/images/rke2-images-imported.txt"
 printf 'version = 2\\ndisabled_plugins = ["io.containerd.grpc.v1.cri", "io.containerd.nri.v1.nri"]\\n' >config.toml
