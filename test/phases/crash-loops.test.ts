@@ -81,3 +81,29 @@ test('otherwise it is a warning, and the step goes on', async () => {
   expect(lines.join('\n')).toMatch(/rke2-traefik has crashed 3 times.*goes on/s)
   expect(ran(/^await-system/)).toHaveLength(4)
 })
+
+async function withFailingRelease(reason: string) {
+  const cluster = await recordedCluster({ servers: 1, agents: 0 })
+  await runPhases([provisionNodes, bootstrapFirstServer], cluster.context)
+  const crashes = crashing('helm-install-rke2-coredns', reason)
+  cluster.amend('await-system', ({ settings: { EXPLAINS } }) => ({
+    missing: ['helm-install-rke2-coredns'],
+    crashes: EXPLAINS === 'true' ? [] : crashes().map((crash) => ({ ...crash, release: 'rke2-coredns' })),
+  }))
+  return cluster
+}
+
+test('a release of CoreDNS that keeps failing fails the step', async () => {
+  const { context } = await withFailingRelease('Error: Service is invalid')
+  await expect(awaitSystemPods(context, 'dns')).rejects.toFailWith(
+    'component-crashes',
+    'Helm release rke2-coredns',
+    'Service is invalid',
+  )
+})
+
+test('if its reason may pass, the warning at the deadline has it, although the log is gone', async () => {
+  const { context, lines } = await withFailingRelease('Error: failed calling webhook')
+  expect(await awaitSystemPods(context, 'dns')).toEqual(['helm-install-rke2-coredns'])
+  expect(lines.join('\n')).toMatch(/rke2-coredns: Error: failed calling webhook/)
+})

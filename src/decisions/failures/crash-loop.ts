@@ -7,6 +7,8 @@ export const crashList = z
       name: z.string(),
       /** Identifies the container across its restarts. */
       id: z.string(),
+      /** Set if what fails is this Helm release, whose Job succeeds and is replaced. */
+      release: z.string().optional(),
       /** How many times it has ended. */
       runs: z.number(),
       /** What it said last. */
@@ -79,5 +81,5 @@ export function settingsOf({ name }: Crash): string {
     : 'its HelmChartConfig, or its own manifest, in manifests'
 }
 
-export const describeCrash = ({ name, runs, reason }: Crash): string =>
-  `${name} has crashed ${runs} times for the same reason: ${reason}`
+export const describeCrash = ({ name, release, runs, reason }: Crash): string =>
+  `${release ? `the Helm release ${release} has failed` : `${name} has crashed`} ${runs} times for the same reason: ${reason}`

@@ -11,6 +11,18 @@ import { waitFor } from '../../runtime/wait-for.ts'
 
 const SYSTEM_SECONDS = 180
 
+/** Helm's last error for each missing Job, if `causes` lacks it: the last probe may come while a new Job has no log yet. */
+function earlierHelmErrors(
+  seen: readonly Crash[],
+  missing: readonly string[],
+  causes: readonly string[],
+): string[] {
+  return missing.flatMap((job) => {
+    const error = seen.findLast(({ name, release }) => release && name === job)?.reason
+    return error && !causes.some((cause) => cause.includes(error)) ? [`${job}: ${error}`] : []
+  })
+}
+
 /**
  * Waits until DNS answers, and with `all` for the ingress controller and the rest of kube-system. The checks of `profile: quick` end before that,
  * and the user's next step needs it. Only warns at the deadline, because the checks give the verdict.
@@ -26,6 +38,7 @@ export async function awaitSystemPods(context: Context, scope: 'dns' | 'all'): P
   const findCertain = watchCrashes()
   const ignored: string[] = []
   let crashes: readonly Crash[] = []
+  const seen: Crash[] = []
   return waitFor({
     ...context,
     what,
@@ -44,6 +57,7 @@ export async function awaitSystemPods(context: Context, scope: 'dns' | 'all'): P
         ? outcome.answer
         : { missing: [`a response from ${seed.name}`], causes: [] }
       crashes = outcome?.ok ? outcome.answer.crashes : []
+      seen.push(...crashes)
       for (const crash of findCertain(crashes)) {
         if (isNeeded(crash, needsIngress)) throw crashFailure(crash)
         context.log.warning(
@@ -57,6 +71,7 @@ export async function awaitSystemPods(context: Context, scope: 'dns' | 'all'): P
           [
             `${what} is not ready after ${SYSTEM_SECONDS} s. Still missing: ${missing.join(', ')}`,
             ...causes,
+            ...earlierHelmErrors(seen, missing, causes),
           ].join('\n  '),
         )
       return { done: [...ignored, ...missing] }

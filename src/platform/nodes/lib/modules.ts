@@ -5,6 +5,7 @@ import containers from './containers.py'
 import database from './database.py'
 import etcd from './etcd.py'
 import files from './files.py'
+import helm from './helm.py'
 import images from './images.py'
 import kube from './kube.py'
 import kubeShell from './kube.sh'
@@ -34,6 +35,7 @@ export const PYTHON_MODULES: Readonly<Record<string, string>> = {
   database,
   etcd,
   files,
+  helm,
   images,
   kube,
   names,

@@ -1,7 +1,8 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
 import { awaitRestarted, awaitSettled, runningNodes } from '../../../../src/platform/nodes/upgrade-scripts.ts'
-import { createMachine } from './machine.ts'
+import { releaseTable } from './helm-releases.ts'
+import { createServingMachine } from './serving-machine.ts'
 
 const [OLD, NEW] = ['v1.35.4+rke2r1', 'v1.36.6+rke2r1']
 
@@ -11,13 +12,16 @@ echo "$*" >>"$FAKE/calls"
 case "$*" in
 *--raw*) cat "$FAKE/$(printf %s "\${@: -1}" | tr / _)" 2>/dev/null || echo '{"items":[]}' ;;
 *logs*) printf '%s\\n' '+ helm upgrade' 'Error: UPGRADE FAILED: values do not match' '+ exit' ;;
-*'get secrets'*) [ ! -e "$FAKE/secrets" ] || tr -d '"' <"$FAKE/secrets" ;;
 *'get helmcharts'*) cat "$FAKE/chart" ;;
 *'get configmap'*) cat "$FAKE/content" ;;
 esac`
 
-function apiWith(answers) {
-  const machine = createMachine({ kubectl: FAKE_KUBECTL })
+function apiWith({ secrets = '', ...answers }) {
+  const machine = createServingMachine([6443], {
+    kubectl: FAKE_KUBECTL,
+    serve: 'echo 200 "$(cat "$FAKE/secrets")"',
+  })
+  machine.writeState('secrets', JSON.stringify(releaseTable(secrets)))
   for (const [path, answer] of Object.entries(answers))
     machine.writeState(path.replaceAll('/', '_'), JSON.stringify(answer))
   const data = machine.disk('/var/lib/rancher/rke2')

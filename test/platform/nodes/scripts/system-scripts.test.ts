@@ -3,6 +3,7 @@ import { expect, test } from '@jest/globals'
 import { defineScript, pythonProgram } from '../../../../src/platform/nodes/define-script.ts'
 import presetCharts from '../../../../src/platform/nodes/scripts/rke2/preset-charts.py'
 import { awaitSystem, servicePool } from '../../../../src/platform/nodes/system-scripts.ts'
+import { releaseTable } from './helm-releases.ts'
 import { createServingMachine } from './serving-machine.ts'
 
 const DNS = 'rke2-coredns-rke2-coredns'
@@ -148,3 +149,61 @@ esac`,
     )
   },
 )
+
+const JOB = 'helm-install-rke2-traefik'
+const REJECTED = 'Error: UPGRADE FAILED: Service "rke2-traefik" is invalid'
+
+/** The Job is replaced as soon as it ends, so its log can be read only once. */
+function withReleases(
+  revisions: string,
+  options: Partial<Parameters<typeof awaitSystem>[0]> = {},
+  { log = REJECTED, succeeded = 1 } = {},
+) {
+  const { run, writeState, calls } = createServingMachine([6443], {
+    serve: `name=$(basename "\${1%%\\?*}"); echo "$name" >>"$FAKE/calls"
+if body=$(cat "$FAKE/$name"); then echo 200 "$body"; else echo 404 {}; fi
+[ "$name" != log ] || rm -f "$FAKE/log"`,
+  })
+  writeState('jobs', JSON.stringify({ items: [named(JOB, { succeeded })] }))
+  writeState('pods', JSON.stringify({ items: [named(`${JOB}-x`, { phase: 'Succeeded' })] }))
+  writeState('secrets', JSON.stringify(releaseTable(revisions)))
+  writeState('log', `+ helm upgrade\n${log}\n+ exit 0\n`)
+  return {
+    ...run(awaitSystem({ scope: 'all', withinSeconds: 0, explains: false, ...options })).answer,
+    calls,
+  }
+}
+
+test.each([1, 0])(
+  'a release that keeps failing is reported with Helm’s reason: %i Jobs have succeeded',
+  (succeeded) => {
+    const revisions =
+      '7 rke2-traefik deployed,10 rke2-traefik failed,11 rke2-traefik pending-upgrade,9 rke2-traefik failed'
+    expect(withReleases(revisions, { withinSeconds: 1 }, { succeeded })).toMatchObject({
+      missing: [JOB],
+      crashes: [{ name: JOB, release: 'rke2-traefik', runs: 3, reason: REJECTED }],
+    })
+  },
+)
+
+test('a failed release without a reason is no crash, and is named at the deadline', () => {
+  const look = (explains: boolean) =>
+    withReleases('3 rke2-traefik failed', { explains }, { log: 'Upgrading' })
+  expect(look(false)).toMatchObject({ missing: [JOB], crashes: [] })
+  expect(look(true).causes).toEqual(['the Helm release rke2-traefik is failed'])
+})
+
+test.each([
+  ['has recovered', '1 rke2-traefik failed,2 rke2-traefik deployed', {}],
+  ['is the user’s', '1 shop failed', {}],
+  ['is being removed', '1 rke2-traefik uninstalling', {}],
+  ['is ignored', '1 rke2-traefik failed', { ignored: [JOB] }],
+  ['DNS does not need', '1 rke2-traefik failed', { scope: 'dns' as const }],
+])('a release that %s is not waited for', (_, revisions, options) => {
+  expect(withReleases(revisions, options).missing).toEqual([])
+})
+
+test('a healthy start lists the releases seldom, and reads no log', () => {
+  const { calls } = withReleases('1 rke2-traefik pending-install', { withinSeconds: 2 }, { succeeded: 0 })
+  expect(calls().match(/^(secrets|log)$/gm)).toEqual(['secrets'])
+})

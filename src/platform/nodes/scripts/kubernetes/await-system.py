@@ -5,7 +5,7 @@ from __future__ import annotations
 import socket
 import time
 
-from lib import kube, node, pods, web
+from lib import helm, kube, node, pods, web
 
 SYSTEM = 'namespaces/kube-system'
 IS_ALL = node.setting('SCOPE') == 'all'
@@ -19,6 +19,9 @@ IGNORED = ('hubble-ui', *node.setting('IGNORED').split())
 RELAY = 'hubble-relay'
 SNAPSHOT_CONTROLLER = 'rke2-snapshot-controller'
 SNAPSHOT_PROBE = '8080/proxy/healthz/leader-election'
+
+# To list Helm's releases, the API server decrypts every chart.
+POLLS_PER_LISTING = 10
 
 
 def get(path: str) -> kube.Object:
@@ -68,6 +71,10 @@ def is_starting(name: str, workload: kube.Object) -> bool:
     return not is_ready(workload) and not works_already(name, workload)
 
 
+def is_awaited(name: str) -> bool:
+    return (IS_ALL or name.endswith(NEEDED)) and name not in IGNORED
+
+
 def find_starting() -> list[str]:
     """Jobs are read first: the workloads of one that has ended exist."""
     names = [
@@ -79,7 +86,46 @@ def find_starting() -> list[str]:
         names += [
             name for name, one in by_name(f'/apis/apps/v1/{SYSTEM}/{kind}').items() if is_starting(name, one)
         ]
-    return [name for name in names if (IS_ALL or name.endswith(NEEDED)) and name not in IGNORED]
+    return [name for name in names if is_awaited(name)]
+
+
+class Releases:
+    """Follows the releases that are not deployed, by the names of their Jobs. A Job's log soon vanishes, so Helm's errors are kept."""
+
+    def __init__(self) -> None:
+        self.polls = 0
+        self.undeployed: dict[str, helm.Release] = {}
+        self.errors: dict[str, str] = {}
+
+    def failing(self) -> dict[str, helm.Release]:
+        return {job: release for job, release in self.undeployed.items() if release.failures}
+
+    def poll(self, is_rest_ready: bool) -> None:
+        if is_rest_ready or self.failing() or self.polls % POLLS_PER_LISTING == 0:
+            self.undeployed = {
+                helm.job_of(release): release
+                for release in helm.undeployed_releases()
+                if is_awaited(helm.job_of(release)) and not release.status.startswith('uninstall')
+            }
+        self.polls += 1
+        for job, release in self.failing().items():
+            self.errors[job] = helm.read_error(release) or self.errors.get(job, '')
+
+    def causes(self) -> list[str]:
+        return [
+            ': '.join(filter(None, [helm.describe(release), self.errors.get(job)]))
+            for job, release in self.undeployed.items()
+        ]
+
+    def crashes(self) -> list[kube.Object]:
+        return [
+            {'name': job, 'id': job, 'release': one.name, 'runs': one.failures, 'reason': self.errors[job]}
+            for job, one in self.failing().items()
+            if self.errors[job]
+        ]
+
+
+releases = Releases()
 
 
 def answers_dns(address: str) -> bool:
@@ -113,7 +159,9 @@ def find_silent() -> list[str]:
 
 def find_missing() -> list[str]:
     try:
-        return find_starting() or find_silent()
+        names = find_starting() or find_silent()
+        releases.poll(is_rest_ready=not names)
+        return [job for job in releases.undeployed if job not in names] + names
     except kube.KubeError as error:
         return [f'the API ({error})']
 
@@ -122,8 +170,12 @@ def explain(missing: list[str]) -> kube.Object:
     found = web.fetch_api(f'/api/v1/{SYSTEM}/pods', 10).json().get('items') or []
     awaited = [pod for pod in found if pod['metadata']['name'].startswith(tuple(missing))]
     if node.setting('EXPLAINS') == 'true':
-        return {'causes': [line[:400] for line in pods.troubles(awaited)[:3]]}
-    return {'crashes': pods.crashes([pod for pod in awaited if kube.owner_of(pod)['name'] in missing])}
+        troubles = pods.troubles([pod for pod in awaited if pod['status'].get('phase') != 'Succeeded'])
+        return {'causes': [line[:400] for line in (releases.causes()[:2] + troubles)[:3]]}
+    crashes = pods.crashes([pod for pod in awaited if kube.owner_of(pod)['name'] in missing])
+    # With other policies than `retry`, the Job of a failed release crashes too.
+    named = {crash['name'] for crash in crashes}
+    return {'crashes': (crashes + [one for one in releases.crashes() if one['name'] not in named])[:3]}
 
 
 deadline = time.monotonic() + int(node.setting('WITHIN'))

@@ -5,14 +5,11 @@ from __future__ import annotations
 import json
 import re
 
-from lib import kube, node, pods, wait
+from lib import helm, kube, node, pods, wait
 
 SYSTEM = 'namespaces/kube-system'
 # A user's own chart may fail for ever.
 RKE2_JOB = re.compile('helm-(install|delete)-rke2-')
-RELEASES = (
-    '{range .items[*]}{.metadata.labels.version} {.metadata.labels.name} {.metadata.labels.status},{end}'
-)
 
 
 def servers_differ() -> bool:
@@ -48,32 +45,17 @@ def missing_chart() -> list[str]:
     return []
 
 
-def undeployed_releases() -> dict[str, str]:
-    """The status of each of RKE2's Helm releases whose last revision is not deployed."""
-    listed = kube.kubectl(
-        'get', 'secrets', '-n', 'kube-system', '-l', 'owner=helm', '-o', f'jsonpath={RELEASES}'
-    )
-    revisions = [
-        words for words in map(str.split, listed.split(',')) if len(words) == 3 and words[0].isdigit()
-    ]
-    last = {name: status for _, name, status in sorted(revisions, key=lambda words: int(words[0]))}
-    return {
-        name: status for name, status in last.items() if name.startswith('rke2-') and status != 'deployed'
-    }
-
-
 def pending_releases() -> list[str]:
     """A job that loses its API server leaves a failed release, which RKE2 may answer by uninstalling it."""
     return [
-        with_failure(f'Helm is installing {name}', f'helm-install-{name}')
-        for name, status in undeployed_releases().items()
-        if status.startswith('pending') or status == 'uninstalling'
+        with_failure(f'Helm is installing {release.name}', helm.job_of(release))
+        for release in helm.undeployed_releases()
+        if release.status.startswith('pending') or release.status == 'uninstalling'
     ]
 
 
 def failed_releases() -> list[str]:
-    """With the policy `retry`, a job succeeds whatever Helm did (k3s-io/klipper-helm, entry)."""
-    return [f'the Helm release {name} is {status}' for name, status in undeployed_releases().items()]
+    return [helm.describe(release) for release in helm.undeployed_releases()]
 
 
 def pods_of(job: str) -> list[kube.Object]:

@@ -1,0 +1,63 @@
+"""Reads the state of RKE2's Helm releases, which their Jobs don't tell.
+
+With the policy `retry`, a Job that finds a failed release succeeds whatever Helm does (k3s-io/klipper-helm, entry). It is then replaced,
+until the release is deployed (k3s-io/helm-controller, pkg/controllers/chart/chart.go).
+"""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from lib import kube, pods, web
+
+SYSTEM = '/api/v1/namespaces/kube-system'
+# The rows of a table have only metadata, so the data of Helm's Secrets stays in the API server.
+AS_TABLE = 'application/json;as=Table;v=v1;g=meta.k8s.io'
+
+
+class Release(NamedTuple):
+    """`status` is that of its last revision. `failures` counts the attempts that have failed since it was last deployed."""
+
+    name: str
+    status: str
+    failures: int
+
+
+def job_of(release: Release) -> str:
+    return f'helm-install-{release.name}'
+
+
+def describe(release: Release) -> str:
+    return f'the Helm release {release.name} is {release.status}'
+
+
+def _summarize(name: str, statuses: dict[int, str]) -> Release:
+    # Helm deletes old revisions, so they can't be counted.
+    last = {status: revision for revision, status in sorted(statuses.items())}
+    return Release(name, statuses[max(statuses)], max(0, last.get('failed', 0) - last.get('deployed', 0)))
+
+
+def undeployed_releases() -> list[Release]:
+    """RKE2's releases whose last revision is not deployed. Raises KubeError."""
+    response = web.fetch_api(f'{SYSTEM}/secrets?labelSelector=owner%3Dhelm', 10, AS_TABLE)
+    if response.status not in (200, 404):
+        raise kube.KubeError(str(response.error or f'status {response.status}'))
+    histories: dict[str, dict[int, str]] = {}
+    for row in response.json().get('rows') or []:
+        labels = row['object']['metadata']['labels']
+        name, revision, status = (labels.get(key, '') for key in ('name', 'version', 'status'))
+        if name.startswith('rke2-') and revision.isdigit() and status:
+            histories.setdefault(name, {})[int(revision)] = status
+    releases = [_summarize(name, statuses) for name, statuses in histories.items()]
+    return [release for release in releases if release.status != 'deployed']
+
+
+def read_error(release: Release) -> str:
+    """Helm's error in the log of the current Job; empty before Helm has ended, and once that Job is replaced."""
+    found = web.fetch_api(f'{SYSTEM}/pods?labelSelector=job-name%3D{job_of(release)}', 3)
+    for pod in found.json().get('items') or []:
+        log = web.fetch_api(f'{SYSTEM}/pods/{pod["metadata"]["name"]}/log?tailLines=20', 3)
+        reason = pods.crash_reason(log.body)
+        if reason.startswith('Error: '):
+            return reason
+    return ''
