@@ -14,6 +14,9 @@ inputs:
   logs-of:
     description: Namespaces whose pod logs, current and previous, are included. "*", in quotes, means all. Only obvious secrets are masked.
     default: ''
+  cloud:
+    description: aws or local. The step fails if the job uses the other. Defaults to the job's cloud.
+    default: ''
 outputs:
   directory:
     description: Directory with summary.txt and a folder for each node.
@@ -30,6 +33,7 @@ runs:
         cluster-name: ${{ inputs.cluster-name }}
         aws-region: ${{ inputs.aws-region }}
         logs-of: ${{ inputs.logs-of }}
+        cloud: ${{ inputs.cloud }}
     - if: always() && steps.logs.outputs.directory != ''
       uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
       with:

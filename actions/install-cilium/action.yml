@@ -1,6 +1,6 @@
 # Generated from src/ by `npm run bundle`. Edit the zod schema of the action instead.
 name: Install Cilium on RKE2
-description: Applies Cilium values to a new or running cluster, and waits until Cilium runs on every node.
+description: Applies Cilium values to a new or running cluster, and waits until Cilium runs on every node and DNS answers.
 author: rke2-action
 branding:
   icon: share-2
@@ -46,6 +46,10 @@ outputs:
     description: The exact RKE2 version, such as v1.35.4+rke2r1.
   expires-at:
     description: The cluster’s expiry in UTC, such as 2026-11-21T19:00:00Z. Year 9999 if protected.
+  kubeconfig-path:
+    description: "Path of the admin kubeconfig, if provision-nodes in this job had cloud: local, or api-access in config. Then KUBECONFIG is set too."
+  failure:
+    description: "If the step fails: the action’s name and the cause in one line, for a commit status."
 runs:
   using: node24
   main: ../../dist/install-cilium/index.js

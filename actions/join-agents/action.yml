@@ -52,6 +52,8 @@ outputs:
     description: The exact RKE2 version, such as v1.35.4+rke2r1.
   expires-at:
     description: The cluster’s expiry in UTC, such as 2026-11-21T19:00:00Z. Year 9999 if protected.
+  failure:
+    description: "If the step fails: the action’s name and the cause in one line, for a commit status."
 runs:
   using: node24
   main: ../../dist/join-agents/index.js

@@ -16,6 +16,9 @@ inputs:
     description: Namespaces whose pod logs, current and previous, are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Only obvious secrets are masked, and anyone who can see the run can read them.
     required: false
     default: ""
+  cloud:
+    description: "aws or local. The step fails if the job uses the other. Default: the job’s cloud."
+    required: false
 outputs:
   directory:
     description: Directory with summary.txt, and for each node <node>/node.log, pods.log and machine.json.

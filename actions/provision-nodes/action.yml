@@ -1,11 +1,14 @@
 # Generated from src/ by `npm run bundle`. Edit the zod schema of the action instead.
 name: Provision nodes for RKE2
-description: Creates the machines, the load balancer and the security groups of a cluster in your AWS account.
+description: Creates the machines, the load balancer and the security groups of a cluster, in your AWS account or on the runner.
 author: rke2-action
 branding:
   icon: server
   color: blue
 inputs:
+  cloud:
+    description: "aws or local. local runs real RKE2 on this runner until the job ends, without AWS. It requires Linux and sudo, and defaults to one server, no agents, profile: quick and no WireGuard. Default: aws, unless an earlier step chose local."
+    required: false
   cluster-name:
     description: Name of the cluster, and the tag on all its resources. Without a name, a GitHub job gets a temporary cluster, which its later steps use.
     required: false
@@ -168,6 +171,9 @@ inputs:
   artifact-url:
     description: "Where nodes download RKE2, as <version>/<file>. Use a mirror for air-gapped clusters. Default: https://github.com/rancher/rke2/releases/download."
     required: false
+  registries:
+    description: RKE2’s registries.yaml, as YAML or a file path. Passwords reach the nodes through Parameter Store.
+    required: false
   storage:
     description: "Default StorageClass of a new cluster. local: directories on the nodes. ebs: EBS volumes, deleted with the cluster. none: install your own. Default: local."
     required: false
@@ -179,6 +185,9 @@ inputs:
     required: false
   wireguard:
     description: "Encrypt pod traffic with WireGuard. Default: true, unless Tailscale already encrypts it."
+    required: false
+  teardown:
+    description: "When to delete the cluster at the end of the job: never, always or on-failure, as in the root action; or config, to follow that file. Default with cluster-name: never, whatever config says, because the next phases may run in other jobs. Without a name: as config says, or always."
     required: false
   job-status:
     description: Don’t set this. GitHub fills it in, so that a failed job can be explained.
@@ -195,6 +204,8 @@ outputs:
     description: The cluster’s expiry in UTC, such as 2026-11-21T19:00:00Z. Year 9999 if protected.
   cost-estimate-usd:
     description: List price of machines, volumes, load balancer, public addresses and VPC endpoints until expires-at (for a month if protected). Empty if prices can’t be read.
+  failure:
+    description: "If the step fails: the action’s name and the cause in one line, for a commit status."
 runs:
   using: node24
   main: ../../dist/provision-nodes/index.js

@@ -1,3 +1,4 @@
+# Generated from src/ by `npm run bundle`. Edit the zod schema of the action instead.
 name: Report a commit status
 description: Sets a commit status, pending at the start of a run and final at its end. With a read-only token, it writes a notice instead.
 author: rke2-action
@@ -10,34 +11,27 @@ inputs:
     required: true
   context:
     description: Name of the status, the same at the start and at the end.
+    required: false
     default: rke2-action/ha
   description:
     description: One line, truncated to 140 characters.
-    default: ''
+    required: false
+    default: ""
   target-url:
     description: Where the status links to, such as the output report-url of our reusable workflows. Defaults to the run.
-    default: ''
+    required: false
+    default: ""
   sha:
-    description: The commit. Defaults to the head of the pull request, or else the run's commit.
+    description: The commit. Defaults to the head of the pull request, or else the run’s commit.
+    required: false
     default: ${{ github.event.pull_request.head.sha || github.sha }}
   token:
-    description: A token that may write commit statuses. The job's own needs `permissions`, `statuses` set to `write`.
+    description: "A token that may write commit statuses. The job’s own needs the permission `statuses: write`."
+    required: false
     default: ${{ github.token }}
 outputs:
   reported:
     description: true if the status was set, false if the token is read-only.
-    value: ${{ steps.report.outputs.reported }}
 runs:
-  using: composite
-  steps:
-    - id: report
-      shell: bash
-      env:
-        STATE: ${{ inputs.state }}
-        CONTEXT: ${{ inputs.context }}
-        DESCRIPTION: ${{ inputs.description }}
-        TARGET_URL: ${{ inputs.target-url || format('{0}/{1}/actions/runs/{2}', github.server_url, github.repository, github.run_id) }}
-        SHA: ${{ inputs.sha }}
-        TOKEN: ${{ inputs.token }}
-        READ_ONLY: ${{ (github.event.pull_request && github.event.pull_request.head.repo.full_name != github.repository) || github.actor == 'dependabot[bot]' }}
-      run: bash "$GITHUB_ACTION_PATH/report-status.sh"
+  using: node24
+  main: ../../dist/report-status/index.js

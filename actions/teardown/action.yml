@@ -44,6 +44,8 @@ outputs:
     description: Remaining resources, as JSON by kind. The step fails if any remain, unless the cluster was kept on purpose (hold-on-failure, only-own, keep-existing), which a notice explains.
   removed:
     description: What was deleted (or would be, in a dry run), as JSON by kind.
+  failure:
+    description: "If the step fails: the action’s name and the cause in one line, for a commit status."
 runs:
   using: node24
   main: ../../dist/teardown/index.js

@@ -118,6 +118,8 @@ outputs:
     description: Path of the HTML report.
   requests-path:
     description: Directory with a CSV request log for each drill, upgrade or scale. Otherwise empty.
+  failure:
+    description: "If the step fails: the action’s name and the cause in one line, for a commit status."
 runs:
   using: node24
   main: ../../dist/verify-ha/index.js

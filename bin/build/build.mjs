@@ -57,14 +57,20 @@ const actions = process.argv.includes('--local-cloud-only')
       return modules
     })
 
+const octokit = build({
+  ...cloudProgram,
+  entryPoints: ['src/platform/github/octokit.ts'],
+  outdir: 'dist/report-status',
+})
+
 /** The modules that esbuild has included in a program. */
 const modulesOf = ({ metafile }) =>
   Object.values(metafile.outputs).flatMap(({ inputs }) =>
     Object.keys(inputs).filter((path) => inputs[path].bytesInOutput > 0),
   )
 
-const [programs, modules] = await Promise.all([localCloud, actions])
-if (modules) writeFileSync('dist/licenses.txt', licenseNotices([...modules, ...modulesOf(programs)]))
+const [modules, ...programs] = await Promise.all([actions, localCloud, octokit])
+if (modules) writeFileSync('dist/licenses.txt', licenseNotices([...modules, ...programs.flatMap(modulesOf)]))
 await build({
   ...program,
   packages: 'external',

@@ -4,7 +4,9 @@ import * as z from 'zod'
 import { clusterConfig } from '../../src/decisions/settings/spec.ts'
 import { allActions } from '../../src/entry/all-actions.ts'
 import { localCloud } from '../../src/features/local/definition.ts'
+import { reportStatus } from '../../src/operations/report-status/definition.ts'
 import { cluster } from '../../src/operations/up/definition.ts'
+import { getOctokit } from '../../src/platform/github/octokit.ts'
 import type { ActionDefinition } from '../../src/runtime/define-action.ts'
 import { reportSchema } from '../../src/verify/report/report.ts'
 import { actionYml, inputRows } from './action-yml.ts'
@@ -55,6 +57,14 @@ for (const action of allActions) {
 writeMetadata(cluster, '../../dist/cluster', 'actions/cluster')
 writeEntries(localCloud, 'dist/local-cloud/action', 'localCloud', '../../index.js')
 writeMetadata(localCloud, '../../dist/local-cloud/action')
+write(
+  'dist/report-status/index.js',
+  `import { main, reportStatus } from '../index.js'
+import { getOctokit } from './octokit.js'
+await main(reportStatus(getOctokit))
+`,
+)
+writeMetadata(reportStatus(getOctokit), '../../dist/report-status')
 // Package managers start this file through a link, but the actions look for other programs next to the real path.
 function writeCliEntry(file: string, args = ''): void {
   write(

@@ -10,6 +10,11 @@ export const nameOutput = {
   'cluster-name': 'Name of the cluster, given or generated.',
 } as const
 
+/** The runtime sets it for every action that declares it. */
+export const failureOutput = {
+  failure: 'If the step fails: the action’s name and the cause in one line, for a commit status.',
+} as const
+
 export const costOutput = {
   'cost-estimate-usd':
     'List price of machines, volumes, load balancer, public addresses and VPC endpoints until expires-at (for a month if protected). Empty if prices can’t be read.',

@@ -32,13 +32,13 @@ export const joinAll: Phase = {
 }
 
 /** A `scale` or `upgrade` that has stopped may have left a node cordoned. A new cluster has no stored settings, and no such node. */
-async function endCordons(context: Context): Promise<void> {
+export async function endCordons(context: Context): Promise<void> {
   if (context.changes?.stored === undefined) return
   await uncordonNodes(context, await findSeed(context, (await context.nodes()).servers))
 }
 
 /** A machine that replaces a lost one has its name, but not its volumes. The check `restore` says the same of a restored cluster. */
-async function warnAboutEmptyVolumes(context: Context): Promise<void> {
+export async function warnAboutEmptyVolumes(context: Context): Promise<void> {
   if (context.changes?.stored === undefined) return
   const machines = await context.nodes()
   const volumes = await findEmptyVolumes(context, machines, await findSeed(context, machines.servers))

@@ -3,15 +3,23 @@ export class UserError extends Error {
   /** Names the kind of error in kebab-case, such as `cluster-protected`. It stays the same when the wording changes. */
   readonly code: string | undefined
   readonly hint: string | undefined
+  /** The cause for a commit status, which has 140 characters, if the message doesn't begin with it. */
+  readonly brief: string | undefined
 
   constructor(
     message: string,
-    options: { code?: string | undefined; hint?: string | undefined; cause?: unknown } = {},
+    options: {
+      code?: string | undefined
+      hint?: string | undefined
+      brief?: string | undefined
+      cause?: unknown
+    } = {},
   ) {
     super(message, options.cause === undefined ? undefined : { cause: options.cause })
     this.name = 'UserError'
     this.code = options.code
     this.hint = options.hint
+    this.brief = options.brief
   }
 }
 
@@ -36,6 +44,14 @@ export function firstLineOf(error: unknown): string {
   const [first, ...more] = failuresOf(error)
   const line = firstLine(fullText(first))
   return more.length ? `${line} (and ${more.length} more)` : line
+}
+
+/** The cause of the first error, without a stack or a hint. Lines of a log are left out, and a list after a colon is not. */
+export function briefOf(error: unknown): string {
+  const [first] = failuresOf(error)
+  if (!(first instanceof UserError)) return firstLineOf(first)
+  const line = firstLine(first.message)
+  return first.brief ?? (line.endsWith(':') ? first.message : line)
 }
 
 /** Errors with the same text are reported once. */

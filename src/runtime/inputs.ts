@@ -40,9 +40,12 @@ const variableOf = (input: string) => `INPUT_${input.replaceAll(' ', '_').toUppe
 
 type Env = Readonly<Record<string, string | undefined>>
 
+/** One input as the runner passes it, also if the action doesn't declare it. */
+export const inputValue = (name: string, env: Env): string => env[variableOf(name)] ?? ''
+
 /** The inputs as the runner passes them. An empty string means "not set", as GitHub passes both in the same way. */
 export const inputValues = (inputs: z.ZodObject, env: Env): Record<string, string> =>
-  Object.fromEntries(Object.keys(inputs.shape).map((name) => [name, env[variableOf(name)] ?? '']))
+  Object.fromEntries(Object.keys(inputs.shape).map((name) => [name, inputValue(name, env)]))
 
 /** Reads and validates the inputs that the runner passes. */
 export const readInputs = <Inputs extends z.ZodObject>(inputs: Inputs, env: Env): Parsed<z.output<Inputs>> =>

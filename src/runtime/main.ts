@@ -5,7 +5,7 @@ import * as core from '@actions/core'
 import { advice } from './advice.ts'
 import { systemClock } from './clock.ts'
 import type { ActionDefinition, Kit } from './define-action.ts'
-import { describeError, JobFailure, summarizeError, UserError } from './errors.ts'
+import { briefOf, describeError, JobFailure, summarizeError, UserError } from './errors.ts'
 import { readInputs } from './inputs.ts'
 import { createLog } from './log.ts'
 import { surviveLostOutput } from './lost-output.ts'
@@ -35,8 +35,20 @@ async function runAction(action: ActionDefinition, kit: Kit<string>): Promise<vo
   } catch (error) {
     conclude('error', error)
     process.exitCode = core.ExitCode.Failure
+    if ('failure' in action.outputs) setFailureOutput(action, error, kit)
   }
   if (action.post && !kit.signal.aborted) kit.state.save(ENDED, 'true')
+}
+
+const MAX_FAILURE = 1_000
+
+function setFailureOutput({ id }: ActionDefinition, error: unknown, kit: Kit<string>): void {
+  const cause = secrets.redact(briefOf(error)).replace(/\s+/g, ' ')
+  try {
+    kit.output('failure', `${id}: ${cause}`.slice(0, MAX_FAILURE))
+  } catch {
+    // The runner's disk is full, which the step has just reported.
+  }
 }
 
 /** An error of a post step is reported as a warning, and fails the job only when it is a JobFailure. */

@@ -13,8 +13,12 @@ import type { Startup } from './report/startup.ts'
  * @param startedAt when the run began, in milliseconds since the epoch
  * @returns undefined if it started none, or they can't be asked: that is no reason to fail
  */
-export async function measureStartup(context: Context, startedAt: number): Promise<Startup | undefined> {
-  const seconds = (context.clock.now() - startedAt) / 1000
+export async function measureStartup(
+  context: Context,
+  startedAt: number,
+  readyAt = context.clock.now(),
+): Promise<Startup | undefined> {
+  const seconds = (readyAt - startedAt) / 1000
   try {
     const started = await startedMachines(context, startedAt)
     if (!started.length) return undefined

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path'
 import type { Kit } from '../runtime/define-action.ts'
 import { UserError } from '../runtime/errors.ts'
 import { compare } from './report/changes.ts'
-import { headlineOf } from './report/conclusion.ts'
+import { describeFailures, headlineOf } from './report/conclusion.ts'
 import { logReport } from './report/log-report.ts'
 import { reportMarkdown } from './report/markdown.ts'
 import type { Report } from './report/report.ts'
@@ -50,6 +50,7 @@ export async function publishReport(
 const failedVerdict = (report: Report) =>
   new UserError(headlineOf(report), {
     code: 'verification-failed',
+    brief: describeFailures(report),
     hint: 'The findings above give the cause and what to do.',
   })
 

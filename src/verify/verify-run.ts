@@ -7,7 +7,7 @@ import { startVerification } from './start-verification.ts'
 import { requestOf } from './verification-request.ts'
 import { verifyCluster } from './verify-cluster.ts'
 import { type VerifyInputs, verifyOptions } from './verify-inputs.ts'
-/** How an operation verifies its cluster. Only `up` has `wait-for`. */
+/** How an operation verifies its cluster. Only one that starts a cluster has `wait-for`. */
 export type Verification = VerifyInputs & {
   readonly 'wait-for'?: 'verified' | 'nodes'
   /** Whether this run has restored a backup, which the cluster is then compared with. */
@@ -17,6 +17,7 @@ export type Verification = VerifyInputs & {
 /**
  * The verification that ends an operation: now, or in the background until the end of the job.
  * @param startedAt when the run began, in milliseconds since the epoch
+ * @param readyAt when the cluster was ready, if that was in an earlier step
  * @param during what was measured during a change
  * @throws UserError when the verdict is fail
  */
@@ -24,7 +25,11 @@ export async function verifyRun(
   context: Context,
   inputs: Verification,
   kit: Kit<ReportOutput>,
-  { startedAt, during }: { startedAt: number; during?: Report | undefined },
+  {
+    startedAt,
+    readyAt,
+    during,
+  }: { startedAt: number; readyAt?: number | undefined; during?: Report | undefined },
 ): Promise<void> {
   const options = { ...verifyOptions(inputs, kit), restored: inputs.restored }
   if (inputs['wait-for'] === 'nodes') {
@@ -34,7 +39,7 @@ export async function verifyRun(
     )
   }
   // Start-up times are measured while the checks run, so that this adds no delay.
-  const startup = inputs['wait-for'] && measureStartup(context, startedAt)
+  const startup = inputs['wait-for'] && measureStartup(context, startedAt, readyAt)
   const report = await verifyCluster({ ...context, log: kit.log }, options, context.spec)
   const findings = [...report.findings, ...(during?.findings ?? [])]
   const verdict = report.verdict === 'pass' ? verdictOf(findings) : report.verdict

@@ -55,7 +55,7 @@ export async function startGithubApi(options: Options): Promise<GithubApi> {
     const asksForIssues = /^\/repos\/[^/]+\/[^/]+\/issues\b/.test(url)
     if (!asksForIssues && (method !== 'POST' || !route)) return fault(404, 'Not Found')
     if (badGateways-- > 0) return { status: 502, body: {} }
-    const right = options.tokens[(request.headers.authorization ?? '').replace(/^Bearer /, '')]
+    const right = options.tokens[(request.headers.authorization ?? '').replace(/^(Bearer|token) /, '')]
     if (!right) return fault(401, 'Bad credentials')
     // GitHub's error for the token of a fork's run.
     if (right === 'read') return fault(403, 'Resource not accessible by integration')
@@ -88,9 +88,11 @@ function createStatus(body: string, commit: { repository: string; sha: string },
   const given = create.request.safeParse(parseJson(body))
   if (!given.success) return fault(422, `Validation Failed: ${z.prettifyError(given.error)}`)
   const status = { ...commit, ...accepted.parse(given.data) }
-  // This limit is not in GitHub's description.
+  // These limits are not in GitHub's description.
   if ([...status.description].length > 140)
     return fault(422, 'Validation Failed: description is too long (maximum is 140 characters)')
+  if (/[\u{10000}-\u{10ffff}]/u.test(status.description))
+    return fault(422, "Validation Failed: description doesn't accept 4-byte Unicode")
   statuses.push(status)
   return { status: 201, body: create.answer.parse(created(status, statuses.length)) }
 }

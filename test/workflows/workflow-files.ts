@@ -59,7 +59,7 @@ const internal = ['ci.yml', 'real-cluster.yml', 'release.yml', 'upstream.yml'].m
   (name) => `${REUSABLE}/${name}`,
 )
 export const workflows = [...reusable, ...callers, ...internal]
-export const composites = ['actions/report-status/action.yml', 'actions/diagnose/action.yml']
+export const composites = ['actions/diagnose/action.yml']
 
 export const textOf = (file: string) => readFileSync(join(root, file), 'utf8')
 export const workflowOf = (file: string) => workflow.parse(parse(textOf(file)))

@@ -85,7 +85,7 @@ export const rke2Settings = {
         'only nodes that join from now on get the new file. On existing nodes, edit /etc/rancher/rke2/registries.yaml, and then run upgrade with restart: true',
       storedApart: true,
     },
-    actions: [...SERVER_PHASES, 'join-agents', 'local'],
+    actions: ['provision-nodes', ...SERVER_PHASES, 'join-agents', 'local'],
   },
   'audit-policy': {
     schema: auditPolicy.prefault(''),

@@ -19,6 +19,7 @@ import { firstLineOf } from '../../runtime/errors.ts'
 import { type Given, inputValues, NOT_GIVEN, type Parsed, parseInputs } from '../../runtime/inputs.ts'
 import { main as runInProcess } from '../../runtime/main.ts'
 import { type SelectedCluster, selectCluster } from './job-cluster.ts'
+import { describeMisplacedInputs } from './misplaced-inputs.ts'
 
 /** An action as a step of a GitHub job: it reads its own inputs, with the job's cluster for a missing name. */
 export const asStep = (action: ActionDefinition, env: NodeJS.ProcessEnv = process.env): ActionDefinition => ({
@@ -33,19 +34,24 @@ function endStep(post: NonNullable<ActionDefinition['post']>, kit: Kit<string>, 
   return endOnCloud(post, kit, step)
 }
 
-async function runStep(action: ActionDefinition, kit: Kit<string>, env: NodeJS.ProcessEnv): Promise<unknown> {
+function prepareStep(action: ActionDefinition, kit: Kit<string>, env: NodeJS.ProcessEnv): void {
   try {
     addProgramToPath(env)
   } catch (error) {
     kit.log.warning(`later steps won’t find rke2-action on the PATH: ${firstLineOf(error)}`)
   }
+  for (const warning of describeMisplacedInputs(action, env)) kit.log.warning(warning)
+}
+
+async function runStep(action: ActionDefinition, kit: Kit<string>, env: NodeJS.ProcessEnv): Promise<unknown> {
+  prepareStep(action, kit, env)
   const { inputs: schema, withoutName } = action
   const values = inputValues(schema, env)
-  const cloud = chooseCloud(values, { ...kit, env })
+  const cloud = chooseCloud(action, { ...kit, env })
   useLocalAdvice(cloud !== 'aws')
   const selected = selectCluster({ inputs: schema.shape, withoutName }, values, env)
   const parsed =
-    cloud !== 'aws' && 'cloud' in values
+    cloud !== 'aws' && withoutName === 'create'
       ? parseLocalInputs(schema, selected, { env, isFirst: cloud === 'start' })
       : parseInputs(
           mayProtectUnnamed(action, values) ? refusingProtect(schema, selected) : schema,
@@ -60,6 +66,7 @@ async function runStep(action: ActionDefinition, kit: Kit<string>, env: NodeJS.P
     env['AWS_REGION'] ??
     env['AWS_DEFAULT_REGION']
   updateJobCluster(env, name, {
+    chain: undefined,
     ...(selected.isNew && { named: false }),
     ...(typeof region === 'string' && { region }),
   })
@@ -87,8 +94,9 @@ const refusingProtect = (schema: z.ZodObject, { config }: SelectedCluster): z.Zo
 /** No later job knows a generated name, so `teardown` defaults to always. */
 function deletedWithJob(inputs: Parsed<Given>, { config }: SelectedCluster): Parsed<Given> {
   const { teardown = NOT_GIVEN } = inputs.given
-  if (teardown !== NOT_GIVEN || 'teardown' in config)
-    return { ...inputs, given: { ...inputs.given, teardown } }
+  if (teardown !== NOT_GIVEN && teardown !== 'config') return inputs
+  // provision-nodes follows config only on request. The root action always does.
+  if ('teardown' in config) return { ...inputs, teardown: inputs['teardown'] ?? 'config' }
   return { ...inputs, teardown: 'always', given: { ...inputs.given, teardown: 'always' } }
 }
 

@@ -44,7 +44,7 @@ async function prepare(context: Context, requested: Requested): Promise<Requeste
     ])
   if (spec.teardown !== 'never')
     log.notice(
-      `teardown: ${spec.teardown} applies only to the root action. Use actions/teardown to delete this cluster`,
+      `teardown: ${spec.teardown} does not apply to an invitation, only to the step that creates the cluster`,
     )
   if (!(await nodes()).servers.length && (await readProgress(context)) === 'new') {
     const stored = parseSettings((await readSettings(aws.ssm, spec.clusterName)) ?? '{}')

@@ -1,6 +1,7 @@
 import { inputsFor } from '../../decisions/settings/inputs.ts'
 import { defineOperation } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
+import { cloudInput } from '../../features/local/decisions/local-settings.ts'
 
 /** Collects the logs for the composite action `diagnose`. */
 export const nodeLogs = defineOperation({
@@ -8,7 +9,13 @@ export const nodeLogs = defineOperation({
   name: 'Fetch logs and state of every node',
   description: 'Saves the logs and state of every machine to files, without secrets.',
   icon: 'file-text',
-  inputs: inputsOf(inputsFor('node-logs')),
+  inputs: inputsOf({
+    ...inputsFor('node-logs'),
+    // `diagnose` passes it on, and GitHub warns of an input that is not declared.
+    cloud: cloudInput.cloud.describe(
+      'aws or local. The step fails if the job uses the other. Default: the job’s cloud.',
+    ),
+  }),
   withoutName: 'any',
   outputs: {
     directory: 'Directory with summary.txt, and for each node <node>/node.log, pods.log and machine.json.',
@@ -20,6 +27,7 @@ export const nodeLogs = defineOperation({
     position: 120,
     summary: 'Fetch every node’s logs and state.',
     examples: ['logs pr-42'],
+    omit: ['cloud'],
     word: 'cluster-name',
     needsKeptCluster: true,
   },

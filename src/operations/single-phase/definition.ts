@@ -1,44 +1,55 @@
 import type * as z from 'zod'
 import { inputsFor } from '../../decisions/settings/inputs.ts'
 import { jobStatusInput } from '../../decisions/settings/lifetime.ts'
+import { choice } from '../../decisions/values/values.ts'
 import {
-  type CommandDefinition,
   defineOperation,
   endJob,
   type OperationDefinition,
   runInFrame,
 } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
-import { clusterOutputs, costOutput, nameOutput } from '../../entry/outputs.ts'
+import { clusterOutputs, costOutput, failureOutput, nameOutput } from '../../entry/outputs.ts'
+import { cloudInput } from '../../features/local/decisions/local-settings.ts'
 import type { Kit } from '../../runtime/define-action.ts'
+import { NOT_GIVEN } from '../../runtime/inputs.ts'
 import type { PhaseName } from './single-phase.ts'
 
 type Inputs<Name extends PhaseName> = z.ZodObject<ReturnType<typeof inputsFor<'on-cluster' | Name>>>
 
-/** An action that is one phase of the chain. */
+/** An action that is one phase of the chain, after provision-nodes. */
 const phaseAction = <Name extends PhaseName>(metadata: {
   id: Name
   name: string
   description: string
   icon: string
-  command?: CommandDefinition
-}): OperationDefinition<Inputs<Name>, keyof typeof clusterOutputs> =>
+  outputs?: Record<string, string>
+}): OperationDefinition<Inputs<Name>> =>
   defineOperation({
     ...metadata,
     inputs: inputsOf(inputsFor<'on-cluster' | Name>('on-cluster', metadata.id)),
-    outputs: clusterOutputs,
+    outputs: { ...clusterOutputs, ...metadata.outputs, ...failureOutput },
     run: async (given, kit): Promise<unknown> =>
-      runInFrame((await import('./single-phase.ts')).singlePhases[metadata.id], given, kit as Kit<string>),
+      runInFrame(
+        (await import('./single-phase.ts')).singlePhase(metadata.id, kit.env),
+        given,
+        kit as Kit<string>,
+      ),
     post: endJob,
   })
 
 /** Lets the user's own machines join a cluster, before provision-nodes or the root action with machines: own. */
-export const inviteMachines = phaseAction({
+export const inviteMachines = defineOperation({
   id: 'invite-machines',
   name: 'Invite your own machines to an RKE2 cluster',
   description:
     'Prints the commands that register your own servers, agents and load balancers with AWS Systems Manager, so that a cluster can be created on them.',
   icon: 'user-plus',
+  inputs: inputsOf(inputsFor('on-cluster', 'invite-machines')),
+  outputs: { ...clusterOutputs, ...failureOutput },
+  run: async (given, kit): Promise<unknown> =>
+    runInFrame((await import('../../features/own-machines/invite.ts')).invite, given, kit),
+  post: endJob,
   command: {
     name: 'invite',
     position: 140,
@@ -52,18 +63,26 @@ export const provisionNodes = defineOperation({
   id: 'provision-nodes',
   name: 'Provision nodes for RKE2',
   description:
-    'Creates the machines, the load balancer and the security groups of a cluster in your AWS account.',
+    'Creates the machines, the load balancer and the security groups of a cluster, in your AWS account or on the runner.',
   icon: 'server',
   inputs: inputsOf({
+    ...cloudInput,
     ...inputsFor('on-cluster', 'provision-nodes'),
+    teardown: choice('never', 'on-failure', 'always', 'config')
+      .optional()
+      .describe(
+        'When to delete the cluster at the end of the job: never, always or on-failure, as in the root action; or config, to follow that file. Default with cluster-name: never, whatever config says, because the next phases may run in other jobs. Without a name: as config says, or always.',
+      ),
     'job-status': jobStatusInput['job-status'].describe(
       'Don’t set this. GitHub fills it in, so that a failed job can be explained.',
     ),
   }),
   withoutName: 'create',
-  outputs: { ...nameOutput, ...clusterOutputs, ...costOutput },
-  run: async (given, kit): Promise<unknown> =>
-    runInFrame((await import('./single-phase.ts')).singlePhases['provision-nodes'], given, kit),
+  outputs: { ...nameOutput, ...clusterOutputs, ...costOutput, ...failureOutput },
+  async run(inputs, kit): Promise<unknown> {
+    const given = { ...inputs.given, ...(inputs.teardown === 'config' && { teardown: NOT_GIVEN }) }
+    return runInFrame((await import('./begin-chain.ts')).beginChain, { ...inputs, given }, kit)
+  },
   post: endJob,
 })
 
@@ -93,6 +112,10 @@ export const installCilium = phaseAction({
   id: 'install-cilium',
   name: 'Install Cilium on RKE2',
   description:
-    'Applies Cilium values to a new or running cluster, and waits until Cilium runs on every node.',
+    'Applies Cilium values to a new or running cluster, and waits until Cilium runs on every node and DNS answers.',
   icon: 'share-2',
+  outputs: {
+    'kubeconfig-path':
+      'Path of the admin kubeconfig, if provision-nodes in this job had cloud: local, or api-access in config. Then KUBECONFIG is set too.',
+  },
 })

@@ -1,11 +1,10 @@
 import type { Context } from '../../context/context.ts'
 import type { Phases } from '../../context/phase.ts'
 import { markReplaced } from '../../context/progress.ts'
-import { isIsolated } from '../../decisions/settings/backups.ts'
 import { names } from '../../decisions/state/names.ts'
 import { restoreFirstServer } from '../../features/backups/phases/restore-first-server.ts'
 import { proveBackups } from '../../features/backups/phases/take-backup.ts'
-import { createServicePool, publishPorts, reportReady } from '../../features/local/phases/on-runner.ts'
+import { publishPorts, reportReady } from '../../features/local/phases/on-runner.ts'
 import { undoInterruptedSave } from '../../features/saves/phases/resume-original.ts'
 import { startCopy } from '../../features/saves/phases/start-copy.ts'
 import { bootstrapBeside } from '../../phases/bootstrap-first-server.ts'
@@ -22,8 +21,8 @@ import type { Verification } from '../../verify/verify-run.ts'
 import { openApiAccess } from '../frame/api-access.ts'
 import type { Operation } from '../frame/operation.ts'
 import { type CostOutput, estimateAndReportCost } from '../frame/outputs.ts'
-import { awaitSystemPods } from './await-system.ts'
 import { type UpPlan, upPlanner } from './plan-up.ts'
+import { prepareWorkloads } from './prepare-workloads.ts'
 
 /** The phases that end with a working cluster: from a backup, from a save, or from nothing. A second run repairs what is missing. */
 export function startPhases({ restore, copy }: Pick<UpPlan, 'restore' | 'copy'>): Phases {
@@ -41,19 +40,16 @@ export const up: Operation<Parsed<Verification>, UpPlan, CostOutput | 'kubeconfi
   work(plan, inputs, kit) {
     const { isOnThisMachine, endsWithJob } = currentCloud()
     let missing: string[] | undefined
-    const prepareWorkloads = async (context: Context) => {
-      if (isIsolated(context.spec)) return
-      if (isOnThisMachine) await createServicePool(context)
-      if (inputs['wait-for'] !== 'nodes')
-        missing = await awaitSystemPods(context, isOnThisMachine ? 'all' : 'dns')
-    }
     return {
       phases: [
         announceNodes,
         ...plan.withImages(startPhases(plan)),
         proveBackups,
         ...(isOnThisMachine ? [publishPorts] : []),
-        prepareWorkloads,
+        async (context) => {
+          const isNew = context.changes?.progress !== 'started'
+          missing = await prepareWorkloads(context, { isNew, waits: inputs['wait-for'] !== 'nodes' })
+        },
         (context) => openApiAccess(context, kit),
       ],
       duringPhases: (context) => estimateAndReportCost(context, kit),

@@ -1,7 +1,7 @@
 import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
 import { defineOperation } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
-import { reportOutputs } from '../../entry/outputs.ts'
+import { failureOutput, reportOutputs } from '../../entry/outputs.ts'
 import { selectionInputs } from '../../platform/machines/selection.ts'
 import { verifyInputs } from '../../verify/verify-inputs.ts'
 
@@ -25,7 +25,7 @@ export const verifyHa = defineOperation({
     ),
     timeout: inputs.timeout.describe('How long to wait for another run, with on-busy: wait.'),
   }),
-  outputs: reportOutputs,
+  outputs: { ...reportOutputs, ...failureOutput },
   run: async (given, kit): Promise<unknown> => (await import('./verify.ts')).runVerifyHa(given, kit),
   command: {
     name: 'verify',

@@ -1,6 +1,7 @@
+import { findChain, withChainSettings } from '../../context/chain.ts'
 import type { Context } from '../../context/context.ts'
 import { openContext } from '../../context/open-context.ts'
-import { type Requested, readRequest } from '../../context/read-spec.ts'
+import { readRequest } from '../../context/read-spec.ts'
 import { withStoredSettings } from '../../context/resolve-settings.ts'
 import { withRenewedCredentials } from '../../context/with-renewed-credentials.ts'
 import { timeFrom } from '../../decisions/state/expiry.ts'
@@ -25,6 +26,7 @@ import {
   type VerifyInputs,
   verifyOptions,
 } from '../../verify/verify-inputs.ts'
+import { endChain } from './end-chain.ts'
 
 type Inputs = Parsed<VerifyInputs> & {
   'cluster-name'?: string | undefined
@@ -38,7 +40,8 @@ export async function runVerifyHa(inputs: Inputs, kit: Kit<ReportOutput>): Promi
   const context = openContext(spec, { ...kit, log })
   const options = verifyOptions(inputs, kit)
   await awaitEarlierVerifications(context.spec.clusterName, { ...kit, log })
-  if (!inputs['instance-ids'].length && !inputs['instance-tags'].length)
+  const isSelection = inputs['instance-ids'].length > 0 || inputs['instance-tags'].length > 0
+  if (!isSelection)
     await assertClusterExists(context).catch(async (error: unknown) => {
       if (kit.isWholeJob) throw error
       // The next steps of a job read verdict and report without a cluster too. One check is enough for that, and `error` has the reason.
@@ -47,12 +50,20 @@ export async function runVerifyHa(inputs: Inputs, kit: Kit<ReportOutput>): Promi
         .catch(() => undefined)
       throw error
     })
-  await assertTimeLeft(context, options)
-  const verify = () => verifyEither(context, options, inputs, requested)
-  const report = outlivesCredentials(options)
-    ? await withRenewedCredentials(context, kit.env, verify)
-    : await verify()
-  await publishReport(report, { ...kit, log }, inputs)
+  const verify = async () => {
+    const chain = isSelection ? undefined : findChain(context, kit.env, 'started')
+    const known = isSelection
+      ? context
+      : await withStoredSettings(context, withChainSettings(requested, chain))
+    // A role that only verifies can't read the settings, and may neither hold the cluster nor move its expiry.
+    if (chain && known.spec !== context.spec) return endChain(known, chain, inputs, { ...kit, log })
+    await assertTimeLeft(context, options)
+    const report = await (isSelection
+      ? verifySelection(context, options, inputs)
+      : verifyCluster(known, options))
+    await publishReport(report, { ...kit, log }, inputs)
+  }
+  await (outlivesCredentials(options) ? withRenewedCredentials(context, kit.env, verify) : verify())
 }
 
 const DRILL_SECONDS = 600
@@ -71,15 +82,9 @@ async function assertTimeLeft({ clock, nodes, spec }: Context, options: VerifyOp
     )
 }
 
-/** Verifies a cluster of rke2-action, or the selected machines, which are only read unless something else is requested. */
-async function verifyEither(
-  context: Context,
-  options: VerifyOptions,
-  inputs: Inputs,
-  requested: Requested,
-): Promise<Report> {
+/** Verifies the selected machines, which are only read unless something else is requested. */
+function verifySelection(context: Context, options: VerifyOptions, inputs: Inputs): Promise<Report> {
   const { 'cluster-name': name, 'instance-ids': ids, 'instance-tags': tags } = inputs
-  if (!ids.length && !tags.length) return verifyCluster(await withStoredSettings(context, requested), options)
   const { conformance, connectivityTest, cisImage, profile } = options
   return verifyWith(
     { ...selectedContextOf(context, { ids, tags }, name), conformance, connectivityTest, cisImage },

@@ -6,11 +6,30 @@ import { writeFault } from '../../runtime/write-fault.ts'
 
 export type Env = Readonly<Record<string, string | undefined>>
 
+const chain = z.object({
+  /** `provisioned` after provision-nodes, `started` after install-cilium. */
+  stage: z.enum(['provisioned', 'started']),
+  region: z.string(),
+  /** Parsed settings that the cluster doesn't store. */
+  settings: z.record(z.string(), z.unknown()),
+  /** Milliseconds since the epoch. */
+  startedAt: z.number(),
+  readyAt: z.number().optional(),
+  /** Whether the cluster was not running before provision-nodes. */
+  isNew: z.boolean(),
+  isRestored: z.boolean(),
+  /** Whether a failure leaves a new cluster that no post step deletes. */
+  isLeftOnFailure: z.boolean(),
+})
+/** What provision-nodes tells the job's next steps, up to verify-ha. */
+export type Chain = z.output<typeof chain>
+
 const jobCluster = z.object({
   name: z.string(),
   /** False if the step made the name up. Only such a cluster may be changed or deleted without its name. */
   named: z.boolean(),
   region: z.string().optional(),
+  chain: chain.optional(),
 })
 /** A cluster that a step of this GitHub job has brought up. */
 export type JobCluster = z.output<typeof jobCluster>
@@ -52,7 +71,8 @@ export function updateJobCluster(env: Env, name: string, fields: Partial<Omit<Jo
   const draft = `${file}.${process.pid}`
   try {
     mkdirSync(dirname(file), { recursive: true })
-    writeFileSync(draft, JSON.stringify({ job: jobOf(env), clusters: [...all.values()] }))
+    // The manifests of a chain may contain Secrets.
+    writeFileSync(draft, JSON.stringify({ job: jobOf(env), clusters: [...all.values()] }), { mode: 0o600 })
     renameSync(draft, file)
   } catch (error) {
     throw writeFault(file, error)

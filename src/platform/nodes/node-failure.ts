@@ -18,6 +18,9 @@ export function nodeFailure(failure: {
   const log = stripVTControlCharacters(failure.log).trim() || '(its log is empty)'
   return new UserError(`${failure.node} ${failure.what}${because}\n${indent(log)}`, {
     code: 'node-failed',
+    brief: known
+      ? `${failure.node}: ${known.cause}`
+      : `${failure.node} ${failure.what}: ${log.split('\n').at(-1)}`,
     hint: known
       ? upperFirst(known.change)
       : `The end of the node’s log is above. For all logs, run ${step('node-logs')}.`,
@@ -30,6 +33,7 @@ export function crashFailure(crash: Crash, node?: string): UserError {
   const known = findCause(crash.reason)
   return new UserError(stripVTControlCharacters(`${node ? `${node}: ` : ''}${describeCrash(crash)}`), {
     code: 'component-crashes',
+    brief: stripVTControlCharacters(`${crash.name} crashes: ${crash.reason}`),
     hint: known
       ? upperFirst(`${known.cause}: ${known.change}`)
       : `Check ${settingsOf(crash)}. For all logs, run ${step('node-logs')}.`,

@@ -11,6 +11,14 @@ const MOST_NAMES = 5
 export const headlineOf = (report: Report): string =>
   `${simulationPrefix(report)}${report.cluster} ${conclusionOf(report)}`
 
+/** The names of what has failed, and the cause of the first. The names come first, as a commit status is cut off. Undefined if nothing has. */
+export function describeFailures({ findings }: Report): string | undefined {
+  const failed = findings
+    .filter(({ status }) => status === 'fail')
+    .toSorted((one, other) => Number(one.undecided ?? false) - Number(other.undecided ?? false))
+  return failed[0] && `${failed.map(({ name }) => name).join(', ')}: ${failed[0].detail}`
+}
+
 /** The result as text that follows the cluster's name, such as "is highly available". */
 export function conclusionOf(report: Report): string {
   const { upgrade, verdict } = report

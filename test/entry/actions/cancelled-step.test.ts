@@ -48,7 +48,7 @@ async function cancel(cloud: string, env = newJob()) {
     process.emit('SIGINT')
     kit.signal.throwIfAborted()
   }
-  const names = { id: 'x', name: 'x', description: 'x', icon: 'x' }
+  const names = { id: 'x', name: 'x', description: 'x', icon: 'x', withoutName: 'create' }
   const inputs = z.object({ cloud: z.string().optional(), 'aws-region': z.string().optional() })
   await main(asStep({ ...names, inputs, outputs: {}, run }, { ...env, INPUT_CLOUD: cloud }))
   return errors.pop()

@@ -34,10 +34,10 @@ function job(variables: NodeJS.ProcessEnv = {}) {
     const own = Object.entries(inputs).map(([name, value]) => [`INPUT_${name.toUpperCase()}`, value])
     const stepEnv = { ...env, ...more, ...Object.fromEntries(own) }
     const action = { ...allActions.find((one) => one.id === id), run: async (parsed) => parsed }
-    const { kit } = stepKit({})
+    const { kit, lines } = stepKit({})
     const parsed = await asStep(action, stepEnv).run({}, kit)
     const spec = () => readRequest(parsed.given).spec
-    return { name: parsed['cluster-name'], inputs: parsed, spec }
+    return { name: parsed['cluster-name'], inputs: parsed, spec, lines }
   }
   return { env, step }
 }
@@ -170,3 +170,35 @@ test.each(['upgrade', 'verify-ha', 'recover'])(
     expect(await profileOf({ profile: 'standard' })).toBe('standard')
   },
 )
+
+test.each(allActions.filter(({ withoutName }) => withoutName !== 'create').map(({ id }) => id))(
+  '%s with cloud: local doesn’t run without a local cloud, and neither with a misspelt cloud',
+  async (id) => {
+    const run = (cloud) => job().step(id, { 'cluster-name': 'prod', cloud })
+    await expect(run('local')).rejects.toFailWith('local-cloud-missing')
+    await expect(run('Local')).rejects.toFailWith('inputs-invalid', 'cloud: must be aws or local')
+  },
+)
+
+test('provision-nodes has the local defaults and refusals of the root action, and later steps may repeat the cloud', async () => {
+  const { env, step } = job()
+  writeJobCloud(env, { process: { pid: process.pid, mark: processMark(process.pid), log: '' }, account: {} })
+  const cloud = 'local'
+  await expect(step('provision-nodes', { cloud, 'volume-size': '50' })).rejects.toFailWith(
+    'inputs-invalid',
+    'volume-size',
+  )
+  const { name, spec } = await step('provision-nodes', { cloud })
+  expect(spec()).toMatchObject({ servers: 1, agents: 0, wireguard: false })
+  expect((await step('join-servers', { cloud })).name).toBe(name)
+  await expect(step('teardown', { cloud: 'aws' })).rejects.toFailWith('two-clouds')
+})
+
+test('an input of another action gets a warning that names that action, and not the value', async () => {
+  const { lines } = await job().step('provision-nodes', { manifests: 'secret', servers: '3', drills: ' ' })
+  expect(lines.filter((line) => line.startsWith('warning'))).toEqual([
+    expect.stringMatching(
+      / manifests is ignored, because provision-nodes has no such input. It is an input of bootstrap-first-server, the root action$/,
+    ),
+  ])
+})

@@ -26,7 +26,19 @@ const readRunnerFile = (file: string) => readOutputs(readFileSync(file, 'utf8'))
 const prefixed = (values: Variables, nameOf: (name: string) => string) =>
   Object.fromEntries(Object.entries(values).map(([name, value]) => [nameOf(name), value]))
 
-/** Runs a job with one action, as GitHub's runner does: its main step, the next step, and its post step. */
+export const SIX = [
+  'provision-nodes',
+  'bootstrap-first-server',
+  'join-servers',
+  'join-agents',
+  'install-cilium',
+  'verify-ha',
+]
+
+/**
+ * Runs a job with one action, as GitHub's runner does: its main step, the next step, and its post step. `chain` stands for the six actions,
+ * of which the first gets the options.
+ */
 export async function runJob(
   { command, cluster, options, program }: CommandLine,
   job: {
@@ -37,39 +49,55 @@ export async function runJob(
     interruption(): string | undefined
   },
 ): Promise<Ended & { outputs: Variables }> {
-  const metadata = metadataOf(job.root, command)
-  if (!metadata) throw new Error(`there is no action ${command}`)
+  const actions = command === 'chain' ? SIX : [command]
   const directory = mkdtempSync(join(job.directory, 'job-'))
-  const names = ['GITHUB_OUTPUT', 'GITHUB_STATE', 'GITHUB_ENV', 'GITHUB_STEP_SUMMARY']
-  for (const name of names) writeFileSync(join(directory, name), '')
-  const exported = command.replace(/-(.)/g, (_, letter) => letter.toUpperCase())
-  const runStep = (step: 'main' | 'post', status: string) => {
+  const names = ['GITHUB_OUTPUT', 'GITHUB_ENV', 'GITHUB_STEP_SUMMARY']
+  for (const name of [...names, ...actions]) writeFileSync(join(directory, name), '')
+  const ended: Ended[] = []
+  const runStep = async (action: string, step: 'main' | 'post', status: string) => {
+    const metadata = metadataOf(job.root, action)
+    if (!metadata) throw new Error(`there is no action ${action}`)
+    if (step === 'post' && !metadata.hasPost) return 0
     const inputs = {
       ...metadata.inputs,
-      ...options,
+      ...(action === actions[0] && options),
       ...(cluster && { 'cluster-name': cluster }),
-      'job-status': status,
+      ...((step === 'post' || 'job-status' in metadata.inputs) && { 'job-status': status }),
     }
-    return job.runProcess((entries) => entries.main(entries[exported], step), {
+    const exported = action.replace(/-(.)/g, (_, letter) => letter.toUpperCase())
+    const result = await job.runProcess((entries) => entries.main(entries[exported], step), {
       ...Object.fromEntries(names.map((name) => [name, join(directory, name)])),
       ...{ GITHUB_ACTIONS: 'true', GITHUB_REPOSITORY: 'acme/shop', RUNNER_TEMP: directory },
       GITHUB_RUN_ID: String(job.runId),
+      GITHUB_STATE: join(directory, action),
       ...readRunnerFile(join(directory, 'GITHUB_ENV')),
       ...prefixed(inputs, (name) => `INPUT_${name.toUpperCase()}`),
-      ...prefixed(readRunnerFile(join(directory, 'GITHUB_STATE')), (name) => `STATE_${name}`),
+      ...prefixed(readRunnerFile(join(directory, action)), (name) => `STATE_${name}`),
     })
+    ended.push(result)
+    return result.exitCode
   }
-  const main = await runStep('main', 'success')
+  let exitCode = await untilFailure(actions, (action) => runStep(action, 'main', 'success'))
   const outputs = readRunnerFile(join(directory, 'GITHUB_OUTPUT'))
+  if (exitCode === 0 && program === 'false') exitCode = 1
+  const status = job.interruption() ? 'cancelled' : exitCode ? 'failure' : 'success'
   // A kill is the loss of the runner, so no post step follows.
-  if (main.exitCode === null) return { ...main, outputs }
-  const exitCode = main.exitCode || (program === 'false' ? 1 : 0)
-  if (!metadata.hasPost) return { ...main, exitCode, outputs }
-  const post = await runStep('post', job.interruption() ? 'cancelled' : exitCode ? 'failure' : 'success')
+  for (const action of exitCode === null ? [] : actions.slice(0, ended.length).reverse()) {
+    const post = await runStep(action, 'post', status)
+    if (post !== 0) exitCode = post
+  }
   return {
-    exitCode: post.exitCode === 0 ? exitCode : post.exitCode,
-    text: main.text + post.text,
-    errors: [...main.errors, ...post.errors],
+    exitCode,
+    text: ended.map(({ text }) => text).join(''),
+    errors: ended.flatMap(({ errors }) => errors),
     outputs,
   }
+}
+
+async function untilFailure(actions: readonly string[], run: (action: string) => Promise<number | null>) {
+  for (const action of actions) {
+    const exitCode = await run(action)
+    if (exitCode !== 0) return exitCode
+  }
+  return 0
 }

@@ -9,7 +9,7 @@ import { isPrivateHost } from '../../../decisions/values/private-host.ts'
 import { choice } from '../../../decisions/values/values.ts'
 import { compact } from '../../../runtime/compact.ts'
 
-/** An input of the root action only. It is no setting, because a cluster does not keep it. */
+/** An input of the actions that create a cluster. It is no setting, because a cluster does not keep it. */
 export const cloudInput = {
   cloud: choice('aws', 'local')
     .optional()

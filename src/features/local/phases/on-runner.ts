@@ -36,10 +36,10 @@ const hasOwnAddresses = (spec: ClusterSpec) =>
     ({ kind }) => kind === 'CiliumLoadBalancerIPPool' || kind === 'IPAddressPool',
   )
 
-/** Gives Services of type LoadBalancer addresses that this machine reaches. Only in a new cluster: the user may have deleted the pool since. */
-export async function createServicePool({ changes, spec, log, runner, nodes }: Context): Promise<void> {
+/** Gives Services of type LoadBalancer addresses that this machine reaches. */
+export async function createServicePool({ spec, log, runner, nodes }: Context): Promise<void> {
   const { endpoint } = currentAccount()
-  if (!endpoint || changes?.progress === 'started' || hasOwnAddresses(spec)) return
+  if (!endpoint || hasOwnAddresses(spec)) return
   // With externalTrafficPolicy: Local, only a node that can run the Service's pods answers.
   const all = await nodes()
   const through = exposedNodes(spec, all).map(({ privateIp }) => privateIp)

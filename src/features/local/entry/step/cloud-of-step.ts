@@ -1,15 +1,16 @@
 import { join } from 'node:path'
-import type * as z from 'zod'
+import * as z from 'zod'
 import { assertLinux, DISK_BASE, readHostSettings, startFlags } from '../../../../../local-cloud/client.ts'
 import { readRequest } from '../../../../context/read-spec.ts'
 import type { SelectedCluster } from '../../../../entry/actions/job-cluster.ts'
 import { useAccount } from '../../../../platform/aws/account.ts'
 import { readJobClusters, updateJobCluster } from '../../../../platform/github/job-clusters.ts'
-import type { Kit } from '../../../../runtime/define-action.ts'
+import { normalText } from '../../../../runtime/decode-text.ts'
+import type { ActionDefinition, Kit } from '../../../../runtime/define-action.ts'
 import { UserError } from '../../../../runtime/errors.ts'
 import { DETAIL } from '../../../../runtime/events.ts'
-import { NOT_GIVEN, type Parsed, parseInputs } from '../../../../runtime/inputs.ts'
-import { localDefaults, localFaults, unreachableMirrors } from '../../decisions/local-settings.ts'
+import { inputValue, NOT_GIVEN, type Parsed, parseInputs } from '../../../../runtime/inputs.ts'
+import { cloudInput, localDefaults, localFaults, unreachableMirrors } from '../../decisions/local-settings.ts'
 import { enterJobCloud, type JobCloud, readJobCloud, writeJobCloud } from '../../platform/job-cloud.ts'
 import { accountOf, programOfCloud, startDetachedCloud } from '../detached-cloud.ts'
 
@@ -31,20 +32,32 @@ const START_SECONDS = 2_400
  * Decides where a step's calls to AWS go, before anything can fail: after a step with `cloud: local`, even one with invalid inputs,
  * they never reach AWS.
  * @returns `start` if this step has to start the local cloud
- * @throws UserError if the job would use both, or its local cloud has ended
+ * @throws UserError if the job would use both, if its local cloud has ended, or if it has none and this action can't start one
  */
 export function chooseCloud(
-  values: Readonly<Record<string, string>>,
+  { inputs, withoutName }: Pick<ActionDefinition, 'inputs' | 'withoutName'>,
   kit: Kit<string>,
 ): 'aws' | 'local' | 'start' {
-  const asked = values['cloud']?.trim()
+  // Such an action calls no cloud.
+  if (!('aws-region' in inputs.shape)) return 'aws'
+  // Also where it is not declared: GitHub would only warn, and the step would change the job's AWS account.
+  const asked = normalText(inputValue('cloud', kit.env)).trim()
+  if (!('cloud' in inputs.shape)) parseInputs(z.object(cloudInput), { cloud: asked })
   if (asked === 'local' && !readJobCloud(kit.env)) {
+    if (withoutName !== 'create')
+      throw new UserError(
+        'cloud: local is set, but no earlier step of this job has started a cluster with it',
+        {
+          code: 'local-cloud-missing',
+          hint: 'Nothing was changed, and AWS was not called. Set cloud: local on provision-nodes or the root action, in this job. Later steps follow it.',
+        },
+      )
     const [other] = readJobClusters(kit.env)
     if (other) throw bothClouds(`has the cluster ${other.name} on AWS`)
     writeJobCloud(kit.env)
     return 'start'
   }
-  const cloud = 'aws-region' in values ? enterJobCloud(kit.env) : undefined
+  const cloud = enterJobCloud(kit.env)
   if (!cloud) return 'aws'
   if (asked === 'aws') throw bothClouds('has a local cloud')
   kit.state.save(USED, JSON.stringify(cloud))
@@ -59,7 +72,7 @@ const bothClouds = (what: string) =>
   })
 
 /**
- * Parses the root action's inputs with the local cloud's defaults.
+ * Parses the inputs of an action that creates a cluster, with the local cloud's defaults.
  * @param isFirst whether the local cloud is still empty. Later steps can create what a setting names, such as a bucket
  * @throws UserError with all faults
  */

@@ -1,0 +1,32 @@
+import { localCloud } from '../../features/local/definition.ts'
+import { reportStatusInputs } from '../../operations/report-status/definition.ts'
+import type { ActionDefinition } from '../../runtime/define-action.ts'
+import { inputValue } from '../../runtime/inputs.ts'
+import { step } from '../../runtime/next-step.ts'
+import { allActions } from '../all-actions.ts'
+
+type Action = Pick<ActionDefinition, 'id' | 'inputs'>
+
+// `plan` has the inputs of the root action, and applies none.
+const ACTIONS: readonly Action[] = [
+  ...allActions.filter(({ id }) => id !== 'plan'),
+  localCloud,
+  { id: 'report-status', inputs: reportStatusInputs },
+]
+
+const nameOf = ({ id }: Action) => step(id === '.' ? 'cluster' : id)
+
+/**
+ * A warning for each input of another action that this one was given. The runner passes every key of `with`, declared or not
+ * (actions/runner, ActionRunner.cs). Values are left out, as they may be secret.
+ */
+export function describeMisplacedInputs(action: Action, env: NodeJS.ProcessEnv): string[] {
+  const names = new Set(ACTIONS.flatMap(({ inputs }) => Object.keys(inputs.shape)))
+  // Every action obeys `cloud`.
+  return [...names]
+    .filter((name) => name !== 'cloud' && !(name in action.inputs.shape) && inputValue(name, env).trim())
+    .map((name) => {
+      const others = ACTIONS.filter(({ inputs }) => name in inputs.shape).map(nameOf)
+      return `${name} is ignored, because ${nameOf(action)} has no such input. It is an input of ${others.toSorted().join(', ')}`
+    })
+}

@@ -1,0 +1,81 @@
+import * as z from 'zod'
+import type { GetOctokit } from '../../platform/github/octokit.ts'
+import type { ActionDefinition } from '../../runtime/define-action.ts'
+
+/** GitHub's state for each of its own, for a cluster's verdict, and for a job's result. A job that did not end has proven nothing. */
+const STATES = {
+  pending: 'pending',
+  success: 'success',
+  failure: 'failure',
+  error: 'error',
+  pass: 'success',
+  fail: 'failure',
+  cancelled: 'error',
+  skipped: 'error',
+} as const
+
+const expression = (text: string) => `\${{ ${text} }}`
+
+/** Only the runner evaluates a default, and it doesn't for an input that the workflow sets to nothing. */
+const fromRunner = (text: string) =>
+  z
+    .string()
+    .refine((value) => value !== expression(text), 'must not be empty')
+    .prefault(expression(text))
+
+export const reportStatusInputs = z.object({
+  state: z
+    .enum(Object.keys(STATES) as (keyof typeof STATES)[], {
+      error: ({ input = '' }) =>
+        `write pending, success, failure or error, or pass the result of a job or the verdict on a cluster; not "${input}"`,
+    })
+    .transform((state) => STATES[state])
+    .describe(
+      'pending, success, failure or error; or the result of a job (success, failure, cancelled, skipped), where the last two are error, because nothing was proven; or the verdict on a cluster (pass, fail, pending).',
+    ),
+  context: z
+    .string()
+    .prefault('rke2-action/ha')
+    .describe('Name of the status, the same at the start and at the end.'),
+  description: z.string().prefault('').describe('One line, truncated to 140 characters.'),
+  'target-url': z
+    .string()
+    .prefault('')
+    .describe(
+      'Where the status links to, such as the output report-url of our reusable workflows. Defaults to the run.',
+    ),
+  sha: fromRunner('github.event.pull_request.head.sha || github.sha').describe(
+    'The commit. Defaults to the head of the pull request, or else the run’s commit.',
+  ),
+  token: fromRunner('github.token').describe(
+    'A token that may write commit statuses. The job’s own needs the permission `statuses: write`.',
+  ),
+})
+
+/** The entry point passes GitHub's client in, from a bundle that no other action has to load. */
+export const reportStatus = (
+  getOctokit: GetOctokit,
+): ActionDefinition<typeof reportStatusInputs, 'reported'> => ({
+  id: 'report-status',
+  name: 'Report a commit status',
+  description:
+    'Sets a commit status, pending at the start of a run and final at its end. With a read-only token, it writes a notice instead.',
+  icon: 'check-circle',
+  inputs: reportStatusInputs,
+  outputs: { reported: 'true if the status was set, false if the token is read-only.' },
+  async run({ token, 'target-url': targetUrl, ...status }, { log, output, signal }) {
+    const { createCommitStatus } = await import('../../platform/github/commit-status.ts')
+    const isSet = await createCommitStatus(
+      getOctokit(token),
+      { ...status, targetUrl },
+      { log: log.info, signal },
+    )
+    const result = `${status.context} is ${status.state}`
+    if (isSet) log.info(`${result} on ${status.sha}`)
+    else
+      log.notice(
+        `${result}, but the status was not set, because the token is read-only. That is always so in the run of a fork, and in one of Dependabot without permissions: require the check of the job instead.`,
+      )
+    output('reported', String(isSet))
+  },
+})

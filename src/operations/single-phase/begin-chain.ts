@@ -1,0 +1,67 @@
+import { settingsToPassOn } from '../../context/chain.ts'
+import type { Context } from '../../context/context.ts'
+import { publishPorts } from '../../features/local/phases/on-runner.ts'
+import { undoInterruptedSave } from '../../features/saves/phases/resume-original.ts'
+import { holdOnFailure } from '../../phases/lifetime/hold.ts'
+import { storeRegistries } from '../../phases/nodes/install-on.ts'
+import { provisionNodes } from '../../phases/provision-nodes.ts'
+import { currentCloud } from '../../platform/aws/cloud.ts'
+import { updateJobCluster } from '../../platform/github/job-clusters.ts'
+import type { Parsed } from '../../runtime/inputs.ts'
+import type { Operation } from '../frame/operation.ts'
+import { type CostOutput, estimateAndReportCost } from '../frame/outputs.ts'
+import { type UpPlan, upPlanner } from '../up/plan-up.ts'
+import { startPhases } from '../up/up.ts'
+
+/** Without the input, `teardown` in config deletes nothing: the next phases may run in other jobs. */
+type Inputs = Parsed<{ readonly teardown?: string | undefined }>
+
+/** The action provision-nodes. It has the plan of `up`, so it refuses the same runs before anything is created. */
+export const beginChain: Operation<Inputs, UpPlan, CostOutput> = {
+  ...upPlanner,
+  name: 'provision-nodes',
+  finishes: ['save', 'copy', 'creation', 'drill'],
+  tolerates: ['removal', 'settings'],
+  repairsRoles: true,
+  isShort: () => true,
+  plan: (context, inputs, requested) =>
+    upPlanner.plan(inputs.teardown ? context : withoutTeardown(context), inputs, requested),
+  work(plan, inputs, kit) {
+    const startedAt = kit.clock.now()
+    const mayDelete = plan.mayDelete && inputs.teardown !== undefined
+    return {
+      phases: [
+        // A restore and a copy have phases of their own. They all run here, and the next steps find their work done.
+        ...(plan.restore || plan.copy
+          ? startPhases(plan)
+          : [undoInterruptedSave, provisionNodes, storeRegistries]),
+        ...(currentCloud().isOnThisMachine ? [publishPorts] : []),
+      ],
+      duringPhases: (context) => estimateAndReportCost(context, kit),
+      onSuccess: async ({ aws, changes, spec }) =>
+        updateJobCluster(kit.env, spec.clusterName, {
+          chain: {
+            stage: 'provisioned',
+            region: aws.region,
+            settings: settingsToPassOn(changes?.chosen ?? {}, inputs.given),
+            startedAt,
+            isNew: changes?.progress !== 'started',
+            isRestored: plan.restore !== undefined,
+            isLeftOnFailure: changes?.progress === 'new' && (!mayDelete || spec.teardown === 'never'),
+          },
+        }),
+      onFailure: holdOnFailure,
+      explainsFailure: true,
+      mayDelete,
+    }
+  },
+}
+
+function withoutTeardown(context: Context): Context {
+  const { log, spec } = context
+  if (spec.teardown !== 'never' && !currentCloud().endsWithJob)
+    log.notice(
+      `teardown: ${spec.teardown} in config does not apply to this step. To apply it, set the step’s input teardown to config`,
+    )
+  return { ...context, spec: { ...spec, teardown: 'never' } }
+}

@@ -1,0 +1,6 @@
+// The entry point of a bundle of its own. In the main bundle, every action would load undici at its start.
+import type { getOctokit } from '@actions/github'
+
+export { getOctokit } from '@actions/github'
+
+export type GetOctokit = typeof getOctokit
