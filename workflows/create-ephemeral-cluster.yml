@@ -1,5 +1,5 @@
 # Copy to .github/workflows/ of your repository. To create a cluster manually: Actions → create-ephemeral-cluster → Run workflow.
-# Set the repository variables RKE2_ROLE (ARN of the IAM role) and AWS_REGION first.
+# For AWS, set the repository variables RKE2_ROLE (ARN of the IAM role) and AWS_REGION first.
 name: create-ephemeral-cluster
 run-name: ${{ inputs.cluster-name }} on ${{ inputs.cloud }}
 
@@ -11,7 +11,7 @@ on:
         type: string
         required: true
       cloud:
-        description: 'local: simulated in this job, no AWS account needed'
+        description: 'local: a real RKE2 on the runner, without AWS. It ends with this run, whatever ttl and teardown say'
         type: choice
         options: [aws, local]
         default: aws
@@ -21,7 +21,7 @@ on:
         options: [default, '1', '3', '5', '7']
         default: default
       agents:
-        description: Agents (worker nodes). Empty for 3, or as many as the cluster has
+        description: Agents (worker nodes). Empty for 3 (none on the runner), or as many as the cluster has
         type: string
       rke2-version:
         description: stable, latest, a minor such as v1.35, or exact. Empty for stable, or what config says
@@ -30,23 +30,51 @@ on:
         description: Lifetime of the cluster, such as 90m. Empty for 4h, or unchanged
         type: string
       config:
-        description: More settings as YAML, or the path of a file with them
+        description: More settings as YAML, or the path of a file with them. Empty for .github/cluster.yaml, if it exists
         type: string
       drills:
         description: Failure drills to run after verification
         type: choice
         options: [none, lose-one-server, lose-leader, restart-servers, lose-agent, partition-server, lose-zone]
         default: none
+      run:
+        description: A command to run with KUBECONFIG after verification, such as kubectl get nodes
+        type: string
       teardown:
         description: When to delete it in this run
         type: choice
         options: [on-failure, always, never]
         default: on-failure
 
+env:
+  CONFIG: .github/cluster.yaml # your cluster's settings, if this file exists
+
 permissions: {}
 
 jobs:
+  config:
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    permissions:
+      contents: read
+    outputs:
+      path: ${{ steps.config.outputs.path }}
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - name: Find the config file
+        id: config
+        if: inputs.config == ''
+        run: |
+          if [ -e "$CONFIG" ]; then
+            echo "path=$CONFIG" >>"$GITHUB_OUTPUT"
+          else
+            echo "::notice::There is no $CONFIG, so this run takes no settings from the repository."
+          fi
+
   up:
+    needs: config
     if: inputs.cloud == 'aws'
     permissions:
       contents: read
@@ -60,19 +88,23 @@ jobs:
       agents: ${{ fromJSON(inputs.agents || '-1') }}
       rke2-version: ${{ inputs.rke2-version }}
       ttl: ${{ inputs.ttl }}
-      config: ${{ inputs.config }}
+      config: ${{ inputs.config || needs.config.outputs.path }}
       drills: ${{ inputs.drills }}
+      run: ${{ inputs.run }}
       teardown: ${{ inputs.teardown }}
 
   local:
+    needs: config
     if: inputs.cloud == 'local'
     permissions:
       contents: read
     uses: org/rke2-action/.github/workflows/cluster-local.yml@v1
     with:
+      cloud: local
       cluster-name: ${{ inputs.cluster-name }}
-      servers: ${{ fromJSON(inputs.servers == 'default' && '-1' || inputs.servers) }}
+      servers: ${{ fromJSON(inputs.servers == 'default' && '3' || inputs.servers) }}
       agents: ${{ fromJSON(inputs.agents || '-1') }}
       rke2-version: ${{ inputs.rke2-version }}
-      config: ${{ inputs.config }}
+      config: ${{ inputs.config || needs.config.outputs.path }}
       drills: ${{ inputs.drills }}
+      run: ${{ inputs.run }}

@@ -1,4 +1,4 @@
-# Reusable: the whole chain on the local cloud, without AWS and without secrets, so forks may run it.
+# Reusable: the six actions on the runner, without AWS and without secrets, so forks may run it.
 # One job, because the local cloud ends with its job. A workflow of its own, because a caller must grant every permission
 # that any job of a called workflow asks for, a skipped one too. Who tests forks should not have to grant `id-token: write`.
 name: cluster-local
@@ -6,16 +6,20 @@ name: cluster-local
 on:
   workflow_call:
     inputs:
+      cloud:
+        description: local for a real RKE2 on the runner, or simulated for a simulation that runs no containers. By default the simulation, with a notice.
+        type: string
+        default: ''
       cluster-name:
         description: Name of the cluster.
         type: string
         default: local
       servers:
-        description: Number of servers, 1, 3, 5 or 7. With -1, as many as config says, or 3.
+        description: Number of servers, 1, 3, 5 or 7. With -1, as many as config says, or else 1 (3 in a simulation).
         type: number
         default: -1 # a number can't be empty, and 0 agents are a choice
       agents:
-        description: Number of agents, 0 to 1000. With -1, as many as config says, or 3.
+        description: Number of agents, 0 to 1000. With -1, as many as config says, or else 0 (3 in a simulation).
         type: number
         default: -1
       rke2-version:
@@ -30,8 +34,12 @@ on:
         description: Failure drills to run after verification, none or names such as lose-leader.
         type: string
         default: none
+      run:
+        description: A command for bash that runs with KUBECONFIG after the verification and before the teardown, in a checkout of the calling repository. It runs with -e -o pipefail.
+        type: string
+        default: ''
       speed:
-        description: How many times shorter waiting is than on AWS, 1 to 100.
+        description: In a simulation, how many times shorter waiting is than on AWS, 1 to 100.
         type: number
         default: 20
       runs-on:
@@ -52,30 +60,79 @@ on:
       rke2-version:
         description: The exact version of RKE2 that was asked for.
         value: ${{ jobs.local.outputs.rke2-version }}
+      failure:
+        description: The step or check that failed, and the cause, in one line. Empty after a success.
+        value: ${{ jobs.local.outputs.failure }}
 
 permissions: {}
 
 jobs:
   local:
     runs-on: ${{ startsWith(inputs.runs-on, '[') && fromJSON(inputs.runs-on) || inputs.runs-on || 'ubuntu-24.04' }}
-    timeout-minutes: 30
+    timeout-minutes: 55
     permissions:
       contents: read
     outputs:
-      verdict: ${{ steps.cluster.outputs.verdict }}
+      verdict: ${{ steps.verify-ha.outputs.verdict }}
       report-url: ${{ steps.page.outputs.artifact-url }}
-      rke2-version: ${{ steps.cluster.outputs.rke2-version }}
+      rke2-version: ${{ steps.install-cilium.outputs.rke2-version || steps.provision-nodes.outputs.rke2-version }}
+      failure: >-
+        ${{ steps.inputs.outputs.failure
+        || steps.cloud.outcome == 'failure' && 'local-cloud: the simulation did not start'
+        || steps.provision-nodes.outputs.failure
+        || steps.bootstrap-first-server.outputs.failure
+        || steps.join-servers.outputs.failure
+        || steps.join-agents.outputs.failure
+        || steps.install-cilium.outputs.failure
+        || steps.verify-ha.outputs.failure
+        || steps.kubeconfig.outcome == 'failure' && 'kubeconfig: no connection to the API'
+        || steps.run.outcome == 'failure' && 'run: the cluster passed, but your command failed'
+        || steps.teardown.outputs.failure }}
     steps:
+      - name: Check the inputs
+        id: inputs
+        shell: bash
+        env:
+          CLOUD: ${{ inputs.cloud }}
+          SPEED: ${{ inputs.speed }}
+          DRILLS: ${{ inputs.drills }}
+          SERVERS: ${{ inputs.servers }}
+        run: |
+          status=0
+          refuse() { echo "::error::$1"; echo "failure=${1//$'\n'/ }" >>"$GITHUB_OUTPUT"; status=1; }
+          case "$CLOUD" in
+            local) [ "$SPEED" = 20 ] || refuse 'speed: only a simulation has a speed. Remove it, or set cloud: simulated' ;;
+            simulated) ;;
+            '') echo '::notice::This run verifies a simulation, which passes settings that a real RKE2 refuses. For a real cluster, pass cloud: local and servers: 3 to cluster-local. To keep the simulation, pass cloud: simulated.' ;;
+            *) refuse "cloud: write local or simulated, not \"$CLOUD\". For AWS, call cluster-up" ;;
+          esac
+          # verify-ha would refuse these only after the cluster has been created.
+          for drill in $(cut -d'#' -f1 <<<"$DRILLS" | tr -c '[:alnum:]_-' ' '); do
+            case "$drill" in
+              - | none | lose-agent | lose-balancer | lose-link) ;;
+              lose-one-server | lose-leader | restart-servers | partition-server | lose-zone | lose-quorum)
+                [ "$SERVERS" != 1 ] || refuse "drills: $drill needs at least 3 servers, and this cluster has one" ;;
+              *) refuse "drills: no drill is called \"$drill\". See docs/drills.md" ;;
+            esac
+          done
+          exit "$status"
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+      - name: Free disk space on the smaller runner of a private repository
+        if: inputs.cloud == 'local' && github.event.repository.private && runner.environment == 'github-hosted'
+        run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
       - id: cloud
+        if: inputs.cloud != 'local'
         uses: $/actions/local-cloud
         with:
           speed: ${{ inputs.speed }}
-      - id: cluster
-        uses: $/actions/cluster
+      # This step gets the settings, and the next five follow it.
+      - name: provision-nodes
+        id: provision-nodes
+        uses: $/actions/provision-nodes
         with:
+          cloud: ${{ inputs.cloud == 'local' && 'local' || '' }}
           cluster-name: ${{ inputs.cluster-name }}
           # A space is an empty input, which does not override config.
           servers: ${{ inputs.servers < 0 && ' ' || inputs.servers }}
@@ -83,28 +140,68 @@ jobs:
           rke2-version: ${{ inputs.rke2-version }}
           config: ${{ inputs.config }}
           registries: ${{ secrets.registries }}
-          drills: ${{ inputs.drills }}
           channel-url: ${{ steps.cloud.outputs.channel-url }}
           artifact-url: ${{ steps.cloud.outputs.artifact-url }}
+          teardown: ${{ inputs.cloud != 'local' && 'config' || '' }}
+      - name: bootstrap-first-server
+        id: bootstrap-first-server
+        uses: $/actions/bootstrap-first-server
+        with:
+          cluster-name: ${{ inputs.cluster-name }}
+      - name: join-servers
+        id: join-servers
+        uses: $/actions/join-servers
+        with:
+          cluster-name: ${{ inputs.cluster-name }}
+      - name: join-agents
+        id: join-agents
+        uses: $/actions/join-agents
+        with:
+          cluster-name: ${{ inputs.cluster-name }}
+      - name: install-cilium
+        id: install-cilium
+        uses: $/actions/install-cilium
+        with:
+          cluster-name: ${{ inputs.cluster-name }}
+      - name: verify-ha
+        id: verify-ha
+        uses: $/actions/verify-ha
+        with:
+          cluster-name: ${{ inputs.cluster-name }}
+          profile: standard # with conformance, which cloud: local leaves out by default
+          drills: ${{ inputs.drills }}
           html-path: ${{ runner.temp }}/ha-report-${{ inputs.cluster-name }}-${{ job.check_run_id }}.html
-      - if: failure() && steps.cluster.outcome == 'failure'
+      - id: kubeconfig
+        if: inputs.run != '' && steps.install-cilium.outputs.kubeconfig-path == ''
+        uses: $/actions/kubeconfig
+        with:
+          cluster-name: ${{ inputs.cluster-name }}
+      - name: Run your command
+        id: run
+        if: inputs.run != ''
+        env:
+          RUN: ${{ inputs.run }}
+        run: bash -e -o pipefail -c "$RUN"
+      - if: failure() && steps.provision-nodes.outcome != 'skipped'
         continue-on-error: true # a diagnosis that fails must not hide what it was asked about
         uses: $/actions/diagnose
         with:
           cluster-name: ${{ inputs.cluster-name }}
-      - if: always() && steps.cluster.outputs.report-path != ''
+      - if: always() && steps.verify-ha.outputs.report-path != ''
         uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         with:
           name: ha-report-${{ inputs.cluster-name }}-${{ job.check_run_id }}
-          path: ${{ steps.cluster.outputs.report-path }}
+          path: ${{ steps.verify-ha.outputs.report-path }}
       - id: page
-        if: always() && steps.cluster.outputs.html-path != ''
+        if: always() && steps.verify-ha.outputs.html-path != ''
         uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         with:
           archive: false # GitHub shows it in the browser, by the name of the file
-          path: ${{ steps.cluster.outputs.html-path }}
+          path: ${{ steps.verify-ha.outputs.html-path }}
       # The machines would end with the job anyway; that teardown leaves nothing is part of what is proven.
-      - if: always() && steps.cloud.outcome == 'success'
+      # A real cluster is left to the post step of provision-nodes, which first explains a failure.
+      - id: teardown
+        if: always() && steps.cloud.outcome == 'success'
         uses: $/actions/teardown
         with:
           cluster-name: ${{ inputs.cluster-name }}

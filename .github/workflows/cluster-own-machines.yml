@@ -54,6 +54,10 @@ on:
         description: Failure drills to run after verification, none or names such as lose-balancer.
         type: string
         default: none
+      run:
+        description: A command for bash that runs with KUBECONFIG after the verification and before the teardown, in a checkout of the calling repository. It runs with -e -o pipefail.
+        type: string
+        default: ''
       teardown:
         description: When to delete the cluster and restore the machines, which then have to join again. on-failure, always or never (the default). on-failure keeps a cluster that worked before.
         type: string
@@ -86,6 +90,9 @@ on:
       expires-at:
         description: When the scheduled teardown may delete the cluster.
         value: ${{ jobs.up.outputs.expires-at }}
+      failure:
+        description: The step or check that failed, and the cause, in one line. Empty after a success.
+        value: ${{ jobs.up.outputs.failure || jobs.teardown.outputs.failure }}
 
 permissions: {}
 
@@ -104,28 +111,59 @@ jobs:
       contents: read
       id-token: write
     outputs:
-      cluster: ${{ steps.cluster.outputs.cluster }}
-      verdict: ${{ steps.cluster.outputs.verdict }}
+      cluster: ${{ steps.install-cilium.outputs.cluster || steps.provision-nodes.outputs.cluster }}
+      verdict: ${{ steps.verify-ha.outputs.verdict }}
       report-url: ${{ steps.page.outputs.artifact-url }}
-      rke2-version: ${{ steps.cluster.outputs.rke2-version }}
-      expires-at: ${{ steps.cluster.outputs.expires-at }}
+      rke2-version: ${{ steps.install-cilium.outputs.rke2-version || steps.provision-nodes.outputs.rke2-version }}
+      expires-at: ${{ steps.install-cilium.outputs.expires-at || steps.provision-nodes.outputs.expires-at }}
+      failure: >-
+        ${{ steps.inputs.outputs.failure
+        || steps.credentials.outcome == 'failure' && 'the AWS role could not be assumed'
+        || steps.invite-machines.outputs.failure
+        || steps.provision-nodes.outputs.failure
+        || steps.bootstrap-first-server.outputs.failure
+        || steps.join-servers.outputs.failure
+        || steps.join-agents.outputs.failure
+        || steps.install-cilium.outputs.failure
+        || steps.verify-ha.outputs.failure
+        || steps.kubeconfig.outcome == 'failure' && 'kubeconfig: no connection to the API'
+        || steps.run.outcome == 'failure' && 'run: the cluster passed, but your command failed'
+        || '' }}
     steps:
-      - name: Check the teardown input
+      - name: Check the inputs
+        id: inputs
+        shell: bash
         env:
           TEARDOWN: ${{ inputs.teardown }}
+          DRILLS: ${{ inputs.drills }}
+          SERVERS: ${{ inputs.servers }}
         run: |
+          status=0
+          refuse() { echo "::error::$1"; echo "failure=${1//$'\n'/ }" >>"$GITHUB_OUTPUT"; status=1; }
           case "$TEARDOWN" in
             '' | on-failure | always | never) ;;
-            *) echo "::error::teardown: write on-failure, always or never, not \"$TEARDOWN\""; exit 1 ;;
+            *) refuse "teardown: write on-failure, always or never, not \"$TEARDOWN\"" ;;
           esac
+          # verify-ha would refuse these only after the cluster has been created.
+          for drill in $(cut -d'#' -f1 <<<"$DRILLS" | tr -c '[:alnum:]_-' ' '); do
+            case "$drill" in
+              - | none | lose-agent | lose-balancer | lose-link) ;;
+              lose-one-server | lose-leader | restart-servers | partition-server | lose-zone | lose-quorum)
+                [ "$SERVERS" != 1 ] || refuse "drills: $drill needs at least 3 servers, and this cluster has one" ;;
+              *) refuse "drills: no drill is called \"$drill\". See docs/drills.md" ;;
+            esac
+          done
+          exit "$status"
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - uses: aws-actions/configure-aws-credentials@e1253824e5c10ff9df46874f81ed3ec929e19cfd # v6.3.0
+      - id: credentials
+        uses: aws-actions/configure-aws-credentials@e1253824e5c10ff9df46874f81ed3ec929e19cfd # v6.3.0
         with:
           role-to-assume: ${{ inputs.role-to-assume }}
           aws-region: ${{ inputs.aws-region }}
-      - uses: $/actions/invite-machines
+      - id: invite-machines
+        uses: $/actions/invite-machines
         with:
           cluster-name: ${{ inputs.cluster-name }}
           aws-region: ${{ inputs.aws-region }}
@@ -135,8 +173,10 @@ jobs:
           agents: ${{ inputs.agents }}
           ttl: ${{ inputs.ttl }}
           config: ${{ inputs.config }}
-      - id: cluster
-        uses: $/actions/cluster
+      # This step gets the settings, and the next five follow it.
+      - name: provision-nodes
+        id: provision-nodes
+        uses: $/actions/provision-nodes
         with:
           cluster-name: ${{ inputs.cluster-name }}
           aws-region: ${{ inputs.aws-region }}
@@ -149,26 +189,68 @@ jobs:
           ttl: ${{ inputs.ttl }}
           config: ${{ inputs.config }}
           registries: ${{ secrets.registries }}
+          teardown: ${{ inputs.teardown && 'never' || 'config' }} # the caller's choice overrides config, and the next job carries it out
+      - name: bootstrap-first-server
+        id: bootstrap-first-server
+        uses: $/actions/bootstrap-first-server
+        with:
+          cluster-name: ${{ inputs.cluster-name }}
+          aws-region: ${{ inputs.aws-region }}
+      - name: join-servers
+        id: join-servers
+        uses: $/actions/join-servers
+        with:
+          cluster-name: ${{ inputs.cluster-name }}
+          aws-region: ${{ inputs.aws-region }}
+      - name: join-agents
+        id: join-agents
+        uses: $/actions/join-agents
+        with:
+          cluster-name: ${{ inputs.cluster-name }}
+          aws-region: ${{ inputs.aws-region }}
+      - name: install-cilium
+        id: install-cilium
+        uses: $/actions/install-cilium
+        with:
+          cluster-name: ${{ inputs.cluster-name }}
+          aws-region: ${{ inputs.aws-region }}
+      - name: verify-ha
+        id: verify-ha
+        uses: $/actions/verify-ha
+        with:
+          cluster-name: ${{ inputs.cluster-name }}
+          aws-region: ${{ inputs.aws-region }}
           drills: ${{ inputs.drills }}
-          teardown: ${{ inputs.teardown && 'never' || '' }} # the caller's choice overrides config, and the next job carries it out
           html-path: ${{ runner.temp }}/ha-report-${{ inputs.cluster-name }}-${{ job.check_run_id }}.html
-      - if: failure() && steps.cluster.outcome == 'failure'
+      - id: kubeconfig
+        if: inputs.run != '' && steps.install-cilium.outputs.kubeconfig-path == ''
+        uses: $/actions/kubeconfig
+        with:
+          cluster-name: ${{ inputs.cluster-name }}
+          aws-region: ${{ inputs.aws-region }}
+      - name: Run your command
+        id: run
+        if: inputs.run != ''
+        env:
+          RUN: ${{ inputs.run }}
+        run: bash -e -o pipefail -c "$RUN"
+      - if: failure() && steps.provision-nodes.outcome != 'skipped'
         continue-on-error: true # a diagnosis that fails must not hide what it was asked about
         uses: $/actions/diagnose
         with:
           cluster-name: ${{ inputs.cluster-name }}
           aws-region: ${{ inputs.aws-region }}
-      - if: always() && steps.cluster.outputs.report-path != ''
+      - if: always() && steps.verify-ha.outputs.report-path != ''
         uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         with:
           name: ha-report-${{ inputs.cluster-name }}-${{ job.check_run_id }}
-          path: ${{ steps.cluster.outputs.report-path }}
+          path: ${{ steps.verify-ha.outputs.report-path }}
       - id: page
-        if: always() && steps.cluster.outputs.html-path != ''
+        if: always() && steps.verify-ha.outputs.html-path != ''
         uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         with:
           archive: false # GitHub shows it in the browser, by the name of the file
-          path: ${{ steps.cluster.outputs.html-path }}
+          path: ${{ steps.verify-ha.outputs.html-path }}
 
   # A job of its own: it starts with fresh credentials, and runs when `up` was cancelled or timed out. It finds the
   # cluster by its tags and needs no output of `up`.
@@ -180,12 +262,15 @@ jobs:
     timeout-minutes: 30
     permissions:
       id-token: write
+    outputs:
+      failure: ${{ steps.teardown.outputs.failure }}
     steps:
       - uses: aws-actions/configure-aws-credentials@e1253824e5c10ff9df46874f81ed3ec929e19cfd # v6.3.0
         with:
           role-to-assume: ${{ inputs.role-to-assume }}
           aws-region: ${{ inputs.aws-region }}
-      - uses: $/actions/teardown
+      - id: teardown
+        uses: $/actions/teardown
         with:
           cluster-name: ${{ inputs.cluster-name }}
           aws-region: ${{ inputs.aws-region }}

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
+import { SIX } from './six-steps.ts'
 import { type Stubbed, startStubbed } from './stubbed.ts'
 
 const TYPED = {
@@ -30,10 +31,12 @@ test('machines are invited for the same cluster that is then created on them', a
   expect(calls).toMatchObject([
     { action: 'invite-machines', inputs: requested, credentials: true },
     {
-      action: 'cluster',
-      inputs: { ...requested, 'balancer-address': '10.0.0.5', drills: 'lose-balancer' },
+      action: 'provision-nodes',
+      inputs: { ...requested, 'balancer-address': '10.0.0.5' },
       credentials: true,
     },
+    ...SIX.slice(1, 5).map((action) => ({ action })),
+    { action: 'verify-ha', inputs: { drills: 'lose-balancer' } },
   ])
   expect(exitCode).toBe(0)
 })
@@ -41,12 +44,15 @@ test('machines are invited for the same cluster that is then created on them', a
 test('numbers that are not chosen, and an end that is to be kept, are left to the cluster', async () => {
   const { calls } = await run({ servers: 'default', agents: '', ttl: 'keep' })
   const given = calls.map(({ inputs }) => ['servers', 'agents', 'ttl'].flatMap((name) => inputs[name] || []))
-  expect(given).toEqual([[], []])
+  expect(given).toEqual(Array(7).fill([]))
 })
 
 test('a failure leaves the machines in the cluster, so that the next run continues', async () => {
-  const { actions, exitCode } = await run({}, 'cluster')
-  expect({ actions, exitCode }).toEqual({ actions: ['invite-machines', 'cluster', 'diagnose'], exitCode: 1 })
+  const { actions, exitCode } = await run({}, 'provision-nodes')
+  expect({ actions, exitCode }).toEqual({
+    actions: ['invite-machines', 'provision-nodes', 'diagnose'],
+    exitCode: 1,
+  })
 })
 
 test('delete restores the machines', async () => {

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
+import { SIX } from './six-steps.ts'
 import { type Stubbed, startStubbed } from './stubbed.ts'
 
 const TYPED = {
@@ -25,7 +26,9 @@ test('machines may read the key for the tailnet', async () => {
   const requested = { ...both, topology: 'edge', 'aws-region': 'eu-west-1' }
   expect(calls).toMatchObject([
     { action: 'invite-machines', inputs: requested, credentials: true },
-    { action: 'cluster', inputs: { ...requested, drills }, credentials: true },
+    { action: 'provision-nodes', inputs: requested, credentials: true },
+    ...SIX.slice(1, 5).map((action) => ({ action })),
+    { action: 'verify-ha', inputs: { drills } },
   ])
   expect(exitCode).toBe(0)
 })

@@ -1,4 +1,7 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
+import { SIX } from './six-steps.ts'
 import { type Stubbed, startStubbed } from './stubbed.ts'
 
 const TYPED = {
@@ -12,6 +15,7 @@ const TYPED = {
   drills: 'lose-one-server',
   teardown: 'on-failure',
 }
+const CONFIG_JOB = { 'create-ephemeral-cluster/config': 'success' }
 let stubbed: Stubbed
 
 beforeAll(async () => {
@@ -25,26 +29,28 @@ const create = (typed: Partial<typeof TYPED>, ...fail: string[]) =>
     fail,
   )
 
-test('passes all inputs to the cluster action, with credentials and on Node 24', async () => {
+test('passes all inputs to the six actions, with credentials and on Node 24', async () => {
   const { calls, jobs, exitCode, annotations } = await create({})
-  const { cloud: _, teardown: __, ...requested } = TYPED
+  const { cloud: _, teardown: __, drills, ...requested } = TYPED
   expect(calls).toMatchObject([
     {
-      action: 'cluster',
+      action: 'provision-nodes',
       // The cleanup job deletes the cluster, so a teardown in config must not.
       inputs: { ...requested, 'aws-region': 'eu-west-1', teardown: 'never' },
       credentials: true,
       node: expect.stringMatching(/^v24\./),
     },
+    ...SIX.slice(1, 5).map((action) => ({ action })),
+    { action: 'verify-ha', inputs: { drills } },
   ])
-  expect({ jobs, exitCode }).toEqual({ jobs: { 'up/cluster-up/up': 'success' }, exitCode: 0 })
+  expect({ jobs, exitCode }).toEqual({ jobs: { ...CONFIG_JOB, 'up/cluster-up/up': 'success' }, exitCode: 0 })
   expect(annotations).toContainEqual(expect.stringMatching(/^notice: uploaded ha-report-by-hand-\d+: /))
 })
 
 test.each([
   [{ servers: 'default', agents: '', ttl: '' }, {}],
   [
-    { servers: '1', agents: '0', ttl: '' },
+    { servers: '1', agents: '0', ttl: '', drills: 'none' },
     { servers: '1', agents: '0' },
   ],
 ])('of the fields %j the action gets %j, and keeps the rest as it is', async (typed, expected) => {
@@ -54,17 +60,12 @@ test.each([
   expect(Object.fromEntries(given)).toEqual(expected)
 })
 
-test('on the local cloud, numbers that are not chosen are left to config', async () => {
-  const { calls } = await create({ cloud: 'local', servers: 'default', agents: '' })
-  expect(['servers', 'agents'].map((name) => (calls[1]?.inputs[name] ?? '').trim())).toEqual(['', ''])
-})
-
 test.each([
-  ['on-failure', ['cluster', 'diagnose', 'teardown']],
-  ['always', ['cluster', 'diagnose', 'teardown']],
-  ['never', ['cluster', 'diagnose']],
+  ['on-failure', ['provision-nodes', 'diagnose', 'teardown']],
+  ['always', ['provision-nodes', 'diagnose', 'teardown']],
+  ['never', ['provision-nodes', 'diagnose']],
 ])('a cluster that fails to come up, with teardown %s', async (teardown, expected) => {
-  const { actions, calls, exitCode } = await create({ teardown }, 'cluster')
+  const { actions, calls, exitCode } = await create({ teardown }, 'provision-nodes')
   expect({ actions, exitCode }).toEqual({ actions: expected, exitCode: 1 })
   // By name only, and with its own credentials.
   expect(calls.at(-1)).toMatchObject({
@@ -75,18 +76,18 @@ test.each([
 
 test('a successful cluster is deleted at once if requested', async () => {
   const { actions, jobs } = await create({ teardown: 'always' })
-  expect(actions).toEqual(['cluster', 'teardown'])
-  expect(jobs).toEqual({ 'up/cluster-up/up': 'success', 'up/cluster-up/teardown': 'success' })
+  expect(actions).toEqual([...SIX, 'teardown'])
+  expect(jobs).toEqual({ ...CONFIG_JOB, 'up/cluster-up/up': 'success', 'up/cluster-up/teardown': 'success' })
 })
 
 test('the cleanup keeps a cluster with this name that another run created', async () => {
-  const { calls } = await create({}, 'cluster')
+  const { calls } = await create({}, 'provision-nodes')
   expect(calls.at(-1)).toMatchObject({ action: 'teardown', inputs: { 'only-own': 'true' } })
 })
 
 test('teardown runs even if the diagnosis fails', async () => {
-  const { actions, exitCode } = await create({}, 'cluster', 'diagnose')
-  expect({ actions, exitCode }).toEqual({ actions: ['cluster', 'diagnose', 'teardown'], exitCode: 1 })
+  const { actions, exitCode } = await create({}, 'provision-nodes', 'diagnose')
+  expect({ actions, exitCode }).toEqual({ actions: ['provision-nodes', 'diagnose', 'teardown'], exitCode: 1 })
 })
 
 test('a teardown that fails fails the run', async () => {
@@ -102,20 +103,11 @@ test('a misspelt teardown creates and deletes nothing', async () => {
   )
 })
 
-test('on the local cloud everything is one job, without credentials', async () => {
-  const { calls, actions, jobs } = await create({ cloud: 'local' })
-  expect(actions).toEqual(['local-cloud', 'cluster', 'teardown'])
+test('cloud: local is three real servers with the repository’s config, without credentials', async () => {
+  writeFileSync(join(stubbed.caller, '.github/cluster.yaml'), 'hubble: false')
+  const { calls, actions, jobs } = await create({ cloud: 'local', servers: 'default', config: '' })
+  expect(actions).toEqual(SIX)
+  expect(calls[0].inputs).toMatchObject({ cloud: 'local', servers: '3', config: '.github/cluster.yaml' })
   expect(calls.some((call) => call.credentials)).toBe(false)
-  expect(jobs).toEqual({ 'local/cluster-local/local': 'success' })
-})
-
-test('a failure on the local cloud is diagnosed and torn down, and fails the run', async () => {
-  const { actions, exitCode } = await create({ cloud: 'local' }, 'cluster')
-  expect(actions).toEqual(['local-cloud', 'cluster', 'diagnose', 'teardown'])
-  expect(exitCode).toBe(1)
-})
-
-test('a local cloud that does not start ends the job, as there is nothing to delete', async () => {
-  const { actions, exitCode } = await create({ cloud: 'local' }, 'local-cloud')
-  expect({ actions, exitCode }).toEqual({ actions: ['local-cloud'], exitCode: 1 })
+  expect(jobs).toEqual({ ...CONFIG_JOB, 'local/cluster-local/local': 'success' })
 })

@@ -4,6 +4,8 @@ import { describe, expect, test } from '@jest/globals'
 import { startLocalRunner } from '../e2e/local-runner.ts'
 import { pullRequest } from './pull-request.ts'
 import { asInputs, startReal } from './real.ts'
+import { checkOnRunner } from './run-check.ts'
+import { failingIn, inlinedCheck, resultsOfSix } from './six-steps.ts'
 
 // It needs a directory with real releases of RKE2 in REAL_RKE2. Helm, npm and the action are real, and Docker is a stand-in.
 
@@ -95,6 +97,17 @@ const LONGEST_MS = 900_000
       if (exitCode) throw new Error(log)
       expect(log).toContain('::set-output:: verdict=pass')
       expect(log).toContain(PAGE)
+    },
+    LONGEST_MS,
+  )
+
+  test(
+    'pr-status-check is red with a config that a real API server refuses, and says why',
+    async () => {
+      const config = { 'rke2-config': { 'kube-apiserver-arg': ['feature-gates=NoSuchGate=true'] } }
+      const run = await checkOnRunner({ releases, config, workflow: inlinedCheck('local') })
+      expect(resultsOfSix(run)).toEqual(failingIn('bootstrap-first-server'))
+      expect(run.status).toMatch(/^failure: bootstrap-first-server: kube-apiserver .*NoSuchGate/)
     },
     LONGEST_MS,
   )

@@ -4,7 +4,7 @@ import { settings } from '../../src/decisions/settings/settings.ts'
 import { actionOf, callInputsOf, type Inputs, ownPath, reusable, workflowOf } from './workflow-files.ts'
 
 // Settings that a reusable workflow chooses itself, and the name, which it may choose for a temporary cluster.
-const OWN = ['role-to-assume', 'teardown', 'cluster-name', 'environment', 'runs-on']
+const OWN = ['role-to-assume', 'teardown', 'cluster-name', 'environment', 'runs-on', 'run']
 
 /** If a default depends on another input, the description has the usual one first. */
 const defaultsOf = ({ default: fixed, description = '' }: Inputs[string]) => [
@@ -43,12 +43,15 @@ test('no action with config has a default for a setting, which GitHub would pass
 const stepsOf = (file: string) => Object.values(workflowOf(file).jobs).flatMap((job) => job.steps ?? [])
 
 test.each(reusable.filter((file) => 'config' in callInputsOf(file)))(
-  '%s passes config to every action that reads it',
+  '%s passes config to every action that reads it, up to provision-nodes, which passes it on',
   (file) => {
-    const without = stepsOf(file).filter(({ uses = '', with: given }) => {
-      const path = ownPath(uses)
-      return path && 'config' in actionOf(`${path}/action.yml`).inputs && !given?.['config']
-    })
+    const last = stepsOf(file).findIndex(({ id }) => id === 'provision-nodes')
+    const without = stepsOf(file)
+      .slice(0, last + 1 || undefined)
+      .filter(({ uses = '', with: given }) => {
+        const path = ownPath(uses)
+        return path && 'config' in actionOf(`${path}/action.yml`).inputs && !given?.['config']
+      })
     expect(without.map(({ uses }) => uses)).toEqual([])
   },
 )

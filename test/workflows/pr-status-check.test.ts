@@ -1,14 +1,12 @@
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { parse, stringify } from 'yaml'
 import type { WorkflowRun } from './act.ts'
 import { pullRequest } from './pull-request.ts'
-import { root, writeWorkflow } from './repositories.ts'
+import { writeWorkflow } from './repositories.ts'
+import { inlinedCheck, SIX } from './six-steps.ts'
 import { type Stubbed, startStubbed, VARS } from './stubbed.ts'
 
-const ON_AWS = ['cluster', 'teardown']
-const LOCALLY = ['local-cloud', 'cluster', 'teardown']
+const ON_AWS = [...SIX, 'teardown']
+const LOCALLY = SIX
 let stubbed: Stubbed
 
 beforeAll(async () => {
@@ -35,7 +33,10 @@ test.each([
 ])('%s', async (_, from, vars, expected) => {
   const { actions, calls, exitCode } = await check(from, { vars })
   expect({ actions, exitCode }).toEqual({ actions: expected, exitCode: 0 })
-  expect(calls.find((call) => call.action === 'cluster')?.inputs['cluster-name']).toBe('pr-42')
+  expect(new Set(calls.map(({ inputs }) => inputs['cluster-name']))).toEqual(new Set(['pr-42']))
+  // The repository has no config file.
+  expect(calls[0].inputs).not.toHaveProperty('config')
+  if (expected === LOCALLY) expect(calls[0].inputs).toMatchObject({ cloud: 'local', servers: '3' })
   expect(calls.some((call) => call.credentials)).toBe(expected === ON_AWS)
   const { sha } = pullRequest(from).pull_request.head
   expect(reported()).toEqual([
@@ -65,22 +66,16 @@ test('with a fork’s token it explains why there is no status, and the job stil
   expect(reported()).toEqual([])
 })
 
-// Unlike GitHub, act 0.2.89 runs no further jobs after a called workflow has failed. So the calls are separate jobs here.
 test.each([
-  ['exit 1', 'failure'],
-  ['exit 0', 'success'],
-])('a cluster job that ends with %s is reported as %s', async (ending, state) => {
-  const text = readFileSync(join(root, 'workflows', 'pr-status-check.yml'), 'utf8')
-  const workflow = parse(text) as { jobs: Record<string, Record<string, unknown>> }
-  for (const name of ['local', 'aws']) {
-    const { uses: _, with: __, ...job } = workflow.jobs[name] ?? {}
-    workflow.jobs[name] = { ...job, 'runs-on': 'ubuntu-latest', steps: [{ run: ending }] }
-  }
-  writeWorkflow(stubbed.caller, 'with-plain-jobs', stringify(workflow))
-  const { jobs, exitCode } = await check({ repository: 'octo/caller' }, { workflow: 'with-plain-jobs' })
-  expect(reported().map((status) => status[2])).toEqual(['pending', state])
-  expect({ ha: jobs['pr-status-check/ha'], exitCode }).toEqual({
-    ha: state,
-    exitCode: state === 'success' ? 0 : 1,
+  ['local', {}],
+  ['aws', VARS],
+])('a command that fails makes the check red, and the status says so: %s', async (cloud, vars) => {
+  writeWorkflow(stubbed.caller, 'inlined', inlinedCheck(cloud).replace('RUN: ""', 'RUN: false | cat; true'))
+  const { jobs, actions } = await check({ repository: 'octo/caller' }, { workflow: 'inlined', vars })
+  expect(jobs['pr-status-check/ha']).toBe('failure')
+  expect(actions).toEqual([...SIX, 'kubeconfig', 'diagnose', ...(cloud === 'aws' ? ['teardown'] : [])])
+  expect(stubbed.api.statuses[1]).toMatchObject({
+    state: 'failure',
+    description: 'run: the cluster passed, but your command failed',
   })
 })

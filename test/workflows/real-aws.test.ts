@@ -33,13 +33,14 @@ const create = (typed: Record<string, string>, artifactUrl = account.ready.artif
   })
 
 test('create-ephemeral-cluster leaves a verified cluster', async () => {
-  const { exitCode, jobs, log } = await create({})
+  const { exitCode, jobs, log } = await create({ run: 'kubectl get nodes' })
   expect({ exitCode, jobs, log: exitCode ? log : '' }).toEqual({
     exitCode: 0,
-    jobs: { 'up/cluster-up/up': 'success' },
+    jobs: { 'create-ephemeral-cluster/config': 'success', 'up/cluster-up/up': 'success' },
     log: '',
   })
   expect(log).toContain('::set-output:: verdict=pass')
+  expect(log).toMatch(/by-hand-agent-1 +Ready/)
   expect(await machines()).toEqual(['by-hand-agent-1', 'by-hand-server-1'])
 })
 
@@ -81,7 +82,11 @@ test('a cluster that fails to come up is diagnosed and deleted', async () => {
   )
   expect({ exitCode, jobs }).toEqual({
     exitCode: 1,
-    jobs: { 'up/cluster-up/up': 'failure', 'up/cluster-up/teardown': 'success' },
+    jobs: {
+      'create-ephemeral-cluster/config': 'success',
+      'up/cluster-up/up': 'failure',
+      'up/cluster-up/teardown': 'success',
+    },
   })
   expect(annotations).toContainEqual(
     expect.stringMatching(/^notice: uploaded diagnosis-by-hand-\d+: .*node\.log/),

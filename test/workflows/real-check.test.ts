@@ -1,52 +1,27 @@
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { type GithubApi, startGithubApi } from '../github-api/github-api.ts'
-import { pullRequest } from './pull-request.ts'
-import { type Real, startReal } from './real.ts'
-import { writeWorkflow } from './repositories.ts'
+import { expect, test } from '@jest/globals'
+import { breakStep } from '../operations/single-phase/break-step.ts'
+import { checkOnAws, checkOnRunner } from './run-check.ts'
+import { failingIn, inlinedCheck, resultsOfSix, SIX } from './six-steps.ts'
+import { textOf } from './workflow-files.ts'
 
-let api: GithubApi
-let real: Real
-
-beforeAll(async () => {
-  api = await startGithubApi({ tokens: { 'token-that-writes': 'write' } })
-  real = startReal()
-  // The default size is tested by e2e/local.test.ts.
-  const copy = readFileSync(join(real.caller, '.github/workflows/pr-status-check.yml'), 'utf8')
-  const small = copy.replace(
-    /cluster-local\.yml@v1\n +with:\n/,
-    "$&      config: '{ servers: 1, agents: 0 }'\n",
-  )
-  writeWorkflow(real.caller, 'pr-status-check', small)
-})
-afterAll(async () => {
-  real.close()
-  await api.close()
+test('a fork’s pull request gets a cluster on the runner, with its config and its command, and a status', async () => {
+  const run = await checkOnRunner({
+    // every-failure.test.ts has three servers.
+    workflow: textOf('workflows/pr-status-check.yml')
+      .replace('servers: 3', 'servers: 1')
+      .replace("RUN: ''", 'RUN: kubectl get nodes --selector team=shop'),
+    config: { 'server-labels': 'team=shop' },
+  })
+  expect(run.exitCode ? run.log : run.status).toBe('success: local cluster, verdict pass')
+  expect(resultsOfSix(run)).toEqual(SIX.map(() => 'success'))
+  expect(run.log).toMatch(/pr-42-server-1 +Ready/)
+  expect(run.summary).toMatch(/conformance.*5 tests passed/)
+  expect(run.annotations.filter((line) => /is ignored/.test(line))).toEqual([])
+  expect(run.log).not.toMatch(/K10[0-9a-f]{64}/)
 })
 
-test('the pull request of a fork creates, verifies and deletes a cluster without AWS, and reports a status', async () => {
-  const { exitCode, jobs, log, summary } = await real.run({
-    workflow: 'pr-status-check',
-    event: 'pull_request',
-    token: 'token-that-writes',
-    payload: pullRequest({ repository: 'stranger/caller' }),
-    env: { GITHUB_API_URL: api.url },
-  })
-  expect({ exitCode, jobs, log: exitCode ? log : '' }).toEqual({
-    exitCode: 0,
-    jobs: {
-      'pr-status-check/pending': 'success',
-      'local/cluster-local/local': 'success',
-      'pr-status-check/ha': 'success',
-    },
-    log: '',
-  })
-  expect(api.statuses.map(({ state, description }) => [state, description])).toEqual([
-    ['pending', 'Creating and verifying a cluster'],
-    ['success', 'simulated cluster, verdict pass'],
-  ])
-  expect(summary).toContain('pr-42-server-1')
-  expect(summary).not.toContain('pr-42-server-2')
-  expect(log).not.toMatch(/K10[0-9a-f]{64}/)
+test('a failed conformance test makes the check red, is named in the status, and leaves nothing', async () => {
+  const run = await checkOnAws(inlinedCheck('aws'), (cloud) => breakStep(cloud, 'verify-ha'))
+  expect(resultsOfSix(run)).toEqual(failingIn('verify-ha'))
+  expect(run.status).toMatch(/^failure: verify-ha: conformance: tests failed: 1 of 5 .*DNS/)
 })

@@ -23,5 +23,6 @@ if (page) {
 }
 if (RECORD_FAIL.split(',').includes(action)) {
   console.log(`::error::${action} fails on request`)
+  appendFileSync(GITHUB_OUTPUT, `failure=${action}: fails on request\n`)
   process.exitCode = 1
 }

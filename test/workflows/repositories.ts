@@ -36,13 +36,15 @@ export function copyOurs(directory: string): void {
   execFileSync('tar', ['-x', '-C', directory], { input: archive })
   rmSync(index)
   cpSync(join(root, '.github/workflows'), join(directory, '.github/workflows'), { recursive: true })
-  for (const file of yamlFiles(directory)) {
-    const text = readFileSync(file, 'utf8')
-      .replace(QUEUE, '')
-      .replaceAll(/\$\{\{ job\.check_run_id \}\}/g, 'CHECK-RUN-ID')
-    writeFileSync(file, text.replaceAll(/uses: \$\/(\S+)/g, `uses: ${OURS}/$1@${OURS_REF}`))
-  }
+  for (const file of yamlFiles(directory)) writeFileSync(file, forAct(readFileSync(file, 'utf8')))
 }
+
+/** A workflow or composite action of ours without what act doesn't know: see `copyOurs`. */
+export const forAct = (text: string): string =>
+  text
+    .replace(QUEUE, '')
+    .replaceAll(/\$\{\{ job\.check_run_id \}\}/g, 'CHECK-RUN-ID')
+    .replaceAll(/uses: \$\/(\S+)/g, `uses: ${OURS}/$1@${OURS_REF}`)
 
 /** Another repository with our caller workflows, copied as the README describes. */
 export function makeCaller(directory: string): void {

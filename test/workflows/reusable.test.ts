@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
 import { callOf } from './call-of.ts'
 import { writeWorkflow } from './repositories.ts'
+import { SIX } from './six-steps.ts'
 import { type Stubbed, startStubbed } from './stubbed.ts'
 
 let stubbed: Stubbed
@@ -47,19 +48,49 @@ test.each([
 })
 
 test.each([
-  ["''", 'true', ''],
+  ["''", 'true', 'config'],
   ['on-failure', 'true', 'never'],
   ['always', 'false', 'never'],
 ])(
   'after a failure, cluster-up with teardown: %s gives keep-existing: %s',
   async (teardown, keeps, ofStep) => {
     writeWorkflow(stubbed.caller, 'failing', `${callOf('cluster-up', 'mine')}      teardown: ${teardown}\n`)
-    const { calls } = await stubbed.run({ workflow: 'failing', event: 'workflow_dispatch' }, ['cluster'])
+    const { calls } = await stubbed.run({ workflow: 'failing', event: 'workflow_dispatch' }, [
+      'provision-nodes',
+    ])
     // Only a teardown that the caller passes overrides the one in config.
     expect(calls[0]?.inputs['teardown'] ?? '').toBe(ofStep)
     expect(calls.at(-1)).toMatchObject({ action: 'teardown', inputs: { 'keep-existing': keeps } })
   },
 )
+
+const callLocal = (more: string, ...fail: string[]) => {
+  const text = callOf('cluster-local', 'mine').replace(/ +(role-to-assume|aws-region):.*\n/g, '')
+  writeWorkflow(stubbed.caller, 'call-cluster-local', `${text}      ${more}\n`)
+  return call('cluster-local', ...fail)
+}
+
+test.each([
+  ['', 1],
+  ['cloud: simulated', 0],
+])('cluster-local with "%s" simulates, and says %i times how to get a real cluster', async (more, times) => {
+  const { actions, calls, annotations } = await callLocal(more)
+  expect(actions).toEqual(['local-cloud', ...SIX, 'teardown'])
+  expect(['cloud', 'servers', 'agents'].map((name) => (calls[1].inputs[name] ?? '').trim())).toEqual([
+    '',
+    '',
+    '',
+  ])
+  expect(annotations.filter((line) => /^notice: .*pass cloud: local/.test(line))).toHaveLength(times)
+})
+
+test.each([
+  ['provision-nodes', ['local-cloud', 'provision-nodes', 'diagnose', 'teardown']],
+  ['local-cloud', ['local-cloud']],
+])('a simulation in which %s fails runs %j', async (fail, expected) => {
+  const { actions, exitCode } = await callLocal('', fail)
+  expect({ actions, exitCode }).toEqual({ actions: expected, exitCode: 1 })
+})
 
 // act has a runner with the label ubuntu-latest, and skips a job that no runner has the labels for.
 test.each([

@@ -1,9 +1,11 @@
-import { execFileSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { describe, expect, test } from '@jest/globals'
 import { parse } from 'yaml'
 import * as z from 'zod'
+import { DRILL_NAMES, NEEDS_PEERS } from '../../src/verify/drills/all-drills.ts'
 import { examples } from '../docs/examples.ts'
 import { OURS, OURS_REF } from './repositories.ts'
+import { SIX } from './six-steps.ts'
 import {
   CALLERS,
   callers,
@@ -58,7 +60,7 @@ describe('every workflow', () => {
     expect(on).toMatchObject({ workflow_call: { secrets: { registries: { required: false } } } })
     const step = Object.values(all)
       .flatMap(({ steps = [] }) => steps)
-      .find(({ id }) => id === 'cluster')
+      .find(({ id }) => id === 'provision-nodes')
     expect(step?.with?.['registries']).toMatch(/^\$\{\{ secrets\.registries \}\}$/)
   })
 })
@@ -154,7 +156,7 @@ describe('this repository on GitHub', () => {
 })
 
 describe('a workflow that makes a cluster', () => {
-  const makers = reusable.filter((file) => textOf(file).includes('uses: $/actions/cluster'))
+  const makers = reusable.filter((file) => textOf(file).includes('uses: $/actions/provision-nodes'))
   const teardowns = (file: string) =>
     Object.values(workflowOf(file).jobs).flatMap((job) =>
       job.steps
@@ -175,11 +177,42 @@ describe('a workflow that makes a cluster', () => {
     ])
   })
 
+  /** The errors of the first step, which fails if there are any. */
+  function refusalsOf(file: string, env: object) {
+    const script = Object.values(workflowOf(file).jobs)[0].steps[0].run
+    const { status, stdout } = spawnSync('bash', ['-eo', 'pipefail', '-c', script], {
+      env: { PATH: process.env['PATH'], GITHUB_OUTPUT: '/dev/null', ...env },
+      encoding: 'utf8',
+    })
+    const errors = stdout.match(/(?<=^::error::).*/gm) ?? []
+    expect(status).toBe(errors.length ? 1 : 0)
+    return errors
+  }
+
+  test.each(makers)('%s refuses drills that can’t run before it creates anything', (file) => {
+    const DRILLS = DRILL_NAMES.map((name) => `- ${name} # a comment`).join('\n')
+    expect(refusalsOf(file, { DRILLS })).toEqual([])
+    expect(refusalsOf(file, { DRILLS, SERVERS: '1' }).map((line) => line.split(' ')[1])).toEqual(NEEDS_PEERS)
+    expect(refusalsOf(file, { DRILLS: '[lose-agent, loose-leader]' })).toEqual([
+      expect.stringContaining('"loose-leader"'),
+    ])
+  })
+
+  test.each([
+    [{ CLOUD: 'aws' }, /^cloud: /],
+    [{ CLOUD: 'local', SPEED: '50' }, /^speed: /],
+  ])('cluster-local refuses %j', (env, error) => {
+    expect(refusalsOf(`${REUSABLE}/cluster-local.yml`, env)).toEqual([expect.stringMatching(error)])
+  })
+
   // GitHub gives a cancelled job five minutes in total, for all of its steps.
   test('on AWS the cleanup is a separate job that only needs the job with the cluster', () => {
     const [up, down] = ['up', 'teardown'].map((id) => workflowOf(`${REUSABLE}/cluster-up.yml`).jobs[id])
     const uses = (one: Job | undefined) => one?.steps.flatMap(({ uses: path }) => ownPath(path ?? '') ?? [])
-    expect([uses(up), uses(down)]).toEqual([['actions/cluster', 'actions/diagnose'], ['actions/teardown']])
+    expect([uses(up), uses(down)]).toEqual([
+      [...SIX, 'kubeconfig', 'diagnose'].map((name) => `actions/${name}`),
+      ['actions/teardown'],
+    ])
     const upload = { uses: expect.stringMatching(/^actions\/upload-artifact@/) }
     expect(up?.steps.filter(({ if: when = '' }) => /always|cancelled/.test(when))).toMatchObject([
       upload,
