@@ -2,7 +2,7 @@ import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { loadTypeScript } from '../bin/load-typescript.mjs'
 
-export const title = 'whether the README’s failover recipe judges applications rightly, on a real RKE2'
+export const title = 'whether the failover recipe judges applications rightly, on a real RKE2'
 
 /**
  * `--rke2 DIR` with a directory for each release, of which the oldest is used. `--runs N` of each application, default 3. `--log` prints the

@@ -5,6 +5,7 @@ import { DISK_BASE } from '../local-cloud/client.ts'
 import { dist } from '../test/e2e/cloud.ts'
 import { startJob } from '../test/e2e/job.ts'
 import { type LocalRunner, startLocalRunner } from '../test/e2e/local-runner.ts'
+import { SIX } from '../test/simulator/process/run-job.ts'
 import { measureByHand } from './by-hand.ts'
 
 /** Traefik is RKE2's default since v1.36. */
@@ -27,7 +28,7 @@ export async function measureOneStep({ releases, baseline, cluster, images, show
   const directory = mkdtempSync(join(DISK_BASE, 'one-step-'))
   const runner = await startLocalRunner(releases)
   const run = (bundles: string, cache: string) =>
-    runStep(runner, { ...CLUSTERS[cluster], images }, { bundles, cache: join(directory, cache), showsLog })
+    runSteps(runner, { ...CLUSTERS[cluster], images }, { bundles, cache: join(directory, cache), showsLog })
   try {
     const input = execFileSync('git', ['archive', baseline, 'dist', 'actions'], { maxBuffer: 2 ** 28 })
     execFileSync('tar', ['-x', '-C', directory], { input })
@@ -42,6 +43,24 @@ export async function measureOneStep({ releases, baseline, cluster, images, show
   }
 }
 
+/** Runs the root action with three servers, then the six actions with the same checks, each with an empty cache. */
+export async function measureSixSteps({ releases, showsLog }: Pick<Options, 'releases' | 'showsLog'>) {
+  const directory = mkdtempSync(join(DISK_BASE, 'six-steps-'))
+  const runner = await startLocalRunner(releases)
+  const run = (actions: string[]) =>
+    runSteps(
+      runner,
+      { config: JSON.stringify(CLUSTERS.three) },
+      { actions, bundles: dist, cache: join(directory, actions[0]), showsLog },
+    )
+  try {
+    return { one: await run(['cluster']), six: await run(SIX) }
+  } finally {
+    runner.stop()
+    rmSync(directory, { recursive: true })
+  }
+}
+
 /** The machines' disks are deleted files, so only the file system knows their size. */
 function freeBytes(): number {
   execFileSync('sync')
@@ -49,18 +68,29 @@ function freeBytes(): number {
   return bavail * bsize
 }
 
-async function runStep(
+/** Only the first of `actions` gets inputs. */
+async function runSteps(
   runner: LocalRunner,
   inputs: Record<string, string>,
-  { bundles, cache, showsLog }: { bundles: string; cache: string; showsLog: boolean },
+  {
+    actions = ['cluster'],
+    bundles,
+    cache,
+    showsLog,
+  }: { actions?: string[]; bundles: string; cache: string; showsLog: boolean },
 ) {
   const job = startJob({ ...runner.env, XDG_CACHE_HOME: cache }, runner.enter, bundles)
   const release = { 'artifact-url': runner.mirror, 'rke2-version': runner.versions[0] ?? '' }
   try {
     const [free, started] = [freeBytes(), performance.now()]
-    const { exitCode, log } = await job.uses('cluster', { cloud: 'local', ...release, ...inputs })
+    const logs = []
+    for (const action of actions) {
+      const step = await job.uses(action, logs.length ? {} : { cloud: 'local', ...release, ...inputs })
+      if (step.exitCode || step.log.includes('not ready after')) throw new Error(step.log)
+      logs.push(step.log)
+    }
+    const log = logs.join('\n')
     const seconds = (performance.now() - started) / 1000
-    if (exitCode || log.includes('not ready after')) throw new Error(log)
     if (showsLog) console.error(log)
     return { seconds, gigabytes: (free - freeBytes()) / 1e9, lines: log.split('\n').length }
   } finally {

@@ -17,8 +17,9 @@ test.each([
   ['readme', 0],
   ['failover', 1],
   ['hardened', 2],
-])('the job %s has the README’s steps, word for word, and is red after a warning', (job, nth) => {
-  const [, steps = ''] = [...textOf('README.md').matchAll(/^```yaml\n(.*?)^```/gms)][nth] ?? []
+])('the job %s has the documented steps, word for word, and is red after a warning', (job, nth) => {
+  const [, steps = ''] =
+    [...(textOf('README.md') + textOf('docs/recipes.md')).matchAll(/^```yaml\n(.*?)^```/gms)][nth] ?? []
   const ours = steps
     .replace(`${OURS}@${OURS_REF}`, () => CLUSTER)
     .replace(new RegExp(`${OURS}(/\\S+)@${OURS_REF}`), (_, path) => `$${path}`)
