@@ -29,6 +29,8 @@ runs:
   steps:
     - id: logs
       uses: $/actions/node-logs
+      env:
+        RKE2_ACTION_OUTER_INPUTS: ${{ toJSON(inputs) }} # so that it warns of those that belong to another action
       with:
         cluster-name: ${{ inputs.cluster-name }}
         aws-region: ${{ inputs.aws-region }}

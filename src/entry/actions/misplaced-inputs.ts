@@ -1,8 +1,10 @@
+import * as z from 'zod'
 import { localCloud } from '../../features/local/definition.ts'
 import { reportStatusInputs } from '../../operations/report-status/definition.ts'
 import type { ActionDefinition } from '../../runtime/define-action.ts'
 import { inputValue } from '../../runtime/inputs.ts'
 import { step } from '../../runtime/next-step.ts'
+import { parseJson } from '../../runtime/parse-json.ts'
 import { allActions } from '../all-actions.ts'
 
 type Action = Pick<ActionDefinition, 'id' | 'inputs'>
@@ -14,6 +16,8 @@ const ACTIONS: readonly Action[] = [
   { id: 'report-status', inputs: reportStatusInputs },
 ]
 
+const outerInputs = z.record(z.string(), z.string().catch('')).catch({})
+
 const nameOf = ({ id }: Action) => step(id === '.' ? 'cluster' : id)
 
 /**
@@ -22,9 +26,12 @@ const nameOf = ({ id }: Action) => step(id === '.' ? 'cluster' : id)
  */
 export function describeMisplacedInputs(action: Action, env: NodeJS.ProcessEnv): string[] {
   const names = new Set(ACTIONS.flatMap(({ inputs }) => Object.keys(inputs.shape)))
+  // The composite action `diagnose` passes on all that it was given.
+  const outer = outerInputs.parse(parseJson(env['RKE2_ACTION_OUTER_INPUTS'] ?? '{}'))
+  const isGiven = (name: string) => (outer[name] ?? inputValue(name, env)).trim()
   // Every action obeys `cloud`.
   return [...names]
-    .filter((name) => name !== 'cloud' && !(name in action.inputs.shape) && inputValue(name, env).trim())
+    .filter((name) => name !== 'cloud' && !(name in action.inputs.shape) && isGiven(name))
     .map((name) => {
       const others = ACTIONS.filter(({ inputs }) => name in inputs.shape).map(nameOf)
       return `${name} is ignored, because ${nameOf(action)} has no such input. It is an input of ${others.toSorted().join(', ')}`

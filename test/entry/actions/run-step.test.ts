@@ -202,3 +202,9 @@ test('an input of another action gets a warning that names that action, and not 
     ),
   ])
 })
+
+test('so does one that diagnose was given', async () => {
+  const outer = { RKE2_ACTION_OUTER_INPUTS: '{"cluster-name": "a", "cloud": "", "join": "serial"}' }
+  const { lines } = await job().step('node-logs', { 'cluster-name': 'a' }, outer)
+  expect(lines).toEqual([expect.stringMatching(/^warning .*join is ignored.* join-servers/)])
+})
