@@ -1,3 +1,4 @@
+import { step } from '../../runtime/next-step.ts'
 import { clustersIn, type FoundCluster, NEVER } from './expiry.ts'
 import { names } from './names.ts'
 import { NOBODY, type Tags, tagKeys, timeOfTag, timeTag } from './tags.ts'
@@ -82,6 +83,15 @@ function describeDisagreement(resources: readonly Resource[]): string | undefine
   }
   return `its resources disagree on the expiry, so the latest counts: ${times.slice(0, 3).map(describe).join('; ')}`
 }
+
+/** A warning for a command that reports the latest expiry, and moves no timer. Undefined if resources agree, or all have expired. */
+export const describeStaleTimers = (
+  { name, disagreement, expiresAt }: ClusterView,
+  now: number,
+): string | undefined =>
+  !disagreement || expiresAt <= now
+    ? undefined
+    : `${name}: ${disagreement}. A tag doesn’t move the timers of EC2 instances, which may still shut down at the earlier time. To move them, run ${step('cluster')}`
 
 /**
  * Whether a cluster without a stored kubeconfig has ever run. It has if a server says so, or if the token's tag shows that a run continued

@@ -4,7 +4,7 @@ import type { Context } from '../../context/context.ts'
 import { askServers } from '../../context/running-versions.ts'
 import type { Spent } from '../../decisions/price/cost-so-far.ts'
 import { parseSettings } from '../../decisions/settings/kept-settings.ts'
-import { viewOf } from '../../decisions/state/cluster-view.ts'
+import { describeStaleTimers, viewOf } from '../../decisions/state/cluster-view.ts'
 import { latestTime } from '../../decisions/state/expiry.ts'
 import { OWN_PATH } from '../../decisions/state/names.ts'
 import { clusterNodes } from '../../decisions/state/nodes.ts'
@@ -87,7 +87,10 @@ async function describe(context: ListContext, name: string, found: readonly Foun
     ignoreErrors(['AccessDenied'], readSettings(aws.ssm, name)),
     costSoFar(context, name),
   ])
-  const { expiresAt, heldUntil, run, repository } = viewOf(name, [...found, ...byName.found])
+  const view = viewOf(name, [...found, ...byName.found])
+  const { expiresAt, heldUntil, run, repository } = view
+  const warning = describeStaleTimers(view, context.clock.now())
+  if (warning) context.log.warning(warning)
   // A cluster has parameters from its creation, or the invitation of its machines, to its end.
   const times = found.flatMap(({ kind, resources }) =>
     kind === parameters ? resources.flatMap(({ createdAt }) => createdAt || []) : [],

@@ -7,7 +7,7 @@ import { type Spent, spentText } from '../../decisions/price/cost-so-far.ts'
 import { clusterName } from '../../decisions/settings/cluster-name.ts'
 import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
 import { type AgeLimit, ageLimitOf, decideByAge, isPastLimit } from '../../decisions/state/age-limit.ts'
-import { viewOf } from '../../decisions/state/cluster-view.ts'
+import { describeStaleTimers, viewOf } from '../../decisions/state/cluster-view.ts'
 import {
   clustersIn,
   decideSweep,
@@ -134,8 +134,10 @@ async function sweepOne(
   const { aws, clock, dryRun } = context
   const { found, failedSearches } = await tryFindAll(aws, { cluster: name }, allKinds)
   assertNoHoldHidden(failedSearches)
-  const { exists, isProtected, disagreement, owners: _, token: _token, ...cluster } = viewOf(name, found)
-  if (disagreement) context.log.info(`${name}: ${disagreement}`)
+  const view = viewOf(name, found)
+  const { exists, isProtected, disagreement: _, owners: _owners, token: _token, ...cluster } = view
+  const warning = describeStaleTimers(view, clock.now())
+  if (warning) context.log.warning(warning)
   if (!exists) {
     // After a failed search something may still exist.
     if (!failedSearches.length) await sweepLeases(context, name, results)

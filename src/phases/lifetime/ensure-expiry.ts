@@ -114,19 +114,17 @@ export async function keepUntil(
       })),
       { ...tags, ...permit.tags },
     ).catch(noteFault)
+  const { disagreement, heldUntil } = viewOf(context.spec.clusterName, found)
+  // If tags disagree, somebody may have edited that of a machine, which then says nothing about its timer.
   const due = allNodes(await context.nodes()).filter(
-    (node) => sourceOf(node).hasTimers && node.expiresAt !== move.to,
+    (node) => sourceOf(node).hasTimers && (node.expiresAt !== move.to || disagreement),
   )
   // A sweep's role may not tag the user's own machines, so their kind takes no tags.
   for (const { id } of found.find(({ kind }) => kind === hybridNodes)?.resources ?? [])
     await tagHybridNode(context.aws.ssm, id, permit.tags).catch(noteFault)
   if (move.to < move.from) await tagAllBut(idsOf(due))
   // A tag set by hand may hold the cluster for longer.
-  const missed = await moveTimers(
-    context,
-    due,
-    permit.script(viewOf(context.spec.clusterName, found).heldUntil),
-  )
+  const missed = await moveTimers(context, due, permit.script(heldUntil))
   await tagAllBut(idsOf(missed))
   return [...faults, ...describeMissed(missed)]
 }

@@ -1,6 +1,7 @@
 import { entries, type InputName } from '../../../decisions/settings/inputs.ts'
 import { type KnownSettings, parseSettings } from '../../../decisions/settings/kept-settings.ts'
 import type { Settings } from '../../../decisions/settings/settings.ts'
+import { defaults } from '../../../decisions/settings/spec.ts'
 import { chosenMachines } from '../../../decisions/settings/topology.ts'
 import { withoutBucket } from '../../../decisions/settings/without-bucket.ts'
 import type { BackupSecrets } from './backup-secrets.ts'
@@ -35,11 +36,15 @@ const OF_WORKLOADS: readonly InputName[] = [
   'registries',
 ]
 
-/** The settings of a restored cluster: the user's, then those of the original. The original's location, access rules and backup destination are not inherited. */
+/**
+ * The settings of a restored cluster: the user's, then those of the original. The original's location, access rules and backup destination are not inherited.
+ * @param keptNow `backup-keep` of the lost cluster that this one replaces
+ */
 export function restoredSettings(
   { place, content }: Pick<Snapshot, 'place' | 'content'>,
   { settings, registries }: Omit<BackupSecrets, 'token'>,
   chosen: Partial<Settings>,
+  keptNow = Number(defaults()['backup-keep']),
 ): KnownSettings {
   const isolate = chosen.isolate ?? true
   const original = withoutBucket({ ...parseSettings(settings), registries })
@@ -51,7 +56,10 @@ export function restoredSettings(
       !replaced.includes(name) &&
       (entries[name].only?.machines ?? machines) === machines,
   )
+  // The restored cluster prunes the original's backups as its own. A lower number is not inherited, as the user may have raised it since.
+  const keep = Number(original['backup-keep'])
   return {
+    ...(!isolate && keep > keptNow && { 'backup-keep': keep }),
     ...Object.fromEntries(inherited.map((name) => [name, original[name]])),
     ...(isolate && { agents: 0, 'create-vpc': true }),
     ...chosen,

@@ -30,7 +30,7 @@ import { cannotRestore, readSnapshot } from './read-snapshot.ts'
 export async function prepareRestore(given: Context, requested: Requested): Promise<Requested> {
   const source = given.spec.restoreFrom
   if (source === undefined) return requested
-  const { place, isolate, isComplete } = await findEarlier(given, source)
+  const { place, isolate, isComplete, keep } = await findEarlier(given, source)
   const chosen: Partial<Settings> = {
     ...(place && { isolate }),
     ...requested.chosen,
@@ -42,11 +42,11 @@ export async function prepareRestore(given: Context, requested: Requested): Prom
 
   return {
     ...requested,
-    ...(await runPhase('restore', given, (own) => checkSnapshot(own, place ?? source, chosen))),
+    ...(await runPhase('restore', given, (own) => checkSnapshot(own, place ?? source, chosen, keep))),
   }
 }
 
-async function checkSnapshot(own: Context, source: string, chosen: Partial<Settings>) {
+async function checkSnapshot(own: Context, source: string, chosen: Partial<Settings>, keep?: number) {
   const startedAt = own.clock.now()
   const snapshot = await readSnapshot(own, source)
   const { token, ...original } = await findSecrets(own, snapshot)
@@ -57,7 +57,10 @@ async function checkSnapshot(own: Context, source: string, chosen: Partial<Setti
   own.log.info(
     `the snapshot is intact and the token matches: ${countObjects(kinds)} objects, RKE2 ${rke2Version}, ${formatAge((startedAt - snapshot.takenAt) / 1000)} old`,
   )
-  return { chosen: restoredSettings(snapshot, original, chosen), restore: { snapshot, token, startedAt } }
+  return {
+    chosen: restoredSettings(snapshot, original, chosen, keep),
+    restore: { snapshot, token, startedAt },
+  }
 }
 
 /** What an earlier run has restored under this name, or has begun to. */
@@ -90,7 +93,7 @@ async function findEarlier(context: Context, source: string) {
       `restore-from: ${cluster} already exists${place ? `, restored from ${place}` : ''}, and a restore can only create a new cluster`,
       { code: 'cluster-exists', hint: 'Choose another cluster-name. Nothing was changed.' },
     )
-  return { place, isolate: kept.isolate, isComplete }
+  return { place, isolate: kept.isolate, isComplete, keep: kept['backup-keep'] }
 }
 
 async function findSecrets(context: Context, { place, record }: Snapshot): Promise<BackupSecrets> {
