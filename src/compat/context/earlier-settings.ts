@@ -5,8 +5,10 @@ import { DEFAULT_GROUP } from '../../decisions/settings/agent-groups.ts'
 import {
   type KnownSettings,
   knownOf,
+  parseStored,
   type StoredSettings,
   UNKNOWN,
+  unknownIn,
 } from '../../decisions/settings/kept-settings.ts'
 import { defaults } from '../../decisions/settings/spec.ts'
 import { names } from '../../decisions/state/names.ts'
@@ -70,6 +72,16 @@ export function assertLaunchable({ spec, changes }: Context): void {
         hint: `Nothing was launched. Run ${step('cluster')} once with the values that the cluster was created with.`,
       },
     )
+}
+
+/** Lets `assertLaunchable` also count the settings for which only later steps have inputs. */
+export function withAllUnknown(context: Context): Context {
+  const { changes } = context
+  if (!changes) return context
+  const unknown = unknownIn(parseStored(changes.after).settings).filter(
+    (name) => name !== 'ttl' && !(name in changes.chosen),
+  )
+  return { ...context, changes: { ...changes, unknown } }
 }
 
 /** The mirror of RKE2 in the user data. Own machines have no user data, and get RKE2 from the run that adds them. */

@@ -1,5 +1,7 @@
+import { withAllUnknown } from '../../compat/context/earlier-settings.ts'
 import { settingsToPassOn } from '../../context/chain.ts'
 import type { Context } from '../../context/context.ts'
+import { runPhases } from '../../context/phase.ts'
 import { publishPorts } from '../../features/local/phases/on-runner.ts'
 import { undoInterruptedSave } from '../../features/saves/phases/resume-original.ts'
 import { holdOnFailure } from '../../phases/lifetime/hold.ts'
@@ -29,12 +31,15 @@ export const beginChain: Operation<Inputs, UpPlan, CostOutput> = {
   work(plan, inputs, kit) {
     const startedAt = kit.clock.now()
     const mayDelete = plan.mayDelete && inputs.teardown !== undefined
+    // Chains that were written for release ebf14cc4 or earlier have no input `teardown`, and may give settings to their later steps.
+    const provision = (context: Context) =>
+      runPhases([provisionNodes], inputs.teardown ? withAllUnknown(context) : context)
     return {
       phases: [
         // A restore and a copy have phases of their own. They all run here, and the next steps find their work done.
         ...(plan.restore || plan.copy
           ? startPhases(plan)
-          : [undoInterruptedSave, provisionNodes, storeRegistries]),
+          : [undoInterruptedSave, provision, storeRegistries]),
         ...(currentCloud().isOnThisMachine ? [publishPorts] : []),
       ],
       duringPhases: (context) => estimateAndReportCost(context, kit),

@@ -133,3 +133,8 @@ test.each([
   const { outputs } = await run(`uses chain shop --teardown config --config '${config}'`)
   expect([outputs['failure'], names()]).toEqual([expect.stringMatching(cause), []])
 })
+
+test('as in the reusable workflows, they add no machine whose settings an earlier release did not store', async () => {
+  const { refused } = await start({ from: '20440be9-small' })
+  await refused('uses chain shop --agents 2 --teardown config', 'settings-unknown', 'rke2-config')
+})
