@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { cpSync, rmSync, writeFileSync } from 'node:fs'
 import { build } from 'esbuild'
 import { bundle, packForRunner } from './bundle.mjs'
-import { programLeftOut } from './left-out.mjs'
+import { programLeftOut, withoutUndici } from './left-out.mjs'
 import { licenseNotices } from './license-notices.mjs'
 
 process.chdir(new URL('../..', import.meta.url).pathname)
@@ -60,6 +60,7 @@ const actions = process.argv.includes('--local-cloud-only')
 const octokit = build({
   ...cloudProgram,
   entryPoints: ['src/platform/github/octokit.ts'],
+  plugins: [withoutUndici],
   outdir: 'dist/report-status',
 })
 

@@ -26,6 +26,16 @@ export const leftOut = {
   },
 }
 
+/** An esbuild plugin for GitHub's client, which gets our `fetch`. undici would add a tenth to what every job downloads. */
+export const withoutUndici = {
+  name: 'without-undici',
+  setup: (build) =>
+    build.onLoad({ filter: /\/undici\/index\.js$/ }, () => ({
+      contents:
+        "export class ProxyAgent {}; export const fetch = () => { throw new Error('undici is left out of this bundle') }",
+    })),
+}
+
 /** An esbuild plugin that removes code which no program uses. */
 export const programLeftOut = {
   name: 'left-out',

@@ -1,6 +1,10 @@
+import { once } from 'node:events'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { pipeline } from 'node:stream'
 import { afterAll, afterEach, expect, test } from '@jest/globals'
 import { flakyServer, OUTAGE } from '../flaky-server.ts'
 import { runAction } from '../run-action.ts'
@@ -19,7 +23,7 @@ afterEach(() => api?.close())
 afterAll(() => rmSync(directory, { recursive: true, force: true }))
 
 /** Runs the committed action for a pull request from the repository `from`. */
-async function report({ from = 'octo/caller', actor = 'octo', url, ...inputs }, badGateways = 0) {
+async function report({ from = 'octo/caller', actor = 'octo', url, env, ...inputs }, badGateways = 0) {
   api = await startGithubApi({
     tokens: { 'token-that-writes': 'write', 'token-that-reads': 'read' },
     badGateways,
@@ -33,6 +37,7 @@ async function report({ from = 'octo/caller', actor = 'octo', url, ...inputs }, 
     env: {
       GITHUB_API_URL: url ?? api.url,
       GITHUB_REPOSITORY: 'octo/caller',
+      ...env,
       GITHUB_RUN_ID: '1',
       GITHUB_ACTOR: actor,
       GITHUB_EVENT_PATH: event,
@@ -120,7 +125,20 @@ test('a temporary error of GitHub is retried', async () => {
   expect({ code, states: statuses.map((status) => status.state) }).toEqual({ code: 0, states: ['success'] })
 })
 
-test('so are a rate limit, a reset and a partial answer', async () => {
+test('the status goes through the runner’s proxy', async () => {
+  const proxy = createServer().on('connect', (_, client) => {
+    client.write('HTTP/1.1 200 OK\r\n\r\n')
+    pipeline(client, connect(Number(new URL(api.url).port), '127.0.0.1'), client, () => {})
+  })
+  await once(proxy.listen(0, '127.0.0.1'), 'listening')
+  const env = { http_proxy: `http://127.0.0.1:${proxy.address().port}` }
+  const { statuses } = await report({ state: 'success', url: 'http://github.invalid', env }).finally(() =>
+    proxy.close(),
+  )
+  expect(statuses).toMatchObject([{ state: 'success' }])
+})
+
+test('a rate limit, a reset and a partial answer are retried', async () => {
   const { url } = await flakyServer([...OUTAGE, [403, '3600']], (_, response) =>
     response.writeHead(201).end(),
   )

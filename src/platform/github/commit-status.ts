@@ -1,7 +1,7 @@
 import { context as run } from '@actions/github'
 import * as z from 'zod'
-import { anySignal } from '../../runtime/any-signal.ts'
 import { messageOf, UserError } from '../../runtime/errors.ts'
+import { httpRequest } from '../../runtime/http-request.ts'
 import { assertAvailable, type RetryOptions, retryRequest } from '../../runtime/retry-request.ts'
 import type { GetOctokit } from './octokit.ts'
 
@@ -34,7 +34,7 @@ export async function createCommitStatus(
       description: fitDescription(description),
       target_url: targetUrl || `${run.serverUrl}/${owner}/${repo}/actions/runs/${run.runId}`,
       headers: { 'x-github-api-version': '2022-11-28' },
-      request: { signal: anySignal(options.signal, AbortSignal.timeout(TIMEOUT_MS)) },
+      request: { signal: options.signal, fetch: fetchForOctokit },
     })
   const attempt = () =>
     send().then(
@@ -52,6 +52,15 @@ export async function createCommitStatus(
       cause,
     })
   }
+}
+
+/** Octokit's own `fetch` needs undici, which the bundle leaves out. This one has the proxy and the certificates of our other requests. */
+async function fetchForOctokit(
+  url: string,
+  request: { method: string; headers: Record<string, string>; body: string; signal: AbortSignal },
+): Promise<Response> {
+  const { status, retryAfter, text } = await httpRequest(url, { ...request, timeoutMs: TIMEOUT_MS })
+  return new Response(text || null, { status, headers: { 'retry-after': retryAfter } })
 }
 
 const MAX_DESCRIPTION = 140

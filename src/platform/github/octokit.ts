@@ -1,4 +1,4 @@
-// The entry point of a bundle of its own. In the main bundle, every action would load undici at its start.
+// The entry point of a bundle of its own. In the main bundle, every action would have to load it.
 import type { getOctokit } from '@actions/github'
 
 export { getOctokit } from '@actions/github'
