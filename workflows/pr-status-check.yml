@@ -28,6 +28,7 @@ jobs:
     outputs:
       config: ${{ steps.config.outputs.path }}
       run: ${{ env.RUN }}
+      has-run: ${{ env.RUN != '' }} # GitHub drops an output that seems to contain a secret
       # Dependabot brings unreviewed code, so it gets no AWS credentials.
       cloud: >-
         ${{ github.event.pull_request.head.repo.full_name == github.repository
@@ -88,9 +89,14 @@ jobs:
     permissions:
       statuses: write
     env:
-      RESULT: ${{ needs.pending.outputs.cloud == 'aws' && needs.aws.result || needs.local.result }}
+      RESULT: >-
+        ${{ needs.pending.outputs.has-run == 'true' && !needs.pending.outputs.run && 'failure'
+        || needs.pending.outputs.cloud == 'aws' && needs.aws.result || needs.local.result }}
       VERDICT: ${{ needs.aws.outputs.verdict || needs.local.outputs.verdict || 'none' }}
-      FAILURE: ${{ needs.aws.outputs.failure || needs.local.outputs.failure }}
+      FAILURE: >-
+        ${{ needs.aws.outputs.failure || needs.local.outputs.failure
+        || needs.pending.outputs.has-run == 'true' && !needs.pending.outputs.run
+        && 'RUN did not run, because GitHub took part of it for a secret. Move the command into a script' || '' }}
       REPORT: ${{ needs.aws.outputs.report-url || needs.local.outputs.report-url }}
     steps:
       - uses: org/rke2-action/actions/report-status@v1

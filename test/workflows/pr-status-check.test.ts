@@ -4,6 +4,7 @@ import { pullRequest } from './pull-request.ts'
 import { writeWorkflow } from './repositories.ts'
 import { inlinedCheck, SIX } from './six-steps.ts'
 import { type Stubbed, startStubbed, VARS } from './stubbed.ts'
+import { textOf } from './workflow-files.ts'
 
 const ON_AWS = [...SIX, 'teardown']
 const LOCALLY = SIX
@@ -77,5 +78,17 @@ test.each([
   expect(stubbed.api.statuses[1]).toMatchObject({
     state: 'failure',
     description: 'run: the cluster passed, but your command failed',
+  })
+})
+
+// GitHub drops a job's output in which it finds a secret, and act doesn't.
+test('a command that never reached the cluster’s job makes the check red', async () => {
+  const text = textOf('workflows/pr-status-check.yml').replace("RUN: ''", 'RUN: npm test')
+  writeWorkflow(stubbed.caller, 'dropped', text.replace(/ +run: .*env\.RUN.*\n/, ''))
+  const { jobs } = await check({ repository: 'stranger/caller' }, { workflow: 'dropped' })
+  expect(jobs['pr-status-check/ha']).toBe('failure')
+  expect(stubbed.api.statuses[1]).toMatchObject({
+    state: 'failure',
+    description: expect.stringMatching(/^RUN did not run/),
   })
 })
