@@ -50,6 +50,8 @@ export interface Instance {
   terminationProtected: boolean
   /** It protects from termination too. */
   stopProtected?: boolean
+  /** A lifted stop protection still applies before this time, in milliseconds since the epoch. */
+  stopProtectedUntil?: number
   sourceDestCheck: boolean
   httpTokens: 'required' | 'optional'
   hopLimit: number

@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals'
+import { systemClock } from '../../../../src/runtime/clock.ts'
 import { errorCode, eventually, startCloud } from './start-cloud.ts'
 
 type Cloud = ReturnType<typeof startCloud>
@@ -172,6 +173,18 @@ test('a protected instance does not save those in other zones', async () => {
     'OperationNotPermitted',
   )
   expect((await describe(cloud)).map(({ State: { Name } }) => Name === 'running')).toEqual([true, false])
+})
+
+test('a lifted stop protection still applies for some seconds', async () => {
+  let now = Date.now()
+  const cloud = startCloud({ clock: { ...systemClock, now: () => now } })
+  const InstanceId = await cloud.launchOne()
+  for (const Value of ['true', 'false'])
+    await cloud.call('ec2', 'ModifyInstanceAttribute', { InstanceId, Attribute: 'disableApiStop', Value })
+  const terminate = () => cloud.call('ec2', 'TerminateInstances', { InstanceIds: [InstanceId] })
+  expect(await errorCode(terminate())).toBe('OperationNotPermitted')
+  now += 5000
+  await terminate()
 })
 
 test('one attribute is modified at a time, and a spot instance gets no termination protection', async () => {

@@ -65,6 +65,9 @@ function checkModification({ spotRequestId }: Instance, request: ModifyInstanceA
     )
 }
 
+/** A change of the stop protection is eventually consistent (EC2 User Guide, "Enable stop protection"). An estimate: AWS publishes no figure. */
+const LIFTING_SECONDS = 5
+
 export async function modifyInstanceAttribute(
   cloud: Cloud,
   request: ModifyInstanceAttributeRequest,
@@ -76,8 +79,10 @@ export async function modifyInstanceAttribute(
   const behavior = input.InstanceInitiatedShutdownBehavior?.Value ?? instance.shutdownBehavior
   const groupIds = input.Groups && groupsFor(world, vpcOf(world, instance.subnetId) ?? '', input.Groups)
   endDryRun(input)
+  const lifts = instance.stopProtected && input.DisableApiStop?.Value === false
   world.instances.set(instance.id, {
     ...instance,
+    ...(lifts && { stopProtectedUntil: world.clock.now() + (LIFTING_SECONDS * 1000) / world.speed }),
     sourceDestCheck: input.SourceDestCheck?.Value ?? instance.sourceDestCheck,
     terminationProtected: input.DisableApiTermination?.Value ?? instance.terminationProtected,
     stopProtected: input.DisableApiStop?.Value ?? instance.stopProtected ?? false,

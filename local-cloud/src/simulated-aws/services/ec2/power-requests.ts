@@ -23,11 +23,13 @@ import { powerOff, powerOn } from './power.ts'
 export function terminateInstances(cloud: Cloud, input: TerminateInstancesRequest) {
   const instances = instancesById(cloud.world, input.InstanceIds ?? [])
   endDryRun(input)
-  const kept = new Set(instances.filter((one) => protectionOf(one, 'terminated')).map(({ zone }) => zone))
+  const kept = new Set(
+    instances.filter((one) => protectionOf(cloud.world, one, 'terminated')).map(({ zone }) => zone),
+  )
   const force = Boolean(input.SkipOsShutdown)
   for (const { id, zone } of instances)
     if (!kept.has(zone)) powerOff(cloud, id, { to: 'terminate', cause: 'terminate', force })
-  checkProtection(instances, 'terminated')
+  checkProtection(cloud.world, instances, 'terminated')
   return { TerminatingInstances: changes(cloud.world, instances) }
 }
 
@@ -36,7 +38,7 @@ export function stopInstances(cloud: Cloud, input: StopInstancesRequest) {
   const instances = instancesById(cloud.world, input.InstanceIds ?? [])
   checkState(instances, 'stop')
   endDryRun(input)
-  checkProtection(instances, 'stopped')
+  checkProtection(cloud.world, instances, 'stopped')
   const force = Boolean(input.SkipOsShutdown)
   for (const { id } of instances) powerOff(cloud, id, { to: 'stop', cause: 'stop', force })
   return { StoppingInstances: changes(cloud.world, instances) }
@@ -83,18 +85,19 @@ function changes(world: World, before: readonly Instance[]): InstanceStateChange
 
 /** The attribute that forbids the request, if any. */
 function protectionOf(
-  { state, terminationProtected, stopProtected }: Instance,
+  { clock }: World,
+  { state, terminationProtected, stopProtected, stopProtectedUntil = 0 }: Instance,
   to: 'stopped' | 'terminated',
 ) {
   if (state === 'terminated') return undefined
   if (to === 'terminated' && terminationProtected) return 'disableApiTermination'
-  return stopProtected ? 'disableApiStop' : undefined
+  return stopProtected || clock.now() < stopProtectedUntil ? 'disableApiStop' : undefined
 }
 
 /** A dry run checks only permissions, so it does not get here. @throws AwsFault OperationNotPermitted */
-function checkProtection(instances: readonly Instance[], to: 'stopped' | 'terminated'): void {
+function checkProtection(world: World, instances: readonly Instance[], to: 'stopped' | 'terminated'): void {
   for (const instance of instances) {
-    const attribute = protectionOf(instance, to)
+    const attribute = protectionOf(world, instance, to)
     if (attribute)
       throw new AwsFault(
         'OperationNotPermitted',
