@@ -5,8 +5,7 @@ import {
 } from '@aws-sdk/client-ec2'
 import { type ClusterNode, isLockedByUs } from '../../decisions/state/nodes.ts'
 import { messageOf, UserError } from '../../runtime/errors.ts'
-import { thisStep } from '../../runtime/next-step.ts'
-import { ignoreErrors } from './errors.ts'
+import { awsCode, ignoreErrors } from './errors.ts'
 
 export interface ProtectionState {
   /** The instance has termination protection. */
@@ -42,26 +41,35 @@ export const setShutdownBehavior = (ec2: EC2Client, InstanceId: string, Value: '
     new ModifyInstanceAttributeCommand({ InstanceId, Attribute: 'instanceInitiatedShutdownBehavior', Value }),
   )
 
-/** Lifts the termination protection that `protect` has set. @returns the instances whose protection the role may not lift */
-export async function liftOwnLocks(
-  ec2: EC2Client,
-  instances: readonly { id: string; state: string; node: ClusterNode | undefined }[],
-): Promise<string[]> {
-  const ids = instances
+type Lockable = { id: string; state: string; node: ClusterNode | undefined }
+
+/** Ids of the instances whose termination protection `protect` has set. */
+export const findOwnLocks = (instances: readonly Lockable[]): string[] =>
+  instances
     .filter(({ node, state }) => isLockedByUs(node) && !['shutting-down', 'terminated'].includes(state))
     .map(({ id }) => id)
+
+/** Lifts the termination protection that `protect` has set. @returns the instances whose protection the role may not lift */
+export async function liftOwnLocks(ec2: EC2Client, instances: readonly Lockable[]): Promise<string[]> {
+  const ids = findOwnLocks(instances)
   for (const [at, id] of ids.entries())
     if (!(await ignoreErrors(['UnauthorizedOperation'], setLock(ec2, id, false)))) return ids.slice(at)
   return []
 }
 
-/** Lifts termination and stop protection, whoever set them. Errors are ignored, because the termination reports what still prevents it. */
-export async function liftProtections(ec2: EC2Client, ids: readonly string[]): Promise<void> {
+/**
+ * Lifts termination and stop protection, whoever set them. Errors are ignored, because the termination reports what still prevents it.
+ * @returns the instances for which EC2 has accepted a change
+ */
+export async function liftProtections(ec2: EC2Client, ids: readonly string[]): Promise<string[]> {
+  const lifted = new Set<string>()
   for (const InstanceId of ids)
     for (const Attribute of ['disableApiTermination', 'disableApiStop'] as const)
-      await ec2
-        .send(new ModifyInstanceAttributeCommand({ InstanceId, Attribute, Value: 'false' }))
-        .catch(() => undefined)
+      await ec2.send(new ModifyInstanceAttributeCommand({ InstanceId, Attribute, Value: 'false' })).then(
+        () => lifted.add(InstanceId),
+        () => undefined,
+      )
+  return [...lifted]
 }
 
 /** The command with which a user switches an attribute off. */
@@ -75,23 +83,38 @@ export async function liftCommand(
   return ids.length > 1 ? `for id in ${ids.join(' ')}; do ${command}; done` : command
 }
 
-const liftHint = (commands: readonly string[]) =>
-  `Remove the protection, then run ${thisStep()} again:\n  ${commands.join('\n  ')}`
+/** The next step after a protection has stopped a run. The cleanup of a job has another command to try again than its step. */
+export const liftHint = (commands: readonly string[]) =>
+  `Remove the protection, then try again:\n  ${commands.join('\n  ')}`
 
-/** The first refusal to terminate or stop. If a protection is the cause, the error gets the command that lifts it from all instances. */
-export async function explainProtection(ec2: EC2Client, refusals: readonly unknown[]): Promise<unknown> {
+/**
+ * The first refusal to terminate or stop. If a protection is the cause, the error gets the commands that lift it from all instances.
+ * @param stillLocked other instances that are known to have termination protection
+ * @param mayBeMore whether some instances were not tried
+ */
+export async function explainProtection(
+  ec2: EC2Client,
+  refusals: readonly unknown[],
+  { stillLocked = [], mayBeMore = false }: { stillLocked?: readonly string[]; mayBeMore?: boolean } = {},
+): Promise<unknown> {
   const [cause] = refusals
-  const named = refusals.map(
-    (one) => /'(?<id>i-\w+)'.*'(?<attribute>disableApi\w+)'/.exec(messageOf(one))?.groups,
+  if (awsCode(cause) !== 'OperationNotPermitted') return cause
+  const byAttribute = new Map([['disableApiTermination', new Set(stillLocked)]])
+  for (const one of refusals) {
+    const [, id, attribute] = /'(i-\w+)'.*'(disableApi\w+)'/.exec(messageOf(one)) ?? []
+    if (id && attribute) byAttribute.set(attribute, (byAttribute.get(attribute) ?? new Set<string>()).add(id))
+  }
+  const commands = await Promise.all(
+    [...byAttribute].flatMap(([attribute, ids]) => (ids.size ? liftCommand(ec2, [...ids], attribute) : [])),
   )
-  const attribute = named[0]?.['attribute']
-  if (!attribute) return cause
-  const ids = named.flatMap((one) => (one?.['attribute'] === attribute && one['id']) || [])
-  const hint = liftHint([await liftCommand(ec2, ids, attribute)])
-  return new UserError(messageOf(cause), { code: 'machine-protected', hint, cause })
+  const more = mayBeMore ? ` EC2 refused ${refusals.length} instances, and others may be protected too.` : ''
+  const hint = commands.length
+    ? liftHint(commands)
+    : 'Check the termination and stop protection of the instances in the EC2 console, then try again.'
+  return new UserError(`${messageOf(cause)}${more}`, { code: 'machine-protected', hint, cause })
 }
 
-/** Machines whose protections are read in advance. Each takes two calls, and EC2 allows a burst of 100 for all that only read. */
+/** Machines whose protections are read in advance. Each takes two calls, of which EC2 allows the account a burst of 100, and then 20 a second. */
 export const MOST_CHECKED = 20
 
 /**

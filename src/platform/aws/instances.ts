@@ -9,8 +9,9 @@ import {
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { kubernetesTag, nodeOfTags, type Tags, tagKeys } from '../../decisions/state/tags.ts'
 import { batches } from '../../runtime/batches.ts'
-import { ignoreErrors } from './errors.ts'
-import { explainProtection, liftOwnLocks, liftProtections } from './instance-protection.ts'
+import { systemClock } from '../../runtime/clock.ts'
+import { awsCode, ignoreErrors } from './errors.ts'
+import { explainProtection, findOwnLocks, liftOwnLocks, liftProtections } from './instance-protection.ts'
 import { withOurTag } from './leftover.ts'
 import { tagsOf } from './tag-list.ts'
 
@@ -47,6 +48,9 @@ const ALIVE: readonly InstanceState[] = ['pending', 'running', 'stopping', 'stop
 
 /** EC2 lists a terminated instance for about another hour. */
 export const ANY_STATE: readonly InstanceState[] = [...ALIVE, 'shutting-down', 'terminated']
+
+/** Whether an instance is terminated, or about to be. */
+export const isEnding = ({ state }: TaggedInstance): boolean => !ALIVE.includes(state)
 
 /** Instances of a cluster, or of all clusters if none is given. */
 export const findInstances = (
@@ -182,28 +186,79 @@ export async function consoleOutput(ec2: EC2Client, InstanceId: string): Promise
 // The limit of TerminateInstances.
 const MAX_TERMINATED = 1000
 
+// A change of protection is eventually consistent (EC2 User Guide, "Enable stop protection"). AWS gives no time.
+const LIFTING_MS = 30_000
+const LIFTING_PAUSE_MS = 2000
+
+// Each protected instance takes further calls to find, and an account may protect all of them.
+const MOST_REFUSALS = 20
+
 /**
- * If one instance is unknown or protected, EC2 refuses the call: then each one is terminated separately. The termination protection that
- * `protect` has set is lifted for that, but not a user's own.
+ * Terminates instances, and ignores those that don't exist. The termination protection that `protect` has set is lifted, but not a user's own.
  * @param force lift any protection
+ * @throws UserError with the command that lifts a protection, even if EC2 has also throttled a call
  */
 export async function terminateInstances(
   ec2: EC2Client,
   ids: readonly string[],
   force = false,
 ): Promise<void> {
-  const terminate = (InstanceIds: string[]) => ec2.send(new TerminateInstancesCommand({ InstanceIds }))
   for (const batch of batches(ids, MAX_TERMINATED)) {
-    const done = await ignoreErrors(['InvalidInstanceID.NotFound', 'OperationNotPermitted'], terminate(batch))
-    if (done) continue
-    if (force) await liftProtections(ec2, batch)
-    else await liftOwnLocks(ec2, await instancesById(ec2, batch))
-    const settled = await Promise.allSettled(
-      batch.map((id) => ignoreErrors(['InvalidInstanceID.NotFound'], terminate([id]))),
-    )
-    const refusals = settled.flatMap((one): unknown[] => (one.status === 'rejected' ? [one.reason] : []))
-    if (refusals.length) throw await explainProtection(ec2, refusals)
+    if (!(await tryTerminate(ec2, batch))) continue
+    // EC2 has terminated those in zones without a protected instance.
+    const shown = await instancesById(ec2, batch)
+    const ended = new Set(shown.filter(isEnding).map(({ id }) => id))
+    const left = batch.filter((id) => !ended.has(id))
+    const stillLocked = force ? [] : await liftOwnLocks(ec2, shown)
+    const lifted = force
+      ? await liftProtections(ec2, left)
+      : findOwnLocks(shown).filter((id) => !stillLocked.includes(id))
+    const refusals = await terminateInHalves(ec2, left, lifted)
+    const mayBeMore = refusals.length === MOST_REFUSALS
+    if (refusals.length) throw await explainProtection(ec2, refusals, { stillLocked, mayBeMore })
   }
+}
+
+/** @returns the error if an instance is unknown or protected, for which EC2 refuses the call */
+const tryTerminate = (ec2: EC2Client, InstanceIds: string[]): Promise<unknown> =>
+  ec2.send(new TerminateInstancesCommand({ InstanceIds })).then(
+    () => undefined,
+    (error: unknown) => {
+      if (['InvalidInstanceID.NotFound', 'OperationNotPermitted'].includes(awsCode(error))) return error
+      throw error
+    },
+  )
+
+/**
+ * Halves a refused call until it has one instance. A call for each would be throttled: EC2 allows a burst of 100, and then 5 a second
+ * ("Request throttling for the Amazon EC2 API").
+ * @param lifted instances whose protection was just lifted
+ * @returns the refusals of protected instances
+ */
+async function terminateInHalves(
+  ec2: EC2Client,
+  ids: string[],
+  lifted: readonly string[],
+): Promise<unknown[]> {
+  const liftedAt = systemClock.now()
+  const refusals: unknown[] = []
+  const isLifting = ([id = '']: string[]) => lifted.includes(id) && systemClock.now() < liftedAt + LIFTING_MS
+  const terminate = async (part: string[]): Promise<void> => {
+    if (!part.length || refusals.length === MOST_REFUSALS) return
+    const refusal = await tryTerminate(ec2, part)
+    if (refusal && part.length > 1) {
+      const half = Math.ceil(part.length / 2)
+      await terminate(part.slice(0, half))
+      return terminate(part.slice(half))
+    }
+    if (awsCode(refusal) !== 'OperationNotPermitted') return
+    if (isLifting(part)) return systemClock.sleep(LIFTING_PAUSE_MS).then(() => terminate(part))
+    refusals.push(refusal)
+  }
+  await terminate(ids).catch((error: unknown) => {
+    if (!refusals.length) throw error
+  })
+  return refusals
 }
 
 /** Instances that belong to another Kubernetes cluster with the same name: they have its tag, but not ours. */
