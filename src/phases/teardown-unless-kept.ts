@@ -1,6 +1,7 @@
 import { permitDeletion, permitExpiry } from '../context/destroy.ts'
 import type { LeaseContext } from '../context/lease/acquire-lease.ts'
 import type { Permitted, TeardownContext } from '../context/teardown-context.ts'
+import { describeRemains } from '../decisions/failures/remaining-costs.ts'
 import { viewOf } from '../decisions/state/cluster-view.ts'
 import { timeTag } from '../decisions/state/tags.ts'
 import { planRestore } from '../features/own-machines/phases/restore-machines.ts'
@@ -11,11 +12,11 @@ import { isOwnedBy, otherRuns, workedBefore } from './leftovers/cluster-owner.ts
 import {
   type FailedSearch,
   type Found,
-  isCharged,
   namesByKind,
   tagFound,
   tryFindAll,
 } from './leftovers/find-resources.ts'
+import { findRemains } from './leftovers/remains.ts'
 import { keptByRun } from './lifetime/hold.ts'
 import { planTeardown, type Teardown, teardown } from './teardown.ts'
 
@@ -40,9 +41,11 @@ export async function teardownUnlessKept(context: RunTeardown): Promise<Teardown
   if (isByHand(run) && !onlyOwn && !keepExisting && !dryRun) return teardown(context)
   // A failed search must not stop the deletion of machines; teardown reports it.
   const { found, failedSearches } = await tryFindAll(aws, { cluster })
-  const reason = (await holdReason(context, found)) ?? ownerReason(context, found, failedSearches)
+  const reason = holdReason(context, found) ?? ownerReason(context, found, failedSearches)
   if (reason !== undefined) {
-    log.notice(reason)
+    log.notice(
+      `${cluster} stays: ${reason}. ${describeRemains(await findRemains(context), context.clock.now())}`,
+    )
     return { residue: namesByKind(found), removed: {} }
   }
   const permitted = { ...context, permit: await permitDeletion(context) }
@@ -53,34 +56,31 @@ export async function teardownUnlessKept(context: RunTeardown): Promise<Teardown
   return context.leavesRestToSweep ? teardownExpired(permitted, found) : teardown(permitted)
 }
 
-/** Marks the resources as expired while it deletes them, not before: machines cost money while they wait for tags. */
+/**
+ * Marks the resources as expired while it deletes them, not before: machines cost money while they wait for tags. A refused deletion
+ * marks nothing, because the machines keep their timers, and a sweep would be refused too.
+ */
 async function teardownExpired(context: Permitted, found: readonly Found[]): Promise<Teardown> {
   const { aws, clock, cluster, log, reason } = context
-  const expired = tagFound(
-    aws,
-    found,
-    permitExpiry({ from: viewOf(cluster, found).expiresAt, to: clock.now() }, reason).tags,
-  ).catch((error: unknown) =>
-    log.info(`some resources could not be tagged for the next sweep: ${firstLineOf(error)}`),
-  )
+  let expired: Promise<void> | undefined
+  const expire = () => {
+    const { tags } = permitExpiry({ from: viewOf(cluster, found).expiresAt, to: clock.now() }, reason)
+    expired = tagFound(aws, found, tags).catch((error: unknown) =>
+      log.info(`some resources could not be tagged for the next sweep: ${firstLineOf(error)}`),
+    )
+  }
   try {
-    return await teardown(context)
+    return await teardown(context, expire)
   } finally {
     await expired
   }
 }
 
 /** Why hold-on-failure keeps the cluster; undefined if it doesn't. A hold tags every resource that takes tags. */
-async function holdReason(
-  { aws, clock, cluster, run }: RunTeardown,
-  found: readonly Found[],
-): Promise<string | undefined> {
+function holdReason({ clock, run }: RunTeardown, found: readonly Found[]): string | undefined {
   const until = keptByRun(found, run, clock.now())
   if (until === undefined) return undefined
-  const costs = (await isCharged(aws, cluster, found))
-    ? ` It costs money until ${timeTag(viewOf(cluster, found).expiresAt)}.`
-    : ''
-  return `${cluster} stays: hold-on-failure of this run keeps it until ${timeTag(until)}.${costs} A teardown in another run deletes it immediately, and a sweep deletes it after that time.`
+  return `hold-on-failure of this run keeps it until ${timeTag(until)}, so only a teardown in another run deletes it sooner`
 }
 
 /** @throws UserError when a failed search could hide who owns the cluster */
@@ -92,15 +92,12 @@ function ownerReason(
   if (keepExisting)
     throwAll(failedSearches.filter(({ kind }) => kind === parameters).map(({ failure }) => failure))
   const view = viewOf(cluster, found)
-  if ((onlyOwn || keepExisting) && view.isProtected && protect !== false)
-    return `${cluster} stays: it is protected`
-  if (keepExisting && workedBefore(view, run)) return `${cluster} stays: it existed before this run`
+  if ((onlyOwn || keepExisting) && view.isProtected && protect !== false) return 'it is protected'
+  if (keepExisting && workedBefore(view, run)) return 'it existed before this run, and keep-existing is set'
   if (!onlyOwn || isOwnedBy(view, run)) return undefined
   // An owner that could not be read may be another run.
   throwAll(failedSearches.map(({ failure }) => failure))
   const others = otherRuns(view, run)
   if (!others.length) return undefined
-  const until = view.expiresAt
-  const sweep = Number.isNaN(until) ? '' : `, and a sweep deletes it after ${timeTag(until)}`
-  return `${cluster} stays: it was created by ${others.join(' and ')}, not by this run. A teardown without only-own deletes it immediately${sweep}.`
+  return `it was created by ${others.join(' and ')}, not by this run, so only a teardown without only-own deletes it`
 }

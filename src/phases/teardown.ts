@@ -7,9 +7,9 @@ import {
   type TeardownContext,
   withDeadline,
 } from '../context/teardown-context.ts'
-import type { Dependent } from '../decisions/state/dependents.ts'
 import { kubernetesTag } from '../decisions/state/tags.ts'
 import { restoreMachines } from '../features/own-machines/phases/restore-machines.ts'
+import type { Blocker } from '../platform/aws/dependents.ts'
 import { isRetryable } from '../platform/aws/errors.ts'
 import { findConflictingInstances, type TaggedInstance } from '../platform/aws/instances.ts'
 import type { Search } from '../platform/aws/leftover.ts'
@@ -20,7 +20,7 @@ import { step } from '../runtime/next-step.ts'
 import { findForeignBalancers, warnAboutForeignBalancers } from './balancer/foreign-balancers.ts'
 import { allKinds } from './leftovers/all-kinds.ts'
 import { buckets, describeUnknownBucket } from './leftovers/buckets.ts'
-import { commandsIn, findDependents } from './leftovers/dependents.ts'
+import { findDependents } from './leftovers/dependents.ts'
 import { type Found, findAll, listNames, type NamesByKind, namesByKind } from './leftovers/find-resources.ts'
 import {
   findClusterStart,
@@ -30,7 +30,7 @@ import {
   warnAboutSnapshots,
   warnAboutUntaggedVolumes,
 } from './leftovers/kept-volumes.ts'
-import { assertUnlocked, terminateUnchecked } from './leftovers/locks.ts'
+import { assertUnlocked, findObstacle, terminateUnchecked } from './leftovers/locks.ts'
 import { findLeftovers, hasLateMachine, type Removed, removeAll } from './leftovers/remove-all.ts'
 
 // Kubernetes may create resources while its last machine shuts down, EC2 may list a machine late, or AWS may have an outage.
@@ -42,18 +42,25 @@ const CONSISTENCY_SECONDS = 60
 /**
  * Deletes all resources of a cluster, found by tags, and checks that nothing is left. A failure doesn't stop the deletion of other
  * resources; all failures are reported at the end.
+ * @param onStart called once nothing can refuse the deletion any more
  * @throws ClusterKeptError if it is protected; UserError or AggregateError when something is left or could not be deleted
  */
-export async function teardown(given: TeardownContext | Permitted): Promise<Teardown> {
+export async function teardown(given: TeardownContext | Permitted, onStart?: () => void): Promise<Teardown> {
   // The report is not awaited, because deleting resources that cost money comes first.
   void reportCaller(given).catch(() => undefined)
   const context = { ...given, permit: 'permit' in given ? given.permit : await permitDeletion(given) }
   const prepared = await prepareDeletion(context)
   try {
-    return await removeCluster(context, prepared)
+    return await removeCluster(context, prepared, onStart)
   } finally {
     await warnAboutDetachedVolumes(context, [prepared])
   }
+}
+
+/** For a run that has work to do before it deletes the cluster. Changes nothing. @throws as `teardown` does before it begins */
+export async function assertDeletable(context: TeardownContext): Promise<void> {
+  await permitDeletion(context)
+  await assertUnlocked(context, await searchOf(context))
 }
 
 /** What `teardown` would delete. Changes nothing. */
@@ -62,6 +69,9 @@ export async function planTeardown(context: Permitted): Promise<Teardown> {
   await assertUnlocked(context, search)
   const removed = namesByKind(await findAll(context.aws, search, allKinds))
   for (const line of listNames(removed)) context.log.info(`would delete ${line}`, { type: 'plan' })
+  // After the check above, this can only be a machine that is offline.
+  const obstacle = await findObstacle(context)
+  if (obstacle) context.log.warning(`the deletion would be refused now, because ${obstacle.why}`)
   context.log.info('dry run: nothing was deleted', OUTCOME)
   return { removed, residue: {} }
 }
@@ -87,14 +97,16 @@ export async function prepareDeletion(context: Permitted): Promise<PreparedDelet
 export async function removeCluster(
   context: Permitted,
   { search, unchecked, untagged }: PreparedDeletion,
+  onStart?: () => void,
 ): Promise<Teardown> {
   await terminateUnchecked(context, unchecked)
+  onStart?.()
   const [dependents, foreign] = await Promise.all([
     findDependents(context, search),
     findForeignBalancers(context, search),
   ])
   try {
-    return await deleteInRounds(startDeletion(context, dependents), search, dependents)
+    return await deleteInRounds(withDeadline(context), search, dependents)
   } finally {
     await warnAboutUntaggedVolumes(context, untagged)
     await warnAboutSnapshots(context)
@@ -107,44 +119,30 @@ export async function removeCluster(
   }
 }
 
-// The wait when other people's resources are in the way. It still covers the two minutes that AWS takes to delete a load balancer's interfaces.
-const SECONDS_WITH_DEPENDENTS = 300
-
-/** Other people's resources block the deletion until somebody deletes them, so a long wait rarely helps. */
-function startDeletion(context: Permitted, dependents: readonly Dependent[]): Deletion {
-  const { aws, cluster, log, timeout } = context
-  if (!dependents.length) return withDeadline(context)
-  log.warning(
-    `resources that do not belong to ${cluster} block its deletion: ${dependents.map(({ what }) => what).join(', ')}. Their owner must delete them:${commandsIn(aws.region, dependents)}`,
-  )
-  return withDeadline({ ...context, timeout: Math.min(timeout, SECONDS_WITH_DEPENDENTS) })
-}
-
 // Each round gets time for machines that EC2 listed late: one takes about 40 s to terminate.
 const SECONDS_PER_ROUND = 60
 
 async function deleteInRounds(
   context: Deletion,
   search: Search,
-  dependents: readonly Dependent[],
+  dependents: readonly Blocker[],
 ): Promise<Teardown> {
   const found: Found[] = []
   let consistentAt: number | undefined
   let current = context
   for (let round = 1; ; round++) {
-    const removed = await removeAll(current, search)
+    const removed = await removeAll(current, search, dependents)
     found.push(...removed.found)
     consistentAt ??= context.clock.now() + CONSISTENCY_SECONDS * 1000
     const left = await findLeftovers(context, { search, removed, consistentAt })
     const residue = namesByKind(left)
     const lasting = removed.failures.filter((failure) => !isRetryable(failure))
     // When nothing is left, errors of an outage don't matter.
-    if (!listNames(residue).length)
-      return concludeTeardown(context, { residue, dependents }, { found, failures: lasting })
+    if (!listNames(residue).length) return concludeTeardown(context, residue, { found, failures: lasting })
     // A machine that EC2 listed late may have blocked the deletion: the next round terminates it.
     const isFinal = lasting.length > 0 && !hasLateMachine(left, removed)
     if (isFinal || round === ROUNDS)
-      return concludeTeardown(context, { residue, dependents }, { found, failures: removed.failures })
+      return concludeTeardown(context, residue, { found, failures: removed.failures })
     current = extendDeadline(context, SECONDS_PER_ROUND)
   }
 }
@@ -168,7 +166,7 @@ async function searchOf({ aws, cluster, log }: TeardownContext): Promise<Search>
 
 function concludeTeardown(
   { aws, cluster, log }: TeardownContext,
-  { residue, dependents }: { residue: NamesByKind; dependents: readonly Dependent[] },
+  residue: NamesByKind,
   { found, failures }: Removed,
 ): Teardown {
   const left = listNames(residue)
@@ -177,9 +175,7 @@ function concludeTeardown(
         ...failures,
         new UserError(`some resources of ${cluster} were not deleted:\n  ${left.join('\n  ')}`, {
           code: 'resources-left',
-          hint: dependents.length
-            ? `Other resources use the cluster’s network. If they are not needed, delete them and run ${step('teardown')} again:${commandsIn(aws.region, dependents)}`
-            : `Run ${step('teardown')} again. Delete any remaining resources manually, because they may cost money.`,
+          hint: `${failures.length ? 'Fix the errors above, and run' : 'Run'} ${step('teardown')} again.`,
         }),
       ]
     : failures

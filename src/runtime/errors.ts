@@ -58,7 +58,8 @@ export function briefOf(error: unknown): string {
 const describeEach = (error: unknown, describe: (failure: unknown) => string): string =>
   [...new Set(failuresOf(error).map(describe))].join('\n\n')
 
-const failuresOf = (error: unknown): unknown[] =>
+/** The single errors of anything that was thrown. */
+export const failuresOf = (error: unknown): unknown[] =>
   error instanceof AggregateError && error.errors.length ? error.errors.flatMap(failuresOf) : [error]
 
 const firstLine = (text: string) => text.split('\n', 1)[0] ?? ''

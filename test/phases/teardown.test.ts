@@ -317,7 +317,7 @@ test('a kind that can’t be deleted does not stop the others, and is reported w
 })
 
 test('a security group that somebody else’s rule references is reported with the rule’s group', async () => {
-  const { context, world, lines } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, world } = await recordedCluster({ servers: 1, agents: 0 })
   await provisionNodes.run(context)
   const nodes = [...world.securityGroups.values()].find(({ name }) => name === 'pr-42-nodes')
   const { GroupId } = await context.aws.ec2.send(
@@ -332,12 +332,9 @@ test('a security group that somebody else’s rule references is reported with t
     }),
   )
   const failure = await tearDown(context, 4).catch((error: unknown) => error)
-  expect(failure).toFailWith('deletion-failed', `4 s: pr-42-nodes (held by ${GroupId} (database))`)
   const command = `aws ec2 revoke-security-group-ingress --group-id ${GroupId} --ip-permissions 'IpProtocol=tcp,FromPort=5432,ToPort=5432,UserIdGroupPairs=[{GroupId=${nodes?.id}}]' --region eu-west-1`
-  expect(failure).toFailWith('resources-left', command)
-  expect(lines.findIndex((line) => line.includes(command))).toBeLessThan(
-    lines.findIndex((line) => line.includes('terminating')),
-  )
+  expect(failure).toFailWith('deletion-blocked', `${GroupId} (database)`, command)
+  expect(failure).toFailWith('resources-left', 'pr-42-nodes')
 })
 
 test('credentials that expire during a teardown are reported once, with what to do', async () => {
@@ -425,13 +422,13 @@ test('retries a profile that IAM still lists with a role', async () => {
   expect([world.roles.size, world.profiles.size]).toEqual([0, 0])
 })
 
-test('a role with additional attachments is reported with the commands that list them', async () => {
+test('a role with additional attachments is reported with the command that removes them', async () => {
   const { context } = await recordedCluster({ servers: 1, agents: 0 })
   await provisionNodes.run(context)
   const own = { PolicyName: 'own', PolicyDocument: '{"Statement":[]}' }
   await context.aws.iam.send(new PutRolePolicyCommand({ RoleName: ACCESS, ...own }))
   const failure = await tearDown(context, 4).catch((error: unknown) => error)
-  expect(failure).toFailWith('deletion-failed', /IAM roles.*somebody else attached/)
+  expect(failure).toFailWith('role-in-use', `delete-role-policy --role-name ${ACCESS} --policy-name own`)
   expect(failure).toFailWith('resources-left', `role ${ACCESS}\n→`)
 })
 

@@ -1,5 +1,4 @@
 import type { Context } from '../../context/context.ts'
-import { permitDeletion } from '../../context/destroy.ts'
 import { readRequest } from '../../context/read-spec.ts'
 import { resolveSettings } from '../../context/resolve-settings.ts'
 import type { TeardownContext } from '../../context/teardown-context.ts'
@@ -7,7 +6,8 @@ import { timeTag } from '../../decisions/state/tags.ts'
 import { endJob } from '../../operations/frame/end-job.ts'
 import { operate, withClusterLease } from '../../operations/frame/operate.ts'
 import type { Operation, Plan } from '../../operations/frame/operation.ts'
-import { teardown } from '../../phases/teardown.ts'
+import { warnAboutRemains } from '../../phases/leftovers/remains.ts'
+import { assertDeletable, teardown } from '../../phases/teardown.ts'
 import type { EndedStep, Kit } from '../../runtime/define-action.ts'
 import { firstLineOf, JobFailure } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
@@ -34,7 +34,7 @@ const save: Operation<Inputs, Plan, Output> = {
   mayBeMissing: true,
   reportsCluster: false,
   async plan(context, inputs) {
-    if (inputs.then === 'delete') await permitDeletion(deletionOf(context))
+    if (inputs.then === 'delete') await assertDeletable(deletionOf(context))
     return { steps: [] }
   },
   work: (_, inputs, kit) => ({
@@ -60,7 +60,11 @@ async function saveThen(context: Context, inputs: Inputs, kit: Kit<Output>): Pro
     `${save.cluster} was saved at ${timeTag(save.savedAt)}. You can start copies with ${settingOf('from', name)} until ${timeTag(save.expiresAt)}`,
     OUTCOME,
   )
-  if (inputs.then === 'delete') await teardown(deletionOf(context))
+  if (inputs.then !== 'delete') return
+  await teardown(deletionOf(context)).catch(async (error: unknown) => {
+    await warnAboutRemains(deletionOf(context), error)
+    throw error
+  })
 }
 
 /** At the end of the job: starts the cluster again if the save was cancelled. */

@@ -5,6 +5,7 @@ import type { Settings } from '../../decisions/settings/settings.ts'
 import { findSaves } from '../../features/saves/platform/saves.ts'
 import { describeMissingCluster } from '../../phases/known-clusters.ts'
 import { listNames } from '../../phases/leftovers/find-resources.ts'
+import { warnAboutRemains } from '../../phases/leftovers/remains.ts'
 import { teardownUnlessKept } from '../../phases/teardown-unless-kept.ts'
 import { describeFailedCall, isUnexpectedRefusal, warnOfFallback } from '../../platform/aws/fallback.ts'
 import type { Kit } from '../../runtime/define-action.ts'
@@ -38,7 +39,14 @@ export async function runTeardown(
     teardownUnlessKept({ ...context, signal: held, timeout, reason, protect, onlyOwn, keepExisting, dryRun })
   const { residue, removed } = await (dryRun
     ? remove(signal)
-    : withLease(context, { onBusy: options['on-busy'], timeout, idleSeconds: 0, deletes: true }, remove))
+    : withLease(
+        context,
+        { onBusy: options['on-busy'], timeout, idleSeconds: 0, deletes: true },
+        remove,
+      ).catch(async (error: unknown) => {
+        await warnAboutRemains(context, error)
+        throw error
+      }))
   if (!listNames(removed).length && !listNames(residue).length)
     log.notice(await describeMissingCluster(context.aws, cluster), OUTCOME)
   await reportSaves(context, cluster)

@@ -1,7 +1,8 @@
 import type { ClusterRef, Context } from '../../context/context.ts'
-import { ClusterKeptError, permitExpiry } from '../../context/destroy.ts'
-import { ClusterBusyError, type LeaseContext } from '../../context/lease/acquire-lease.ts'
+import { permitExpiry } from '../../context/destroy.ts'
+import type { LeaseContext } from '../../context/lease/acquire-lease.ts'
 import { withLease } from '../../context/lease/with-lease.ts'
+import { describeRemains, mayCostMoney } from '../../decisions/failures/remaining-costs.ts'
 import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import { viewOf } from '../../decisions/state/cluster-view.ts'
 import { NEVER, timeFrom } from '../../decisions/state/expiry.ts'
@@ -13,18 +14,20 @@ import {
   listNames,
   namesByKind,
   tagFound,
-  tryFindAll,
 } from '../../phases/leftovers/find-resources.ts'
 import { machines } from '../../phases/leftovers/machines.ts'
+import { type Attempt, findRemains, isCutOff, isKept } from '../../phases/leftovers/remains.ts'
 import { teardownUnlessKept } from '../../phases/teardown-unless-kept.ts'
 import { credentialHint } from '../../platform/aws/credential-hints.ts'
 import { credentialFault } from '../../platform/aws/errors.ts'
 import { callerIdentity } from '../../platform/aws/identity.ts'
+import { findInstances } from '../../platform/aws/instances.ts'
 import { sourceFor } from '../../platform/machines/find-machines.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { describeError, JobFailure } from '../../runtime/errors.ts'
 import { step } from '../../runtime/next-step.ts'
 import type { JobRecord } from './job-record.ts'
+import { EXPIRY_STATE } from './outputs.ts'
 
 // GitHub gives a cancelled job 5 minutes, and kills its processes 15 seconds earlier (actions/runner, JobDispatcher).
 // The step itself may have taken 10 seconds to end; other post steps and the report still need time after this one.
@@ -37,9 +40,9 @@ const SECONDS_AFTER_CANCEL = 200
 export async function deleteWithJob(
   context: Context<Pick<ClusterSpec, 'clusterName' | 'timeout'>>,
   { lease, record, cancelled }: { lease: LeaseContext; record: JobRecord; cancelled: boolean },
-  kit: Pick<Kit, 'summary' | 'isWholeJob'>,
+  kit: Pick<Kit, 'summary' | 'isWholeJob' | 'state'>,
 ): Promise<void> {
-  const { spec, log } = context
+  const { aws, spec, log } = context
   const cluster = spec.clusterName
   const timeout = cancelled ? Math.min(spec.timeout, SECONDS_AFTER_CANCEL) : spec.timeout
   log.info(`cleanup: deleting ${cluster} (teardown: ${record.teardown})`)
@@ -48,7 +51,8 @@ export async function deleteWithJob(
     log.warning(description)
   }
   const mismatch = await credentialsMismatch(context, record, kit)
-  if (mismatch) return report(mismatch)
+  if (mismatch) return report(`${mismatch} ${describeExpiry(record, kit)}`)
+  const before = findInstances(aws.ec2, { cluster }).catch(() => [])
   try {
     const { removed, residue } = await withLease(
       { ...lease, log },
@@ -72,18 +76,42 @@ export async function deleteWithJob(
         complete: true,
       })
   } catch (error) {
-    if (error instanceof ClusterBusyError || error instanceof ClusterKeptError)
-      return log.notice(`${cluster} stays: ${error.message}`)
-    const { description, costs } = await describeLeftovers(context)
-    await kit.summary(`## ⚠️ \`${cluster}\` is not fully deleted\n\n${description}`)
-    const full = `${description}\n${describeError(error)}`
+    const attempt = { error, before: await before }
+    const { outlook, left, costs } = await describeLeftovers(context, attempt, describeExpiry(record, kit))
+    if (isKept(error)) return log.notice(`${cluster} stays: ${error.message}. ${outlook}`)
+    const description = `${cluster} was not fully deleted. ${outlook}`
+    await kit.summary(`## ⚠️ \`${cluster}\` is not fully deleted\n\n${description}${left}`)
+    const full = `${description}\n${describeError(error)}${left}`
     if (costs) report(full)
     else log.warning(full, { type: 'deleted', cluster, complete: false })
   }
 }
 
-const nextStep = () =>
-  `A scheduled sweep deletes it after its ttl. To delete it now, run ${step('teardown')}.`
+/**
+ * What costs money and until when, and a paragraph that lists what is left.
+ * @param unknown the outlook if AWS can't be asked
+ */
+async function describeLeftovers(context: Context<ClusterRef>, attempt: Attempt, unknown: string) {
+  if (isCutOff(attempt.error)) return { outlook: unknown, left: '', costs: true }
+  const remains = await findRemains({ ...context, cluster: context.spec.clusterName }, attempt)
+  return {
+    outlook: describeRemains(remains, context.clock.now()),
+    left: remains.names.length ? `\n\nThese resources remain: ${remains.names.join(', ')}.` : '',
+    costs: mayCostMoney(remains),
+  }
+}
+
+/** What happens to a cluster that can't be read any more. Nothing is promised, because a sweep may be refused. */
+function describeExpiry({ machines }: JobRecord, { state }: Pick<Kit, 'state'>): string {
+  const expiry = state.get(EXPIRY_STATE)
+  if (Date.parse(expiry) === NEVER)
+    return `It is protected, so it doesn’t expire. To delete it with all of its data, run ${step('teardown', { protect: false })}.`
+  const when = `at ${expiry || 'the end of its ttl'}`
+  const end = sourceFor({ machines }).isCharged
+    ? `Its running machines shut down ${when}. A load balancer and the disks of stopped machines cost money until they are deleted.`
+    : `It expires ${when}.`
+  return `${end} A scheduled sweep tries again after the expiry. To delete it now, run ${step('teardown')}.`
+}
 
 /**
  * Why the current credentials can't delete the cluster; undefined when they can. A later step may have switched to another account,
@@ -98,28 +126,13 @@ async function credentialsMismatch(
   try {
     const now = await callerIdentity(aws.sts)
     if (!account || now.account === account) return undefined
-    return `${remains}: it is in account ${account}, but the credentials are now those of ${now.account}. Don’t switch accounts before the cleanup. ${nextStep()}`
+    return `${remains}: it is in account ${account}, but the credentials are now those of ${now.account}. Don’t switch accounts before the cleanup.`
   } catch (error) {
     // The deletion itself reports any other error.
     const fault = credentialFault(error)
     if (!fault) return undefined
-    if (isWholeJob) return `${remains}. ${credentialHint(fault, process.env)} ${nextStep()}`
-    return `${remains}: the AWS credentials of this job have expired, or the post step of a second configure-aws-credentials removed them. Set the permission id-token: write, or role-duration-seconds to the length of the job. ${nextStep()}`
-  }
-}
-
-/** Lists what is left, and whether any of it costs money. */
-async function describeLeftovers({ aws, spec }: Context<ClusterRef>) {
-  const { found, failedSearches } = await tryFindAll(aws, { cluster: spec.clusterName, fromKubernetes: true })
-  const left = listNames(namesByKind(found))
-  const unknown = failedSearches.length
-    ? [`${failedSearches.map(({ kind }) => kind.name).join(', ')}: could not be listed`]
-    : []
-  const costs = unknown.length > 0 || (await isCharged(aws, spec.clusterName, found))
-  const all = [...left, ...unknown].join(', ') || 'nothing that AWS lists'
-  return {
-    costs,
-    description: `${spec.clusterName} was not fully deleted. These resources remain, ${costs ? 'and some of them cost money' : 'free of charge'}: ${all}. The next scheduled sweep deletes them. To delete them now, run ${step('teardown')}.`,
+    if (isWholeJob) return `${remains}. ${credentialHint(fault, process.env)}`
+    return `${remains}: the AWS credentials of this job have expired, or the post step of a second configure-aws-credentials removed them. Set the permission id-token: write, or role-duration-seconds to the length of the job.`
   }
 }
 

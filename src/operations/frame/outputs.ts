@@ -8,6 +8,9 @@ import type { Kit } from '../../runtime/define-action.ts'
 
 export type ClusterOutput = 'cluster' | 'rke2-version' | 'expires-at'
 
+/** The cluster's expiry, for a post step that has no credentials to read it. */
+export const EXPIRY_STATE = 'expiry'
+
 /** Sets the outputs that are already known. */
 export async function setClusterOutputs(context: Context, kit: Kit<ClusterOutput>): Promise<void> {
   const [{ servers, agents }, balancer] = await Promise.all([context.nodes(), context.balancer()])
@@ -37,7 +40,9 @@ export async function setClusterOutputs(context: Context, kit: Kit<ClusterOutput
   const node = [...servers, ...agents][0]
   if (!node) return
   kit.output('rke2-version', node.rke2Version)
-  if (!Number.isNaN(node.expiresAt)) kit.output('expires-at', timeTag(node.expiresAt))
+  if (Number.isNaN(node.expiresAt)) return
+  kit.output('expires-at', timeTag(node.expiresAt))
+  kit.state.save(EXPIRY_STATE, timeTag(node.expiresAt))
 }
 
 export type CostOutput = 'cost-estimate-usd'

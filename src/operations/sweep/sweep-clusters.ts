@@ -1,8 +1,9 @@
-import { ClusterKeptError, permitDeletion, permitExpiry, type Reason } from '../../context/destroy.ts'
-import { ClusterBusyError, type LeaseContext } from '../../context/lease/acquire-lease.ts'
+import { permitDeletion, permitExpiry, type Reason } from '../../context/destroy.ts'
+import type { LeaseContext } from '../../context/lease/acquire-lease.ts'
 import { deleteExpiredLeases, deleteForgedLeases, withLease } from '../../context/lease/with-lease.ts'
 import { reportCaller } from '../../context/open-context.ts'
 import { runPhase } from '../../context/phase.ts'
+import { describeRemains } from '../../decisions/failures/remaining-costs.ts'
 import { type Spent, spentText } from '../../decisions/price/cost-so-far.ts'
 import { clusterName } from '../../decisions/settings/cluster-name.ts'
 import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
@@ -35,6 +36,8 @@ import {
   tryFindAll,
 } from '../../phases/leftovers/find-resources.ts'
 import { type VolumeClues, warnAboutDetachedVolumes } from '../../phases/leftovers/kept-volumes.ts'
+import { findObstacle } from '../../phases/leftovers/locks.ts'
+import { findRemains, isKept, warnAboutRemains } from '../../phases/leftovers/remains.ts'
 import { describeMissed, moveTimers } from '../../phases/lifetime/ensure-expiry.ts'
 import { costSoFar } from '../../phases/plan/estimate-cost.ts'
 import { prepareDeletion, removeCluster } from '../../phases/teardown.ts'
@@ -44,6 +47,7 @@ import { findInstances } from '../../platform/aws/instances.ts'
 import { ssmRunner } from '../../platform/nodes/ssm-runner.ts'
 import { firstLineOf, throwAll } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
+import { step } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { sweepPullRequests } from './sweep-pull-requests.ts'
 import { sweepRoles } from './sweep-roles.ts'
@@ -58,6 +62,8 @@ export interface SweptCluster extends FoundCluster, SweepDecision {
   readonly spent?: Spent
   /** With `decision: remove`: whether it is deleted. False in a dry run, and when its teardown failed. */
   readonly removed: boolean
+  /** With `decision: remove`: set if its teardown failed, or a dry run has found that it would be refused. */
+  readonly failed?: true
 }
 
 export interface Sweep {
@@ -147,16 +153,28 @@ async function sweepOne(
   const spent = decided.decision === 'remove' || isProtected ? { spent: await costSoFar(context, name) } : {}
   const result = { ...cluster, ...decided, ...spent, resourceNames: namesByKind(found), removed: false }
   // A deletion is reported later: whether it happens is known only once the lease is acquired.
-  if (dryRun || decided.decision !== 'remove') reportDecision(context, result)
-  if (dryRun && decided.decision === 'remove') await planRestore({ ...context, cluster: name })
-  if (!dryRun && decided.decision !== 'remove' && isHeldLonger(cluster, clock.now()))
-    await keepMachines(context, cluster)
-  if (dryRun || decided.decision === 'keep') return result
-  if (decided.decision === 'mark') {
-    await tagFound(aws, found, { [tagKeys.markedAt]: timeTag(clock.now()) })
-    return result
-  }
-  return deleteCluster({ ...context, reason }, result, results)
+  if (decided.decision === 'remove')
+    return (dryRun ? planDeletion : deleteCluster)({ ...context, reason }, result, results)
+  reportDecision(context, result)
+  if (dryRun) return result
+  if (isHeldLonger(cluster, clock.now())) await keepMachines(context, cluster)
+  if (decided.decision === 'mark') await tagFound(aws, found, { [tagKeys.markedAt]: timeTag(clock.now()) })
+  return result
+}
+
+/** Says whether a sweep would delete an expired cluster, or be refused. */
+async function planDeletion(
+  context: SweepContext & { readonly reason: Reason },
+  result: SweptCluster,
+): Promise<SweptCluster> {
+  const own = { ...context, cluster: result.name }
+  const obstacle = await findObstacle(own)
+  if (obstacle) {
+    const outlook = describeRemains(await findRemains(own), context.clock.now(), step('sweep'))
+    context.log.warning(`${result.name} should be deleted: ${result.why}. ${outlook}`)
+  } else reportDecision(context, result)
+  await planRestore(own)
+  return obstacle ? { ...result, failed: true } : result
 }
 
 /** The age comes first, because only that reason lifts a protection which a pull request has set. */
@@ -230,13 +248,14 @@ async function deleteCluster(
     return { ...result, resourceNames, removed: true }
   } catch (error) {
     // The cluster had expired, but a run is working on it, or has moved the expiry.
-    if (error instanceof ClusterBusyError || error instanceof ClusterKeptError) {
+    if (isKept(error)) {
       const kept = { ...result, decision: 'keep' as const, why: error.message }
       reportDecision(context, kept)
       return kept
     }
     results.failures.push(error)
-    return result
+    await warnAboutRemains({ ...context, cluster }, error, step('sweep'))
+    return { ...result, failed: true }
   }
 }
 

@@ -4,6 +4,8 @@ import type { AgeLimit } from '../../decisions/state/age-limit.ts'
 import { deleteProfile, deleteRole, removeFromProfile } from '../../platform/aws/delete-roles.ts'
 import { ignoreErrors } from '../../platform/aws/errors.ts'
 import { findOwnProfiles, findOwnRoles } from '../../platform/aws/iam-entities.ts'
+import { AttachedError } from '../../platform/aws/role-attachments.ts'
+import { describeError } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 
 export type StraysContext = Pick<TeardownContext, 'aws' | 'clock' | 'log' | 'signal'> & {
@@ -34,8 +36,15 @@ export async function sweepRoles(context: StraysContext, failures: unknown[]): P
 async function sweepOne({ aws: { iam }, log, dryRun }: StraysContext, entity: IamEntity, why: string) {
   const { kind, name, role } = entity
   if (!dryRun && role) await removeFromProfile(iam, name, role)
-  const isDeleted =
-    dryRun || (await (kind === 'role' ? deleteRole(iam, name, true) : deleteProfile(iam, name)))
+  const deletion = dryRun || (kind === 'role' ? deleteRole(iam, name, true) : deleteProfile(iam, name))
+  let isDeleted: boolean
+  try {
+    isDeleted = await deletion
+  } catch (error) {
+    if (!(error instanceof AttachedError)) throw error
+    log.warning(`the ${kind} ${name} should be deleted (${why}), but ${describeError(error)}`)
+    return false
+  }
   if (isDeleted)
     log.info(`the ${kind} ${name} is deleted${dryRun ? ' (dry run: not done)' : ''}: ${why}`, OUTCOME)
   else

@@ -29,9 +29,9 @@ export async function runSweep(
   })
   const { clusters, images, failures } = swept
   const namesOf = (group: readonly SweptCluster[]) => JSON.stringify(group.map(({ name }) => name))
-  const isExpired = ({ decision }: SweptCluster) => decision === 'remove'
-  output('swept', namesOf(clusters.filter(isExpired)))
-  output('kept', namesOf(clusters.filter((one) => !isExpired(one))))
+  const isSwept = ({ decision, failed }: SweptCluster) => decision === 'remove' && !failed
+  output('swept', namesOf(clusters.filter(isSwept)))
+  output('kept', namesOf(clusters.filter((one) => !isSwept(one))))
   output('report', JSON.stringify(clusters.map(toReport)))
   output('images', JSON.stringify(images.map(imageToReport)))
   await kit.summary(sweepMarkdown(swept, dryRun))
@@ -96,8 +96,13 @@ const row = (swept: SweptCluster) =>
     formatCounts(swept.resourceNames),
   ].map(plain)
 
-function describeDecision({ decision, removed }: Pick<SweptCluster, 'decision' | 'removed'>): string {
+function describeDecision({
+  decision,
+  removed,
+  failed,
+}: Pick<SweptCluster, 'decision' | 'removed' | 'failed'>): string {
   if (decision === 'keep') return 'stays'
   if (decision === 'mark') return 'marked'
+  if (failed) return 'can’t be deleted'
   return removed ? 'deleted' : 'to be deleted'
 }

@@ -1,6 +1,9 @@
 import { sources } from '../../platform/aws/survey.ts'
 import { deleteClassicBalancer, findClassicBalancers } from '../../platform/balancer/classic-balancers.ts'
-import { liftDeletionProtection } from '../../platform/balancer/deletion-protection.ts'
+import {
+  explainDeletionProtection,
+  liftDeletionProtection,
+} from '../../platform/balancer/deletion-protection.ts'
 import { deleteLoadBalancer } from '../../platform/balancer/network-balancer.ts'
 import { tagElbResources } from '../../platform/balancer/tagged-balancers.ts'
 import { deleteTargetGroup } from '../../platform/balancer/target-groups.ts'
@@ -14,7 +17,9 @@ export const balancers: Kind = {
   remove: oneByOne(async (aws, { id }, { reason }) => {
     // A pull request can set the protection itself. The deletion reports what still prevents it.
     if (reason.because === 'too old') await liftDeletionProtection(aws, id).catch(() => undefined)
-    await deleteLoadBalancer(aws.elb, id)
+    await deleteLoadBalancer(aws.elb, id).catch((error: unknown) => {
+      throw explainDeletionProtection(aws, id, error)
+    })
     return true
   }),
   tag,

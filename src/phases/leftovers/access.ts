@@ -3,6 +3,7 @@ import { tagKeys } from '../../decisions/state/tags.ts'
 import { deleteActivation, deregister } from '../../platform/aws/hybrid-nodes.ts'
 import { deleteOwnInstanceProfile, tagOwnInstanceProfile } from '../../platform/aws/own-instance-profile.ts'
 import { deleteParameters, tagParameter } from '../../platform/aws/parameters.ts'
+import { unknownAttachmentsError } from '../../platform/aws/role-attachments.ts'
 import { sources } from '../../platform/aws/survey.ts'
 import { type Kind, oneByOne, resourceIds } from './kind.ts'
 
@@ -39,10 +40,8 @@ export const roles: Kind = {
     for (const { id, tags: own } of resources)
       await tagOwnInstanceProfile(iam, id, { cluster: own[tagKeys.cluster] ?? '', tags })
   },
-  // Names no single holder, because finding it would take permissions that nothing else needs.
-  holders: async (_, { id }) => [
-    `a policy or an instance profile that somebody else attached: check aws iam list-attached-role-policies, list-role-policies and list-instance-profiles-for-role, each with --role-name ${id}`,
-  ],
+  // Only IAM's eventual consistency is worth a wait.
+  giveUp: { afterSeconds: 60, error: (held) => unknownAttachmentsError(resourceIds(held)) },
 }
 
 /** Deleted before the hybrid nodes, so that no more can register. */

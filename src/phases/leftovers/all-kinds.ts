@@ -18,6 +18,19 @@ export const deletionRows: readonly (readonly Kind[])[] = [
   [vpcs],
 ]
 
+const withInterfaces = [machines, balancers, classicBalancers, endpoints]
+
+/** For each kind, those of earlier rows that have to be gone before AWS deletes it. */
+export const heldBy: ReadonlyMap<Kind, readonly Kind[]> = new Map([
+  [targetGroups, [balancers]],
+  [securityGroups, withInterfaces],
+  [volumes, [machines]],
+  [gateways, [machines, balancers, classicBalancers]],
+  [subnets, withInterfaces],
+  [routeTables, [subnets]],
+  [vpcs, [securityGroups, gateways, subnets, routeTables]],
+])
+
 /** Every kind once, to search and to tag. */
 export const allKinds: readonly Kind[] = [...new Set([...deletionRows.flat(), interfaces])]
 

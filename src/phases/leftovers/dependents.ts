@@ -5,56 +5,148 @@ import {
   type DependentInterface,
   dependentOf,
 } from '../../decisions/state/dependents.ts'
+import { tagKeys } from '../../decisions/state/tags.ts'
 import type { AwsClients } from '../../platform/aws/clients.ts'
 import {
+  type Blocker,
   classicBalancerExists,
+  findListeningBalancers,
   findReferencingRules,
   groupsIn,
   interfacesIn,
 } from '../../platform/aws/dependents.ts'
+import { instancesById, isEnding } from '../../platform/aws/instances.ts'
 import { matchesSearch, type Search } from '../../platform/aws/leftover.ts'
+import { volumesBy } from '../../platform/aws/leftovers.ts'
 import { findBalancerByName } from '../../platform/balancer/network-balancer.ts'
 import { describeError } from '../../runtime/errors.ts'
-import { balancers, classicBalancers } from '../balancer/balancer-leftovers.ts'
-import { machines } from './machines.ts'
-import { endpoints, securityGroups, vpcs } from './network.ts'
+import { balancers, classicBalancers, targetGroups } from '../balancer/balancer-leftovers.ts'
+import { findAll } from './find-resources.ts'
+import { type Kind, resourceIds } from './kind.ts'
+import { machines, volumes } from './machines.ts'
+import { endpoints, gateways, securityGroups, subnets, vpcs } from './network.ts'
+
+/** The ids and names of the cluster's resources that use others of its resources. */
+type Own = ReadonlySet<string>
 
 /**
- * Other people's resources in the cluster's own VPC, and their rules that reference its security groups. They block the deletion
- * until their owner deletes them, so they are reported before any wait. Never throws: the deletion itself shows what is missed.
+ * Other people's resources that use the cluster's VPC, security groups, volumes or target groups. They block the deletion of those
+ * until their owner acts, so no wait helps. Never throws: the deletion itself shows what is missed.
  */
-export async function findDependents({ aws, log }: TeardownContext, search: Search): Promise<Dependent[]> {
-  try {
-    const [groups, own] = await Promise.all([securityGroups.find(aws, search), vpcs.find(aws, search)])
-    const ids = groups.map(({ id }) => id)
-    const found = await Promise.all([
-      findReferencingRules(aws.ec2, ids),
-      ...own.map(({ id }) => dependentsIn(aws, search, id)),
-    ])
-    return [...new Map(found.flat().map((one) => [one.command, one])).values()]
-  } catch (error) {
-    log.info(`could not check whether others use the cluster’s network: ${describeError(error)}`)
+export async function findDependents({ aws, log }: TeardownContext, search: Search): Promise<Blocker[]> {
+  const skip = (error: unknown) => {
+    log.info(`could not check whether others use the cluster’s resources: ${describeError(error)}`)
     return []
   }
+  const own = findAll(aws, search, [machines, balancers, classicBalancers, endpoints]).then(
+    (found) => new Set(found.flatMap(({ resources }) => resources.flatMap(({ id, name }) => [id, name]))),
+  )
+  const found = await Promise.all([
+    findIds(aws, search, securityGroups)
+      .then((groups) => findReferencingRules(aws.ec2, groups))
+      .catch(skip),
+    ...[usersOfNetwork, usersOfVolumes, usersOfTargetGroups].map((find) =>
+      own.then((ids) => find(aws, search, ids)).catch(skip),
+    ),
+  ])
+  return [...new Map(found.flat().map((one) => [one.command, one])).values()]
 }
 
-async function dependentsIn(aws: AwsClients, search: Search, vpcId: string): Promise<Dependent[]> {
-  const [interfaces, groups, ...ours] = await Promise.all([
-    interfacesIn(aws.ec2, 'vpc-id', vpcId),
-    groupsIn(aws.ec2, vpcId),
-    ...[machines, balancers, classicBalancers, endpoints].map((kind) => kind.find(aws, search)),
+const findIds = async (aws: AwsClients, search: Search, ...kinds: Kind[]): Promise<string[]> =>
+  (await findAll(aws, search, kinds)).flatMap(({ resources }) => resourceIds(resources))
+
+async function usersOfNetwork(aws: AwsClients, search: Search, own: Own): Promise<Blocker[]> {
+  const [groups, ownVpcs] = await Promise.all([
+    findIds(aws, search, securityGroups),
+    findIds(aws, search, vpcs),
   ])
-  const own = new Set(ours.flat().flatMap(({ id, name }) => [id, name]))
-  const theirs = interfaces.filter((one) => !matchesSearch(one.tags, search) && !own.has(one.instanceId))
-  const dependents = await Promise.all(theirs.map((one) => toDependent(aws, one, own)))
-  const foreign = groups.filter(({ tags }) => !matchesSearch(tags, search))
+  const inGroups = await Promise.all(groups.map((id) => interfacesIn(aws.ec2, 'group-id', id)))
+  const groupsOf = ({ id }: DependentInterface) =>
+    groups.filter((_, at) => inGroups[at]?.some((one) => one.id === id))
+  if (!ownVpcs.length)
+    return (await foreignInterfaces(aws, search, own, inGroups.flat())).map(({ one, dependent }) => ({
+      what: `${dependent.what} with the security group ${groupsOf(one).join(', ')}`,
+      command: leaveGroupCommand(one),
+      blocks: groupsOf(one),
+    }))
+  const [network, interfaces, allGroups] = await Promise.all([
+    findIds(aws, search, subnets, gateways),
+    Promise.all(ownVpcs.map((id) => interfacesIn(aws.ec2, 'vpc-id', id))),
+    Promise.all(ownVpcs.map((id) => groupsIn(aws.ec2, id))),
+  ])
   return [
-    ...dependents.flatMap((one) => one ?? []),
-    ...foreign.map(({ id, name }) => ({
-      what: `security group ${id} (${name})`,
-      command: `ec2 delete-security-group --group-id ${id}`,
+    ...(await foreignInterfaces(aws, search, own, interfaces.flat())).map(({ one, dependent }) => ({
+      ...dependent,
+      blocks: [...groupsOf(one), ...network, ...ownVpcs],
     })),
+    ...allGroups
+      .flat()
+      .filter(({ tags }) => !matchesSearch(tags, search))
+      .map(({ id, name }) => ({
+        what: `security group ${id} (${name})`,
+        command: `ec2 delete-security-group --group-id ${id}`,
+        blocks: ownVpcs,
+      })),
   ]
+}
+
+/** In a VPC that stays, the resource only needs another security group. The service that made an interface has its own call for that. */
+const leaveGroupCommand = ({ id, instanceId, isAttached }: DependentInterface): string =>
+  instanceId || !isAttached
+    ? `ec2 modify-network-interface-attribute --network-interface-id ${id} --groups OTHER_GROUP_IDS`
+    : `ec2 describe-network-interfaces --network-interface-ids ${id}`
+
+/** Leaves out the interfaces of instances that are terminating, which is worth a wait. */
+async function foreignInterfaces(
+  aws: AwsClients,
+  search: Search,
+  own: Own,
+  interfaces: readonly DependentInterface[],
+) {
+  const theirs = interfaces.filter((one) => !matchesSearch(one.tags, search) && !own.has(one.instanceId))
+  const instances = await instancesById(aws.ec2, [...new Set(theirs.flatMap((one) => one.instanceId || []))])
+  const ending = instances.filter(isEnding).map(({ id }) => id)
+  const found = await Promise.all(
+    theirs
+      .filter(({ instanceId }) => !ending.includes(instanceId))
+      .map(async (one) => ({ one, dependent: await toDependent(aws, one, own) })),
+  )
+  return found.flatMap(({ one, dependent }) => (dependent ? [{ one, dependent }] : []))
+}
+
+async function usersOfVolumes(aws: AwsClients, search: Search, own: Own): Promise<Blocker[]> {
+  const found = await volumesBy(aws.ec2, 'volume-id', await findIds(aws, search, volumes))
+  const others = found.flatMap(({ attachedTo }) => attachedTo).filter((id) => !own.has(id))
+  const instances = await instancesById(aws.ec2, [...new Set(others)])
+  return instances
+    .filter((one) => !isEnding(one) && one.tags[tagKeys.cluster] !== search.cluster)
+    .flatMap(({ id: instanceId }) =>
+      found
+        .filter(({ attachedTo }) => attachedTo.includes(instanceId))
+        .map(({ id }) => ({
+          what: `instance ${instanceId} with the volume ${id}`,
+          command: `ec2 detach-volume --volume-id ${id} --instance-id ${instanceId}`,
+          blocks: [id],
+        })),
+    )
+}
+
+async function usersOfTargetGroups(aws: AwsClients, search: Search, own: Own): Promise<Blocker[]> {
+  const blockers: Blocker[] = []
+  for (const [arn, blocks] of await findListeningBalancers(
+    aws.elb,
+    await findIds(aws, search, targetGroups),
+  )) {
+    const name = arn.split('/').at(-2) ?? ''
+    // A target group may still name a load balancer that was just deleted.
+    if (!own.has(arn) && (await findBalancerByName(aws.elb, name)))
+      blockers.push({
+        what: `a listener of load balancer ${name} that forwards to the cluster`,
+        command: `elbv2 describe-listeners --load-balancer-arn ${arn}`,
+        blocks,
+      })
+  }
+  return blockers
 }
 
 /** Undefined when the interface belongs to the cluster, or to a deleted load balancer: AWS deletes such an interface by itself. */

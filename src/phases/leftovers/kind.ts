@@ -27,6 +27,8 @@ export interface Kind extends Source {
   tag?(aws: AwsClients, resources: readonly Leftover[], tags: Tags): Promise<void>
   /** Whether running machines block the deletion of this kind. */
   readonly heldByMachines?: boolean
+  /** Set if a resource that is still in use after this time will stay so. */
+  readonly giveUp?: { readonly afterSeconds: number; error(held: readonly Leftover[]): Error }
   /** What blocks the deletion of a resource, for the error message. */
   holders?(aws: AwsClients, resource: Leftover): Promise<readonly string[]>
 }

@@ -1,5 +1,8 @@
-import type { Permitted } from '../../context/teardown-context.ts'
+import type { Permitted, TeardownContext } from '../../context/teardown-context.ts'
+import type { Obstacle } from '../../decisions/failures/remaining-costs.ts'
 import { isLockedByUs } from '../../decisions/state/nodes.ts'
+import { isRetryable } from '../../platform/aws/errors.ts'
+import { findOwnMachines } from '../../platform/aws/hybrid-nodes.ts'
 import {
   assertUnprotected,
   findProtections,
@@ -8,24 +11,24 @@ import {
 } from '../../platform/aws/instance-protection.ts'
 import { findInstances, type TaggedInstance } from '../../platform/aws/instances.ts'
 import type { Search } from '../../platform/aws/leftover.ts'
+import { retry } from '../../platform/aws/retry.ts'
 import { leftoverOfInstance, sources } from '../../platform/aws/survey.ts'
 import { findDeletionProtection } from '../../platform/balancer/deletion-protection.ts'
 import { UserError } from '../../runtime/errors.ts'
+import { step } from '../../runtime/next-step.ts'
+
+type LockContext = Pick<TeardownContext, 'aws' | 'cluster'> & Partial<Pick<TeardownContext, 'reason'>>
 
 const isServer = ({ node }: TaggedInstance) => node?.role === 'server'
 const idsOf = (instances: readonly TaggedInstance[]) => instances.map(({ id }) => id)
 
 // An error is ignored here, because the deletion repeats this search and reports it.
-const findMachines = ({ aws, cluster }: Permitted) => findInstances(aws.ec2, { cluster }).catch(() => [])
+const findMachines = ({ aws, cluster }: LockContext) => findInstances(aws.ec2, { cluster }).catch(() => [])
 
-/**
- * Looks for a protection that somebody has set in EC2 or on a load balancer, which would stop the deletion halfway.
- * @returns the machines that were not checked: the role may not, or there are too many
- * @throws UserError with the commands that lift it
- */
-export async function assertUnlocked(context: Permitted, search: Search): Promise<TaggedInstance[]> {
-  const { aws, cluster, permit } = context
-  if (permit.reason.because === 'too old') return []
+/** For each resource that was read, the commands that lift its protections. A deletion by age lifts them itself. Never throws. */
+async function findLocks(context: LockContext, search: Search) {
+  const { aws, reason } = context
+  if (reason?.because === 'too old') return { found: [], unchecked: [] }
   const [machines, balancers] = await Promise.all([
     findMachines(context),
     sources.balancers.find(aws, search).catch(() => []),
@@ -43,21 +46,57 @@ export async function assertUnlocked(context: Permitted, search: Search): Promis
       commands: await findDeletionProtection(aws, one.id).catch(() => undefined),
     })),
   ])
-  assertUnprotected(found, `nothing of ${cluster} was deleted`)
-  return machines.filter(({ id }) => !found.some((one) => one.id === id && one.commands))
+  return {
+    found,
+    unchecked: machines.filter(({ id }) => !found.some((one) => one.id === id && one.commands)),
+  }
+}
+
+/**
+ * Looks for a protection that somebody has set in EC2 or on a load balancer, which would stop the deletion halfway.
+ * @returns the machines that were not checked: the role may not, or there are too many
+ * @throws UserError with the commands that lift it
+ */
+export async function assertUnlocked(context: LockContext, search: Search): Promise<TaggedInstance[]> {
+  const { found, unchecked } = await findLocks(context, search)
+  assertUnprotected(found, `nothing of ${context.cluster} was deleted`)
+  return unchecked
+}
+
+/** What would keep a deletion from beginning, as far as the role may read it. Changes nothing, and never throws. */
+export async function findObstacle(context: LockContext): Promise<Obstacle | undefined> {
+  const { aws, cluster } = context
+  const [{ found }, own] = await Promise.all([
+    findLocks(context, { cluster, fromKubernetes: true }),
+    findOwnMachines(aws.ssm, cluster).catch(() => []),
+  ])
+  const offline = own.filter(({ online }) => !online).map(({ hostname }) => hostname)
+  const locked = found.filter(({ commands }) => commands?.length)
+  const causes = [
+    ...(locked.length ? [`somebody has protected ${locked.map(({ name }) => name).join(', ')} in AWS`] : []),
+    ...(offline.length ? [`${offline.join(', ')} ${offline.length > 1 ? 'are' : 'is'} offline`] : []),
+  ]
+  if (!causes.length) return undefined
+  const commands = locked.flatMap((one) => one.commands ?? [])
+  return { why: causes.join(', and '), commands, isProtection: !offline.length }
 }
 
 /**
  * Lifts the termination protection of `protect`, and first terminates the machines that may still have one, agents before servers. If EC2
- * refuses, those that stay keep their load balancer, roles and secrets.
- * @throws UserError with the command that lifts it
+ * refuses, those that stay keep their load balancer, roles and secrets. Throttling and outages are waited out, as they would hide a refusal.
+ * @throws UserError with the command that lifts the protection, or after `timeout`
  */
 export async function terminateUnchecked(context: Permitted, unchecked: readonly TaggedInstance[]) {
-  const { aws, permit } = context
+  const { aws, permit, timeout } = context
+  const next = `Run ${step('teardown')} again when AWS is available.`
+  const wait = { ...context, what: 'EC2 to terminate machines', withinSeconds: timeout, next }
   await permit.terminate(await liftOwnLocks(aws.ec2, await findMachines(context)))
   for (const some of [unchecked.filter((one) => !isServer(one)), unchecked.filter(isServer)])
-    await permit.terminate(idsOf(some)).catch((error: unknown) => {
-      // The deletion tries again, and reports anything else.
-      if (error instanceof UserError && error.code === 'machine-protected') throw error
-    })
+    await retry(wait, isRetryable, () =>
+      permit.terminate(idsOf(some)).catch((error: unknown) => {
+        // The deletion tries again, and reports anything else.
+        if (isRetryable(error) || (error instanceof UserError && error.code === 'machine-protected'))
+          throw error
+      }),
+    )
 }

@@ -3,35 +3,62 @@ import {
   secondsLeft as secondsUntil,
   type TeardownContext,
 } from '../../context/teardown-context.ts'
+import type { Blocker } from '../../platform/aws/dependents.ts'
 import { credentialFault, isRetryable } from '../../platform/aws/errors.ts'
 import { errorHint } from '../../platform/aws/explain-error.ts'
 import type { Leftover, Search } from '../../platform/aws/leftover.ts'
 import { retryOutage } from '../../platform/aws/retry.ts'
+import { AttachedError } from '../../platform/aws/role-attachments.ts'
 import { messageOf, UserError } from '../../runtime/errors.ts'
 import { step } from '../../runtime/next-step.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
-import { allKinds, deletionRows } from './all-kinds.ts'
+import { allKinds, deletionRows, heldBy } from './all-kinds.ts'
+import { commandsIn } from './dependents.ts'
 import { type Found, findAll } from './find-resources.ts'
 import type { Kind, Removal } from './kind.ts'
 import { machines, terminateLateMachines } from './machines.ts'
 
 /**
- * Deletes a cluster's resources, row by row. A failure does not stop the others: all failures are returned.
+ * Deletes a cluster's resources, row by row. A failure does not stop the others: all failures are returned. There is no wait for
+ * a resource that one of `blockers` uses, or one of the cluster's that could not be deleted.
  * @throws UserError at once when AWS rejects the credentials, as nothing else can be deleted then
  */
-export async function removeAll(context: Deletion, search: Search): Promise<Removed> {
+export async function removeAll(
+  context: Deletion,
+  search: Search,
+  blockers: readonly Blocker[],
+): Promise<Removed> {
   const failures: unknown[] = []
   const found: Found[] = []
+  const blocked = new Set(blockers.flatMap(({ blocks }) => blocks))
+  const abandoned = new Set<string>()
+  const stays = new Map<Kind, boolean>()
+  const isStuckIn = (kind: Kind) => (one: Leftover) =>
+    blocked.has(one.id) || (heldBy.get(kind) ?? []).some((holder) => stays.get(holder))
   for (const row of deletionRows) {
-    const ofRow = await Promise.all(row.map((kind) => removeKind(context, kind, search)))
+    const ofRow = await Promise.all(row.map((kind) => removeKind(context, kind, search, isStuckIn(kind))))
+    for (const { kind, resources, stuck, failures: own } of ofRow) {
+      stays.set(kind, stuck.length > 0 || (resources.length > 0 && own.length > 0))
+      for (const { id } of stuck) abandoned.add(id)
+    }
     failures.push(...ofRow.flatMap((one) => one.failures))
     found.push(...ofRow, ...ofRow.map(({ lateMachines }) => ({ kind: machines, resources: lateMachines })))
     context.signal.throwIfAborted()
     const expired = failures.find((one) => credentialFault((one as Error).cause))
     if (expired) throw credentialsExpired(context, (expired as Error).cause)
   }
-  return { found, failures }
+  const blocking = blockers.filter(({ blocks }) => blocks.some((id) => abandoned.has(id)))
+  return { found, failures: blocking.length ? [...failures, blockedError(context, blocking)] : failures }
 }
+
+const blockedError = ({ aws, cluster }: Deletion, blockers: readonly Blocker[]) =>
+  new UserError(
+    `resources that do not belong to ${cluster} block its deletion: ${blockers.map(({ what }) => what).join(', ')}`,
+    {
+      code: 'deletion-blocked',
+      hint: `If their owner doesn’t need them, remove them, and try again once they are gone:${commandsIn(aws.region, blockers)}`,
+    },
+  )
 
 /** The resources that were found, and the errors of their deletion. */
 export interface Removed {
@@ -48,34 +75,44 @@ function credentialsExpired({ cluster }: Deletion, cause: unknown): UserError {
   })
 }
 
-interface RemovedKind extends Found {
-  readonly failures: readonly unknown[]
+interface Progress {
+  readonly failures: unknown[]
   /** Machines that EC2 listed only during the deletion. */
-  readonly lateMachines: readonly Leftover[]
+  readonly lateMachines: Leftover[]
+  /** Resources that are in use, and for which no wait would help. */
+  readonly stuck: Leftover[]
 }
 
-async function removeKind(context: Deletion, kind: Kind, search: Search): Promise<RemovedKind> {
-  const failures: unknown[] = []
-  const lateMachines: Leftover[] = []
+type IsStuck = (held: Leftover) => boolean
+
+async function removeKind(
+  context: Deletion,
+  kind: Kind,
+  search: Search,
+  isStuck: IsStuck,
+): Promise<Found & Progress> {
+  const progress: Progress = { failures: [], lateMachines: [], stuck: [] }
+  const { failures } = progress
   let resources: readonly Leftover[] = []
   try {
     resources = await kind.find(context.aws, search)
-    if (!resources.length) return { kind, resources, failures, lateMachines }
+    if (!resources.length) return { kind, resources, ...progress }
     context.log.info(
       kind.describeDeletion?.(resources) ?? `deleting ${resources.map(({ name }) => name).join(', ')}`,
       kind.event?.(resources, 'deleting'),
     )
-    await deleteWithRetries(context, kind, resources, { failures, lateMachines })
+    await deleteWithRetries(context, kind, resources, { ...progress, isStuck })
     if (kind.event && !failures.length)
       context.log.info(`the ${kind.name} are terminated`, kind.event(resources, 'deleted'))
   } catch (error) {
     failures.push(error)
   }
   const errors = failures.map((cause) => (context.signal.aborted ? cause : deletionError(kind, cause)))
-  return { kind, resources, failures: errors, lateMachines }
+  return { kind, resources, ...progress, failures: errors }
 }
 
 function deletionError({ name }: Kind, cause: unknown): UserError {
+  if (cause instanceof AttachedError) return cause
   const hint = cause instanceof UserError ? cause.hint : errorHint(cause)
   return new UserError(`could not delete the ${name}: ${messageOf(cause)}`, {
     code: 'deletion-failed',
@@ -103,7 +140,7 @@ async function deleteWithRetries(
   context: Deletion,
   kind: Kind,
   resources: readonly Leftover[],
-  { failures, lateMachines }: { failures: unknown[]; lateMachines: Leftover[] },
+  { failures, lateMachines, stuck, isStuck }: Progress & { isStuck: IsStuck },
 ): Promise<void> {
   const { timeout } = context
   const hint = `Run ${step('teardown')} again, because AWS may need more time.`
@@ -111,14 +148,17 @@ async function deleteWithRetries(
   await waitFor({
     ...context,
     what: `the deletion of ${kind.name}`,
-    withinSeconds: secondsUntil(context),
+    withinSeconds: Math.min(secondsUntil(context), kind.giveUp?.afterSeconds ?? timeout),
     next: hint,
     timeoutError: (missing) =>
+      kind.giveUp?.error(left) ??
       new UserError(`not deleted within ${timeout} s: ${missing}`, { code: 'timeout', hint }),
     probe: async (secondsLeft) => {
       const removal = await tryRemove(context, kind, left)
       failures.push(...(removal?.failures ?? []))
-      left = removal?.held ?? []
+      const held = removal?.held ?? []
+      stuck.push(...held.filter(isStuck))
+      left = held.filter((one) => !isStuck(one))
       if (!left.length) return { done: undefined }
       if (kind.heldByMachines) lateMachines.push(...(await terminateLateMachines(context)))
       if (secondsLeft > 0) return { notYet: left.map(({ name }) => name).join(', ') }

@@ -3,15 +3,18 @@ import {
   DeleteRoleCommand,
   DeleteRolePolicyCommand,
   type IAMClient,
+  type InstanceProfile,
   paginateListInstanceProfilesForRole,
   paginateListRolePolicies,
   RemoveRoleFromInstanceProfileCommand,
 } from '@aws-sdk/client-iam'
 import { OWN_PATH } from '../../decisions/state/names.ts'
 import { systemClock } from '../../runtime/clock.ts'
+import { messageOf } from '../../runtime/errors.ts'
 import { awsCode, ignoreErrors, isDeleted } from './errors.ts'
 import { NODE_POLICY } from './instance-profile.ts'
 import { allPages } from './pages.ts'
+import { attachedError, inlinePolicy, inProfile, managedPolicies } from './role-attachments.ts'
 import { findProfile, findRole } from './roles.ts'
 
 // IAM shows what was deleted for some seconds more.
@@ -51,24 +54,46 @@ export const deleteProfile = (iam: IAMClient, InstanceProfileName: string): Prom
 /**
  * Deletes a role with our inline policy.
  * @param force also delete its other inline policies, and take it out of all instance profiles below our path
- * @returns whether it is deleted; false while something else is attached
+ * @returns whether it is deleted; false if IAM reports a conflict, but doesn't show anything of others that is attached
+ * @throws AttachedError if it does
  */
 export async function deleteRole(iam: IAMClient, RoleName: string, force: boolean): Promise<boolean> {
   const find = () => findRole(iam, RoleName)
   const deletePolicy = (PolicyName: string) =>
     tryDelete(iam.send(new DeleteRolePolicyCommand({ RoleName, PolicyName })), find)
-  const attempt = () => tryDelete(iam.send(new DeleteRoleCommand({ RoleName })), find)
+  let conflict = ''
+  const noteConflict = (error: unknown) => {
+    conflict = messageOf(error)
+    throw error
+  }
+  const attempt = () => tryDelete(iam.send(new DeleteRoleCommand({ RoleName })).catch(noteConflict), find)
   await deletePolicy(NODE_POLICY)
   if (await attempt()) return true
-  if (!force) return false
   const { policies, profiles } = await findAttached(iam, RoleName)
-  for (const name of policies) await deletePolicy(name)
-  for (const { Path, InstanceProfileName = '' } of profiles)
-    if (Path?.startsWith(OWN_PATH)) await removeFromProfile(iam, InstanceProfileName, RoleName)
-  return attempt()
+  const isBelowOurPath = ({ Path }: InstanceProfile) => Path?.startsWith(OWN_PATH)
+  if (force) {
+    for (const name of policies) await deletePolicy(name)
+    for (const { InstanceProfileName = '' } of profiles.filter(isBelowOurPath))
+      await removeFromProfile(iam, InstanceProfileName, RoleName)
+    if (await attempt()) return true
+  }
+  // IAM may still list our own policy and profile.
+  const inline = force ? [] : policies.filter((name) => name !== NODE_POLICY)
+  const foreign = profiles.filter(
+    (one) => one.InstanceProfileName !== RoleName && !(force && isBelowOurPath(one)),
+  )
+  // No policy of ours may list managed policies, and we attach none.
+  const hasManaged = /detach all policies/.test(conflict)
+  const attached = [
+    ...inline.map((name) => inlinePolicy(RoleName, name)),
+    ...foreign.map(({ InstanceProfileName = '' }) => inProfile(RoleName, InstanceProfileName)),
+    ...(hasManaged ? [managedPolicies(RoleName)] : []),
+  ]
+  if (!attached.length) return false
+  throw attachedError(`the role ${RoleName}`, attached, hasManaged || !foreign.every(isBelowOurPath))
 }
 
-/** The inline policies and instance profiles of a role; none if the caller has the policy of release c687163b or earlier. */
+/** The inline policies and instance profiles of a role; none without the current sweep.json, which alone allows these calls. */
 async function findAttached(client: IAMClient, RoleName: string) {
   const codes = ['AccessDenied', 'NoSuchEntity']
   const [policies = [], profiles = []] = await Promise.all([

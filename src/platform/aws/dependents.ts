@@ -3,13 +3,23 @@ import {
   DescribeLoadBalancersCommand,
   type ElasticLoadBalancingClient,
 } from '@aws-sdk/client-elastic-load-balancing'
+import {
+  type ElasticLoadBalancingV2Client,
+  paginateDescribeTargetGroups,
+} from '@aws-sdk/client-elastic-load-balancing-v2'
 import type { Dependent, DependentInterface } from '../../decisions/state/dependents.ts'
 import { ignoreErrors } from './errors.ts'
 import { fetchIngressRules } from './ingress-rules.ts'
 import type { Leftover } from './leftover.ts'
 import { describeInterfaces } from './leftovers.ts'
+import { allPages } from './pages.ts'
 import { groupsBy, toLeftoverGroup } from './security-groups.ts'
 import { tagsOf } from './tag-list.ts'
+
+export interface Blocker extends Dependent {
+  /** Ids of the cluster's resources that it keeps from being deleted. */
+  readonly blocks: readonly string[]
+}
 
 /** All network interfaces in a VPC, or with a security group. */
 export async function interfacesIn(
@@ -37,7 +47,7 @@ export async function groupsIn(client: EC2Client, vpcId: string): Promise<Leftov
 export async function findReferencingRules(
   client: EC2Client,
   groupIds: readonly string[],
-): Promise<Dependent[]> {
+): Promise<Blocker[]> {
   if (!groupIds.length) return []
   const found = await groupsBy(client, [{ Name: 'ip-permission.group-id', Values: [...groupIds] }])
   return found
@@ -48,9 +58,25 @@ export async function findReferencingRules(
         return UserIdGroupPairs.filter((pair) => groupIds.includes(pair.GroupId ?? '')).map((pair) => ({
           what: `a rule of security group ${GroupId} (${GroupName}) that refers to ${pair.GroupId}`,
           command: `ec2 revoke-security-group-ingress --group-id ${GroupId} --ip-permissions 'IpProtocol=${IpProtocol}${ports},UserIdGroupPairs=[{GroupId=${pair.GroupId}}]'`,
+          blocks: [pair.GroupId ?? ''],
         }))
       }),
     )
+}
+
+/** By the ARN of each load balancer that forwards to some of these target groups, their ARNs. */
+export async function findListeningBalancers(
+  client: ElasticLoadBalancingV2Client,
+  arns: readonly string[],
+): Promise<Map<string, string[]>> {
+  const found = new Map<string, string[]>()
+  if (!arns.length) return found
+  // With ARNs the call would fail if one group was deleted meanwhile.
+  const groups = await allPages(paginateDescribeTargetGroups({ client }, {}), 'TargetGroups')
+  for (const { TargetGroupArn: arn = '', LoadBalancerArns = [] } of groups)
+    if (arns.includes(arn))
+      for (const balancer of LoadBalancerArns) found.set(balancer, [...(found.get(balancer) ?? []), arn])
+  return found
 }
 
 /** Ids of other groups that the rules of these groups admit. */

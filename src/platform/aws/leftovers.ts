@@ -37,13 +37,16 @@ export async function volumesBy(
   ec2: EC2Client,
   filter: 'volume-id' | 'attachment.instance-id',
   ids: readonly string[],
-): Promise<(Leftover & { readonly outlives: boolean; readonly gib: number })[]> {
+): Promise<
+  (Leftover & { readonly outlives: boolean; readonly gib: number; readonly attachedTo: string[] })[]
+> {
   const found: Volume[] = []
   for (const Values of batches(ids, MAX_VALUES))
     found.push(...(await findExistingVolumes(ec2, [{ Name: filter, Values }])))
   return found.map(({ VolumeId, Attachments = [], Tags, Size: gib = 0 }) => ({
     ...leftoverOf(VolumeId, Tags),
     gib,
+    attachedTo: Attachments.flatMap(({ InstanceId }) => InstanceId || []),
     outlives: !Attachments.some(({ DeleteOnTermination }) => DeleteOnTermination),
   }))
 }

@@ -2,6 +2,7 @@ import { type IAMClient, type Tag, TagInstanceProfileCommand, TagRoleCommand } f
 import { type Tags, tagKeys } from '../../decisions/state/tags.ts'
 import { deleteProfile, deleteRole, removeFromProfile } from './delete-roles.ts'
 import { ignoreErrors } from './errors.ts'
+import { otherRoleError } from './role-attachments.ts'
 import { findProfile, findRole, findRoleAndProfile, type RoleAndProfile } from './roles.ts'
 import { tagList, tagsOf } from './tag-list.ts'
 
@@ -22,7 +23,8 @@ export async function ownInstanceProfile(
 /**
  * Deletes the cluster's role and instance profile, in the order that IAM requires. Succeeds if they no longer exist.
  * @param force also delete inline policies that we did not write
- * @returns whether both are deleted. If not, IAM still sees the role in the profile, or something else is attached
+ * @returns whether both are deleted. If not, IAM still sees the role in the profile, or doesn't show what is attached
+ * @throws AttachedError for what others have attached
  */
 export async function deleteOwnInstanceProfile(
   iam: IAMClient,
@@ -36,10 +38,12 @@ export async function deleteOwnInstanceProfile(
     !found || tagsOf(found.Tags)[tagKeys.cluster] === cluster
   const [role, profile] = [isOwn(foundRole?.Role), isOwn(foundProfile?.InstanceProfile)]
   if (!role && !profile) return true
-  const inProfile = force && profile ? foundProfile?.InstanceProfile?.Roles?.[0]?.RoleName : undefined
-  await removeFromProfile(iam, name, inProfile ?? name)
+  const inProfile = (profile && foundProfile?.InstanceProfile?.Roles?.[0]?.RoleName) || name
+  await removeFromProfile(iam, name, force ? inProfile : name)
   const profileDeleted = !profile || (await deleteProfile(iam, name))
-  return (!role || (await deleteRole(iam, name, force))) && profileDeleted
+  const roleDeleted = !role || (await deleteRole(iam, name, force))
+  if (!profileDeleted && !force && inProfile !== name) throw otherRoleError(name, inProfile)
+  return roleDeleted && profileDeleted
 }
 
 const NOT_FOUND = ['NoSuchEntity']

@@ -32,7 +32,7 @@ test('a run that created nothing keeps another run’s cluster, and reports its 
   const { residue, removed } = await tearDown('503-1')
   expect([alive(), residue['instances']?.length, removed]).toEqual([1, 1, {}])
   expect(lines.join('\n')).toMatch(
-    /notice .*pr-42 stays: it was created by https:.*\/acme\/shop\/actions\/runs\/501\/attempts\/1, not by this run\. A teardown without only-own deletes it immediately, and a sweep deletes it after 20/,
+    /notice .*pr-42 stays: it was created by https:.*\/acme\/shop\/actions\/runs\/501\/attempts\/1, not by this run, so only a teardown without only-own deletes it\. Costs continue .* sweep deletes it after 20/,
   )
 })
 

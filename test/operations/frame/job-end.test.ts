@@ -136,7 +136,7 @@ test('leftovers that cost money fail the job, and the next sweep deletes them', 
   })
   expect(end).toBeInstanceOf(JobFailure)
   expect(String(end)).toMatch(
-    /pr-42 was not fully deleted\. These resources remain, and some of them cost money: instances: pr-42-/,
+    /pr-42 was not fully deleted\. Costs continue for 2 instances until they shut down at 20.*These resources remain: instances: pr-42-/s,
   )
   expect([standing.machines, summaries.length]).toEqual([2, 1])
   const times = [...world.instances.keys()].map((id) => world.tags.get(id)?.['rke2-action:expires-at'])
@@ -146,7 +146,7 @@ test('leftovers that cost money fail the job, and the next sweep deletes them', 
 const denied = () => new AwsFault('UnauthorizedOperation', 'not authorized')
 
 test.each([
-  ['cost money', 'cancelled', 'TerminateInstances', 'and some of them cost money'],
+  ['cost money', 'cancelled', 'TerminateInstances', 'Costs continue'],
   ['are free of charge', 'success', 'DeleteRole', 'free of charge'],
 ])('leftovers that %s are a warning if the job’s status is %s', async (_, status, call, words) => {
   const { end, lines } = await job({
@@ -155,7 +155,7 @@ test.each([
     meanwhile: ({ failCall }) => failCall(call, denied),
   })
   expect(end).toBeUndefined()
-  expect(lines.join('\n')).toMatch(new RegExp(`^warning .*These resources remain, ${words}`, 'm'))
+  expect(lines.join('\n')).toMatch(new RegExp(`^warning .*was not fully deleted.*${words}`, 'm'))
 })
 
 test('a cluster that another run has taken over stays, and the job does not fail', async () => {
@@ -335,7 +335,8 @@ test.each([
   const { lines } = await job({
     settings: { teardown: 'always', timeout: 230, balancer: 'none' },
     status,
-    meanwhile: ({ failCall }) => failCall('DeleteRole', () => new AwsFault('DeleteConflict', 'in use')),
+    meanwhile: ({ failCall }) =>
+      failCall('DeleteSecurityGroup', () => new AwsFault('DependencyViolation', 'in use')),
   })
   expect(lines.join()).toContain(`not deleted within ${seconds} s`)
 })

@@ -138,7 +138,7 @@ test('a hold stops this run’s own teardown, and no other', async () => {
   const kept = await teardownUnlessKept(as('42-1'))
   expect(kept.residue['instances']).toHaveLength(2)
   expect(lines.join('\n')).toMatch(
-    /notice .*pr-42 stays: hold-on-failure of this run keeps it until 20.*It costs money until 20/,
+    /notice .*pr-42 stays: hold-on-failure of this run keeps it until 20.*Costs continue for \d instances? until .* at 20/,
   )
   const { residue } = await teardownUnlessKept(as('42-2'))
   expect(residue['instances']).toEqual([])
