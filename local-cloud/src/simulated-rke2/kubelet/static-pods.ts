@@ -23,6 +23,7 @@ const manifest = z.looseObject({
         image: z.string(),
         command: z.array(z.string()).default([]),
         args: z.array(z.string()).default([]),
+        env: z.array(z.looseObject({ name: z.string(), value: z.string().optional() })).optional(),
       }),
     ),
   }),
@@ -161,9 +162,10 @@ function readPod(file: string, nodeName: string): Read {
   const command = [...(container?.command ?? []), ...(container?.args ?? [])]
   const directory = join(paths.podLogs, `kube-system_${name}-${nodeName}`)
   const logFile = join(directory, container?.name ?? name, '0.log')
+  const fileHash = container?.env?.find((one) => one.name === 'FILE_HASH')?.value ?? ''
   return {
     name,
     manifest: read,
-    process: command.length ? { name, image: container?.image ?? '', command, logFile } : undefined,
+    process: command.length ? { name, image: container?.image ?? '', command, fileHash, logFile } : undefined,
   }
 }

@@ -9,6 +9,8 @@ export interface StaticProcess {
   name: string
   image: string
   command: readonly string[]
+  /** `FILE_HASH` of its manifest. */
+  fileHash: string
   logFile: string
 }
 
@@ -23,14 +25,17 @@ export function lastStarted(name: string): StaticProcess | undefined {
   return JSON.parse(readFileSync(startedFile(name), 'utf8')) as StaticProcess
 }
 
-/** The container that has this name, if it is from a manifest with another image or command. */
+/** The container that has this name, if it is from a manifest with another image, command or hash of files. */
 export function formerOf({
   name,
   image,
   command,
+  fileHash,
 }: Omit<StaticProcess, 'logFile'>): StaticProcess | undefined {
   const former = lastStarted(name)
-  return former?.image === image && isDeepStrictEqual(former.command, command) ? undefined : former
+  const isSame =
+    former?.image === image && former.fileHash === fileHash && isDeepStrictEqual(former.command, command)
+  return isSame ? undefined : former
 }
 
 /** A process is known by the name of its component, also where Node.js runs it. */

@@ -98,7 +98,7 @@ export function serverCertificates(node: {
       authority: 'etcd/server-ca',
       commonName: 'etcd-server',
       usages: both,
-      sans: [...own, 'DNS:kine.sock'],
+      sans: [...own, 'DNS:kine.sock', ...node.tlsSans.map(subjectAltName)],
     },
     {
       path: 'etcd/peer-server-client',

@@ -1,4 +1,5 @@
-import { existsSync } from 'node:fs'
+import { createHash } from 'node:crypto'
+import { existsSync, readFileSync } from 'node:fs'
 import { mkdir, rename, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { stringify } from 'yaml'
@@ -30,6 +31,22 @@ function imageOf(component: Component, version: string): string {
   return `index.docker.io/rancher/hardened-kubernetes:${version.replace('+', '-')}`
 }
 
+const SERVING_CERTIFICATES: Partial<Record<Component, string>> = {
+  etcd: 'etcd/server-client.crt',
+  'kube-apiserver': 'serving-kube-apiserver.crt',
+}
+
+/**
+ * RKE2 puts a hash of a pod's files into its manifest, so a renewed certificate replaces the pod (rancher/rke2, pkg/podtemplate/podtemplate.go).
+ * Here it covers only the certificate that the pod serves.
+ */
+function fileHashOf(component: Component): string {
+  const file = SERVING_CERTIFICATES[component]
+  return createHash('sha256')
+    .update(file ? readFileSync(join(paths.tls, file)) : '')
+    .digest('hex')
+}
+
 const NOTICE_MS = 1_000
 
 /** Writes a static pod's manifest to agent/pod-manifests for the kubelet. Without a command it has no process. */
@@ -39,6 +56,7 @@ export async function writeManifest(
   command: readonly string[] = [],
 ): Promise<void> {
   await mkdir(paths.podManifests, { recursive: true, mode: 0o700 })
+  const fileHash = fileHashOf(component)
   const manifest = {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -54,6 +72,7 @@ export async function writeManifest(
           image: imageOf(component, version),
           imagePullPolicy: 'IfNotPresent',
           ...(command.length ? { command: command.slice(0, 1), args: command.slice(1) } : {}),
+          env: [{ name: 'FILE_HASH', value: fileHash }],
           resources: { requests: requests[component] },
         },
       ],
@@ -64,7 +83,7 @@ export async function writeManifest(
   }
   const file = join(paths.podManifests, `${component}.yaml`)
   const text = stringify(manifest)
-  const replaces = formerOf({ name: component, image: imageOf(component, version), command })
+  const replaces = formerOf({ name: component, image: imageOf(component, version), command, fileHash })
   // The kubelet must not see an incomplete manifest.
   await writeFile(`${file}.new`, text, { mode: 0o644 })
   await rename(`${file}.new`, file)

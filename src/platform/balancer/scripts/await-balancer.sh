@@ -5,4 +5,6 @@ ca=$RKE2_DATA/server/tls/server-ca.crt
 own=(--cert "$RKE2_DATA/agent/client-kubelet.crt" --key "$RKE2_DATA/agent/client-kubelet.key")
 fetch() { curl -sSf -m 5 -o /dev/null --cacert "$ca" "$@" 2>&1; }
 while ! error=$(fetch "${own[@]}" "https://$FLOATING:6443/readyz" && fetch "https://$FLOATING:9345/ping") && ((SECONDS < WITHIN)); do sleep 0.3; done
-answer "{\"error\":\"$(tr -d '[:cntrl:]\042\134' <<<"$error" | tail -c 300)\"}"
+# The first line has the cause. After a certificate error, a paragraph of general advice follows.
+error=$(tr -d '[:cntrl:]\042\134' <<<"${error%%$'\n'*}")
+answer "{\"error\":\"${error:0:300}\"}"

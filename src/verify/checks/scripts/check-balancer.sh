@@ -29,8 +29,9 @@ wait
 
 results=()
 for ip in "${addresses[@]}"; do
-  error=$(tr -d '[:cntrl:]\042\134' <"$dir/$ip.error" | tail -c 200)
-  results+=("{\"ip\":\"$ip\",\"api\":$((10#$(<"$dir/$ip.6443"))),\"supervisor\":$((10#$(<"$dir/$ip.9345"))),\"error\":\"$error\"}")
+  # The first line has the cause. After a certificate error, a paragraph of general advice follows.
+  error=$(head -n 1 "$dir/$ip.error" | tr -d '[:cntrl:]\042\134')
+  results+=("{\"ip\":\"$ip\",\"api\":$((10#$(<"$dir/$ip.6443"))),\"supervisor\":$((10#$(<"$dir/$ip.9345"))),\"error\":\"${error:0:200}\"}")
 done
 
 # Counts servers by their certificates: each has its own.

@@ -1,5 +1,6 @@
 import { generateKeyPairSync, privateDecrypt } from 'node:crypto'
 import { expect, test } from '@jest/globals'
+import { parse } from 'yaml'
 import {
   addServerName,
   findRecords,
@@ -45,14 +46,42 @@ test('a server says what it has of the cluster’s parameters', () => {
   })
 })
 
+/** A server whose certificate has these names. `renew` is what RKE2 does when it starts. */
+function serverWith(config: string, state: string, names: string) {
+  const machine = machineWith({ [CONFIG]: config, [`${SERVER}/tls/key`]: '' })
+  const renew = (renewed: string) =>
+    machine.enter([
+      'sh',
+      '-c',
+      `cd ${SERVER}/tls && openssl req -x509 -newkey ed25519 -nodes -keyout key -subj /CN=a -addext subjectAltName=${renewed} -out serving-kube-apiserver.crt`,
+    ])
+  renew(names)
+  machine.writeState('state', `${state}\n`)
+  return { ...machine, renew, restarts: () => machine.calls().match(/systemctl restart/g)?.length ?? 0 }
+}
+
+const WITH_NAME = 'node-name: s1\ntls-san+:\n  - new.example'
+
 test.each([
   ['active', 1],
   ['inactive', 0],
-])('a new name is added once, and restarts a server that is %s %d times', (state, restarts) => {
-  const { run, read, calls, writeState } = machineWith({ [CONFIG]: 'node-name: s1' })
-  writeState('state', `${state}\n`)
-  for (const _ of [1, 2])
-    expect(run(addServerName('new.example')).answer).toEqual({ isStarted: restarts > 0 })
-  expect(read(CONFIG)).toBe('node-name: s1\ntls-san+:\n  - new.example\n')
-  expect(calls().match(/systemctl restart/g) ?? []).toHaveLength(restarts)
+])('a new name is added once, and restarts a server that is %s %d times', (state, count) => {
+  const { run, read, renew, restarts } = serverWith('node-name: s1', state, 'DNS:old.example')
+  for (const _ of [1, 2]) {
+    expect(run(addServerName('new.example')).answer).toEqual({ isStarted: count > 0 })
+    renew('DNS:old.example,DNS:new.example')
+  }
+  expect([read(CONFIG), restarts()]).toEqual([`${WITH_NAME}\n`, count])
+})
+
+test('a run that was cancelled before the restart leaves it to the next one', () => {
+  const { run, read, restarts } = serverWith(WITH_NAME, 'active', 'DNS:old.example')
+  run(addServerName('new.example'))
+  expect([read(CONFIG), restarts()]).toEqual([`${WITH_NAME}\n`, 1])
+})
+
+test('the name of a third load balancer does not repeat the key, which is invalid YAML', () => {
+  const { run, read } = serverWith(WITH_NAME, 'active', 'DNS:new.example')
+  run(addServerName('third.example'))
+  expect(parse(read(CONFIG))).toEqual({ 'node-name': 's1', 'tls-san+': ['third.example', 'new.example'] })
 })

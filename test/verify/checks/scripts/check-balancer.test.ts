@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals'
+import { awaitBalancer } from '../../../../src/platform/balancer/balancer-scripts.ts'
 import { balancerScript } from '../../../../src/verify/checks/probes/balancer-script.ts'
 import { runScript } from '../run-script.ts'
 
@@ -82,4 +83,18 @@ test('a name that does not resolve', async () => {
 test('connections that fail are counted', async () => {
   const { answer } = await ask({ openssl: 'exit 1' })
   expect(answer).toMatchObject({ connections: 30, refused: 30, certificates: 0 })
+})
+
+const CAUSE = `curl: (60) SSL: no alternative certificate subject name matches target host name '${NAME}'`
+// curl follows this error with a paragraph that names no cause.
+const WRONG_NAME = `printf 000; printf '%s\\n' "${CAUSE}" "More details here: $(printf 'advice %.0s' {1..50})" >&2; exit 60`
+
+test('a certificate that lacks the name is reported with its cause', async () => {
+  const { answer } = await ask({ curl: WRONG_NAME })
+  expect(answer.addresses[0]?.error).toBe(CAUSE)
+})
+
+test('so it is behind a floating address', async () => {
+  const curl = WRONG_NAME.replace('printf 000; ', '')
+  expect((await runScript(awaitBalancer('192.0.2.5', 0), { curl })).answer).toEqual({ error: CAUSE })
 })

@@ -31,6 +31,23 @@ export function stoppingRows(cluster: Cluster): void {
     expect(memberOf(n1, 'n3')?.ID).toBe(before)
   })
 
+  // From RKE2's source, not observed: a static pod's manifest has a hash of its certificates.
+  test('a new name in tls-san replaces etcd and the API server, and both ports serve it', async () => {
+    const { n3 } = cluster
+    const pids = () =>
+      ['etcd', 'kube-apiserver'].map((name) => n3.bash(`cat /run/k3s/containers/${name}.pid`))
+    const before = pids()
+    n3.stop('SIGTERM')
+    await until(() => supervisor(n3, '/ping').status === 0, '9345 closed')
+    await restart(n3, `${join('n3', cluster.fullToken)}tls-san: [new.example]\n`)
+    const statusAt = (port: number, path: string) =>
+      n3.bash(
+        `curl -s -o /dev/null -w '%{http_code}' --cacert ${RKE2}/server/tls/server-ca.crt --resolve new.example:${port}:127.0.0.1 https://new.example:${port}${path} || true`,
+      )
+    expect([statusAt(6443, '/readyz'), statusAt(9345, '/ping')]).toEqual(['401', '200'])
+    expect(pids().filter((pid) => before.includes(pid))).toEqual([])
+  })
+
   test('rke2-killall.sh stops everything, empties pod-manifests and keeps the database', () => {
     const { n3 } = cluster
     n3.stop('killall')
