@@ -42,8 +42,9 @@ export const iamPolicies = (): Readonly<Record<string, string>> => ({
 
 /** A Markdown table of permissions: who needs them, on which resources, and why. */
 export function permissionTable(): string {
-  const rows = permissions.map(({ action, roles, resource, condition, why }) => {
-    const on = condition ? `\`${resource}\`, if \`${JSON.stringify(condition)}\`` : `\`${resource}\``
+  const rows = permissions.map(({ action, roles, resource, except, condition, why }) => {
+    const resources = except ? `all but \`${except.join('`, `')}\`` : `\`${resource}\``
+    const on = condition ? `${resources}, if \`${JSON.stringify(condition)}\`` : resources
     return [`\`${action}\``, roles.join(', '), on, why]
   })
   return table(['action', 'roles', 'on', 'for'], rows)

@@ -34,7 +34,9 @@ function fits(pattern, format) {
 
 async function resourceFaults(grant) {
   const { resourceTypes } = await detailsOf(grant)
-  const patterns = [grant.statement.Resource].flat().filter((pattern) => pattern !== '*')
+  const patterns = [grant.statement.Resource ?? grant.statement.NotResource]
+    .flat()
+    .filter((pattern) => pattern !== '*')
   if (!patterns.length) return []
   const formats = await Promise.all(
     resourceTypes.map(async ({ name }) => (await iamResourceTypeDetails(grant.service, name)).arn),
@@ -97,7 +99,7 @@ test.each(POLICY_ROLES)('%s.json grants exactly what the table lists, in every p
     )
   const granted = []
   for (const grant of grants.filter(({ file }) => file === `${role}.json`))
-    for (const resource of grant.statement.Resource) {
+    for (const resource of grant.statement.Resource ?? ['*']) {
       const one = line(grant.action, resource, grant.statement.Condition)
       // A merged statement also pairs actions with resources that AWS never checks them against.
       const faults = await resourceFaults({ ...grant, statement: { Resource: resource } })

@@ -34,6 +34,8 @@ export interface Permission {
   readonly roles: readonly PolicyRole[]
   /** Without `arn:<partition>:`, or `*` if the action does not support resources. */
   readonly resource: string
+  /** With the resource `*`: the resources that are left out, also without `arn:<partition>:`. */
+  readonly except?: readonly string[]
   readonly condition?: Condition
   readonly why: string
 }

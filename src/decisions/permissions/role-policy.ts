@@ -10,18 +10,29 @@ interface Statement {
 /** The IAM policy of a role, for every partition, and as short as possible: a managed policy can have 6,144 characters. */
 export const rolePolicy = (permissions: readonly Permission[], role: PolicyRole) => ({
   Version: '2012-10-17',
-  Statement: mergeStatements(statementsOf(permissions, role, '*')),
+  Statement: [...mergeStatements(statementsOf(permissions, role, '*')), ...exceptionsOf(permissions, role)],
 })
 
-/** Merges permissions into statements, without granting an action on additional resources. */
+/** One statement for each permission that leaves out resources. */
+const exceptionsOf = (permissions: readonly Permission[], role: PolicyRole) =>
+  permissions
+    .filter(({ roles, except }) => except && roles.includes(role))
+    .map(({ action, except = [], condition }) => ({
+      Effect: 'Allow' as const,
+      Action: [action],
+      ...(condition && { Condition: condition }),
+      NotResource: except.map((resource) => `arn:*:${resource}`),
+    }))
+
+/** Merges permissions into statements, without granting an action on additional resources. Skips those that leave out resources. */
 export function statementsOf(
   permissions: readonly Permission[],
   role: PolicyRole,
   partition = 'aws',
 ): Statement[] {
   const statements = new Map<string, Statement>()
-  for (const { action, roles, resource, condition } of permissions) {
-    if (!roles.includes(role)) continue
+  for (const { action, roles, resource, except, condition } of permissions) {
+    if (except || !roles.includes(role)) continue
     const key = JSON.stringify([resource, condition])
     const statement = statements.get(key) ?? {
       Effect: 'Allow',

@@ -15,6 +15,16 @@ const MACHINE = 'ssm:*:*:managed-instance/*'
 export const ownMachines: readonly Permission[] = [
   ...anywhere(own, 'machines that have joined', 'ssm:DescribeInstanceInformation'),
   ...on('*', own, 'lets machines join', ['ssm:CreateActivation'], TAGGED),
+  // CreateActivation requires this for its tags, on a resource that AWS doesn't document (Service Authorization Reference, Systems Manager,
+  // "API operations"). So all that the call AddTagsToResource can tag is left out: with our tag, a foreign node would accept our commands.
+  {
+    action: 'ssm:AddTagsToResource',
+    roles: own,
+    resource: '*',
+    except: ['ssm:*:*:*/*', 'ec2:*:*:*', 'ecs:*:*:*'],
+    condition: TAGGED,
+    why: 'tag a new activation',
+  },
   ...on(OWN_ROLE, own, 'Systems Manager gives the machines their role', ['iam:PassRole'], {
     StringEquals: { 'iam:PassedToService': ['ssm.amazonaws.com'] },
   }),

@@ -58,18 +58,19 @@ const ofSession: Rule = (world, { SessionId: id = '' }) => {
   return [{ resource, keys: resourceTags(tags, 'ssm') }]
 }
 
-/** The caller passes the role on to Systems Manager. */
+/**
+ * The caller passes the role on to Systems Manager, and tags additionally require AddTagsToResource. AWS documents no resource for either
+ * action. A published denial of CreateActivation names the role.
+ */
 function createActivation(
   world: World,
   { IamRole: role = '', Tags: tags }: CreateActivationRequest,
 ): Demand[] {
+  const demand = { resource: `arn:aws:iam::${world.account}:role/${role}`, keys: requestTags(tags) }
   return [
-    { resource: '*', keys: requestTags(tags) },
-    {
-      action: 'iam:PassRole',
-      resource: `arn:aws:iam::${world.account}:role/${role}`,
-      keys: { 'iam:passedtoservice': ['ssm.amazonaws.com'] },
-    },
+    demand,
+    ...(tags?.length ? [{ ...demand, action: 'ssm:AddTagsToResource' }] : []),
+    { ...demand, action: 'iam:PassRole', keys: { 'iam:passedtoservice': ['ssm.amazonaws.com'] } },
   ]
 }
 
