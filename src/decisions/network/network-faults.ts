@@ -15,10 +15,15 @@ export interface Subnet {
  */
 export const isLocalZone = (zone: string): boolean => /-\d+-/.test(zone)
 
-/** The zones that this error message of ELB names. Some zones don't support network load balancers, and AWS has no list of them. */
+/**
+ * The zones that this error message of ELB names. Some zones don't support network load balancers, and AWS has no list of them. The first wording is
+ * from earlier editions of the Network Load Balancers guide ("Availability Zones"); the second was seen for an application load balancer.
+ */
 export function zonesWithoutBalancers(message: string): string[] {
   const [, zones = ''] =
-    /Availability Zones? (.+?) cannot be associated with a load balancer/.exec(message) ?? []
+    /type 'network' are not supported in (.+)/.exec(message) ??
+    /Availability Zones? (.+?) cannot be associated with a load balancer/.exec(message) ??
+    []
   return zones.match(/[a-z]{2,}(?:-[a-z]+)+-\d[a-z]/g) ?? []
 }
 

@@ -23,10 +23,9 @@ export function imageFault(image: string): string | undefined {
 export const imageParameter = (image: string, arch: Architecture): string | undefined =>
   isKnown(image) ? PUBLIC_PARAMETERS[image](arch) : undefined
 
-// Names of public images without the SSM agent. According to AWS ("AMIs with the agent preinstalled") Amazon Linux, SUSE and Ubuntu
-// Server have it. A user's own image, based on one of these, is not public.
-const WITHOUT_AGENT =
-  /^(debian-|RHEL-|Rocky-|AlmaLinux OS|CentOS|Fedora-|ubuntu-minimal\/|bottlerocket-|Flatcar|talos-)/i
+// Names of public images without the SSM agent. According to AWS ("Find AMIs with the SSM Agent preinstalled") AlmaLinux, Amazon Linux,
+// SUSE and Ubuntu Server have it. A user's own image, based on one of these, is not public.
+const WITHOUT_AGENT = /^(debian-|RHEL-|Rocky-|CentOS|Fedora-|ubuntu-minimal\/|bottlerocket-|Flatcar|talos-)/i
 
 /** Whether a public image of this name lacks the SSM agent. */
 export const lacksSsmAgent = (name: string): boolean => WITHOUT_AGENT.test(name)

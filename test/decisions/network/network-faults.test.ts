@@ -95,5 +95,8 @@ test('reads zones without load balancers from ELB’s error message', () => {
   const message =
     'The following Availability Zones us-west-1a, us-west-1b cannot be associated with a load balancer.'
   expect(zonesWithoutBalancers(message)).toEqual(['us-west-1a', 'us-west-1b'])
+  expect(zonesWithoutBalancers("Load balancers with type 'network' are not supported in us-west-1a")).toEqual(
+    ['us-west-1a'],
+  )
   expect(zonesWithoutBalancers('Throttling in us-west-1a')).toEqual([])
 })

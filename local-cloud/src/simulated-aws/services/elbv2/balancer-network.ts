@@ -38,15 +38,15 @@ export function subnetsFor(
   return subnets
 }
 
-/** ELB's message, from widdix/mastodon-on-aws#13. @throws AwsFault ValidationError */
+/**
+ * The message is from earlier editions of the Network Load Balancers guide ("Availability Zones"), and names one zone. Its code is not documented.
+ * @throws AwsFault ValidationError
+ */
 function checkZones({ network }: World, subnets: readonly Subnet[]): void {
   const constrained = network.zones.filter(({ isConstrained }) => isConstrained).map(({ name }) => name)
-  const constrainedZones = subnets.map(({ zone }) => zone).filter((zone) => constrained.includes(zone))
-  if (constrainedZones.length)
-    throw new AwsFault(
-      'ValidationError',
-      `The following Availability Zones ${constrainedZones.join(', ')} cannot be associated with a load balancer. Please try a different Availability Zone.`,
-    )
+  const zone = subnets.find((subnet) => constrained.includes(subnet.zone))?.zone
+  if (zone)
+    throw new AwsFault('ValidationError', `Load balancers with type 'network' are not supported in ${zone}`)
 }
 
 /** @throws AwsFault InvalidConfigurationRequest, InvalidSubnet */
