@@ -76,10 +76,7 @@ const listHybridNodes = async (ssm: SSMClient, filters: InstanceInformationStrin
  * A cluster name is always needed: Systems Manager can filter by tag, but does not list the tags, so the cluster of each machine would
  * be unknown.
  */
-const ofCluster = (cluster: string, roles: readonly string[] = []) => [
-  { Key: `tag:${tagKeys.cluster}`, Values: [cluster] },
-  ...(roles.length ? [{ Key: `tag:${tagKeys.role}`, Values: [...roles] }] : []),
-]
+const ofCluster = (cluster: string) => [{ Key: `tag:${tagKeys.cluster}`, Values: [cluster] }]
 
 /** The agent on the machine chooses its name and address. The name becomes part of paths and outputs. */
 const validName = (name = '') => (/^\w[\w.-]{0,252}$/.test(name) ? name : '')
@@ -122,12 +119,18 @@ const toMachine = ({
   online: PingStatus === 'Online',
 })
 
-/** Machines that joined a cluster by the command of invite-machines. */
-export const findOwnMachines = (
+/** Machines that joined a cluster by the command of invite-machines. AWS doesn't document two tag filters in one call, so each has its own. */
+export async function findOwnMachines(
   ssm: SSMClient,
   cluster: string,
   roles: readonly MachineRole[] = MACHINE_ROLES,
-): Promise<OwnMachine[]> => findManagedMachines(ssm, ofCluster(cluster, roles))
+): Promise<OwnMachine[]> {
+  const machines = await findManagedMachines(ssm, ofCluster(cluster))
+  if (!machines.length) return []
+  const withRole = await findManagedMachines(ssm, [{ Key: `tag:${tagKeys.role}`, Values: [...roles] }])
+  const ids = new Set(withRole.map(({ id }) => id))
+  return machines.filter(({ id }) => ids.has(id))
+}
 
 /** Machines outside EC2 by Systems Manager's own filters, whoever registered them. */
 export const findManagedMachines = async (

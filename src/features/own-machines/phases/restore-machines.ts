@@ -10,15 +10,17 @@ import { firstLineOf, throwAll, UserError } from '../../../runtime/errors.ts'
 import { nodesAre } from '../../../runtime/events.ts'
 import { step } from '../../../runtime/next-step.ts'
 import { findRke2, type Restored } from '../platform/machine-scripts.ts'
+import { findMachinesToRestore } from './machines-to-restore.ts'
 
 /**
  * Removes what we installed from the user's own machines, checks the result, and deregisters them.
  * @throws UserError or AggregateError with each machine that is offline, before any is changed; or with each that is not clean. That stays
  * registered and needs its IAM role, so the rest of the cluster must not be deleted yet. That costs nothing, and a later run finishes the work.
+ * Also as `findMachinesToRestore`.
  */
 export async function restoreMachines(context: Permitted): Promise<void> {
   const { aws, cluster, clock, log, signal } = context
-  const machines = await findOwnMachines(aws.ssm, cluster)
+  const machines = await findMachinesToRestore(context)
   if (!machines.length) return
   const runner = ssmRunner({ ssm: aws.ssm, clock, signal })
   const nodes = machines.map(addressOf)
