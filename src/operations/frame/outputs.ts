@@ -58,7 +58,10 @@ export function reportCost(estimate: Estimate, { log, output }: CostKit): void {
   const { lines, usdPerHour, usdUntilExpiry, hours } = estimate.cost
   output('cost-estimate-usd', usdText(usdUntilExpiry))
   if (!lines.length) {
-    log.info('your own machines cost nothing in AWS', { type: 'cost', usdPerHour })
+    log.info(
+      'cost: nothing per hour for your own machines; each script that Systems Manager runs on them is extra',
+      { type: 'cost', usdPerHour },
+    )
     return
   }
   const bursting = describeBursting(estimate.cost)

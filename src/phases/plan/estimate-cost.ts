@@ -36,7 +36,7 @@ import { chargedNetwork, dataDisksGib } from './charged-resources.ts'
 export type Estimate = { readonly cost: Cost } | { readonly unknown: string; readonly isUnexpected?: true }
 
 /**
- * The cost of the cluster after this run, from now until `expires-at`, by AWS's price list. The user's own machines are free. Never throws.
+ * The cost of the cluster after this run, from now until `expires-at`, by AWS's price list. The user's own machines cost nothing per hour. Never throws.
  * @param chosen network and images, when they are known already
  */
 export async function estimateCost(context: Context, chosen?: Choice): Promise<Estimate> {

@@ -58,7 +58,7 @@ export const ownLifecycle: MachineLifecycle = {
   assertPlannable() {
     throw new UserError('machines: own: plan does not support your own machines yet', {
       code: 'plan-unsupported',
-      hint: 'In AWS they need only a role and parameters, which are free. provision-nodes checks the machines before it installs anything.',
+      hint: 'In AWS they need only roles and parameters, and AWS charges for each script that runs on them. provision-nodes checks the machines before it installs anything.',
     })
   },
 }

@@ -13,7 +13,7 @@ export const ownMachines: MachineSource = {
   async tag({ ssm }, ids, tags) {
     for (const id of ids) await tagHybridNode(ssm, id, tags)
   },
-  // Session Manager needs the advanced tier of hybrid nodes, which is not free.
+  // AWS charges for sessions on hybrid nodes (Systems Manager guide, "Managing nodes in hybrid and multicloud environments").
   hasSessions: false,
   hasTimers: false,
   hasSecurityGroups: false,
@@ -29,7 +29,7 @@ export const ownMachines: MachineSource = {
   unreachableApi: (server, cause) =>
     new UserError(`this machine cannot reach the API at ${server} (${cause})`, {
       code: 'api-unreachable',
-      hint: 'Run this from the network of your machines, or join this machine to their tailnet. Systems Manager has no free sessions for them.',
+      hint: 'Run this from the network of your machines, or join this machine to their tailnet. rke2-action opens no sessions with your own machines, because AWS charges for them.',
     }),
 }
 

@@ -19,8 +19,6 @@ export function explainSessionError(error: unknown, name: string): unknown {
 function hintOf(code: string, message: string): string | undefined {
   if (code === 'TargetNotConnected')
     return 'Its SSM agent is not connected to Session Manager. Check that the machine is running, that its role allows ssmmessages:* (policies/node.json), and that its subnet can reach ssmmessages.'
-  if (/advanced.?instances?/i.test(message))
-    return 'For machines outside EC2, sessions need the advanced-instances tier of Systems Manager, which is charged by the hour. Enable it for this region, or set api-access: balancer.'
   if (/Quota|Limit|TooMany/i.test(code) || /maximum number|too many sessions/i.test(message))
     return 'The account has reached its limit for sessions. Terminate unused sessions (aws ssm describe-sessions --state Active, aws ssm terminate-session), or set api-access: balancer.'
   return undefined

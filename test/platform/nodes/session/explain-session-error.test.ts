@@ -8,11 +8,6 @@ const refusal = (name: string, message = 'no') => Object.assign(new Error(messag
 
 test.each([
   ['TargetNotConnected', 'i-1 is not connected.', /SSM agent is not connected/],
-  [
-    'BadRequest',
-    'Enable advanced-instances tier to use Session Manager with your on-premises instances',
-    /advanced-instances tier of Systems Manager, which is charged by the hour/,
-  ],
   ['ServiceQuotaExceededException', 'no', /aws ssm terminate-session/],
 ])('%s is explained with its cause and the next step', (name, message, hint) => {
   const explained = explainSessionError(refusal(name, message), 'demo-server-1')

@@ -20,14 +20,13 @@ test.each([
   })
 })
 
-test('a machine outside EC2 needs the advanced tier, which this account does not have', async () => {
+test('a machine outside EC2 needs no tier, only a connected agent', async () => {
   const { call, world } = startCloud()
   const activation = { id: 'a', iamRole: 'r', name: undefined }
   const registration = { nodeId: 'mi-1', fingerprint: '', publicKey: '', activation, registeredAt: 0 }
   world.registrations.set('mi-1', registration)
   await expect(call('ssm', 'StartSession', { ...start, Target: 'mi-1' })).rejects.toMatchObject({
-    code: 'BadRequest',
-    message: 'Enable advanced-instances tier to use Session Manager with your on-premises instances',
+    code: 'TargetNotConnected',
   })
 })
 

@@ -10,7 +10,7 @@ import { checkSessionParameters, sessionDocumentOf } from './session-documents.t
 
 const SHELL = 'SSM-SessionManagerRunShell'
 
-/** @throws AwsFault InvalidDocument, InvalidParameters, TargetNotConnected, BadRequest */
+/** @throws AwsFault InvalidDocument, InvalidParameters, TargetNotConnected */
 export function startSession({ world, channels }: Cloud, input: StartSessionRequest, call: Call) {
   const { Target: target = '', DocumentName: documentName = SHELL, Parameters: parameters = {} } = input
   const document = sessionDocumentOf(documentName)
@@ -36,12 +36,6 @@ export function startSession({ world, channels }: Cloud, input: StartSessionRequ
 }
 
 function checkTarget(world: World, channels: SessionChannels, target: string): void {
-  // The account always has the standard tier.
-  if (target.startsWith('mi-') && world.registrations.has(target))
-    throw new AwsFault(
-      'BadRequest',
-      'Enable advanced-instances tier to use Session Manager with your on-premises instances',
-    )
   if (!isRegistered(world, target) || !channels.isConnected(target))
     throw new AwsFault('TargetNotConnected', `${target} is not connected.`)
 }
