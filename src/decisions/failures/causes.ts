@@ -44,6 +44,14 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
       'create the image from a machine that never ran RKE2, and replace this machine with a new one from it',
   },
   {
+    pattern: /(Get|Put)Parameter \S+: ThrottlingException/,
+    cause:
+      'Parameter Store kept throttling the node. All programs in this account and region share its limits',
+    get change() {
+      return `run ${thisStep()} again. If other programs use Parameter Store heavily, turn on higher throughput in its settings, for which AWS charges`
+    },
+  },
+  {
     pattern: /cannot read the Tailscale key in the parameter/,
     cause: 'the parameter with the Tailscale key does not exist, or the machines may not read it',
     change:

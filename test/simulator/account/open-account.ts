@@ -27,7 +27,7 @@ export interface SentScript {
 
 export type Account = ReturnType<typeof openAccount>
 
-export interface AccountOptions extends Partial<Pick<WorldOptions, 'speed' | 'onFault'>> {
+export interface AccountOptions extends Partial<Pick<WorldOptions, 'speed' | 'onFault' | 'throttles'>> {
   /** Whether a machine that starts after its expiry shuts itself down. */
   readonly hasTimers?: boolean
 }

@@ -21,16 +21,30 @@ export const isRead = (operation: string) => /^(Describe|Get|List)/.test(operati
 /**
  * The tokens that a call takes, from AWS's published tables: "Request throttling for the Amazon EC2 API" (each operation has a
  * bucket, and some one more for the resources that they touch) and "Request throttling for the Elastic Load Balancing API"
- * (for each version of it one for the account and one for each category). Parameter Store stores 3 parameters a second
- * (github-aws-runners/terraform-aws-github-runner issue 2944). For the rest of Systems Manager, IAM and STS no
- * figures are published, so they are not throttled.
+ * (for each version of it one for the account and one for each category), and "Managing Parameter Store throughput". For the
+ * rest of Systems Manager, IAM and STS no figures are published, so they are not throttled.
  */
 export function tokenDemands(call: ApiCall, input: Input): TokenDemand[] {
   const { service, operation } = call
   if (service === 'ec2') return [ofRequest(operation, input), ...ofResources(operation, input)]
   if (service === 'elb' || service === 'elbv2') return ofBalancing(service, operation)
-  if (operation === 'PutParameter') return [{ name: 'ssm:PutParameter', bucket: bucket(3, 3), tokens: 1 }]
-  return []
+  return ofParameters(operation)
+}
+
+/** Calls a second, at the default throughput. The three reads share theirs. */
+const PARAMETER_RATES: Readonly<Record<string, number>> = {
+  GetParameter: 40,
+  DescribeParameters: 10,
+  PutParameter: 3,
+  DeleteParameter: 3,
+  DeleteParameters: 3,
+}
+
+/** AWS publishes no burst, so a bucket holds the calls of one second. */
+function ofParameters(operation: string): TokenDemand[] {
+  const name = operation.replace(/^GetParameters(ByPath)?$/, 'GetParameter')
+  const rate = PARAMETER_RATES[name]
+  return rate ? [{ name: `ssm:${name}`, bucket: bucket(rate, rate), tokens: 1 }] : []
 }
 
 const EC2_READ = bucket(100, 20)

@@ -34,6 +34,10 @@ test.each([
   ['elbv2', 'CreateLoadBalancer', {}, 10, 5, 1],
   ['elb', 'DeleteLoadBalancer', {}, 20, 1, 3],
   ['ssm', 'PutParameter', {}, 3, 1, 3],
+  ['ssm', 'GetParameter', {}, 40, 1, 40],
+  ['ssm', 'DescribeParameters', {}, 10, 1, 10],
+  ['ssm', 'DeleteParameter', {}, 3, 1, 3],
+  ['ssm', 'DeleteParameters', {}, 3, 1, 3],
   // No figures are published for these.
   ['ssm', 'SendCommand', {}, 200, 1, 200],
   ['iam', 'CreateRole', {}, 200, 1, 200],
@@ -78,4 +82,15 @@ test('a failed launch gets back its resource tokens, but not its request token',
     return short?.name
   })
   expect(results.filter(Boolean)).toEqual(['ec2:RunInstances'])
+})
+
+test('the three reads of Parameter Store share one bucket', () => {
+  const buckets = createAccountBuckets()
+  const take = (operation: string) => buckets.take(tokenDemands({ service: 'ssm', operation }, {}), 0)?.name
+  for (let read = 0; read < 40; read++) take('GetParameter')
+  expect(['GetParameters', 'GetParametersByPath', 'DescribeParameters'].map(take)).toEqual([
+    'ssm:GetParameter',
+    'ssm:GetParameter',
+    undefined,
+  ])
 })
