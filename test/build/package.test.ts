@@ -18,6 +18,15 @@ test('what each job downloads for `uses:` is below 1.5 MB', () => {
   expect(archive.length).toBeLessThan(1_500_000)
 })
 
+test('an installation from GitHub’s archive has the same files as the npm package', () => {
+  const archive = execFileSync('git', ['archive', '--worktree-attributes', 'HEAD'], { maxBuffer: 1e8 })
+  const names = execFileSync('tar', ['-t'], { input: archive, encoding: 'utf8' }).split('\n')
+  const [{ files }] = JSON.parse(npm('.', 'pack', '--json', '--dry-run'))
+  const packed: string[] = files.map(({ path }) => path)
+  // The names of the bundle's chunks differ until it is committed.
+  expect(packed.filter((path) => !names.includes(path) && !/^(README|dist\/)/.test(path))).toEqual([])
+})
+
 test('the npm package installs into an empty folder, alone, and runs', () => {
   const [{ filename, version }] = JSON.parse(npm('.', 'pack', '--json', '--pack-destination', directory))
   expect(statSync(join(directory, filename)).size).toBeLessThan(1_500_000)
