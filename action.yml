@@ -118,7 +118,7 @@ inputs:
     description: 'Ranges outside the VPC that may reach the load balancer on 6443 and 9345 (with balancer: none, the servers on 6443). "runner" means this machine’s public address.'
     required: false
   expose:
-    description: "Application ports that the load balancer forwards to the agents. 80 and 443 go to the ingress controller, others to a hostPort, or from 30000 to 32767 also to a NodePort. With cloud: local they answer on localhost, and 8080:80 chooses the port there."
+    description: "TCP ports of applications that the load balancer forwards to the agents. 80 and 443 go to the ingress controller, others to a hostPort, or from 30000 to 32767 also to a NodePort. With cloud: local they answer on localhost, and 8080:80 chooses the port there."
     required: false
   expose-cidrs:
     description: "Ranges outside the VPC that may reach the exposed ports. Default: allowed-cidrs."

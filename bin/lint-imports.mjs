@@ -174,6 +174,12 @@ export const providerFaults = (file, text) =>
     ({ pattern, askedIn }) => pattern.test(text) && !askedIn.some((one) => one.test(file)),
   ).map(({ what, instead }) => `src/${file} asks ${what}: use or add a member of ${instead}`)
 
+/** A line if a file of `src` uses the YAML library itself, and so misses the limits, or the types of Go's parser. */
+export const yamlFaults = (file, text) =>
+  /(from |import\()'yaml['/]/.test(text) && !/^decisions\/values\/(parse|read|write)-yaml\.ts$/.test(file)
+    ? [`src/${file} imports yaml: use yaml-object.ts, read-yaml.ts or write-yaml.ts of src/decisions/values`]
+    : []
+
 /** What is wrong with the imports of `src`, a line for each. Biome finds cycles. */
 export function importFaults() {
   const source = join(root, 'src')
@@ -181,7 +187,7 @@ export function importFaults() {
   return files.flatMap((file) => {
     const text = readFileSync(join(source, file), 'utf8')
     return file.endsWith('.ts')
-      ? [...directionFaults(file, text), ...doorFaults(file, text), ...providerFaults(file, text)]
+      ? [directionFaults, doorFaults, providerFaults, yamlFaults].flatMap((faults) => faults(file, text))
       : scriptFaults(file, text)
   })
 }

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { providerFaults } from '../../bin/lint-imports.mjs'
+import { providerFaults, yamlFaults } from '../../bin/lint-imports.mjs'
 
 test.each([
   "if (spec.machines === 'own') return",
@@ -34,3 +34,9 @@ test.each(['readJobCloud(env)', 'useLocalAdvice(true)', 'isLogBrief()'])(
     expect(providerFaults('phases/cluster.ts', text)).toEqual([expect.stringContaining('Cloud')])
   },
 )
+
+test('only the reader and the writer may import the YAML library', () => {
+  const text = "import { parse } from 'yaml'"
+  expect(yamlFaults('decisions/settings/tidy.ts', text)).toEqual([expect.stringContaining('read-yaml.ts')])
+  expect(yamlFaults('decisions/values/parse-yaml.ts', text)).toEqual([])
+})

@@ -1,5 +1,5 @@
-import { parse } from 'yaml'
-import { isObject, type YamlObject } from '../values/yaml-object.ts'
+import { goScalar } from '../values/go-scalar.ts'
+import { isObject, type YamlObject, yamlObject } from '../values/yaml-object.ts'
 import { at } from './cilium-rules.ts'
 import { type CiliumOptions, ciliumValues } from './cilium-values.ts'
 
@@ -9,12 +9,15 @@ const MARK = 'rke2-action/values'
 /**
  * The settings behind the values of a running cluster, so that a run changes only what the user asks for.
  * @param valuesContent from the cluster's HelmChartConfig
+ * @throws Error if that is not a mapping in YAML
  */
 export function ciliumSettings(
   valuesContent: string,
   cluster: Pick<CiliumOptions, 'servers' | 'agents' | 'mesh'>,
 ): Pick<CiliumOptions, 'hubble' | 'wireguard' | 'ciliumValues'> {
-  const values = (parse(valuesContent, { version: '1.1' }) ?? {}) as YamlObject
+  const read = yamlObject(valuesContent, goScalar)
+  if ('fault' in read) throw new Error(`valuesContent of the HelmChartConfig rke2-cilium: ${read.fault}`)
+  const values = read.value
   const hubble = at(values, 'hubble.enabled') === true
   const wireguard = at(values, 'encryption.enabled') === true && at(values, 'encryption.type') === 'wireguard'
   const ours = ciliumValues({ ...cluster, hubble, wireguard, ciliumValues: {} })

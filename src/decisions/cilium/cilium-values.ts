@@ -1,9 +1,11 @@
 import { createHash } from 'node:crypto'
-import { parse, stringify } from 'yaml'
 import * as z from 'zod'
 import { readTextFile } from '../../runtime/read-text-file.ts'
 import type { FailurePolicy } from '../rke2/failure-policy.ts'
 import type { Rke2Settings } from '../rke2/rke2-settings.ts'
+import { goScalar } from '../values/go-scalar.ts'
+import type { ScalarReader } from '../values/read-yaml.ts'
+import { canonicalYaml, writeYaml } from '../values/write-yaml.ts'
 import { isObject, type YamlObject, yamlObject, yamlValue } from '../values/yaml-object.ts'
 import { chartKeyFaults, chartMinors } from './cilium-chart.ts'
 import { at, valuesFaults, withoutObsolete } from './cilium-rules.ts'
@@ -27,9 +29,6 @@ const TAILSCALE_MTU = 1280
 
 const CHART = 'rke2-cilium'
 
-// Helm reads YAML 1.1, where yes is true, and a text "yes" needs its quotes.
-const HELM = { version: '1.1' } as const
-
 // This annotation is on the agent and operator pods, so that a new value restarts them. A changed ConfigMap alone does not (rollOutCiliumPods is false).
 const ANNOTATION = 'rke2-action/values'
 
@@ -38,7 +37,7 @@ const ANNOTATION = 'rke2-action/values'
  * prefix prevents YAML from reading a hash such as 12e45 as a number, since the chart's templates don't quote it.
  */
 export function ciliumValuesHash(options: CiliumOptions): string {
-  const text = stringify(baseValues(options), { sortMapEntries: true })
+  const text = canonicalYaml(baseValues(options))
   return `sha256-${createHash('sha256').update(text).digest('hex').slice(0, 16)}`
 }
 
@@ -115,11 +114,11 @@ function hubbleValues({ ciliumValues: own, rke2Config, rke2ServerConfig }: Ciliu
 
 /** The manifest that RKE2's helm controller merges into its own chart. Its name must be that of the chart, and its policy replaces the chart's. */
 export function helmChartConfig(values: YamlObject, failurePolicy: FailurePolicy = 'abort'): string {
-  return stringify({
+  return writeYaml({
     apiVersion: 'helm.cattle.io/v1',
     kind: 'HelmChartConfig',
     metadata: { name: CHART, namespace: 'kube-system' },
-    spec: { failurePolicy, valuesContent: stringify(values, HELM) },
+    spec: { failurePolicy, valuesContent: writeYaml(values) },
   })
 }
 
@@ -132,8 +131,16 @@ function merge(base: YamlObject, over: YamlObject): YamlObject {
   return merged
 }
 
+/** The manifest travels in a command, which also needs room for the script. */
+const MAX_MANIFEST = 40_000
+
 /** What is wrong with the user’s values, given the other settings and the chart of this RKE2 version. */
 export function ciliumFaults(options: CiliumOptions, version?: string): string[] {
+  const size = Buffer.byteLength(helmChartConfig(ciliumValues(options)))
+  if (size > MAX_MANIFEST)
+    return [
+      `their HelmChartConfig has ${size} bytes, but the limit is ${MAX_MANIFEST}: set only what differs from the chart’s defaults`,
+    ]
   const { left, faults } = withoutObsolete(options.ciliumValues)
   return [
     ...faults,
@@ -169,10 +176,20 @@ export function valuesContentOf(config: YamlObject): { value: YamlObject } | { f
   return 'fault' in read ? { fault: `spec.valuesContent: ${read.fault}` } : read
 }
 
-function helmObject(text: string): ReturnType<typeof yamlObject> {
-  const read = yamlObject(text)
-  return 'fault' in read ? read : { value: (parse(text, HELM) as YamlObject | null) ?? {} }
+/** Keys whose entries are text in Kubernetes. The chart copies them into its objects, where a number or a boolean is invalid. */
+const TEXT_ENTRIES =
+  /^(labels|annotations|\w+(Labels|Annotations)|nodeSelector|extraConfig|extraArgs|values)$/
+
+/** Values have the types that Helm gives them, except for labels and the like, image tags and environment variables, which stay as written. */
+export const ciliumScalar: ScalarReader = (source, path) => {
+  const [parent = '', key] = [path.at(-2), path.at(-1)]
+  if (TEXT_ENTRIES.test(String(parent)) || key === 'tag' || key === 'value') return source
+  const value = goScalar(source)
+  // Helm turns all numbers into floats.
+  return typeof value === 'bigint' ? Number(value) : value
 }
+
+const helmObject = (text: string) => yamlObject(text, ciliumScalar)
 
 /** YAML that is a single text is the path of a file. If it has a colon, it is more likely a key without the space after it. */
 function readValues(given: string): ReturnType<typeof yamlObject> {

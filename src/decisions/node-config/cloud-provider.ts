@@ -1,7 +1,7 @@
-import { stringify } from 'yaml'
 import type { TextFiles } from '../../runtime/text-files.ts'
 import type { ClusterSpec } from '../settings/spec.ts'
 import { SERVER_TOLERATIONS } from '../values/labels.ts'
+import { writeYaml } from '../values/write-yaml.ts'
 
 const NAME = 'aws-cloud-controller-manager'
 const IMAGE = 'registry.k8s.io/provider-aws/cloud-controller-manager:v1.35.0'
@@ -72,7 +72,7 @@ export function cloudProviderManifest({
       },
     },
   ]
-  const text = objects.map((one) => stringify(one, { lineWidth: 0, aliasDuplicateObjects: false }))
+  const text = objects.map((one) => writeYaml(one, { lineWidth: 0, aliasDuplicateObjects: false }))
   return { 'rke2-action-cloud-provider.yaml': text.join('---\n') }
 }
 

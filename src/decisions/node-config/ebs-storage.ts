@@ -1,11 +1,11 @@
-import { stringify } from 'yaml'
 import type { FailurePolicy } from '../rke2/failure-policy.ts'
 import type { ClusterSpec } from '../settings/spec.ts'
 import type { Tags } from '../state/tags.ts'
 import { SERVER_TOLERATIONS } from '../values/labels.ts'
+import { writeYaml } from '../values/write-yaml.ts'
 
 // Quotes texts that YAML 1.1 reads as something else, such as times.
-const yaml = (values: object) => stringify(values, { version: '1.1', lineWidth: 0 })
+const yaml = (values: object) => writeYaml(values, { lineWidth: 0 })
 
 const CHART = 'aws-ebs-csi-driver'
 const VERSION = '2.64.0'

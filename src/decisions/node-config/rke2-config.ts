@@ -1,4 +1,3 @@
-import { stringify } from 'yaml'
 import { withTimeouts } from '../rke2/network-timeouts.ts'
 import { CHART_SINCE } from '../rke2/rke2-charts.ts'
 import { numbersOf } from '../rke2/rke2-releases.ts'
@@ -7,6 +6,7 @@ import type { AgentGroup } from '../settings/agent-groups.ts'
 import { chartConfigsIn } from '../settings/manifests.ts'
 import { policySettings } from '../settings/server-policies.ts'
 import type { ClusterSpec } from '../settings/spec.ts'
+import { writeYaml } from '../values/write-yaml.ts'
 
 const RESPONDER = 'rke2-security-responder'
 
@@ -79,9 +79,9 @@ export function agentConfig(
   return mergeSettings(own, settingsOf('agent', settings.rke2Config), settings.rke2AgentConfig)
 }
 
-/** As YAML. An empty configuration is empty text, not `{}`, since the node adds lines before and after it. RKE2 reads YAML 1.1. */
+/** As YAML. An empty configuration is empty text, not `{}`, since the node adds lines before and after it. */
 export const configText = (config: Rke2Settings): string =>
-  Object.keys(config).length ? stringify(config, { version: '1.1', lineWidth: 0 }) : ''
+  Object.keys(config).length ? writeYaml(config, { lineWidth: 0 }) : ''
 
 const optionalList = (key: string, items: readonly string[]): Rke2Settings =>
   items.length ? { [key]: items } : {}

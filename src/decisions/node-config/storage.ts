@@ -1,9 +1,9 @@
-import { stringify } from 'yaml'
 import type { TextFiles } from '../../runtime/text-files.ts'
 import { at } from '../cilium/cilium-rules.ts'
 import type { FailurePolicy } from '../rke2/failure-policy.ts'
 import { objectsIn } from '../settings/manifests.ts'
 import type { ClusterSpec } from '../settings/spec.ts'
+import { writeYaml } from '../values/write-yaml.ts'
 import type { YamlObject } from '../values/yaml-object.ts'
 import { type CloudPlace, EBS_CLASS, ebsStorage } from './ebs-storage.ts'
 import { LOCAL_PROVISIONER, localPathStorage } from './local-path-storage.ts'
@@ -12,7 +12,7 @@ import { serverConfig } from './rke2-config.ts'
 /** The manifest of the storage that a new cluster gets; empty without one. */
 export const storageManifest = (spec: ClusterSpec, place: CloudPlace, policy: FailurePolicy): string =>
   storageObjects(spec, place, policy)
-    .map((object) => stringify(object, { version: '1.1', lineWidth: 0, aliasDuplicateObjects: false }))
+    .map((object) => writeYaml(object, { lineWidth: 0, aliasDuplicateObjects: false }))
     .join('---\n')
 
 function storageObjects(spec: ClusterSpec, place: CloudPlace, policy: FailurePolicy): object[] {

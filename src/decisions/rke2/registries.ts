@@ -1,10 +1,12 @@
-import { stringify } from 'yaml'
 import * as z from 'zod'
 import { textOrFile } from '../../runtime/read-text-file.ts'
+import { goScalar } from '../values/go-scalar.ts'
+import type { ScalarReader } from '../values/read-yaml.ts'
 import { expressionFault } from '../values/unevaluated-expression.ts'
-import { placeOf, yamlObject } from '../values/yaml-object.ts'
+import { writeYaml } from '../values/write-yaml.ts'
+import { yamlObject } from '../values/yaml-object.ts'
 
-const text = z.union([z.string(), z.number()], { error: 'must be text' }).nullish()
+const text = z.string({ error: 'must be text' }).nullish()
 const flag = z.boolean({ error: 'must be true or false' }).nullish()
 const mapping = { error: 'must be a mapping' }
 
@@ -37,18 +39,28 @@ const registriesFile = z.strictObject({
 // The size limit of a free parameter in Parameter Store.
 const MAX_BYTES = 4096
 
+/** RKE2 reads all other values as they are written, so the password `00123` needs no quotes (rancher/wharfie, pkg/registries). */
+export const registriesScalar: ScalarReader = (source, path) =>
+  path.at(-1) === 'insecure_skip_verify' ? goScalar(source) : source
+
 /** @param isOwnText whether the user wrote this text, so that the numbers of its lines help */
-function faultsIn(file: string, isOwnText: boolean): string[] {
-  const read = yamlObject(file)
-  if ('fault' in read) return [read.fault]
+function readFile(given: string, isOwnText: boolean): { text: string; faults: string[] } {
+  const read = yamlObject(given, registriesScalar)
+  if ('fault' in read) return { text: '', faults: [read.fault] }
   const unevaluated = expressionFault(read.value)
-  if (unevaluated) return [unevaluated]
+  if (unevaluated) return { text: '', faults: [unevaluated] }
+  const file = hasSyntaxOfGo(given) ? given : writeYaml(read.value)
   const size = Buffer.byteLength(file)
   const tooLong =
     size > MAX_BYTES ? [`has ${size} bytes, but the limit is ${MAX_BYTES}: remove comments`] : []
   const { error } = registriesFile.safeParse(read.value)
-  const place = (path: readonly PropertyKey[]) => (isOwnText ? placeOf(file, path) : '')
-  return [...tooLong, ...(error?.issues ?? []).flatMap((issue) => describe(issue, place))]
+  const place = isOwnText ? read.placeOf : () => ''
+  return { text: file, faults: [...tooLong, ...(error?.issues ?? []).flatMap((one) => describe(one, place))] }
+}
+
+function hasSyntaxOfGo(file: string): boolean {
+  const read = yamlObject(file, goScalar)
+  return 'value' in read && read.isSameInGo
 }
 
 const USE: Readonly<Record<string, string>> = {
@@ -70,35 +82,33 @@ function describe(issue: z.core.$ZodIssue, place: (path: readonly PropertyKey[])
   )
 }
 
-/** A registries.yaml: the path of a file, YAML, or a mapping in a config file. Its text reaches the nodes unchanged. */
+/** A registries.yaml: the path of a file, YAML, or a mapping in a config file. Its text reaches the nodes unchanged, if RKE2 can read it. */
 export const registriesInput = z
   .union([z.string(), z.record(z.string(), z.unknown())], {
     error: 'must be an RKE2 registries.yaml, or its path',
   })
   .transform((given, context): string => {
     if (given === '') return ''
-    const file = typeof given === 'string' ? textOrFile(given) : { text: stringify(given) }
-    const isOwnText = typeof given === 'string'
-    for (const fault of 'fault' in file ? [file.fault] : faultsIn(file.text, isOwnText))
-      context.addIssue(fault)
-    return 'text' in file ? file.text : ''
+    const file = typeof given === 'string' ? textOrFile(given) : { text: writeYaml(given) }
+    const read =
+      'fault' in file ? { text: '', faults: [file.fault] } : readFile(file.text, typeof given === 'string')
+    for (const fault of read.faults) context.addIssue(fault)
+    return read.text
   })
 
 export type Registries = z.output<typeof registriesFile>
 
 /** The content of a valid file. */
 export function readRegistries(file: string): Registries {
-  const read = yamlObject(file)
+  const read = yamlObject(file, registriesScalar)
   return registriesFile.parse('value' in read ? read.value : {})
 }
 
 /** The passwords and tokens in a valid file. */
 export function secretsIn(file: string): string[] {
   const { configs } = readRegistries(file)
-  return Object.values(configs ?? {})
-    .flatMap((one) => {
-      const { username: _, ...secrets } = one?.auth ?? {}
-      return Object.values(secrets).flatMap((secret) => secret ?? [])
-    })
-    .map(String)
+  return Object.values(configs ?? {}).flatMap((one) => {
+    const { username: _, ...secrets } = one?.auth ?? {}
+    return Object.values(secrets).flatMap((secret) => secret ?? [])
+  })
 }

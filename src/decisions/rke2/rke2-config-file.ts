@@ -1,7 +1,8 @@
-import { isMap, isScalar, LineCounter, parseDocument, type Scalar } from 'yaml'
 import * as z from 'zod'
 import { textOrFile } from '../../runtime/read-text-file.ts'
 import type { Role } from '../state/nodes.ts'
+import { goScalar } from '../values/go-scalar.ts'
+import type { ScalarReader } from '../values/read-yaml.ts'
 import { isObject, yamlObject } from '../values/yaml-object.ts'
 import { type Rke2Settings, rke2Keys, rke2SettingFaults, splitItems, withoutPlus } from './rke2-settings.ts'
 
@@ -15,26 +16,19 @@ interface Line {
   readonly place: string
 }
 
-const YAML_OF_RKE2 = { version: '1.1' } as const
+/** Flags and numbers are read as RKE2 does, so `yes` is true. But `010` would be 8, which is never intended. */
+export const rke2Scalar: ScalarReader = (source, [key]) => {
+  const type = rke2Keys.get(withoutPlus(String(key)))?.type
+  return type === 'flag' || (type === 'number' && !/^0\d/.test(source)) ? goScalar(source) : source
+}
 
 function readLines(text: string): Line[] | { fault: string } {
   if (Buffer.byteLength(text) > MAX_BYTES)
     return { fault: `has ${Buffer.byteLength(text)} bytes, but the limit is ${MAX_BYTES}: remove comments` }
-  const checked = yamlObject(text)
-  if ('fault' in checked) return checked
-  const lineCounter = new LineCounter()
-  const document = parseDocument(text, { lineCounter, ...YAML_OF_RKE2 })
-  if (!isMap(document.contents)) return []
-  const values = document.toJS() as Record<string, unknown>
-  return document.contents.items.map(({ key, value }) => ({
-    key: String(key),
-    value: isScalar(value) && isOctal(value) ? value.source : values[String(key)],
-    place: `line ${lineCounter.linePos((isScalar(key) && key.range?.[0]) || 0).line}: `,
-  }))
+  const read = yamlObject(text, rke2Scalar)
+  if ('fault' in read) return read
+  return Object.entries(read.value).map(([key, value]) => ({ key, value, place: read.placeOf([key]) }))
 }
-
-/** In YAML 1.1, 0644 without quotes is the number 420, which is never intended. */
-const isOctal = ({ value, source = '' }: Scalar) => typeof value === 'number' && /^0\d/.test(source)
 
 /** RKE2 splits these settings at commas, but some releases do so only in part of the code that reads them (rancher/rke2#11194). */
 const SPLIT = ['cni', 'disable', 'ingress-controller']

@@ -79,7 +79,7 @@ export const accessSettings = {
   expose: {
     schema: exposedPorts.prefault(''),
     description:
-      'Application ports that the load balancer forwards to the agents. 80 and 443 go to the ingress controller, others to a hostPort, or from 30000 to 32767 also to a NodePort. With cloud: local they answer on localhost, and 8080:80 chooses the port there.',
+      'TCP ports of applications that the load balancer forwards to the agents. 80 and 443 go to the ingress controller, others to a hostPort, or from 30000 to 32767 also to a NodePort. With cloud: local they answer on localhost, and 8080:80 chooses the port there.',
     onChange: {
       when: 'removed',
       advice:

@@ -3,6 +3,7 @@ import { INGRESS_RULES, type IngressRule } from '../network/port-matrix.ts'
 import { ingressControllers } from '../rke2/ingress-controllers.ts'
 import type { ClusterNode, ClusterNodes } from '../state/nodes.ts'
 import { blocksPods } from '../values/labels.ts'
+import { itemsOf } from '../values/values.ts'
 import { agentGroups, DEFAULT_GROUP } from './agent-groups.ts'
 import type { ClusterSpec } from './spec.ts'
 
@@ -31,6 +32,8 @@ export const nodePortOf = (exposed: Exposed): number => Number(String(exposed).s
 const hostPortOf = (exposed: Exposed) => Number.parseInt(String(exposed), 10)
 
 function portFault(text: string): string | undefined {
+  if (/\/(udp|sctp)$/i.test(text))
+    return `"${text}" can’t be exposed, because only TCP is forwarded. Remove it`
   const parts = text.split(':')
   if (parts.length > 2 || !parts.every(isPort))
     return `"${text}" is not a port. Use numbers from 1 to 65535, such as 80, 443${parts.length > 1 ? ', or with cloud: local 8080:80' : ''}`
@@ -67,8 +70,10 @@ const item = z.union([z.number(), z.string()]).transform((port) => String(port).
 /** TCP ports, separated by commas or new lines, or a YAML list. Each once, in ascending order. */
 export const exposedPorts = z
   .union([z.string(), z.number(), z.array(item)], { error: 'must be ports, separated by commas: 80, 443' })
-  .transform((value) => (Array.isArray(value) ? value : String(value).split(/[,\n]/)))
-  .transform((ports) => ports.map((port) => port.trim()).filter((port) => port && port !== 'none'))
+  .transform((value) => (Array.isArray(value) ? value : itemsOf(String(value))))
+  .transform((ports) =>
+    ports.map((port) => port.trim().replace(/(?<=\d)\/tcp$/i, '')).filter((port) => port && port !== 'none'),
+  )
   .superRefine((ports, context) => {
     for (const port of ports) {
       const fault = portFault(port)

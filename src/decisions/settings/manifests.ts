@@ -1,11 +1,11 @@
-import { LineCounter, parseAllDocuments } from 'yaml'
 import * as z from 'zod'
 import { type TextFiles, textFiles } from '../../runtime/text-files.ts'
 import { at } from '../cilium/cilium-rules.ts'
 import { valuesContentOf } from '../cilium/cilium-values.ts'
 import { CHARTS } from '../rke2/rke2-charts.ts'
 import { didYouMean } from '../values/did-you-mean.ts'
-import { isObject, syntaxFault, type YamlObject } from '../values/yaml-object.ts'
+import { isObject, type YamlObject } from '../values/yaml-object.ts'
+import { readManifest } from './read-manifest.ts'
 
 /** A file travels in a command, which also needs room for the script. */
 const MAX_MANIFEST = 28_000
@@ -27,6 +27,8 @@ const addonOf = (file: string) => file.split('.')[0] ?? ''
 
 /** What is wrong with the manifests, as sentences that begin with the file's name. */
 export function manifestFaults(files: TextFiles): string[] {
+  const count = Object.keys(files).length
+  if (count > MAX_FILES) return [`${count} files, but at most ${MAX_FILES} are allowed. Merge some`]
   const objects = Object.entries(files).map(([file, text]) => ({ file, ...readObjects(text) }))
   const charts = [
     ...CHARTS,
@@ -34,23 +36,13 @@ export function manifestFaults(files: TextFiles): string[] {
       values.flatMap((one) => (one['kind'] === 'HelmChart' ? String(at(one, 'metadata.name')) : [])),
     ),
   ]
-  const tooMany =
-    objects.length > MAX_FILES
-      ? [`${objects.length} files, but at most ${MAX_FILES} are allowed. Merge some`]
-      : []
-  return [
-    ...tooMany,
-    ...objects.flatMap(({ file, values, lines, faults }) =>
-      [
-        ...nameFaults(file, Object.keys(files)),
-        ...sizeFaults(files[file] ?? ''),
-        ...faults,
-        ...values.flatMap((one, at) =>
-          objectFault(one, charts).map((fault) => `line ${lines[at]}: ${fault}`),
-        ),
-      ].map((fault) => `${file}: ${fault}`),
-    ),
-  ]
+  return objects.flatMap(({ file, values, lines, faults }) =>
+    [
+      ...nameFaults(file, Object.keys(files)),
+      ...faults,
+      ...values.flatMap((one, at) => objectFault(one, charts).map((fault) => `line ${lines[at]}: ${fault}`)),
+    ].map((fault) => `${file}: ${fault}`),
+  )
 }
 
 /** RKE2 ignores, deletes or mixes up files with other names, and only its log says so. */
@@ -94,23 +86,26 @@ export const chartConfigsIn = (files: TextFiles): string[] =>
 const itemsOf = (one: YamlObject): YamlObject[] =>
   one['kind'] === 'List' && Array.isArray(one['items']) ? one['items'].filter(isObject) : [one]
 
-function readObjects(text: string): { values: YamlObject[]; lines: number[]; faults: string[] } {
-  const lineCounter = new LineCounter()
-  const parsed = parseAllDocuments(text, { lineCounter })
-  const documents = 'empty' in parsed ? [] : parsed
-  const [error] = documents.flatMap(({ errors }) => errors)
-  if (error) return { values: [], lines: [], faults: [syntaxFault(error, text)] }
-  const found = documents
-    .map((document) => ({
-      value: document.toJS() as unknown,
-      line: lineCounter.linePos(document.contents?.range?.[0] ?? 0).line,
-    }))
-    .filter(({ value }) => value !== null && value !== undefined)
+/** @returns also the text for RKE2 */
+function readObjects(given: string): {
+  text: string
+  values: YamlObject[]
+  lines: number[]
+  faults: string[]
+} {
+  const [tooLarge] = sizeFaults(given)
+  const read = tooLarge ? { fault: tooLarge } : readManifest(given)
+  if ('fault' in read) return { text: given, values: [], lines: [], faults: [read.fault] }
+  const found = read.documents.filter(({ value }) => value !== null)
   const objects = found.filter(({ value }) => isObject(value))
   return {
+    text: read.text,
     values: objects.map(({ value }) => value as YamlObject),
     lines: objects.map(({ line }) => line),
-    faults: objects.length < found.length ? ['must have Kubernetes objects only'] : [],
+    faults: [
+      ...sizeFaults(read.text).map((fault) => `converted for RKE2, it ${fault}`),
+      ...(objects.length < found.length ? ['must have Kubernetes objects only'] : []),
+    ],
   }
 }
 
@@ -159,12 +154,16 @@ export function manifestBatches(files: TextFiles): [name: string, text: string][
   return batches
 }
 
-/** Kubernetes manifests: a directory, a file or YAML. Their text reaches RKE2 unchanged. */
+/** Kubernetes manifests: a directory, a file or YAML. Their text reaches RKE2 unchanged, if it can read it. */
 export const manifestsInput = z
   .string({ error: 'must be YAML, or the path of a file or directory' })
   .transform((given, context): TextFiles => {
     if (!given) return {}
     const read = textFiles(given, { name: 'own-manifests.yaml', ending: /\.(ya?ml|json)$/ })
-    for (const fault of 'fault' in read ? [read.fault] : manifestFaults(read.files)) context.addIssue(fault)
-    return 'files' in read ? read.files : {}
+    const faults = 'fault' in read ? [read.fault] : manifestFaults(read.files)
+    for (const fault of faults) context.addIssue(fault)
+    if ('fault' in read || faults.length) return {}
+    return Object.fromEntries(
+      Object.entries(read.files).map(([file, text]) => [file, readObjects(text).text]),
+    )
   })

@@ -1,6 +1,8 @@
-import { stringify } from 'yaml'
 import * as z from 'zod'
 import { isFile } from '../../runtime/read-text-file.ts'
+import { goScalar } from '../values/go-scalar.ts'
+import type { ScalarReader } from '../values/read-yaml.ts'
+import { writeYaml } from '../values/write-yaml.ts'
 import { oneOf, policyText, texts } from './policy-text.ts'
 
 /** The Pod Security Standards, from the least to the most strict. */
@@ -79,7 +81,15 @@ const admission = z.strictObject({
     .refine((all) => all.some(({ name }) => name === 'PodSecurity'), 'must include PodSecurity'),
 })
 
-const admissionText = policyText(admission, 'an admission file')
+/** Exempt names such as `no` and `123` are text. */
+export const admissionScalar: ScalarReader = (source, path) =>
+  path.at(-3) === 'exemptions' ? source : goScalar(source)
+
+const admissionText = policyText({
+  schema: admission,
+  readScalar: admissionScalar,
+  noun: 'an admission file',
+})
 
 /** The name of a Pod Security Standard, or the text of an admission file. */
 export const podSecurity = z
@@ -99,7 +109,7 @@ export const podSecurity = z
 
 /** The file for a value of `pod-security`. */
 export const admissionFile = (value: string): string =>
-  isStandard(value) ? stringify(withStandard(value)) : value
+  isStandard(value) ? writeYaml(withStandard(value)) : value
 
 /** RKE2's own admission configuration, with another standard (rancher/rke2, pkg/rke2/psa.go). A label of a namespace takes precedence. */
 const withStandard = (standard: string) => ({

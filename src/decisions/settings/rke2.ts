@@ -1,11 +1,11 @@
-import { valuesText } from '../cilium/cilium-values.ts'
-import { registriesInput } from '../rke2/registries.ts'
-import { rke2ConfigFile } from '../rke2/rke2-config-file.ts'
+import { ciliumScalar, valuesText } from '../cilium/cilium-values.ts'
+import { registriesInput, registriesScalar } from '../rke2/registries.ts'
+import { rke2ConfigFile, rke2Scalar } from '../rke2/rke2-config-file.ts'
 import { choice, flag, httpUrl, labels, taints } from '../values/values.ts'
 import { RELEASES, versionInput } from '../values/version.ts'
 import { manifestsInput } from './manifests.ts'
-import { podSecurity } from './pod-security.ts'
-import { auditPolicy } from './server-policies.ts'
+import { admissionScalar, podSecurity } from './pod-security.ts'
+import { auditPolicy, auditScalar } from './server-policies.ts'
 import { NEW_CLUSTER, REGISTERED, RESTART, SERVER_PHASES, type Setting } from './setting.ts'
 
 /** RKE2 and Cilium. */
@@ -59,6 +59,7 @@ export const rke2Settings = {
   },
   'rke2-config': {
     schema: rke2ConfigFile().prefault(''),
+    readScalar: rke2Scalar,
     description:
       'RKE2’s config.yaml for all nodes, as YAML or a file path. Agents get only the agent keys. Unknown keys are rejected.',
     onChange: RESTART,
@@ -66,18 +67,21 @@ export const rke2Settings = {
   },
   'rke2-server-config': {
     schema: rke2ConfigFile('server').prefault(''),
+    readScalar: rke2Scalar,
     description: 'RKE2 settings for servers only. They override rke2-config; key+ appends to a list.',
     onChange: RESTART,
     actions: [...SERVER_PHASES, 'upgrade', 'local'],
   },
   'rke2-agent-config': {
     schema: rke2ConfigFile('agent').prefault(''),
+    readScalar: rke2Scalar,
     description: 'RKE2 settings for agents only. They override rke2-config; key+ appends to a list.',
     onChange: RESTART,
     actions: ['join-agents', 'upgrade', 'local'],
   },
   registries: {
     schema: registriesInput.prefault(''),
+    readScalar: registriesScalar,
     description:
       'RKE2’s registries.yaml, as YAML or a file path. Passwords reach the nodes through Parameter Store.',
     onChange: {
@@ -89,6 +93,7 @@ export const rke2Settings = {
   },
   'audit-policy': {
     schema: auditPolicy.prefault(''),
+    readScalar: auditScalar,
     description:
       'Kubernetes audit policy, as YAML or a file path. Servers log to /var/lib/rancher/rke2/server/logs/audit.log.',
     onChange: RESTART,
@@ -96,6 +101,7 @@ export const rke2Settings = {
   },
   'pod-security': {
     schema: podSecurity.optional(),
+    readScalar: admissionScalar,
     description:
       'Pod Security Standard for unlabelled namespaces: privileged, baseline or restricted; or an admission file with your own exemptions, as YAML or a file path. Default: privileged, or restricted with profile: cis in rke2-config.',
     onChange: {
@@ -152,6 +158,7 @@ export const rke2Settings = {
   },
   'cilium-values': {
     schema: valuesText.prefault(''),
+    readScalar: ciliumScalar,
     description:
       'Values or a HelmChartConfig for rke2-cilium, as YAML or a file path. Unknown keys and values that can’t work on AWS are rejected.',
     onChange: 'applied',

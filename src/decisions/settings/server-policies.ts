@@ -1,6 +1,8 @@
 import * as z from 'zod'
 import type { TextFiles } from '../../runtime/text-files.ts'
 import type { Rke2Settings } from '../rke2/rke2-settings.ts'
+import { goScalar } from '../values/go-scalar.ts'
+import type { ScalarReader } from '../values/read-yaml.ts'
 import { admissionFile } from './pod-security.ts'
 import { oneOf, policyText, texts } from './policy-text.ts'
 import type { ClusterSpec } from './spec.ts'
@@ -55,8 +57,12 @@ const policy = z.strictObject({
   rules: z.array(rule, { error: 'must be a list of rules' }).min(1, 'needs at least one rule'),
 })
 
+/** Names such as `no` and `123` are text. */
+export const auditScalar: ScalarReader = (source, path) =>
+  ['omitManagedFields', 'generation'].includes(String(path.at(-1))) ? goScalar(source) : source
+
 /** An audit policy of Kubernetes. */
-export const auditPolicy = policyText(policy, 'an audit policy')
+export const auditPolicy = policyText({ schema: policy, readScalar: auditScalar, noun: 'an audit policy' })
 
 type Policies = Pick<ClusterSpec, 'auditPolicy' | 'podSecurity' | 'rke2Config' | 'rke2ServerConfig'>
 

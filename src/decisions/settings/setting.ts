@@ -1,4 +1,5 @@
 import type * as z from 'zod'
+import type { ScalarReader } from '../values/read-yaml.ts'
 import type { ChosenMachines } from './topology.ts'
 
 /** How `--help` shows an input. An input of a single action gives these in `.meta()`. */
@@ -13,6 +14,8 @@ export interface HelpFields {
 export interface Setting extends HelpFields {
   /** Its default is written as a user would type it. */
   readonly schema: z.ZodType
+  /** For another program's file that `config` may have as a mapping: the types of its values. Without it, they are text. */
+  readonly readScalar?: ScalarReader
   /** For action.yml, the docs and `--help`. */
   readonly description: string
   /** What the cluster must have. Without it the setting has no effect, and is an error. */

@@ -1,11 +1,14 @@
 import * as z from 'zod'
 import { isRke2Key } from '../rke2/rke2-settings.ts'
 import { didYouMean } from '../values/did-you-mean.ts'
+import type { ScalarReader } from '../values/read-yaml.ts'
 import { expressionFault } from '../values/unevaluated-expression.ts'
 import { type YamlObject, yamlObject } from '../values/yaml-object.ts'
 import { agentsIn } from './agent-groups.ts'
 import { hostPortsOf, nodePortOf } from './exposed-ports.ts'
+import { entries } from './inputs.ts'
 import { moveRke2Settings } from './move-rke2-settings.ts'
+import type { Setting } from './setting.ts'
 import { validateCombinations } from './setting-combinations.ts'
 import { allSettings, type Fault, type Settings, settings } from './settings.ts'
 import { type ChosenMachines, chosenMachines, defaultCounts } from './topology.ts'
@@ -122,8 +125,14 @@ interface Config {
   readonly faults: readonly Fault[]
 }
 
+/** A mapping with another program's file means the same as that file. */
+const configScalar: ScalarReader = (source, [key = '', ...path], document) => {
+  const { readScalar } = (entries as Readonly<Record<string, Setting>>)[key] ?? {}
+  return readScalar && path.length ? readScalar(source, path, document) : source
+}
+
 function readConfig(text: string): Config | { fault: string } {
-  const yaml = yamlObject(text)
+  const yaml = yamlObject(text, configScalar)
   if ('fault' in yaml) return yaml
   const fault = foreignConfigFault(yaml.value)
   if (fault) return { fault }
@@ -139,14 +148,15 @@ function readConfig(text: string): Config | { fault: string } {
   return { values, invalid: new Set(Object.keys(yaml.value).filter((key) => !(key in values))), faults }
 }
 
+const schemas = new Map<string, z.ZodType>(Object.entries(settings))
+
 /** A setting in a config file. */
 export function readSetting(key: string, value: unknown): { value: unknown } | { faults: Fault[] } {
-  const known = new Map<string, z.ZodType>(Object.entries(settings))
-  const schema = known.get(key)
+  const schema = schemas.get(key)
   const unknown = () =>
     isRke2Key(key)
       ? `unknown key "${key}". This is an RKE2 setting, so put it under rke2-config`
-      : `unknown key "${key}"${didYouMean(key, [...known.keys()])}`
+      : `unknown key "${key}"${didYouMean(key, [...schemas.keys()])}`
   if (!schema) return { faults: [{ input: 'config', message: unknown() }] }
   const parsed = schema.safeParse(value)
   if (parsed.success) return { value: parsed.data }

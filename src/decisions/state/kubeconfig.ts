@@ -1,6 +1,8 @@
 import { X509Certificate } from 'node:crypto'
-import { parse, stringify } from 'yaml'
 import * as z from 'zod'
+import { goScalar } from '../values/go-scalar.ts'
+import { writeYaml } from '../values/write-yaml.ts'
+import { yamlValue } from '../values/yaml-object.ts'
 
 /** How to reach an API server as the administrator. Nothing else of a node's kubeconfig is used, because other fields run programs and read files. */
 export interface ApiAddress {
@@ -61,13 +63,10 @@ export function parseKubeconfig(text: string): ApiAddress {
   }
 }
 
-/** Suppresses the parser's errors and warnings, because they quote the text, which has a key. */
+/** Undefined if it is not YAML. The parser's message is left out, because it may quote the text, which has a key. */
 function parseYaml(text: string): unknown {
-  try {
-    return parse(text, { logLevel: 'error' })
-  } catch {
-    return undefined
-  }
+  const read = yamlValue(text, goScalar)
+  return 'value' in read ? read.value : undefined
 }
 
 /** When RKE2 starts, it renews the certificates that have fewer days left, but never authorities (CertificateRenewDays of k3s). */
@@ -105,11 +104,11 @@ export function formatKubeconfig(
   { server, ca, cert, key }: ApiAddress,
   { name = 'default', others, route }: KubeconfigOptions = {},
 ): string {
-  const before = earlierKubeconfig.parse(others === undefined ? {} : parse(others))
+  const before = earlierKubeconfig.parse(others === undefined ? {} : parseYaml(others))
   const rest = <T extends { name: string }>(all: readonly T[]) => all.filter((one) => one.name !== name)
   const cluster = { server, ...route, 'certificate-authority-data': toBase64(ca) }
   const user = { 'client-certificate-data': toBase64(cert), 'client-key-data': toBase64(key) }
-  return stringify({
+  return writeYaml({
     apiVersion: 'v1',
     kind: 'Config',
     clusters: [{ name, cluster }, ...rest(before.clusters)],

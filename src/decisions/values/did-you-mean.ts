@@ -5,9 +5,13 @@
 export function didYouMean(word: string, known: readonly string[], most = 2): string {
   const plain = (text: string) => text.toLowerCase().replaceAll(/[-_]/g, '')
   const letters = plain(word)
+  // The lengths rule out most words, which matters for a file with thousands of unknown keys.
+  const isNear = (one: string) =>
+    Math.abs(one.length - word.length) <= most &&
+    (isSwapped(one, word) || distance(one, word) <= Math.min(most, letters.length / 2))
   const alike =
     known.find((one) => plain(one) === letters) ??
-    known.find((one) => isSwapped(one, word) || distance(one, word) <= Math.min(most, letters.length / 2)) ??
+    known.find(isNear) ??
     known.find((one) => letters.length > 3 && plain(one).endsWith(letters))
   return alike ? `: did you mean "${alike}"?` : ''
 }

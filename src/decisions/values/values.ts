@@ -1,9 +1,9 @@
 import * as z from 'zod'
-import { parseJson } from '../../runtime/parse-json.ts'
 import { cidrFault, leadingZeros } from './cidr.ts'
 import { labelFault, taintFault } from './labels.ts'
+import { isObject, yamlValue } from './yaml-object.ts'
 
-// Building blocks for inputs. Each accepts the text of an action's input, and the typed values of a YAML file.
+// Building blocks for inputs. Each accepts the text of an action's input, the lists and mappings of a YAML file, and the typed values of stored settings.
 
 /** Text that matches a pattern. `expected` is the error message. */
 export const text = (form: RegExp, expected: string) => z.string({ error: expected }).regex(form, expected)
@@ -44,11 +44,15 @@ export const duration = durationOrNone.refine((seconds) => seconds > 0, {
   error: 'must be longer than 0, such as 90s, 15m, 2h',
 })
 
-/** The items of a text: separated by commas or new lines, or a JSON list, as Terraform prints one. */
-function itemsOf(text: string): string[] {
-  const json = /^\s*\[/.test(text) ? z.array(z.string()).safeParse(parseJson(text)) : undefined
-  return json?.success ? json.data : text.split(/[,\n]/)
+/** What a text in brackets or braces stands for, such as the JSON that Terraform prints. Undefined for any other text. */
+function inBrackets(text: string): unknown {
+  const read = /^\s*[[{]/.test(text) ? yamlValue(text) : undefined
+  return read && 'value' in read ? read.value : undefined
 }
+
+/** The items of a text: separated by commas or new lines, or a list in brackets. */
+export const itemsOf = (text: string): string[] =>
+  z.array(z.string()).safeParse(inBrackets(text)).data ?? text.split(/[,\n]/)
 
 /**
  * Items separated by commas or new lines, or a YAML list. `none` is an empty list, since an empty input means the default.
@@ -57,8 +61,10 @@ function itemsOf(text: string): string[] {
  */
 export const list = (faultOf: (item: string) => string | undefined, other: z.ZodType<string[]> = z.never()) =>
   z
-    .union([z.string(), z.array(z.string()), other], { error: 'must be a list, separated by commas' })
-    .transform((value) => (typeof value === 'string' ? itemsOf(value) : value))
+    .union([z.string(), z.array(z.string()), other], { error: ({ input }) => shapeFault(input, other) })
+    .transform((value) =>
+      typeof value === 'string' ? (other.safeParse(inBrackets(value)).data ?? itemsOf(value)) : value,
+    )
     .transform((items) => items.map((item) => item.trim()).filter((item) => item && item !== 'none'))
     .superRefine((items, context) => {
       for (const item of items) {
@@ -66,6 +72,15 @@ export const list = (faultOf: (item: string) => string | undefined, other: z.Zod
         if (fault) context.addIssue(fault)
       }
     })
+
+/** Why a value is no list: a mapping of pairs may have an entry that is at fault. */
+function shapeFault(given: unknown, other: z.ZodType): string {
+  const [key] = (other === pairs && isObject(given) && pairs.safeParse(given).error?.issues[0]?.path) || []
+  if (key === undefined) return 'must be a list, separated by commas'
+  return String(key).includes('=')
+    ? `"${String(key)}" is not a key, because it has a =`
+    : `"${String(key)}" needs one value. For an empty one, write ""`
+}
 
 /** Text that is validated by `faultOf`, which returns what is wrong with it, or undefined. */
 export const checked = (faultOf: (value: string) => string | undefined) =>
@@ -87,12 +102,12 @@ export const instanceTypes = list((type) =>
   .transform((types) => [...new Set(types)])
   .refine((types) => types.length > 0, { error: 'needs at least one instance type' })
 
-// YAML reads 1.10 as 1.1.
-const scalar = z.union([z.string(), z.int(), z.boolean()])
+// The reader leaves `1.10` as text. Editors, which validate with the JSON schema, see a number.
+const scalar = z.union([z.string(), z.number(), z.boolean()])
 
 /** `{ team: web }`, as most tools write labels and tags in YAML. */
 const pairs = z
-  .record(z.string(), scalar)
+  .record(z.string().regex(/^[^=]*$/), scalar)
   .transform((values) => Object.entries(values).map(([key, value]) => `${key}=${value}`))
 
 /** A taint as in a Node. */

@@ -34,7 +34,7 @@ export function versionFault(text: string): string | undefined {
   return `"${text}" is not a version: use stable, latest, a minor version such as v1.35, or an exact version such as v1.35.4+rke2r1`
 }
 
-/** The input `rke2-version`. YAML reads 1.35 as a number. */
+/** The input `rke2-version`. Editors take 1.35 for a number, and a workflow passes 1.40 as 1.4. */
 export const versionInput = z
   .union([z.string(), z.number()], { error: 'must be a version, such as v1.35' })
   .transform((value, context) => {

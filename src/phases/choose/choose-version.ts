@@ -7,6 +7,7 @@ import { isOlder } from '../../decisions/values/compare-versions.ts'
 import { excludes } from '../../decisions/values/version.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { settingOf, step } from '../../runtime/next-step.ts'
+import { assertStartFits } from './assert-start-fits.ts'
 import { assertCiliumStarts, assertSettingsKnown } from './validate-for-version.ts'
 
 /**
@@ -19,7 +20,10 @@ export async function chooseVersion(context: Context, existing: ClusterNodes): P
   if (context.copy) return context.copy.rke2Version
   const version = await findVersion(context, existing)
   assertSettingsKnown(spec, version)
-  if (!existing.servers.length) assertCiliumStarts(context, version)
+  if (!existing.servers.length) {
+    assertCiliumStarts(context, version)
+    assertStartFits(spec, version)
+  }
   const own = [spec.rke2Config, spec.rke2ServerConfig, spec.rke2AgentConfig, spec.ciliumValues]
   const unknown = unknownRelease(
     version,

@@ -13,13 +13,20 @@ export const scriptText = ({
 }: Pick<Script<unknown>, 'name' | 'settings' | 'body'>): string =>
   `${exportLines({ SCRIPT: name, ...settings })}${prelude}\n${body}`
 
+const lineOf = (script: Pick<Script<unknown>, 'name' | 'settings' | 'body'>) =>
+  `exec bash -c "$(printf %s ${Buffer.from(scriptText(script)).toString('base64')} | base64 -d)"`
+
+/** By how many bytes a script with its settings is too long for Run Command. Not positive if it fits. */
+export const excessBytes = (script: Pick<Script<unknown>, 'name' | 'settings' | 'body'>): number =>
+  Math.ceil(((lineOf(script).length - MAX_COMMAND) * 3) / 4)
+
 /**
  * One line for the agent's shell, which is dash on Ubuntu. Base64 protects the script from Run Command's `{{ }}` parameters, quoting and
  * line endings. It is passed as an argument and not on stdin, so that no program in the script can consume the rest of it.
  * @throws Error if it is too long for Run Command, which would be a bug: the size depends on at most 50 nodes
  */
 export function commandLine(script: Pick<Script<unknown>, 'name' | 'settings' | 'body'>): string {
-  const line = `exec bash -c "$(printf %s ${Buffer.from(scriptText(script)).toString('base64')} | base64 -d)"`
+  const line = lineOf(script)
   if (line.length > MAX_COMMAND)
     throw new Error(`script ${script.name} has ${line.length} bytes, but Run Command allows ${MAX_COMMAND}`)
   return line

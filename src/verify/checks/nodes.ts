@@ -1,3 +1,4 @@
+import { sortOutRounded } from '../../compat/decisions/rounded-labels.ts'
 import { leftoverNodesAdvice, showsEveryMachine } from '../../decisions/failures/last-resort.ts'
 import { type ExpectedNodes, expectedNodes } from '../../decisions/settings/labels-and-taints.ts'
 import type { ClusterNode, ClusterNodes, MachineCounts } from '../../decisions/state/nodes.ts'
@@ -33,17 +34,20 @@ interface Expectations {
 }
 
 export function evaluateNodes(
-  { nodes: groups }: ClusterProbe,
+  probe: ClusterProbe,
   { servers, agents }: ClusterNodes,
   { expected, wanted, isForeign }: Expectations,
 ): Verdict {
+  const groups = probe.nodes.flatMap((group) => byExpectation(group, expected))
   const missing = missingMachines({ servers, agents }, wanted)
   const machines = [...servers, ...agents]
   const remarks = faultsOfAll(groups, machines, { expected, isForeign })
   const faults = [...missing.faults, ...remarks.map(({ name, what }) => `${name} ${what}`)]
-  const complete = new Set(groups.flatMap(({ names, lacks }) => (lacks.length ? [] : names)))
+  const complete = new Set(
+    groups.flatMap(({ names, lacks, respelled }) => (lacks.length || respelled.length ? [] : names)),
+  )
   const evidence = [
-    ...firstLines(groups.map(describe)),
+    ...firstLines(probe.nodes.map(describe)),
     ...firstLines(expected.flatMap((some) => describeRequested(some, complete))),
   ]
   const versions = [...new Set(groups.map(({ version }) => version))]
@@ -66,10 +70,33 @@ export function evaluateNodes(
       'Finish the upgrade. Agents may only be older than servers during an upgrade.',
       { evidence },
     )
+  const respelled = groups.flatMap(({ names, respelled }) =>
+    respelled.map((one) => `${formatNames(names)}: ${one}`),
+  )
+  if (respelled.length)
+    return warn(
+      'labels-respelled',
+      shorten(respelled, SHOWN),
+      'Earlier releases read such values as numbers. Correct them with kubectl label node --overwrite or kubectl taint node --overwrite, since new nodes get them as written.',
+      { evidence },
+    )
   return pass(
     `${pluralize(servers.length, 'server')} and ${pluralize(agents.length, 'agent')} Ready, ${versions[0]}`,
     { evidence },
   )
+}
+
+/** Splits nodes that lack something by what is expected of them, since an index means another label for each. */
+function byExpectation(group: NodeGroup, expected: readonly ExpectedNodes[]) {
+  if (!group.lacks.length) return [{ ...group, respelled: [] }]
+  const members = new Set(group.names)
+  return expected
+    .map((some) => ({
+      ...group,
+      names: some.names.filter((name) => members.has(name)),
+      ...sortOutRounded(some, group.lacks),
+    }))
+    .filter(({ names }) => names.length)
 }
 
 /**

@@ -19,8 +19,8 @@ test('labels can be a mapping, as in Kubernetes', () => {
     'empty=',
   ])
   expect(messageOf(labels, { 'not a key': 'x' })).toEqual([expect.stringContaining('not a key')])
-  // YAML has read 1.10.
-  expect(messageOf(labels, { version: 1.1 })).toHaveLength(1)
+  expect(messageOf(labels, { pool: null })).toEqual([expect.stringContaining('"pool" needs one value')])
+  expect(messageOf(labels, { 'a=b': 'c' })).toEqual([expect.stringContaining('"a=b" is not a key')])
 })
 
 test('labels that no script has room for are refused', () => {

@@ -14,7 +14,7 @@ const nodeGroup = z.object({
   ready: z.string(),
   version: z.string(),
   roles: z.array(z.string()),
-  /** The expected labels and taints that are missing, as indexes into `describeLabelsAndTaints`. */
+  /** The expected labels and taints that are missing, as indexes into the labels and then the taints that the script got. */
   lacks: z.array(z.number()),
   /** Status of the condition EtcdIsVoter; empty if the node has none. */
   voter: z.string(),

@@ -1,3 +1,4 @@
+import { withRoundedLabels } from '../../../compat/decisions/rounded-labels.ts'
 import { expectedNodes } from '../../../decisions/settings/labels-and-taints.ts'
 import {
   allNodes,
@@ -42,7 +43,10 @@ export function gatherFacts(context: CheckContext, { atOnce = false } = {}): Fac
   const servers = once(async () => queryNodes(context, serverScript({ atOnce }), (await nodes()).servers))
   const cluster = async (options: { atOnce: boolean }) => {
     const machines = await nodes()
-    const script = clusterScript(expectedNodes(context.labelsAndTaints, machines), options)
+    const script = clusterScript(
+      expectedNodes(context.labelsAndTaints, machines).map(withRoundedLabels),
+      options,
+    )
     const isReady = async ({ name }: ClusterNode) =>
       answers(await servers()).some(({ node, answer }) => node.name === name && answer.api.ready)
     return readCluster(context, script, machines.servers, isReady)
