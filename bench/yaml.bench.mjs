@@ -22,24 +22,21 @@ const PAST = [
   ['an alias of itself', 'tags: &a [*a]'],
   ['aliases for 9^30 values', bomb],
   ['those in manifests', bomb, 'manifests'],
-  ['aliases for 4 GB', `a: &a ${'x'.repeat(500_000)}\nb: [${'*a,'.repeat(8000)}]`],
+  ['aliases for 500 MB', `a: &a ${'x'.repeat(500_000)}\nb: [${'*a,'.repeat(1000)}]`],
   ['200,000 nested lists', '['.repeat(200_000)],
   ['those without brackets', '- '.repeat(200_000)],
   ['a million empty lines', '\n'.repeat(1e6)],
-  ['45,000 syntax errors', `[${','.repeat(45_000)}]`],
   ['a file of 100 MB', '#'.repeat(1e8)],
   ['a Cilium value of 900 kB', `podAnnotations: { a: ${'x'.repeat(900_000)} }`, 'cilium-values'],
 ]
 
 const BELOW = [
   ['a small file', 'servers: 3'],
-  ...[1250, 2500, 4999].map((count) => [`${count} unknown keys`, keys(count)]),
-  ...[2500, 5000, 9990].map((count) => [`${count} aliases`, `tls-san: [&a a${', *a'.repeat(count)}]`]),
-  ...[5000, 10_000, 20_000].map((count) => [
-    `${count} lines of comments`,
-    `# ${'x'.repeat(48)}\n`.repeat(count),
-  ]),
-  ...[250, 500, 1000].map((size) => [`a value of ${size} kB`, `image: "${'x'.repeat(size * 1000)}"`]),
+  ...[1250, 4999].map((count) => [`${count} unknown keys`, keys(count)]),
+  ...[250, 1000].map((count) => [`${count} aliases`, `tls-san: [&a a${', *a'.repeat(count)}]`]),
+  ...[5000, 20_000].map((count) => [`${count} lines of comments`, `# ${'x'.repeat(48)}\n`.repeat(count)]),
+  ...[250, 1000].map((size) => [`a value of ${size} kB`, `image: "${'x'.repeat(size * 1000)}"`]),
+  ['45,000 syntax errors', `[${','.repeat(45_000)}]`],
   ['100 levels', `tags: ${'['.repeat(99)}a${']'.repeat(99)}`],
 ]
 

@@ -1,7 +1,13 @@
 import { Composer, CST, type Document, Lexer, LineCounter, Parser } from 'yaml'
 
 /** What any YAML may have. Bytes, nodes and depth also count what aliases repeat. docs/yaml.md states them. */
-export const YAML_LIMITS = { bytes: 1024 * 1024, lines: 20_000, nodes: 10_000, depth: 100 } as const
+export const YAML_LIMITS = {
+  bytes: 1024 * 1024,
+  lines: 20_000,
+  nodes: 10_000,
+  aliases: 1000,
+  depth: 100,
+} as const
 
 export const TOO_LARGE = 'is larger than 1 MiB, the limit for YAML'
 export const TOO_MANY = `has more than ${YAML_LIMITS.nodes} keys and values, the limit for YAML`
@@ -17,7 +23,7 @@ export interface ParsedYaml {
 
 let last: { text: string; result: ParsedYaml | { fault: string } } | undefined
 
-/** Parses YAML or JSON. It stops at the first token past a limit, so a refusal takes no longer than the largest valid text. */
+/** Parses YAML or JSON. It stops early at a limit, so a refusal takes no longer than the largest valid text. */
 export function parseYaml(text: string): ParsedYaml | { fault: string } {
   // A run reads `config` several times: to select the cluster, to validate it and to use it.
   if (last?.text !== text) last = { text, result: parseAnew(text) }
@@ -58,26 +64,41 @@ const VALUE = new Set(['scalar', 'single-quoted-scalar', 'double-quoted-scalar',
 const TOKENS_PER_NODE = 5
 const BLANK = new Set(['space', 'newline', 'comment'])
 
+/** Splits a text into tokens, which takes a fraction of the time of parsing them. It leaves out those past the most that valid YAML has. */
+function lex(text: string): { sources: string[]; isCut: boolean; hasNewSyntax: boolean } | { fault: string } {
+  const sources: string[] = []
+  let [count, values, aliases, hasNewSyntax] = [0, 0, 0, UNPRINTABLE.test(text)]
+  for (const source of new Lexer().lex(text)) {
+    const type = (sources.at(-1) !== CST.SCALAR && CST.tokenType(source)) || 'text'
+    sources.push(source)
+    count += Number(!BLANK.has(type))
+    values += Number(VALUE.has(type))
+    aliases += Number(type === 'alias')
+    if (values > YAML_LIMITS.nodes) return { fault: TOO_MANY }
+    if (aliases > YAML_LIMITS.aliases)
+      return { fault: `has more than ${YAML_LIMITS.aliases} aliases, the limit for YAML` }
+    if (count > YAML_LIMITS.nodes * TOKENS_PER_NODE) return { sources, isCut: true, hasNewSyntax }
+    hasNewSyntax ||= NEW_SYNTAX[type]?.test(source) ?? false
+  }
+  return { sources, isCut: false, hasNewSyntax }
+}
+
 function readTokens(
   text: string,
   lines: LineCounter,
 ): { tokens: CST.Token[]; hasNewSyntax: boolean } | { fault: string } {
+  const lexed = lex(text)
+  if ('fault' in lexed) return lexed
   const parser = new Parser(lines.addNewLine)
   const tokens: CST.Token[] = []
-  let [count, values, previous, hasNewSyntax] = [0, 0, '', UNPRINTABLE.test(text)]
   lines.addNewLine(0)
-  for (const source of new Lexer().lex(text)) {
-    const type = (previous !== CST.SCALAR && CST.tokenType(source)) || 'text'
-    previous = source
-    count += Number(!BLANK.has(type))
-    values += Number(VALUE.has(type))
-    if (values > YAML_LIMITS.nodes || count > YAML_LIMITS.nodes * TOKENS_PER_NODE) return { fault: TOO_MANY }
-    hasNewSyntax ||= NEW_SYNTAX[type]?.test(source) ?? false
+  for (const source of lexed.sources) {
     tokens.push(...parser.next(source))
     // Besides the open collections, the stack has the document and a scalar.
     if (parser.stack.length > YAML_LIMITS.depth + 2) return { fault: TOO_DEEP }
   }
-  return { tokens: [...tokens, ...parser.end()], hasNewSyntax }
+  if (lexed.isCut) return { fault: TOO_MANY }
+  return { tokens: [...tokens, ...parser.end()], hasNewSyntax: lexed.hasNewSyntax }
 }
 
 /** go-yaml rejects these characters or takes them for line breaks, even in comments. */

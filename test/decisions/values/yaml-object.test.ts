@@ -67,6 +67,7 @@ test.each<[RegExp, number, (count: number) => string]>([
     99,
     (count) => times(count, (at) => `k${at}: &k${at} [${at ? `*k${at - 1}` : 'x'}]\n`),
   ],
+  [/more than 1000 aliases/, 1000, (count) => `a: [&a x${', *a'.repeat(count)}]`],
   [/aliases .* 10000 keys/, 97, (count) => `a: &a [${'x,'.repeat(100)}]\nb: [${'*a,'.repeat(count)}]`],
   [/aliases .* 1 MiB/, 9, (count) => `a: &a ${'x'.repeat(100_000)}\nb: [${'*a,'.repeat(count)}]`],
 ])('the limit %s is exact', (fault, most, textOf) => {
