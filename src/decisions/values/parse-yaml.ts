@@ -58,6 +58,12 @@ function compose(tokens: readonly CST.Token[], length: number): Document.Parsed[
   }
 }
 
+const BRACKETS: Readonly<Record<string, number>> = {
+  'flow-seq-start': 1,
+  'flow-map-start': 1,
+  'flow-seq-end': -1,
+  'flow-map-end': -1,
+}
 const VALUE = new Set(['scalar', 'single-quoted-scalar', 'double-quoted-scalar', 'alias'])
 
 /** Valid YAML has fewer tokens for each node, blanks and comments aside: a scalar is two, and may have a tag, an anchor and a separator. */
@@ -67,13 +73,15 @@ const BLANK = new Set(['space', 'newline', 'comment'])
 /** Splits a text into tokens, which takes a fraction of the time of parsing them. It leaves out those past the most that valid YAML has. */
 function lex(text: string): { sources: string[]; isCut: boolean; hasNewSyntax: boolean } | { fault: string } {
   const sources: string[] = []
-  let [count, values, aliases, hasNewSyntax] = [0, 0, 0, UNPRINTABLE.test(text)]
+  let [count, values, aliases, brackets, hasNewSyntax] = [0, 0, 0, 0, UNPRINTABLE.test(text)]
   for (const source of new Lexer().lex(text)) {
     const type = (sources.at(-1) !== CST.SCALAR && CST.tokenType(source)) || 'text'
     sources.push(source)
     count += Number(!BLANK.has(type))
     values += Number(VALUE.has(type))
     aliases += Number(type === 'alias')
+    brackets += BRACKETS[type] ?? 0
+    if (brackets > YAML_LIMITS.depth) return { fault: TOO_DEEP }
     if (values > YAML_LIMITS.nodes) return { fault: TOO_MANY }
     if (aliases > YAML_LIMITS.aliases)
       return { fault: `has more than ${YAML_LIMITS.aliases} aliases, the limit for YAML` }

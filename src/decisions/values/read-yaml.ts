@@ -19,7 +19,7 @@ export type YamlPath = readonly (string | number)[]
 export type ScalarReader = (source: string, path: YamlPath, document: number) => unknown
 
 /** Leaves every value as text, as in an input of an action. */
-export const asWritten: ScalarReader = (source) => source
+const asWritten: ScalarReader = (source) => source
 
 export interface Yaml {
   /** Also empty ones, whose value is null. */
