@@ -36,8 +36,13 @@ import signRequest from './scripts/shared/sign-request.py'
 import ssmEndpoint from './scripts/shared/ssm-endpoint.py'
 import tryKubectl from './scripts/shared/try-kubectl.sh'
 
+// Without comments and docstrings, because the commands that start nodes need that room for the user's settings.
+const parameterStoreProgram = [ssmEndpoint, signRequest, parameterStore]
+  .join('\n')
+  .replace(/^ *(#.*|"""[\s\S]*?""")\n/gm, '')
+
 /** A shell function `parameter_store get|put NAME`. The program is an argument of python3, since `put` reads its input. */
-export const PARAMETER_STORE = `PARAMETER_STORE_PY=$(cat <<'END_OF_PYTHON'\n${ssmEndpoint}\n${signRequest}\n${parameterStore}\nEND_OF_PYTHON\n)\nparameter_store() { KMS_KEY=\${KMS_KEY:-} python3 -IS -c "$PARAMETER_STORE_PY" "$@"; }\n`
+export const PARAMETER_STORE = `PARAMETER_STORE_PY=$(cat <<'END_OF_PYTHON'\n${parameterStoreProgram}\nEND_OF_PYTHON\n)\nparameter_store() { KMS_KEY=\${KMS_KEY:-} python3 -IS -c "$PARAMETER_STORE_PY" "$@"; }\n`
 
 /** A secret that a server stores. */
 export interface Published {

@@ -175,7 +175,7 @@ function explainDeniedTags(error: unknown): never {
     `this run’s role may not tag the activation that lets machines join: ${messageOf(error)}`,
     {
       code: 'invitation-denied',
-      hint: `Earlier releases did not grant this. Run rke2-action setup and deploy the stack again, or replace the role’s own-machines.json with the current one from policies/. Then run ${thisStep()} again.`,
+      hint: `Earlier releases did not grant this. Deploy the stack of setup again, from a new template, or replace the role’s own-machines.json with the current one from policies/. Then run ${thisStep()} again.`,
       cause: error,
     },
   )
