@@ -136,10 +136,13 @@ const MAX_MANIFEST = 40_000
 
 /** What is wrong with the user’s values, given the other settings and the chart of this RKE2 version. */
 export function ciliumFaults(options: CiliumOptions, version?: string): string[] {
-  const size = Buffer.byteLength(helmChartConfig(ciliumValues(options)))
+  // Writing YAML is slow, and its text is never ten times shorter than JSON.
+  const least = JSON.stringify(options.ciliumValues).length
+  const isHuge = least > 10 * MAX_MANIFEST
+  const size = isHuge ? least : Buffer.byteLength(helmChartConfig(ciliumValues(options)))
   if (size > MAX_MANIFEST)
     return [
-      `their HelmChartConfig has ${size} bytes, but the limit is ${MAX_MANIFEST}: set only what differs from the chart’s defaults`,
+      `their HelmChartConfig has ${isHuge ? 'about ' : ''}${size} bytes, but the limit is ${MAX_MANIFEST}: set only what differs from the chart’s defaults`,
     ]
   const { left, faults } = withoutObsolete(options.ciliumValues)
   return [

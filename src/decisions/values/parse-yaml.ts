@@ -70,10 +70,14 @@ const VALUE = new Set(['scalar', 'single-quoted-scalar', 'double-quoted-scalar',
 const TOKENS_PER_NODE = 5
 const BLANK = new Set(['space', 'newline', 'comment'])
 
+/** Each dash of a line opens a list inside the one before. */
+const dashesAfter = (dashes: number, type: string) =>
+  type === 'newline' ? 0 : dashes + Number(type === 'seq-item-ind')
+
 /** Splits a text into tokens, which takes a fraction of the time of parsing them. It leaves out those past the most that valid YAML has. */
 function lex(text: string): { sources: string[]; isCut: boolean; hasNewSyntax: boolean } | { fault: string } {
   const sources: string[] = []
-  let [count, values, aliases, brackets, hasNewSyntax] = [0, 0, 0, 0, UNPRINTABLE.test(text)]
+  let [count, values, aliases, brackets, dashes, hasNewSyntax] = [0, 0, 0, 0, 0, UNPRINTABLE.test(text)]
   for (const source of new Lexer().lex(text)) {
     const type = (sources.at(-1) !== CST.SCALAR && CST.tokenType(source)) || 'text'
     sources.push(source)
@@ -81,7 +85,8 @@ function lex(text: string): { sources: string[]; isCut: boolean; hasNewSyntax: b
     values += Number(VALUE.has(type))
     aliases += Number(type === 'alias')
     brackets += BRACKETS[type] ?? 0
-    if (brackets > YAML_LIMITS.depth) return { fault: TOO_DEEP }
+    dashes = dashesAfter(dashes, type)
+    if (brackets + dashes > YAML_LIMITS.depth) return { fault: TOO_DEEP }
     if (values > YAML_LIMITS.nodes) return { fault: TOO_MANY }
     if (aliases > YAML_LIMITS.aliases)
       return { fault: `has more than ${YAML_LIMITS.aliases} aliases, the limit for YAML` }
