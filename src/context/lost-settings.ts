@@ -30,7 +30,7 @@ export async function readSettingsBack(
   const [secrets] = records.flatMap(({ sealed }) => (sealed && key && unsealSecrets(key, sealed)) || [])
   if (!secrets) return undefined
   log.warning(
-    `the parameters below ${names.settings(spec.clusterName)} are missing, so the settings were read back from a server, as of the last up or backup. Give any later change again`,
+    `the parameters below ${names.settings(spec.clusterName)} are missing or damaged, so the settings were read back from a server, as of the last up or backup. Give any later change again`,
   )
   const stored = parseStored(secrets.settings)
   // The machines' tags have the size of a later scale.
@@ -42,7 +42,7 @@ export async function readSettingsBack(
 
 export const lostSettings = (cluster: string): UserError =>
   new UserError(
-    `the settings of ${cluster} are missing: the parameters below ${names.settings(cluster)} were deleted`,
+    `the settings of ${cluster} are missing: the parameters below ${names.settings(cluster)} were deleted or damaged`,
     {
       code: 'settings-missing',
       hint: `Defaults would differ from what its nodes have. Run ${step('cluster')} with all the settings that it was created with, including its size, such as ${settingOf('servers', 3)}.`,

@@ -3,16 +3,16 @@ import type { SSMClient } from '@aws-sdk/client-ssm'
 import * as z from 'zod'
 import { names } from '../../../decisions/state/names.ts'
 import type { Tags } from '../../../decisions/state/tags.ts'
-import { readParts, writeParts } from '../../../platform/aws/settings.ts'
+import { readParts, writeParts } from '../../../platform/aws/parameter-parts.ts'
 import type { Clock } from '../../../runtime/clock.ts'
 import { loadedImage, s3Object } from '../decisions/loaded-images.ts'
 
 // Parameter Store takes three writes a second, and a parameter that exists needs two.
 const PAUSE_MS = 700
 
-/** A list in Parameter Store. Compressed, about 50 images fit into one parameter, which is written atomically. */
+/** A list in Parameter Store. Compressed, about 50 images fit into one parameter. */
 const storedList = <Item>(pathOf: (cluster: string) => string, item: z.ZodType<Item>) => ({
-  /** Undefined if the list is damaged, as when a run was killed between writing two parameters. */
+  /** Undefined if the list is damaged, as when one of its parameters was deleted. */
   async read(ssm: SSMClient, cluster: string): Promise<Item[] | undefined> {
     const text = await readParts(ssm, pathOf(cluster))
     if (text === undefined) return []
@@ -31,7 +31,7 @@ const storedList = <Item>(pathOf: (cluster: string) => string, item: z.ZodType<I
   ) =>
     writeParts(aws.ssm, pathOf(cluster), {
       text: gzipSync(JSON.stringify(items)).toString('base64'),
-      // The pause ignores the run's signal, because a list that is half written is damaged.
+      // The pause ignores the run's signal, because earlier releases can't read a list that is half written.
       pause: () => clock.sleep(PAUSE_MS),
       ...options,
     }),

@@ -1,8 +1,9 @@
+import { latestTime } from '../../../decisions/state/expiry.ts'
 import { names, OWN_PATH } from '../../../decisions/state/names.ts'
 import { tagKeys, timeOfTag } from '../../../decisions/state/tags.ts'
 import type { AwsClients } from '../../../platform/aws/clients.ts'
+import { readParts } from '../../../platform/aws/parameter-parts.ts'
 import { deleteParameters, findParameters, readSecret } from '../../../platform/aws/parameters.ts'
-import { readParts } from '../../../platform/aws/settings.ts'
 import { UserError } from '../../../runtime/errors.ts'
 import { parseJson } from '../../../runtime/parse-json.ts'
 import { protectionFault } from '../../machine-images/decisions/baked-image.ts'
@@ -43,7 +44,9 @@ export async function findSaves({ ec2, ssm }: AwsClients, name?: string): Promis
         rke2Version: tags[tagKeys.rke2Version] ?? '',
         servers,
         agents,
-        expiresAt: timeOfTag(tags[tagKeys.expiresAt]),
+        expiresAt: images
+          .map((image) => timeOfTag(image.tags[tagKeys.expiresAt]))
+          .reduce(latestTime, Number.NaN),
       }
     })
 }
