@@ -1,6 +1,7 @@
 import { unappliedChange } from '../decisions/settings/desired-settings.ts'
 import type { KnownSettings } from '../decisions/settings/kept-settings.ts'
-import { type Chain, type Env, readJobClusters } from '../platform/github/job-clusters.ts'
+import { type Chain, readJobClusters } from '../platform/github/job-clusters.ts'
+import type { Env } from '../platform/github/job-files.ts'
 import { type Given, NOT_GIVEN } from '../runtime/inputs.ts'
 import type { ClusterRef, Context } from './context.ts'
 import type { Requested } from './read-spec.ts'

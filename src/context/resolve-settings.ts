@@ -3,16 +3,19 @@ import { changedCiliumValues } from '../decisions/cilium/cilium-settings.ts'
 import { type Desired, desiredSettings } from '../decisions/settings/desired-settings.ts'
 import { type KnownSettings, knownOf, parseStored } from '../decisions/settings/kept-settings.ts'
 import { settingsError } from '../decisions/settings/settings.ts'
+import { type Applied, withoutLostPolicies } from '../decisions/state/applied.ts'
 import { type ClusterView, hasEverRun } from '../decisions/state/cluster-view.ts'
 import { requestedExpiry } from '../decisions/state/expiry.ts'
 import { names } from '../decisions/state/names.ts'
 import type { ClusterNodes } from '../decisions/state/nodes.ts'
 import { findCopySource } from '../features/saves/context/copy-source.ts'
 import { ignoreErrors } from '../platform/aws/errors.ts'
+import { isDraft, PART_SIZE } from '../platform/aws/parameter-parts.ts'
 import { parameterTags, readSecret } from '../platform/aws/parameters.ts'
 import { readSettings, writeSettings } from '../platform/aws/settings.ts'
 import { surveyCluster } from '../platform/aws/survey.ts'
 import { sourceFor } from '../platform/machines/find-machines.ts'
+import { findApplied } from '../platform/nodes/find-applied.ts'
 import { findRecords } from '../platform/nodes/repair-scripts.ts'
 import { step } from '../runtime/next-step.ts'
 import type { Context } from './context.ts'
@@ -38,6 +41,10 @@ export interface SettingChanges extends Omit<Desired, 'spec' | 'faults'> {
   /** The stored settings; undefined for a new cluster, and for one of release 20440be9 or earlier. */
   readonly stored: string | undefined
   readonly progress: Progress
+  /** Whether a cluster that looks new may have run, as a server that would know doesn't answer. */
+  readonly mayHaveRun: boolean
+  /** What the servers that answer acted on at the start of the run. Empty for a new cluster. */
+  readonly applied: readonly Applied[]
   /** The cluster's resources at the start of the run. */
   readonly view: ClusterView
   /** Whether all settings of the cluster are known, and not only those that AWS shows. */
@@ -57,12 +64,27 @@ export async function resolveSettings(
   restarts = false,
 ): Promise<Context> {
   const { aws, clock } = context
-  const { stored: own, text, nodes, exists, progress, copy, view, lost } = await readStored(context, chosen)
+  const {
+    stored: own,
+    text,
+    nodes,
+    exists,
+    progress,
+    mayHaveRun,
+    copy,
+    view,
+    lost,
+  } = await readStored(context, chosen)
   // A workflow gives all settings in each run, and a person shows that by giving the size.
   const areLost =
     lost !== undefined && !lost.readBack && !('servers' in chosen && inputs.includes('server-instance-type'))
   const isNew = !exists && progress === 'new' && !sourceFor(own.settings).isInvited
-  const { stored, boundary } = await withSetupDefaults(context, { stored: own, chosen, isNew })
+  const [running, applied, { stored: found, boundary }] = await Promise.all([
+    withRunningVersions(context),
+    progress === 'started' ? askServers(context, nodes, findApplied()) : [],
+    withSetupDefaults(context, { stored: own, chosen, isNew }),
+  ])
+  const stored = withoutLostPolicies(found, applied)
 
   const {
     spec: desired,
@@ -82,8 +104,8 @@ export async function resolveSettings(
   // The expiry of a new cluster counts from the same instant.
   const atNow = { ...context, spec, clock: { ...clock, now: () => now } }
   const current = inputs.includes('ttl') ? (await readExpiry(atNow, nodes, view)).latest : undefined
-  return await withRunningVersions({
-    ...context,
+  return {
+    ...running,
     spec,
     copy,
     changes: {
@@ -91,6 +113,8 @@ export async function resolveSettings(
       unapplied: [...changes.unapplied, ...(lacksRegistries ? ['registries'] : [])],
       chosen,
       progress,
+      mayHaveRun,
+      applied,
       stored: text,
       // The other steps of a chain have inputs for the rest.
       unknown: changes.unknown.filter((name) => !inputs.includes('config') || inputs.includes(name)),
@@ -102,7 +126,7 @@ export async function resolveSettings(
       expiresAt: current && requestedExpiry({ current, now, ttl: spec.ttl }, chosen),
       cilium: exists ? changedCiliumValues({ ...spec, ...ciliumBefore(stored.settings) }, spec) : [],
     },
-  })
+  }
 }
 
 /** The registries have a parameter of their own, because nodes read them. */
@@ -139,7 +163,7 @@ async function readStored(context: Context, chosen: KnownSettings) {
   // A list of parameters may lack a new one.
   const tags = view.token ?? (await parameterTags(aws.ssm, names.token(spec.clusterName)))
   const seen = { ...view, token: view.token ?? (Object.keys(tags).length ? tags : undefined) }
-  const progress = recorded === 'new' ? await findProgress(context, seen, nodes) : recorded
+  const { progress, mayHaveRun } = await findProgress(context, recorded, { view: seen, nodes })
   // Agents that have outlived all servers don't prevent a restore.
   const exists = nodes.servers.length > 0 || (nodes.agents.length > 0 && !spec.restoreFrom)
   const lost =
@@ -158,20 +182,27 @@ async function readStored(context: Context, chosen: KnownSettings) {
     nodes,
     exists,
     progress,
+    mayHaveRun,
     copy,
     view,
     lost,
   }
 }
 
-/** For a cluster without a stored kubeconfig, which somebody may have deleted. */
-async function findProgress(context: Context, view: ClusterView, nodes: ClusterNodes): Promise<Progress> {
+/** A cluster without a stored kubeconfig may not be new: somebody may have deleted that. */
+async function findProgress(
+  context: Context,
+  recorded: Progress,
+  { view, nodes }: { view: ClusterView; nodes: ClusterNodes },
+): Promise<Pick<SettingChanges, 'progress' | 'mayHaveRun'>> {
+  if (recorded !== 'new') return { progress: recorded, mayHaveRun: false }
   const published = (await askServers(context, nodes, findRecords())).map(({ hasPublished }) => hasPublished)
-  if (!hasEverRun(view, { hasServers: nodes.servers.length > 0, published })) return 'new'
+  const hasRun = hasEverRun(view, { servers: nodes.servers.length, published })
+  if (!hasRun) return { progress: 'new', mayHaveRun: hasRun === undefined }
   context.log.notice(
     `the parameter ${names.kubeconfig(view.name)} is missing, although the cluster has run. ${step('cluster')} reads it back from a server`,
   )
-  return 'started'
+  return { progress: 'started', mayHaveRun: false }
 }
 
 /** The settings that decide Cilium's values, as far as they are known. */
@@ -181,7 +212,13 @@ const ciliumBefore = ({ hubble, wireguard, 'cilium-values': ciliumValues, mesh }
 /** Stores the settings for the next run, unless they are unchanged. Call it after the checks that promise to create nothing when they fail. */
 export async function storeSettings(context: Context, text = context.changes?.after): Promise<void> {
   const { aws, spec, changes } = context
-  if (text === undefined || changes?.areLost || (text === changes?.stored && text === changes.after)) return
+  if (text === undefined || changes?.areLost) return
+  const isUnchanged = text === changes?.stored && text === changes.after
+  if (
+    isUnchanged &&
+    !(text.length >= PART_SIZE && (await isDraft(aws.ssm, names.settings(spec.clusterName))))
+  )
+    return
   await writeSettings(aws.ssm, spec.clusterName, {
     text,
     tags: await ownerTags(context),

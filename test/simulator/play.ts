@@ -17,8 +17,11 @@ import { virtualTime } from './virtual-time.ts'
 export interface Interrupt {
   /** A function runs while the command is suspended. */
   readonly signal: Signal | (() => Promise<void>)
-  /** The first call that matches, or the nth of those that change something. It has its effect, but the run gets no answer first. */
-  readonly at: number | RegExp | { readonly seconds: number }
+  /**
+   * The first call that matches, or the nth of those that change something. It has its effect, but the run gets no answer first.
+   * `next step` is between a job's actions and its post steps.
+   */
+  readonly at: number | RegExp | { readonly seconds: number } | 'next step'
 }
 
 export interface Result extends Ended {
@@ -69,6 +72,12 @@ const environmentOf = ({ world }: Account) => ({
   AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED: 'true',
 })
 
+async function nextStep(interrupt: Interrupt | undefined): Promise<boolean> {
+  if (interrupt?.at !== 'next step') return false
+  if (typeof interrupt.signal === 'function') await interrupt.signal()
+  return interrupt.signal === 'SIGKILL'
+}
+
 function outputsOf(text: string): Record<string, string> {
   const result = text.split('\n').findLast((line) => line.startsWith('{"type":"result"'))
   return result ? JSON.parse(result).outputs : {}
@@ -98,6 +107,7 @@ export async function play({
   tick()
   const directory = mkdtempSync(join(tmpdir(), 'sequence-'))
   let runId = 1000
+  let isOneRun = false
   if (from) await loadRecording(account, time, from)
 
   /** Runs `up a --servers 1`, or a job with an action: `uses scale a --agents 2`. */
@@ -112,7 +122,7 @@ export async function play({
     let interruptedAt: string | undefined
     let suspendedAfter: number | undefined
     const isDue = (call: string, at: Interrupt['at']) =>
-      typeof at === 'number' ? isChange(call) && ++changes === at : 'test' in at && at.test(call)
+      typeof at === 'number' ? isChange(call) && ++changes === at : Boolean(Object(at).test?.(call))
     const runProcess: RunProcess = (main, variables) => {
       const onCall = (call: string) => {
         calls.push(call)
@@ -145,9 +155,10 @@ export async function play({
       ? await runJob(parsed, {
           root,
           directory,
-          runId: ++runId,
+          runId: isOneRun ? runId : ++runId,
           runProcess,
           interruption: () => interruptedAt,
+          nextStep: () => nextStep(interrupt),
         })
       : await runProcess((entries) => entries.cli(), {})
     const endedAt = time.now()
@@ -162,6 +173,25 @@ export async function play({
       suspendedAfter,
       startedAt,
       endedAt,
+    }
+  }
+
+  /** The jobs of `work` belong to one run. Otherwise each is a run of its own. */
+  function inOneRun<Answer>(work: () => Promise<Answer>): Promise<Answer> {
+    runId++
+    isOneRun = true
+    return work().finally(() => {
+      isOneRun = false
+    })
+  }
+
+  /** Lets the servers take scheduled backups, a minute apart, and prune as their own settings say. They take turns. */
+  async function backUpOnSchedule(times: number): Promise<void> {
+    for (let turn = 0; turn < times; turn++) {
+      await time.jump(60_000)
+      const servers = machinesOf(account).filter(({ backup, isReady }) => backup?.everySeconds && isReady)
+      const { instanceId } = servers[turn % servers.length] ?? {}
+      if (instanceId) account.runScript({ instanceId, comment: 'rke2-action take-backup', commands: [] })
     }
   }
 
@@ -206,6 +236,7 @@ export async function play({
 
   return {
     ...{ run, wait, lose, shutDown, turnOn, joinOwn, close, account, time, directory, world: account.world },
+    ...{ inOneRun, backUpOnSchedule },
     machines: (cluster?: string) => machinesOf(account).filter((one) => !cluster || one.cluster === cluster),
   }
 }

@@ -39,6 +39,10 @@ export interface LeaseOptions {
   readonly timeout: number
   /** Ignore a lease whose run is between two steps. */
   readonly ignoreIdle?: boolean
+  /** Whether other jobs of the run may use the cluster between this one's steps, if they share it too. */
+  readonly shared?: boolean
+  /** Whether this job cleans up after the others of its run. One that was lost between two steps has left its lease. */
+  readonly isCleanup?: boolean
 }
 
 // AWS recommends to wait half a minute before a deleted parameter is created again.
@@ -54,30 +58,35 @@ export interface HeldLease extends OwnLease {
 }
 
 /** @throws ClusterBusyError at once or, with `wait`, UserError at the deadline */
-export const acquireLease = (context: LeaseContext, options: LeaseOptions): Promise<HeldLease> =>
-  waitFor({
+export function acquireLease(context: LeaseContext, options: LeaseOptions): Promise<HeldLease> {
+  // Without an id this may be the holder's own job, as in a container that lacks the job's directory.
+  let outlivesJobs = options.isCleanup || !context.run.job
+  return waitFor({
     ...context,
     what: `${context.cluster} to be free`,
     withinSeconds: Math.max(options.timeout, CONSISTENCY_SECONDS),
     next: 'Wait for that run to finish, or cancel it.',
     probe: async () => {
       const taken = await retryOutage(context, 'Parameter Store to store the lease', () =>
-        tryAcquire(context, options),
+        tryAcquire(context, { ...options, outlivesJobs }),
       )
       if (!taken) return { notYet: 'another run has just acquired or released the lease' }
       if ('held' in taken) return { done: taken.held }
       if (options.onBusy === 'fail') throw clusterBusy(context, taken.holder)
+      // A job that finishes its step while this one waits is not lost.
+      outlivesJobs = false
       return { notYet: describeHolder(taken.holder) }
     },
   })
+}
 
 /** @returns the lease, or another run's that blocks it; undefined when another run was quicker and its lease isn't listed yet */
 async function tryAcquire(
   context: LeaseContext,
-  options: LeaseOptions,
+  { ignoreIdle = false, shared, isCleanup, outlivesJobs }: LeaseOptions & { readonly outlivesJobs: boolean },
 ): Promise<{ held: HeldLease } | { holder: Lease } | undefined> {
   const { aws, cluster, clock, run } = context
-  const findBlocking = (leases: readonly Lease[]) =>
+  const findBlocking = (leases: readonly Lease[], more = {}) =>
     blockingLease(leases, {
       run: run.id,
       repository: run.repository,
@@ -85,20 +94,28 @@ async function tryAcquire(
       job: run.job,
       now: clock.now(),
       lifeOf,
-      ignoreIdle: options.ignoreIdle ?? false,
+      ignoreIdle,
+      shared,
+      outlivesJobs,
+      ...more,
     })
   const leases = await readLeases(aws.ssm, cluster)
   const holder = findBlocking(leases)
   if (holder) return { holder }
   const number = (leases.at(-1)?.number ?? 0) + 1
-  const text = textOf(context)
+  const text = { ...textOf(context), ...(shared && { shared }) }
   // Another run was quicker: the next attempt sees its lease, once that is listed.
   if (!(await createLease(aws.ssm, cluster, { number, text, tags: tagsOf(context) }))) return undefined
   const others = (await readLeases(aws.ssm, cluster)).filter((one) => one.number !== number)
   // The first list may have been outdated.
   const rival = findBlocking(others.filter((one) => one.number > number))
   await deleteLeases(aws.ssm, cluster, rival ? [number] : others.map((one) => one.number))
-  return rival ? { holder: rival } : { held: { number, text, writtenAt: clock.now() } }
+  if (rival) return { holder: rival }
+  if (isCleanup && findBlocking(leases, { outlivesJobs: false }))
+    context.log.warning(
+      `another job of this run has not released ${cluster}. This cleanup assumes that its runner was lost. If that job is still running, add it to this job’s needs`,
+    )
+  return { held: { number, text, writtenAt: clock.now() } }
 }
 
 const textOf = ({ run, clock }: LeaseContext): LeaseText => ({
@@ -133,8 +150,12 @@ function clusterBusy({ cluster, run }: LeaseContext, lease: Lease): ClusterBusyE
       ? 'another of your commands'
       : 'another job of this run'
     : 'another run'
+  const advice =
+    isOwn && !isByHand(run)
+      ? 'Jobs that run at the same time, as in a matrix, each need their own cluster-name. To let them take turns,'
+      : 'Wait for that run or cancel it, choose another cluster-name, or'
   return new ClusterBusyError(`${cluster} is in use by ${user}: ${describeHolder(lease)}`, {
     code: 'cluster-busy',
-    hint: `Wait for that run or cancel it, choose another cluster-name, or set ${settingOf('on-busy', 'wait')}. If the run was killed, its lease expires at ${timeTag(leaseExpiry(lease))}. To release the lease now, delete the parameter ${names.lease(cluster, lease.number)}.`,
+    hint: `${advice} set ${settingOf('on-busy', 'wait')}. If the run was killed, its lease expires at ${timeTag(leaseExpiry(lease))}. To release the lease now, delete the parameter ${names.lease(cluster, lease.number)}.`,
   })
 }

@@ -26,7 +26,7 @@ import {
 } from './acquire-lease.ts'
 
 export interface WithLeaseOptions extends LeaseOptions {
-  /** Seconds that the lease stays valid after the work, for the next steps of the run; 0 releases it at once. */
+  /** Seconds that the lease stays valid after the work, for the next steps of the job; 0 releases it at once. */
   readonly idleSeconds: number
   /** Whether the work deletes the cluster. It goes on without a lease if the region has no room for another parameter. */
   readonly deletes?: boolean
@@ -65,13 +65,15 @@ export async function withLease<Result>(
 }
 
 const ownLeases = async ({ cluster, aws, run }: LeaseContext): Promise<Lease[]> =>
-  (await readLeases(aws.ssm, cluster)).filter(({ text }) => text.run === run.id)
+  (await readLeases(aws.ssm, cluster)).filter(
+    ({ text }) => text.run === run.id && (text.job ?? run.job) === run.job,
+  )
 
-/** Whether this run holds the lease. An expired lease counts until another run takes it over. */
+/** Whether this job holds the lease. An expired lease counts until another run takes it over. */
 export const hasLease = async (context: LeaseContext): Promise<boolean> =>
   (await ownLeases(context)).length > 0
 
-/** Releases the leases of this run at the end of its job. */
+/** Releases the leases of this job, at its end. */
 export async function releaseLeases(context: LeaseContext): Promise<void> {
   const { cluster, aws } = context
   const own = await ownLeases(context)

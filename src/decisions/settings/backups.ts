@@ -4,6 +4,8 @@ import { checked, count, duration, durationOrNone, flag } from '../values/values
 import { NEW_CLUSTER, type Setting } from './setting.ts'
 import type { ClusterSpec } from './spec.ts'
 
+export const MOST_BACKUPS = 1000
+
 /** Backups of a cluster, and a new cluster from one. */
 export const backupSettings = {
   'backup-to': {
@@ -23,7 +25,7 @@ export const backupSettings = {
     actions: ['backup'],
   },
   'backup-keep': {
-    schema: count(1, 1000, 'backups').prefault('14'),
+    schema: count(1, MOST_BACKUPS, 'backups').prefault('14'),
     description: 'Number of backups to keep in S3. Older ones are deleted once a new backup is verified.',
     onChange: 'applied',
     actions: ['backup'],

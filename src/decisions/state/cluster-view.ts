@@ -1,4 +1,3 @@
-import { step } from '../../runtime/next-step.ts'
 import { clustersIn, type FoundCluster, NEVER } from './expiry.ts'
 import { names } from './names.ts'
 import { NOBODY, type Tags, tagKeys, timeOfTag, timeTag } from './tags.ts'
@@ -23,9 +22,16 @@ export interface ClusterView extends FoundCluster {
   readonly owners: readonly { readonly run: string; readonly repository: string }[]
   /** The tags of the join token; undefined without one. */
   readonly token: Tags | undefined
+  readonly hasNodes: boolean
+  /** Whether Kubernetes has created a volume, which proves that the cluster has run. */
+  readonly hasVolumes: boolean
+  /** In milliseconds since the epoch; infinite without an expiry. */
+  readonly earliestExpiry: number
   /** Which resources have which expiry; undefined if they agree. */
   readonly disagreement: string | undefined
 }
+
+const OF_EBS_DRIVER = 'ebs.csi.aws.com/cluster'
 
 /**
  * Whether a resource's expiry tag follows changes of `ttl`. Activations and buckets are never tagged again. Volumes of the EBS driver, and
@@ -34,7 +40,7 @@ export interface ClusterView extends FoundCluster {
 const hasCurrentExpiry = (kind: string, { tags }: Resource): boolean =>
   !(
     ['activations', 'buckets'].includes(kind) ||
-    'ebs.csi.aws.com/cluster' in tags ||
+    OF_EBS_DRIVER in tags ||
     (kind === 'hybrid nodes' && !(tagKeys.index in tags))
   )
 
@@ -65,6 +71,9 @@ export function viewOf(name: string, found: readonly FoundKind[]): ClusterView {
       run ? { run, repository } : [],
     ),
     token: all.find(({ id }) => id === names.token(name))?.tags,
+    hasNodes: all.some(({ tags }) => tagKeys.index in tags),
+    hasVolumes: all.some(({ tags }) => OF_EBS_DRIVER in tags),
+    earliestExpiry: current.reduce((time, one) => Math.min(time, expiryOf(one)), Number.POSITIVE_INFINITY),
     disagreement: describeDisagreement(current),
   }
 }
@@ -84,24 +93,18 @@ function describeDisagreement(resources: readonly Resource[]): string | undefine
   return `its resources disagree on the expiry, so the latest counts: ${times.slice(0, 3).map(describe).join('; ')}`
 }
 
-/** A warning for a command that reports the latest expiry, and moves no timer. Undefined if resources agree, or all have expired. */
-export const describeStaleTimers = (
-  { name, disagreement, expiresAt }: ClusterView,
-  now: number,
-): string | undefined =>
-  !disagreement || expiresAt <= now
-    ? undefined
-    : `${name}: ${disagreement}. A tag doesn’t move the timers of EC2 instances, which may still shut down at the earlier time. To move them, run ${step('cluster')}`
-
 /**
- * Whether a cluster without a stored kubeconfig has ever run. It has if a server says so, or if the token's tag shows that a run continued
- * it. If no server answers and the token is missing too, parameters were deleted, and the cluster is assumed to have data.
+ * Whether a cluster without a stored kubeconfig has ever run. It has if a server says so, if the token's tag shows that a run continued
+ * it, or if it has volumes and its token. If no server answers and the token is missing too, parameters were deleted, and the cluster is
+ * assumed to have data.
  * @param published for each server that has answered, whether it has ever stored the kubeconfig
+ * @returns undefined if only a server could tell that doesn't answer
  */
 export function hasEverRun(
-  { token }: Pick<ClusterView, 'token'>,
-  { hasServers, published }: { hasServers: boolean; published: readonly boolean[] },
-): boolean {
+  { token, hasVolumes }: Pick<ClusterView, 'token' | 'hasVolumes'>,
+  { servers, published }: { servers: number; published: readonly boolean[] },
+): boolean | undefined {
   if (published.includes(true) || token?.[tagKeys.startedBy] === NOBODY) return true
-  return hasServers && !token && !published.length
+  if (token ? hasVolumes : servers > 0 && !published.length) return true
+  return published.length < servers ? undefined : false
 }

@@ -10,14 +10,16 @@ export const leaseText = z.object({
   repository: z.string(),
   /** When this run acquired it, in UTC. */
   since: z.iso.datetime(),
-  /** `idle` is between two steps of a job: the next step of the same run can continue at once. */
+  /** `idle` is between two steps of a job: the next step of the same job can continue at once. */
   state: z.enum(['working', 'idle']),
   /** It expires this long after it was last written. */
   seconds: z.number().int().positive(),
   /** The process that wrote it; empty if unknown. */
   process: z.string(),
-  /** The job that wrote it, in systems that number each. Releases up to 20440be9 don't write it. */
+  /** The job that wrote it, if known. Releases up to 20440be9 never write it, and those up to ebf14cc4 not on GitHub. */
   job: z.string().optional(),
+  /** Its job has only loaded images or taken backups, which other jobs of the run may do too. */
+  shared: z.boolean().optional(),
 })
 export type LeaseText = z.output<typeof leaseText>
 
@@ -52,14 +54,18 @@ interface LeaseRequest {
   lifeOf(process: string): Life
   /** Whether idle leases don't block. */
   readonly ignoreIdle: boolean
+  /** As in the lease. */
+  readonly shared?: boolean | undefined
+  /** Whether it takes another job of its run for lost, if that is between two steps. */
+  readonly outlivesJobs?: boolean | undefined
 }
 
 /** The lease that prevents this run from using the cluster; undefined if it is free. */
 export const blockingLease = (leases: readonly Lease[], request: LeaseRequest): Lease | undefined =>
   leases.findLast((lease) => leaseExpiry(lease) > request.now && !isOver(lease.text, request))
 
-/** Whether the holder has ended without releasing the lease, or is this run itself between two steps. */
-function isOver({ state, process, run, repository, job }: LeaseText, request: LeaseRequest): boolean {
+/** Whether the holder has ended without releasing the lease, or is this job itself between two steps. */
+function isOver({ state, process, run, repository, job, shared }: LeaseText, request: LeaseRequest): boolean {
   const life = request.lifeOf(process)
   if (state === 'idle' ? request.ignoreIdle : life === 'ended') return true
   if (!isSameRun({ run, repository }, request)) return false
@@ -68,7 +74,9 @@ function isOver({ state, process, run, repository, job }: LeaseText, request: Le
   // After a cancellation GitLab kills the job's container, and runs its after_script in a new one.
   if (job && job === request.job && life === 'unknown') return true
   // GitHub never runs two attempts of a run at the same time.
-  return parts(run)[1] < parts(request.run)[1] || state === 'idle'
+  if (parts(run)[1] < parts(request.run)[1]) return true
+  if (state !== 'idle') return false
+  return !job || job === request.job || Boolean(request.outlivesJobs || (shared && request.shared))
 }
 
 /** A lease as its run wrote it. */

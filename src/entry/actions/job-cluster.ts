@@ -1,6 +1,7 @@
 import type * as z from 'zod'
 import { type YamlObject, yamlObject } from '../../decisions/values/yaml-object.ts'
-import { type JobCluster, jobDirectory, readJobClusters } from '../../platform/github/job-clusters.ts'
+import { type JobCluster, readJobClusters } from '../../platform/github/job-clusters.ts'
+import { jobDirectory } from '../../platform/github/job-files.ts'
 import { newClusterName } from '../../platform/github/new-cluster-name.ts'
 import type { WithoutName } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'

@@ -6,7 +6,8 @@ import { OUTCOME } from '../../runtime/events.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { plain } from '../../runtime/markdown-table.ts'
 import { settingOf, step } from '../../runtime/next-step.ts'
-import { assertBucketExists, reportSchedule } from './phases/configure-backups.ts'
+import { assertBucketExists, reportSchedule, warnAboutLostKey } from './phases/configure-backups.ts'
+import { inheritBackupKeep } from './phases/inherit-keep.ts'
 import { takeBackup } from './phases/take-backup.ts'
 
 /** Takes a backup now. The cluster remembers the destination and the schedule. */
@@ -14,6 +15,8 @@ export const backup: Operation<Parsed, Plan, 'backup' | 'objects'> = {
   name: 'backup',
   tolerates: ['removal', 'drill', 'settings'],
   reportsCluster: false,
+  sharesCluster: true,
+  prepare: inheritBackupKeep,
   plan: (context) => assertBucketExists(context).then(() => ({ steps: [] })),
   work: (_plan, _inputs, kit) => ({
     phases: [storeSettings, { name: 'backup', run: (context) => backUp(context, kit) }],
@@ -22,6 +25,7 @@ export const backup: Operation<Parsed, Plan, 'backup' | 'objects'> = {
 
 async function backUp(context: Context, kit: Kit<'backup' | 'objects'>): Promise<void> {
   const { log, spec } = context
+  await warnAboutLostKey(context)
   const { place, objects, server, result } = await takeBackup(context)
   kit.output('backup', place)
   kit.output('objects', String(objects))

@@ -11,6 +11,7 @@ export const load: Operation<Parsed, Plan & { sources: readonly ImageSource[] }>
   name: 'load-images',
   tolerates: ['removal', 'drill', 'settings'],
   reportsCluster: false,
+  sharesCluster: true,
   plan: async (context) => ({ steps: [], sources: await openImages(context) }),
   work: ({ sources }) => ({
     phases: [

@@ -1,19 +1,22 @@
+import { withClusterLease } from '../../operations/frame/with-cluster-lease.ts'
 import type { Context } from '../../context/context.ts'
 import { readRequest } from '../../context/read-spec.ts'
 import { resolveSettings } from '../../context/resolve-settings.ts'
 import type { TeardownContext } from '../../context/teardown-context.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { endJob } from '../../operations/frame/end-job.ts'
-import { operate, withClusterLease } from '../../operations/frame/operate.ts'
+import { operate } from '../../operations/frame/operate.ts'
 import type { Operation, Plan } from '../../operations/frame/operation.ts'
 import { warnAboutRemains } from '../../phases/leftovers/remains.ts'
 import { assertDeletable, teardown } from '../../phases/teardown.ts'
 import type { EndedStep, Kit } from '../../runtime/define-action.ts'
 import { firstLineOf, JobFailure } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
-import type { Parsed } from '../../runtime/inputs.ts'
+import { NOT_GIVEN, type Parsed } from '../../runtime/inputs.ts'
 import { settingOf, step } from '../../runtime/next-step.ts'
+import { lifetimeAfter } from './decisions/saved-cluster.ts'
 import { undoInterruptedSave } from './phases/resume-original.ts'
+import { findSaves } from './platform/saves.ts'
 import { findSaveOfDeleted, saveCluster } from './save-cluster.ts'
 
 type Inputs = Parsed<{ as: string; then: 'start' | 'delete'; ttl: number }>
@@ -26,7 +29,9 @@ const deletionOf = (context: Context): TeardownContext => ({
   reason: { because: 'named', by: 'then' },
 })
 
-const save: Operation<Inputs, Plan, Output> = {
+type SaveInputs = Inputs & { readonly isTtlGiven: boolean }
+
+const save: Operation<SaveInputs, Plan, Output> = {
   name: 'save',
   finishes: ['save'],
   tolerates: ['settings'],
@@ -45,12 +50,15 @@ const save: Operation<Inputs, Plan, Output> = {
 /** Saves a cluster, and then starts it again or deletes it. */
 export function runSave(inputs: Inputs, kit: Kit<Output>): Promise<Plan> {
   // `ttl` is that of the save: the cluster keeps its own.
-  const { ttl: _, ...given } = inputs.given
-  return operate(save, { ...inputs, given }, kit)
+  const { ttl = NOT_GIVEN, ...given } = inputs.given
+  return operate(save, { ...inputs, given, isTtlGiven: ttl !== NOT_GIVEN }, kit)
 }
 
-async function saveThen(context: Context, inputs: Inputs, kit: Kit<Output>): Promise<void> {
-  const { as: name, ttl: lifetime } = inputs
+async function saveThen(context: Context, inputs: SaveInputs, kit: Kit<Output>): Promise<void> {
+  const { as: name } = inputs
+  const lifetime = inputs.isTtlGiven
+    ? inputs.ttl
+    : lifetimeAfter(await findSaves(context.aws, name), inputs.ttl)
   const earlier = inputs.then === 'delete' ? await findSaveOfDeleted(context, name) : undefined
   const save = earlier ?? (await saveCluster(context, { name, lifetime, restart: inputs.then === 'start' }))
   kit.output('saved', save.id)

@@ -8,6 +8,7 @@ import { listNames } from '../../phases/leftovers/find-resources.ts'
 import { warnAboutRemains } from '../../phases/leftovers/remains.ts'
 import { teardownUnlessKept } from '../../phases/teardown-unless-kept.ts'
 import { describeFailedCall, isUnexpectedRefusal, warnOfFallback } from '../../platform/aws/fallback.ts'
+import { readJobId } from '../../platform/github/job-leases.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
@@ -37,11 +38,13 @@ export async function runTeardown(
   const reason = { because: 'named', by: 'cluster-name' } as const
   const remove = (held: AbortSignal) =>
     teardownUnlessKept({ ...context, signal: held, timeout, reason, protect, onlyOwn, keepExisting, dryRun })
+  // A job that has asked for a cluster itself runs beside the one that holds it, and may just have been refused.
+  const isCleanup = readJobId(kit.env) === undefined
   const { residue, removed } = await (dryRun
     ? remove(signal)
     : withLease(
         context,
-        { onBusy: options['on-busy'], timeout, idleSeconds: 0, deletes: true },
+        { onBusy: options['on-busy'], timeout, idleSeconds: 0, deletes: true, isCleanup },
         remove,
       ).catch(async (error: unknown) => {
         await warnAboutRemains(context, error)

@@ -1,3 +1,4 @@
+import { findObstacle } from '../../phases/leftovers/locks.ts'
 import type { ClusterRef, Context } from '../../context/context.ts'
 import { permitExpiry } from '../../context/destroy.ts'
 import type { LeaseContext } from '../../context/lease/acquire-lease.ts'
@@ -141,10 +142,11 @@ async function credentialsMismatch(
  * two calls, so it gives all resources the same expiry. The tag of a machine stays that of its timer.
  */
 export async function reportRunningCluster(
-  { spec, aws, clock, log }: Context<Pick<ClusterSpec, 'clusterName' | 'ttl'>>,
+  context: Context<Pick<ClusterSpec, 'clusterName' | 'ttl'>>,
   kit: Pick<Kit, 'summary'>,
   how: 'was interrupted' | 'failed',
 ): Promise<void> {
+  const { spec, aws, clock, log } = context
   const { clusterName: cluster } = spec
   const found = await findAll(aws, { cluster })
   const residue = namesByKind(found)
@@ -164,6 +166,9 @@ export async function reportRunningCluster(
     )
   const resources = formatCounts(residue)
   const costs = await isCharged(aws, cluster, found)
+  const own = { ...context, cluster }
+  if (await findObstacle(own))
+    return log.warning(`The run ${how}, and ${cluster} remains: ${resources}. ${describeRemains(await findRemains(own), clock.now())}`)
   const message = costs
     ? `The run ${how}. These resources of ${cluster} exist and cost money until ${until}: ${resources}. Then the machines shut down, and a sweep deletes the rest. To delete everything now, run ${step('teardown')}.`
     : `The run ${how}. These resources of ${cluster} exist, free of charge: ${resources}. A sweep deletes them after ${until}.`

@@ -51,11 +51,12 @@ export async function endJob(
     if (!currentCloud().endsWithJob || kit.isWholeJob)
       await finishCluster({ ...record, failed }, lease, job, kit)
   } finally {
-    await releaseLeases(lease).catch((error: unknown) =>
-      kit.log.warning(
-        `the lease on ${lease.cluster} could not be released, so other runs find the cluster busy until the lease expires: ${firstLineOf(error)}`,
-      ),
-    )
+    if (!record.leavesLease)
+      await releaseLeases(lease).catch((error: unknown) =>
+        kit.log.warning(
+          `the lease on ${lease.cluster} could not be released, so other jobs find the cluster busy until the lease expires: ${firstLineOf(error)}`,
+        ),
+      )
   }
   if (failure) throw failure
 }
@@ -95,12 +96,8 @@ async function finishCluster(
   // When the step itself failed, it has held the cluster already. This is for failures of later steps.
   const heldUntil = end === 'hold' && !record.failed && (await hold(context, record.hold ?? 0))
   if (heldUntil) kit.output('expires-at', timeTag(heldUntil))
-  if (record.existedBefore && record.teardown === 'on-failure')
-    log.notice(
-      `${record.clusterName} existed and worked before this run, so teardown: on-failure does not delete it`,
-    )
-  // A cluster that worked before is no leftover, and nobody should be advised to delete it.
-  if (record.existedBefore || (ended && !record.failed && end !== 'hold')) return
+  if (record.existedBefore && record.teardown === 'on-failure') log.notice(describeKept(record))
+  if (!isLeftover(job)) return
   // The run may have been refused, or another one have taken the cluster over.
   if (record.heldLease && (await hasLease(lease)))
     await reportRunningCluster(openContext(record, kit), kit, ended ? 'failed' : 'was interrupted')
@@ -110,16 +107,34 @@ async function finishCluster(
     )
 }
 
+/** Whether the job leaves a cluster that nobody may expect. One that worked before is none, and nobody should be advised to delete it. */
+function isLeftover(job: EndedJob & Pick<JobRecord, 'isAgeUnknown'>): boolean {
+  const { isAgeUnknown, existedBefore, ended, failed, teardown } = job
+  const isSpared =
+    isAgeUnknown && teardown === 'on-failure' && jobEnd({ ...job, existedBefore: false }) !== 'leave'
+  return isSpared || ((isAgeUnknown || !existedBefore) && (!ended || failed || jobEnd(job) === 'hold'))
+}
+
+const describeKept = ({ clusterName, isAgeUnknown }: JobRecord) =>
+  isAgeUnknown
+    ? `${clusterName} may have worked before this run, as a server didn’t answer. So teardown: on-failure does not delete it`
+    : `${clusterName} existed and worked before this run, so teardown: on-failure does not delete it`
+
 const jobStatusOf = (env: Kit['env']): string => readInputs(z.object(jobStatusInput), env)['job-status']
 
-export const leaseContext = (
-  spec: ClusterRef & Partial<Pick<ClusterSpec, 'awsRegion' | 'tags'>>,
+/** @param spec of a post step, it has the job's id: a step may have emptied the job's directory */
+export function leaseContext(
+  spec: ClusterRef & Partial<Pick<ClusterSpec, 'awsRegion' | 'tags'> & Pick<JobRecord, 'job'>>,
   kit: Kit,
-): LeaseContext => ({
-  ...openAccount(spec.awsRegion, kit),
-  cluster: spec.clusterName,
-  tags: userTags(spec.tags ?? []),
-})
+): LeaseContext {
+  const account = openAccount(spec.awsRegion, kit)
+  return {
+    ...account,
+    run: { ...account.run, job: spec.job ?? account.run.job },
+    cluster: spec.clusterName,
+    tags: userTags(spec.tags ?? []),
+  }
+}
 
 /**
  * Assumes the job's role again when its credentials have expired, or the post step of another configure-aws-credentials has removed

@@ -23,12 +23,18 @@ const jobRecord = z.object({
   machines: z.enum(['ec2', 'own']).optional(),
   /** Assumed again when the job's credentials have expired. */
   role: z.object({ roleArn: z.string(), sessionName: z.string(), audience: z.string() }).optional(),
+  /** The job's id in leases. */
+  job: z.string().optional(),
+  /** Whether the post step of an earlier step releases the lease. */
+  leavesLease: z.boolean().optional(),
   /** The process of the step, which a cancellation may not reach. */
   process: z.object({ pid: z.number(), mark: z.string() }),
   /** See EndedJob for these three. */
   heldLease: z.boolean(),
   failed: z.boolean(),
   existedBefore: z.boolean(),
+  /** Whether `existedBefore` is only assumed, because a server didn't answer. */
+  isAgeUnknown: z.boolean().optional(),
 })
 export type JobRecord = z.output<typeof jobRecord>
 

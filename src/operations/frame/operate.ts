@@ -1,35 +1,29 @@
 import type { Context } from '../../context/context.ts'
-import { withLease } from '../../context/lease/with-lease.ts'
 import { openContext } from '../../context/open-context.ts'
 import { ownership } from '../../context/ownership.ts'
 import { runPhases, runSteps } from '../../context/phase.ts'
 import { readRequest } from '../../context/read-spec.ts'
 import { withRunningVersions } from '../../context/running-versions.ts'
 import { withRenewedCredentials } from '../../context/with-renewed-credentials.ts'
-import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import { isSameRun } from '../../decisions/state/lease.ts'
-import { allNodes } from '../../decisions/state/nodes.ts'
 import { withExpiryExtended } from '../../phases/lifetime/ensure-expiry.ts'
 import { askEarly } from '../../phases/nodes/ask-early.ts'
 import { assertRolesExist, repairRoles } from '../../phases/provision/repair-roles.ts'
 import { callerIdentity } from '../../platform/aws/identity.ts'
-import { hasIdentityToken, jobRoleOf } from '../../platform/github/renew-credentials.ts'
+import { noteUse } from '../../platform/github/job-leases.ts'
 import { runUrl } from '../../platform/github/run-url.ts'
 import { cacheProbes } from '../../platform/nodes/cache-probes.ts'
 import { deferAbort } from '../../runtime/defer-abort.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { thisStep } from '../../runtime/next-step.ts'
-import { checkContextOf } from '../../verify/checks/probes/check-context-of.ts'
-import { awaitOtherDrill } from '../../verify/drills/other-drill.ts'
-import { awaitEarlierVerifications } from '../../verify/finish-verification.ts'
 import { measureChange } from '../../verify/measure-change.ts'
 import { publishReport } from '../../verify/publish-report.ts'
 import { verifyRun } from '../../verify/verify-run.ts'
-import { leaseContext } from './end-job.ts'
-import { type JobRecord, type Note, startRecord } from './job-record.ts'
+import type { JobRecord } from './job-record.ts'
 import { type Operation, type Plan, planOperation, type Work } from './operation.ts'
 import { setClusterOutputs } from './outputs.ts'
+import { withClusterLease } from './with-cluster-lease.ts'
 
 /**
  * The frame of every operation on a cluster: lease, credentials, settings, plan, expiry, outputs and verification.
@@ -51,7 +45,8 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
   }
   if (inputs['dry-run']) return (await plan(openContext(spec, kit))).plan
 
-  return withClusterLease(spec, kit, async (opened, note) => {
+  const leased = { ...kit, shares: operation.sharesCluster }
+  return withClusterLease(spec, leased, async (opened, note) => {
     const run = async () => {
       const startedAt = kit.clock.now()
       await (operation.repairsRoles ? repairRoles : assertRolesExist)(opened)
@@ -61,7 +56,7 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
       const { context, plan: planned } = await plan(opened)
       const work = operation.work(planned, inputs, { ...kit, note })
       // Register the teardown after planning, so that a mistyped name can't delete another cluster.
-      note({ heldLease: true, ...(await prepareTeardown(context, work)) })
+      note({ heldLease: true, ...(await prepareTeardown(context, work, kit)) })
       if (work.explainsFailure) note({ logsOf: spec.logsOf })
       const outputs =
         operation.reportsCluster === false ? async () => {} : () => setClusterOutputs(context, kit)
@@ -103,44 +98,19 @@ async function changeAndVerify(
 }
 
 /** What the post step needs to end the job. Says so before any work if another run created a cluster that this one may delete. */
-async function prepareTeardown(context: Context, { mayDelete }: Work): Promise<Partial<JobRecord>> {
+async function prepareTeardown(context: Context, { mayDelete }: Work, kit: Kit): Promise<Partial<JobRecord>> {
   const { aws, changes, log, run, spec } = context
   const { clusterName: cluster, teardown, machines } = spec
-  const existedBefore = changes?.progress !== 'new'
-  if (!mayDelete || teardown === 'never') return { existedBefore }
+  const isAgeUnknown = changes?.mayHaveRun
+  const existedBefore = isAgeUnknown || changes?.progress !== 'new'
+  if (!mayDelete || teardown === 'never') return { existedBefore, isAgeUnknown }
+  if (!kit.isWholeJob) noteUse(kit.env, cluster, 'deletes')
   const [{ account }, owner] = await Promise.all([callerIdentity(aws.sts), ownership(context)])
   const end =
     teardown === 'on-failure' && existedBefore
-      ? 'the cluster already works, so teardown: on-failure will not delete it'
+      ? `the cluster ${isAgeUnknown ? 'may have data' : 'already works'}, so teardown: on-failure will not delete it`
       : `teardown: ${teardown} now applies to the whole cluster`
   if (existedBefore || !isSameRun(owner, { run: run.id, repository: run.repository }))
     log.notice(`${cluster} was created by ${runUrl(owner)}, and this run takes it over: ${end}`)
-  return { existedBefore, teardown, account, machines }
-}
-
-/** Runs `work` while no other run uses the cluster. The lease lasts until the post step. */
-export async function withClusterLease<Result>(
-  spec: ClusterSpec,
-  kit: Kit,
-  work: (context: Context, note: Note) => Promise<Result>,
-): Promise<Result> {
-  const { onBusy, timeout, ttl } = spec
-  // Without a post step nothing would release the lease.
-  const idleSeconds = kit.hasPostStep ? ttl : 0
-  const note = startRecord(spec, kit)
-  try {
-    await awaitEarlierVerifications(spec.clusterName, kit)
-    return await withLease(leaseContext(spec, kit), { onBusy, timeout, idleSeconds }, async (signal) => {
-      const context = openContext(spec, { ...kit, signal })
-      // The post step has to release the lease, also after the job's credentials have expired.
-      if (hasIdentityToken(kit.env)) note({ role: jobRoleOf(await callerIdentity(context.aws.sts)) })
-      // `verify-ha` takes no lease. The machines that its drill has switched off must not be started while it measures.
-      if (allNodes(await context.nodes()).some(({ underDrill }) => underDrill))
-        await awaitOtherDrill(checkContextOf(context))
-      return work(context, note)
-    })
-  } catch (error) {
-    note({ failed: true })
-    throw error
-  }
+  return { existedBefore, isAgeUnknown, teardown, account, machines }
 }

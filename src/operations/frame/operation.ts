@@ -5,8 +5,10 @@ import type { Requested } from '../../context/read-spec.ts'
 import { resolveSettings } from '../../context/resolve-settings.ts'
 import { describeUnapplied } from '../../decisions/settings/desired-settings.ts'
 import { hostPortFaults } from '../../decisions/settings/exposed-ports.ts'
+import { parseSettings, parseStored } from '../../decisions/settings/kept-settings.ts'
 import { settingsError } from '../../decisions/settings/settings.ts'
 import { defaults } from '../../decisions/settings/spec.ts'
+import { describeStalePruning, findLostPolicies } from '../../decisions/state/applied.ts'
 import { NEVER } from '../../decisions/state/expiry.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { assertClusterExists } from '../../phases/known-clusters.ts'
@@ -74,6 +76,8 @@ export interface Operation<Inputs, Planned extends Plan, Output extends string =
   readonly cachesProbes?: boolean
   /** Whether it creates the roles again that machines have lost. Otherwise it refuses to run without them. */
   readonly repairsRoles?: boolean
+  /** Whether jobs of one run may all do this to one cluster, each between the steps of the others. */
+  readonly sharesCluster?: boolean
   /** Whether it ends before the job's credentials do. */
   isShort?(inputs: Inputs, kit: Kit): boolean
   work(
@@ -102,6 +106,7 @@ export async function planOperation<Options, Planned extends Plan>(
   const log = planner.name ? context.log.scoped(planner.name) : context.log
   const plan = await planner.plan({ ...context, log }, options, requested)
   reportChanges(context)
+  warnAboutServers(context)
   for (const line of [...(plan.notes ?? []), ...numbered(plan.steps)]) log.info(line, { type: 'plan' })
   return { context, plan }
 }
@@ -129,4 +134,16 @@ export function reportChanges({ changes, clock, log, spec }: Context): void {
   else if (to < from)
     log.warning(`${cluster} ${before}. With the new ttl, it expires earlier, at ${timeTag(to)}`)
   else if (to > from) log.notice(`${cluster} ${before}. With the new ttl, it expires at ${timeTag(to)}`)
+}
+
+/** Warns where the servers act on something else than the stored settings say. */
+function warnAboutServers({ changes, log, spec }: Context): void {
+  if (!changes?.stored) return
+  const { applied, stored, after } = changes
+  const pruning = describeStalePruning(spec.clusterName, parseSettings(stored), applied)
+  if (pruning) log.warning(pruning)
+  for (const name of findLostPolicies(parseStored(after), applied))
+    log.warning(
+      `the servers of ${spec.clusterName} use a file for ${name}, but the stored settings lack it, as after a run of an earlier release. New servers and restores won’t get it. Run ${step('cluster', { [name]: 'FILE' })}, with the file that they have`,
+    )
 }

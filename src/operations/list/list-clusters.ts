@@ -1,14 +1,20 @@
+import { findObstacle } from '../../phases/leftovers/locks.ts'
+import { findRemains } from '../../phases/leftovers/remains.ts'
+import { describeRemains } from '../../decisions/failures/remaining-costs.ts'
 import * as z from 'zod'
 import { guessTopology } from '../../compat/decisions/applied-settings.ts'
 import type { Context } from '../../context/context.ts'
 import { askServers } from '../../context/running-versions.ts'
 import type { Spent } from '../../decisions/price/cost-so-far.ts'
 import { parseSettings } from '../../decisions/settings/kept-settings.ts'
-import { describeStaleTimers, viewOf } from '../../decisions/state/cluster-view.ts'
+import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
+import { ageLimitOf, endOfLimit, isOfPullRequest } from '../../decisions/state/age-limit.ts'
+import { describeStalePruning } from '../../decisions/state/applied.ts'
+import { viewOf } from '../../decisions/state/cluster-view.ts'
 import { latestTime } from '../../decisions/state/expiry.ts'
 import { OWN_PATH } from '../../decisions/state/names.ts'
 import { clusterNodes } from '../../decisions/state/nodes.ts'
-import { tagKeys } from '../../decisions/state/tags.ts'
+import { tagKeys, timeTag } from '../../decisions/state/tags.ts'
 import { compareVersions } from '../../decisions/values/compare-versions.ts'
 import { reportedVersion } from '../../decisions/values/version.ts'
 import { classicBalancers } from '../../phases/balancer/balancer-leftovers.ts'
@@ -16,8 +22,11 @@ import { hybridNodes, parameters, roles } from '../../phases/leftovers/access.ts
 import { allKinds } from '../../phases/leftovers/all-kinds.ts'
 import { type Found, tryFindAll } from '../../phases/leftovers/find-resources.ts'
 import { machines } from '../../phases/leftovers/machines.ts'
+import { askApplied, warnAboutTimers } from '../../phases/lifetime/warn-about-timers.ts'
 import { costSoFar } from '../../phases/plan/estimate-cost.ts'
+import { findOrigin } from '../../platform/aws/cluster-origin.ts'
 import { ignoreErrors } from '../../platform/aws/errors.ts'
+import { findStackTags } from '../../platform/aws/find-setup.ts'
 import { readSettings } from '../../platform/aws/settings.ts'
 import { findBalancer } from '../../platform/balancer/find-balancer.ts'
 import { findMachines } from '../../platform/machines/find-machines.ts'
@@ -80,7 +89,7 @@ const CLUSTER_IN_NAME = new RegExp(`^${OWN_PATH}(?:settings\\.)?([^/.]+)/`)
 
 async function describe(context: ListContext, name: string, found: readonly Found[]): Promise<ListedCluster> {
   const { aws } = context
-  const [byName, { servers, agents, versions }, settings, spent] = await Promise.all([
+  const [byName, { servers, agents, versions, applied }, settings, spent] = await Promise.all([
     // These can only be listed by cluster, or only by a sweep's role.
     tryFindAll(aws, { cluster: name }, [roles, hybridNodes]),
     nodesOf(context, name),
@@ -89,13 +98,17 @@ async function describe(context: ListContext, name: string, found: readonly Foun
   ])
   const view = viewOf(name, [...found, ...byName.found])
   const { expiresAt, heldUntil, run, repository } = view
-  const warning = describeStaleTimers(view, context.clock.now())
-  if (warning) context.log.warning(warning)
+  const stored = parseSettings(settings ?? '{}')
+  warnAboutTimers(context, view, applied)
+  const pruning = describeStalePruning(name, stored, applied)
+  if (pruning) context.log.warning(pruning)
+  const endsAt = latestTime(expiresAt, heldUntil)
+  await (endsAt <= context.clock.now() ? warnIfUndeletable(context, name) : warnAboutAge(context, name, endsAt))
   // A cluster has parameters from its creation, or the invitation of its machines, to its end.
   const times = found.flatMap(({ kind, resources }) =>
     kind === parameters ? resources.flatMap(({ createdAt }) => createdAt || []) : [],
   )
-  const { topology } = parseSettings(settings ?? '{}')
+  const { topology } = stored
   const nodes = [...servers, ...agents]
   return {
     name,
@@ -109,11 +122,31 @@ async function describe(context: ListContext, name: string, found: readonly Foun
     rke2Version: versions.at(-1) ?? '',
     rke2Versions: versions,
     createdAt: times.length ? Math.min(...times) : Number.NaN,
-    endsAt: latestTime(expiresAt, heldUntil),
+    endsAt,
     spent,
     run,
     repository,
   }
+}
+
+/** "Expired" would otherwise promise a sweep that is refused. */
+async function warnIfUndeletable(context: ListContext, cluster: string): Promise<void> {
+  const own = { ...context, cluster }
+  if (await findObstacle(own))
+    context.log.warning(`${cluster} has expired. ${describeRemains(await findRemains(own), context.clock.now())}`)
+}
+
+/** Warns if the sweep deletes a pull request's cluster before the end in its tags. Only the main role of a stack knows that limit. */
+async function warnAboutAge({ aws, log }: ListContext, name: string, endsAt: number): Promise<void> {
+  if (!name.startsWith(PULL_REQUEST_PREFIX)) return
+  const limit = await findStackTags(aws, 'main').then(ageLimitOf, () => undefined)
+  const origin = limit && (await findOrigin(aws, name).catch(() => undefined))
+  if (!origin || !isOfPullRequest(origin, limit)) return
+  const end = endOfLimit(origin.createdAt, limit)
+  if (end < endsAt)
+    log.warning(
+      `${name}: whatever its tags say, the sweep deletes it from ${timeTag(end)}, because a pull request created it. The stack’s parameter PullRequestHours changes that`,
+    )
 }
 
 // A machine that does not answer must not hold up the list.
@@ -127,14 +160,19 @@ const versionsScript = defineScript({
 })
 
 /** The machines, and the versions that run on them. If no API server answers, the tag of the first server is used. */
-async function nodesOf({ aws, clock, signal }: ListContext, cluster: string) {
+async function nodesOf(context: ListContext, cluster: string) {
+  const { aws, clock, signal } = context
   const limited = anySignal(signal, AbortSignal.timeout(ANSWER_MS))
   const found = clusterNodes(await findMachines(aws, cluster))
   const runner = ssmRunner({ ssm: aws.ssm, clock, signal: limited })
-  const [answer] = await askServers({ runner }, found, versionsScript)
+  const [[answer], applied] = await Promise.all([
+    askServers({ runner }, found, versionsScript),
+    askApplied(context, found.servers),
+  ])
   const tagged = found.servers.slice(0, 1).map(({ rke2Version }) => rke2Version)
   return {
     ...found,
+    applied,
     versions: answer?.versions.length ? answer.versions.filter(Boolean).toSorted(compareVersions) : tagged,
   }
 }

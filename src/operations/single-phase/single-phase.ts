@@ -3,8 +3,7 @@ import type { Context } from '../../context/context.ts'
 import { type Phases, runPhases } from '../../context/phase.ts'
 import { storeSettings } from '../../context/resolve-settings.ts'
 import { isIsolated } from '../../decisions/settings/backups.ts'
-import { renewBackups } from '../../features/backups/phases/configure-backups.ts'
-import { proveBackups } from '../../features/backups/phases/take-backup.ts'
+import { proveBackups, renewBackups } from '../../features/backups/phases/take-backup.ts'
 import { passOnImages } from '../../features/container-images/phases/load-images.ts'
 import { planImages } from '../../features/container-images/phases/with-images.ts'
 import { reportReady } from '../../features/local/phases/on-runner.ts'
@@ -17,9 +16,11 @@ import { holdOnFailure } from '../../phases/lifetime/hold.ts'
 import { storeRegistries } from '../../phases/nodes/install-on.ts'
 import { finishRemovals } from '../../phases/remove-nodes.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
-import { type Chain, type Env, updateJobCluster } from '../../platform/github/job-clusters.ts'
+import { type Chain, updateJobCluster } from '../../platform/github/job-clusters.ts'
+import type { Env } from '../../platform/github/job-files.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
+import { step } from '../../runtime/next-step.ts'
 import { openApiAccess } from '../frame/api-access.ts'
 import type { Operation, Plan } from '../frame/operation.ts'
 import { prepareWorkloads } from '../up/prepare-workloads.ts'
@@ -58,11 +59,15 @@ export const singlePhase = (
   isShort: () => true,
   prepare: async (context, requested) => withChainSettings(requested, findChain(context, env, 'provisioned')),
   async plan(context) {
-    const { log, spec } = context
+    const { changes, log, spec } = context
     const chain = findChain(context, env, 'provisioned')
     if (spec.teardown !== 'never' && !chain)
       log.notice(
         `teardown: ${spec.teardown} does not apply to this step. Use actions/teardown to delete this cluster`,
+      )
+    if (!chain && spec.backupTo && changes?.changed.some((line) => line.startsWith('backup-')))
+      log.warning(
+        `this step only stores the settings of backups. To give them to the servers, run ${step('backup')}`,
       )
     return { steps: [], chain }
   },

@@ -8,7 +8,7 @@ import { type Spent, spentText } from '../../decisions/price/cost-so-far.ts'
 import { clusterName } from '../../decisions/settings/cluster-name.ts'
 import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
 import { type AgeLimit, ageLimitOf, decideByAge, isPastLimit } from '../../decisions/state/age-limit.ts'
-import { describeStaleTimers, viewOf } from '../../decisions/state/cluster-view.ts'
+import { type ClusterView, viewOf } from '../../decisions/state/cluster-view.ts'
 import {
   clustersIn,
   decideSweep,
@@ -39,6 +39,7 @@ import { type VolumeClues, warnAboutDetachedVolumes } from '../../phases/leftove
 import { findObstacle } from '../../phases/leftovers/locks.ts'
 import { findRemains, isKept, warnAboutRemains } from '../../phases/leftovers/remains.ts'
 import { describeMissed, moveTimers } from '../../phases/lifetime/ensure-expiry.ts'
+import { checkTimers } from '../../phases/lifetime/warn-about-timers.ts'
 import { costSoFar } from '../../phases/plan/estimate-cost.ts'
 import { prepareDeletion, removeCluster } from '../../phases/teardown.ts'
 import { findOrigin } from '../../platform/aws/cluster-origin.ts'
@@ -92,6 +93,7 @@ export async function sweep(context: SweepContext): Promise<Sweep> {
   if (found.every(({ kind }) => kind === buckets)) throw failedSearches[0]?.failure
   const results: SweepResults = {
     failures: failedSearches.map(({ failure }) => failure),
+    kept: [],
     leases: [],
     volumeClues: [],
   }
@@ -119,6 +121,7 @@ export async function sweep(context: SweepContext): Promise<Sweep> {
   await warnAboutDetachedVolumes(context, results.volumeClues)
   const images = await sweepImages(context, results.failures)
   const roles = await sweepRoles({ ...context, limit }, results.failures)
+  await checkTimers(context, results.kept)
   return { clusters, leases: results.leases, images, roles, failures: results.failures }
 }
 
@@ -128,6 +131,7 @@ type LimitedContext = SweepContext & { readonly limit: AgeLimit | undefined }
 interface SweepResults {
   readonly volumeClues: VolumeClues[]
   readonly failures: unknown[]
+  readonly kept: ClusterView[]
   readonly leases: string[]
 }
 
@@ -141,9 +145,9 @@ async function sweepOne(
   const { found, failedSearches } = await tryFindAll(aws, { cluster: name }, allKinds)
   assertNoHoldHidden(failedSearches)
   const view = viewOf(name, found)
-  const { exists, isProtected, disagreement: _, owners: _owners, token: _token, ...cluster } = view
-  const warning = describeStaleTimers(view, clock.now())
-  if (warning) context.log.warning(warning)
+  const { exists, isProtected, expiresAt, heldUntil, unreadableHold, markedAt, run, repository, resources } =
+    view
+  const cluster = { name, expiresAt, heldUntil, unreadableHold, markedAt, run, repository, resources }
   if (!exists) {
     // After a failed search something may still exist.
     if (!failedSearches.length) await sweepLeases(context, name, results)
@@ -156,6 +160,7 @@ async function sweepOne(
   if (decided.decision === 'remove')
     return (dryRun ? planDeletion : deleteCluster)({ ...context, reason }, result, results)
   reportDecision(context, result)
+  results.kept.push(view)
   if (dryRun) return result
   if (isHeldLonger(cluster, clock.now())) await keepMachines(context, cluster)
   if (decided.decision === 'mark') await tagFound(aws, found, { [tagKeys.markedAt]: timeTag(clock.now()) })

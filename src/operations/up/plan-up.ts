@@ -7,6 +7,7 @@ import type { ClusterNodes } from '../../decisions/state/nodes.ts'
 import { isTypoOf } from '../../decisions/values/did-you-mean.ts'
 import type { Restore } from '../../features/backups/decisions/restore-faults.ts'
 import { assertBucketExists } from '../../features/backups/phases/configure-backups.ts'
+import { inheritBackupKeep } from '../../features/backups/phases/inherit-keep.ts'
 import { prepareRestore } from '../../features/backups/phases/prepare-restore.ts'
 import { planImages } from '../../features/container-images/phases/with-images.ts'
 import type { CopySource } from '../../features/saves/decisions/saved-cluster.ts'
@@ -33,7 +34,8 @@ export const upPlanner: Planner<unknown, UpPlan> = {
   finishes: ['save', 'copy', 'creation', 'removal', 'drill'],
   tolerates: ['settings'],
   mayBeMissing: true,
-  prepare: prepareRestore,
+  prepare: async (context, requested) =>
+    inheritBackupKeep(context, await prepareRestore(context, requested), requested.chosen),
   async plan(context, _, { restore, chosen }) {
     const { changes, copy, log, spec } = context
     const nodes = await (restore ? context.nodes() : readSurvivingNodes(context))

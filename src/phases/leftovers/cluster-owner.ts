@@ -20,13 +20,15 @@ export const ownTags = ({ id, repository }: RunIdentity): Tags => ({
 export async function takeOver({ aws, run, spec, changes }: Context, owner: Ownership): Promise<Tags> {
   const isNew = (changes?.progress ?? 'new') === 'new'
   const tags = { ...ownTags(run), [tagKeys.startedBy]: isNew ? run.id : NOBODY }
-  if (!isNew || owner.run !== run.id) await tagParameter(aws.ssm, names.token(spec.clusterName), tags)
+  // While it is unknown whether the cluster has worked, this run doesn't claim to have started it.
+  if (!isNew || owner.run !== run.id)
+    await tagParameter(aws.ssm, names.token(spec.clusterName), changes?.mayHaveRun ? ownTags(run) : tags)
   return tags
 }
 
-/** Whether the cluster worked before this attempt of this run. Without a token it never has. */
-export const workedBefore = ({ token }: ClusterView, run: RunIdentity): boolean =>
-  token !== undefined && token[tagKeys.startedBy] !== run.id
+/** Whether the cluster worked before this attempt of this run. The token is older than the nodes, so those of another run have lost theirs. */
+export const workedBefore = (view: ClusterView, run: RunIdentity): boolean =>
+  view.token ? view.token[tagKeys.startedBy] !== run.id : view.hasNodes && !isOwnedBy(view, run)
 
 /** Whether this run has created or taken over any of the resources. */
 export const isOwnedBy = ({ owners }: ClusterView, run: RunIdentity): boolean =>

@@ -1,6 +1,8 @@
 import type { ClusterRef, Context } from '../../context/context.ts'
 import { permitExpiry, type Reason } from '../../context/destroy.ts'
 import { readExpiry } from '../../context/ownership.ts'
+import { askServers } from '../../context/running-versions.ts'
+import { findStaleTimer } from '../../decisions/state/applied.ts'
 import { type ClusterView, viewOf } from '../../decisions/state/cluster-view.ts'
 import { expiryMargin, workingExpiry } from '../../decisions/state/expiry.ts'
 import { allNodes, type ClusterNode, idsOf } from '../../decisions/state/nodes.ts'
@@ -8,6 +10,7 @@ import { type Tags, timeTag } from '../../decisions/state/tags.ts'
 import { tagHybridNode } from '../../platform/aws/hybrid-nodes.ts'
 import { onlineInstances } from '../../platform/aws/managed-nodes.ts'
 import { sourceOf } from '../../platform/machines/find-machines.ts'
+import { findApplied } from '../../platform/nodes/find-applied.ts'
 import type { Script } from '../../platform/nodes/node-runner.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
 import { describeError, firstLineOf, messageOf, UserError } from '../../runtime/errors.ts'
@@ -19,18 +22,26 @@ import { type Found, findAll, tagFound } from '../leftovers/find-resources.ts'
  * Gives the cluster the expiry that the run asks for, or a later one if it would expire during the run.
  * @param report receives what could not be moved
  * @param view what the run saw at its start. Later, the resources that it reads anyway are enough
+ * @param staleTimer the time of a server's timer that differs from the tags
  * @returns the expiry, in milliseconds since the epoch
  */
 async function ensureExpiry(
   context: Context,
-  report = context.log.warning,
-  view?: ClusterView,
+  {
+    report = context.log.warning,
+    view,
+    staleTimer,
+  }: {
+    report?: (faults: string) => void
+    view?: ClusterView | undefined
+    staleTimer?: number | undefined
+  } = {},
 ): Promise<number> {
   const { aws, changes, clock, log, spec } = context
   const { latest: from, isUniform } = await readExpiry(context, await context.nodes(), view)
   const requested = changes?.expiresAt ?? from
   const to = workingExpiry({ current: from, now: clock.now(), ttl: spec.ttl }, requested)
-  if (to === from && isUniform) return to
+  if (to === from && isUniform && !staleTimer) return to
   const found = await findAll(aws, { cluster: spec.clusterName })
   if (found.every(({ resources }) => !resources.length)) return to
   if (to !== requested)
@@ -42,6 +53,7 @@ async function ensureExpiry(
     found,
     from,
     to,
+    staleTimer,
     reason: by ? { because: 'named', by } : undefined,
   })
   if (faults.length) report(faults.join('\n'))
@@ -49,18 +61,31 @@ async function ensureExpiry(
 }
 
 /** Sets the expiry again once all machines answer: stopped or new ones may have another. @throws UserError unless all have the new expiry */
-export const confirmExpiry = (context: Context): Promise<number> =>
-  ensureExpiry(context, (faults) => {
+export async function confirmExpiry(context: Context): Promise<number> {
+  const { changes } = context
+  const report = (faults: string) => {
     throw new UserError(faults, { code: 'expiry-not-moved', hint: `Run ${thisStep()} again.` })
-  })
+  }
+  // No server could be asked at the start of the run.
+  if (changes && (changes.progress === 'started' || changes.mayHaveRun) && !changes.applied.length) {
+    const nodes = await context.nodes()
+    const view = { ...changes.view, expiresAt: (await readExpiry(context, nodes)).latest }
+    return ensureExpiry(context, {
+      report,
+      staleTimer: findStaleTimer(view, await askServers(context, nodes, findApplied())),
+    })
+  }
+  return ensureExpiry(context, { report })
+}
 
 /** Runs `work`, and extends the expiry whenever the cluster would expire meanwhile. */
 export async function withExpiryExtended(context: Context, work: () => Promise<void>): Promise<void> {
-  const { clock, log, spec } = context
+  const { changes, clock, log, spec } = context
   const over = new AbortController()
   const signal = anySignal(context.signal, over.signal)
   const margin = expiryMargin(spec.ttl) * 1000
-  let expiresAt = await ensureExpiry(context, log.warning, context.changes?.view)
+  const staleTimer = changes && findStaleTimer(changes.view, changes.applied)
+  let expiresAt = await ensureExpiry(context, { view: changes?.view, staleTimer })
   const watch = async () => {
     while (
       await clock.sleep(margin / 3, signal).then(
@@ -88,6 +113,7 @@ interface Move {
   /** Milliseconds since the epoch. */
   readonly from: number
   readonly to: number
+  readonly staleTimer?: number | undefined
   readonly reason?: Reason | undefined
   readonly tags?: Tags
 }
@@ -99,25 +125,24 @@ interface Move {
  */
 export async function keepUntil(
   context: Context<ClusterRef>,
-  { found, reason, tags, ...move }: Move,
+  { found, reason, tags, staleTimer, ...move }: Move,
 ): Promise<string[]> {
   const permit = permitExpiry(move, reason)
   const faults = new Set<string>()
   const noteFault = (error: unknown) =>
     faults.add(`some resources could not be tagged: ${describeError(error)}`)
-  const tagAllBut = (ids: readonly string[]) =>
+  const tag = (isTagged: (id: string) => boolean, values: Tags) =>
     tagFound(
       context.aws,
-      found.map(({ kind, resources }) => ({
-        kind,
-        resources: resources.filter(({ id }) => !ids.includes(id)),
-      })),
-      { ...tags, ...permit.tags },
+      found.map(({ kind, resources }) => ({ kind, resources: resources.filter(({ id }) => isTagged(id)) })),
+      values,
     ).catch(noteFault)
-  const { disagreement, heldUntil } = viewOf(context.spec.clusterName, found)
-  // If tags disagree, somebody may have edited that of a machine, which then says nothing about its timer.
+  const tagAllBut = (ids: readonly string[]) => tag((id) => !ids.includes(id), { ...tags, ...permit.tags })
+  const { disagreement, earliestExpiry, heldUntil } = viewOf(context.spec.clusterName, found)
+  // Somebody may have edited tags, and then that of a machine says nothing about its timer.
+  const suspected = staleTimer ?? (disagreement ? earliestExpiry : undefined)
   const due = allNodes(await context.nodes()).filter(
-    (node) => sourceOf(node).hasTimers && (node.expiresAt !== move.to || disagreement),
+    (node) => sourceOf(node).hasTimers && (node.expiresAt !== move.to || suspected),
   )
   // A sweep's role may not tag the user's own machines, so their kind takes no tags.
   for (const { id } of found.find(({ kind }) => kind === hybridNodes)?.resources ?? [])
@@ -126,6 +151,11 @@ export async function keepUntil(
   // A tag set by hand may hold the cluster for longer.
   const missed = await moveTimers(context, due, permit.script(heldUntil))
   await tagAllBut(idsOf(missed))
+  // These would look moved. With an earlier tag, `list` warns, and the run that starts them moves their timers.
+  // A machine of release 2e1b13ca or earlier is then refused, which takes more than a suspicion.
+  const hidden = idsOf(missed.filter((node) => node.expiresAt === move.to && (node.timerWaits || staleTimer)))
+  if (suspected && suspected < move.to && hidden.length)
+    await tag((id) => hidden.includes(id), permitExpiry({ from: suspected, to: suspected }).tags)
   return [...faults, ...describeMissed(missed)]
 }
 

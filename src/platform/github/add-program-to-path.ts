@@ -1,6 +1,6 @@
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { jobDirectory } from './job-clusters.ts'
+import { jobDirectory } from './job-files.ts'
 
 const quote = (path: string) => `'${path.replaceAll("'", `'\\''`)}'`
 

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Env, jobDirectory, jobOf } from './job-clusters.ts'
+import { type Env, jobDirectory, jobOf } from './job-files.ts'
 
 // The failure is recorded in a file, because the post steps of a job share no state.
 const FILE = 'cluster-failed'

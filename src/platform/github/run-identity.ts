@@ -1,4 +1,5 @@
 import { hostname, userInfo } from 'node:os'
+import { readJobId } from './job-leases.ts'
 
 /** The repository of a run outside of CI. */
 const NO_REPOSITORY = 'none'
@@ -9,7 +10,7 @@ export interface RunIdentity {
   readonly id: string
   /** "owner/name" on GitHub, the project or job elsewhere; "none" outside of CI. */
   readonly repository: string
-  /** The job's id, in CI systems that have one. A job never runs two scripts at a time, but may run each in a container of its own. */
+  /** The job's id, in CI systems that have one; on GitHub, once the job has asked for a cluster. A job may run each script in a container of its own. */
   readonly job?: string | undefined
 }
 
@@ -23,6 +24,7 @@ export function runIdentity(env: NodeJS.ProcessEnv, user: () => string = userAtH
     return {
       id: `${env['GITHUB_RUN_ID']}-${env['GITHUB_RUN_ATTEMPT'] ?? 1}`,
       repository: env['GITHUB_REPOSITORY'] ?? 'unknown',
+      job: readJobId(env),
     }
   const [url, project] = buildOf(env)
   if (!url) return { id: withinTag(user()), repository: NO_REPOSITORY }

@@ -29,12 +29,15 @@ test.each([
 })
 
 test.each([
-  ['a server has published it', {}, true, [false, true], true],
-  ['its creation was interrupted', {}, true, [false], false],
-  ['no server answers', {}, true, [], false],
-  ['no server answers, and the token is missing too', undefined, true, [], true],
-  ['a run has continued it while it worked', { 'rke2-action:started-by': 'nobody' }, false, [], true],
-  ['nothing exists', undefined, false, [], false],
-])('a cluster without a kubeconfig: %s', (_, token, hasServers, published, expected) => {
-  expect(hasEverRun({ token }, { hasServers, published })).toBe(expected)
+  ['a server has published it', { token: {} }, 3, [false, true], true],
+  ['its creation was interrupted', { token: {} }, 1, [false], false],
+  ['no server answers', { token: {} }, 1, [], undefined],
+  ['one server of two answers', { token: {} }, 2, [false], undefined],
+  ['no server answers, and the token is missing too', {}, 1, [], true],
+  ['a run has continued it while it worked', { token: { 'rke2-action:started-by': 'nobody' } }, 0, [], true],
+  ['its servers are gone, but not its volumes', { token: {}, hasVolumes: true }, 0, [], true],
+  ['only the volumes of a deleted one exist', { hasVolumes: true }, 0, [], false],
+  ['nothing exists', {}, 0, [], false],
+])('a cluster without a kubeconfig: %s', (_, view, servers, published, expected) => {
+  expect(hasEverRun(view, { servers, published })).toBe(expected)
 })

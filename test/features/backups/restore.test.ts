@@ -81,7 +81,12 @@ test('a restored cluster has the settings of the original, but not its buckets',
     'rke2-server-config': { debug: true, 'etcd-s3': true, 'etcd-s3-bucket': 'acme' },
   })
   const of = (isolate: boolean) =>
-    restoredSettings({ place: '/a', content: snapshotContent([]) }, { settings, registries: '' }, { isolate })
+    restoredSettings(
+      { place: '/a', content: snapshotContent([]) },
+      { settings, registries: '' },
+      { isolate },
+      { name: 'shop', lost: {} },
+    )
   expect([of(true)['agents'], of(false)['agents'], of(false)['backup-to']]).toEqual([0, 5, undefined])
   expect(of(false)['rke2-server-config']).toEqual({ debug: true })
 })

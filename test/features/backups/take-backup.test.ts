@@ -11,7 +11,7 @@ const base = mkdtempSync(join(tmpdir(), 'take-backup-'))
 afterAll(() => rmSync(base, { recursive: true, force: true }))
 
 /** Stands in for etcd, RKE2 and S3. The bucket has an older backup. */
-const surroundings = (denied: string) => `
+const surroundings = (denied: string, work: string) => `
 cluster_id = lambda: 'aaaaaaaa'
 etcd = lambda *_, **__: {'kvs': [1]}
 current_revision, list_objects = lambda: 1, lambda revision: {}
@@ -26,24 +26,30 @@ def snapshot_command(verb, *_):
         file.write(b'x' * 512 + hashlib.sha256(b'x' * 512).digest())
     return 'Snapshot saved saved'
 
-def s3(method, _, key, file=None, consume=None, **__):
+def s3(method, _, key, file=None, consume=lambda response: response.read(), **__):
     if method == '${denied}':
         raise SystemExit(method + ' is denied')
     if method == 'PUT':
         file.seek(0)
         bucket[key] = file.read()
-    return bucket.pop(key) if method == 'DELETE' else consume and consume(io.BytesIO(bucket[key]))
+    return bucket.pop(key) if method == 'DELETE' else consume(io.BytesIO(bucket[key]))
 
-answer = take_backup({'bucket': 'acme', 'folder': 'a', 'keep': 1, 'bootstrapKey': '', 'record': {}})
+config = {'bucket': 'acme', 'folder': 'a', 'keep': 1, 'bootstrapKey': '', 'record': {'configuredAt': 5}}
+${work}
 print(json.dumps({'answer': answer, 'files': len(bucket), 'status': backup_status(time.time())['backup']}))
 `
 
-function takeBackup(denied: string) {
+function takeBackup(denied: string, work = 'answer = take_backup(config)') {
   const home = mkdtempSync(join(base, 'home-'))
   const program = backupProgram().replaceAll('/var/lib/rke2-action/backups', home)
-  writeFileSync(join(home, 'backup.py'), `__name__ = 'test'\n${program}\n${surroundings(denied)}`)
+  writeFileSync(join(home, 'backup.py'), `__name__ = 'test'\n${program}\n${surroundings(denied, work)}`)
   const options = { encoding: 'utf8', stdio: 'pipe' } as const
-  return JSON.parse(execFileSync('/usr/bin/python3', ['-IS', join(home, 'backup.py')], options))
+  return JSON.parse(
+    execFileSync('/usr/bin/python3', ['-IS', join(home, 'backup.py')], options)
+      .trim()
+      .split('\n')
+      .at(-1),
+  )
 }
 
 test('a backup replaces the older one', () => {
@@ -65,6 +71,20 @@ test.each([
       `${answer.place}; older backups or snapshots could not be deleted: ${denied} is denied`,
     ),
   })
+})
+
+test.each([
+  ['a later and higher number', '{"configuredAt": 6, "keep": 2}', 4, 6],
+  ['an earlier number', '{"configuredAt": 4, "keep": 2}', 2, 5],
+  ['no number, as an earlier release writes it', '{}', 2, 5],
+  ['damaged text', '{', 4, 5],
+])('a scheduled backup after one whose record has %s', (_, record, files, configuredAt) => {
+  const work = `
+bucket['a/20200101T000000Z-aaaaaaaa.json'] = b'${record}'
+os.environ['AWS_SSM_INSTANCE_ID'] = 'i-1'
+take_if_due(dict(config, everySeconds=60, servers=['i-1']))
+answer = json.loads(bucket[max(bucket)])`
+  expect(takeBackup('nothing', work)).toMatchObject({ files, answer: { configuredAt } })
 })
 
 test('a backup fails if the upload is denied', () => {

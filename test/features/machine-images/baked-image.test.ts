@@ -61,6 +61,12 @@ test('a run may still launch machines from an image that was replaced a moment a
   expect([decide(NOW - HOUR / 2), decide(NOW - 2 * HOUR)]).toEqual(['keep', 'remove'])
 })
 
+test('an image stays until its time if its replacement expires sooner', () => {
+  const old = image('old', { expiresAt: NOW + 9000 * HOUR })
+  const images = [old, image('new', { createdAt: NOW - 2 * HOUR })]
+  expect(decideImage(old, { images, inUse: [], now: NOW }).decision).toBe('keep')
+})
+
 test.each(['pending', 'failed'])('a newer image that is %s replaces none', (state) => {
   const old = image('old')
   const images = [old, image('new', { state, createdAt: NOW - 2 * HOUR })]

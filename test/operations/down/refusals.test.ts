@@ -49,11 +49,19 @@ test.each(['up', 'uses cluster'])(
   },
 )
 
-test('a sweep and its dry run both say that a protected load balancer stays', async () => {
+test('an interrupted run promises no sweep that a protected load balancer would refuse', async () => {
+  const { run } = await withProtectedBalancers()
+  const { text } = await run(`uses cluster shop ${BALANCED}`, { signal: 'SIGINT', at: /SendCommand/ })
+  expect(text).toContain(NO_SWEEP)
+  expect(text).not.toContain('a sweep deletes the rest')
+})
+
+test('list, a sweep and its dry run all say that a protected load balancer stays', async () => {
   const played = await running(BALANCED)
   const { ok, run, wait } = played
   await change(played, /^lock load-balancer/)
   await wait('4d')
+  expect((await ok('list')).text).toMatch(/shop has expired.*A sweep can’t delete it/)
   const dry = await ok('sweep --dry-run --json')
   const real = await run('sweep --json')
   expect(real).toFailWith('machine-protected')

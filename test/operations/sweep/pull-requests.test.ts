@@ -61,6 +61,8 @@ test('it ends the clusters of pull requests by their age, and no cluster that so
   actAs()
   expect((await run('sweep --json')).outputs['swept']).toBe('[]')
   actAs(MAIN)
+  const overruled = (await ok('list')).text.match(/pr-\w+(?=: whatever its tags say)/g)
+  expect(overruled?.toSorted((a, b) => a.localeCompare(b))).toEqual(['pr-1', 'pr-2', 'pr-young'])
   expect((await ok('sweep --dry-run')).text).toMatch(/pr-1 is deleted \(dry run.*PullRequestHours is 24/)
   expect(clusters()).toContain('pr-1')
   expect((await ok('sweep --json')).outputs['swept']).toBe('["pr-1","pr-2","pr-3"]')

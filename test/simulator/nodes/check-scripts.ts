@@ -49,6 +49,15 @@ export const noSnapshots = {
   ...{ s3: false, count: 0, newest: '', ageSeconds: 0, bytes: 0, fault: '', upSeconds: 600 },
 }
 
+const backupStatus = ({ everySeconds }) => ({
+  everySeconds,
+  place: '',
+  ageSeconds: 0,
+  error: '',
+  errorAgeSeconds: 0,
+  tidyError: '',
+})
+
 /** A new cluster's key. */
 export const encrypted = { enabled: true, keys: ['aescbc aescbckey 5f0c2a91'], stage: 'start', error: '' }
 
@@ -103,7 +112,7 @@ function checkServer({ fleet, machine }: OnMachine) {
       ...(machine.rke2 && machine.disk.member ? { status, members } : { status: null, members: null }),
       ...{ alarms: [], errors: [] },
     },
-    snapshots: noSnapshots,
+    snapshots: { ...noSnapshots, ...(machine.disk.backup && { backup: backupStatus(machine.disk.backup) }) },
     encryption: encrypted,
     latency: newLatency,
     api: { ready: healthy, parts: 37, failed: [], error: healthy ? '' : 'connection refused' },

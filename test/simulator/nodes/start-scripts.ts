@@ -3,7 +3,7 @@ import { gzipSync } from 'node:zlib'
 import { parse } from 'yaml'
 import { storedKubeconfig } from '../../decisions/state/stored-kubeconfig.ts'
 import { createDatastore, datastoreOf, isHealthy, readyNodesOf } from './kubernetes.ts'
-import { type Datastore, hasBadFlag, nodeName, startRke2, writeTimer } from './machine.ts'
+import { type Datastore, endOf, hasBadFlag, nodeName, startRke2, writeTimer } from './machine.ts'
 import { type OnMachine, type Scripts, scriptFailure, withApi, wordsOf } from './script.ts'
 
 /** write-config.sh */
@@ -138,6 +138,13 @@ export const startScripts: Scripts = {
     hasPublished: Boolean(disk.published),
     hasRegistries: false,
     sealed: disk.backup?.record['sealed'] ?? '',
+  }),
+  'find-applied': ({ machine }) => ({
+    expiresAt: machine.hostname ? null : Math.min(endOf(machine) / 1000, 253_402_300_799),
+    backupKeep: machine.disk.backup?.everySeconds ? machine.disk.backup.keep : null,
+    policies: ['audit-policy', 'pod-security'].filter((name) =>
+      machine.disk.config.includes(`rke2-action-${name}.yaml`),
+    ),
   }),
   'add-server-name'({ machine, settings: { NAME = '' } }) {
     if (machine.disk.config && !machine.disk.config.includes(NAME)) {

@@ -37,7 +37,7 @@ export const SIX = [
 
 /**
  * Runs a job with one action, as GitHub's runner does: its main step, the next step, and its post step. `chain` stands for the six actions,
- * of which the first gets the options.
+ * and `cluster+teardown` for those two. The first gets the options, and a teardown also runs after a failure.
  */
 export async function runJob(
   { command, cluster, options, program }: CommandLine,
@@ -47,9 +47,11 @@ export async function runJob(
     runId: number
     runProcess: RunProcess
     interruption(): string | undefined
+    /** The user's own step, before the post steps. @returns whether the runner is lost */
+    nextStep(): Promise<boolean>
   },
 ): Promise<Ended & { outputs: Variables }> {
-  const actions = command === 'chain' ? SIX : [command]
+  const actions = command === 'chain' ? SIX : command.split('+')
   const directory = mkdtempSync(join(job.directory, 'job-'))
   const names = ['GITHUB_OUTPUT', 'GITHUB_ENV', 'GITHUB_STEP_SUMMARY']
   for (const name of [...names, ...actions]) writeFileSync(join(directory, name), '')
@@ -80,6 +82,7 @@ export async function runJob(
   let exitCode = await untilFailure(actions, (action) => runStep(action, 'main', 'success'))
   const outputs = readRunnerFile(join(directory, 'GITHUB_OUTPUT'))
   if (exitCode === 0 && program === 'false') exitCode = 1
+  if (exitCode === 0 && (await job.nextStep())) exitCode = null
   const status = job.interruption() ? 'cancelled' : exitCode ? 'failure' : 'success'
   // A kill is the loss of the runner, so no post step follows.
   for (const action of exitCode === null ? [] : actions.slice(0, ended.length).reverse()) {
@@ -95,8 +98,9 @@ export async function runJob(
 }
 
 async function untilFailure(actions: readonly string[], run: (action: string) => Promise<number | null>) {
-  for (const action of actions) {
+  for (const [at, action] of actions.entries()) {
     const exitCode = await run(action)
+    if (exitCode && actions[at + 1] === 'teardown') await run('teardown')
     if (exitCode !== 0) return exitCode
   }
   return 0

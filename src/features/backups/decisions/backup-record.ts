@@ -7,6 +7,7 @@ export type Kinds = z.output<typeof kinds>
 /** NAME.json, which a server writes beside NAME.db after it has read the snapshot back. */
 export const backupRecord = z.object({
   format: z.literal(1),
+  cluster: z.string().optional(),
   region: z.string().regex(/^[a-z0-9-]+$/),
   createdAt: z.iso.datetime(),
   sha256: z.string(),
@@ -54,9 +55,24 @@ export function snapshotsIn(files: readonly StoredFile[]): StoredFile[] {
 export const newestSnapshot = (files: readonly StoredFile[]): StoredFile | undefined =>
   snapshotsIn(files).at(-1)
 
-/** The newest backup that is not from the same cluster as `chosen`. The end of a backup's name identifies the cluster's CA. */
+/** The end of a backup's name identifies its cluster's CA. Undefined for a snapshot of RKE2's own. */
+const caOf = ({ key }: StoredFile) => OWN_NAME.exec(key)?.[4]
+
+// Each takes a request, and a name that is used for each pull request has many.
+const MOST_CLUSTERS = 20
+
+/** The newest backup of each of the last clusters that have used a folder, the newest first. */
+export const newestOfEachCluster = (files: readonly StoredFile[]): StoredFile[] =>
+  [
+    ...new Map(
+      snapshotsIn(files).flatMap((file) => (caOf(file) ? [[caOf(file), file] as const] : [])),
+    ).values(),
+  ]
+    .toSorted((one, other) => takenAt(other) - takenAt(one))
+    .slice(0, MOST_CLUSTERS)
+
+/** The newest backup that is not from the same cluster as `chosen`. */
 export function newestOfOthers(files: readonly StoredFile[], chosen: StoredFile): StoredFile | undefined {
-  const caOf = ({ key }: StoredFile) => OWN_NAME.exec(key)?.[4]
   const others = files.filter((one) => !RKE2_NAME.test(one.key) && caOf(one) !== caOf(chosen))
   return caOf(chosen) ? newestSnapshot(others) : undefined
 }

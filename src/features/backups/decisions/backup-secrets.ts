@@ -5,6 +5,10 @@ import { parseJson } from '../../../runtime/parse-json.ts'
 /** The parameter with the key of all backups of a region. It is outside of the path of clusters: it outlives them, and nodes can't read it. */
 export const BACKUP_KEY = '/rke2-action-backups/key'
 
+export const LOST_KEY = `the parameter ${BACKUP_KEY} was deleted or replaced, so it no longer opens this cluster’s backups`
+export const RESCUE =
+  'To restore an earlier backup, you need your copy of that key, or the cluster’s token as restore-token-file.'
+
 export const backupSecrets = z.object({ token: z.string(), settings: z.string(), registries: z.string() })
 export type BackupSecrets = z.output<typeof backupSecrets>
 

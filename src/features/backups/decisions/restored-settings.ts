@@ -38,13 +38,13 @@ const OF_WORKLOADS: readonly InputName[] = [
 
 /**
  * The settings of a restored cluster: the user's, then those of the original. The original's location, access rules and backup destination are not inherited.
- * @param keptNow `backup-keep` of the lost cluster that this one replaces
+ * @param target the name of the new cluster, and the stored settings of a lost one that it replaces
  */
 export function restoredSettings(
-  { place, content }: Pick<Snapshot, 'place' | 'content'>,
+  { place, content, record }: Pick<Snapshot, 'place' | 'content' | 'record'>,
   { settings, registries }: Omit<BackupSecrets, 'token'>,
   chosen: Partial<Settings>,
-  keptNow = Number(defaults()['backup-keep']),
+  target: { name: string; lost: KnownSettings },
 ): KnownSettings {
   const isolate = chosen.isolate ?? true
   const original = withoutBucket({ ...parseSettings(settings), registries })
@@ -56,11 +56,13 @@ export function restoredSettings(
       !replaced.includes(name) &&
       (entries[name].only?.machines ?? machines) === machines,
   )
-  // The restored cluster prunes the original's backups as its own. A lower number is not inherited, as the user may have raised it since.
-  const keep = Number(original['backup-keep'])
+  // Defaults that delete. A lower number is not inherited, as the user may have raised it since the snapshot.
+  const isSuccessor = record?.cluster === target.name && !('ttl' in target.lost)
+  const raised = (isolate ? [] : ['backup-keep', ...(isSuccessor ? ['ttl'] : [])]).filter(
+    (name) => Number(original[name]) > Number(target.lost[name] ?? defaults()[name]),
+  )
   return {
-    ...(!isolate && keep > keptNow && { 'backup-keep': keep }),
-    ...Object.fromEntries(inherited.map((name) => [name, original[name]])),
+    ...Object.fromEntries([...inherited, ...raised].map((name) => [name, original[name]])),
     ...(isolate && { agents: 0, 'create-vpc': true }),
     ...chosen,
     ...content.ranges,

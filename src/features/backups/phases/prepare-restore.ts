@@ -9,18 +9,17 @@ import { type Settings, settingsError } from '../../../decisions/settings/settin
 import { names } from '../../../decisions/state/names.ts'
 import { formatAge } from '../../../decisions/values/format-age.ts'
 import { parseS3Url } from '../../../decisions/values/s3-url.ts'
-import { awsClients } from '../../../platform/aws/clients.ts'
 import { readSecret } from '../../../platform/aws/parameters.ts'
 import { readSettings } from '../../../platform/aws/settings.ts'
 import { UserError } from '../../../runtime/errors.ts'
 import { settingOf } from '../../../runtime/next-step.ts'
 import { readTextFile } from '../../../runtime/read-text-file.ts'
 import { backupFaults } from '../decisions/backup-faults.ts'
-import { type BackupRecord, countObjects } from '../decisions/backup-record.ts'
+import { countObjects } from '../decisions/backup-record.ts'
 import { BACKUP_KEY, type BackupSecrets } from '../decisions/backup-secrets.ts'
 import { restoreFaults, type Snapshot } from '../decisions/restore-faults.ts'
 import { restoredSettings } from '../decisions/restored-settings.ts'
-import { unsealSecrets } from '../platform/seal-secrets.ts'
+import { unsealRecord } from './backup-key.ts'
 import { cannotRestore, readSnapshot } from './read-snapshot.ts'
 
 /**
@@ -30,7 +29,7 @@ import { cannotRestore, readSnapshot } from './read-snapshot.ts'
 export async function prepareRestore(given: Context, requested: Requested): Promise<Requested> {
   const source = given.spec.restoreFrom
   if (source === undefined) return requested
-  const { place, isolate, isComplete, keep } = await findEarlier(given, source)
+  const { place, isolate, isComplete, lost } = await findEarlier(given, source)
   const chosen: Partial<Settings> = {
     ...(place && { isolate }),
     ...requested.chosen,
@@ -42,11 +41,16 @@ export async function prepareRestore(given: Context, requested: Requested): Prom
 
   return {
     ...requested,
-    ...(await runPhase('restore', given, (own) => checkSnapshot(own, place ?? source, chosen, keep))),
+    ...(await runPhase('restore', given, (own) => checkSnapshot(own, place ?? source, chosen, lost))),
   }
 }
 
-async function checkSnapshot(own: Context, source: string, chosen: Partial<Settings>, keep?: number) {
+async function checkSnapshot(
+  own: Context,
+  source: string,
+  chosen: Partial<Settings>,
+  lost: Partial<Settings>,
+) {
   const startedAt = own.clock.now()
   const snapshot = await readSnapshot(own, source)
   const { token, ...original } = await findSecrets(own, snapshot)
@@ -58,7 +62,7 @@ async function checkSnapshot(own: Context, source: string, chosen: Partial<Setti
     `the snapshot is intact and the token matches: ${countObjects(kinds)} objects, RKE2 ${rke2Version}, ${formatAge((startedAt - snapshot.takenAt) / 1000)} old`,
   )
   return {
-    chosen: restoredSettings(snapshot, original, chosen, keep),
+    chosen: restoredSettings(snapshot, original, chosen, { name: own.spec.clusterName, lost }),
     restore: { snapshot, token, startedAt },
   }
 }
@@ -93,12 +97,12 @@ async function findEarlier(context: Context, source: string) {
       `restore-from: ${cluster} already exists${place ? `, restored from ${place}` : ''}, and a restore can only create a new cluster`,
       { code: 'cluster-exists', hint: 'Choose another cluster-name. Nothing was changed.' },
     )
-  return { place, isolate: kept.isolate, isComplete, keep: kept['backup-keep'] }
+  return { place, isolate: kept.isolate, isComplete, lost: kept }
 }
 
 async function findSecrets(context: Context, { place, record }: Snapshot): Promise<BackupSecrets> {
   const file = context.spec.restoreTokenFile
-  const own = record && (await unseal(context, record))
+  const own = record && (await unsealRecord(context, record))
   if (file) return { settings: '{}', registries: '', ...own, token: readToken(file) }
   if (own) return own
   const withFile = `${settingOf('restore-token-file', 'FILE')}, a copy of /var/lib/rancher/rke2/server/token from its cluster.`
@@ -109,19 +113,6 @@ async function findSecrets(context: Context, { place, record }: Snapshot): Promi
         `Copy that parameter from the account that took the backup, in ${record.region}. Or set ${withFile}`,
       )
     : cannotRestore(place, ['its token is not stored next to the snapshot'], `Set ${withFile}`)
-}
-
-/** A copy of the key in this region comes first: the original's region may be down. */
-async function unseal(
-  context: Context,
-  { region, sealed }: BackupRecord,
-): Promise<BackupSecrets | undefined> {
-  const open = async ({ ssm }: Context['aws']) =>
-    unsealSecrets((await readSecret(ssm, BACKUP_KEY)) ?? '', sealed)
-  const here = await open(context.aws)
-  return here || region === context.aws.region || context.spec.restoreTokenFile
-    ? here
-    : open(awsClients(region, context))
 }
 
 /** Errors don't repeat the path, which may be the token itself by mistake. */

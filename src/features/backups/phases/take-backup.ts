@@ -1,21 +1,40 @@
 import type { Context } from '../../../context/context.ts'
 import { ownerTags } from '../../../context/ownership.ts'
 import { runPhase } from '../../../context/phase.ts'
+import { defaults } from '../../../decisions/settings/spec.ts'
 import { names } from '../../../decisions/state/names.ts'
 import type { ClusterNode } from '../../../decisions/state/nodes.ts'
 import { readSecret, writeSecret } from '../../../platform/aws/parameters.ts'
 import { describeFailure } from '../../../platform/nodes/outcome.ts'
-import { UserError } from '../../../runtime/errors.ts'
+import { firstLineOf, UserError } from '../../../runtime/errors.ts'
 import { OUTCOME } from '../../../runtime/events.ts'
 import { step, thisStep } from '../../../runtime/next-step.ts'
 import { tidyWarning } from '../decisions/backup-record.ts'
 import { backUpNow, type TakenBackup } from '../platform/backup-scripts.ts'
-import { configureBackups } from './configure-backups.ts'
+import { configureBackups, reportSchedule, warnAboutLostKey } from './configure-backups.ts'
 
-const scheduleOf = ({ spec: { backupTo, backupEvery } }: Context) =>
-  backupTo && backupEvery ? `${backupTo.replace(/\/$/, '')} every ${backupEvery} s` : undefined
+/** With the number to keep, so that the newest backup has it for a restore. Releases up to ebf14cc4 leave it out. */
+function scheduleOf({ spec: { backupTo, backupEvery, backupKeep } }: Context): string | undefined {
+  const keep = backupKeep === defaults()['backup-keep'] ? '' : `, keeping ${backupKeep}`
+  return backupTo && backupEvery ? `${backupTo.replace(/\/$/, '')} every ${backupEvery} s${keep}` : undefined
+}
 
-/** Takes a backup unless one has succeeded with the current bucket and schedule. @throws UserError if it fails */
+/**
+ * Gives new servers the schedule, and all of them the current settings. Takes a backup if the key of the others is lost. A failure is only a
+ * warning, so that it doesn't stop a repair.
+ */
+export async function renewBackups(context: Context): Promise<void> {
+  if (!context.spec.backupTo) return
+  try {
+    await ((await warnAboutLostKey(context)) ? takeBackup : configureBackups)(context)
+    reportSchedule(context)
+  } catch (error) {
+    context.signal.throwIfAborted()
+    context.log.warning(`backups could not be set up: ${firstLineOf(error)}. Run ${step('backup')}`)
+  }
+}
+
+/** Takes a backup unless one has succeeded with the current bucket, schedule and `backup-keep`. @throws UserError if it fails */
 export async function proveBackups(context: Context): Promise<void> {
   const { aws, spec } = context
   const schedule = scheduleOf(context)

@@ -6,12 +6,26 @@ import { answers, type NodeAnswer } from '../../../verify/checks/probes/query-no
 import type { ServerProbe } from '../../../verify/checks/probes/server-script.ts'
 import { type Check, noAnswer, pass, skip, type Verdict, warn } from '../../../verify/checks/verdict/check.ts'
 import { tidyWarning } from '../decisions/backup-record.ts'
+import { LOST_KEY, RESCUE } from '../decisions/backup-secrets.ts'
 
 export const snapshots: Check = {
   name: 'snapshots',
   claim: 'etcd has a readable snapshot that is as recent as its schedule requires.',
   settles: true,
-  run: async (facts) => evaluateSnapshots(await facts.servers()),
+  async run({ servers, context }) {
+    const probes = await servers()
+    const verdict = evaluateSnapshots(probes)
+    const hasBackups = answers(probes).some(({ answer }) => answer.snapshots.backup)
+    if (verdict.status === 'fail' || !hasBackups || !(await context.isBackupKeyLost?.())) return verdict
+    return warn(
+      'backup-key-lost',
+      LOST_KEY,
+      `Run ${step('backup')} now, to take one that can be restored. ${RESCUE}`,
+      {
+        evidence: [verdict.detail, ...(verdict.evidence ?? [])],
+      },
+    )
+  },
 }
 
 type Snapshots = ServerProbe['snapshots'] & { readonly name: string }

@@ -128,8 +128,13 @@ export function decideImage(image: BakedImage, { images, inUse, now }: Surroundi
   if (machines) return { decision: 'keep', why: `machines using it: ${machines}` }
   if (expiresAt <= now) return { decision: 'remove', why: `expires-at ${timeTag(expiresAt)}` }
   const newest = usableImage(images, image, now)
-  if (newest && newest.id !== id && newest.createdAt >= image.createdAt && now - newest.createdAt > LAUNCH_MS)
-    return { decision: 'remove', why: `${newest.id} is newer` }
+  // One with a shorter image-ttl, which may be only the default, doesn't end this one early.
+  const isReplaced =
+    newest && newest.id !== id && newest.createdAt >= image.createdAt && !(newest.expiresAt < expiresAt)
+  if (isReplaced)
+    return now - newest.createdAt > LAUNCH_MS
+      ? { decision: 'remove', why: `${newest.id} is newer` }
+      : { decision: 'keep', why: `${newest.id} replaces it at ${timeTag(newest.createdAt + LAUNCH_MS)}` }
   const why = Number.isNaN(expiresAt) ? 'it has no expires-at tag' : `expires-at ${timeTag(expiresAt)}`
   return { decision: 'keep', why }
 }

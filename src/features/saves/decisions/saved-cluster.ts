@@ -104,6 +104,16 @@ export interface Save extends SaveRef {
 export const newestSave = (saves: readonly Save[], name: string): Save | undefined =>
   saves.filter((save) => save.name === name && save.complete).toSorted((a, b) => b.savedAt - a.savedAt)[0]
 
+/**
+ * The lifetime of a save for which the user gives none: that of the save it replaces, unless the default is longer. All are in seconds.
+ * @param earlier the saves of its name, the oldest first
+ */
+export function lifetimeAfter(earlier: readonly Save[], byDefault: number): number {
+  const last = earlier.findLast(({ expiresAt }) => expiresAt)
+  // The id of a save drops the fraction of a second, and its expiry is rounded up.
+  return Math.max(byDefault, last ? Math.round((last.expiresAt - last.savedAt) / 60_000) * 60 : 0)
+}
+
 // Enough for AWS to list all of a save, and for a copy to launch its machines.
 const SETTLE_MS = 60 * 60_000
 
@@ -132,6 +142,9 @@ export function decideSave(save: Save, { saves, running, unwanted, now }: Surrou
     name,
   )
   if (newer) return { decision: 'remove', why: `${newer.id} is newer` }
+  const newest = newestSave(saves, name)
+  if (newest && newest.savedAt > savedAt)
+    return { decision: 'keep', why: `${newest.id} replaces it at ${timeTag(newest.savedAt + SETTLE_MS)}` }
   return {
     decision: 'keep',
     why: expiresAt ? `expires-at ${timeTag(expiresAt)}` : 'it has no expires-at tag',

@@ -2,6 +2,7 @@ import type { Context } from '../../../context/context.ts'
 import { parseSettings } from '../../../decisions/settings/kept-settings.ts'
 import { requestedLabelsAndTaints } from '../../../decisions/settings/labels-and-taints.ts'
 import type { MachineCounts } from '../../../decisions/state/nodes.ts'
+import { isKeyLost } from '../../../features/backups/phases/backup-key.ts'
 import { readSettings } from '../../../platform/aws/settings.ts'
 import { runUrl } from '../../../platform/github/run-url.ts'
 import { sourceOf } from '../../../platform/machines/find-machines.ts'
@@ -22,6 +23,7 @@ export function checkContextOf(context: Context, wanted?: MachineCounts): CheckC
       const stored = await readSettings(context.aws.ssm, spec.clusterName).catch(() => undefined)
       return stored === undefined ? undefined : parseSettings(stored)
     },
+    isBackupKeyLost: () => isKeyLost(context).catch(() => false),
     wanted,
     runner,
     clock,

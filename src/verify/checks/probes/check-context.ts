@@ -22,6 +22,8 @@ export interface CheckContext {
   readonly wireguard: boolean
   /** The network settings that the cluster was last set up with; undefined if unknown, as for a cluster that another tool created. */
   links?(): Promise<{ readonly mesh?: unknown; readonly wireguard?: unknown } | undefined>
+  /** Whether the servers take backups that a restore would refuse. False if the role may not read the key. */
+  isBackupKeyLost?(): Promise<boolean>
   /** How many machines there should be, if this run knows it. Otherwise their tags are used. */
   readonly wanted?: MachineCounts | undefined
   /** How many conformance tests to run, smoke by default, and where the results of longer runs go. */

@@ -1,6 +1,10 @@
 import { generateKeyPairSync, privateDecrypt } from 'node:crypto'
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { dirname } from 'node:path'
 import { expect, test } from '@jest/globals'
 import { parse } from 'yaml'
+import { findApplied } from '../../../../src/platform/nodes/find-applied.ts'
+import { moveExpiry } from '../../../../src/platform/nodes/move-expiry.ts'
 import {
   addServerName,
   findRecords,
@@ -74,6 +78,15 @@ test.each([
   expect([read(CONFIG), restarts()]).toEqual([`${WITH_NAME}\n`, count])
 })
 
+test('without openssl a server restarts only for a name that its configuration lacks', () => {
+  const { run, disk, calls, writeState } = createMachine({ systemctl: FAKE_SYSTEMCTL }, ['openssl'])
+  mkdirSync(dirname(disk(CONFIG)), { recursive: true })
+  writeFileSync(disk(CONFIG), 'node-name: s1\n')
+  writeState('state', 'active\n')
+  for (const _ of [1, 2]) run(addServerName('new.example'))
+  expect(calls().match(/systemctl restart/g)).toHaveLength(1)
+})
+
 test('a run that was cancelled before the restart leaves it to the next one', () => {
   const { run, read, restarts } = serverWith(WITH_NAME, 'active', 'DNS:old.example')
   run(addServerName('new.example'))
@@ -84,4 +97,25 @@ test('the name of a third load balancer does not repeat the key, which is invali
   const { run, read } = serverWith(WITH_NAME, 'active', 'DNS:new.example')
   run(addServerName('third.example'))
   expect(parse(read(CONFIG))).toEqual({ 'node-name': 's1', 'tls-san+': ['third.example', 'new.example'] })
+})
+
+test('a server reports its timer as the timer reads it, how many backups it keeps, and its policies', () => {
+  const { run, disk } = machineWith({
+    [CONFIG]: 'pod-security-admission-config-file: /etc/rancher/rke2/rke2-action-pod-security.yaml\n',
+    '/var/lib/rke2-action/backups/config.json': '{"keep": 100, "everySeconds": 60}',
+  })
+  expect(run(findApplied()).answer).toEqual({ expiresAt: null, backupKeep: 100, policies: ['pod-security'] })
+  run(moveExpiry(1_800_000_000_000))
+  for (const [text, expiresAt] of [
+    ['1900000000\n', 1_900_000_000],
+    ['soon', 1_800_000_000],
+  ]) {
+    writeFileSync(disk('/var/lib/rke2-action/expires-at'), text)
+    expect(run(findApplied()).answer).toMatchObject({ expiresAt })
+  }
+  expect(machineWith({}).run(findApplied()).answer).toEqual({
+    expiresAt: null,
+    backupKeep: null,
+    policies: [],
+  })
 })

@@ -123,6 +123,17 @@ def note_newest(config, name):
     note(place=place, takenAt=time_of(name), error='')
     return place
 
+def with_later_settings(config: dict, newest: str) -> dict:
+    """A server that was off has missed the last change of the settings. The newest backup has them, so this one prunes no more than they say."""
+    try:
+        record = json.loads(s3('GET', config['bucket'], config['folder'] + '/' + newest + '.json', attempts=3).decode())
+        if record.get('configuredAt', 0) <= config['record'].get('configuredAt', 0):
+            return config
+        return dict(config, keep=max(config['keep'], record['keep']), record=record)
+    except (SystemExit, ValueError, KeyError, TypeError, AttributeError) as error:
+        print('no backup is deleted, because the newest record cannot be read: ' + str(error), flush=True)
+        return dict(config, keep=sys.maxsize)
+
 def take_if_due(config):
     """Every server looks into the bucket, one after another, so that the next one steps in for one that is lost."""
     every = config['everySeconds']
@@ -131,7 +142,7 @@ def take_if_due(config):
     if backups and time_of(backups[-1]) >= now - now % every:
         note_newest(config, backups[-1])
     elif backups or now >= os.path.getmtime(HOME + 'config.json'):
-        print(json.dumps(take_backup(config)), flush=True)
+        print(json.dumps(take_backup(with_later_settings(config, backups[-1]) if backups else config)), flush=True)
 
 def attempt(work):
     with open(HOME + 'lock', 'w') as lock:

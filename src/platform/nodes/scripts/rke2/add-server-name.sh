@@ -13,10 +13,19 @@ add_to_config() {
 }
 
 is_in_certificate() {
+  # Without openssl only the configuration can tell.
+  if ! command -v openssl >/dev/null; then
+    [ "$was_configured" = true ]
+    return
+  fi
   [[ $(openssl x509 -noout -text -in "$RKE2_DATA/server/tls/serving-kube-apiserver.crt") == *"DNS:$NAME"* ]]
 }
 
-if [ -e "$CONFIG_FILE" ] && ! grep -qF -- "$NAME" "$CONFIG_FILE"; then add_to_config; fi
+was_configured=true
+if [ -e "$CONFIG_FILE" ] && ! grep -qF -- "$NAME" "$CONFIG_FILE"; then
+  add_to_config
+  was_configured=false
+fi
 if [[ $(unit_state rke2-server) = activ* ]]; then
   # The certificate decides, because an earlier run may have been cancelled between the configuration and the restart.
   await_start rke2-server

@@ -1,0 +1,77 @@
+import { step } from '../../runtime/next-step.ts'
+import type { KnownSettings, StoredSettings } from '../settings/kept-settings.ts'
+import type { ClusterView } from './cluster-view.ts'
+import { latestTime, NEVER } from './expiry.ts'
+import { timeTag } from './tags.ts'
+
+/** What a server acts on by itself. */
+export interface Applied {
+  /** When its timer shuts it down, in milliseconds since the epoch; null without a timer. */
+  readonly expiresAt: number | null
+  /** How many backups its schedule keeps; null without a schedule. */
+  readonly backupKeep: number | null
+  /** The settings whose files its API server reads. */
+  readonly policies: readonly string[]
+}
+
+type Lifetime = Pick<ClusterView, 'name' | 'expiresAt' | 'heldUntil' | 'disagreement'>
+
+/** The earliest time of a timer that differs from the tags, in milliseconds since the epoch; undefined if none does. */
+export function findStaleTimer(view: Lifetime, servers: readonly Applied[]): number | undefined {
+  const end = latestTime(view.expiresAt, view.heldUntil)
+  // A timer has whole seconds, and a tag that somebody has typed may have fractions.
+  const stale = servers.flatMap(({ expiresAt }) =>
+    expiresAt && Math.abs(expiresAt - end) >= 1000 ? expiresAt : [],
+  )
+  return stale.length ? Math.min(...stale) : undefined
+}
+
+/** A warning for a command that reports the end in the tags, and moves no timer. Undefined if the timers agree, or the cluster has expired. */
+export function describeStaleTimers(
+  view: Lifetime,
+  servers: readonly Applied[],
+  now: number,
+): string | undefined {
+  const { name, disagreement } = view
+  const end = latestTime(view.expiresAt, view.heldUntil)
+  const timer = findStaleTimer(view, servers)
+  if (!(end > now)) return undefined
+  const remedy = `To move them, run ${step('cluster')}`
+  if (disagreement)
+    return `${name}: ${disagreement}. A tag doesn’t move the timers of EC2 instances, which may still shut down at the earlier time. ${remedy}`
+  if (!timer) return undefined
+  const until = end === NEVER ? 'is protected' : `stays until ${timeTag(end)}`
+  const shutdown = timer === NEVER ? 'never shut down' : `shut down at ${timeTag(timer)}`
+  return `${name}: by its tags it ${until}, but its machines ${shutdown}, because a tag doesn’t move their timers. ${remedy}`
+}
+
+/** A warning if a server's schedule would delete backups that the stored settings keep. */
+export function describeStalePruning(
+  name: string,
+  settings: KnownSettings,
+  servers: readonly Applied[],
+): string | undefined {
+  const kept = Math.min(...servers.flatMap(({ backupKeep }) => backupKeep ?? []))
+  const wanted = Number(settings['backup-keep'])
+  return kept < wanted
+    ? `${name}: backup-keep is ${wanted}, but a server has missed that change and may delete all but the last ${kept} backups. To update it, run ${step('backup')}`
+    : undefined
+}
+
+/** The settings that servers use although none is stored, as after a release that doesn't know the value has stored the others. */
+export const findLostPolicies = (
+  { settings, pending }: StoredSettings,
+  servers: readonly Applied[],
+): string[] =>
+  [...new Set(servers.flatMap(({ policies }) => policies))].filter((name) =>
+    [settings, ...pending].every((one) => !one[name]),
+  )
+
+/** The settings without a default in the place of a lost policy, so that the value which the user gives again is no change. */
+export function withoutLostPolicies(stored: StoredSettings, servers: readonly Applied[]): StoredSettings {
+  const lost = findLostPolicies(stored, servers)
+  return {
+    ...stored,
+    settings: Object.fromEntries(Object.entries(stored.settings).filter(([name]) => !lost.includes(name))),
+  }
+}

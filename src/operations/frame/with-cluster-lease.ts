@@ -1,0 +1,59 @@
+import type { Context } from '../../context/context.ts'
+import { withLease } from '../../context/lease/with-lease.ts'
+import { openContext } from '../../context/open-context.ts'
+import type { ClusterSpec } from '../../decisions/settings/spec.ts'
+import { allNodes } from '../../decisions/state/nodes.ts'
+import { callerIdentity } from '../../platform/aws/identity.ts'
+import { noteUse, readUse } from '../../platform/github/job-leases.ts'
+import { hasIdentityToken, jobRoleOf } from '../../platform/github/renew-credentials.ts'
+import type { Kit } from '../../runtime/define-action.ts'
+import { checkContextOf } from '../../verify/checks/probes/check-context-of.ts'
+import { awaitOtherDrill } from '../../verify/drills/other-drill.ts'
+import { awaitEarlierVerifications } from '../../verify/finish-verification.ts'
+import { leaseContext } from './end-job.ts'
+import { type Note, startRecord } from './job-record.ts'
+
+type LeaseKit = Kit & { readonly shares?: boolean | undefined }
+
+/** Runs `work` while no other job uses the cluster. The lease lasts until the post step. */
+export async function withClusterLease<Result>(
+  spec: ClusterSpec,
+  kit: LeaseKit,
+  work: (context: Context, note: Note) => Promise<Result>,
+): Promise<Result> {
+  const { onBusy, timeout, ttl } = spec
+  // Without a post step nothing would release the lease.
+  const idleSeconds = kit.hasPostStep ? ttl : 0
+  const note = startRecord(spec, kit)
+  try {
+    const { shared, leavesLease } = joinJob(spec.clusterName, kit)
+    const lease = leaseContext(spec, kit)
+    note({ job: lease.run.job, leavesLease })
+    await awaitEarlierVerifications(spec.clusterName, kit)
+    return await withLease(lease, { onBusy, timeout, idleSeconds, shared }, async (signal) => {
+      const context = openContext(spec, { ...kit, signal })
+      // The post step has to release the lease, also after the job's credentials have expired.
+      if (hasIdentityToken(kit.env)) note({ role: jobRoleOf(await callerIdentity(context.aws.sts)) })
+      // `verify-ha` takes no lease. The machines that its drill has switched off must not be started while it measures.
+      if (allNodes(await context.nodes()).some(({ underDrill }) => underDrill))
+        await awaitOtherDrill(checkContextOf(context))
+      return work(context, note)
+    })
+  } catch (error) {
+    note({ failed: true })
+    throw error
+  }
+}
+
+/**
+ * The steps of a job have one lease. A command in between leaves it to them. Post steps run in reverse, and the first one releases it, while
+ * the job still has its credentials. But no waiting job may get a cluster that a later post step is about to delete.
+ */
+function joinJob(cluster: string, { env, isWholeJob, shares = false }: LeaseKit) {
+  const earlier = readUse(env, cluster)
+  noteUse(env, cluster, isWholeJob ? undefined : shares ? 'shares' : 'holds')
+  return {
+    shared: shares && (earlier ?? 'shares') === 'shares',
+    leavesLease: isWholeJob ? earlier !== undefined : earlier === 'deletes',
+  }
+}

@@ -1,0 +1,30 @@
+"""Answers with what this server acts on, whatever its cluster's tags and stored settings say by now."""
+
+import json
+import re
+from pathlib import Path
+
+from lib import node
+
+
+def read(path: Path) -> str:
+    """The text of a file, or nothing if it can't be read."""
+    try:
+        return path.read_text('utf-8', 'replace')
+    except OSError:
+        return ''
+
+
+# As timer.sh decides: the file counts if it is valid, and otherwise the time in the script.
+timer = read(node.OWN_DATA / 'expire.sh')
+moved = re.match(r'([0-9]{1,12})$', read(node.OWN_DATA / 'expires-at'))
+until = timer and (moved or re.search(r'then until=([0-9]{1,12});', timer))
+backups = json.loads(read(node.OWN_DATA / 'backups/config.json') or '{}')
+config = read(Path('/etc/rancher/rke2/config.yaml'))
+node.answer(
+    {
+        'expiresAt': int(until.group(1)) if until else None,
+        'backupKeep': backups['keep'] if backups.get('everySeconds') else None,
+        'policies': re.findall(r'/etc/rancher/rke2/rke2-action-(audit-policy|pod-security)\.yaml', config),
+    }
+)
