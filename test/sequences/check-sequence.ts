@@ -4,6 +4,7 @@ import { isChange, type Play, play, type Result } from '../simulator/play.ts'
 import type { Program } from '../simulator/process/load-program.ts'
 import { CONFIG_FILE, writeConfig } from '../simulator/user-files.ts'
 import { checkOnDrifted } from './drift/check-drift.ts'
+import { checkLater } from './drift/check-later.ts'
 import { checkTogether } from './drift/check-together.ts'
 import { driftsOf } from './drift/drifts.ts'
 import { adviceIn, adviceWorks } from './invariants/advice-works.ts'
@@ -227,12 +228,30 @@ async function checkInterference(session: Session, step: Extract<Step, { drift: 
   return Object.assign(session, { violations, text: result.text })
 }
 
+/** Time may pass on any cluster. The others need one that has worked until the last step. */
+async function checkEnding(
+  session: Session,
+  { later, nth }: Extract<Step, { later: string }>,
+): Promise<void> {
+  const { play: user, isFresh, transcript, covered } = session
+  const isOwn = user.machines('shop').some(({ instanceId }) => instanceId.startsWith('mi-'))
+  if ((later !== 'time' && !isFresh) || (later === 'restore' && isOwn)) return
+  const { violations, results } = await checkLater(user, later, nth)
+  transcript.push(
+    `# ${later} ${nth}`,
+    ...results.map(({ line, exitCode }) => `${line.slice(0, 150)}  # exit ${exitCode}`),
+  )
+  covered.add(later)
+  Object.assign(session, { violations, text: results.at(-1)?.text ?? '' })
+}
+
 async function checkStep(session: Session, step: Step): Promise<void> {
   const { play: user, transcript } = session
   if ('line' in step) return checkCommand(session, step)
   if ('follow' in step) return checkAdvice(session, step.follow)
   // Advice is for the state in which it is read.
   session.text = ''
+  if ('later' in step) return checkEnding(session, step)
   if ('drift' in step || 'together' in step) return void (await checkInterference(session, step))
   if ('pinned' in step) return checkPinned(session, step.release, step.pinned)
   session.isFresh = false

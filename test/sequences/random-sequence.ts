@@ -309,10 +309,20 @@ const ending = weighted<Step>(
   [1, fc.record({ together: fc.tuple(anyCommand, anyCommand), at: fc.integer({ min: 2, max: 8 }) })],
 ).map((step) => [{ line: 'up shop --ttl 1d --timeout 5m' }, step])
 
-/** A cluster, and what a user may do with it. */
+const laterEnding = fc
+  .record({ later: fc.constantFrom('restore', 'jobs', 'kill'), nth: fc.nat(7) })
+  .map((step) => [{ line: 'up shop --ttl 1d --timeout 5m' }, step])
+
+/** A cluster, and what a user may do with it. In the end, time passes until it has expired. */
 export const randomSequence = fc
   .tuple(
     weighted([6, followedBy(start, episode)], [1, followedBy(ownStart, ownEpisode)]),
     sometimes(30, ending),
+    sometimes(30, laterEnding),
   )
-  .map(([one, last = []]): Sequence => ({ ...one, steps: [...one.steps, ...last] }))
+  .map(
+    ([one, drifted, later]): Sequence => ({
+      ...one,
+      steps: [...one.steps, ...(drifted ?? later ?? []), { later: 'time', nth: 0 }],
+    }),
+  )

@@ -19,6 +19,7 @@ export const OPERATIONS = [
   ...['uses install-cilium', 'reset-members', 'upgrade-rke2', 'restore-snapshot', 'drain-node', 'leave-etcd'],
   ...['up --config', 'load', 'exec', 'node-setup', 'invite', 'restore-machine', 'powered off', 'faults'],
   ...['from 20440be9', 'from 2e1b13ca', 'SIGINT', 'SIGKILL', 'drift', 'together'],
+  ...['time', 'restore', 'jobs', 'kill'],
 ]
 
 /** Few seeds that do all that, together with `UNDISTURBED`. After a change of the generator, `npm run bench -- sequences` names others. */
@@ -35,6 +36,17 @@ export const UNDISTURBED: Record<string, Sequence> = {
       ...['plan shop', 'verify shop', 'logs shop', 'kubeconfig shop -- true'].map((line) => ({ line })),
       { line: `up shop --config ${CONFIG_FILE} --teardown never`, config: { ttl: '1d' } },
       { together: ['upgrade shop --restart --timeout 5m', 'sweep'], at: 2 },
+    ],
+  },
+  'what deletes later': {
+    steps: [
+      { line: 'up shop --servers 1 --agents 0 --balancer none --backup-to s3://acme --backup-every 6h' },
+      ...[
+        { later: 'jobs', nth: 0 },
+        { later: 'kill', nth: 5 },
+        { later: 'restore', nth: 2 },
+        { later: 'time', nth: 0 },
+      ],
     ],
   },
   'chained actions and a restore': {

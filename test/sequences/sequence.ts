@@ -25,6 +25,8 @@ export type Step =
   | Together
   /** The nth change of a resource that a colleague can make, and the command after it. */
   | { readonly drift: number; readonly next: string }
+  /** One of drift/check-later.ts, with its variant. */
+  | { readonly later: string; readonly nth: number }
   | Command
   | { readonly wait: string }
   | { readonly lose: readonly string[] }

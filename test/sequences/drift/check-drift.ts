@@ -5,6 +5,7 @@ import { adviceIn } from '../invariants/advice-works.ts'
 import type { Violation } from '../invariants/turn.ts'
 import { CRASH } from '../invariants/work-done.ts'
 import { brokenParts } from './broken-parts.ts'
+import { checkLater, LATER } from './check-later.ts'
 import { CHECKS, standingCluster } from './clusters.ts'
 import { driftsOf } from './drifts.ts'
 
@@ -34,6 +35,7 @@ const COMMANDS: Readonly<Record<string, readonly string[]>> = {
   ],
   scale: [`scale shop --agents 1 ${WAITS}`],
   up: [UP, UNPROTECT],
+  failure: [`${UP} --teardown on-failure -- false`],
   down: ['sweep', 'down shop --dry-run', DOWN, `${DOWN} --protect=false`],
 }
 
@@ -103,8 +105,8 @@ export async function checkOnDrifted(user: Play, line: string, known?: State) {
   const turn = { line, command: line.split(' ')[0], result, before, after: await stateOf(user) }
   const violations = [...(isDeletion(line) ? ofDeletion(turn) : ofOthers(turn))]
   if (CRASH.test(result.text)) violations.push([`${turn.command} has crashed`, ''])
-  // These two report a finding or an exit code.
-  if (result.exitCode && !/^(verify|exec)/.test(line) && !result.text.includes('→'))
+  // These report a finding or an exit code.
+  if (result.exitCode && !/^(verify|exec)|-- false$/.test(line) && !result.text.includes('→'))
     violations.push([`${turn.command} has failed without advice`, ''])
   return { ...turn, violations }
 }
@@ -133,6 +135,15 @@ export async function checkDrift({ cluster, drift, command }: Case, program?: Pr
   const change = driftsOf(user.account, 'shop').find(({ name }) => name === drift)
   if (!change && drift !== 'nothing') throw new Error(`the ${cluster} cluster has no drift "${drift}"`)
   await Promise.all([change?.apply(), user.time.pass(15_000)])
+  if (command in LATER) {
+    const { violations, results } = await checkLater(user, command)
+    user.close()
+    return {
+      violations,
+      exitCodes: results.map(({ exitCode }) => exitCode),
+      text: results.map(({ text }) => text).join(''),
+    }
+  }
   const turns: Awaited<ReturnType<typeof checkOnDrifted>>[] = []
   for (const line of COMMANDS[command]) turns.push(await checkOnDrifted(user, line, turns.at(-1)?.after))
   const refusal = turns.find(({ result }) => result.exitCode && adviceIn(result.text).includes('up shop'))
@@ -148,15 +159,22 @@ export async function checkDrift({ cluster, drift, command }: Case, program?: Pr
   }
 }
 
+function commandsFor(cluster: string, drift: string): string[] {
+  // Only these decide by the expiry.
+  if (/^(expire|protect) /.test(drift)) return ['up', 'down', 'time']
+  if (drift.startsWith('postpone ')) return ['up', 'time']
+  const isOfState = /^(nothing|delete (parameter|the k))/.test(drift)
+  // A restore on the user's own machines needs new ones.
+  const more = isOfState ? ['failure', 'jobs', ...(cluster.endsWith('cloud') ? ['restore'] : [])] : []
+  return ['others', 'scale', 'up', 'down', 'time', ...more, ...(drift === 'nothing' ? ['kill'] : [])]
+}
+
 /** Every case of a cluster, from what it has created. */
 export async function casesOf(cluster: string, program?: Program): Promise<Case[]> {
   const user = await standingCluster(cluster, program)
   const drifts = ['nothing', ...driftsOf(user.account, 'shop').map(({ name }) => name)]
   user.close()
-  // Only these commands decide by the expiry.
-  const commandsFor = (drift: string) =>
-    /^(expire|protect) /.test(drift) ? ['up', 'down'] : Object.keys(COMMANDS)
   return drifts
-    .filter((drift) => !(drift.startsWith('protect ') && cluster.startsWith('protected')))
-    .flatMap((drift) => commandsFor(drift).map((command) => ({ cluster, drift, command })))
+    .filter((drift) => !(/^(protect|postpone) /.test(drift) && cluster.startsWith('protected')))
+    .flatMap((drift) => commandsFor(cluster, drift).map((command) => ({ cluster, drift, command })))
 }

@@ -31,6 +31,8 @@ export async function standingCluster(name: string, program?: Program): Promise<
   for (const [at, role] of own.entries())
     await user.joinOwn({ cluster: 'shop', role, hostname: `${role}-${at}` })
   const lifetime = name.startsWith('protected') ? '--ttl 30d --protect' : '--ttl 30d'
-  await ok(`up shop ${options} ${more} ${lifetime} --backup-to s3://${BUCKET} --backup-every 6h ${CHECKS}`)
+  await ok(
+    `up shop ${options} ${more} ${lifetime} --backup-to s3://${BUCKET} --backup-every 6h --backup-keep 100 ${CHECKS}`,
+  )
   return user
 }

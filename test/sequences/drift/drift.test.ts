@@ -17,6 +17,11 @@ test.each([
   ['cloud', 'lock load-balancer 1', 'down', [0, 1, 1, 1]],
   ['cloud', 'protect target-group 2', 'down', [0, 1, 1, 0]],
   ['cloud', 'protect target-group 2', 'up', [0, 0]],
+  ['cloud', 'postpone a stopped server', 'time', expect.not.arrayContaining([1])],
+  ['cloud', 'postpone everything', 'time', expect.not.arrayContaining([1])],
+  ['cloud', 'delete the key of backups', 'restore', [0, 0, 0]],
+  ['cloud', 'delete the kubeconfig, with stopped servers', 'failure', [1]],
+  ['edge', 'nothing', 'jobs', [1, 0, 0]],
   ['datacenter', 'delete hybrid-node server-0', 'others', Array(12).fill(expect.any(Number))],
   ['datacenter', 'nothing', 'others', Array(11).fill(expect.any(Number))],
 ])('a %s cluster, %s, then %s', async (cluster, drift, command, exitCodes) => {

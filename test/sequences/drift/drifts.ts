@@ -69,8 +69,42 @@ const setExpiry =
       if (own === tags) world.tags.set(key, { ...tags, 'rke2-action:expires-at': time })
   }
 
+const postpone = setExpiry('2027-06-01T00:00:00Z')
+
 /** These work for every kind, also a new one. */
-const TAG_CHANGES = { expire: setExpiry('2020-01-01T00:00:00Z'), protect: setExpiry('9999-12-31T23:59:59Z') }
+const TAG_CHANGES = {
+  expire: setExpiry('2020-01-01T00:00:00Z'),
+  postpone,
+  protect: setExpiry('9999-12-31T23:59:59Z'),
+}
+
+const stop: Change = (...given) => CHANGES['instance']['stop'](...given)
+const isServer = ({ kind, tags }: Resource) => kind === 'instance' && tags['rke2-action:role'] === 'server'
+
+/** Changes of several resources, or of what clusters share: each with the resources that it applies to, in their order. */
+function combinedChanges(resources: readonly Resource[]): Record<string, [Change, readonly Resource[]][]> {
+  const servers = resources.filter(isServer)
+  const parameter = (end: string) => resources.filter(({ id }) => id.endsWith(end))
+  const remove = CHANGES['parameter']['delete']
+  const hold: Change = async ({ id, tags }, _, { world }) =>
+    void world.tags.set(id, { ...tags, 'rke2-action:hold-until': '2027-06-01T00:00:00Z' })
+  return {
+    'postpone everything': [[postpone, resources]],
+    'delete the key of backups': [[remove, [{ id: '/rke2-action-backups/key' } as Resource]]],
+    ...(servers.length && {
+      'postpone by a hold': [[hold, servers.slice(0, 1)]],
+      'postpone a stopped server': [postpone, stop].map((change) => [change, servers.slice(0, 1)]),
+      'postpone everything, with stopped servers': [
+        [postpone, resources],
+        [stop, servers],
+      ],
+      'delete the kubeconfig, with stopped servers': [
+        [remove, parameter('/kubeconfig')],
+        [stop, servers],
+      ],
+    }),
+  }
+}
 
 /** The same in each play, unlike an id. */
 function labelOf({ kind, id, tags }: Resource, all: readonly Resource[]): string {
@@ -101,14 +135,22 @@ export function driftsOf(account: Account, cluster: string): Drift[] {
     })) as never
   }
   const resources = observe(account).resources.filter((one) => one.cluster === cluster)
-  return resources.flatMap((resource) =>
-    Object.entries({ ...CHANGES[resource.kind], ...TAG_CHANGES }).map(([verb, change]) => ({
-      name: `${verb} ${labelOf(resource, resources)}`,
-      apply: () =>
-        change(resource, call, account).then(
-          () => true,
-          (error) => (error.code ? false : Promise.reject(error)),
-        ),
-    })),
+  const single = resources.flatMap((resource) =>
+    Object.entries({ ...CHANGES[resource.kind], ...TAG_CHANGES }).map(
+      ([verb, change]) => [`${verb} ${labelOf(resource, resources)}`, [[change, [resource]]]] as const,
+    ),
   )
+  return [...single, ...Object.entries(combinedChanges(resources))].map(([name, changes]) => ({
+    name,
+    async apply() {
+      try {
+        for (const [change, some] of changes)
+          for (const resource of some) await change(resource, call, account)
+        return true
+      } catch (error) {
+        if (error.code) return false
+        throw error
+      }
+    },
+  }))
 }
