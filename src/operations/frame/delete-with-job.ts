@@ -1,4 +1,3 @@
-import { findObstacle } from '../../phases/leftovers/locks.ts'
 import type { ClusterRef, Context } from '../../context/context.ts'
 import { permitExpiry } from '../../context/destroy.ts'
 import type { LeaseContext } from '../../context/lease/acquire-lease.ts'
@@ -16,6 +15,7 @@ import {
   namesByKind,
   tagFound,
 } from '../../phases/leftovers/find-resources.ts'
+import { findObstacle } from '../../phases/leftovers/locks.ts'
 import { machines } from '../../phases/leftovers/machines.ts'
 import { type Attempt, findRemains, isCutOff, isKept } from '../../phases/leftovers/remains.ts'
 import { teardownUnlessKept } from '../../phases/teardown-unless-kept.ts'
@@ -168,7 +168,9 @@ export async function reportRunningCluster(
   const costs = await isCharged(aws, cluster, found)
   const own = { ...context, cluster }
   if (await findObstacle(own))
-    return log.warning(`The run ${how}, and ${cluster} remains: ${resources}. ${describeRemains(await findRemains(own), clock.now())}`)
+    return log.warning(
+      `The run ${how}, and ${cluster} remains: ${resources}. ${describeRemains(await findRemains(own), clock.now())}`,
+    )
   const message = costs
     ? `The run ${how}. These resources of ${cluster} exist and cost money until ${until}: ${resources}. Then the machines shut down, and a sweep deletes the rest. To delete everything now, run ${step('teardown')}.`
     : `The run ${how}. These resources of ${cluster} exist, free of charge: ${resources}. A sweep deletes them after ${until}.`

@@ -1,10 +1,8 @@
-import { findObstacle } from '../../phases/leftovers/locks.ts'
-import { findRemains } from '../../phases/leftovers/remains.ts'
-import { describeRemains } from '../../decisions/failures/remaining-costs.ts'
 import * as z from 'zod'
 import { guessTopology } from '../../compat/decisions/applied-settings.ts'
 import type { Context } from '../../context/context.ts'
 import { askServers } from '../../context/running-versions.ts'
+import { describeRemains } from '../../decisions/failures/remaining-costs.ts'
 import type { Spent } from '../../decisions/price/cost-so-far.ts'
 import { parseSettings } from '../../decisions/settings/kept-settings.ts'
 import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
@@ -21,7 +19,9 @@ import { classicBalancers } from '../../phases/balancer/balancer-leftovers.ts'
 import { hybridNodes, parameters, roles } from '../../phases/leftovers/access.ts'
 import { allKinds } from '../../phases/leftovers/all-kinds.ts'
 import { type Found, tryFindAll } from '../../phases/leftovers/find-resources.ts'
+import { findObstacle } from '../../phases/leftovers/locks.ts'
 import { machines } from '../../phases/leftovers/machines.ts'
+import { findRemains } from '../../phases/leftovers/remains.ts'
 import { askApplied, warnAboutTimers } from '../../phases/lifetime/warn-about-timers.ts'
 import { costSoFar } from '../../phases/plan/estimate-cost.ts'
 import { findOrigin } from '../../platform/aws/cluster-origin.ts'
@@ -103,7 +103,9 @@ async function describe(context: ListContext, name: string, found: readonly Foun
   const pruning = describeStalePruning(name, stored, applied)
   if (pruning) context.log.warning(pruning)
   const endsAt = latestTime(expiresAt, heldUntil)
-  await (endsAt <= context.clock.now() ? warnIfUndeletable(context, name) : warnAboutAge(context, name, endsAt))
+  await (endsAt <= context.clock.now()
+    ? warnIfUndeletable(context, name)
+    : warnAboutAge(context, name, endsAt))
   // A cluster has parameters from its creation, or the invitation of its machines, to its end.
   const times = found.flatMap(({ kind, resources }) =>
     kind === parameters ? resources.flatMap(({ createdAt }) => createdAt || []) : [],
@@ -133,7 +135,9 @@ async function describe(context: ListContext, name: string, found: readonly Foun
 async function warnIfUndeletable(context: ListContext, cluster: string): Promise<void> {
   const own = { ...context, cluster }
   if (await findObstacle(own))
-    context.log.warning(`${cluster} has expired. ${describeRemains(await findRemains(own), context.clock.now())}`)
+    context.log.warning(
+      `${cluster} has expired. ${describeRemains(await findRemains(own), context.clock.now())}`,
+    )
 }
 
 /** Warns if the sweep deletes a pull request's cluster before the end in its tags. Only the main role of a stack knows that limit. */

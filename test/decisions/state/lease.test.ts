@@ -32,10 +32,25 @@ test.each<[string, Lease[], { run: string; repository: string; job?: string }, n
   ],
   ['this run between two of its steps', [lease(1, { state: 'idle' })], SAME, undefined],
   ['another job of this run', [lease(1)], SAME, 1],
-  ['this job between two of its steps', [lease(1, { state: 'idle', job: '7' })], { ...SAME, job: '7' }, undefined],
+  [
+    'this job between two of its steps',
+    [lease(1, { state: 'idle', job: '7' })],
+    { ...SAME, job: '7' },
+    undefined,
+  ],
   ['another job between two of its steps', [lease(1, { state: 'idle', job: '7' })], { ...SAME, job: '8' }, 1],
-  ['a job of the attempt before', [lease(1, { state: 'idle', job: '7' })], { ...SAME, run: '42-2', job: '8' }, undefined],
-  ['an idle job of a release that names none', [lease(1, { state: 'idle' })], { ...SAME, job: '8' }, undefined],
+  [
+    'a job of the attempt before',
+    [lease(1, { state: 'idle', job: '7' })],
+    { ...SAME, run: '42-2', job: '8' },
+    undefined,
+  ],
+  [
+    'an idle job of a release that names none',
+    [lease(1, { state: 'idle' })],
+    { ...SAME, job: '8' },
+    undefined,
+  ],
   [
     'an earlier script of this job, whose container was killed',
     [lease(1, { job: '7', process: 'elsewhere' })],
