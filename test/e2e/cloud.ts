@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { environmentOf, startLocalCloud } from '../../local-cloud/client.ts'
@@ -51,7 +51,15 @@ export async function startCloud(
     env,
     urls,
     act: (action, inputs = {}, options = {}) =>
-      run(action, { ...(takesUrls(action) ? urls : {}), ...inputs }, { env, directory, ...options }),
+      run(
+        action,
+        { ...(takesUrls(action) ? urls : {}), ...inputs },
+        {
+          env,
+          directory: directoryOf(directory, options),
+          ...options,
+        },
+      ),
     async stop() {
       await cloud.stop()
       rmSync(directory, { recursive: true, force: true })
@@ -62,6 +70,13 @@ export async function startCloud(
 /** With these programs as its control plane, and the release of RKE2 that has their version. */
 export const startUpstreamCloud = ({ directory, version }: KubernetesBinaries): Promise<Cloud> =>
   startCloud('upstream', ['--kubernetes', directory], { 'rke2-version': minorOf(version) })
+
+/** Each run has a runner of its own. */
+function directoryOf(directory: string, { runId = '' }: ActOptions): string {
+  const own = join(directory, runId)
+  mkdirSync(own, { recursive: true })
+  return own
+}
 
 const takesUrls = (action: string) => !['teardown', 'sweep', 'verify-ha', 'node-logs'].includes(action)
 
