@@ -55,6 +55,7 @@ test('the run after a kill makes the settings readable for earlier releases agai
     signal: 'SIGKILL',
     at: Object.assign(/./, { test: () => !first().startsWith('{') }),
   })
+  expect(first()).toBe('@draft')
   await ok('backup shop')
   const text = [1, 2, 3].map((part) => account.readParameter(`${PATH}/${part}`)).join('')
   expect(JSON.parse(text)['node-setup']).toContain('b'.repeat(9000))
