@@ -33,12 +33,13 @@ export function validate(outer: Place, shape: Shape, value: unknown): void {
 }
 
 function validateMembers(place: Place, shape: StructureShape, value: Record<string, unknown>) {
-  for (const [name, reference] of Object.entries(shape.members)) {
-    const path = place.style.member(place.path, name, reference)
+  for (const name in shape.members) {
     const member = value[name]
+    const reference = shape.members[name]
+    if (!reference || (member === undefined && !shape.required?.includes(name))) continue
+    const path = place.style.member(place.path, name, reference)
     if (member !== undefined) validate({ ...place, path }, shapeOf(place.model, reference), member)
-    else if (shape.required?.includes(name))
-      place.report({ path, kind: 'missing', demand: 'Member must not be null', value: 'null' })
+    else place.report({ path, kind: 'missing', demand: 'Member must not be null', value: 'null' })
   }
 }
 

@@ -44,6 +44,7 @@ export function createConsistency(world: World): Consistency {
       }
     },
     findUnknown(call, input) {
+      if (!createdAt.size) return undefined
       for (const table of tablesOf(call)) {
         if (table.createOperations.includes(call.operation)) continue
         const id = namedIn(input, table).find((one) => isFresh(createdAt.get(`${table.name} ${one}`)))
@@ -52,6 +53,7 @@ export function createConsistency(world: World): Consistency {
       return undefined
     },
     earlier(call) {
+      if (!before.size) return undefined
       const known = tablesOf(call).flatMap(({ name }) => {
         const held = before.get(name)
         return held && isFresh(held.at) ? [[name, held.content]] : []
