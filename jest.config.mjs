@@ -1,69 +1,75 @@
 process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED = 'true'
 
-const transform = {
-  '\\.ts$': '<rootDir>/bin/build/esbuild-transform.mjs',
-  '\\.(sh|py)$': '<rootDir>/bin/build/text-transform.mjs',
-}
-/** Each request that an SDK client is given is held against AWS's service model. */
-const VALIDATE_REQUESTS = '<rootDir>/test/platform/aws/model/validate-requests.ts'
-const common = {
+// A file's path decides its project. bin/stages.mjs says which stage runs which project.
+
+/** Jest's own runner, which gives each file new copies of all modules. */
+const isolated = {
   testEnvironment: '<rootDir>/test/runner/environment.mjs',
   // A timeout is for a test that hangs, so no test sets a shorter one.
   testTimeout: 300_000,
+  roots: ['<rootDir>/test', '<rootDir>/local-cloud/test'],
   extensionsToTreatAsEsm: ['.ts', '.sh', '.py'],
-  transform,
-}
-/** An attempt to reach another machine fails the test that makes it. */
-const guarded = {
-  ...common,
+  transform: {
+    '\\.ts$': '<rootDir>/bin/build/esbuild-transform.mjs',
+    '\\.(sh|py)$': '<rootDir>/bin/build/text-transform.mjs',
+  },
   setupFilesAfterEnv: [
     '<rootDir>/test/offline/refuse-strangers.ts',
     '<rootDir>/test/runner/to-fail-with.ts',
-    VALIDATE_REQUESTS,
+    '<rootDir>/test/platform/aws/model/validate-requests.ts',
   ],
 }
-/** So it does when a process makes it that the test started. */
-const offline = { ...guarded, globalSetup: '<rootDir>/test/offline/global-setup.mjs' }
-const withLocalCloud = { ...offline, globalSetup: '<rootDir>/test/offline/global-setup-cloud.mjs' }
-const withTools = { ...offline, globalSetup: '<rootDir>/test/offline/global-setup-tools.mjs' }
 
-/** Unit tests are many and short; the others start real processes, so they run one at a time (npm test does). */
+const withSetUp = (config, file) => ({
+  ...config,
+  setupFilesAfterEnv: [...config.setupFilesAfterEnv, `<rootDir>/test/runner/${file}`],
+})
+
+/** The files of a worker share their modules. test/README.md has the reason. */
+const shared = {
+  ...withSetUp(isolated, 'reset-modules.ts'),
+  testRunner: '<rootDir>/test/runner/run-test-file.mjs',
+  testTimeout: 40_000,
+}
+
+const onlyNode = (config) => withSetUp(config, 'only-node.ts')
+/** With these, each worker has a network namespace of its own. */
+const onLinux = { ...shared, globalSetup: '<rootDir>/test/offline/global-setup.mjs' }
+const withLocalCloud = { ...isolated, globalSetup: '<rootDir>/test/offline/global-setup-cloud.mjs' }
+const withTools = { ...isolated, globalSetup: '<rootDir>/test/offline/global-setup-tools.mjs' }
+
+/** A file belongs to the first project that matches it. */
+const projects = [
+  ['cluster', 'test/e2e/every-command.test.ts', withLocalCloud],
+  ['e2e', 'test/e2e/**/*.test.ts', withTools],
+  ['workflows', 'test/workflows/**/*.test.ts', withTools],
+  ['contract', 'local-cloud/test/contract/**/*.test.ts', withTools],
+  // Not offline, because these tests download other people's programs.
+  ['peers', 'test/peers/**/*.test.ts', isolated],
+  // Its guests have a network of their own.
+  [
+    'vm',
+    'test/vm/*.test.ts',
+    { ...isolated, globalSetup: '<rootDir>/test/vm/global-setup.mjs', testTimeout: 2_400_000 },
+  ],
+  ['scripts', 'test/**/scripts/*.test.ts', onLinux],
+  ['security', 'test/security/*.test.ts', onlyNode(shared)],
+  ['linux', '**/*.linux.test.ts', onLinux],
+  ['isolated', '**/*.isolated.test.ts', onlyNode(isolated)],
+  ['dist', 'test/dist/*.test.ts', onlyNode(shared)],
+  ['flows', 'test/{compat,context,features,operations,phases,sequences}/**/*.test.ts', onlyNode(shared)],
+  ['unit', '**/*.test.ts', onlyNode(shared)],
+]
+
 export default {
-  // Set so that jest starts a worker even for one file: workers have a network of their own, this process does not.
+  // Set so that Jest starts a worker even for one file: only workers get a network of their own.
   workerIdleMemoryLimit: '2GB',
   // On two busy cores a worker needs more than the default 0.5 s to exit, and Jest would report a leak.
   workerGracefulExitTimeout: 5000,
-  projects: [
-    {
-      ...offline,
-      displayName: 'unit',
-      testRunner: '<rootDir>/test/runner/run-test-file.mjs',
-      setupFilesAfterEnv: [...offline.setupFilesAfterEnv, '<rootDir>/test/runner/reset-modules.ts'],
-      testTimeout: 60_000,
-      testMatch: ['<rootDir>/test/**/*.test.ts', '<rootDir>/local-cloud/test/**/*.test.ts'],
-      testPathIgnorePatterns: ['/test/(contract|e2e|workflows|peers|vm)/'],
-    },
-    {
-      ...withTools,
-      displayName: 'contract',
-      testMatch: ['<rootDir>/local-cloud/test/contract/**/*.test.ts'],
-    },
-    { ...withLocalCloud, displayName: 'cluster', testMatch: ['<rootDir>/test/e2e/every-command.test.ts'] },
-    {
-      ...withTools,
-      displayName: 'e2e',
-      testMatch: ['<rootDir>/test/e2e/**/*.test.ts', '!**/every-command.test.ts'],
-    },
-    // Its processes may: other people's programs are fetched by the test that needs them.
-    { ...guarded, displayName: 'peers', testMatch: ['<rootDir>/test/peers/**/*.test.ts'] },
-    { ...withTools, displayName: 'workflows', testMatch: ['<rootDir>/test/workflows/**/*.test.ts'] },
-    // Its guests have a network of their own.
-    {
-      ...guarded,
-      displayName: 'vm',
-      globalSetup: '<rootDir>/test/vm/global-setup.mjs',
-      testTimeout: 2_400_000,
-      testMatch: ['<rootDir>/test/vm/*.test.ts'],
-    },
-  ],
+  testSequencer: '<rootDir>/test/runner/sequencer.mjs',
+  projects: projects.map(([displayName, files, config], at) => ({
+    ...config,
+    displayName,
+    testMatch: [`<rootDir>/${files}`, ...projects.slice(0, at).map(([, taken]) => `!**/${taken}`)],
+  })),
 }

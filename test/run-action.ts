@@ -4,6 +4,8 @@ import { basename, dirname, join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { parse } from 'yaml'
 
+const SETPRIV = '/usr/bin/setpriv'
+
 export interface ActionRun {
   exitCode: number
   /** For its post step. */
@@ -38,7 +40,8 @@ export function startAction({ file, inputs, env, directory, enter = [], signal, 
     value,
   ])
   // Kills the action with this process. It would otherwise keep retrying an API that no longer exists.
-  const [program = '', ...args] = [...enter, 'setpriv', '--pdeathsig', 'KILL', process.execPath, file]
+  const killer = existsSync(SETPRIV) ? [SETPRIV, '--pdeathsig', 'KILL'] : []
+  const [program = '', ...args] = [...enter, ...killer, process.execPath, file]
   const child = spawn(program, args, {
     // In its own process group, so that Ctrl-C only reaches this process, which then cleans up.
     detached: true,

@@ -1,16 +1,17 @@
-import { transformSync } from 'esbuild'
+import { transform, transformSync } from 'esbuild'
 
 // Removes types as the bundle does, so that stack traces have the line numbers of the TypeScript file.
-const strip = (text, path) =>
-  transformSync(text, {
-    loader: 'ts',
-    format: 'esm',
-    target: 'node20.10',
-    sourcemap: 'inline',
-    sourcefile: path,
-  })
+const OPTIONS = {
+  loader: 'ts',
+  format: 'esm',
+  target: 'node20.10',
+  sourcemap: 'inline',
+  sourcesContent: false,
+}
 
 export default {
-  process: (text, path) => ({ code: strip(text, path).code }),
-  processAsync: async (text, path) => ({ code: strip(text, path).code }),
+  process: (text, sourcefile) => ({ code: transformSync(text, { ...OPTIONS, sourcefile }).code }),
+  processAsync: async (text, sourcefile) => ({
+    code: (await transform(text, { ...OPTIONS, sourcefile })).code,
+  }),
 }

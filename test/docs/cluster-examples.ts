@@ -5,8 +5,8 @@ import * as z from 'zod'
 import { parseCommandLine } from '../../src/entry/cli/command-line.ts'
 import { commands } from '../../src/entry/cli/commands.ts'
 import { optionsOf } from '../../src/entry/cli/options.ts'
+import { filesOf } from '../repository-files.ts'
 import { root } from '../workflows/repositories.ts'
-import { filesOf } from './examples.ts'
 import { codeBlocks, codeSpans, pages, type Snippet } from './markdown.ts'
 
 const [up] = commands

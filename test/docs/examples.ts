@@ -1,6 +1,6 @@
-import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { filesOf } from '../repository-files.ts'
 import { root } from '../workflows/repositories.ts'
 
 /** A workflow or a part of one, with its location. */
@@ -17,15 +17,6 @@ function completed(text: string): string {
     return `on: push\njobs:\n  example:\n    runs-on: ubuntu-latest\n    steps:\n${indented(text)}`
   return /^on:/m.test(text) ? text : `on: push\n${text}`
 }
-
-/** Files of this repository, including new ones, by a git pattern. */
-export const filesOf = (pattern: string) =>
-  execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard', pattern], {
-    cwd: root,
-    encoding: 'utf8',
-  })
-    .split('\n')
-    .filter(Boolean)
 
 /** Every workflow in the Markdown files of this repository, with parts completed. */
 export const examples = (): Example[] =>

@@ -3,9 +3,10 @@ import { join } from 'node:path'
 import { validate } from '@actions/languageservice'
 import { describe, expect, test } from '@jest/globals'
 import { parse } from 'yaml'
+import { filesOf } from '../repository-files.ts'
 import { OURS, root } from '../workflows/repositories.ts'
 import { textOf, workflows } from '../workflows/workflow-files.ts'
-import { examples, filesOf } from './examples.ts'
+import { examples } from './examples.ts'
 
 // Validates workflows with GitHub's language service: keys, expressions and their contexts, events, inputs.
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { filesOf } from '../repository-files.ts'
 import { root } from '../workflows/repositories.ts'
-import { filesOf } from './examples.ts'
 
 export interface Page {
   /** Path in the repository. */

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals'
 import { entries } from '../../src/decisions/settings/inputs.ts'
 import { allActions } from '../../src/entry/all-actions.ts'
 import { commands } from '../../src/entry/cli/commands.ts'
-import { filesOf } from '../docs/examples.ts'
+import { filesOf } from '../repository-files.ts'
 import { textOf } from '../workflows/workflow-files.ts'
 
 // Lower layers may not import the list of operations, so the type checker can't find these mistakes.

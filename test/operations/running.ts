@@ -1,13 +1,12 @@
 import { expect } from '@jest/globals'
 import { AwsFault } from '../../local-cloud/src/simulated-aws/wire/service.ts'
-import { play } from '../simulator/play.ts'
+import { type Play, play, playAfter } from '../simulator/play.ts'
 
 export const ONE = '--servers 1 --agents 1 --balancer none'
 const DAY = 86_400_000
 
-/** A play whose `ok` expects success, and whose `refused` expects an error with that code, and unchanged machines. */
-export async function start(options = {}) {
-  const played = await play(options)
+/** `ok` expects success. `refused` expects an error with that code, and unchanged machines. */
+function withExpectations(played: Play) {
   const ok = async (line: string) => {
     const result = await played.run(line)
     expect(result.exitCode === 0 ? 0 : result.text).toBe(0)
@@ -46,9 +45,17 @@ export async function start(options = {}) {
   return { ...played, call, before, fail, ok, refused, names, daysLeft }
 }
 
-/** The same with a cluster. */
-export async function running(options = ONE, name = 'shop') {
-  const played = await start()
-  await played.ok(`up ${name} ${options}`)
-  return played
+/** A play in an empty account. */
+export const start = async (options = {}) => withExpectations(await play(options))
+
+/** A play after these commands. They run once for all tests, and each test gets a copy of the account. */
+export async function after(...lines: string[]) {
+  const setUp = async (first: Play) => {
+    for (const line of lines) await withExpectations(first).ok(line)
+  }
+  return withExpectations(await playAfter(lines.join('\n'), setUp))
 }
+
+/** A play with a cluster. Fake machines pass every check, so more checks would only take time. */
+export const running = (options = ONE, name = 'shop') =>
+  after(`up ${name} ${options}${/--(checks|profile)/.test(options) ? '' : ' --checks api'}`)

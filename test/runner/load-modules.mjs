@@ -1,16 +1,19 @@
-import { readFileSync } from 'node:fs'
+import { createHash } from 'node:crypto'
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { version } from 'esbuild'
 import transformTypeScript from '../../bin/build/esbuild-transform.mjs'
 import transformText from '../../bin/build/text-transform.mjs'
 
 // Node's module hooks for run-test-file.mjs.
 
-const GLOBALS = 'afterAll, afterEach, beforeAll, beforeEach, describe, expect, test'
+const GLOBALS = 'afterAll, afterEach, beforeAll, beforeEach, describe, expect, jest, test'
 const JEST_GLOBALS = `data:text/javascript,export const { ${GLOBALS} } = globalThis`
 
-const inRepository = (path) => new URL(`../../${path}`, import.meta.url).href
-const TESTS = ['test/', 'local-cloud/test/'].map(inRepository)
-/** These parts of the simulator register no hooks. One of them bundles the program, which takes a second. */
+const inRepository = (path) => new URL(`../../${path}`, import.meta.url)
+const TESTS = ['test/', 'local-cloud/test/'].map((folder) => inRepository(folder).href)
+/** These helpers register no hooks, and what they have compiled or created serves all files. */
 const SHARED = /\/test\/simulator\/((process|nodes|account)\/|virtual-time|direct-calls|observe)/
 
 /** Helpers of tests are loaded again for each file, because they register hooks such as `afterEach` when they load. */
@@ -20,7 +23,10 @@ export async function resolve(specifier, context, next) {
   const [, testFile] = context.parentURL?.split('?for=') ?? []
   if (testFile && specifier === '@jest/globals')
     return { url: `${JEST_GLOBALS}//${testFile}`, shortCircuit: true }
-  const resolved = await next(specifier, context)
+  // Our own imports name their files in full, so the disk need not be searched.
+  const resolved = /^\..*\.ts$/.test(specifier)
+    ? { url: new URL(specifier, context.parentURL).href, shortCircuit: true }
+    : await next(specifier, context)
   // Some packages are written for bundlers, which need no import attribute.
   if (resolved.url.endsWith('.json')) return { ...resolved, importAttributes: { type: 'json' } }
   return testFile && isPerFile(resolved.url)
@@ -28,13 +34,25 @@ export async function resolve(specifier, context, next) {
     : resolved
 }
 
-const sources = new Map()
-
-export function load(url, context, next) {
+export async function load(url, context, next) {
   const [, extension] = /^file:[^?]*\.(ts|sh|py)(\?|$)/.exec(url) ?? []
   if (!extension) return next(url, context)
   const path = fileURLToPath(url)
-  const transform = extension === 'ts' ? transformTypeScript : transformText
-  if (!sources.has(path)) sources.set(path, transform.process(readFileSync(path, 'utf8'), path).code)
-  return { format: 'module', source: sources.get(path), shortCircuit: true }
+  const text = readFileSync(path, 'utf8')
+  const source = extension === 'ts' ? await compile(text, path) : transformText.process(text).code
+  return { format: 'module', source, shortCircuit: true }
+}
+
+const CACHE = fileURLToPath(inRepository('node_modules/.cache/rke2-action-tests'))
+const COMPILER = `${version} ${readFileSync(inRepository('bin/build/esbuild-transform.mjs'))}`
+mkdirSync(CACHE, { recursive: true })
+
+async function compile(text, path) {
+  const file = join(CACHE, createHash('sha256').update(`${COMPILER} ${path} ${text}`).digest('hex'))
+  if (existsSync(file)) return readFileSync(file, 'utf8')
+  const { code } = await transformTypeScript.processAsync(text, path)
+  // Another worker must not read half of it.
+  writeFileSync(`${file}.${process.pid}`, code)
+  renameSync(`${file}.${process.pid}`, file)
+  return code
 }

@@ -1,15 +1,13 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { readFileSync } from 'node:fs'
 import { createRequire, register } from 'node:module'
 import { pathToFileURL } from 'node:url'
+import { ModuleMocker } from 'jest-mock'
 
-// Jest gives each test file a sandbox with its own copy of every module, and loading the AWS SDK and `src` hundreds of times takes longer than
-// all unit tests together. So a file runs in the worker itself, where Node keeps them loaded. Only a file that imports `jest`, to mock
-// something, gets a sandbox.
+// Jest gives each test file a sandbox with its own copy of every module, and loading the AWS SDK and `src` hundreds of
+// times takes longer than the tests: see bench/README.md. So a file runs in the worker itself, where they stay loaded.
 
 const require = createRequire(import.meta.url)
 const runWithCircus = require('jest-circus/runner').default
-const IMPORTS_JEST = /^import \{[^}]*\bjest\b[^}]*\} from '@jest\/globals'/m
 
 register('./load-modules.mjs', import.meta.url)
 process.setSourceMapsEnabled(true)
@@ -18,10 +16,10 @@ const { prepareStackTrace } = Error
 AsyncLocalStorage.prototype.run = (_, work, ...args) => work(...args)
 
 /** Jest's `testRunner`. */
-export default async function runTestFile(globalConfig, config, environment, sandbox, path, send) {
-  if (IMPORTS_JEST.test(readFileSync(path, 'utf8')))
-    return runWithCircus(globalConfig, config, environment, sandbox, path, send)
+export default async function runTestFile(globalConfig, config, environment, _sandbox, path, send) {
   const restore = saveProcessState()
+  // It has `fn`, `spyOn` and `replaceProperty`. Mocks of modules and fake timers need a file named *.isolated.test.ts.
+  globalThis.jest = new ModuleMocker(globalThis)
   // Jest's formatter knows only the source maps of its own sandboxes.
   Error.prepareStackTrace = formatStack
   Error.stackTraceLimit = 20
@@ -29,6 +27,7 @@ export default async function runTestFile(globalConfig, config, environment, san
   try {
     return await runWithCircus(globalConfig, config, worker, nodeRuntime(path), path, send)
   } finally {
+    globalThis.jest.restoreAllMocks()
     restore()
   }
 }

@@ -8,7 +8,7 @@ import {
   throwAll,
   UserError,
 } from '../../src/runtime/errors.ts'
-import { filesOf } from '../docs/examples.ts'
+import { filesOf } from '../repository-files.ts'
 import { textOf } from '../workflows/workflow-files.ts'
 
 const answer = new EC2ServiceException({

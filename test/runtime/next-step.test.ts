@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
-import { filesOf } from '../docs/examples.ts'
+import { filesOf } from '../repository-files.ts'
 
 // Readers of the command line have no action "verify-ha", and those of an action no command. step(), thisStep() and settingOf() know who reads.
 const NAMED =

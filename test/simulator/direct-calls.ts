@@ -7,14 +7,14 @@ import {
   type ServiceName,
 } from '../../local-cloud/src/simulated-aws/wire/service.ts'
 import {
+  type Reference,
   type ServiceModel,
-  type Shape,
   type StructureShape,
   shapeOf,
   structureOf,
 } from '../../local-cloud/src/simulated-aws/wire/shapes.ts'
 import { directHandler } from '../../local-cloud/test/simulated-aws/wire/direct-handler.ts'
-import { inputFaults } from '../platform/aws/model/input-faults.ts'
+import { inputFaults, withoutUndefined } from '../platform/aws/model/input-faults.ts'
 
 // Signing, serializing and parsing take nine tenths of a call's time. The sample of test/sequences and local-cloud/test/simulated-aws/wire cover them.
 
@@ -30,27 +30,41 @@ const SERVICES: Readonly<Record<string, ServiceName>> = {
   STS: 'sts',
 }
 
-/** A value as it arrives over the wire: a copy, without what is not set. */
-function copy(model: ServiceModel, shape: Shape, value) {
-  if (shape.type === 'list') return value.map((item) => copy(model, shapeOf(model, shape.member), item))
+/** A value as it arrives over the wire: a copy, without what is not set. @throws Error for a member that the model lacks */
+function copy(model: ServiceModel, reference: Reference, value) {
+  // Most values are text, and only a policy's text is changed.
+  if (typeof value !== 'object' && value[0] !== '{') return value
+  const shape = shapeOf(model, reference)
+  if (shape.type === 'list') return value.map((item) => copy(model, shape.member, item))
   if (shape.type === 'map') return { ...value }
   if (shape.type !== 'structure') return shape.encoding === 'uri' ? encodeURIComponent(value) : value
   const members = {}
-  for (const name in value)
-    if (value[name] !== undefined && value[name] !== null)
-      members[name] = copy(model, shapeOf(model, shape.members[name] ?? name), value[name])
+  for (const name in value) {
+    const member = value[name]
+    if (member === undefined || member === null) continue
+    if (!shape.members[name]) throw new Error(`${reference} has no member ${name}`)
+    members[name] = copy(model, shape.members[name], member)
+  }
   return members
 }
 
+const errorNames: Record<string, string> = {}
+
 /** As the SDK throws it: with the name of its shape. */
-function sdkError({ shapes }: ServiceModel, { code, message, status = 400 }: AwsFault): Error {
-  const name = Object.keys(shapes).find((one) => (shapes[one] as StructureShape).error?.code === code) ?? code
+function sdkError(service: ServiceName, { code, message, status = 400 }: AwsFault): Error {
+  const { shapes } = models[service]
+  errorNames[service + code] ??=
+    Object.keys(shapes).find((one) => (shapes[one] as StructureShape).error?.code === code) ?? code
+  const name = errorNames[service + code]
   return Object.assign(new Error(message), { name, Code: code, $metadata: { httpStatusCode: status } })
 }
 
 const ABSENT = /^(NoSuchEntity|(Parameter|LoadBalancer|TargetGroup)NotFound)$/
-/** The SDK fills in tokens, drops empty lists and encodes dates. */
-const CHANGES_ON_THE_WIRE = /\[\]|Z"/
+/** The SDK drops empty lists and encodes dates. */
+const changesOnTheWire = (value): boolean =>
+  typeof value === 'object' &&
+  value !== null &&
+  (value.length === 0 || 'getTime' in value || Object.values(value).some(changesOnTheWire))
 
 export interface DirectCloud {
   readonly handlers: Handlers
@@ -62,11 +76,12 @@ export interface DirectCloud {
 export const operationOf = (command: object): string => command.constructor.name.replace(/Command\d*$/, '')
 
 /** @returns undefined if the wire would change or refuse the call */
-async function toCall({ config }, command, text: string, { handlers, authority }: DirectCloud) {
+async function toCall({ config }, command, { handlers, authority }: DirectCloud) {
   const [service, operation] = [SERVICES[config.serviceId], operationOf(command)]
   if (!service || !handlers[service]?.[operation]) return undefined
   const { members } = structureOf(models[service], models[service].operations[operation]?.input)
-  if ('ClientToken' in members || CHANGES_ON_THE_WIRE.test(text)) return undefined
+  // The SDK fills in tokens.
+  if ('ClientToken' in members || changesOnTheWire(command.input)) return undefined
   if (inputFaults(service, operation, command.input).length) return undefined
   const { accessKeyId, secretAccessKey } = await config.credentials().catch(() => ({}))
   const key = authority.keyOf(accessKeyId)
@@ -94,18 +109,18 @@ export async function sendDirectly(
   command,
   options,
 ): Promise<object | undefined> {
-  const text = JSON.stringify(command.input)
-  const call = await toCall(client, command, text, cloud)
+  const call = await toCall(client, command, cloud)
   if (!call || options?.abortSignal?.aborted) return undefined
   const { service, operation } = call
   const model = models[service]
   try {
-    const output = await cloud.handlers[service][operation](JSON.parse(text), call)
+    const output = await cloud.handlers[service][operation](withoutUndefined(command.input), call)
     cloud.onCall?.(operation, command.input)
-    return { ...copy(model, structureOf(model, model.operations[operation]?.output), output), $metadata: {} }
+    const shape = model.operations[operation]?.output
+    return { ...(shape && output && copy(model, shape, output)), $metadata: {} }
   } catch (error) {
     cloud.onCall?.(operation, command.input, error instanceof AwsFault ? undefined : error)
-    if (error instanceof AwsFault && ABSENT.test(error.code)) throw sdkError(model, error)
+    if (error instanceof AwsFault && ABSENT.test(error.code)) throw sdkError(service, error)
     failFirstAttempt(command, { [service]: { [operation]: () => Promise.reject(error) } }, cloud)
     return undefined
   }

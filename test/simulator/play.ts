@@ -2,17 +2,19 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { BUCKET } from './account/bucket.ts'
-import { type Account, openAccount, type SentScript } from './account/open-account.ts'
+import { copies, copyOf, loadCopy } from './account/copy-account.ts'
+import { type Account, type AccountOptions, openAccount, type SentScript } from './account/open-account.ts'
 import { loadRecording } from './account/recording.ts'
 import { joinSite, type OwnMachine, turnOnOwn } from './account/site.ts'
 import { parseLine } from './command-line.ts'
 import { operationOf, sendDirectly } from './direct-calls.ts'
 import { machinesOf } from './observe.ts'
 import { loadProgram, type Program } from './process/load-program.ts'
+import { forgetPendingWork } from './process/pending-work.ts'
 import { type RunProcess, runJob } from './process/run-job.ts'
 import { type Ended, type Signal, type Start, startProcess } from './process/start-process.ts'
 import { withFiles } from './user-files.ts'
-import { virtualTime } from './virtual-time.ts'
+import { type VirtualTime, virtualTime } from './virtual-time.ts'
 
 export interface Interrupt {
   /** A function runs while the command is suspended. */
@@ -61,7 +63,7 @@ let last: { close(): void } | undefined
 globalThis['afterAll']?.(() => last?.close())
 
 const environmentOf = ({ world }: Account) => ({
-  PATH: process.env['PATH'] ?? '',
+  PATH: '/simulated',
   AWS_REGION: world.region,
   AWS_ACCESS_KEY_ID: world.userKey.accessKeyId,
   AWS_SECRET_ACCESS_KEY: world.userKey.secretAccessKey,
@@ -83,35 +85,45 @@ function outputsOf(text: string): Record<string, string> {
   return result ? JSON.parse(result).outputs : {}
 }
 
-/**
- * An account, and a user who types commands, in this process and in virtual time. It ends the play before it.
- * @param from the name of a recorded account in test/fixtures/releases; otherwise it is empty
- * @param sendsChanges whether calls that change something are signed, serialized and parsed
- */
+interface PlayOptions extends Pick<Start, 'terminal'>, AccountOptions {
+  readonly program?: Program | undefined
+  /** The name of a recorded account in test/fixtures/releases. Otherwise the account is empty. */
+  readonly from?: string | undefined
+  /** Whether calls that change something are signed, serialized and parsed. */
+  readonly sendsChanges?: boolean
+  /** The test's own time, if the test calls the program's code itself. */
+  readonly time?: VirtualTime
+}
+
+/** An account, and a user who types commands, in this process and in virtual time. It ends the play before it. */
 export async function play({
   program,
   from,
   terminal,
   sendsChanges,
-}: { program?: Program; from?: string; sendsChanges?: boolean } & Pick<Start, 'terminal'> = {}) {
-  last?.close()
-  const today = program ?? (await loadProgram())
-  const time = virtualTime(START)
+  time: ownTime,
+  ...options
+}: PlayOptions = {}) {
+  // Such a test may use several accounts at once, and ends them itself.
+  if (!ownTime) last?.close()
+  forgetPendingWork()
+  const time = ownTime ?? virtualTime(START)
   // Nothing fires after a play's end, so its waits need no signal.
-  const account = openAccount({ now: time.now, sleep: (milliseconds) => time.sleep(milliseconds) })
-  account.world.buckets.set(BUCKET, account.bucket)
+  const account = openAccount({ now: time.now, sleep: (milliseconds) => time.sleep(milliseconds) }, options)
+  if (!ownTime) account.world.buckets.set(BUCKET, account.bucket)
   const tick = () => {
     account.power.tick()
     time.after(1000, tick)
   }
-  tick()
+  if (options.hasTimers !== false) tick()
   const directory = mkdtempSync(join(tmpdir(), 'sequence-'))
   let runId = 1000
   let isOneRun = false
   if (from) await loadRecording(account, time, from)
 
   /** Runs `up a --servers 1`, or a job with an action: `uses scale a --agents 2`. */
-  async function run(line: string, interrupt?: Interrupt, { root, start, shared } = today): Promise<Result> {
+  async function run(line: string, interrupt?: Interrupt, release = program): Promise<Result> {
+    const { root, start, shared } = release ?? (await loadProgram())
     const parsed = parseLine(withFiles(line, directory))
     // Only the handlers of signals need modules of their own, which take half as long again.
     const load = interrupt ? start : () => shared(parsed.isAction)
@@ -232,11 +244,31 @@ export async function play({
     account.close()
     rmSync(directory, { recursive: true, force: true })
   }
-  last = { close }
+  if (!ownTime) last = { close }
 
   return {
     ...{ run, wait, lose, shutDown, turnOn, joinOwn, close, account, time, directory, world: account.world },
     ...{ inOneRun, backUpOnSchedule },
     machines: (cluster?: string) => machinesOf(account).filter((one) => !cluster || one.cluster === cluster),
   }
+}
+
+/**
+ * A play in a copy of the account that `setUp` has left, without the user's files. `setUp` runs once for each `name`.
+ * Its first caller gets a copy too, so that the order of tests changes nothing.
+ */
+export async function playAfter(
+  name: string,
+  setUp: (first: Play) => Promise<unknown>,
+  program?: Program,
+): Promise<Play> {
+  const key = `${program?.root} ${name}`
+  if (!copies.has(key)) {
+    const first = await play({ program })
+    await setUp(first)
+    copies.set(key, copyOf(first.account))
+  }
+  const played = await play({ program })
+  await loadCopy(played.account, played.time, copies.get(key))
+  return played
 }

@@ -4,15 +4,19 @@ import { listExistingResources } from '../../local-cloud/src/simulated-aws/world
 import type { World } from '../../local-cloud/src/simulated-aws/world/world.ts'
 import { startWireServer } from '../../local-cloud/test/simulated-aws/wire/wire-server.ts'
 import { systemClock } from '../../src/runtime/clock.ts'
-import { type AccountOptions, openAccount } from './account/open-account.ts'
-import { wrapHandlers } from './account/wrap-handlers.ts'
+import { type Account, type AccountOptions, openAccount } from './account/open-account.ts'
+import { aroundHandlers, wrapHandlers } from './account/wrap-handlers.ts'
+import { whileAnswering } from './process/pending-work.ts'
 
 /** Changes or watches the calls that clients make. */
 export type Watch = (world: World, handlers: Handlers) => Handlers
 
-/** An account on a port of this machine, for real processes too. `calls` counts by operation. */
-export async function startRecordedCloud(watch: Watch = (_, handlers) => handlers, options?: AccountOptions) {
-  const account = openAccount(systemClock, options)
+/** An account in real time, for real processes. */
+export const startRecordedCloud = (watch?: Watch, options?: AccountOptions) =>
+  serveAccount(openAccount(systemClock, options), watch)
+
+/** Serves an account on a port of this machine. `calls` counts by operation. */
+export async function serveAccount(account: Account, watch: Watch = (_, handlers) => handlers) {
   const { world, authority } = account
   const calls = new Map<string, number>()
   const refusals = new Map<string, () => AwsFault>()
@@ -21,7 +25,8 @@ export async function startRecordedCloud(watch: Watch = (_, handlers) => handler
     const fault = refusals.get(operation)
     if (fault) throw fault()
   })
-  const server = await startWireServer(served, { authority }, (wire) => serveS3(world, wire))
+  const overHttp = aroundHandlers(served, (_call, _input, work) => whileAnswering(work))
+  const server = await startWireServer(overHttp, { authority }, (wire) => serveS3(world, wire))
   return {
     ...account,
     ...world.userKey,

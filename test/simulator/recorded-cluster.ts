@@ -12,10 +12,11 @@ import { systemClock } from '../../src/runtime/clock.ts'
 import { createLog, formatEntry, type Log } from '../../src/runtime/log.ts'
 import { joinSite, type OwnMachine, turnOffOwn, turnOnOwn } from './account/site.ts'
 import { type DirectCloud, sendDirectly } from './direct-calls.ts'
-import { startRecordedCloud, type Watch } from './recorded-cloud.ts'
+import { play } from './play.ts'
+import { serveAccount, type Watch } from './recorded-cloud.ts'
 import { skipWaits } from './skip-waits.ts'
 
-const opened: Awaited<ReturnType<typeof startRecordedCloud>>[] = []
+const opened: Awaited<ReturnType<typeof serveAccount>>[] = []
 const cloudOfClient = new WeakMap<object, DirectCloud | undefined>()
 const original = Object.getOwnPropertyDescriptor(Client.prototype, 'send') as PropertyDescriptor
 
@@ -45,11 +46,11 @@ afterAll(() => {
   process.env = before
 })
 
-/** A simulated account in virtual time, and contexts for the cluster pr-42 in it, for a test that calls phases itself. */
+/** A play with contexts for the cluster pr-42, for a test that calls phases itself. */
 export async function recordedCluster(settings: Record<string, unknown> = {}, watch?: Watch) {
-  skipWaits()
   // These tests move the clock of one run, not that of the machines.
-  const cloud = await startRecordedCloud(watch, { speed: 200, hasTimers: false })
+  const { account, close, run } = await play({ time: skipWaits(), speed: 200, hasTimers: false })
+  const cloud = await serveAccount({ ...account, close }, watch)
   const { world, fleet, served, authority } = cloud
   opened.push(cloud)
   Object.defineProperty(Client.prototype, 'send', { ...original, get: () => send })
@@ -96,7 +97,7 @@ export async function recordedCluster(settings: Record<string, unknown> = {}, wa
   }
   return {
     ...cloud,
-    ...{ lines, context: contextOf(), contextOf, nextRun, restoreRun },
+    ...{ run, lines, context: contextOf(), contextOf, nextRun, restoreRun },
     /** The scripts that have run, in their order: `join-server i-…`. */
     ran: (names = /./) =>
       cloud.sent.flatMap(({ name, instanceId }) => (names.test(name) ? `${name} ${instanceId}` : [])),

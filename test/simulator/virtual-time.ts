@@ -1,4 +1,5 @@
-import { setImmediate } from 'node:timers/promises'
+import { setImmediate, setTimeout } from 'node:timers/promises'
+import { hasPendingWork } from './process/pending-work.ts'
 
 interface Timer {
   at: number
@@ -8,7 +9,8 @@ interface Timer {
 
 export type VirtualTime = ReturnType<typeof virtualTime>
 
-const isReadingFiles = () => process.getActiveResourcesInfo().some((name) => /Req/.test(name))
+/** Most work is done after a few turns of the event loop. For the rest, looking less often saves a core. */
+const QUICK_TURNS = 50
 
 /** Time that passes only while nothing else can go on, so a wait costs nothing. `start` is in milliseconds since the epoch. */
 export function virtualTime(start: number) {
@@ -23,8 +25,8 @@ export function virtualTime(start: number) {
   }
 
   async function idle(): Promise<void> {
-    do await setImmediate()
-    while (isReadingFiles())
+    await setImmediate()
+    for (let turn = 0; hasPendingWork(); turn++) await (turn < QUICK_TURNS ? setImmediate() : setTimeout(1))
   }
 
   /** Moves on, by default to the next timer, and fires the timers that are due. */
@@ -35,10 +37,31 @@ export function virtualTime(start: number) {
     for (const timer of timers) if (timer.at <= now && timers.delete(timer)) timer.fire()
   }
 
+  let waiting = 0
+
   async function runUntil(isDone: () => boolean): Promise<void> {
-    for (await idle(); !isDone(); await idle()) {
-      if (!timers.size) throw new Error('nothing is left to wait for')
-      advance()
+    waiting++
+    try {
+      for (await idle(); !isDone(); await idle()) {
+        if (!timers.size) throw new Error('nothing is left to wait for')
+        advance()
+      }
+    } finally {
+      waiting--
+    }
+  }
+
+  /** Lets time pass whenever this process is idle, for code that a test calls itself. @returns what stops that */
+  function keepRunning(): () => void {
+    let isStopped = false
+    async function run() {
+      for (await idle(); !isStopped; await idle())
+        if (timers.size && !waiting) advance()
+        else await setTimeout(1)
+    }
+    void run()
+    return () => {
+      isStopped = true
     }
   }
 
@@ -54,7 +77,7 @@ export function virtualTime(start: number) {
     now: () => now,
     after,
     advance,
-    hasTimers: () => timers.size > 0,
+    keepRunning,
     runUntil,
     pass,
     /** What is due meanwhile happens once, at the end: a month has millions of health checks. */

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { END, headerOf, padding } from '../../../src/features/container-images/platform/tar.ts'
 
 export const digestOf = (content: string | Buffer) =>
   `sha256:${createHash('sha256').update(content).digest('hex')}`
@@ -20,8 +21,19 @@ export type Image = ReturnType<typeof imageOf>
 
 export type Files = Record<string, string | Buffer | { link: string }>
 
-/** Packs files with the tar of this machine. */
-export function writeArchive(path: string, files: Files, ...options: string[]): string {
+/** Packs files without a program. A link becomes a copy of its target. */
+export function writeArchive(path: string, files: Files): string {
+  const members = Object.entries(files).flatMap(([name, file]) => {
+    const isLink = typeof file === 'object' && 'link' in file
+    const content = Buffer.from(isLink ? files[join(dirname(name), file.link)] : file)
+    return [headerOf(name, content.length), content, padding(content.length)]
+  })
+  writeFileSync(path, Buffer.concat([...members, END]))
+  return path
+}
+
+/** Packs files with GNU tar, for the tests of our reader. */
+export function writeWithTar(path: string, files: Files, ...options: string[]): string {
   const folder = mkdtempSync(`${path}-`)
   for (const [name, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true })

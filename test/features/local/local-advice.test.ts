@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from '@jest/globals'
 import { findCause, KNOWN_MESSAGES } from '../../../src/decisions/failures/causes.ts'
 import { isLogBrief, useLocalAdvice } from '../../../src/runtime/advice.ts'
-import { filesOf } from '../../docs/examples.ts'
+import { filesOf } from '../../repository-files.ts'
 import { textOf } from '../../workflows/workflow-files.ts'
 
 afterEach(() => useLocalAdvice(false))

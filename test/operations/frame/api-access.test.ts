@@ -1,4 +1,3 @@
-import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
@@ -9,6 +8,7 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals'
 import { type Access, closeApiAccess, openApiAccess } from '../../../src/operations/frame/api-access.ts'
 import { processMark } from '../../../src/runtime/process-mark.ts'
 import { storedKubeconfig } from '../../decisions/state/stored-kubeconfig.ts'
+import { startIdleProcess } from '../../idle-process.ts'
 import { answering } from '../../platform/aws/model/answering.ts'
 import { stepKit } from '../step-kit.ts'
 
@@ -102,7 +102,7 @@ test.each([
   'the end of a job stops the session process; after a %s its log is printed if something happened: %#',
   async (status, text, isLogged) => {
     const { kit, lines, state } = stepOf('session')
-    const child = spawn('sleep', ['60'], { detached: true })
+    const child = startIdleProcess({ detached: true })
     await once(child, 'spawn')
     const log = join(directory, 'demo.session.log')
     writeFileSync(log, text)

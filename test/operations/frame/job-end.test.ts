@@ -1,6 +1,4 @@
-import { spawn } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
-import { once } from 'node:events'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from '@jest/globals'
@@ -23,6 +21,7 @@ import { readInputs } from '../../../src/runtime/inputs.ts'
 import { processMark } from '../../../src/runtime/process-mark.ts'
 import { VERIFICATION_STATE } from '../../../src/verify/start-verification.ts'
 import { aScene } from '../../decisions/workloads/a-scene.ts'
+import { startIdleProcess } from '../../idle-process.ts'
 import { failing, packedFile } from '../../simulator/nodes/script.ts'
 import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 import { stepKit } from '../step-kit.ts'
@@ -265,9 +264,9 @@ test('job-status defaults to an expression that GitHub evaluates again for the p
 })
 
 test('the post step stops a step that the cancellation has not reached, as in a container, and then deletes the cluster', async () => {
-  const step = spawn('sleep', ['60'])
-  const exited = once(step, 'exit')
+  let step: ReturnType<typeof startIdleProcess>
   const meanwhile = ({ state }) => {
+    step = startIdleProcess()
     const process = { pid: step.pid, mark: processMark(step.pid) }
     state.set('cluster', JSON.stringify({ ...JSON.parse(state.get('cluster')), process }))
   }
@@ -278,7 +277,6 @@ test('the post step stops a step that the cancellation has not reached, as in a 
     meanwhile,
   })
   expect([step.signalCode, standing]).toEqual(['SIGTERM', NOTHING])
-  await exited
 })
 
 test.each([

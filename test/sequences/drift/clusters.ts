@@ -1,6 +1,6 @@
 import { BUCKET } from '../../simulator/account/bucket.ts'
 import type { OwnMachine } from '../../simulator/account/site.ts'
-import { type Play, play } from '../../simulator/play.ts'
+import { type Play, playAfter } from '../../simulator/play.ts'
 import type { Program } from '../../simulator/process/load-program.ts'
 
 const TOPOLOGIES: Readonly<Record<string, { options: string; own?: OwnMachine['role'][]; more?: string }>> = {
@@ -20,8 +20,10 @@ export const CLUSTERS = Object.keys(TOPOLOGIES).flatMap((name) => [name, `protec
 export const CHECKS = '--checks api'
 
 /** An account with the standing cluster `shop`, which has scheduled backups. */
-export async function standingCluster(name: string, program?: Program): Promise<Play> {
-  const user = await play({ program })
+export const standingCluster = (name: string, program?: Program): Promise<Play> =>
+  playAfter(name, (user) => createCluster(user, name), program)
+
+async function createCluster(user: Play, name: string): Promise<void> {
   const { options, own = [], more = '' } = TOPOLOGIES[name.replace('protected ', '')]
   const ok = async (line: string) => {
     const { exitCode, text } = await user.run(line)
@@ -34,5 +36,4 @@ export async function standingCluster(name: string, program?: Program): Promise<
   await ok(
     `up shop ${options} ${more} ${lifetime} --backup-to s3://${BUCKET} --backup-every 6h --backup-keep 100 ${CHECKS}`,
   )
-  return user
 }

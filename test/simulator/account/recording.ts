@@ -1,9 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { gunzipSync, gzipSync } from 'node:zlib'
-import type { Cloud } from '../../../local-cloud/src/simulated-aws/services/cloud.ts'
-import { metadataOf } from '../../../local-cloud/src/simulated-aws/services/ec2/metadata.ts'
-import { startHealthChecks } from '../../../local-cloud/src/simulated-aws/services/elbv2/health-checks.ts'
 import type { VirtualTime } from '../virtual-time.ts'
+import { fillTables, resumeMachines } from './copy-account.ts'
 import type { Account } from './open-account.ts'
 
 const fileOf = (name: string) => `test/fixtures/releases/${name}.json.gz`
@@ -46,35 +44,16 @@ export function writeRecording({ world, fleet, readParameter }: Account, name: s
 
 /** Gives an empty account what a fixture has, and lets its machines run on. */
 export async function loadRecording(account: Account, time: VirtualTime, name: string): Promise<void> {
-  const { world, fleet, power, errors } = account
+  const { world, fleet } = account
   const recording = JSON.parse(String(gunzipSync(readFileSync(fileOf(name)))), toCollections)
   await time.jump(recording.now - time.now())
-  const fill = (own, recorded) => {
-    if (own instanceof Set) for (const value of recorded) own.add(value)
-    else if (own instanceof Map) {
-      own.clear()
-      for (const [key, value] of recorded) own.set(key, value)
-    } else if (typeof own === 'object') for (const key of Object.keys(recorded)) fill(own[key], recorded[key])
-  }
-  fill(world, recording.world)
+  fillTables(world, recording.world)
   for (const [key, value] of recording.values) {
     const parameter = world.parameters.get(key)
     if (parameter?.type === 'SecureString')
       world.parameters.set(key, { ...parameter, value: world.cipher.encrypt(value) })
   }
   Object.assign(fleet, recording.fleet)
-  for (const { instanceId, address } of Object.values(fleet.machines))
-    await power.recorded.create({
-      instanceId,
-      privateIp: address,
-      metadata: () => metadataOf(world, instanceId),
-    } as never)
-  const cloud = {
-    world,
-    hypervisor: power.hypervisor,
-    syncNetwork: async () => {},
-    report: (error) => errors.push(error),
-  }
-  for (const arn of world.targetGroups.keys()) startHealthChecks(cloud as Cloud, arn)
+  await resumeMachines(account)
   await time.pass(1000)
 }

@@ -16,11 +16,15 @@ export interface OwnMachine {
 }
 
 /** Starts one of the user's own machines, and its agent. */
-export async function turnOnOwn({ world, handlers, fleet, runScript }: Account, machine: Machine) {
-  const { instanceId, address, hostname = '' } = machine
+export async function turnOnOwn(account: Account, machine: Machine) {
   machine.isOn = true
   if (machine.disk.enabled) startRke2(machine)
-  converge(fleet)
+  converge(account.fleet)
+  await startOwnAgent(account, machine)
+}
+
+export async function startOwnAgent({ world, handlers, runScript }: Account, machine: Machine) {
+  const { instanceId, address, hostname = '' } = machine
   if (!world.registrations.has(instanceId)) return
   const key = () => JSON.stringify({ AccessKeyId: issueKey(world, instanceId, 'role').accessKeyId })
   const call = caller(handlers, world, () => ({ 'meta-data/iam/security-credentials/own': key() }))

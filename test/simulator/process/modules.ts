@@ -4,6 +4,7 @@ import * as os from 'node:os'
 import { join } from 'node:path'
 import { execFile, spawn } from './children.ts'
 import { current, suspended } from './current.ts'
+import { fakeProc } from './fake-proc.ts'
 import { simulatedProcess } from './globals.ts'
 import { request } from './request.ts'
 
@@ -12,13 +13,20 @@ const real = createRequire(join(process.cwd(), 'package.json'))
 // The first undici that loads sets the dispatcher of every fetch in this process. It must be Node's own, not the program's without sockets.
 real('node:vm').runInThisContext('new Headers()')
 
-/** Of all processes only those that run or are suspended have an entry, with its start time in field 22: see proc(5). */
-function readFileSync(path, ...options) {
-  const [, pid] = /^\/proc\/(\d+)\/stat$/.exec(String(path)) ?? []
-  if (pid === undefined) return fs.readFileSync(path, ...options)
-  if (Number(pid) === simulatedProcess.pid || suspended.has(Number(pid)))
-    return `${pid} (node) R${' 1'.repeat(19)}`
-  throw Object.assign(new Error(`ENOENT: ${path}`), { code: 'ENOENT' })
+const proc = fakeProc((pid) => pid === simulatedProcess.pid || suspended.has(pid))
+
+/** The only programs are those that children.ts imitates. */
+const withPrograms =
+  (real) =>
+  (path, ...options) =>
+    real(/^\/simulated\/(true|false)$/.test(path) ? process.execPath : path, ...options)
+
+/** A new RSA key takes longer than most commands. */
+const keyPairs = new Map<string, unknown>()
+function generateKeyPairSync(...args) {
+  const kind = JSON.stringify(args)
+  if (!keyPairs.has(kind)) keyPairs.set(kind, real('node:crypto').generateKeyPairSync(...args))
+  return keyPairs.get(kind)
 }
 
 /** Done at once, so that the order of calls does not depend on the disk. */
@@ -43,7 +51,8 @@ const REPLACED = {
   net: { connect: refuse, createConnection: refuse, createServer: refuse },
   tls: { connect: refuse },
   child_process: { spawn, execFile },
-  fs: { readFileSync, promises },
+  crypto: { generateKeyPairSync },
+  fs: { ...proc, promises, accessSync: withPrograms(fs.accessSync), statSync: withPrograms(fs.statSync) },
   'fs/promises': promises,
   os: {
     tmpdir: directory,

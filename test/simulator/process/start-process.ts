@@ -54,9 +54,9 @@ export function startProcess(main: () => Promise<void>, { args, env, terminal, .
   }
   const stream = () =>
     Object.assign(new EventEmitter(), { write, isTTY: Boolean(terminal), columns: 100_000, ...terminal })
-  const { platform, arch, version, versions, execPath, nextTick, hrtime } = process
+  const { version, versions, execPath, nextTick, hrtime } = process
   const simulated = Object.assign(events, {
-    ...{ platform, arch, version, versions, execPath, nextTick, hrtime, env },
+    ...{ platform: 'linux', arch: 'x64', version, versions, execPath, nextTick, hrtime, env },
     pid: ++lastPid,
     argv: [execPath, '/node_modules/rke2-action/dist/cli/index.js', ...args],
     exitCode: 0,

@@ -28,8 +28,6 @@ export async function startWireServer(
     { keepAliveTimeout: 60_000 },
     (request, response) => void wire(request, response),
   )
-  // Only clients count as busy for skipWaits.
-  server.on('connection', (socket) => socket.unref())
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   const { port } = server.address() as AddressInfo
   return {

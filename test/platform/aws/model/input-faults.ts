@@ -40,7 +40,7 @@ export function inputFaults(service: ServiceName, operation: string, input: unkn
   const report: Report = (violation) => violations.push(violation)
   const shape = structureOf(model, described.input)
   readValue({ model, report }, shape, input, '')
-  if (!violations.length) validate({ model, style, path: '', report }, shape, withoutUndefined(input))
+  if (!violations.length) validate({ model, style, path: '', report }, shape, input)
   const named = violations.map(
     ({ path, demand, value }) => `${path}: ${demand}${value ? `, not ${value}` : ''}`,
   )
@@ -111,10 +111,11 @@ function isOfType({ type }: Shape, value: unknown): boolean {
 }
 
 /** `undefined` is how an optional member is left out. */
-function withoutUndefined(value: unknown): unknown {
+export function withoutUndefined(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withoutUndefined)
   if (typeof value !== 'object' || value === null || value instanceof Date || value instanceof Uint8Array)
     return value
-  const members = Object.entries(value).filter(([, member]) => member !== undefined)
-  return Object.fromEntries(members.map(([name, member]) => [name, withoutUndefined(member)]))
+  const members = {}
+  for (const name in value) if (value[name] !== undefined) members[name] = withoutUndefined(value[name])
+  return members
 }

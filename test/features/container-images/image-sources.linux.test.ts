@@ -18,8 +18,8 @@ import {
   type Files,
   imageOf,
   layoutFiles,
-  writeArchive,
   writeEngine,
+  writeWithTar,
 } from './make-archive.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'images-'))
@@ -29,7 +29,7 @@ afterAll(() => rmSync(home, { recursive: true }))
 
 let count = 0
 const archive = (files: Files, ...options: string[]) =>
-  writeArchive(join(home, `${++count}.tar`), files, ...options)
+  writeWithTar(join(home, `${++count}.tar`), files, ...options)
 const shop = imageOf(['base', 'shop', 'base'])
 const arm = imageOf(['arm'], 'arm64')
 
@@ -142,7 +142,7 @@ test('a file is read whatever its name, unless an engine has an image of that na
   const names = ['dist/shop:pr.tar', 'Build Output', 'result', 'db']
   const folder = mkdtempSync(join(home, 'files-'))
   mkdirSync(join(folder, 'dist'))
-  for (const name of names) writeArchive(join(folder, name), dockerFiles({ 'shop:pr': shop }))
+  for (const name of names) writeWithTar(join(folder, name), dockerFiles({ 'shop:pr': shop }))
   useEngines({ docker: { name: 'db:latest', archive: archive(dockerFiles({ 'db:latest': arm })) } })
   const before = process.cwd()
   process.chdir(folder)

@@ -1,0 +1,52 @@
+import { Agent, type ClientRequest } from 'node:http'
+import zlib from 'node:zlib'
+
+// What takes real time in this process. Virtual time stands still meanwhile, so the machine's speed changes no result.
+
+/** Node's names for a file operation, a write, a connection attempt, a child process and a module that is being loaded. */
+const BUSY = /Req|WriteWrap|ConnectWrap|ProcessWrap|MessagePort/
+
+const requests = new Set<ClientRequest>()
+const { addRequest } = Agent.prototype
+Agent.prototype.addRequest = function countRequest(request: ClientRequest, ...rest) {
+  requests.add(request.once('close', () => requests.delete(request)))
+  return addRequest.call(this, request, ...rest)
+}
+
+// Node compresses in other threads, and doesn't list that as a resource.
+const compressor = Object.getPrototypeOf(Object.getPrototypeOf(zlib.Gzip.prototype))
+const { _transform: transform } = compressor
+const compressing = new Set<zlib.Gzip>()
+compressor._transform = function countChunk(chunk, encoding, done) {
+  compressing.add(this)
+  transform.call(this, chunk, encoding, (...result) => {
+    compressing.delete(this)
+    done(...result)
+  })
+}
+/** A stream that nobody reads has stopped working. */
+const isCompressing = (stream: zlib.Gzip) => !stream.destroyed && !stream.readableLength
+
+let answering = 0
+
+/** Runs a server's handler of a request. The handler may sleep, so meanwhile its request doesn't hold the time. */
+export async function whileAnswering(work: () => unknown): Promise<unknown> {
+  answering++
+  try {
+    return await work()
+  } finally {
+    answering = Math.max(0, answering - 1)
+  }
+}
+
+/** For the start of a test: what earlier ones have left open does not count. */
+export function forgetPendingWork(): void {
+  requests.clear()
+  compressing.clear()
+  answering = 0
+}
+
+export const hasPendingWork = (): boolean =>
+  requests.size > answering ||
+  [...compressing].some(isCompressing) ||
+  process.getActiveResourcesInfo().some((name) => BUSY.test(name))
