@@ -1,6 +1,6 @@
 # Reads when this node's certificates expire: the files that `rke2 certificate check` reads, whose output differs between releases. Included
 # before other programs. The supervisor's own certificate (9345) is left out, since RKE2 renews it while it runs.
-import base64, calendar, time
+import base64, calendar, os, re, time
 
 SERVER = 'server/tls/'
 CERTIFICATES = [SERVER + name for name in (

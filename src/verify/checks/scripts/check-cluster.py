@@ -1,5 +1,5 @@
 # Reduces what check-cluster.sh fetched, as `report`.
-import calendar, collections, time
+import calendar, collections, json, os, re, time
 
 def load(name):
     text = read(name)

@@ -1,6 +1,6 @@
 # Probes every node that Cilium knows, at its own address and at its health endpoint on the pod network, and other ports of nodes. Runs as
 # `report`.
-import asyncio, http.client, ssl, time
+import asyncio, calendar, http.client, json, os, re, ssl, time
 
 # Cilium answers GET /hello on this port, on the host and in each node's health endpoint.
 HEALTH = 4240

@@ -1,5 +1,5 @@
 # Calls S3 with the machine's own role. Included after sign-request.py.
-import base64, io, re
+import base64, hashlib, io, os, re, time, urllib.error, urllib.parse, urllib.request
 from http.client import HTTPException
 
 bucket_regions = {}

@@ -1,6 +1,6 @@
 # `now` takes a backup, `schedule` takes one whenever it is due. A backup is NAME.db, the snapshot, and NAME.json, its record. The record is
 # written last and deleted first, so a backup with a record is whole.
-import calendar, contextlib, fcntl, subprocess
+import calendar, contextlib, fcntl, glob, hashlib, json, os, re, subprocess, sys, time
 
 HOME = os.path.dirname(os.path.abspath(sys.argv[0])) + '/'
 TIME = '%Y%m%dT%H%M%SZ'

@@ -1,6 +1,6 @@
 # Waits on a server, for at most WITHIN seconds, until the nodes NAMES and their pods are ready again. The API shows them as they were before
 # the save until their kubelets report, so only what happened after SINCE counts. Runs after lasting-pods.py.
-import time
+import json, os, time
 
 SINCE = time.strftime('%Y-%m-%dT%H:%M:%SZ', time.gmtime(int(os.environ['SINCE'])))
 

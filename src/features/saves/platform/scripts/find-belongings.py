@@ -1,4 +1,5 @@
 # Lists what a cluster has besides the disks of the nodes NAMES, and notes which pods are not ready. Runs on a server, after lasting-pods.py.
+import json, re
 CONTROLLER = re.compile('provider-aws/cloud-controller-manager|aws-cloud-controller-manager|aws-load-balancer-controller')
 
 def is_ebs(volume):

@@ -1,4 +1,5 @@
 # Included before the programs that look at a cluster before and after a save, after pod-troubles.py.
+import json, os, subprocess
 NAMES = os.environ['NAMES'].split()
 # The owners of the pods that were not ready before the save.
 UNREADY_FILE = os.environ['OWN_DATA'] + '/unready-owners'

@@ -1,4 +1,5 @@
 # The cluster as its API shows it: what cilium sysdump collects, without Secrets, and without the pods' definitions, whose variables may be secret.
+import subprocess, sys
 def kubectl(*command):
     return run('kubectl', '--request-timeout=15s', *command)
 

@@ -1,5 +1,5 @@
 # Included before programs that `add` files, the most useful first, and then `pack` them. Nothing is written before its secrets are removed.
-import glob, gzip, subprocess, sys, tarfile, time
+import glob, gzip, json, os, subprocess, sys, tarfile, time
 
 # Bytes of one file, and of all of them together as the caller gets them.
 MOST_TEXT = 1000000

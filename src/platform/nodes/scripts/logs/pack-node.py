@@ -1,4 +1,5 @@
 # Whole logs of this node, and what Cilium's own tool for bug reports says about it.
+import glob, json, os, re, subprocess, sys, tarfile
 data = os.environ['RKE2_DATA']
 os.environ['CRI_CONFIG_FILE'] = data + '/agent/etc/crictl.yaml'
 

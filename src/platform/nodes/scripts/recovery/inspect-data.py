@@ -1,5 +1,5 @@
 # Runs as `inspect_data`, after etcd-file.py. LISTED is etcd's own list of members, if it answers.
-import os, socket
+import json, os, socket, struct
 from concurrent.futures import ThreadPoolExecutor
 from urllib.parse import urlsplit
 

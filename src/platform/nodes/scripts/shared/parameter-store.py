@@ -7,7 +7,7 @@ The variable KMS_KEY names the key that encrypts it.
 
 curl could sign since 7.75, but before 7.86 (Ubuntu 22.04, RHEL 9) it leaves the session token unsigned.
 """
-import random
+import hashlib, json, os, random, sys, time, urllib.error
 from http.client import HTTPException
 
 # An account has 40 reads a second in each region ("Managing Parameter Store throughput"), so 1,000 agents that read two parameters need 50 s.
