@@ -1,8 +1,7 @@
 import * as z from 'zod'
 import { addressUse } from '../../decisions/balancer/floating-address.ts'
-import ownPackages from '../../features/own-machines/platform/scripts/own-packages.sh'
 import { defineScript } from '../nodes/define-script.ts'
-import { PARAMETER_STORE, type Published, parameterSettings } from '../nodes/scripts.ts'
+import { type Published, parameterSettings } from '../nodes/scripts.ts'
 import awaitBalancerBody from './scripts/await-balancer.sh'
 import checkAddressBody from './scripts/check-address.sh'
 import checkServers from './scripts/check-servers.sh'
@@ -29,7 +28,7 @@ export const checkAddress = (floating: string, peers: readonly string[]) =>
 export const installBalancer = () =>
   defineScript({
     name: 'install-balancer',
-    body: `${ownPackages}${installBalancerBody}`,
+    body: installBalancerBody,
     answer: z.object({ fresh: z.boolean() }),
     timeoutSeconds: 900,
   })
@@ -38,7 +37,7 @@ export const installBalancer = () =>
 export const publishIdentity = (published: Published) =>
   defineScript({
     name: 'publish-identity',
-    body: `${PARAMETER_STORE}${publishIdentityBody}`,
+    body: publishIdentityBody,
     settings: parameterSettings(published),
     answer: z.object({ published: z.literal(true) }),
   })
@@ -54,7 +53,7 @@ export const configureBalancer = (options: {
 }) =>
   defineScript({
     name: 'configure-balancer',
-    body: `${PARAMETER_STORE}${configureBalancerBody}`,
+    body: configureBalancerBody,
     settings: {
       // nginx itself reads a variable NGINX.
       NGINX_CONFIG: options.nginx,

@@ -3,7 +3,6 @@ import { defineScript } from './define-script.ts'
 import labelNodesBody from './scripts/kubernetes/label-nodes.sh'
 import otherNodesBody from './scripts/kubernetes/other-nodes.sh'
 import registerAgainBody from './scripts/kubernetes/register-again.sh'
-import tryKubectl from './scripts/shared/try-kubectl.sh'
 
 /**
  * Sets a label on nodes. Runs on a server. `missing` says why the API was not ready for it; empty on success. `absent` are names without a
@@ -12,7 +11,7 @@ import tryKubectl from './scripts/shared/try-kubectl.sh'
 export const labelNodes = (options: { names: readonly string[]; label: string }) =>
   defineScript({
     name: 'label-nodes',
-    body: `${tryKubectl}\n${labelNodesBody}`,
+    body: labelNodesBody,
     settings: { NAMES: options.names.join(' '), LABEL: options.label },
     answer: z.object({ missing: z.string(), absent: z.array(z.string()) }),
     keepsProbes: true,
@@ -39,7 +38,7 @@ export type OtherNode = z.output<typeof others>['others'][number]
 export const otherNodes = (prefix: string, names: readonly string[]) =>
   defineScript({
     name: 'other-nodes',
-    body: `${tryKubectl}\n${otherNodesBody}`,
+    body: otherNodesBody,
     settings: { PREFIX: prefix, NAMES: names.map((name) => name.slice(prefix.length)).join(' ') },
     answer: others,
   })

@@ -2,10 +2,6 @@ import adaptCopy from '../../features/saves/platform/scripts/adapt-copy.sh'
 import { linkShell } from './lib/link.ts'
 import { exportLines } from './quote.ts'
 import boot from './scripts/boot/boot.sh'
-import timer from './scripts/expiry/timer.sh'
-import install from './scripts/rke2/install.sh'
-import editConfig from './scripts/shared/edit-config.sh'
-import instanceId from './scripts/shared/instance-id.sh'
 
 // EC2's limit, before base64.
 const MAX_USER_DATA = 16_384
@@ -17,7 +13,7 @@ const MAX_USER_DATA = 16_384
  */
 export function bootScript(options: { version: string; artifactsUrl: string; expiresAt: number }): string {
   return userData(
-    linkShell(install),
+    'source lib/install.sh',
     { RKE2_VERSION: options.version, ARTIFACTS_URL: options.artifactsUrl },
     options.expiresAt,
   )
@@ -30,12 +26,14 @@ export function copyBootScript(options: {
   expiresAt: number
 }): string {
   const settings = { KEYS: options.keys.join(' '), CONFIG: options.config }
-  return userData(`${editConfig}\n${adaptCopy}`, settings, options.expiresAt)
+  return userData(adaptCopy, settings, options.expiresAt)
 }
 
-function userData(functions: string, own: Record<string, string>, expiresAt: number): string {
+/** @param installer shell code that defines `install_rke2` */
+function userData(installer: string, own: Record<string, string>, expiresAt: number): string {
   const settings = exportLines({ ...own, EXPIRES_AT: String(Math.ceil(expiresAt / 1000)) })
-  const text = `#!/usr/bin/env bash\n${settings}\n${instanceId}\n${functions}\n${timer}\n${boot}`
+  const body = linkShell(`${installer}\n${boot}`)
+  const text = `#!/usr/bin/env bash\n${settings}\n${body}`
   if (Buffer.byteLength(text) > MAX_USER_DATA)
     throw new Error(`user data has ${Buffer.byteLength(text)} bytes, but EC2 allows ${MAX_USER_DATA}`)
   return text

@@ -3,7 +3,6 @@ import { crashList } from '../../decisions/failures/crash-loop.ts'
 import type { FailurePolicy } from '../../decisions/rke2/failure-policy.ts'
 import { defineScript, pythonProgram } from './define-script.ts'
 import { unpack } from './node-text.ts'
-import policyBody from './scripts/cilium/chart-policy.sh'
 import configBody from './scripts/cilium/cilium-config.sh'
 import rollout from './scripts/cilium/cilium-rollout.py'
 import valuesBody from './scripts/cilium/cilium-values.sh'
@@ -26,7 +25,7 @@ export const ciliumConfig = (
 ) =>
   defineScript({
     name: 'cilium-config',
-    body: `${policyBody}\n${configBody}`,
+    body: configBody,
     settings: {
       ...policySettings(options),
       CILIUM_MANIFEST: options.manifest,
@@ -41,7 +40,7 @@ export const ciliumConfig = (
 export const chartPolicy = (options: Policies) =>
   defineScript({
     name: 'chart-policy',
-    body: `${policyBody}\nset_policies\nanswer '{}'`,
+    body: "source lib/chart-policy.sh\nset_policies\nanswer '{}'",
     settings: policySettings(options),
     answer: z.object({}),
   })

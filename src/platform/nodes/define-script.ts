@@ -1,20 +1,23 @@
 import * as z from 'zod'
-import { linkPython, linkShell } from './lib/link.ts'
+import { linkPython, linkShell, type Siblings } from './lib/link.ts'
 import type { Script } from './node-runner.ts'
 
 // Scripts that only read, or only write files, take seconds. The rest is reserve for a node under load.
 const QUICK_SECONDS = 120
 
 type Defaulted = 'settings' | 'timeoutSeconds'
+type Definition<Answer> = Omit<Script<Answer>, Defaulted> &
+  Partial<Pick<Script<Answer>, Defaulted>> & { siblings?: Siblings }
 
 /** A script for nodes, with the type of its answer taken from its schema. By default it has no settings, and may take two minutes. */
 export const defineScript = <Answer>({
   settings = {},
   timeoutSeconds = QUICK_SECONDS,
+  siblings,
   ...script
-}: Omit<Script<Answer>, Defaulted> & Partial<Pick<Script<Answer>, Defaulted>>): Script<Answer> => ({
+}: Definition<Answer>): Script<Answer> => ({
   ...script,
-  body: linkShell(script.body),
+  body: linkShell(script.body, siblings),
   settings,
   timeoutSeconds,
 })

@@ -7,7 +7,6 @@ import handOverLeadershipBody from './scripts/kubernetes/hand-over-leadership.py
 import leaveEtcdBody from './scripts/kubernetes/leave-etcd.py'
 import setAsideMemberBody from './scripts/kubernetes/set-aside-member.sh'
 import uncordonNodesBody from './scripts/kubernetes/uncordon-nodes.sh'
-import tryKubectl from './scripts/shared/try-kubectl.sh'
 
 const drained = z.object({
   /** Why the node is not drained yet; empty once it is. */
@@ -54,7 +53,7 @@ export const drainNode = (options: {
 export const uncordonNodes = () =>
   defineScript({
     name: 'uncordon-nodes',
-    body: `${tryKubectl}\n${uncordonNodesBody}`,
+    body: uncordonNodesBody,
     settings: { MARK: CORDON_MARK },
     answer: z.object({ missing: z.string(), uncordoned: z.array(z.string()) }),
     keepsProbes: true,

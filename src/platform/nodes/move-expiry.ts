@@ -1,13 +1,12 @@
 import * as z from 'zod'
 import { defineScript } from './define-script.ts'
 import moveExpiryBody from './scripts/expiry/move-expiry.sh'
-import timer from './scripts/expiry/timer.sh'
 
 /** Changes when the machine stops itself. `expiresAt` is in milliseconds since the epoch. */
 export const moveExpiry = (expiresAt: number) =>
   defineScript({
     name: 'move-expiry',
-    body: `${timer}\n${moveExpiryBody}`,
+    body: moveExpiryBody,
     answer: z.object({ moved: z.literal(true) }),
     settings: { EXPIRES_AT: String(Math.ceil(expiresAt / 1000)) },
     timeoutSeconds: 30,

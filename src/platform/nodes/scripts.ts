@@ -10,39 +10,20 @@ import nodeLogsBody from './scripts/logs/node-logs.sh'
 import awaitAgentBody from './scripts/rke2/await-agent.sh'
 import awaitServerProgram from './scripts/rke2/await-server.py'
 import awaitServerBody from './scripts/rke2/await-server.sh'
-import checkDropIns from './scripts/rke2/check-drop-ins.sh'
-import checkImage from './scripts/rke2/check-image.sh'
 import failedManifestsBody from './scripts/rke2/failed-manifests.py'
 import fetchRke2Body from './scripts/rke2/fetch-rke2.sh'
-import install from './scripts/rke2/install.sh'
 import installRke2Body from './scripts/rke2/install-rke2.sh'
 import joinBody from './scripts/rke2/join.sh'
-import keepRoutes from './scripts/rke2/keep-routes.sh'
-import kubeletExits from './scripts/rke2/kubelet-exits.sh'
-import otherData from './scripts/rke2/other-data.sh'
-import prepareMachine from './scripts/rke2/prepare-machine.sh'
 import presetCharts from './scripts/rke2/preset-charts.py'
 import publishKubeconfigBody from './scripts/rke2/publish-kubeconfig.sh'
 import readyBody from './scripts/rke2/ready.sh'
 import removeMemberBody from './scripts/rke2/remove-member.py'
 import serverCaHashBody from './scripts/rke2/server-ca-hash.sh'
-import startConfigured from './scripts/rke2/start-configured.sh'
 import startFirstServerBody from './scripts/rke2/start-first-server.sh'
 import startServerBody from './scripts/rke2/start-server.sh'
-import writeConfig from './scripts/rke2/write-config.sh'
 import writeFilesBody from './scripts/rke2/write-files.sh'
-import parameterStore from './scripts/shared/parameter-store.py'
-import signRequest from './scripts/shared/sign-request.py'
-import ssmEndpoint from './scripts/shared/ssm-endpoint.py'
-import tryKubectl from './scripts/shared/try-kubectl.sh'
 
-// Without comments and docstrings, because the commands that start nodes need that room for the user's settings.
-const parameterStoreProgram = [ssmEndpoint, signRequest, parameterStore]
-  .join('\n')
-  .replace(/^ *(#.*|"""[\s\S]*?""")\n/gm, '')
-
-/** A shell function `parameter_store get|put NAME`. The program is an argument of python3, since `put` reads its input. */
-export const PARAMETER_STORE = `PARAMETER_STORE_PY=$(cat <<'END_OF_PYTHON'\n${parameterStoreProgram}\nEND_OF_PYTHON\n)\nparameter_store() { KMS_KEY=\${KMS_KEY:-} python3 -IS -c "$PARAMETER_STORE_PY" "$@"; }\n`
+export { PARAMETER_STORE } from './lib/parameter-store.ts'
 
 /** A secret that a server stores. */
 export interface Published {
@@ -64,9 +45,6 @@ export const parameterSettings = ({ parameter, tags, kmsKey = '' }: Published) =
 // A server that is starting is restarted with a new configuration only when it is up.
 const START_SECONDS = 300
 
-/** Shell functions that configure and start RKE2. */
-export const CONFIGURED_START = `${PARAMETER_STORE}${writeConfig}\n${checkDropIns}\n${prepareMachine}\n${startConfigured}`
-
 /** A node, for scripts whose settings differ between nodes. */
 export interface NodeIdentity extends NodeAddress {
   privateIp: string
@@ -79,7 +57,7 @@ const identities = (nodes: readonly NodeIdentity[]) =>
     .map(({ instanceId, name, privateIp, zone = '' }) => `${instanceId} ${name} ${privateIp} ${zone}`.trim())
     .join('\n')
 
-/** What `CONFIGURED_START` needs. */
+/** What lib/start-configured.sh needs. */
 export interface Configured {
   /** YAML without name, address and token. */
   config: string
@@ -127,7 +105,7 @@ export const releaseSettings = ({ version, artifactsUrl }: Release) => ({
 export const installRke2 = ({ wireguard = false, ...release }: Release & { wireguard?: boolean }) =>
   defineScript({
     name: 'install-rke2',
-    body: `${install}\n${otherData}\n${checkImage}\n${keepRoutes}\n${installRke2Body}`,
+    body: installRke2Body,
     answer: z.object({ version: z.string(), fresh: z.boolean() }),
     settings: { ...releaseSettings(release), WIREGUARD: String(wireguard) },
     timeoutSeconds: 900,
@@ -139,7 +117,7 @@ const started = z.object({ started: z.boolean() })
 export const fetchRke2 = (release: Release) =>
   defineScript({
     name: 'fetch-rke2',
-    body: `${install}\n${fetchRke2Body}`,
+    body: fetchRke2Body,
     answer: started,
     settings: releaseSettings(release),
   })
@@ -157,7 +135,7 @@ interface FirstServer extends Configured {
 export const startFirstServer = (options: FirstServer) =>
   defineScript({
     name: 'start-first-server',
-    body: `${CONFIGURED_START}\n${pythonFunction('preset_charts', presetCharts)}${startFirstServerBody}`,
+    body: `${pythonFunction('preset_charts', presetCharts)}${startFirstServerBody}`,
     answer: started,
     settings: {
       ...configuredSettings([options.node], options),
@@ -203,7 +181,7 @@ interface Join extends Configured {
 const join = (unit: 'rke2-server' | 'rke2-agent', options: Join) =>
   defineScript({
     name: unit === 'rke2-server' ? 'join-server' : 'join-agent',
-    body: `${CONFIGURED_START}\n${joinBody}`,
+    body: joinBody,
     answer: started,
     settings: {
       UNIT: unit,
@@ -242,7 +220,7 @@ export type ServerStatus = z.output<typeof serverStatus>
 export const awaitServer = ({ withinSeconds }: { withinSeconds: number }) =>
   defineScript({
     name: 'await-server',
-    body: `${otherData}\n${kubeletExits}\n${pythonFunction('await_server', awaitServerProgram)}${awaitServerBody}`,
+    body: `${pythonFunction('await_server', awaitServerProgram)}${awaitServerBody}`,
     answer: serverStatus,
     settings: { WITHIN: String(withinSeconds) },
     cacheable: withinSeconds === 0,
@@ -264,7 +242,7 @@ export type AgentStatus = z.output<typeof agentStatus>
 export const awaitAgent = ({ withinSeconds }: { withinSeconds: number }) =>
   defineScript({
     name: 'await-agent',
-    body: `${otherData}\n${kubeletExits}\n${awaitAgentBody}`,
+    body: awaitAgentBody,
     answer: agentStatus,
     settings: { WITHIN: String(withinSeconds) },
     cacheable: withinSeconds === 0,
@@ -288,7 +266,7 @@ export const serverCaHash = ({ withinSeconds }: { withinSeconds: number }) =>
 export const deleteNodes = (names: readonly string[], withinSeconds = 30) =>
   defineScript({
     name: 'delete-nodes',
-    body: `${tryKubectl}\n${deleteNodesBody}`,
+    body: deleteNodesBody,
     answer: z.object({ missing: z.string(), deleted: z.array(z.string()) }),
     settings: { NAMES: names.join(' '), WITHIN: String(withinSeconds) },
   })
@@ -325,7 +303,7 @@ export const removeMember = (
 export const publishKubeconfig = (options: Published & { endpoint: string; replace?: boolean }) =>
   defineScript({
     name: 'publish-kubeconfig',
-    body: `${PARAMETER_STORE}${publishKubeconfigBody}`,
+    body: publishKubeconfigBody,
     answer: z.object({ fresh: z.boolean() }),
     settings: {
       ENDPOINT: options.endpoint,

@@ -3,11 +3,6 @@ import { reportedVersion } from '../../decisions/values/version.ts'
 import { nameRanges, rangesOfNames } from '../../runtime/name-ranges.ts'
 import { defineScript, pythonProgram } from './define-script.ts'
 import { preparationFor } from './prepare-machine.ts'
-import checkDropIns from './scripts/rke2/check-drop-ins.sh'
-import install from './scripts/rke2/install.sh'
-import isImported from './scripts/rke2/is-imported.sh'
-import prepareMachine from './scripts/rke2/prepare-machine.sh'
-import editConfig from './scripts/shared/edit-config.sh'
 import awaitRestartedBody from './scripts/upgrade/await-restarted.py'
 import awaitSettledBody from './scripts/upgrade/await-settled.py'
 import chartSettingsBody from './scripts/upgrade/chart-settings.py'
@@ -51,7 +46,7 @@ export const checkSpace = (version: string) =>
 export const downloadRke2 = ({ withNginx = false, ...release }: Release & { readonly withNginx?: boolean }) =>
   defineScript({
     name: 'download-rke2',
-    body: `${install}\n${isImported}\n${downloadRke2Body}`,
+    body: downloadRke2Body,
     settings: { ...releaseSettings(release), WITH_NGINX: String(withNginx) },
     answer: z.object({ version: z.string(), lacksNginx: z.boolean().optional() }),
     timeoutSeconds: 900,
@@ -78,7 +73,7 @@ export const upgradeRke2 = (
 ) =>
   defineScript({
     name: 'upgrade-rke2',
-    body: `${install}\n${editConfig}\n${prepareMachine}\n${upgradeRke2Body}`,
+    body: upgradeRke2Body,
     settings: {
       ...releaseSettings(release),
       UNIT: unit,
@@ -174,7 +169,7 @@ export const chartSettings = () =>
 export const checkSettings = (config: string) =>
   defineScript({
     name: 'check-settings',
-    body: `${checkDropIns}\n${checkSettingsBody}`,
+    body: checkSettingsBody,
     settings: { CONFIG: config },
     answer: z.object({ faults: z.array(z.string()) }),
   })

@@ -1,13 +1,10 @@
 import { gzipSync } from 'node:zlib'
 import * as z from 'zod'
 import { defineScript, pythonFunction } from '../../../platform/nodes/define-script.ts'
-import startConfigured from '../../../platform/nodes/scripts/rke2/start-configured.sh'
 import {
-  CONFIGURED_START,
   type Configured,
   configuredSettings,
   type NodeIdentity,
-  PARAMETER_STORE,
 } from '../../../platform/nodes/scripts.ts'
 import type { Snapshot } from '../decisions/restore-faults.ts'
 import { SNAPSHOT_SECONDS } from './backup-scripts.ts'
@@ -24,7 +21,7 @@ const LIST_SECONDS = 900
 export const fetchSnapshot = (sha256: string, source?: { URL_PARAMETER: string } | { PORT: string }) =>
   defineScript({
     name: 'fetch-snapshot',
-    body: `${PARAMETER_STORE}${pythonFunction('fetch_snapshot', fetchProgram)}${fetchBody}`,
+    body: `${pythonFunction('fetch_snapshot', fetchProgram)}${fetchBody}`,
     answer: z.object({ present: z.boolean() }),
     settings: { SHA256: sha256, ...source },
     timeoutSeconds: SNAPSHOT_SECONDS,
@@ -34,7 +31,7 @@ export const fetchSnapshot = (sha256: string, source?: { URL_PARAMETER: string }
 export const restoreSnapshot = (options: Configured & { node: NodeIdentity; sha256: string }) =>
   defineScript({
     name: 'restore-snapshot',
-    body: `${CONFIGURED_START}\n${restoreBody}`,
+    body: restoreBody,
     answer: z.object({}),
     settings: { ...configuredSettings([options.node], options), SHA256: options.sha256 },
     timeoutSeconds: SNAPSHOT_SECONDS,
@@ -51,7 +48,7 @@ export function adoptRestored(
   const SOURCE = gzipSync(JSON.stringify({ revision, kinds, about })).toString('base64')
   return defineScript({
     name: 'adopt-restored',
-    body: `${RESTORED_OBJECTS}${startConfigured}\n${adoptBody}`,
+    body: `${RESTORED_OBJECTS}${adoptBody}`,
     answer: z.object({}),
     settings: { NODE_NAME: nodeName, SOURCE },
     timeoutSeconds: LIST_SECONDS,

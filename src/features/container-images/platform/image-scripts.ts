@@ -1,6 +1,5 @@
 import * as z from 'zod'
 import { defineScript, pythonFunction, pythonProgram } from '../../../platform/nodes/define-script.ts'
-import { PARAMETER_STORE } from '../../../platform/nodes/scripts.ts'
 import { type NamedImage, stagingName } from '../decisions/loaded-images.ts'
 import findBody from './scripts/find-images.py'
 import loadProgram from './scripts/load-image.py'
@@ -36,7 +35,7 @@ const SLOWEST = { disk: 1e6, session: 1e5 }
 export const loadImage = ({ id, names, bytes, unpackedBytes = bytes }: NamedImage, source?: Source) =>
   defineScript({
     name: 'load-image',
-    body: `${PARAMETER_STORE}${pythonFunction('load_image', loadProgram)}${loadBody}`,
+    body: `${pythonFunction('load_image', loadProgram)}${loadBody}`,
     answer: loadAnswer,
     settings: {
       IMAGE_ID: id,

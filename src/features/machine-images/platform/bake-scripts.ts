@@ -1,8 +1,5 @@
 import * as z from 'zod'
 import { defineScript } from '../../../platform/nodes/define-script.ts'
-import install from '../../../platform/nodes/scripts/rke2/install.sh'
-import isImported from '../../../platform/nodes/scripts/rke2/is-imported.sh'
-import containerdAlone from '../../../platform/nodes/scripts/shared/containerd-alone.sh'
 import forgetMachineBody from './scripts/forget-machine.sh'
 import importImagesBody from './scripts/import-images.sh'
 
@@ -10,7 +7,7 @@ import importImagesBody from './scripts/import-images.sh'
 export const importImages = () =>
   defineScript({
     name: 'import-images',
-    body: `${install}\n${isImported}\n${containerdAlone}\n${importImagesBody}`,
+    body: importImagesBody,
     answer: z.object({ images: z.number() }),
     timeoutSeconds: 900,
   })

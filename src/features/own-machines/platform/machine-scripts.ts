@@ -3,15 +3,13 @@ import type { MachineRole } from '../../../decisions/state/nodes.ts'
 import { defineScript, pythonFunction } from '../../../platform/nodes/define-script.ts'
 import { exportLines } from '../../../platform/nodes/quote.ts'
 import ssmEndpoint from '../../../platform/nodes/scripts/shared/ssm-endpoint.py'
-import { PARAMETER_STORE } from '../../../platform/nodes/scripts.ts'
 import { machineFacts } from '../decisions/machine-faults.ts'
-import facts from './scripts/check-machine.py'
+import checkMachineProgram from './scripts/check-machine.py'
 import checkMachineBody from './scripts/check-machine.sh'
 import findRke2Body from './scripts/find-rke2.sh'
 import joinMachineBody from './scripts/join-machine.sh'
 import joinMeshBody from './scripts/join-mesh.sh'
-import state from './scripts/mesh-state.py'
-import ownPackages from './scripts/own-packages.sh'
+import meshStateProgram from './scripts/mesh-state.py'
 import removeCilium from './scripts/remove-cilium.sh'
 import restoreMachineBody from './scripts/restore-machine.sh'
 import uninstallRke2 from './scripts/uninstall-rke2.sh'
@@ -25,7 +23,7 @@ import uninstallRke2 from './scripts/uninstall-rke2.sh'
 export const checkMachine = (role: MachineRole, network = '') =>
   defineScript({
     name: 'check-machine',
-    body: `${pythonFunction('describe_machine', ssmEndpoint, facts)}${checkMachineBody}`,
+    body: `${pythonFunction('describe_machine', ssmEndpoint, checkMachineProgram)}${checkMachineBody}`,
     settings: { ROLE: role, NETWORK: network },
     answer: machineFacts,
   })
@@ -50,7 +48,9 @@ export type Restored = z.output<typeof restored>
 export const restoreMachine = () =>
   defineScript({
     name: 'restore-machine',
-    body: `${removeCilium}${uninstallRke2}${restoreMachineBody}`,
+    body: restoreMachineBody,
+    // They delete data, so they stay out of the library, where any script could name them.
+    siblings: { 'remove-cilium': removeCilium, 'uninstall-rke2': uninstallRke2 },
     answer: restored,
     timeoutSeconds: 600,
   })
@@ -92,7 +92,7 @@ const meshMember = z.object({
 export const joinMesh = (options: { keyParameter: string; server: string }) =>
   defineScript({
     name: 'join-mesh',
-    body: `${PARAMETER_STORE}${pythonFunction('mesh_state', state)}${ownPackages}${joinMeshBody}`,
+    body: `${pythonFunction('mesh_state', meshStateProgram)}${joinMeshBody}`,
     settings: { KEY_PARAMETER: options.keyParameter, LOGIN_SERVER: options.server },
     answer: meshMember,
     timeoutSeconds: 900,

@@ -1,9 +1,7 @@
+import { linkShell } from '../../../platform/nodes/lib/link.ts'
 import * as z from 'zod'
 import { defineScript, pythonFunction } from '../../../platform/nodes/define-script.ts'
 import type { Script } from '../../../platform/nodes/node-runner.ts'
-import timer from '../../../platform/nodes/scripts/expiry/timer.sh'
-import containerdAlone from '../../../platform/nodes/scripts/shared/containerd-alone.sh'
-import instanceId from '../../../platform/nodes/scripts/shared/instance-id.sh'
 import troubles from '../../../platform/nodes/scripts/shared/pod-troubles.py'
 import { belongings } from '../decisions/save-faults.ts'
 import awaitResumedBody from './scripts/await-resumed.py'
@@ -29,11 +27,11 @@ export const findBelongings = (names: readonly string[]) =>
 export const pauseNode = (id: string, expiresAt: number): Script<unknown> =>
   defineScript({
     name: 'pause-node',
-    body: `${containerdAlone}\n${timer}\n${pauseNodeBody}`,
+    body: pauseNodeBody,
     settings: {
       SAVE: id,
       EXPIRES_AT: String(Math.ceil(expiresAt / 1000)),
-      RESUME_SCRIPT: `${instanceId}\n${resume}`,
+      RESUME_SCRIPT: linkShell(resume),
     },
     answer: z.object({ paused: z.literal(true) }),
     timeoutSeconds: 600,

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Installs nginx with its module for TCP, and keepalived, from the system's packages. Remembers which packages are new, so that a teardown
 # removes those and no others. Starts nothing: the services of the packages are not used.
-# Needs own-packages.sh.
+source lib/own-packages.sh
 dir=$OWN_DATA/balancer
 mkdir -p "$dir"
 

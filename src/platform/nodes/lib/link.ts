@@ -55,12 +55,25 @@ export function linkPython(source: string): string {
   ].join('\n')
 }
 
+const SOURCE = /^source (lib|\.)\/([\w-]+)\.sh$/gm
+// Commands and user data have little room, and nodes have no use for these lines.
+const LINTER_DIRECTIVE = /^ *# shellcheck .*\n/gm
+
+/** What a script may name in `source ./NAME.sh`, by NAME. */
+export type Siblings = Readonly<Record<string, string>>
+
 /**
- * A shell script with each library in place of the first line `source lib/NAME.sh` that names it.
- * @throws Error if it names a library that does not exist, which would be a bug
+ * A shell script with each file in place of the first line `source lib/NAME.sh` or `source ./NAME.sh` that
+ * names it.
+ * @throws Error if it names a file that does not exist, which would be a bug
  */
-export function linkShell(source: string, included = new Set<string>()): string {
-  return source.replace(/^source lib\/([\w-]+)\.sh$/gm, (_, name: string) =>
-    included.has(name) ? '' : linkShell(sourceOf(SHELL_LIBRARIES, name), included.add(name)),
-  )
+export function linkShell(script: string, siblings: Siblings = {}): string {
+  const included = new Set<string>()
+  const link = (source: string): string =>
+    source.replace(SOURCE, (line, folder: string, name: string) => {
+      if (included.has(line)) return ''
+      included.add(line)
+      return link(sourceOf(folder === 'lib' ? SHELL_LIBRARIES : siblings, name).replace(LINTER_DIRECTIVE, ''))
+    })
+  return link(script)
 }

@@ -1,3 +1,21 @@
+import installShell from './install.sh'
+import isImportedShell from './is-imported.sh'
+import containerdAloneShell from './containerd-alone.sh'
+import ownPackagesShell from './own-packages.sh'
+import instanceIdShell from './instance-id.sh'
+import timerShell from './timer.sh'
+import chartPolicyShell from './chart-policy.sh'
+import tryKubectlShell from './try-kubectl.sh'
+import otherDataShell from './other-data.sh'
+import kubeletExitsShell from './kubelet-exits.sh'
+import checkImageShell from './check-image.sh'
+import keepRoutesShell from './keep-routes.sh'
+import startConfiguredShell from './start-configured.sh'
+import writeConfigShell from './write-config.sh'
+import prepareMachineShell from './prepare-machine.sh'
+import editConfigShell from './edit-config.sh'
+import checkDropInsShell from './check-drop-ins.sh'
+import { PARAMETER_STORE } from './parameter-store.ts'
 import api from './api.py'
 import background from './background.py'
 import command from './command.py'
@@ -54,9 +72,27 @@ export const PYTHON_MODULES: Readonly<Record<string, string>> = {
 
 /** What a script may name in `source lib/….sh`. */
 export const SHELL_LIBRARIES: Readonly<Record<string, string>> = {
+  'chart-policy': chartPolicyShell,
+  'check-drop-ins': checkDropInsShell,
+  'check-image': checkImageShell,
+  'containerd-alone': containerdAloneShell,
+  'edit-config': editConfigShell,
+  install: installShell,
+  'instance-id': instanceIdShell,
+  'is-imported': isImportedShell,
+  'keep-routes': keepRoutesShell,
   kube: kubeShell,
+  'kubelet-exits': kubeletExitsShell,
+  'other-data': otherDataShell,
+  'own-packages': ownPackagesShell,
   ownership: ownershipShell,
+  'parameter-store': PARAMETER_STORE,
+  'prepare-machine': prepareMachineShell,
   python: pythonShell,
   retry: retryShell,
+  'start-configured': startConfiguredShell,
+  timer: timerShell,
+  'try-kubectl': tryKubectlShell,
   unit: unitShell,
+  'write-config': writeConfigShell,
 }

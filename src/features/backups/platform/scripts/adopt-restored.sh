@@ -1,5 +1,6 @@
 # shellcheck shell=bash
-# Records what the restored etcd has, and removes the machines of the original cluster from it. Needs start-configured.sh.
+# Records what the restored etcd has, and removes the machines of the original cluster from it.
+source lib/unit.sh
 home=$OWN_DATA/restore
 exec 9>"$home/lock"
 flock 9

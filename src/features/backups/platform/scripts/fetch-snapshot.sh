@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Runs fetch-snapshot.py. The URL of the snapshot is a secret, so it is in no argument.
+source lib/parameter-store.sh
 if [ -n "${URL_PARAMETER:-}" ]; then
   # Parameter Store may not have the new value yet.
   for _ in 1 2 3 4 5; do

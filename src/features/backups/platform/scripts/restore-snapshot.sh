@@ -1,7 +1,10 @@
 # shellcheck shell=bash
 # Restores a snapshot on the first server of a new cluster, which is started afterwards. An attempt that did not get as far as the comparison is
-# discarded: no other node has joined it. Needs write-config.sh, check-drop-ins.sh and prepare-machine.sh.
+# discarded: no other node has joined it.
+source lib/check-drop-ins.sh
+source lib/prepare-machine.sh
 source lib/unit.sh
+source lib/write-config.sh
 : "${SHA256:?}"
 home=$OWN_DATA/restore
 exec 9>"$home/lock"

@@ -1,7 +1,9 @@
 # shellcheck shell=bash
 # Lets RKE2 import its container images, on a machine whose disk becomes an image. What stays is containerd's data, RKE2's programs, and a list
 # of the images. RKE2 would create the rest only once: certificates, a token, a cluster. Can run again after it was interrupted.
-# Needs install.sh, is-imported.sh and containerd-alone.sh.
+source lib/containerd-alone.sh
+source lib/install.sh
+source lib/is-imported.sh
 images=$RKE2_DATA/agent/images
 # install_rke2 deletes files with such a name before it installs another version.
 list=$images/rke2-images-imported.txt

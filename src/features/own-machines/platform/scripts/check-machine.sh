@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Describes this machine, so that the run can refuse it before anything is installed.
+# Needs check-machine.py as `describe_machine`.
 : "${ROLE:?}" "${AWS_SSM_REGION_NAME:?}" "${NETWORK?}"
 source lib/ownership.sh
 source lib/python.sh

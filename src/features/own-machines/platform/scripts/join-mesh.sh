@@ -1,7 +1,10 @@
 # shellcheck shell=bash
 # Joins this machine to the user's tailnet. If it is in one already, that stays as it is. The auth key goes from Parameter Store to Tailscale
 # through a pipe: never onto a command line or a disk.
-# Needs own-packages.sh.
+# Needs mesh-state.py as `mesh_state`.
+source lib/own-packages.sh
+source lib/parameter-store.sh
+source lib/retry.sh
 : "${KEY_PARAMETER?}" "${LOGIN_SERVER?}" "${AWS_SSM_INSTANCE_ID:?}"
 dir=$OWN_DATA/mesh
 mkdir -p "$dir"

@@ -1,7 +1,8 @@
-# shellcheck shell=bash
+# shellcheck shell=bash source-path=SCRIPTDIR
 # Cleans one of the user's own machines: removes what our marks show that our scripts have put there, and nothing else.
 # Answers with what is left of that. The registration with Systems Manager ends last, as this answer needs it.
-# Needs uninstall-rke2.sh.
+source lib/ownership.sh
+source ./uninstall-rke2.sh
 left=() notes=()
 if [ -e /etc/systemd/system/rke2-action-backup.service ]; then
   systemctl disable --now rke2-action-backup || true

@@ -1,7 +1,8 @@
-# shellcheck shell=bash
+# shellcheck shell=bash source-path=SCRIPTDIR
 # Removes the RKE2 that our scripts have installed. rke2-uninstall.sh would take more: all units and packages called rke2-*, such as the owner's
-# rke2-selinux, and the files of other container systems. Needs remove-cilium.sh.
+# rke2-selinux, and the files of other container systems.
 source lib/ownership.sh
+source ./remove-cilium.sh
 
 # A pod's volume that is still mounted may be a directory of the owner's.
 has_mounts_below() { grep -qF " $(readlink -m "$1")/" /proc/mounts; }

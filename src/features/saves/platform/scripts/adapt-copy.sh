@@ -1,5 +1,7 @@
 # shellcheck shell=bash
 # In the user data of a copy, in place of install.sh: its disk has RKE2, with the configuration of the original.
+source lib/edit-config.sh
+source lib/instance-id.sh
 : "${KEYS?}" "${CONFIG?}"
 CONFIG_FILE=/etc/rancher/rke2/config.yaml
 # shellcheck disable=SC2034 # read by boot.sh

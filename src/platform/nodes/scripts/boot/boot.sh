@@ -1,7 +1,9 @@
 #!/usr/bin/env bash
 # User data: runs once at the first boot. Contains no secret, as anyone on the node can read it. Installs RKE2 while the cluster is still
 # being created, shuts the machine down when the cluster expires (which terminates it), and restarts an SSM agent that got no credentials.
-# Needs instance-id.sh, install.sh and timer.sh.
+# `install_rke2` is that of lib/install.sh, or of adapt-copy.sh in a copy.
+source lib/instance-id.sh
+source lib/timer.sh
 set -euo pipefail
 : "${EXPIRES_AT:?}"
 export HOME=/root

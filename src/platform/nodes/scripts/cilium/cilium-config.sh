@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # Applies the requested Cilium values to a running cluster, unless its HelmChartConfig has VALUES_HASH already. They go to the API and into no file,
-# because each server would apply its own copy at each start. Needs chart-policy.sh.
+# because each server would apply its own copy at each start.
+source lib/chart-policy.sh
 : "${CILIUM_MANIFEST:?}" "${VALUES_HASH:?}" "${OTHER_HASH?}" "${OTHER_REPLICAS?}"
 file=$RKE2_DATA/server/manifests/rke2-cilium-config.yaml
 # A server that has just started may not have the CRD yet.

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
-# Changes when this machine shuts itself down. Its timer reads the file at least once a minute. Needs timer.sh.
+# Changes when this machine shuts itself down. Its timer reads the file at least once a minute.
+source lib/timer.sh
 : "${EXPIRES_AT:?}"
 printf '%s\n' "$EXPIRES_AT" >"$OWN_DATA/expires-at.new"
 mv "$OWN_DATA/expires-at.new" "$OWN_DATA/expires-at"

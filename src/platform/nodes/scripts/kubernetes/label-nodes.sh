@@ -1,6 +1,8 @@
 # shellcheck shell=bash
 # Sets a label on nodes from a server, because a kubelet may not set its own role label. Names those that don't exist; kubectl labels the others all the
-# same. Included after try-kubectl.sh.
+# same.
+source lib/kube.sh
+source lib/try-kubectl.sh
 : "${NAMES:?}" "${LABEL:?}"
 read -ra names <<<"$NAMES"
 

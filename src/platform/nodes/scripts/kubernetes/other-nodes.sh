@@ -1,5 +1,6 @@
 # shellcheck shell=bash
-# Lists the Nodes that are not in NAMES. NAMES omits the common PREFIX. Included after try-kubectl.sh.
+# Lists the Nodes that are not in NAMES. NAMES omits the common PREFIX.
+source lib/try-kubectl.sh
 : "${PREFIX?}" "${NAMES:?}"
 try_kubectl get nodes -o jsonpath='{range .items[*]}{.metadata.name} {.status.addresses[?(@.type=="InternalIP")].address}{"\n"}{end}'
 MISSING=${missing:-} FOUND=$([ -n "${missing:-}" ] || printf %s "${output:-}") python3 -ISc '

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
-# Lets pods be scheduled again on the nodes that drain-node.py has cordoned. Included after try-kubectl.sh.
+# Lets pods be scheduled again on the nodes that drain-node.py has cordoned.
+source lib/try-kubectl.sh
 : "${MARK:?}"
 try_kubectl get node -l "$MARK" -o name
 mapfile -t marked < <(sed -n 's|^node/||p' <<<"${output:-}")

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Starts to download RKE2 and does not wait for it, as user data does on EC2: while the first server starts, the other machines are idle.
 # The installation waits for the download, and reports any failure.
-# Needs install.sh.
+source lib/install.sh
 (stage_rke2) </dev/null 3>&- &
 answer '{"started":true}'

@@ -1,6 +1,8 @@
 # shellcheck shell=bash
 # Installs RKE2, unless user data has already done it at boot. Does not start it.
-# Needs install.sh, check-image.sh and keep-routes.sh.
+source lib/check-image.sh
+source lib/install.sh
+source lib/keep-routes.sh
 source lib/ownership.sh
 mark_own_rke2
 check_image

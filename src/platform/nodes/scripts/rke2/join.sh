@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Starts a server or an agent that joins through JOIN_ADDRESS, the private address of a server. Does nothing if its unit is active. Restarts
 # a unit that keeps failing, or was started with another configuration.
-# Needs start-configured.sh.
+source lib/start-configured.sh
 : "${UNIT:?}" "${JOIN_ADDRESS:?}"
 
 # RKE2 starts the kubelet as soon as it begins with the last file in this directory, whatever that file is (k3s, pkg/agent/containerd/watcher.go).

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Stores the administrator's kubeconfig, with ENDPOINT as its server, in Parameter Store.
+source lib/parameter-store.sh
 : "${ENDPOINT:?}" "${PARAMETER:?}" "${TAGS:?}"
 readarray -t tags <<<"$TAGS"
 published=$OWN_DATA/kubeconfig.sha256

@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # Starts the first server, which creates the cluster. Cilium's values must exist before its first start, so that the chart is installed with them.
-# Needs start-configured.sh and preset-charts.py.
+# Needs preset-charts.py as `preset_charts`.
+source lib/start-configured.sh
 : "${CILIUM_MANIFEST:?}"
 is_new=true
 [ ! -d "$RKE2_DATA/server/db/etcd/member" ] || is_new=false

@@ -1,7 +1,8 @@
 # shellcheck shell=bash
 # Downloads a version of RKE2 beside the one that runs, and lets the running RKE2 import the new images: as soon as the first server is upgraded, the new Cilium
 # starts on all nodes. Deletes the files of former versions first.
-# Needs install.sh and is-imported.sh.
+source lib/install.sh
+source lib/is-imported.sh
 source lib/ownership.sh
 : "${WITH_NGINX:?}"
 mark_own_rke2

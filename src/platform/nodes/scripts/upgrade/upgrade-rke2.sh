@@ -1,7 +1,10 @@
 # shellcheck shell=bash
 # Installs a version of RKE2, changes its configuration, and restarts UNIT. ORDER differs for each requested restart, so that the restart happens
 # once, even if this script runs twice.
+source lib/edit-config.sh
+source lib/install.sh
 source lib/ownership.sh
+source lib/prepare-machine.sh
 source lib/unit.sh
 : "${UNIT:?}" "${ORDER:?}" "${KEYS?}" "${CONFIG?}" "${LEAVE?}"
 

@@ -120,7 +120,7 @@ install_rke2() {
     find "$RKE2_DATA/agent/images" -maxdepth 1 -name '*rke2-images-*' ! -name "?-$RKE2_VERSION-*" -delete
     lay_images
     printf '%s' "$RKE2_VERSION" >"$OWN_DATA/installed"
-    # shellcheck disable=SC2034 # read by the script that follows
+    # shellcheck disable=SC2034 # read by the caller
     fresh=true
   fi
   exec 9>&-

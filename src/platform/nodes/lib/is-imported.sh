@@ -1,5 +1,7 @@
 # shellcheck shell=bash
-# Functions that ask containerd about its images. Needs install.sh.
+# Functions that ask containerd about its images.
+source lib/install.sh
+
 ctr_k8s() { ctr --address /run/k3s/containerd/containerd.sock --namespace k8s.io "$@"; }
 
 short_names() { sed -E 's,^(index\.)?docker\.io/,,; s,^library/,,'; }

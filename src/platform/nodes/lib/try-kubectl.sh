@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# Included before a script that changes objects from a server. If the API server is busy or unavailable, the caller retries. If it rejects the
-# request, the script fails.
+# For scripts that change objects from a server. If the API server is busy or unavailable, the caller retries.
+# If it rejects the request, the script fails.
 source lib/kube.sh
 missing='' output=''
 

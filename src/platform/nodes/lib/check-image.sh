@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # Finds problems of an image that would make RKE2 or Cilium fail minutes later. WIREGUARD: whether Cilium should encrypt.
-# Needs other-data.sh.
+source lib/other-data.sh
+
 check_image() {
   if has_other_data; then
     fail "$RKE2_DATA holds the data of another node: the image was made from a former node"

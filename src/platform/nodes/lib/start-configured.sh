@@ -1,6 +1,9 @@
 # shellcheck shell=bash
-# Included before a script that starts RKE2. Needs write-config.sh, check-drop-ins.sh and prepare-machine.sh.
+# Configures and starts RKE2.
+source lib/check-drop-ins.sh
+source lib/prepare-machine.sh
 source lib/unit.sh
+source lib/write-config.sh
 
 is_up() { [ "$(unit_state "$1")" = active ]; }
 
