@@ -16,6 +16,7 @@ import prepareMachineShell from './prepare-machine.sh'
 import editConfigShell from './edit-config.sh'
 import checkDropInsShell from './check-drop-ins.sh'
 import { PARAMETER_STORE } from './parameter-store.ts'
+import jsonShell from './json.sh'
 import api from './api.py'
 import background from './background.py'
 import command from './command.py'
@@ -80,6 +81,7 @@ export const SHELL_LIBRARIES: Readonly<Record<string, string>> = {
   install: installShell,
   'instance-id': instanceIdShell,
   'is-imported': isImportedShell,
+  json: jsonShell,
   'keep-routes': keepRoutesShell,
   kube: kubeShell,
   'kubelet-exits': kubeletExitsShell,

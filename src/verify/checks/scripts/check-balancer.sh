@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Tests the load balancer from a node: every address, TLS with its DNS name, and how many servers answer.
+source lib/json.sh
 : "${BALANCER:?}" "${ADDRESSES?}" "${SERVERS:?}" "${CONNECTIONS:?}"
 
 ca=$RKE2_DATA/agent/server-ca.crt
@@ -30,8 +31,12 @@ wait
 results=()
 for ip in "${addresses[@]}"; do
   # The first line has the cause. After a certificate error, a paragraph of general advice follows.
-  error=$(head -n 1 "$dir/$ip.error" | tr -d '[:cntrl:]\042\134')
-  results+=("{\"ip\":\"$ip\",\"api\":$((10#$(<"$dir/$ip.6443"))),\"supervisor\":$((10#$(<"$dir/$ip.9345"))),\"error\":\"${error:0:200}\"}")
+  error=$(head -n 1 "$dir/$ip.error")
+  # JSON has no number 000.
+  api=$((10#$(<"$dir/$ip.6443")))
+  supervisor=$((10#$(<"$dir/$ip.9345")))
+  results+=("$(printf '{"ip":"%s","api":%d,"supervisor":%d,"error":%s}' \
+    "$ip" "$api" "$supervisor" "$(json_string "${error:0:200}")")")
 done
 
 # Counts servers by their certificates: each has its own.
@@ -43,9 +48,13 @@ while ((${#addresses[@]} && connections < CONNECTIONS && ${#certificates[@]} < S
   # Without -CAfile, openssl parses all public CAs for each connection.
   shown=$(timeout 5 openssl s_client -CAfile "$ca" -connect "$ip:6443" -servername "$BALANCER" </dev/null 2>/dev/null) || true
   certificate=${shown#*-----BEGIN CERTIFICATE-----}
-  if [[ $certificate != "$shown" ]]; then certificates[${certificate%%-----END*}]=1; else refused=$((refused + 1)); fi
+  if [[ $certificate != "$shown" ]]; then
+    certificates[${certificate%%-----END*}]=1
+  else
+    refused=$((refused + 1))
+  fi
 done
 
 IFS=,
-printf '{"from":"%s","addresses":[%s],"connections":%d,"refused":%d,"certificates":%d,"end":true}\n' \
-  "$(hostname)" "${results[*]}" "$connections" "$refused" "${#certificates[@]}" >&3
+printf '{"from":%s,"addresses":[%s],"connections":%d,"refused":%d,"certificates":%d,"end":true}\n' \
+  "$(json_string "$(hostname)")" "${results[*]}" "$connections" "$refused" "${#certificates[@]}" >&3

@@ -6,7 +6,8 @@ nodes=$(kube get nodes -o jsonpath='{range .items[*]}{.metadata.name} {.status.a
 found=()
 while read -r name address labels; do
   [[ " $ADDRESSES " == *" $address "* ]] || continue
-  [[ $labels == *node-role.kubernetes.io/control-plane* ]] && role=server || role=agent
+  role=agent
+  if [[ $labels == *node-role.kubernetes.io/control-plane* ]]; then role=server; fi
   found+=("{\"address\":\"$address\",\"name\":\"$name\",\"role\":\"$role\"}")
 done <<<"$nodes"
 IFS=,

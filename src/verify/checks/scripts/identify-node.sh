@@ -12,6 +12,7 @@ elif [[ ! $role && -d $RKE2_DATA/agent ]]; then
 fi
 # The name under which the kubelet is registered, which may differ from the machine's.
 subject=$(openssl x509 -noout -subject -in "$RKE2_DATA/agent/client-kubelet.crt") || subject=
-[[ $subject =~ system:node:([a-z0-9.-]+) ]] && name=${BASH_REMATCH[1]} || name=
-[[ $(rke2 --version) =~ (v[0-9][0-9a-z.+-]*) ]] && version=${BASH_REMATCH[1]} || version=
+name='' version=''
+if [[ $subject =~ system:node:([a-z0-9.-]+) ]]; then name=${BASH_REMATCH[1]}; fi
+if [[ $(rke2 --version) =~ (v[0-9][0-9a-z.+-]*) ]]; then version=${BASH_REMATCH[1]}; fi
 answer "{\"role\":\"$role\",\"name\":\"$name\",\"version\":\"$version\"}"

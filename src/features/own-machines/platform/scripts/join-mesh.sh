@@ -2,6 +2,7 @@
 # Joins this machine to the user's tailnet. If it is in one already, that stays as it is. The auth key goes from Parameter Store to Tailscale
 # through a pipe: never onto a command line or a disk.
 # Needs mesh-state.py as `mesh_state`.
+source lib/json.sh
 source lib/own-packages.sh
 source lib/parameter-store.sh
 source lib/retry.sh
@@ -43,7 +44,13 @@ add_dnf_repository() {
   fetch "$packages/$place/tailscale.repo" /etc/yum.repos.d/rke2-action-tailscale.repo
 }
 
-add_repository() { if command -v apt-get >/dev/null; then add_apt_repository; else add_dnf_repository; fi; }
+add_repository() {
+  if command -v apt-get >/dev/null; then
+    add_apt_repository
+  else
+    add_dnf_repository
+  fi
+}
 
 has_tailscale() { command -v tailscale && command -v tailscaled; } >/dev/null
 if ! has_tailscale; then
@@ -123,4 +130,6 @@ systemctl daemon-reload
 systemctl enable rke2-action-mesh
 systemctl restart rke2-action-mesh
 if [ "$name" = - ]; then name=; fi
-answer "{\"address\":\"$address\",\"dnsName\":\"$name\",\"kept\":$kept,\"tagged\":$([ "$tagged" = tagged ] && echo true || echo false)}"
+is_tagged=false
+if [ "$tagged" = tagged ]; then is_tagged=true; fi
+answer "{\"address\":\"$address\",\"dnsName\":$(json_string "$name"),\"kept\":$kept,\"tagged\":$is_tagged}"

@@ -1,8 +1,9 @@
 # shellcheck shell=bash source-path=SCRIPTDIR
 # Cleans one of the user's own machines: removes what our marks show that our scripts have put there, and nothing else.
 # Answers with what is left of that. The registration with Systems Manager ends last, as this answer needs it.
-source lib/ownership.sh
 source ./uninstall-rke2.sh
+source lib/json.sh
+source lib/ownership.sh
 left=() notes=()
 if [ -e /etc/systemd/system/rke2-action-backup.service ]; then
   systemctl disable --now rke2-action-backup || true
@@ -139,5 +140,6 @@ if [ "${#left[@]}" = 0 ]; then
 fi
 # Before 4.4, bash takes an empty array for an unset one.
 set +u
-json_list() { if (($#)); then printf ',"%s"' "$@" | cut -c 2-; fi; }
-answer "{\"left\":[$(json_list "${left[@]}")],\"notes\":[$(json_list "${notes[@]}")]}"
+left_json=$(printf '%s\n' "${left[@]}" | json_lines)
+notes_json=$(printf '%s\n' "${notes[@]}" | json_lines)
+answer "{\"left\":$left_json,\"notes\":$notes_json}"

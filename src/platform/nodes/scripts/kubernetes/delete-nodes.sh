@@ -19,7 +19,11 @@ if [ "${#found[@]}" -gt 0 ]; then
   deleted=$(sed -n 's/^node "\(.*\)" deleted.*/\1/p' <<<"${output:-}")
   # RKE2's finalizer keeps a server's Node until its member has left etcd.
   while find_of -n kube-system node "${names[@]}" && [ -z "${missing:-}" ] && [ "${#found[@]}" -gt 0 ]; do
-    if ((SECONDS >= WITHIN)); then missing="Kubernetes is still deleting ${found[*]#node/}"; else sleep 0.5; fi
+    if ((SECONDS >= WITHIN)); then
+      missing="Kubernetes is still deleting ${found[*]#node/}"
+    else
+      sleep 0.5
+    fi
   done
 fi
 find_of -n kube-system secret "${names[@]/%/.node-password.rke2}"

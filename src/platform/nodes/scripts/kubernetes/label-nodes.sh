@@ -7,9 +7,10 @@ source lib/try-kubectl.sh
 read -ra names <<<"$NAMES"
 
 label=(label node --overwrite "${names[@]}" "$LABEL")
-first=$(kube "${label[@]}" 2>&1) && done=true || done=false
+labelled=true
+first=$(kube "${label[@]}" 2>&1) || labelled=false
 absent=$(sed -n 's/^Error from server (NotFound): nodes "\(.*\)" not found$/\1/p' <<<"$first")
-if [ "$done" = false ] && [ -z "$absent" ]; then try_kubectl "${label[@]}"; fi
+if [ "$labelled" = false ] && [ -z "$absent" ]; then try_kubectl "${label[@]}"; fi
 MISSING=${missing:-} ABSENT=$absent python3 -ISc '
 import json, os
 e = os.environ

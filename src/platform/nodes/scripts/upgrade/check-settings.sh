@@ -1,5 +1,12 @@
 # shellcheck shell=bash
 # Answers with the files in config.yaml.d that would override a key of CONFIG. Changes nothing.
 source lib/check-drop-ins.sh
-faults=$(drop_in_faults | { grep -vxFf <(CONFIG='-' drop_in_faults) || true; } | cut -c 1-200 | sed -n '1,8{s/[\\"[:cntrl:]]//g; s/.*/"&"/p}' | paste -sd ,)
-answer "{\"faults\":[$faults]}"
+source lib/json.sh
+
+# Faults that a file has with any configuration don't come from this change.
+unrelated=$(CONFIG='-' drop_in_faults)
+faults=$(drop_in_faults)
+faults=$(grep -vxF -e "$unrelated" <<<"$faults" || true)
+# An answer has little room.
+shown=$(head -n 8 <<<"$faults" | cut -c 1-200)
+answer "{\"faults\":$(json_lines <<<"$shown")}"

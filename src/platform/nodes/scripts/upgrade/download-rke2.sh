@@ -19,7 +19,11 @@ if [ "$installed" != "$RKE2_VERSION" ]; then
   nginx=rke2-images-ingress-nginx.linux-$(architecture).tar.zst
   if [ "$WITH_NGINX" = true ] && grep -qF "$nginx" sha256sum.txt; then
     # A mirror may lack this archive. Nodes then pull the images.
-    if (flock 9 && stage_one "$nginx") 3>&- 9>"$OWN_DATA/stage.lock"; then lay_archive 1 ingress-nginx; else lacks=',"lacksNginx":true'; fi
+    if (flock 9 && stage_one "$nginx") 3>&- 9>"$OWN_DATA/stage.lock"; then
+      lay_archive 1 ingress-nginx
+    else
+      lacks=',"lacksNginx":true'
+    fi
   fi
   for archive in "$RKE2_DATA/agent/images"/?-"$RKE2_VERSION"-*.tar.zst; do
     # What is not imported by then, or while RKE2 is stopped, is imported at RKE2's next start.
