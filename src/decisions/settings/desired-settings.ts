@@ -1,3 +1,4 @@
+import { findEntry } from './inputs.ts'
 import { backupFaults } from '../../features/backups/decisions/backup-faults.ts'
 import { agentsIn } from './agent-groups.ts'
 import { describeChange } from './describe-change.ts'
@@ -189,7 +190,7 @@ function groupFaults(chosen: KnownSettings, settings: KnownSettings): Fault[] {
 
 /** What a run does not apply to existing resources, and how the user can; undefined for what it applies. */
 export function unappliedChange(name: string): Unapplied | undefined {
-  const { onChange } = (entries as Readonly<Record<string, Setting>>)[name] ?? {}
+  const { onChange } = findEntry(name) ?? {}
   return typeof onChange === 'object' ? onChange : undefined
 }
 

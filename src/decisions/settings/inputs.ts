@@ -24,7 +24,12 @@ export type InputName = keyof All
 /** Every input of a cluster by its name, which means the same in each action. */
 export const entries: Readonly<Record<InputName, Setting>> = all
 
-const names = Object.keys(entries) as InputName[]
+const isInputName = (name: string): name is InputName => Object.hasOwn(entries, name)
+
+/** Undefined if a cluster has no input of this name. */
+export const findEntry = (name: string): Setting | undefined => (isInputName(name) ? entries[name] : undefined)
+
+const names = Object.keys(entries).filter(isInputName)
 
 /** The schemas of all inputs. */
 export const inputs = Object.fromEntries(

@@ -1,3 +1,4 @@
+import { findEntry } from './inputs.ts'
 import * as z from 'zod'
 import { isRke2Key } from '../rke2/rke2-settings.ts'
 import { didYouMean } from '../values/did-you-mean.ts'
@@ -127,7 +128,7 @@ interface Config {
 
 /** A mapping with another program's file means the same as that file. */
 const configScalar: ScalarReader = (source, [key = '', ...path], document) => {
-  const { readScalar } = (entries as Readonly<Record<string, Setting>>)[key] ?? {}
+  const { readScalar } = findEntry(key) ?? {}
   return readScalar && path.length ? readScalar(source, path, document) : source
 }
 

@@ -5,6 +5,9 @@ import { isObject, yamlValue } from './yaml-object.ts'
 
 // Building blocks for inputs. Each accepts the text of an action's input, the lists and mappings of a YAML file, and the typed values of stored settings.
 
+/** Marks the schemas that the command line treats specially. A refined schema inherits the mark. */
+export const valueKinds = z.registry<{ kind: 'flag' | 'duration' }>()
+
 /** Text that matches a pattern. `expected` is the error message. */
 export const text = (form: RegExp, expected: string) => z.string({ error: expected }).regex(form, expected)
 
@@ -30,6 +33,7 @@ export const flag = z
   .transform((value) => String(value).toLowerCase())
   .refine((value) => value === 'true' || value === 'false', { error: 'must be true or false' })
   .transform((value) => value === 'true')
+  .register(valueKinds, { kind: 'flag' })
 
 const SECONDS = { s: 1, m: 60, h: 3600, d: 86_400 } as const
 
@@ -37,7 +41,7 @@ const SECONDS = { s: 1, m: 60, h: 3600, d: 86_400 } as const
 export const durationOrNone = text(
   /^(0|[1-9]\d{0,5})[smhd]$/,
   'must be a number with s, m, h or d, such as 90s, 15m, 2h',
-).transform((time) => Number(time.slice(0, -1)) * SECONDS[time.at(-1) as keyof typeof SECONDS])
+).transform((time) => Number(time.slice(0, -1)) * SECONDS[time.at(-1) as keyof typeof SECONDS]).register(valueKinds, { kind: 'duration' })
 
 /** A duration longer than 0, in seconds. */
 export const duration = durationOrNone.refine((seconds) => seconds > 0, {
@@ -75,7 +79,7 @@ export const list = (faultOf: (item: string) => string | undefined, other: z.Zod
 
 /** Why a value is no list: a mapping of pairs may have an entry that is at fault. */
 function shapeFault(given: unknown, other: z.ZodType): string {
-  const [key] = (other === pairs && isObject(given) && pairs.safeParse(given).error?.issues[0]?.path) || []
+  const [key] = (isObject(given) && other.safeParse(given).error?.issues[0]?.path) || []
   if (key === undefined) return 'must be a list, separated by commas'
   return String(key).includes('=')
     ? `"${String(key)}" is not a key, because it has a =`

@@ -1,7 +1,7 @@
-import type * as z from 'zod'
-import { entries, type InputName } from '../../decisions/settings/inputs.ts'
+import * as z from 'zod'
+import { findEntry } from '../../decisions/settings/inputs.ts'
 import type { HelpFields } from '../../decisions/settings/setting.ts'
-import { durationOrNone, flag } from '../../decisions/values/values.ts'
+import { valueKinds } from '../../decisions/values/values.ts'
 import { terminalDescription } from './terminal-description.ts'
 
 /** An action's input as a command line option. */
@@ -21,13 +21,9 @@ export interface Option extends HelpFields {
   readonly choices: readonly string[]
 }
 
-interface Definition {
-  readonly type: string
-  readonly innerType?: z.core.$ZodType
-  /** The schema of what a user types, before a transformation. */
-  readonly in?: z.core.$ZodType
-  readonly defaultValue?: unknown
-  readonly entries?: Readonly<Record<string, string>>
+declare module 'zod' {
+  /** What an input may say in `.meta()`. */
+  interface GlobalMeta extends HelpFields, Pick<Option, 'bare'> {}
 }
 
 const globalSwitch = (name: string, description: string): Option => ({
@@ -46,35 +42,38 @@ export const globalOptions: readonly Option[] = [
   globalSwitch('help', 'Print this help.'),
 ]
 
-/** Generates the options from the schema of the inputs, so that both always agree, without the one that GitHub fills in. `.meta({ bare: 'x' })` makes the value optional. */
+/** Generates the options from the schemas of the inputs, so that both agree. GitHub fills in `job-status`. */
 export const optionsOf = ({ 'job-status': _, ...inputs }: z.ZodRawShape): Option[] =>
-  Object.entries(inputs).map(([name, schema]) => {
-    const layers = layersOf(schema)
-    // A schema whose outer layer is optional has no default, even if an inner layer has one.
-    const outer = layers.find((layer) => layer.def.type === 'prefault' || layer.def.type === 'optional')
-    const fallback = outer?.def.defaultValue
-    const { description = '', bare } = (schema as z.ZodType).meta() ?? {}
-    const { valueName, shortHelp }: HelpFields = Object.assign(
-      { ...entries[name as InputName] },
-      ...layers.map((layer) => (layer.schema as z.ZodType).meta()),
-    )
-    return {
-      name,
-      ...(valueName && { valueName }),
-      ...(shortHelp && { shortHelp }),
-      description: terminalDescription(name, description),
-      fallback: fallback === undefined || fallback === '' ? undefined : String(fallback),
-      isRequired: fallback === undefined && !layers.some((layer) => layer.def.type === 'optional'),
-      isSwitch: layers.some((layer) => layer.schema === flag),
-      isDuration: layers.some((layer) => layer.schema === durationOrNone.in),
-      ...(typeof bare === 'string' ? { bare } : {}),
-      choices: layers.flatMap((layer) => Object.values(layer.def.entries ?? {})),
-    }
-  })
+  Object.entries(inputs).map(([name, schema]) => optionOf(name, schema))
 
-/** A schema and all schemas inside it, since defaults and descriptions wrap the schema of the value. */
-function layersOf(schema: z.core.$ZodType): { schema: z.core.$ZodType; def: Definition }[] {
-  const def = schema._zod.def as Definition
-  const inner = def.innerType ?? def.in
-  return [{ schema, def }, ...(inner ? layersOf(inner) : [])]
+function optionOf(name: string, schema: z.core.$ZodType): Option {
+  const layers = layersOf(schema)
+  // A schema whose outer layer is optional has no default, even if an inner layer has one.
+  const outer = layers.find((layer) => layer instanceof z.ZodPrefault || layer instanceof z.ZodOptional)
+  const fallback = outer instanceof z.ZodPrefault ? outer.def.defaultValue : undefined
+  const kinds = layers.map((layer) => valueKinds.get(layer)?.kind)
+  const { description = '', bare } = z.globalRegistry.get(schema) ?? {}
+  const help = [findEntry(name), ...layers.map((layer) => z.globalRegistry.get(layer))]
+  const valueName = help.findLast((fields) => fields?.valueName)?.valueName
+  const shortHelp = help.findLast((fields) => fields?.shortHelp)?.shortHelp
+  return {
+    name,
+    ...(valueName && { valueName }),
+    ...(shortHelp && { shortHelp }),
+    description: terminalDescription(name, description),
+    fallback: fallback === undefined || fallback === '' ? undefined : String(fallback),
+    isRequired: !outer,
+    isSwitch: kinds.includes('flag'),
+    isDuration: kinds.includes('duration'),
+    bare,
+    choices: layers.flatMap((layer) => (layer instanceof z.ZodEnum ? layer.options.map(String) : [])),
+  }
+}
+
+/** A schema and those that it wraps, down to the schema of what a user types. */
+function layersOf(schema: z.core.$ZodType): z.core.$ZodType[] {
+  if (schema instanceof z.ZodPipe) return [schema, ...layersOf(schema.in)]
+  if (schema instanceof z.ZodOptional || schema instanceof z.ZodPrefault || schema instanceof z.ZodDefault)
+    return [schema, ...layersOf(schema.unwrap())]
+  return [schema]
 }

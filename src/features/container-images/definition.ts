@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
+import { entries, inputs, inputsFor } from '../../decisions/settings/inputs.ts'
 import { defineOperation, endJob, runInFrame } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
 
@@ -7,7 +7,7 @@ const images = z
   .string()
   .pipe(inputs.images.unwrap() as z.ZodType<string[], string>)
   .refine((items) => items.length > 0, 'needs at least one image or archive')
-  .describe(inputs.images.description ?? '')
+  .describe(entries.images.description)
 
 /** Loads container images into a running cluster. */
 export const loadImages = defineOperation({

@@ -1,4 +1,4 @@
-import {
+import { type _InstanceType,
   type EC2Client,
   type InstanceMarketOptionsRequest,
   RunInstancesCommand,
@@ -74,7 +74,7 @@ export function launchRequest(launch: Launch): RunInstancesCommandInput {
     MinCount: launch.minCount,
     MaxCount: launch.count,
     ImageId: launch.imageId,
-    InstanceType: launch.instanceType as never,
+    InstanceType: launch.instanceType as _InstanceType,
     SubnetId: launch.subnetId,
     ...(launch.privateIp ? { PrivateIpAddress: launch.privateIp } : {}),
     SecurityGroupIds: [...launch.securityGroupIds],

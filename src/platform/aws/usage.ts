@@ -1,4 +1,4 @@
-import {
+import { type _InstanceType,
   DescribeInstanceTypesCommand,
   type EC2Client,
   type Instance,
@@ -50,7 +50,7 @@ const AT_ONCE = 100
 export async function cpusOfTypes(ec2: EC2Client, types: readonly string[]): Promise<Map<string, number>> {
   const cpus = new Map<string, number>()
   for (const batch of batches(types, AT_ONCE)) {
-    const InstanceTypes = batch as never[]
+    const InstanceTypes = batch as _InstanceType[]
     const { InstanceTypes: found = [] } = await ec2.send(new DescribeInstanceTypesCommand({ InstanceTypes }))
     for (const { InstanceType: type = '', VCpuInfo: info } of found) cpus.set(type, info?.DefaultVCpus ?? 0)
   }
