@@ -1,3 +1,4 @@
+import { required } from '../runtime/required.ts'
 import { spawn } from 'node:child_process'
 import { once, setMaxListeners } from 'node:events'
 import { appendFileSync, closeSync, openSync } from 'node:fs'
@@ -96,7 +97,7 @@ async function verifyInBackground(
 export async function runVerificationProcess(): Promise<void> {
   // The disk of its log may be full.
   surviveLostOutput()
-  const directory = process.env[VERIFICATION_DIRECTORY] ?? ''
+  const directory = required(process.env[VERIFICATION_DIRECTORY], VERIFICATION_DIRECTORY)
   const log = fileLog((line) => void process.stdout.write(line))
   const over = new AbortController()
   setMaxListeners(0, over.signal)

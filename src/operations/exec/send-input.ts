@@ -5,9 +5,9 @@ import {
   encryptInput,
   writeInputPart,
 } from '../../platform/nodes/input-scripts.ts'
-import { answersOf } from '../../platform/nodes/node-failure.ts'
-import { BATCH, type NodeAddress, type Script } from '../../platform/nodes/node-runner.ts'
-import { runTogether } from '../../platform/nodes/run-together.ts'
+import { answersOf, nodeAnswersOf } from '../../platform/nodes/node-failure.ts'
+import { BATCH, type NodeAddress } from '../../platform/nodes/node-runner.ts'
+import { runTogether, runForEach } from '../../platform/nodes/run-together.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
 import { batches } from '../../runtime/batches.ts'
 
@@ -30,22 +30,15 @@ export async function sendInput(
   bytes: Buffer,
   nodes: readonly NodeAddress[],
 ): Promise<void> {
-  const run = async <Answer>({ runner }: Sender, script: Script<Answer>, some = nodes) =>
-    answersOf(await runner.run(script, some))
-  const keys = await run(context, createInputKey(id))
+  const keys = nodeAnswersOf(await context.runner.run(createInputKey(id), nodes))
   const { parts, passwordFor } = encryptInput(bytes)
-  for (const some of batches([...parts.entries()], AT_ONCE))
-    await runTogether(
-      context,
-      some.map(
-        ([at, part]) =>
-          (own: Sender) =>
-            run(own, writeInputPart(id, at, part)),
-      ),
+  for (const batch of batches([...parts.entries()], AT_ONCE))
+    await runForEach(context, batch, async ({ runner }, [index, part]) =>
+      answersOf(await runner.run(writeInputPart(id, index, part), nodes)),
     )
-  const recipients = nodes.map((node, at) => ({ ...node, password: passwordFor(keys[at]?.key ?? '') }))
-  for (const some of batches(recipients, BATCH))
-    await run(context, decryptInput(id, parts.length, some), some)
+  const recipients = keys.map(({ node, answer }) => ({ ...node, password: passwordFor(answer.key) }))
+  for (const batch of batches(recipients, BATCH))
+    answersOf(await context.runner.run(decryptInput(id, parts.length, batch), batch))
 }
 
 /** Sends input to a command that is already running. Gives up when `ended` is aborted. */

@@ -16,7 +16,7 @@ import { protectCharts } from '../../phases/nodes/protect-charts.ts'
 import { awaitWorkloads, readPlacement, readWorkloads } from '../../phases/nodes/read-placement.ts'
 import { retireManifests } from '../../phases/nodes/retire-manifests.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
-import { runTogether } from '../../platform/nodes/run-together.ts'
+import { runForEach } from '../../platform/nodes/run-together.ts'
 import { downloadRke2, upgradeRke2 } from '../../platform/nodes/upgrade-scripts.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
 import type { DeferredAbort } from '../../runtime/defer-abort.ts'
@@ -175,12 +175,7 @@ async function upgradeAgents(
   try {
     if (undrained) context.log.info(`${names}: no drain, as ${undrained}`)
     else
-      await runTogether(
-        cancellable,
-        agents.map(
-          (agent) => (own: Context) => drainNode(own, agent, { seed, withinSeconds, comesBack: true }),
-        ),
-      )
+      await runForEach(cancellable, agents, (agentContext, agent) => drainNode(agentContext, agent, { seed, withinSeconds, comesBack: true }))
     await restartNodes(context, agents, options)
   } finally {
     await uncordonNodes(context, seed)

@@ -20,7 +20,7 @@ import {
   registerTargets,
   targetHealth,
 } from '../../platform/balancer/target-groups.ts'
-import { runTogether } from '../../platform/nodes/run-together.ts'
+import { runForEach } from '../../platform/nodes/run-together.ts'
 import { messageOf } from '../../runtime/errors.ts'
 
 /** Finds or creates the NLB, with a listener for each port. */
@@ -65,13 +65,7 @@ export async function ensureBalancer(
       ...(spec.expose.includes(port) ? {} : { healthPort: 6443 }),
       tags,
     })
-  const targetGroups = await runTogether(
-    context,
-    missing.map(
-      (port) => (own: Context) =>
-        retryUntilVisible(own, `the target group of ${port}`, () => targetGroup(port)),
-    ),
-  )
+  const targetGroups = await runForEach(context, missing, (portContext, port) => retryUntilVisible(portContext, `the target group of ${port}`, () => targetGroup(port)))
   log.info(`load balancer ${balancer.dnsName}: TCP ${missing.join(', ')}, cross-zone`)
   return { ...balancer, targetGroups: [...(existing?.targetGroups ?? []), ...targetGroups] }
 }

@@ -97,12 +97,12 @@ async function planForPair(
 ): Promise<Detachment> {
   const others = servers.filter(({ instanceId }) => instanceId !== server.instanceId)
   const ready = await readyServers(context, others)
-  const passTo = (some: readonly ClusterNode[]) => async () => {
+  const passTo = async (targets: readonly ClusterNode[]) => {
     if (!ready.length) return
     const tags = await ownerTags(context)
-    await balancer.passTo?.({ ...context, cluster: context.spec.clusterName, tags }, some)
+    await balancer.passTo?.({ ...context, cluster: context.spec.clusterName, tags }, targets)
   }
-  return { leavesApi: ready.length > 0, leave: passTo(others), putBack: passTo(servers), healthyPorts: [] }
+  return { leavesApi: ready.length > 0, leave: () => passTo(others), putBack: () => passTo(servers), healthyPorts: [] }
 }
 
 /** Never throws: the failure that came first is the one to report. */

@@ -33,10 +33,10 @@ export async function removeAll(
   const blocked = new Set(blockers.flatMap(({ blocks }) => blocks))
   const abandoned = new Set<string>()
   const stays = new Map<Kind, boolean>()
-  const isStuckIn = (kind: Kind) => (one: Leftover) =>
-    blocked.has(one.id) || (heldBy.get(kind) ?? []).some((holder) => stays.get(holder))
+  const isStuckIn = (kind: Kind, { id }: Leftover) =>
+    blocked.has(id) || (heldBy.get(kind) ?? []).some((holder) => stays.get(holder))
   for (const row of deletionRows) {
-    const ofRow = await Promise.all(row.map((kind) => removeKind(context, kind, search, isStuckIn(kind))))
+    const ofRow = await Promise.all(row.map((kind) => removeKind(context, kind, search, (leftover) => isStuckIn(kind, leftover))))
     for (const { kind, resources, stuck, failures: own } of ofRow) {
       stays.set(kind, stuck.length > 0 || (resources.length > 0 && own.length > 0))
       for (const { id } of stuck) abandoned.add(id)

@@ -1,12 +1,13 @@
+import { type Outcome } from '../../platform/nodes/node-runner.ts'
 import { randomUUID } from 'node:crypto'
 import type { Context } from '../../context/context.ts'
 import { DEFAULT_GROUP } from '../../decisions/settings/agent-groups.ts'
 import { HOW_TO_REBOOT } from '../../decisions/settings/setup-faults.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
-import { answersOf } from '../../platform/nodes/node-failure.ts'
+import { nodeAnswersOf } from '../../platform/nodes/node-failure.ts'
 import { isMachineLost } from '../../platform/nodes/outcome.ts'
 import { redactUserOutput } from '../../platform/nodes/redact-secrets.ts'
-import { runTogether } from '../../platform/nodes/run-together.ts'
+import { runForEach } from '../../platform/nodes/run-together.ts'
 import {
   MAX_REBOOTS,
   nodeSetup,
@@ -42,27 +43,22 @@ export async function setUpNodes(context: Context, nodes: readonly ClusterNode[]
   // A copy's disks already have the script's changes.
   if (copy) return
   await runSetup(context, { title: 'node-setup', input: 'node-setup', script: spec.nodeSetup }, nodes)
-  await runTogether(
-    context,
-    spec.nodeGroups.map(({ name, 'node-setup': script = '' }) => (own: Context) => {
-      const members = nodes.filter((node) => groupOf(node) === name)
-      return runSetup(
-        own,
-        { title: `node-setup of the group ${name}`, input: 'node-groups', script },
-        members,
-      )
-    }),
-  )
+  await runForEach(context, spec.nodeGroups, (groupContext, { name, 'node-setup': script = '' }) => {
+    const setup: Setup = { title: `node-setup of the group ${name}`, input: 'node-groups', script }
+    const members = nodes.filter((node) => groupOf(node) === name)
+    return runSetup(groupContext, setup, members)
+  })
 }
 
 const groupOf = ({ role, group }: ClusterNode) => (role === 'agent' ? (group ?? DEFAULT_GROUP) : '')
+const namesOf = (nodes: readonly ClusterNode[]) => formatNames(nodes.map(({ name }) => name))
 
 async function runSetup(context: Context, setup: Setup, nodes: readonly ClusterNode[]): Promise<void> {
   if (!setup.script || !nodes.length) return
   const { changes, log, spec } = context
   const statuses = await awaitSetup(context, setup, nodes)
   const namesIn = (state: SetupStatus['state']) =>
-    formatNames(nodes.filter(({ name }) => statuses.get(name)?.state === state).map(({ name }) => name))
+    namesOf(nodes.filter(({ name }) => statuses.get(name)?.state === state))
   if (namesIn('done')) log.info(`${setup.title} succeeded on ${namesIn('done')}`)
   if (namesIn('too-late') && setup.input in (changes?.chosen ?? {}))
     log.warning(
@@ -91,17 +87,14 @@ function awaitSetup(context: Context, { title, input, script }: Setup, nodes: re
     isOfGroup: input === 'node-groups',
   }
   const statuses = new Map<string, SetupStatus>()
-  let open = nodes.map((node) => ({ ...node, group: groupOf(node) }))
-  const poll = (some: typeof open) => async (own: Context) => {
-    const outcomes = await own.runner.run(nodeSetup(request, some), some)
-    // The command that waits for the script goes down with the machine, so the node can't report this itself.
-    const answers = answersOf(
-      outcomes.map((one) => (isMachineLost(one) ? { node: one.node, ok: true, answer: LOST } : one)),
-    )
-    for (const [at, answer] of answers.entries()) statuses.set(some[at]?.name ?? '', answer)
+  const nodesIn = (...states: SetupStatus['state'][]) =>
+    nodes.filter(({ name }) => states.some((state) => statuses.get(name)?.state === state))
+  const poll = async ({ runner }: Context, batch: readonly ClusterNode[]) => {
+    const targets = batch.map((node) => ({ ...node, group: groupOf(node) }))
+    const outcomes = await runner.run(nodeSetup(request, targets), targets)
+    for (const { node, answer } of nodeAnswersOf(outcomes.map(withLossAsStatus))) statuses.set(node.name, answer)
   }
-  const isIn = (state: SetupStatus['state']) => (node: ClusterNode) =>
-    statuses.get(node.name)?.state === state
+  let unfinished = nodes
   return waitFor({
     ...context,
     what: title,
@@ -109,14 +102,18 @@ function awaitSetup(context: Context, { title, input, script }: Setup, nodes: re
     withinSeconds: (MAX_REBOOTS + 1) * (spec.timeout + REBOOT_SECONDS),
     next: `Run ${thisStep()} again to keep waiting.`,
     probe: async () => {
-      await runTogether(context, batches(open, NODES_PER_COMMAND).map(poll))
-      const rebooting = open.filter(isIn('rebooting')).map(({ name }) => name)
-      if (rebooting.length) log.info(`${title} requested a reboot of ${formatNames(rebooting)}`)
-      open = open.filter((node) => isIn('running')(node) || isIn('rebooting')(node))
-      return open.length ? { notYet: formatNames(open.map(({ name }) => name)) } : { done: statuses }
+      await runForEach(context, batches(unfinished, NODES_PER_COMMAND), poll)
+      const rebooting = nodesIn('rebooting')
+      if (rebooting.length) log.info(`${title} requested a reboot of ${namesOf(rebooting)}`)
+      unfinished = nodesIn('running', 'rebooting')
+      return unfinished.length ? { notYet: namesOf(unfinished) } : { done: statuses }
     },
   })
 }
+
+/** The command that waits for the script goes down with the machine, so the node can't report this itself. */
+const withLossAsStatus = (outcome: Outcome<SetupStatus>): Outcome<SetupStatus> =>
+  isMachineLost(outcome) ? { node: outcome.node, ok: true, answer: LOST } : outcome
 
 function describeFailure({ ending, code, tail }: SetupStatus & { state: 'failed' }, timeout: number): string {
   const reason = {

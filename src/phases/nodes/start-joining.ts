@@ -4,9 +4,9 @@ import { agentConfig, configText } from '../../decisions/node-config/rke2-config
 import { type AgentGroup, agentGroups, DEFAULT_GROUP } from '../../decisions/settings/agent-groups.ts'
 import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
-import { answersOf } from '../../platform/nodes/node-failure.ts'
+import { answersOf, nodeAnswersOf } from '../../platform/nodes/node-failure.ts'
 import { BATCH, type Outcome, type Script } from '../../platform/nodes/node-runner.ts'
-import { runTogether } from '../../platform/nodes/run-together.ts'
+import { runForEach } from '../../platform/nodes/run-together.ts'
 import { joinAgent, joinServer, serverCaHash } from '../../platform/nodes/scripts.ts'
 import { batches } from '../../runtime/batches.ts'
 import { UserError } from '../../runtime/errors.ts'
@@ -75,22 +75,14 @@ export async function startAgents(
 ): Promise<void> {
   const { spec } = context
   const secrets = await secretParameters(context, 'agent')
-  const outcomes = await runTogether(
-    context,
-    byGroup(spec, agents).flatMap(({ group, members }) =>
-      // The command contains the names and addresses of its nodes: 50 of them fit.
-      batches(members, BATCH).map((nodes) => ({ runner }: Context) => {
-        const script = joinAgent({
-          nodes,
-          config: configText(agentConfig(group, spec)),
-          ...secrets,
-          through,
-          caHash,
-        })
-        return runner.run(script, nodes)
-      }),
-    ),
+  // The command contains the names and addresses of its nodes: 50 of them fit.
+  const commands = byGroup(spec, agents).flatMap(({ group, members }) =>
+    batches(members, BATCH).map((nodes) => ({ group, nodes })),
   )
+  const outcomes = await runForEach(context, commands, ({ runner }, { group, nodes }) => {
+    const config = configText(agentConfig(group, spec))
+    return runner.run(joinAgent({ nodes, config, ...secrets, through, caHash }), nodes)
+  })
   reportStarted(context, outcomes.flat(), through)
 }
 
@@ -100,8 +92,7 @@ function reportStarted(
   outcomes: readonly Outcome<{ started: boolean }>[],
   through: string,
 ): void {
-  const answers = answersOf(outcomes)
-  const started = outcomes.filter((_, at) => answers[at]?.started).map(({ node }) => node)
+  const started = nodeAnswersOf(outcomes).filter(({ answer }) => answer.started).map(({ node }) => node)
   if (started.length)
     log.info(
       `${summarizeNames(started.map(({ name }) => name))} ${started.length === 1 ? 'joins' : 'join'} through ${through}:9345`,

@@ -1,3 +1,4 @@
+import { required } from '../../runtime/required.ts'
 import type { Context } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import type { PlannedMachines, PlannedResource } from '../../decisions/machines/plan.ts'
@@ -85,5 +86,7 @@ function onePerKind(launches: readonly PlannedMachines[]): PlannedMachines[] {
   return [...largest.values()]
 }
 
-const imageOf = ({ pools }: Choice, launch: PlannedMachines): string =>
-  pools.find(({ role, group }) => role === launch.role && group === launch.group)?.imageFound.id ?? ''
+function imageOf({ pools }: Choice, launch: PlannedMachines): string {
+  const pool = pools.find(({ role, group }) => role === launch.role && group === launch.group)
+  return required(pool, `the pool of a planned ${launch.role}`).imageFound.id
+}

@@ -111,14 +111,13 @@ async function registerAndAwait(
   { nodes, images }: { nodes: ClusterNodes; images: readonly Image[] },
 ): Promise<void> {
   const exposed = exposedNodes(context.spec, nodes)
+  const register = (groupContext: Context, group: TargetGroup) =>
+    retryUntilVisible(groupContext, `the target group of ${group.port}`, () =>
+      ensureTargets(groupContext, group, isBalanced(group) ? nodes.servers : exposed),
+    )
   await runTogether(context, [
-    ...targetGroups.map(
-      (group) => (own: Context) =>
-        retryUntilVisible(own, `the target group of ${group.port}`, () =>
-          ensureTargets(own, group, isBalanced(group) ? nodes.servers : exposed),
-        ),
-    ),
-    (own: Context) => awaitReady(own, allNodes(nodes), images),
+    ...targetGroups.map((group) => (stepContext: Context) => register(stepContext, group)),
+    (stepContext: Context) => awaitReady(stepContext, allNodes(nodes), images),
   ])
 }
 

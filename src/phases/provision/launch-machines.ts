@@ -1,3 +1,4 @@
+import { required } from '../../runtime/required.ts'
 import type { Context } from '../../context/context.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
 import { machineDisks } from '../../decisions/machines/disks.ts'
@@ -12,7 +13,7 @@ import { launchTags, type Tags, tagKeys } from '../../decisions/state/tags.ts'
 import { artifactsUrl } from '../../decisions/values/version.ts'
 import type { Launch } from '../../platform/aws/launch-instances.ts'
 import { bootScript, copyBootScript } from '../../platform/nodes/boot.ts'
-import { runTogether } from '../../platform/nodes/run-together.ts'
+import { runForEach } from '../../platform/nodes/run-together.ts'
 import { onAws } from '../../runtime/advice.ts'
 import { thisStep } from '../../runtime/next-step.ts'
 import { pluralize, pluralizeAll } from '../../runtime/pluralize.ts'
@@ -52,18 +53,19 @@ export async function launchMachines(context: Context, settings: LaunchSettings)
   )
   const delays = launchDelays(all.map(({ planned }) => planned.count))
   const launched: string[] = []
-  const launches = all.map((one, at) => async (own: Context) => {
-    await clock.sleep((delays[at] ?? 0) * 1000, own.signal)
-    await tryCapacityOptions(own, one, async (planned, option) => {
-      const launch = launchAt(own, { ...settings, tags }, { pool: one.pool, planned, option })
-      const instances = await launchOnce(own, launch)
+  const launches = all.map((request, index) => ({ request, delaySeconds: delays[index] ?? 0 }))
+  const launchAfterDelay = async (launchContext: Context, { request, delaySeconds }: (typeof launches)[number]) => {
+    await clock.sleep(delaySeconds * 1000, launchContext.signal)
+    await tryCapacityOptions(launchContext, request, async (planned, option) => {
+      const launch = launchAt(launchContext, { ...settings, tags }, { pool: request.pool, planned, option })
+      const instances = await launchOnce(launchContext, launch)
       launched.push(...instances.map(({ id }) => id))
       return instances.length
     })
-  })
+  }
   // EC2 refuses a new instance profile for some seconds. If all launches asked meanwhile, they would use up the rate limit.
-  await runTogether(context, launches.slice(0, 1))
-  await runTogether(context, launches.slice(1))
+  await runForEach(context, launches.slice(0, 1), launchAfterDelay)
+  await runForEach(context, launches.slice(1), launchAfterDelay)
   await awaitStarted(context, launched)
   return launched
 }
@@ -88,7 +90,7 @@ function launchAt(
     disks: machineDisks(pool.imageFound, spec.volumeSize),
     hopLimit: hopLimitOf(spec, planned.role),
     instanceType: option.instanceType,
-    subnetId: subnet?.id ?? '',
+    subnetId: required(subnet, `the subnet in ${option.zone}`).id,
     securityGroupIds: [settings.securityGroup, ...spec.securityGroupIds],
     instanceProfile: settings.instanceProfiles[planned.role],
     userData: bootScript({

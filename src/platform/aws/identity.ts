@@ -1,3 +1,4 @@
+import { required } from '../../runtime/required.ts'
 import {
   AssumeRoleWithWebIdentityCommand,
   GetCallerIdentityCommand,
@@ -44,8 +45,8 @@ export async function assumeRoleByToken(
     }),
   )
   return {
-    accessKeyId: Credentials?.AccessKeyId ?? '',
-    secretAccessKey: Credentials?.SecretAccessKey ?? '',
-    sessionToken: Credentials?.SessionToken ?? '',
+    accessKeyId: required(Credentials?.AccessKeyId, 'AccessKeyId in the response of STS'),
+    secretAccessKey: required(Credentials?.SecretAccessKey, 'SecretAccessKey in the response of STS'),
+    sessionToken: required(Credentials?.SessionToken, 'SessionToken in the response of STS'),
   }
 }

@@ -1,3 +1,4 @@
+import { required } from '../../runtime/required.ts'
 import {
   ResumeSessionCommand,
   type SSMClient,
@@ -26,14 +27,14 @@ export async function startPortSession(
       Reason: options.reason,
     }),
   )
-  return { id: SessionId ?? '', url: StreamUrl ?? '', token: TokenValue ?? '' }
+  return { id: required(SessionId, 'the id of the new session'), url: required(StreamUrl, 'the URL of the new session'), token: required(TokenValue, 'the token of the new session') }
 }
 
 /** Gets a new address for a session; undefined if the session has ended. */
 export async function resumeSession(ssm: SSMClient, id: string): Promise<SessionAddress | undefined> {
   const answer = await ignoreErrors(['DoesNotExist'], ssm.send(new ResumeSessionCommand({ SessionId: id })))
   if (!answer?.TokenValue) return undefined
-  return { id, url: answer.StreamUrl ?? '', token: answer.TokenValue }
+  return { id, url: required(answer.StreamUrl, 'the URL of the resumed session'), token: answer.TokenValue }
 }
 
 export async function terminateSession(ssm: SSMClient, id: string): Promise<void> {

@@ -1,3 +1,4 @@
+import { required } from '../../runtime/required.ts'
 import { text } from 'node:stream/consumers'
 import { type S3Location, s3Url } from '../../decisions/values/s3-url.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
@@ -79,7 +80,7 @@ async function uploadParts(
     for await (const { number, body } of parts) {
       const query = { partNumber: String(number), uploadId }
       await callS3({ ...context, signal }, location, { method: 'PUT', query, body }, async (response) => {
-        etags[number - 1] = response.resume().headers.etag ?? ''
+        etags[number - 1] = required(response.resume().headers.etag, `the ETag of part ${number}`)
       })
       bytes += body.length
       onProgress?.(bytes)

@@ -1,3 +1,4 @@
+import { required } from '../../runtime/required.ts'
 import {
   CreateListenerCommand,
   CreateTargetGroupCommand,
@@ -93,7 +94,7 @@ async function createTargetGroup(
       Tags: tagList(options.tags),
     }),
   )
-  return group?.TargetGroupArn ?? ''
+  return required(group?.TargetGroupArn, 'the ARN of the new target group')
 }
 
 const TARGET_GROUP_ATTRIBUTES = [

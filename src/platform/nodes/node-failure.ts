@@ -3,7 +3,7 @@ import { type Cause, findCause } from '../../decisions/failures/causes.ts'
 import { type Crash, describeCrash, settingsOf } from '../../decisions/failures/crash-loop.ts'
 import { throwAll, UserError } from '../../runtime/errors.ts'
 import { step } from '../../runtime/next-step.ts'
-import type { Outcome } from './node-runner.ts'
+import type { NodeAddress, Outcome } from './node-runner.ts'
 
 /** An error that names the node and shows the end of its log, the likely cause, and what to change. */
 export function nodeFailure(failure: {
@@ -44,9 +44,15 @@ const indent = (log: string) => log.replace(/^/gm, '    ')
 const upperFirst = (text: string) => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`
 
 /** The answers of all nodes. @throws UserError for the node that failed, or AggregateError when several did. */
-export function answersOf<Answer>(outcomes: readonly Outcome<Answer>[]): Answer[] {
+export const answersOf = <Answer>(outcomes: readonly Outcome<Answer>[]): Answer[] =>
+  nodeAnswersOf(outcomes).map(({ answer }) => answer)
+
+/** Like `answersOf`, with the node that gave each answer. */
+export function nodeAnswersOf<Answer>(
+  outcomes: readonly Outcome<Answer>[],
+): { node: NodeAddress; answer: Answer }[] {
   throwAll(outcomes.flatMap(failureOf))
-  return outcomes.flatMap((outcome) => (outcome.ok ? [outcome.answer] : []))
+  return outcomes.filter((outcome) => outcome.ok)
 }
 
 export const failureOf = (outcome: Outcome<unknown>): UserError[] =>

@@ -41,6 +41,17 @@ export async function runTogether<Context extends Stoppable, Results extends rea
   return results as unknown as Results
 }
 
+/** `runTogether` with the same step for each item. */
+export const runForEach = <Context extends Stoppable, Item, Result>(
+  context: Context,
+  items: readonly Item[],
+  step: (context: Context, item: Item) => Promise<Result>,
+): Promise<Result[]> =>
+  runTogether(
+    context,
+    items.map((item) => (stepContext: Context) => step(stepContext, item)),
+  )
+
 /** A runner whose commands are also cancelled by `own`. */
 const stopWith = (runner: NodeRunner, own: AbortSignal): NodeRunner => ({
   run: (script, nodes, signal = own) => runner.run(script, nodes, signal),

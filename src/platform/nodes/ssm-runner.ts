@@ -1,3 +1,4 @@
+import { required } from '../../runtime/required.ts'
 import {
   CancelCommandCommand,
   type CommandInvocation,
@@ -158,7 +159,7 @@ async function send(
     const { Command } = await retryOutage(options, `sending ${script.name} through SSM`, () =>
       options.ssm.send(command, { abortSignal: options.abortSignal }),
     )
-    return Command?.CommandId ?? ''
+    return required(Command?.CommandId, 'the id of the command')
   } catch (error) {
     if (error instanceof UserError) throw error
     const names = nodes.map((node) => node.name).join(', ')

@@ -46,7 +46,7 @@ export function evaluateConnectivity(nodes: readonly NodeAnswer<NodeProbe>[], wi
     const more = {
       evidence: firstLines(groupRemarks(details).map(arrow)),
       ...failuresIn(unreached, pairs - reached),
-      ...(unreached.length ? { unreached: unreached.map(exampleOf(nodes.length)) } : {}),
+      ...(unreached.length ? { unreached: unreached.map((route) => exampleOf(route, nodes.length)) } : {}),
       on,
     }
     const alone = cutOffNodes(nodes)
@@ -76,9 +76,9 @@ export function evaluateConnectivity(nodes: readonly NodeAnswer<NodeProbe>[], wi
 }
 
 /** A report of a thousand nodes can't list a million pairs. */
-const exampleOf = (nodes: number) => (one: Unreached) => ({
-  ...one,
-  to: one.to.slice(0, nodes > 50 ? 5 : nodes),
+const exampleOf = (route: Unreached, nodeCount: number) => ({
+  ...route,
+  to: route.to.slice(0, nodeCount > 50 ? 5 : nodeCount),
 })
 
 // Above this many failed pairs, the individual pairs are not known.

@@ -61,7 +61,9 @@ function installedClients(): Clients | undefined {
 }
 
 function unpack(scratch: string, targets: Clients): void {
-  const archive = join(scratch, readdirSync(scratch).find((file) => file.endsWith('.tgz')) ?? '')
+  const name = readdirSync(scratch).find((file) => file.endsWith('.tgz'))
+  if (!name) throw new Error(`npm left no archive of ${PACKAGE} in ${scratch}`)
+  const archive = join(scratch, name)
   const found = createHash('sha512').update(readFileSync(archive)).digest('hex')
   if (found !== SHA512)
     throw new UserError(

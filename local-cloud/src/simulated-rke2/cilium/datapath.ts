@@ -56,7 +56,8 @@ const SYSCTLS = ['/host/proc/sys/net', '/proc/sys/net']
 
 /** @param name its path below /proc/sys/net */
 export async function setSysctl(name: string, value: string): Promise<void> {
-  const directory = SYSCTLS.find((each) => existsSync(each)) ?? ''
+  const directory = SYSCTLS.find((each) => existsSync(each))
+  if (!directory) throw new Error(`neither ${SYSCTLS.join(' nor ')} exists`)
   await writeFile(`${directory}/${name}`, value)
 }
 

@@ -19,7 +19,9 @@ const EVENTUALLY_SECONDS = 60
 
 /** Runs the tests selected by E2E_FOCUS and E2E_SKIP, prints output like ginkgo's, and returns the exit code. */
 export async function runSuite(env: Readonly<Record<string, string | undefined>>): Promise<number> {
-  const identity = credentials.parse(JSON.parse(readFileSync(env['CONFORMANCE_CREDENTIALS'] ?? '', 'utf8')))
+  const credentialsFile = env['CONFORMANCE_CREDENTIALS']
+  if (!credentialsFile) throw new Error('CONFORMANCE_CREDENTIALS is not set')
+  const identity = credentials.parse(JSON.parse(readFileSync(credentialsFile, 'utf8')))
   const api = createApiClient({ ...identity, server: API })
   if (!(await awaitUntainted(api, env['E2E_EXTRA_ARGS']))) return 1
   const started = performance.now()

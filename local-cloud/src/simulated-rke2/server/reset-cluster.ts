@@ -36,9 +36,10 @@ export async function resetCluster(
   const fresh = hasEtcdData() ? undefined : await prepareServer(config, LIMIT_MS)
   const self = { name: await memberName(config.nodeName), ip: config.nodeIp }
   const file = join(paths.etcd, 'config')
-  const peers = [{ name: self.name, peerUrl: `https://${self.ip}:2380` }]
+  const peerUrl = `https://${self.ip}:2380`
+  const peers = [{ name: self.name, peerUrl }]
   writeFileSync(file, etcdConfig(self, peers, 'new', etcdTiming(speed)), { mode: 0o600 })
-  if (restorePath !== undefined) await restore(restorePath, self.name, peers[0]?.peerUrl ?? '')
+  if (restorePath !== undefined) await restore(restorePath, self.name, peerUrl)
   const stored = await runAlone(file, async (etcd) => fresh && fetchBootstrap(etcd, fresh.secret))
   if (stored) await adoptAuthorities(config, stored)
   writeFileSync(paths.resetFlag, '', { mode: 0o600 })

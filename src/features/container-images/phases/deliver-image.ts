@@ -8,7 +8,7 @@ import { replaceSecret, writeSecret } from '../../../platform/aws/parameters.ts'
 import { presignGet } from '../../../platform/aws/s3.ts'
 import type { NodeAddress, Outcome } from '../../../platform/nodes/node-runner.ts'
 import { describeFailure } from '../../../platform/nodes/outcome.ts'
-import { runTogether } from '../../../platform/nodes/run-together.ts'
+import { runForEach } from '../../../platform/nodes/run-together.ts'
 import { batches } from '../../../runtime/batches.ts'
 import { settingOf, thisStep } from '../../../runtime/next-step.ts'
 import { pluralize } from '../../../runtime/pluralize.ts'
@@ -109,8 +109,8 @@ export async function sendImage(
       progress(sent)
     }
   }
-  const send = (node: NodeAddress) => (own: Context) =>
-    sendStream(own, node, {
+  const send = (nodeContext: Context, node: NodeAddress) =>
+    sendStream(nodeContext, node, {
       reason: 'load',
       what: describeImage(image),
       next: `Run ${thisStep()} again, or set ${settingOf('images-bucket', 's3://BUCKET/FOLDER')}.`,
@@ -118,6 +118,6 @@ export async function sendImage(
       receive: ({ runner }, PORT) => runner.run(loadImage(image, { PORT }), [node]),
     })
   for (const group of groups)
-    failures.push(...failuresOf((await runTogether(context, group.map(send))).flat()))
+    failures.push(...failuresOf((await runForEach(context, group, send)).flat()))
   return failures
 }

@@ -2,7 +2,7 @@ import type { Context } from '../../../context/context.ts'
 import { floatingAddressFaults } from '../../../decisions/balancer/floating-address.ts'
 import { type Tags, tagKeys } from '../../../decisions/state/tags.ts'
 import { checkAddress, installBalancer } from '../../../platform/balancer/balancer-scripts.ts'
-import { answersOf } from '../../../platform/nodes/node-failure.ts'
+import { answersOf, nodeAnswersOf } from '../../../platform/nodes/node-failure.ts'
 import type { CheckedMachine } from '../decisions/machine-faults.ts'
 import type { RegisteredMachine } from './registered-machines.ts'
 
@@ -26,8 +26,8 @@ export async function findAddressFaults(
   const nodes = nodesOf(checked)
   if (!nodes.length) return []
   const peers = checked.filter(isBalancer).map(({ facts }) => facts.address)
-  const answers = answersOf(await runner.run(checkAddress(address, peers), nodes))
-  const uses = answers.map((answer, at) => ({ name: nodes[at]?.name ?? '', ...answer }))
+  const answers = nodeAnswersOf(await runner.run(checkAddress(address, peers), nodes))
+  const uses = answers.map(({ node, answer }) => ({ name: node.name, ...answer }))
   return floatingAddressFaults(address, uses, checked)
 }
 

@@ -16,7 +16,7 @@ import { deleteNodesByName } from '../../../phases/nodes/nodes-by-name.ts'
 import { setUpNodes } from '../../../phases/nodes/set-up-nodes.ts'
 import { deregister, tagHybridNode } from '../../../platform/aws/hybrid-nodes.ts'
 import { ec2Machines } from '../../../platform/machines/ec2.ts'
-import { answersOf } from '../../../platform/nodes/node-failure.ts'
+import { answersOf, nodeAnswersOf } from '../../../platform/nodes/node-failure.ts'
 import { fetchRke2 } from '../../../platform/nodes/scripts.ts'
 import { UserError } from '../../../runtime/errors.ts'
 import { nodesAre } from '../../../runtime/events.ts'
@@ -184,8 +184,8 @@ async function checkMachines(
       .filter((machine) => machine.role === role)
       .map(({ id, hostname }) => ({ instanceId: id, name: hostname }))
     if (!nodes.length) return []
-    const facts = answersOf(await runner.run(checkMachine(role, spec.machineNetwork), nodes))
-    return facts.map((one, at) => ({ id: nodes[at]?.instanceId ?? '', role, facts: one }))
+    const answers = nodeAnswersOf(await runner.run(checkMachine(role, spec.machineNetwork), nodes))
+    return answers.map(({ node, answer }) => ({ id: node.instanceId, role, facts: answer }))
   }
   const checked = (await Promise.all(MACHINE_ROLES.map(check))).flat()
   const small = smallMachines(checked)

@@ -10,7 +10,7 @@ import { awaitReady } from '../../../phases/nodes/await-ready.ts'
 import { startMachines } from '../../../phases/provision/switch-machines.ts'
 import { untagInstances } from '../../../platform/aws/instance-power.ts'
 import { answersOf } from '../../../platform/nodes/node-failure.ts'
-import { runTogether } from '../../../platform/nodes/run-together.ts'
+import { runForEach } from '../../../platform/nodes/run-together.ts'
 import { firstLineOf } from '../../../runtime/errors.ts'
 import { step, thisStep } from '../../../runtime/next-step.ts'
 import { parseSaveId, type SaveRef } from '../decisions/saved-cluster.ts'
@@ -74,10 +74,7 @@ export async function undoInterruptedSave(context: Context): Promise<void> {
 export async function resumeNodes(context: Context, nodes: ClusterNodes, id: string): Promise<number> {
   const answers = answersOf(await context.runner.run(resumeNode(id), allNodes(nodes)))
   const times = answers.map(({ pausedAt }) => pausedAt)
-  await runTogether(
-    context,
-    nodes.servers.map((server) => (own: Context) => awaitJoined(own, server)),
-  )
+  await runForEach(context, nodes.servers, (serverContext, server) => awaitJoined(serverContext, server))
   context.log.info('the API is ready')
   return times.includes(0) ? 0 : Math.max(...times)
 }

@@ -1,3 +1,4 @@
+import { required } from '../../../../runtime/required.ts'
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import {
@@ -113,6 +114,6 @@ async function stopCloud(launcher: BackgroundProcess, { clock, log, state }: Kit
   }
   const left = hostResidue(launcher.pid, DISK_BASE, { hasUplink: true })
   if (left.length) return log.warning(`the local cloud left these on this runner: ${left.join(', ')}`)
-  const before = hostSettings.parse(JSON.parse(state.get(HOST_BEFORE) ?? ''))
+  const before = hostSettings.parse(JSON.parse(required(state.get(HOST_BEFORE), `the state ${HOST_BEFORE}`)))
   log.info(describeCleanup('this runner', { before, after: readHostSettings(), hasUplink: true }))
 }
