@@ -1,8 +1,7 @@
-import { findEntry } from './inputs.ts'
 import { backupFaults } from '../../features/backups/decisions/backup-faults.ts'
 import { agentsIn } from './agent-groups.ts'
 import { describeChange } from './describe-change.ts'
-import { entries } from './inputs.ts'
+import { findEntry } from './inputs.ts'
 import {
   isSame,
   type KnownSettings,
@@ -13,7 +12,7 @@ import {
   unknownIn,
   withoutUnknown,
 } from './kept-settings.ts'
-import type { Setting, Unapplied } from './setting.ts'
+import type { Unapplied } from './setting.ts'
 import { validateCombinations } from './setting-combinations.ts'
 import type { Fault, Settings } from './settings.ts'
 import { type ClusterSpec, camelCase, specOf } from './spec.ts'

@@ -27,7 +27,8 @@ export const entries: Readonly<Record<InputName, Setting>> = all
 const isInputName = (name: string): name is InputName => Object.hasOwn(entries, name)
 
 /** Undefined if a cluster has no input of this name. */
-export const findEntry = (name: string): Setting | undefined => (isInputName(name) ? entries[name] : undefined)
+export const findEntry = (name: string): Setting | undefined =>
+  isInputName(name) ? entries[name] : undefined
 
 const names = Object.keys(entries).filter(isInputName)
 

@@ -1,4 +1,3 @@
-import { findEntry } from './inputs.ts'
 import * as z from 'zod'
 import { isRke2Key } from '../rke2/rke2-settings.ts'
 import { didYouMean } from '../values/did-you-mean.ts'
@@ -7,9 +6,8 @@ import { expressionFault } from '../values/unevaluated-expression.ts'
 import { type YamlObject, yamlObject } from '../values/yaml-object.ts'
 import { agentsIn } from './agent-groups.ts'
 import { hostPortsOf, nodePortOf } from './exposed-ports.ts'
-import { entries } from './inputs.ts'
+import { findEntry } from './inputs.ts'
 import { moveRke2Settings } from './move-rke2-settings.ts'
-import type { Setting } from './setting.ts'
 import { validateCombinations } from './setting-combinations.ts'
 import { allSettings, type Fault, type Settings, settings } from './settings.ts'
 import { type ChosenMachines, chosenMachines, defaultCounts } from './topology.ts'
@@ -128,7 +126,7 @@ interface Config {
 
 /** A mapping with another program's file means the same as that file. */
 const configScalar: ScalarReader = (source, [key = '', ...path], document) => {
-  const { readScalar } = findEntry(key) ?? {}
+  const { readScalar } = findEntry(String(key)) ?? {}
   return readScalar && path.length ? readScalar(source, path, document) : source
 }
 

@@ -41,7 +41,9 @@ const SECONDS = { s: 1, m: 60, h: 3600, d: 86_400 } as const
 export const durationOrNone = text(
   /^(0|[1-9]\d{0,5})[smhd]$/,
   'must be a number with s, m, h or d, such as 90s, 15m, 2h',
-).transform((time) => Number(time.slice(0, -1)) * SECONDS[time.at(-1) as keyof typeof SECONDS]).register(valueKinds, { kind: 'duration' })
+)
+  .transform((time) => Number(time.slice(0, -1)) * SECONDS[time.at(-1) as keyof typeof SECONDS])
+  .register(valueKinds, { kind: 'duration' })
 
 /** A duration longer than 0, in seconds. */
 export const duration = durationOrNone.refine((seconds) => seconds > 0, {

@@ -7,7 +7,7 @@ import {
 } from '../../platform/nodes/input-scripts.ts'
 import { answersOf, nodeAnswersOf } from '../../platform/nodes/node-failure.ts'
 import { BATCH, type NodeAddress } from '../../platform/nodes/node-runner.ts'
-import { runTogether, runForEach } from '../../platform/nodes/run-together.ts'
+import { runForEach, runTogether } from '../../platform/nodes/run-together.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
 import { batches } from '../../runtime/batches.ts'
 

@@ -175,7 +175,9 @@ async function upgradeAgents(
   try {
     if (undrained) context.log.info(`${names}: no drain, as ${undrained}`)
     else
-      await runForEach(cancellable, agents, (agentContext, agent) => drainNode(agentContext, agent, { seed, withinSeconds, comesBack: true }))
+      await runForEach(cancellable, agents, (agentContext, agent) =>
+        drainNode(agentContext, agent, { seed, withinSeconds, comesBack: true }),
+      )
     await restartNodes(context, agents, options)
   } finally {
     await uncordonNodes(context, seed)

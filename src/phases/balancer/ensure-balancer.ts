@@ -65,7 +65,9 @@ export async function ensureBalancer(
       ...(spec.expose.includes(port) ? {} : { healthPort: 6443 }),
       tags,
     })
-  const targetGroups = await runForEach(context, missing, (portContext, port) => retryUntilVisible(portContext, `the target group of ${port}`, () => targetGroup(port)))
+  const targetGroups = await runForEach(context, missing, (portContext, port) =>
+    retryUntilVisible(portContext, `the target group of ${port}`, () => targetGroup(port)),
+  )
   log.info(`load balancer ${balancer.dnsName}: TCP ${missing.join(', ')}, cross-zone`)
   return { ...balancer, targetGroups: [...(existing?.targetGroups ?? []), ...targetGroups] }
 }

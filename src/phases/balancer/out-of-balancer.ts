@@ -102,7 +102,12 @@ async function planForPair(
     const tags = await ownerTags(context)
     await balancer.passTo?.({ ...context, cluster: context.spec.clusterName, tags }, targets)
   }
-  return { leavesApi: ready.length > 0, leave: () => passTo(others), putBack: () => passTo(servers), healthyPorts: [] }
+  return {
+    leavesApi: ready.length > 0,
+    leave: () => passTo(others),
+    putBack: () => passTo(servers),
+    healthyPorts: [],
+  }
 }
 
 /** Never throws: the failure that came first is the one to report. */

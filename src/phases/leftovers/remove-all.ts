@@ -36,7 +36,9 @@ export async function removeAll(
   const isStuckIn = (kind: Kind, { id }: Leftover) =>
     blocked.has(id) || (heldBy.get(kind) ?? []).some((holder) => stays.get(holder))
   for (const row of deletionRows) {
-    const ofRow = await Promise.all(row.map((kind) => removeKind(context, kind, search, (leftover) => isStuckIn(kind, leftover))))
+    const ofRow = await Promise.all(
+      row.map((kind) => removeKind(context, kind, search, (leftover) => isStuckIn(kind, leftover))),
+    )
     for (const { kind, resources, stuck, failures: own } of ofRow) {
       stays.set(kind, stuck.length > 0 || (resources.length > 0 && own.length > 0))
       for (const { id } of stuck) abandoned.add(id)

@@ -1,10 +1,10 @@
-import { type Outcome } from '../../platform/nodes/node-runner.ts'
 import { randomUUID } from 'node:crypto'
 import type { Context } from '../../context/context.ts'
 import { DEFAULT_GROUP } from '../../decisions/settings/agent-groups.ts'
 import { HOW_TO_REBOOT } from '../../decisions/settings/setup-faults.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { nodeAnswersOf } from '../../platform/nodes/node-failure.ts'
+import type { Outcome } from '../../platform/nodes/node-runner.ts'
 import { isMachineLost } from '../../platform/nodes/outcome.ts'
 import { redactUserOutput } from '../../platform/nodes/redact-secrets.ts'
 import { runForEach } from '../../platform/nodes/run-together.ts'
@@ -92,7 +92,8 @@ function awaitSetup(context: Context, { title, input, script }: Setup, nodes: re
   const poll = async ({ runner }: Context, batch: readonly ClusterNode[]) => {
     const targets = batch.map((node) => ({ ...node, group: groupOf(node) }))
     const outcomes = await runner.run(nodeSetup(request, targets), targets)
-    for (const { node, answer } of nodeAnswersOf(outcomes.map(withLossAsStatus))) statuses.set(node.name, answer)
+    for (const { node, answer } of nodeAnswersOf(outcomes.map(withLossAsStatus)))
+      statuses.set(node.name, answer)
   }
   let unfinished = nodes
   return waitFor({

@@ -92,7 +92,9 @@ function reportStarted(
   outcomes: readonly Outcome<{ started: boolean }>[],
   through: string,
 ): void {
-  const started = nodeAnswersOf(outcomes).filter(({ answer }) => answer.started).map(({ node }) => node)
+  const started = nodeAnswersOf(outcomes)
+    .filter(({ answer }) => answer.started)
+    .map(({ node }) => node)
   if (started.length)
     log.info(
       `${summarizeNames(started.map(({ name }) => name))} ${started.length === 1 ? 'joins' : 'join'} through ${through}:9345`,

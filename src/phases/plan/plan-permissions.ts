@@ -1,4 +1,3 @@
-import { required } from '../../runtime/required.ts'
 import type { Context } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import type { PlannedMachines, PlannedResource } from '../../decisions/machines/plan.ts'
@@ -8,6 +7,7 @@ import { launchTags, type Tags } from '../../decisions/state/tags.ts'
 import { type DryRun, tryCreateSecurityGroup, tryCreateVpc, tryLaunch } from '../../platform/aws/dry-run.ts'
 import { findSecurityGroups } from '../../platform/aws/security-groups.ts'
 import { isOrAre } from '../../runtime/pluralize.ts'
+import { required } from '../../runtime/required.ts'
 import type { Choice } from '../choose/choose-machines.ts'
 
 /** A call that a run would make, tried with EC2's DryRun. */

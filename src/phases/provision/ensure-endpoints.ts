@@ -8,7 +8,7 @@ import { createEndpoint, createGatewayEndpoint, findOwnEndpoints } from '../../p
 import { authorizeHttpsFromNodes } from '../../platform/aws/ingress-rules.ts'
 import { retry } from '../../platform/aws/retry.ts'
 import { ensureSecurityGroup } from '../../platform/aws/security-groups.ts'
-import { runTogether, runForEach } from '../../platform/nodes/run-together.ts'
+import { runForEach, runTogether } from '../../platform/nodes/run-together.ts'
 import { messageOf, UserError } from '../../runtime/errors.ts'
 import { settingOf, thisStep } from '../../runtime/next-step.ts'
 import type { Choice } from '../choose/choose-machines.ts'
@@ -57,7 +57,13 @@ async function ensureInterfaces(
   const subnetsOf = (service: string) =>
     subnets.flatMap(({ id, zone }) => (zones[service]?.includes(zone) ? id : []))
   const common = { vpcId, securityGroupId: group.id, name, tags }
-  await runForEach(context, services, (serviceContext, service) => retryTakenName(serviceContext, service, () => retryUntilVisible(serviceContext, name, () => createEndpoint(aws.ec2, { ...common, service, subnetIds: subnetsOf(service) }))))
+  await runForEach(context, services, (serviceContext, service) =>
+    retryTakenName(serviceContext, service, () =>
+      retryUntilVisible(serviceContext, name, () =>
+        createEndpoint(aws.ec2, { ...common, service, subnetIds: subnetsOf(service) }),
+      ),
+    ),
+  )
   const used = new Set(services.flatMap(subnetsOf))
   log.info(`VPC endpoints in ${[...used].join(', ')}: ${services.join(', ')}`)
 }
@@ -85,7 +91,9 @@ async function ensureGateways(
 ): Promise<void> {
   const { aws, spec, log } = context
   const name = names.endpointsSecurityGroup(spec.clusterName)
-  await runForEach(context, gateways, (_, service) => createGatewayEndpoint(aws.ec2, { service, vpcId, tableIds, name, tags }))
+  await runForEach(context, gateways, (_, service) =>
+    createGatewayEndpoint(aws.ec2, { service, vpcId, tableIds, name, tags }),
+  )
   for (const service of gateways)
     log.info(`VPC endpoint in the route tables ${tableIds.join(', ')}: ${service}`)
 }

@@ -1,4 +1,3 @@
-import { required } from '../../runtime/required.ts'
 import type { Context } from '../../context/context.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
 import { machineDisks } from '../../decisions/machines/disks.ts'
@@ -17,6 +16,7 @@ import { runForEach } from '../../platform/nodes/run-together.ts'
 import { onAws } from '../../runtime/advice.ts'
 import { thisStep } from '../../runtime/next-step.ts'
 import { pluralize, pluralizeAll } from '../../runtime/pluralize.ts'
+import { required } from '../../runtime/required.ts'
 import type { Choice, ChosenPool } from '../choose/choose-machines.ts'
 import { awaitStarted, launchOnce } from './launch-once.ts'
 import { tryCapacityOptions } from './try-capacity-options.ts'
@@ -54,7 +54,10 @@ export async function launchMachines(context: Context, settings: LaunchSettings)
   const delays = launchDelays(all.map(({ planned }) => planned.count))
   const launched: string[] = []
   const launches = all.map((request, index) => ({ request, delaySeconds: delays[index] ?? 0 }))
-  const launchAfterDelay = async (launchContext: Context, { request, delaySeconds }: (typeof launches)[number]) => {
+  const launchAfterDelay = async (
+    launchContext: Context,
+    { request, delaySeconds }: (typeof launches)[number],
+  ) => {
     await clock.sleep(delaySeconds * 1000, launchContext.signal)
     await tryCapacityOptions(launchContext, request, async (planned, option) => {
       const launch = launchAt(launchContext, { ...settings, tags }, { pool: request.pool, planned, option })

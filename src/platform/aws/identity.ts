@@ -1,9 +1,9 @@
-import { required } from '../../runtime/required.ts'
 import {
   AssumeRoleWithWebIdentityCommand,
   GetCallerIdentityCommand,
   type STSClient,
 } from '@aws-sdk/client-sts'
+import { required } from '../../runtime/required.ts'
 
 export interface Identity {
   readonly account: string

@@ -1,4 +1,5 @@
-import { type _InstanceType,
+import {
+  type _InstanceType,
   type EC2Client,
   type InstanceMarketOptionsRequest,
   RunInstancesCommand,

@@ -1,10 +1,10 @@
-import { required } from '../../runtime/required.ts'
 import {
   ResumeSessionCommand,
   type SSMClient,
   StartSessionCommand,
   TerminateSessionCommand,
 } from '@aws-sdk/client-ssm'
+import { required } from '../../runtime/required.ts'
 import { ignoreErrors } from './errors.ts'
 
 /** Where the client of a session connects, and with which token. The token is secret, and only valid for a short time. */
@@ -27,7 +27,11 @@ export async function startPortSession(
       Reason: options.reason,
     }),
   )
-  return { id: required(SessionId, 'the id of the new session'), url: required(StreamUrl, 'the URL of the new session'), token: required(TokenValue, 'the token of the new session') }
+  return {
+    id: required(SessionId, 'the id of the new session'),
+    url: required(StreamUrl, 'the URL of the new session'),
+    token: required(TokenValue, 'the token of the new session'),
+  }
 }
 
 /** Gets a new address for a session; undefined if the session has ended. */

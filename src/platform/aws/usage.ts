@@ -1,4 +1,5 @@
-import { type _InstanceType,
+import {
+  type _InstanceType,
   DescribeInstanceTypesCommand,
   type EC2Client,
   type Instance,

@@ -1,4 +1,3 @@
-import { required } from '../../runtime/required.ts'
 import {
   CreateListenerCommand,
   CreateTargetGroupCommand,
@@ -17,6 +16,7 @@ import type { TargetHealth } from '../../decisions/balancer/target-health.ts'
 import { isBalanced } from '../../decisions/network/port-matrix.ts'
 import type { Tags } from '../../decisions/state/tags.ts'
 import { batches } from '../../runtime/batches.ts'
+import { required } from '../../runtime/required.ts'
 import { ignoreErrors, isDeleted } from '../aws/errors.ts'
 import { tagList } from '../aws/tag-list.ts'
 import type { TargetGroup } from './network-balancer.ts'

@@ -1,4 +1,3 @@
-import { required } from '../../runtime/required.ts'
 import {
   CancelCommandCommand,
   type CommandInvocation,
@@ -13,6 +12,7 @@ import type { Clock } from '../../runtime/clock.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { silentLog } from '../../runtime/log.ts'
 import { thisStep } from '../../runtime/next-step.ts'
+import { required } from '../../runtime/required.ts'
 import { FIRST_PAUSE_MS, waitFor } from '../../runtime/wait-for.ts'
 import { currentCloud } from '../aws/cloud.ts'
 import { awsCode, isRetryable } from '../aws/errors.ts'

@@ -1,11 +1,7 @@
 import { gzipSync } from 'node:zlib'
 import * as z from 'zod'
 import { defineScript, pythonFunction } from '../../../platform/nodes/define-script.ts'
-import {
-  type Configured,
-  configuredSettings,
-  type NodeIdentity,
-} from '../../../platform/nodes/scripts.ts'
+import { type Configured, configuredSettings, type NodeIdentity } from '../../../platform/nodes/scripts.ts'
 import type { Snapshot } from '../decisions/restore-faults.ts'
 import { SNAPSHOT_SECONDS } from './backup-scripts.ts'
 import adoptBody from './scripts/adopt-restored.sh'

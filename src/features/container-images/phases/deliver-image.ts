@@ -117,7 +117,6 @@ export async function sendImage(
       read,
       receive: ({ runner }, PORT) => runner.run(loadImage(image, { PORT }), [node]),
     })
-  for (const group of groups)
-    failures.push(...failuresOf((await runForEach(context, group, send)).flat()))
+  for (const group of groups) failures.push(...failuresOf((await runForEach(context, group, send)).flat()))
   return failures
 }

@@ -1,6 +1,6 @@
-import { linkShell } from '../../../platform/nodes/lib/link.ts'
 import * as z from 'zod'
 import { defineScript, pythonFunction } from '../../../platform/nodes/define-script.ts'
+import { linkShell } from '../../../platform/nodes/lib/link.ts'
 import type { Script } from '../../../platform/nodes/node-runner.ts'
 import troubles from '../../../platform/nodes/scripts/shared/pod-troubles.py'
 import { belongings } from '../decisions/save-faults.ts'

@@ -3,8 +3,8 @@ import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from '@jest/globals'
-import boot from '../../../../src/platform/nodes/scripts/boot/boot.sh'
 import timer from '../../../../src/platform/nodes/lib/timer.sh'
+import boot from '../../../../src/platform/nodes/scripts/boot/boot.sh'
 
 const home = mkdtempSync(join(tmpdir(), 'expiry-'))
 afterAll(() => rmSync(home, { recursive: true, force: true }))

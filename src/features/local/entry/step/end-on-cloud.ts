@@ -1,4 +1,3 @@
-import { required } from '../../../../runtime/required.ts'
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import {
@@ -18,6 +17,7 @@ import {
 } from '../../../../runtime/background-process.ts'
 import type { ActionDefinition, EndedStep, Kit } from '../../../../runtime/define-action.ts'
 import { JobFailure } from '../../../../runtime/errors.ts'
+import { required } from '../../../../runtime/required.ts'
 import { waitFor } from '../../../../runtime/wait-for.ts'
 import { jobCloud } from '../../platform/job-cloud.ts'
 import { programOfCloud } from '../detached-cloud.ts'
