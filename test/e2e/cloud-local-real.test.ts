@@ -1,9 +1,10 @@
 import { execFileSync } from 'node:child_process'
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, jest, test } from '@jest/globals'
+import { afterAll, beforeAll, describe, expect, jest } from '@jest/globals'
 import { ensureKubernetesClients } from '../../local-cloud/src/host/tools/kubernetes-clients.ts'
 import { RUNNER_ADDRESS } from '../../local-cloud/test/contract/machines/fake-runner.ts'
+import { story } from '../story.ts'
 import { type Job, startJob } from './job.ts'
 import { type LocalRunner, startLocalRunner } from './local-runner.ts'
 
@@ -70,7 +71,9 @@ const hostState = () =>
     runner.stop()
   })
 
-  test('the step gives a verified cluster', async () => {
+  const step = story('a job gets a cluster, uses and upgrades it, and leaves nothing', 900_000)
+
+  step('the step gives a verified cluster', async () => {
     const inputs = { 'artifact-url': runner.mirror, 'rke2-version': runner.versions[0] ?? '' }
     const up = await job.uses('cluster', { cloud: 'local', expose: '30080', ...inputs })
     expect(up).toMatchObject({
@@ -84,17 +87,17 @@ const hostState = () =>
     await kubectl('wait', '--for=condition=Ready', 'pod/web', '--timeout=55s')
   })
 
-  test('a pod resolves a name on the internet, and fetches from it', async () => {
+  step('a pod resolves a name on the internet, and fetches from it', async () => {
     expect(await kubectl('exec', 'web', '--', 'wget', '-qO-', 'http://web.example')).toBe(
       `hello ${RUNNER_ADDRESS}`,
     )
   })
 
-  test('an exposed port answers on the runner', async () => {
+  step('an exposed port answers on the runner', async () => {
     expect(await fetchExposed()).toBe('from the pod\n')
   })
 
-  test('upgrade fetches the second release', async () => {
+  step('upgrade fetches the second release', async () => {
     const next = runner.versions[1] ?? ''
     expect(await job.uses('upgrade', { 'rke2-version': next })).toMatchObject({
       exitCode: 0,
@@ -103,7 +106,7 @@ const hostState = () =>
     expect(await fetchExposed()).toBe('from the pod\n')
   })
 
-  test('the post steps leave the runner as it was, and AWS was never called', async () => {
+  step('the post steps leave the runner as it was, and AWS was never called', async () => {
     expect(await job.post('success')).toMatchObject([{ exitCode: 0 }, { exitCode: 0 }])
     expect((await runner.state()) + hostState()).toBe(before)
     expect(await runner.callsToAws()).toBe(0)

@@ -1,11 +1,12 @@
 import { writeFileSync } from 'node:fs'
-import { afterAll, beforeAll, expect, test } from '@jest/globals'
+import { afterAll, beforeAll, expect } from '@jest/globals'
 import { launchSettings } from '../../src/compat/platform/launch-settings.ts'
 import { forgetMachine } from '../../src/features/machine-images/platform/bake-scripts.ts'
 import { pauseNode, resumeNode } from '../../src/features/saves/platform/save-scripts.ts'
 import { bootScript, copyBootScript } from '../../src/platform/nodes/boot.ts'
 import { moveExpiry } from '../../src/platform/nodes/move-expiry.ts'
 import { nodeSetup } from '../../src/platform/nodes/user-scripts.ts'
+import { story } from '../story.ts'
 import { bootGuest, eventually, type Guest } from './guest.ts'
 import {
   allRunning,
@@ -16,8 +17,6 @@ import {
   statesOf,
   verifyUnits,
 } from './node.ts'
-
-// One disk goes through the life of an EC2 instance, so each test continues where the one before has ended.
 
 let guest: Guest
 let instanceId: string
@@ -69,20 +68,25 @@ const LOGS_IN_USE = `for _ in $(seq 15); do
   done
   echo "$logs"`
 
-test('user data starts the timer, delays apt, and goes on in the background after cloud-init has ended', async () => {
-  await launch('i-1', bootScript({ ...RELEASE, expiresAt }))
-  await guest.run('root', AWAIT_INSTALLED)
-  expect(await statesOf(guest, 'rke2-action-expiry')).toEqual(allRunning('rke2-action-expiry'))
-  expect(await guest.run('root', LOGS_IN_USE)).toBe('/var/log/rke2-action-agent.log')
-  for (const unit of ['apt-daily', 'apt-daily-upgrade'])
-    expect(await guest.run('root', `systemctl start ${unit}; journalctl -b -u ${unit}`)).toContain(
-      'exec-condition',
-    )
-  expect(await send(launchSettings())).toEqual({ artifactsUrl: RELEASE.artifactsUrl })
-  expect(await verifyUnits(guest)).toBe('')
-})
+const step = story('one disk goes through the life of an EC2 instance', 2_400_000)
 
-test('a baked image forgets its machine at shutdown, and takes the next one for new', async () => {
+step(
+  'user data starts the timer, delays apt, and goes on in the background after cloud-init has ended',
+  async () => {
+    await launch('i-1', bootScript({ ...RELEASE, expiresAt }))
+    await guest.run('root', AWAIT_INSTALLED)
+    expect(await statesOf(guest, 'rke2-action-expiry')).toEqual(allRunning('rke2-action-expiry'))
+    expect(await guest.run('root', LOGS_IN_USE)).toBe('/var/log/rke2-action-agent.log')
+    for (const unit of ['apt-daily', 'apt-daily-upgrade'])
+      expect(await guest.run('root', `systemctl start ${unit}; journalctl -b -u ${unit}`)).toContain(
+        'exec-condition',
+      )
+    expect(await send(launchSettings())).toEqual({ artifactsUrl: RELEASE.artifactsUrl })
+    expect(await verifyUnits(guest)).toBe('')
+  },
+)
+
+step('a baked image forgets its machine at shutdown, and takes the next one for new', async () => {
   const identity = () => guest.run('root', 'cat /etc/machine-id')
   const earlier = await identity()
   await send(forgetMachine())
@@ -94,7 +98,7 @@ test('a baked image forgets its machine at shutdown, and takes the next one for 
   expect(await statesOf(guest, 'rke2-action-expiry')).toEqual(allRunning('rke2-action-expiry'))
 })
 
-test('node-setup continues after its reboot, and so does the timer', async () => {
+step('node-setup continues after its reboot, and so does the timer', async () => {
   const script = `#!/bin/sh
     echo "$NODE_REBOOTS $(cat /proc/sys/kernel/random/boot_id)" >>/root/runs
     [ "$NODE_REBOOTS" = 1 ] || exit 194`
@@ -115,7 +119,7 @@ test('node-setup continues after its reboot, and so does the timer', async () =>
 
 const SERVICES = ['rke2-server', 'rke2-action-expiry', 'rke2-action-backup']
 
-test('a saved server stops RKE2 and its backups, and resumes both at its next boot', async () => {
+step('a saved server stops RKE2 and its backups, and resumes both at its next boot', async () => {
   await guest.run(
     'root',
     `cd /var/lib/rancher/rke2 && mkdir -p bin server/db /etc/rancher/rke2
@@ -139,7 +143,7 @@ test('a saved server stops RKE2 and its backups, and resumes both at its next bo
   expect((await send(resumeNode('first'))).pausedAt).toBeGreaterThan(0)
 })
 
-test('a copy starts RKE2 with its own configuration, and takes no backups', async () => {
+step('a copy starts RKE2 with its own configuration, and takes no backups', async () => {
   // The original's time has passed.
   await send(moveExpiry(Date.now() - 3_600_000))
   await send(pauseNode('second', expiresAt))
@@ -155,7 +159,7 @@ test('a copy starts RKE2 with its own configuration, and takes no backups', asyn
   expect(await verifyUnits(guest)).toBe('')
 })
 
-test('the timer powers the machine off when its time has come', async () => {
+step('the timer powers the machine off when its time has come', async () => {
   await send(moveExpiry(Date.now() - 3_600_000))
   // It looks once a minute.
   await guest.attempt('root', 'pkill -P "$(systemctl show --value -p MainPID rke2-action-expiry)" sleep')

@@ -1,9 +1,10 @@
-import { afterAll, beforeAll, expect, test } from '@jest/globals'
+import { afterAll, beforeAll, expect } from '@jest/globals'
 import { keepalivedConfig } from '../../src/decisions/balancer/keepalived-config.ts'
 import { nginxConfig } from '../../src/decisions/balancer/nginx-config.ts'
 import { joinMesh, restoreMachine } from '../../src/features/own-machines/platform/machine-scripts.ts'
 import { configureBalancer, installBalancer } from '../../src/platform/balancer/balancer-scripts.ts'
 import { installRke2, PARAMETER_STORE } from '../../src/platform/nodes/scripts.ts'
+import { story } from '../story.ts'
 import { bootGuest, eventually, type Guest } from './guest.ts'
 import {
   allRunning,
@@ -14,8 +15,6 @@ import {
   statesOf,
   verifyUnits,
 } from './node.ts'
-
-// One of the user's own machines gets every unit that such machines can get, so each test continues where the one before has ended.
 
 let guest: Guest
 const ID = 'mi-1'
@@ -66,7 +65,9 @@ beforeAll(async () => {
 })
 afterAll(() => guest.stop())
 
-test('the units of the load balancer, the tailnet and backups start', async () => {
+const step = story('an own machine gets every unit that such machines can get, and loses them', 2_400_000)
+
+step('the units of the load balancer, the tailnet and backups start', async () => {
   await send(installRke2(RELEASE))
   await send(installBalancer())
   expect(await statesOf(guest, 'nginx', 'keepalived')).toEqual({
@@ -81,14 +82,14 @@ test('the units of the load balancer, the tailnet and backups start', async () =
   expect(await verifyUnits(guest)).toBe('')
 })
 
-test('nginx reloads in the same process', async () => {
+step('nginx reloads in the same process', async () => {
   const mainPid = () => guest.run('root', 'systemctl show --value -p MainPID rke2-action-nginx')
   const earlier = await mainPid()
   expect(await send(configure(['10.1.0.11', '10.1.0.12']))).toEqual({ changed: true })
   expect(await mainPid()).toBe(earlier)
 })
 
-test('systemd-networkd keeps the routes of other programs', async () => {
+step('systemd-networkd keeps the routes of other programs', async () => {
   const routes = await guest.run(
     'root',
     'ip route add 10.42.0.0/24 dev eth0 && networkctl reconfigure eth0 && /usr/lib/systemd/systemd-networkd-wait-online && ip route',
@@ -96,7 +97,7 @@ test('systemd-networkd keeps the routes of other programs', async () => {
   expect(routes).toContain('10.42.0.0/24')
 })
 
-test('after a reboot all of them run, and RKE2 has waited for the tailnet', async () => {
+step('after a reboot all of them run, and RKE2 has waited for the tailnet', async () => {
   await guest.reboot()
   expect(await statesOf(guest, ...UNITS)).toEqual(allRunning(...UNITS))
   const time = async (unit: string, property: string) =>
@@ -107,7 +108,7 @@ test('after a reboot all of them run, and RKE2 has waited for the tailnet', asyn
   expect(await verifyUnits(guest)).toBe('')
 })
 
-test('a teardown leaves no unit, and its timer ends the registration', async () => {
+step('a teardown leaves no unit, and its timer ends the registration', async () => {
   // Docker's containerd has created that directory.
   const notes = ['/etc/cni stays, because it was in use before the cluster']
   expect(await send(restoreMachine())).toEqual({ left: [], notes })

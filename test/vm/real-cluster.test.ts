@@ -1,6 +1,7 @@
 import { readdirSync, symlinkSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { afterAll, beforeAll, describe, expect, jest, test } from '@jest/globals'
+import { afterAll, beforeAll, describe, expect, jest } from '@jest/globals'
+import { story } from '../story.ts'
 import { bootGuest, CLONE, type Guest, INTERNET } from './guest.ts'
 import { type Job, startJob } from './job.ts'
 import { allowUserNamespaces, hostState } from './programs.ts'
@@ -16,7 +17,7 @@ jest.setTimeout(3 * 3_600_000)
 ;(releases ? describe : describe.skip)('with a real RKE2', () => {
   let guest: Guest
   let job: Job
-  let step: Awaited<ReturnType<Job['uses']>>
+  let up: Awaited<ReturnType<Job['uses']>>
   let before: string
 
   beforeAll(async () => {
@@ -36,24 +37,26 @@ jest.setTimeout(3 * 3_600_000)
   })
   afterAll(() => guest.stop())
 
-  test('the step gives a verified cluster with the image that Docker has built', async () => {
+  const step = story('the README’s three steps work', 3 * 3_600_000)
+
+  step('the step gives a verified cluster with the image that Docker has built', async () => {
     expect(await job.run(`docker build -t shop:pr ${RECIPES}`)).toMatchObject({ code: 0 })
-    step = await job.uses('cluster', {
+    up = await job.uses('cluster', {
       ...{ cloud: 'local', images: 'shop:pr', expose: '80' },
       ...{ 'artifact-url': `${INTERNET}/rke2`, 'rke2-version': readdirSync(releases).sort()[0] ?? '' },
       'rke2-config': 'ingress-controller: traefik',
     })
-    expect(step).toMatchObject({ code: 0, outputs: { verdict: 'pass' } })
+    expect(up).toMatchObject({ code: 0, outputs: { verdict: 'pass' } })
     expect(await job.run(`${RECIPES}/../check-start.sh`)).toMatchObject({ code: 0 })
   })
 
-  test('the chart installs, and a pod finds its Service by name', async () => {
+  step('the chart installs, and a pod finds its Service by name', async () => {
     const script = `helm install shop ${RECIPES}/chart --wait
       kubectl exec deployment/shop -- wget -qO- http://shop/health`
     expect(await job.run(script)).toMatchObject({ code: 0 })
   })
 
-  test('a pod’s limit on memory holds', async () => {
+  step('a pod’s limit on memory holds', async () => {
     const script = `kubectl set resources deployment/shop --limits memory=32Mi
       kubectl rollout status deployment/shop --timeout 2m
       kubectl exec deployment/shop -- cat /sys/fs/cgroup/memory.max`
@@ -63,8 +66,8 @@ jest.setTimeout(3 * 3_600_000)
     })
   })
 
-  test('the post step leaves the machine as it was', async () => {
-    expect(await step.post()).toMatchObject({ code: 0 })
+  step('the post step leaves the machine as it was', async () => {
+    expect(await up.post()).toMatchObject({ code: 0 })
     expect(await hostState(guest)).toBe(before)
   })
 })

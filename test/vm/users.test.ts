@@ -76,12 +76,13 @@ describe('with all packages', () => {
     })
 
     test('without a terminal, the error comes before any download, once, with the whole command', async () => {
+      const requests = guest.requests()
       const options = `--keep --rke2 v1.35 --channel-url ${INTERNET}/channels --artifact-url ${INTERNET}/rke2`
       const { code, output } = await guest.attempt('laptop', npmStart(options))
       expect(code).not.toBe(0)
       expect(count(output, 'there is no terminal')).toBe(1)
       expect(output).toContain(`\n  sudo env "PATH=$PATH" npm start -- ${options}`)
-      expect(guest.requests()).toBe('')
+      expect(guest.requests()).toBe(requests)
     })
   })
 

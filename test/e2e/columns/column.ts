@@ -1,6 +1,9 @@
-import { readFileSync, writeFileSync } from 'node:fs'
-import { afterAll, beforeAll, expect, test } from '@jest/globals'
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect } from '@jest/globals'
 import type { KubernetesBinaries } from '../../../local-cloud/src/host/tools/kubernetes/binaries.ts'
+import { story } from '../../story.ts'
 import { startCloud, startUpstreamCloud } from '../cloud.ts'
 import type { Column, Row, Seen } from './row.ts'
 import { ROWS } from './rows.ts'
@@ -8,7 +11,7 @@ import { type ControlPlane, judged, readTable, withColumn, writeTable } from './
 
 const FILE = new URL('README.md', import.meta.url)
 
-/** Declares a test for each row with one control plane, and one that holds what they saw against the table that is committed. */
+/** Declares a test that runs each row with one control plane, and compares the results with the table. */
 export function columnTests(controlPlane: ControlPlane, kubernetes?: KubernetesBinaries): void {
   const column = { controlPlane } as Column
   const seen = new Map<Row, Seen>()
@@ -17,17 +20,17 @@ export function columnTests(controlPlane: ControlPlane, kubernetes?: KubernetesB
   })
   afterAll(() => column.cloud?.stop())
 
-  test.each(ROWS.map((row) => [`${row.kind}: ${row.name}`, row] as const))('%s', async (_, row) => {
-    seen.set(row, await row.run(column))
-  })
+  const step = story('one cluster meets every phase, check, drill and fault')
+  for (const row of ROWS) step(`${row.kind}: ${row.name}`, async () => seen.set(row, await row.run(column)))
 
-  test('the table is what was seen', () => {
+  step('the table is what was seen', () => {
     const text = readFileSync(FILE, 'utf8')
     const written = readTable(text)
     const lines = withColumn(written, controlPlane, ROWS, seen)
     if (JSON.stringify(judged(lines)) === JSON.stringify(judged(written.values()))) return
-    writeFileSync(FILE, writeTable(text, lines))
-    // Stale until now, freshly written: look at it, then commit it.
+    const fresh = join(mkdtempSync(join(tmpdir(), 'rke2-action-columns-')), 'README.md')
+    writeFileSync(fresh, writeTable(text, lines))
+    console.error(`If the new results are right: cp ${fresh} test/e2e/columns/README.md`)
     expect(judged(lines)).toEqual(judged(written.values()))
   })
 }

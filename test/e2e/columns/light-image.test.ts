@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
+import { story } from '../../story.ts'
 import { type Cloud, startCloud } from '../cloud.ts'
 import { onNode } from '../run-command.ts'
 
@@ -15,7 +16,9 @@ beforeAll(async () => {
 })
 afterAll(() => cloud?.stop())
 
-test('a setting of the image that contradicts the cluster’s is reported before RKE2 starts', async () => {
+const step = story('a server starts only once the leftovers of its image are gone')
+
+step('a setting of the image that contradicts the cluster’s is reported before RKE2 starts', async () => {
   await onNode(cloud, NODE, `mkdir -p $(dirname ${DROP_IN})`, `echo 'cni: canal' >${DROP_IN}`)
   const { log } = await cloud.act('bootstrap-first-server', inputs)
   expect(log).toContain(`${DROP_IN} sets cni: canal, and this cluster needs cilium`)
@@ -23,14 +26,14 @@ test('a setting of the image that contradicts the cluster’s is reported before
   await onNode(cloud, NODE, `rm ${DROP_IN}`)
 })
 
-test('data of another node is reported at once', async () => {
+step('data of another node is reported at once', async () => {
   await onNode(cloud, NODE, `mkdir -p ${OLD_DATA}`)
   const { log } = await cloud.act('bootstrap-first-server', inputs)
   expect(log).toContain('has the data of another node')
   await onNode(cloud, NODE, `rm -r ${OLD_DATA}`)
 })
 
-test('without them the server starts, and systemd-networkd leaves Cilium’s routes alone', async () => {
+step('without them the server starts, and systemd-networkd leaves Cilium’s routes alone', async () => {
   const { log } = await cloud.act('bootstrap-first-server', inputs)
   expect(log).toContain('API ready')
   expect(await onNode(cloud, NODE, 'cat /etc/systemd/networkd.conf.d/90-rke2-action.conf')).toContain(

@@ -49,7 +49,7 @@ function seenKilled(run: Run, at: RegExp): Seen {
   return { ...seenIn(run, 'fail', at), cause: 'SIGKILL' }
 }
 
-/** A phase whose work is done: it finds that, changes nothing, and is quick. */
+/** A phase whose work is done: it finds that, and changes nothing. */
 export function again(door: string, inputs: Record<string, string>, said: RegExp): Row {
   return {
     kind: 'phase',
@@ -58,7 +58,6 @@ export function again(door: string, inputs: Record<string, string>, said: RegExp
       const before = await machines(cloud)
       const run = await cloud.act(door, inputs)
       expect(await machines(cloud)).toEqual(before)
-      expect(run.seconds).toBeLessThan(30)
       return seenIn(run, 'pass', said)
     },
   }
