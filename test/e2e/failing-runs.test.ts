@@ -1,14 +1,13 @@
 import { afterEach, expect, test } from '@jest/globals'
+import { expectClearEnd } from '../operations/expect-clear-end.ts'
 import { aroundHandlers } from '../simulator/account/wrap-handlers.ts'
 import { startRecordedCloud } from '../simulator/recorded-cloud.ts'
-import { startJob } from './job.ts'
+import { startRecordedJob } from './recorded-job.ts'
 
-// The committed bundles, as real processes with real signals. `npm run bench -- kills` interrupts a simulated process at every call.
+// The committed bundles, as real processes with real signals. test/operations/failing-runs.test.ts has more
+// cases, and `npm run bench -- kills` interrupts a simulated process at every call.
 
 const NAME = { 'cluster-name': 'shop', timeout: '5m' }
-/** Errors that don't help a user: a stack trace, a bug, an error without a message. */
-const MEANINGLESS =
-  /%0A\s+at .+:\d+:\d+|\b(Type|Reference|Syntax|Range)Error\b|\[object \w+\]|\bundefined\b|UnknownError|probably a bug|the local cloud failed/
 
 let close: () => Promise<unknown>
 afterEach(() => close())
@@ -19,41 +18,25 @@ async function start({ call = 0, signal = 'SIGKILL' as NodeJS.Signals, ...option
   const around = (_, __, work) =>
     Promise.resolve(work()).finally(() => ++calls === call && job.signal?.(signal))
   const cloud = await startRecordedCloud((_, handlers) => aroundHandlers(handlers, around), options)
-  const {
-    endpoint: AWS_ENDPOINT_URL,
-    accessKeyId: AWS_ACCESS_KEY_ID,
-    secretAccessKey: AWS_SECRET_ACCESS_KEY,
-  } = cloud
-  const job = startJob({
-    AWS_ENDPOINT_URL,
-    AWS_ACCESS_KEY_ID,
-    AWS_SECRET_ACCESS_KEY,
-    AWS_REGION: 'eu-west-1',
-  })
+  const job = startRecordedJob(cloud)
   close = () => job.end().finally(cloud.stop)
   const inputs = { ...NAME, servers: '3', agents: '3', 'api-access': 'none', ...cloud.inputs }
   return {
     ...cloud,
     job,
     up: (more = {}) => job.uses('cluster', { ...inputs, ...more }),
+    provision: () => job.uses('provision-nodes', inputs),
     down: () => job.uses('teardown', NAME),
   }
 }
 
-test.each([15, 45, 75, 110])(
-  'after a kill at call %i another run completes the cluster, and teardown leaves nothing',
-  async (call) => {
-    const { up, down, listResources } = await start({ call })
-    expect((await up()).outputs['verdict']).toBeUndefined()
-    const { exitCode, outputs } = await up({ 'api-access': 'balancer' })
-    expect([exitCode, outputs['verdict'], outputs['kubeconfig-path']]).toEqual([
-      0,
-      'pass',
-      expect.any(String),
-    ])
-    expect([(await down()).exitCode, await listResources()]).toEqual([0, []])
-  },
-)
+test('after a kill another run completes the cluster, and teardown leaves nothing', async () => {
+  const { up, down, listResources } = await start({ call: 75 })
+  expect((await up()).outputs['verdict']).toBeUndefined()
+  const { exitCode, outputs } = await up({ 'api-access': 'balancer' })
+  expect([exitCode, outputs['verdict'], outputs['kubeconfig-path']]).toEqual([0, 'pass', expect.any(String)])
+  expect([(await down()).exitCode, await listResources()]).toEqual([0, []])
+})
 
 test.each([
   ['SIGINT', 'always'],
@@ -70,22 +53,13 @@ test.each([
   expect(await listResources()).toEqual([])
 })
 
-test.each([1, 2, 3])(
-  'with the random faults of seed %i a run succeeds or names the cause, and nothing is left',
-  async (seed) => {
-    let faults = 0
-    // AWS's eventual consistency then lasts up to three seconds, which is long enough to affect an action.
-    const { up, down, world, listResources } = await start({ speed: 20, onFault: () => faults++ })
-    world.faults.injectRandom(seed)
-    for (const { exitCode, log } of [await up(), await down()]) {
-      const errors = log.match(/^::error.*/gm)?.join('\n') ?? ''
-      expect([exitCode === 0 || errors !== '', errors]).toEqual([
-        true,
-        expect.not.stringMatching(MEANINGLESS),
-      ])
-    }
-    world.faults.clear()
-    expect([(await down()).exitCode, await listResources()]).toEqual([0, []])
-    expect(faults).toBeGreaterThan(6)
-  },
-)
+test('with random faults provisioning succeeds or names the cause, and nothing is left', async () => {
+  let faults = 0
+  // AWS's eventual consistency then lasts up to three seconds, which is long enough to affect an action.
+  const { provision, down, world, listResources } = await start({ speed: 20, onFault: () => faults++ })
+  world.faults.injectRandom(1)
+  for (const { exitCode, log } of [await provision(), await down()]) expectClearEnd(exitCode, log)
+  world.faults.clear()
+  expect([(await down()).exitCode, await listResources()]).toEqual([0, []])
+  expect(faults).toBeGreaterThan(6)
+})
