@@ -9,7 +9,8 @@ import { environmentOf, type LocalCloud, startLocalCloud } from '../../local-clo
 import { ensureTools } from '../../local-cloud/src/host/tools/ensure-tools.ts'
 import { tagKeys } from '../../src/decisions/state/tags.ts'
 import { cutPower, untagInstances } from '../../src/platform/aws/instance-power.ts'
-import { dist } from './cloud.ts'
+import { story } from '../story.ts'
+import { dist, FAST } from './cloud.ts'
 import { type Job, startJob } from './job.ts'
 import { livingIn } from './process-tree.ts'
 import { ec2, machines, ssm } from './run-command.ts'
@@ -32,7 +33,7 @@ let cloud: LocalCloud
 let job: Job
 let lostServer = ''
 beforeAll(async () => {
-  const flags = ['--control-plane', 'light', '--iam-policy', deployPolicy()]
+  const flags = ['--control-plane', 'light', ...FAST, '--iam-policy', deployPolicy()]
   cloud = await startLocalCloud(join(dist, 'local-cloud/index.js'), flags)
   job = startJob(environmentOf(cloud.ready))
 })
@@ -49,20 +50,20 @@ async function openSessions(): Promise<string[]> {
   return Sessions.map(({ Target = '' }) => Target)
 }
 
-test('the next step reaches the cluster with KUBECONFIG, also after the server behind it died', async () => {
+const step = story('jobs reach a cluster of three servers until it loses its quorum', 540_000)
+
+step('the next step reaches the cluster with KUBECONFIG, also after the server behind it died', async () => {
   const urls = { 'channel-url': cloud.ready.channelUrl, 'artifact-url': cloud.ready.artifactUrl }
-  const step = await job.uses('cluster', {
+  const up = await job.uses('cluster', {
     ...cluster,
     ...urls,
     servers: '3',
     agents: '0',
     wireguard: 'false',
+    hubble: 'false',
     checks: 'etcd',
   })
-  expect([step.exitCode, step.log]).toEqual([
-    0,
-    expect.stringContaining('KUBECONFIG connects the next steps'),
-  ])
+  expect([up.exitCode, up.log]).toEqual([0, expect.stringContaining('KUBECONFIG connects the next steps')])
   expect(readFileSync(job.env['KUBECONFIG'] ?? '', 'utf8')).toMatch(/server: https:\/\/127\.0\.0\.1:\d+/)
   expect(await job.run(kubectl, 'get', 'nodes')).toMatch(/demo-server-1 +Ready/)
   expect(await job.run(kubectl, 'logs', '-n', 'kube-system', 'etcd-demo-server-1')).not.toBe('')
@@ -77,15 +78,12 @@ test('the next step reaches the cluster with KUBECONFIG, also after the server b
   const getNodes = () => job.run(kubectl, 'get', 'nodes')
   expect(await getNodes().catch(getNodes)).toMatch(/demo-server-1/)
   watch.kill()
-}, 540_000)
+})
 
-test('another job reaches it by the cluster’s name, and nothing is left when the jobs end', async () => {
+step('another job reaches it by the cluster’s name, and nothing is left when the jobs end', async () => {
   const other = startJob(environmentOf(cloud.ready))
-  const step = await other.uses('kubeconfig', cluster)
-  expect([step.exitCode, step.log]).toEqual([
-    0,
-    expect.stringContaining('KUBECONFIG connects the next steps'),
-  ])
+  const { exitCode, log } = await other.uses('kubeconfig', cluster)
+  expect([exitCode, log]).toEqual([0, expect.stringContaining('KUBECONFIG connects the next steps')])
   expect(await other.run(kubectl, 'config', 'current-context')).toBe('demo\n')
   expect(await other.run(kubectl, 'get', 'nodes')).toMatch(/demo-server-1/)
   for (const one of [other, job]) {
@@ -96,7 +94,7 @@ test('another job reaches it by the cluster’s name, and nothing is left when t
   expect(await openSessions()).toEqual([])
 })
 
-test('with a second server lost, verify-ha fails the job on the quorum', async () => {
+step('with a second server lost, verify-ha fails the job on the quorum', async () => {
   const [second = ''] = Object.values(await machines(client())).filter((id) => id !== lostServer)
   await cutPower(ec2(client()), second)
   // With this tag, verify-ha would start them again.

@@ -1,22 +1,22 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { environmentOf, startLocalCloud } from '../../local-cloud/client.ts'
 import { type KubernetesBinaries, minorOf } from '../../local-cloud/src/host/tools/kubernetes/binaries.ts'
-import { type ActionRun, readOutputs, runAction } from '../run-action.ts'
+import { type ActionRun, runAction } from '../run-action.ts'
 
 export const dist = join(import.meta.dirname, '../../dist')
+
+/** Flags of a local cloud in which AWS's minute takes a second. */
+export const FAST = ['--speed', '60']
 
 export interface Run extends ActionRun {
   /** Everything that it printed. */
   log: string
-  seconds: number
 }
 
 interface ActOptions {
   killAt?: RegExp
-  runId?: string
-  post?: boolean
 }
 
 export interface Cloud {
@@ -24,10 +24,7 @@ export interface Cloud {
   env: Record<string, string>
   /** Inputs with the URLs of the local channels and artifacts. */
   urls: Record<string, string>
-  /**
-   * Runs the committed bundle of an action, as GitHub's runner does. `killAt`: killed by SIGKILL at a line that matches;
-   * `runId`: of the workflow run that it belongs to, else it is by hand; `post`: its post step, after a step that ended.
-   */
+  /** Runs the committed bundle of an action. `killAt`: it gets SIGKILL at a line that matches. */
   act(action: string, inputs?: Record<string, string>, options?: ActOptions): Promise<Run>
   stop(): Promise<void>
 }
@@ -51,15 +48,7 @@ export async function startCloud(
     env,
     urls,
     act: (action, inputs = {}, options = {}) =>
-      run(
-        action,
-        { ...(takesUrls(action) ? urls : {}), ...inputs },
-        {
-          env,
-          directory: directoryOf(directory, options),
-          ...options,
-        },
-      ),
+      run(action, { ...(takesUrls(action) ? urls : {}), ...inputs }, { env, directory, ...options }),
     async stop() {
       await cloud.stop()
       rmSync(directory, { recursive: true, force: true })
@@ -71,27 +60,19 @@ export async function startCloud(
 export const startUpstreamCloud = ({ directory, version }: KubernetesBinaries): Promise<Cloud> =>
   startCloud('upstream', ['--kubernetes', directory], { 'rke2-version': minorOf(version) })
 
-/** Each run has a runner of its own. */
-function directoryOf(directory: string, { runId = '' }: ActOptions): string {
-  const own = join(directory, runId)
-  mkdirSync(own, { recursive: true })
-  return own
-}
-
 const takesUrls = (action: string) => !['teardown', 'sweep', 'verify-ha', 'node-logs'].includes(action)
 
 async function run(
   action: string,
   inputs: Record<string, string>,
-  { env, directory, killAt, runId, post }: ActOptions & { env: Record<string, string>; directory: string },
+  { env, directory, killAt }: ActOptions & { env: Record<string, string>; directory: string },
 ): Promise<Run> {
   const lines: string[] = []
-  const started = Date.now()
-  const file = join(dist, action, post ? 'post.js' : 'index.js')
+  const file = join(dist, action, 'index.js')
   const result = await runAction({
     file,
     inputs,
-    env: { ...env, ...(runId && runOf(runId)), ...(post && stateIn(directory)) },
+    env,
     directory,
     signal: new AbortController().signal,
     onLine: (line) => {
@@ -99,25 +80,8 @@ async function run(
       if (killAt?.test(line)) killHard(file)
     },
   })
-  return { ...result, log: lines.join('\n'), seconds: (Date.now() - started) / 1000 }
+  return { ...result, log: lines.join('\n') }
 }
-
-/** What the last step has saved, as the runner passes it to the post step. */
-const stateIn = (directory: string) =>
-  Object.fromEntries(
-    Object.entries(readOutputs(readFileSync(join(directory, 'state'), 'utf8'))).map(([name, value]) => [
-      `STATE_${name}`,
-      value,
-    ]),
-  )
-
-const runOf = (id: string) => ({
-  GITHUB_RUN_ID: id,
-  GITHUB_RUN_ATTEMPT: '1',
-  GITHUB_REPOSITORY: 'acme/shop',
-  // A runner sets it, and runs the post step, so the lease is kept until then.
-  GITHUB_ENV: '/dev/null',
-})
 
 /** SIGKILL, so that no handler of the action runs, as when its runner is lost. */
 function killHard(file: string): void {

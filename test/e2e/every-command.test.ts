@@ -1,9 +1,10 @@
-import { execFile } from 'node:child_process'
+import { execFile, spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { CreateTagsCommand } from '@aws-sdk/client-ec2'
-import { afterAll, beforeAll, expect, test } from '@jest/globals'
+import { afterAll, beforeAll, expect } from '@jest/globals'
 import {
   defaultBase,
   environmentOf,
@@ -13,20 +14,20 @@ import {
 } from '../../local-cloud/client.ts'
 import { createBucket } from '../features/backups/test-bucket.ts'
 import { dockerFiles, imageOf, writeArchive } from '../features/container-images/make-archive.ts'
-import { dist } from './cloud.ts'
+import { story } from '../story.ts'
+import { dist, FAST } from './cloud.ts'
 import { ec2, onNode } from './run-command.ts'
 
-// One small cluster lives through every command of the committed program. Each test continues where the previous one ended.
-
+const PROGRAM = join(dist, 'cli/index.js')
 const [OLD, NEW] = ['v1.35.10+rke2r1', 'v1.36.6+rke2r1']
-const SMALL = '--servers 1 --agents 0 --no-wireguard --no-hubble'
+// With one server, the trial of HTTPS health checks takes 35 s at any speed of the cloud.
+const SMALL = '--servers 1 --agents 0 --no-wireguard --no-hubble --health-check classic'
 
 const directory = mkdtempSync(join(tmpdir(), 'rke2-action-commands-'))
 let cloud: LocalCloud
 let sources: string
 beforeAll(async () => {
-  // At this speed, AWS's minute takes a second.
-  const flags = ['--control-plane', 'light', '--speed', '60']
+  const flags = ['--control-plane', 'light', ...FAST]
   cloud = await startLocalCloud(join(dist, 'local-cloud/index.js'), flags)
   sources = `--channel-url ${cloud.ready.channelUrl} --artifact-url ${cloud.ready.artifactUrl}`
 })
@@ -35,17 +36,21 @@ afterAll(async () => {
   rmSync(directory, { recursive: true, force: true })
 })
 
+function environment() {
+  const { PATH, HOME, XDG_CACHE_HOME } = process.env
+  const env = { PATH, HOME, XDG_CACHE_HOME, TMPDIR: directory, ...environmentOf(cloud.ready) }
+  return { ...env, AWS_EC2_METADATA_DISABLED: 'true' }
+}
+
 const commandsRun = new Set<string>()
 
 /** @param line arguments, separated by spaces @throws Error with the output if the exit code is another one */
 function run(line: string, exitCode = 0): Promise<string> {
   const args = line.split(' ')
   commandsRun.add(args[0] ?? '')
-  const { PATH, HOME, XDG_CACHE_HOME } = process.env
-  const env = { PATH, HOME, XDG_CACHE_HOME, TMPDIR: directory, ...environmentOf(cloud.ready) }
-  const options = { cwd: directory, env: { ...env, AWS_EC2_METADATA_DISABLED: 'true' }, timeout: 240_000 }
+  const options = { cwd: directory, env: environment(), timeout: 240_000 }
   return new Promise((resolve, reject) =>
-    execFile(process.execPath, [join(dist, 'cli/index.js'), ...args], options, (error, stdout, stderr) => {
+    execFile(process.execPath, [PROGRAM, ...args], options, (error, stdout, stderr) => {
       const ended = error ? (error.code ?? error.signal) : 0
       if (ended === exitCode) resolve(stdout + stderr)
       else reject(new Error(`${line} ended with ${ended}:\n${stdout}${stderr}`))
@@ -70,15 +75,21 @@ async function resources(): Promise<string[]> {
 }
 const instances = async () => (await resources()).filter((id) => id.startsWith('i-'))
 
-let hasFailed = false
-/** After a failure, the later steps would only wait for a cluster in an unknown state. */
-const step = (name: string, body: () => Promise<void>) =>
-  test(name, async () => {
-    if (hasFailed) throw new Error('not run, because an earlier step failed')
-    hasFailed = true
-    await body()
-    hasFailed = false
+/** Sends a signal to the program once it has printed something that matches. @returns also the files left */
+async function interrupted(signal: NodeJS.Signals, text: RegExp, args: string[]) {
+  const TMPDIR = mkdtempSync(join(directory, 'interrupted-'))
+  const child = spawn(process.execPath, [PROGRAM, ...args], { env: { ...environment(), TMPDIR } })
+  let output = ''
+  child.stdout.on('data', (more) => {
+    const isNew = !text.test(output)
+    output += more
+    if (isNew && text.test(output)) child.kill(signal)
   })
+  const [exitCode] = await once(child, 'exit')
+  return { exitCode, files: readdirSync(TMPDIR), output }
+}
+
+const step = story('one small cluster lives through every command of the committed program')
 
 step('setup writes the roles, and plan lists the cluster; neither creates anything', async () => {
   const setup = await outputsOf('setup acme/shop')
@@ -108,6 +119,28 @@ step('kubectl works through kubeconfig, and exec returns the exit code of the no
   writeFileSync(join(directory, 'stock.json'), JSON.stringify(stock))
   expect(await kubectl('apply -f stock.json')).toBe('configmap/stock created\n')
   expect(await run('exec shop --on server-1 -- ls /etc/rancher/rke2 /missing', 2)).toContain('config.yaml')
+})
+
+step('kubeconfig stays connected until Ctrl-C, and then deletes its file', async () => {
+  const kept = await interrupted('SIGINT', /export KUBECONFIG=\S+\n/, ['kubeconfig', 'shop'])
+  expect(kept).toMatchObject({ exitCode: 0, files: [] })
+})
+
+step('SIGTERM also ends the command that kubeconfig runs', async () => {
+  const command = ['sh', '-c', 'echo begun; exec sleep 60']
+  const stopped = await interrupted('SIGTERM', /begun/, ['kubeconfig', 'shop', '--', ...command])
+  expect(stopped).toEqual({ exitCode: 130, files: [], output: 'begun\n' })
+})
+
+step('verify has its own exit code for a cluster that is not highly available', async () => {
+  const output = await run('verify shop --checks etcd --drills lose-one-server --json', 3)
+  const events = output
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line))
+  expect(events[0]).toMatchObject({ type: 'log', level: 'info', phase: 'verify-ha' })
+  expect(events.at(-1)).toMatchObject({ type: 'result', exitCode: 3, outputs: { verdict: 'fail' } })
+  expect(output).toContain('lose-one-server')
 })
 
 step('load puts an image on the node', async () => {
@@ -198,12 +231,9 @@ step('down and sweep leave nothing but the key, which backups need', async () =>
   expect(await resources()).toEqual(['/rke2-action-backups/key'])
 })
 
-step('local creates and deletes a cluster of its own, and completion knows the commands', async () => {
+// local.test.ts and without-root.test.ts create clusters with `local`.
+step('local checks its options, and completion knows the commands', async () => {
   expect(await run('local --control-plane light --servers 2', 2)).toMatch(/servers: .*2/)
-  expect(await outputsOf('local --control-plane light --servers 1 --agents 0 --checks etcd')).toMatchObject({
-    verdict: 'pass',
-  })
-  expect(readdirSync(directory).filter((name) => name.startsWith('rke2-local-cloud'))).toEqual([])
   expect(await run('completion bash')).toContain('bake-image')
 })
 

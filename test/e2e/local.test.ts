@@ -9,7 +9,8 @@ import { leftOf, livingIn, treeOf } from './process-tree.ts'
 
 // Tests `npm start` in a new clone of the repository, and that nothing is left after it was stopped.
 
-const SMALL = ['--servers', '1', '--agents', '1', '--drills', 'none']
+// With one server, the trial of HTTPS health checks takes 35 s at any speed of the cloud.
+const SMALL = ['--servers', '1', '--agents', '0', '--config', 'health-check: classic', '--checks', 'etcd']
 
 let directory: string
 beforeEach(() => {
@@ -81,10 +82,13 @@ test('npm start: three servers and three agents are created, verified and delete
   nothingIsLeft(processes)
 })
 
-test('--help lists the options, and an unknown option is an error', async () => {
+test('--help lists the options', async () => {
   const help = start('--help')
   expect(await help.ended).toBe(0)
   expect(help.output()).toMatch(/--keep.*\n.*until Ctrl-C/)
+})
+
+test('an unknown option is an error', async () => {
   const wrong = start('--server', '3')
   expect(await wrong.ended).toBe(2)
   expect(wrong.output()).toMatch(/did you mean --servers\?\n→ rke2-action local --help all/)
@@ -123,7 +127,7 @@ test('--keep keeps a cluster that failed, until Ctrl-C', async () => {
   rmSync(dirname(policy), { recursive: true })
 })
 
-test('kill -9 leaves no process; the next start deletes its files, and --keep its cluster on Ctrl-C', async () => {
+test('kill -9 leaves no process, and the next start deletes its files', async () => {
   const killed = start(...SMALL)
   await killed.says(/demo-server-1 is starting/)
   const before = processesOf(killed.pid)
@@ -132,17 +136,22 @@ test('kill -9 leaves no process; the next start deletes its files, and --keep it
   for (let waited = 0; leftOf(before, directory).length && waited < 60_000; waited += 200) await pause(200)
   expect(leftOf(before, directory)).toEqual([])
 
+  const next = start(...SMALL)
+  await next.says(/demo gets 1 server/)
+  next.interrupt()
+  await next.ended
+  nothingIsLeft(before)
+})
+
+test('--keep prints how to use the cluster, and deletes it on Ctrl-C', async () => {
   const show = start('--keep', ...SMALL)
   await show.says(/Ctrl-C here deletes/)
   const processes = processesOf(show.pid)
   const [, variable = '', command = ''] =
     show.output().match(/^ *(export KUBECONFIG=.*)\n *(.* get nodes)/m) ?? []
   const nodes = execFileSync('bash', ['-c', `${variable}; ${command} --no-headers`], { encoding: 'utf8' })
-  expect(nodes.trim().split('\n')).toEqual([
-    expect.stringMatching(/^demo-agent-1 +Ready/),
-    expect.stringMatching(/^demo-server-1 +Ready/),
-  ])
+  expect(nodes.trim().split('\n')).toEqual([expect.stringMatching(/^demo-server-1 +Ready/)])
   show.interrupt()
   expect(await show.ended).toBe(0)
-  nothingIsLeft([...before, ...processes])
+  nothingIsLeft(processes)
 })

@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs'
 import { GetParameterCommand } from '@aws-sdk/client-ssm'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
 import { installMachine, runOnMachine } from '../../local-cloud/client.ts'
-import { type Cloud, startCloud } from './cloud.ts'
+import { type Cloud, FAST, startCloud } from './cloud.ts'
 import { ssm } from './run-command.ts'
 
 let cloud: Cloud
 beforeAll(async () => {
-  cloud = await startCloud('light', ['--topology', 'datacenter'])
+  cloud = await startCloud('light', [...FAST, '--topology', 'datacenter'])
 })
 afterAll(() => cloud.stop())
 

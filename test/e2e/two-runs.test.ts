@@ -1,38 +1,36 @@
-import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { type Cloud, startCloud } from './cloud.ts'
+import { afterEach, beforeEach, expect, test } from '@jest/globals'
+import { startRecordedCloud } from '../simulator/recorded-cloud.ts'
+import type { Job } from './job.ts'
+import { startRecordedJob } from './recorded-job.ts'
 
-let cloud: Cloud
-beforeAll(async () => {
-  cloud = await startCloud()
+let cloud: Awaited<ReturnType<typeof startRecordedCloud>>
+let first: Job
+let second: Job
+beforeEach(async () => {
+  cloud = await startRecordedCloud()
+  const run = { GITHUB_RUN_ATTEMPT: '1', GITHUB_REPOSITORY: 'acme/shop' }
+  first = startRecordedJob(cloud, { ...run, GITHUB_RUN_ID: '100' })
+  second = startRecordedJob(cloud, { ...run, GITHUB_RUN_ID: '200' })
 })
-afterAll(() => cloud.stop())
+afterEach(async () => {
+  await Promise.all([first.end(), second.end()])
+  await cloud.stop()
+})
 
 const shared = { 'cluster-name': 'shared' }
-const small = { ...shared, servers: '1', agents: '0' }
-const inOwnVpc = { ...small, 'create-vpc': 'true' }
+const provision = (job: Job) =>
+  job.uses('provision-nodes', { ...shared, ...cloud.inputs, servers: '1', agents: '0', 'create-vpc': 'true' })
 
-test('two runs with the same name: the second fails with the holder of the cluster, which is free when the first job ends', async () => {
-  const first = await cloud.act('provision-nodes', inOwnVpc, { runId: '100' })
-  expect([first.exitCode, first.log]).toEqual([
-    0,
-    expect.stringMatching(
-      /VPC vpc-\w+ \(10\.40\.0\.0\/16\) with public subnets in eu-west-1a, eu-west-1b, eu-west-1c/,
-    ),
-  ])
-  for (const [action, inputs] of [
-    ['provision-nodes', inOwnVpc],
-    ['teardown', shared],
-  ] as const) {
-    const second = await cloud.act(action, inputs, { runId: '200' })
-    expect(second.exitCode).toBe(1)
-    expect(second.log).toMatch(
-      /shared is in use by another run: https:\/\/github\.com\/acme\/shop\/actions\/runs\/100\/attempts\/1 has held it since 20/,
-    )
-  }
-  const next = await cloud.act('provision-nodes', inOwnVpc, { runId: '100' })
+test('a second run is refused the cluster until the job that holds it has ended', async () => {
+  expect(await provision(first)).toMatchObject({ exitCode: 0 })
+  const holder = 'https://github.com/acme/shop/actions/runs/100/attempts/1'
+  const refusal = `shared is in use by another run: ${holder} has held it since 20`
+  for (const { exitCode, log } of [await provision(second), await second.uses('teardown', shared)])
+    expect([exitCode, log]).toEqual([1, expect.stringContaining(refusal)])
+  const next = await provision(first)
   expect([next.exitCode, next.log]).toEqual([0, expect.stringContaining('the only machine already exists')])
-  expect((await cloud.act('provision-nodes', inOwnVpc, { runId: '100', post: true })).exitCode).toBe(0)
-  const removal = await cloud.act('teardown', shared, { runId: '200' })
+  expect(await first.post('success')).toMatchObject([{ exitCode: 0 }, { exitCode: 0 }])
+  const removal = await second.uses('teardown', shared)
   expect([removal.exitCode, removal.log]).toEqual([0, expect.stringContaining('nothing is left')])
   expect(JSON.parse(removal.outputs['residue'])).toMatchObject({
     'internet gateways': [],
@@ -43,9 +41,9 @@ test('two runs with the same name: the second fails with the holder of the clust
 })
 
 test('a run that was killed is taken over at once on the same machine', async () => {
-  const killed = await cloud.act('provision-nodes', small, { runId: '300', killAt: /in eu-west-1/ })
-  expect(killed.exitCode).not.toBe(0)
-  const next = await cloud.act('provision-nodes', small, { runId: '400' })
+  first.onLine = (line) => line.includes('shared-server-1 in eu-west-1') && first.signal?.('SIGKILL')
+  expect((await provision(first)).exitCode).not.toBe(0)
+  const next = await provision(second)
   expect([next.exitCode, next.log]).toEqual([0, expect.stringMatching(/responds? over SSM/)])
-  expect((await cloud.act('teardown', shared, { runId: '400' })).exitCode).toBe(0)
+  expect((await second.uses('teardown', shared)).exitCode).toBe(0)
 })

@@ -1,19 +1,15 @@
 import { afterEach, beforeEach, expect, test } from '@jest/globals'
 import { failing } from '../simulator/nodes/script.ts'
 import { startRecordedCloud } from '../simulator/recorded-cloud.ts'
-import { type Job, startJob } from './job.ts'
+import type { Job } from './job.ts'
 import { livingIn } from './process-tree.ts'
+import { startRecordedJob } from './recorded-job.ts'
 
 let cloud: Awaited<ReturnType<typeof startRecordedCloud>>
 let job: Job
 beforeEach(async () => {
   cloud = await startRecordedCloud()
-  job = startJob({
-    AWS_ENDPOINT_URL: cloud.endpoint,
-    AWS_REGION: 'eu-west-1',
-    AWS_ACCESS_KEY_ID: cloud.accessKeyId,
-    AWS_SECRET_ACCESS_KEY: cloud.secretAccessKey,
-  })
+  job = startRecordedJob(cloud)
 })
 afterEach(async () => {
   await job.end()
@@ -23,8 +19,10 @@ afterEach(async () => {
 const create = (more: Record<string, string> = {}) =>
   job.uses('cluster', {
     'cluster-name': 'pr-42',
-    servers: '3',
-    agents: '0',
+    // The check of connectivity needs two nodes.
+    servers: '1',
+    agents: '1',
+    balancer: 'none',
     'api-access': 'none',
     teardown: 'always',
     'wait-for': 'nodes',
@@ -67,7 +65,7 @@ test('hold-on-failure keeps a cluster with a bad verdict', async () => {
   await create({ 'settle-time': '0s', 'hold-on-failure': '1h' })
   const [post] = await job.post('success')
   expect([post?.exitCode, post?.log]).toEqual([1, expect.stringContaining('pr-42 is kept until')])
-  expect((await cloud.listResources()).filter(({ id }) => id.startsWith('i-'))).toHaveLength(3)
+  expect((await cloud.listResources()).filter(({ id }) => id.startsWith('i-'))).toHaveLength(2)
 })
 
 test('when the verification was killed, the end of the job verifies the cluster itself', async () => {
@@ -84,8 +82,8 @@ test('later steps that verify or delete the cluster wait for the verdict', async
   const repair = breakNodes()
   await create()
   job.onLine = (line) => line.includes('… the verdict on pr-42') && repair()
-  const verified = await job.uses('verify-ha', { 'cluster-name': 'pr-42', checks: 'zones' })
-  expect(verified.log).toMatch(/… the verdict on pr-42: .*\n[\s\S]*running checks: zones\n/)
+  const verified = await job.uses('verify-ha', { 'cluster-name': 'pr-42', checks: 'machines' })
+  expect(verified.log).toMatch(/… the verdict on pr-42: .*\n[\s\S]*running checks: machines\n/)
   expect([verified.exitCode, verified.outputs['verdict']]).toEqual([0, 'pass'])
   expect((await job.uses('teardown', { 'cluster-name': 'pr-42' })).exitCode).toBe(0)
   const [post] = await job.post('success')

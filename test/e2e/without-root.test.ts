@@ -46,8 +46,10 @@ suite(`npm start without root${why && ` NOT RUN: ${why}`}`, () => {
     for (const tool of tools.filter((file) => dirname(file) === cacheDirectory()))
       cpSync(tool, place(`cache/rke2-action/${basename(tool)}`), { mode: constants.COPYFILE_FICLONE })
     spawnSync('chmod', ['-R', 'a+rX', directory])
-    mkdirSync(place('run'))
-    chownSync(place('run'), NOBODY, NOBODY)
+    for (const name of ['run', 'reports']) {
+      mkdirSync(place(name))
+      chownSync(place(name), NOBODY, NOBODY)
+    }
   })
   afterAll(async () => {
     running?.child.kill('SIGINT')
@@ -55,7 +57,7 @@ suite(`npm start without root${why && ` NOT RUN: ${why}`}`, () => {
     rmSync(directory, { recursive: true, force: true })
   })
 
-  /** With a user's PATH. `seen` are the processes when Cilium is up. */
+  /** With a user's PATH. `seen` are the processes when the verification starts. */
   function run(...args: string[]) {
     const command = [process.execPath, place('bin/start.mjs'), '--control-plane', 'light', ...args]
     const child = spawn('setpriv', [...AS_NOBODY, ...command], {
@@ -71,7 +73,7 @@ suite(`npm start without root${why && ` NOT RUN: ${why}`}`, () => {
     let seen: string[] = []
     const hear = (words: Buffer) => {
       output += words
-      if (/install-cilium +✓/.test(output) && !seen.length)
+      if (output.includes('"phase":"verify-ha"') && !seen.length)
         seen = [...treeOf(child.pid ?? 0), ...livingIn(directory)]
     }
     child.stdout.on('data', hear)
@@ -85,11 +87,17 @@ suite(`npm start without root${why && ` NOT RUN: ${why}`}`, () => {
   test('a cluster is created, verified and deleted, and files of another user are kept', async () => {
     const foreign = 'rke2-local-cloud-0-1'
     mkdirSync(place(`run/${foreign}/store`), { recursive: true, mode: 0o700 })
-    running = run('--servers', '1', '--agents', '1', '--drills', 'none', '--speed', '60')
+    const report = place('reports/report.json')
+    // With one server, the trial of HTTPS health checks takes 35 s at any speed of the cloud.
+    const small = ['--servers', '1', '--agents', '1', '--config', 'health-check: classic']
+    running = run(...small, '--json', '--report-path', report)
     const { code, output, seen } = await running.ended
-    expect(output).toMatch(/cilium +2 agents and 2 operators available/)
-    expect(output).toMatch(/conformance +\d+ tests passed/)
-    expect(output).toMatch(/The local cloud left no processes/)
+    expect(output).toMatch(/^\{"type":"result".*"verdict":"pass"/m)
+    const { findings } = JSON.parse(readFileSync(report, 'utf8'))
+    expect(Object.fromEntries(findings.map(({ name, detail }) => [name, detail]))).toMatchObject({
+      cilium: expect.stringContaining('2 agents and 2 operators available'),
+      conformance: expect.stringMatching(/\d+ tests passed/),
+    })
     expect(code).toBe(0)
     expect(seen.length).toBeGreaterThan(2)
     expect(leftOf(seen, directory)).toEqual([])
