@@ -1,6 +1,6 @@
-import { writeFileSync } from 'node:fs'
+import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from '@jest/globals'
+import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals'
 import { SIX } from './six-steps.ts'
 import { type Stubbed, startStubbed } from './stubbed.ts'
 
@@ -22,6 +22,9 @@ beforeAll(async () => {
   stubbed = await startStubbed()
 })
 afterAll(() => stubbed.close())
+
+const configFile = () => join(stubbed.caller, '.github/cluster.yaml')
+afterEach(() => rmSync(configFile(), { force: true }))
 
 const create = (typed: Partial<typeof TYPED>, ...fail: string[]) =>
   stubbed.run(
@@ -104,7 +107,7 @@ test('a misspelt teardown creates and deletes nothing', async () => {
 })
 
 test('cloud: local is three real servers with the repository’s config, without credentials', async () => {
-  writeFileSync(join(stubbed.caller, '.github/cluster.yaml'), 'hubble: false')
+  writeFileSync(configFile(), 'hubble: false')
   const { calls, actions, jobs } = await create({ cloud: 'local', servers: 'default', config: '' })
   expect(actions).toEqual(SIX)
   expect(calls[0].inputs).toMatchObject({ cloud: 'local', servers: '3', config: '.github/cluster.yaml' })

@@ -4,7 +4,7 @@ import { type Stubbed, startStubbed, VARS } from './stubbed.ts'
 let stubbed: Stubbed
 
 beforeAll(async () => {
-  stubbed = await startStubbed()
+  stubbed = await startStubbed(['report-status'])
 })
 afterAll(() => stubbed.close())
 

@@ -11,7 +11,7 @@ const LOCALLY = SIX
 let stubbed: Stubbed
 
 beforeAll(async () => {
-  stubbed = await startStubbed()
+  stubbed = await startStubbed(['report-status'])
 })
 afterAll(() => stubbed.close())
 

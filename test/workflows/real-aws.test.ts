@@ -1,5 +1,7 @@
 import { type EC2Client, RunInstancesCommand } from '@aws-sdk/client-ec2'
-import { afterAll, beforeAll, expect, test } from '@jest/globals'
+import { afterEach, beforeEach, expect, test } from '@jest/globals'
+import { FAST } from '../e2e/cloud.ts'
+import { story } from '../story.ts'
 import { type Account, startAccount } from './account.ts'
 import { callOf } from './call-of.ts'
 import { writeWorkflow } from './repositories.ts'
@@ -8,12 +10,12 @@ import { writeWorkflow } from './repositories.ts'
 
 let account: Account
 
-beforeAll(async () => {
-  account = await startAccount()
+beforeEach(async () => {
+  account = await startAccount(FAST)
   for (const name of ['cluster-verify', 'cluster-down'])
     writeWorkflow(account.caller, `call-${name}`, callOf(name, 'by-hand'))
 })
-afterAll(() => account.close())
+afterEach(() => account.close())
 
 const onAws = (workflow: string, event: string, inputs: Record<string, string> = {}) =>
   account.run({ workflow, event, inputs })
@@ -28,11 +30,14 @@ const create = (typed: Record<string, string>, artifactUrl = account.ready.artif
     'rke2-version': 'stable',
     ttl: '4h',
     teardown: 'on-failure',
-    config: `channel-url: ${account.ready.channelUrl}\nartifact-url: ${artifactUrl}`,
+    // With one server, the trial of HTTPS health checks takes 35 s at any speed of the cloud.
+    config: `health-check: classic\nchannel-url: ${account.ready.channelUrl}\nartifact-url: ${artifactUrl}`,
     ...typed,
   })
 
-test('create-ephemeral-cluster leaves a verified cluster', async () => {
+const step = story('a cluster is created, verified, spared by a sweep, and deleted')
+
+step('create-ephemeral-cluster leaves a verified cluster', async () => {
   const { exitCode, jobs, log } = await create({ run: 'kubectl get nodes' })
   expect({ exitCode, jobs, log: exitCode ? log : '' }).toEqual({
     exitCode: 0,
@@ -44,7 +49,7 @@ test('create-ephemeral-cluster leaves a verified cluster', async () => {
   expect(await machines()).toEqual(['by-hand-agent-1', 'by-hand-server-1'])
 })
 
-test('cluster-verify verifies it again', async () => {
+step('cluster-verify verifies it again', async () => {
   const { exitCode, log, annotations } = await onAws('call-cluster-verify', 'workflow_dispatch')
   expect({ exitCode, log: exitCode ? log : '' }).toEqual({ exitCode: 0, log: '' })
   expect(annotations).toContainEqual(
@@ -52,7 +57,7 @@ test('cluster-verify verifies it again', async () => {
   )
 })
 
-test('scheduled-teardown deletes expired clusters only', async () => {
+step('scheduled-teardown deletes expired clusters only', async () => {
   const others = await machines()
   await runExpired(account.ec2)
   const dry = await onAws('scheduled-teardown', 'workflow_dispatch', { 'dry-run': 'true' })
@@ -65,7 +70,7 @@ test('scheduled-teardown deletes expired clusters only', async () => {
   expect(await machines()).toEqual(others)
 })
 
-test('cluster-down leaves nothing, and succeeds a second time', async () => {
+step('cluster-down leaves nothing, and succeeds a second time', async () => {
   const first = await onAws('call-cluster-down', 'workflow_dispatch')
   expect({ exitCode: first.exitCode, log: first.exitCode ? first.log : '' }).toEqual({
     exitCode: 0,

@@ -1,7 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { parse, stringify } from 'yaml'
 
 export const root = join(import.meta.dirname, '..', '..')
 
@@ -85,11 +84,14 @@ export function localRepositories(ours: string): Record<string, string> {
  * @param keep actions that are not replaced
  */
 export function stubActions(ours: string, keep: readonly string[]): void {
+  // act copies the whole repository for each step that uses it.
+  for (const unused of ['policies', 'schema', keep.length ? 'dist/local-cloud' : 'dist'])
+    rmSync(join(ours, unused), { recursive: true })
   for (const name of readdirSync(join(ours, 'actions'))) {
     if (keep.includes(name)) continue
     const file = join(ours, 'actions', name, 'action.yml')
-    const metadata = parse(readFileSync(file, 'utf8')) as Record<string, unknown>
-    writeFileSync(file, stringify({ ...metadata, runs: { using: 'node24', main: 'record.mjs' } }))
+    const runs = 'runs:\n  using: node24\n  main: record.mjs\n'
+    writeFileSync(file, readFileSync(file, 'utf8').replace(/^runs:\n(( .*)?\n)*/m, runs))
     cpSync(join(import.meta.dirname, 'record.mjs'), join(ours, 'actions', name, 'record.mjs'))
   }
   if (keep.includes('cluster')) return

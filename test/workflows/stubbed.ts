@@ -38,7 +38,7 @@ export interface Stubbed {
  * a failure.
  * @param keep actions that are not replaced
  */
-export async function startStubbed(keep: readonly string[] = ['report-status']): Promise<Stubbed> {
+export async function startStubbed(keep: readonly string[] = []): Promise<Stubbed> {
   const site = mkdtempSync(join(tmpdir(), 'rke2-action-stubbed-'))
   const ours = join(site, 'ours')
   const caller = join(site, 'caller')
