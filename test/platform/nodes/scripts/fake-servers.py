@@ -10,33 +10,37 @@ import ssl
 import subprocess
 import sys
 import threading
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from socketserver import StreamRequestHandler, ThreadingTCPServer
 
 CERTIFICATE = '/var/lib/rancher/rke2/server/tls/client-admin'
 PLAIN_PORT = 2381
 
 
-class Handler(BaseHTTPRequestHandler):
-    def do_GET(self) -> None:
-        body = self.rfile.read(int(self.headers.get('Content-Length', 0))).decode()
-        place = f'{self.connection.getsockname()[1]}{self.path}'
+class Server(ThreadingTCPServer):
+    daemon_threads = True
+    request_queue_size = 64
+
+
+# The import of http.server would take as long as many a script.
+class Handler(StreamRequestHandler):
+    disable_nagle_algorithm = True
+
+    def handle(self) -> None:
+        request, length = self.rfile.readline().decode().split(), 0
+        if not request:
+            return
+        while header := self.rfile.readline().strip().lower():
+            if header.startswith(b'content-length:'):
+                length = int(header.partition(b':')[2])
+        place, body = f'{self.connection.getsockname()[1]}{request[1]}', self.rfile.read(length).decode()
         output = subprocess.run(['serve', place, body], stdout=subprocess.PIPE, check=False).stdout
         if output:
             status, _, text = output.removesuffix(b'\n').partition(b' ')
-            self.send_response(int(status))
-            self.send_header('Content-Length', str(len(text)))
-            self.end_headers()
-            self.wfile.write(text)
-
-    do_POST = do_GET
-    do_PATCH = do_GET
-
-    def log_message(self, format: str, *args: object) -> None:
-        pass
+            self.wfile.write(b'HTTP/1.0 %s -\r\nContent-Length: %d\r\n\r\n%s' % (status, len(text), text))
 
 
 def listen(port: int) -> None:
-    server = ThreadingHTTPServer(('127.0.0.1', port), Handler)
+    server = Server(('127.0.0.1', port), Handler)
     if port != PLAIN_PORT:
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         context.load_cert_chain(CERTIFICATE + '.crt', CERTIFICATE + '.key')

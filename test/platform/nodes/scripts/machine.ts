@@ -20,6 +20,9 @@ afterAll(() => {
   for (const home of homes) rmSync(home, { recursive: true, force: true })
 })
 
+const KEPT = ['/etc/rancher', '/var/lib', '/var/log', '/usr/local', '/dev/shm']
+const HIDDEN = ['/etc/cni', '/opt/cni', '/run/cilium']
+
 // Scripts write to the real paths of RKE2. Separate mount and network namespaces protect this machine, and the files are kept in a
 // directory, so that a script can run a second time.
 const ENTER = `
@@ -27,23 +30,32 @@ set -e
 home=$1
 shift
 mount -t tmpfs tmpfs /mnt
-mkdir /mnt/upper /mnt/work
-mount -t overlay overlay -o lowerdir=/etc,upperdir=/mnt/upper,workdir=/mnt/work /etc
+mkdir -p /mnt/upper/rancher /mnt/work
+mount --all --fstab "$home/fstab"
+# mount skips a line that it can't parse, and succeeds.
+for place in ${KEPT.join(' ')}; do [ $place -ef "$home/disk$place" ]; done
 if [ "$WITHOUT" ]; then
   mkdir /mnt/bin /mnt/bin-work
   mount -t overlay overlay -o lowerdir=/usr/bin,upperdir=/mnt/bin,workdir=/mnt/bin-work /usr/bin
   (cd /usr/bin; rm $WITHOUT)
 fi
-mkdir -p /etc/rancher
-for place in /etc/rancher /var/lib /var/log /usr/local /dev/shm; do
-  mkdir -p "$home/disk$place"
-  mount --bind "$home/disk$place" "$place"
-done
-for place in /etc/cni /opt/cni /run/cilium; do [ ! -d $place ] || mount -t tmpfs tmpfs $place; done
-ip link set lo up
-ip address add 169.254.169.254/32 dev lo
+ip -batch - <<END
+link set lo up
+address add 169.254.169.254/32 dev lo
+END
 exec "$@"
 `
+
+/** One table for all mounts, because a process for each would take longer than most scripts. */
+function prepareMounts(home: string): void {
+  for (const place of KEPT) mkdirSync(join(home, 'disk', place), { recursive: true })
+  const mounts = [
+    'machine /etc overlay lowerdir=/etc,upperdir=/mnt/upper,workdir=/mnt/work',
+    ...KEPT.map((place) => `${home.replaceAll(' ', '\\040')}/disk${place} ${place} none bind`),
+    ...HIDDEN.filter(existsSync).map((place) => `machine ${place} tmpfs defaults`),
+  ]
+  writeFileSync(join(home, 'fstab'), `${mounts.join('\n')}\n`)
+}
 
 /** What a machine with Red Hat's packages lacks. */
 export const DEBIAN_ONLY = ['apt-get', 'dpkg']
@@ -53,6 +65,7 @@ export function createMachine(fakes: Readonly<Record<string, string>> = {}, with
   const home = mkdtempSync(join(tmpdir(), 'machine-'))
   homes.push(home)
   mkdirSync(join(home, 'bin'))
+  prepareMounts(home)
   for (const [name, body] of Object.entries(fakes)) {
     const file = join(home, 'bin', name)
     writeFileSync(file, `#!/bin/bash\n${body}\n`)
@@ -70,6 +83,10 @@ export function createMachine(fakes: Readonly<Record<string, string>> = {}, with
     spawnSync('unshare', ['--mount', '--net', '--map-root-user', 'sh', '-c', ENTER, 'sh', home, ...command], {
       env,
       encoding: 'utf8',
+      // With a socket for its input, bash takes itself for a remote shell and reads the host's ~/.bashrc.
+      stdio: ['ignore', 'pipe', 'pipe'],
+      // Jest can't end a synchronous call that hangs.
+      timeout: 300_000,
     })
   return {
     home,
