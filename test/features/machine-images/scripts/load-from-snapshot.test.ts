@@ -29,5 +29,5 @@ test('on a machine from a baked image, many readers load every byte of archives 
   const parts = readdirSync(home).filter((name) => name.startsWith('read.'))
   const read = parts.map((name) => readFileSync(join(home, name), 'latin1')).join('')
   expect(parts).toHaveLength(6)
-  expect([read.split('a').length - 1, read.split('b').length - 1]).toEqual([size, size + 1])
+  expect([read.replace(/[^a]+/g, '').length, read.replace(/[^b]+/g, '').length]).toEqual([size, size + 1])
 })

@@ -4,9 +4,15 @@ import { createMachine } from '../../../platform/nodes/scripts/machine.ts'
 
 test('the link is suspended for a while, and comes back by itself', () => {
   const { run, calls } = createMachine({
-    // A process that logs when it continues.
-    systemctl: `sh -c 'trap "echo continued >>$FAKE/calls; exit" CONT; while :; do /bin/sleep 0.05; done' >/dev/null 2>&1 & echo $!`,
-    crictl: `if [ -e "$FAKE/later" ]; then printf 'b\\na\\n'; else touch "$FAKE/later"; printf 'c\\na\\nb\\n'; fi`,
+    // It logs when it continues.
+    tailscaled: `trap 'echo continued >>"$FAKE/calls"; exit' CONT
+      echo $$ | tee "$FAKE/pid"; exec >&-
+      while [ -d "$FAKE" ]; do /bin/sleep 0.05; done`,
+    systemctl: 'tailscaled 2>/dev/null 3>&- &',
+    // The time without a link ends as soon as it has begun.
+    sleep: `while grep -q '^State:.[^T]' "/proc/$(<"$FAKE/pid")/status"; do /bin/sleep 0.02; done`,
+    crictl: `if mkdir "$FAKE/asked"; then printf 'c\\na\\nb\\n'; exit; fi
+      until [ -s "$FAKE/calls" ]; do /bin/sleep 0.02; done; printf 'b\\na\\n'`,
   })
   expect(run(loseLinkScript(0)).answer).toEqual({ containers: 3, kept: 2 })
   expect(calls()).toBe('continued\n')

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, statSync, utimesSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { expect, test } from '@jest/globals'
 import { pauseNode } from '../../../../src/features/saves/platform/save-scripts.ts'
@@ -51,10 +51,11 @@ function fromSavedDisk(fakes: Record<string, string> = {}) {
 }
 
 test('a command that arrives before the user data counts: the agent is not restarted, and a moved expiry stays', () => {
-  const { run, boot, restarts, write, read } = fromSavedDisk()
+  const { run, boot, restarts, write, read, disk } = fromSavedDisk()
   run(ready())
-  spawnSync('sleep', ['0.02'])
   write(`${OWN}/expires-at`, '2000\n')
+  const later = statSync(disk(`${OWN}/ready`)).mtimeMs / 1000 + 1
+  utimesSync(disk(`${OWN}/expires-at`), later, later)
   boot(copy())
   expect([restarts(), read(`${OWN}/expires-at`)]).toEqual([0, '2000\n'])
 })

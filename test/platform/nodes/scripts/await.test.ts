@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
 import { awaitAgent, awaitServer } from '../../../../src/platform/nodes/scripts.ts'
 import { createMachine, FAKE_SYSTEMCTL } from './machine.ts'
@@ -25,12 +25,9 @@ const machine = (answers: Record<string, string>, journalctl = WRONG_TOKEN) => {
     crictl: FAKE_CRICTL,
     journalctl,
   })
-  made.enter([
-    'sh',
-    '-c',
-    'mkdir -p /etc/rancher/rke2 && echo "node-name: s1" >/etc/rancher/rke2/config.yaml',
-  ])
-  made.enter(['mkdir', '-p', `${made.home}/answers`])
+  mkdirSync(made.disk('/etc/rancher/rke2'))
+  writeFileSync(made.disk('/etc/rancher/rke2/config.yaml'), 'node-name: s1\n')
+  mkdirSync(`${made.home}/answers`)
   for (const [path, text] of Object.entries(answers))
     made.writeState(`answers/${path.replaceAll('/', '_')}`, /^\d{3} /.test(text) ? text : `200 ${text}`)
   return made
@@ -183,7 +180,7 @@ echo x >>"$FAKE/count"
   expect(run(awaitServer({ withinSeconds: 60 })).answer).toMatchObject({ unit: 'active', tail: '' })
 })
 
-test('a unit that keeps crashing ends the wait, with its log', () => {
+test('a unit that crashes twice more ends the wait, with its log', () => {
   const { run, writeState } = machine({})
   writeState('state', 'activating\n')
   // Each query returns one more restart.
@@ -195,10 +192,9 @@ echo ActiveState=activating
 echo "NRestarts=$(wc -l <"$FAKE/count")"
 `,
   )
-  const started = Date.now()
   const { answer } = run(awaitServer({ withinSeconds: 20 }))
-  expect(Date.now() - started).toBeLessThan(10_000)
   expect(answer).toMatchObject({
+    restarts: 3,
     unit: 'activating',
     tail: expect.stringContaining('token CA hash does not match'),
   })

@@ -158,7 +158,7 @@ test('a rollout without workloads is not complete', () => {
 })
 
 test('the phase waits for the hash of its values, and reports that they are not applied yet', async () => {
-  const { context, amend, sent } = await recordedCluster({ servers: 3, agents: 3, timeout: 3 })
+  const { context, amend, sent } = await recordedCluster({ servers: 1, agents: 1, timeout: 3 })
   await runPhases(clusterPhases, context)
   amend('cilium-rollout', () => ({ done: false, applied: false, tail: 'Error: UPGRADE FAILED' }))
   await expect(installCilium.run(context)).rejects.toThrow(

@@ -78,7 +78,11 @@ test('without a budget, the last ready replica stays until another one is ready'
   setApi({ ...api(), '/api/v1/pods': [pod('web-2'), elsewhere(true)] })
   run(script())
   expect(left()).toEqual(['web-3'])
-  const confirmed = server(pods)
+})
+
+test('after a confirmation the last ready replica is evicted too', () => {
+  const replacement = pod('web-3', { ready: false, spec: { nodeName: 'demo-agent-1' } })
+  const confirmed = server([pod('web-1', { replacement }), pod('web-2')])
   confirmed.run(script({ keepsOne: false }))
   expect(confirmed.left()).toEqual(['web-3'])
 })
@@ -95,16 +99,22 @@ test('while the API is busy, the caller tries again', () => {
   expect(run(uncordonNodes())).toMatchObject({ code: 0, answer: { missing: refused } })
 })
 
-test('a cordon is marked, and only a marked one is ended', () => {
+test('the cordon of a drain is marked', () => {
   const free = server([])
   free.run(script())
   expect(free.api()[NODE]).toMatchObject({
     metadata: { labels: { 'rke2-action/cordoned': 'true' } },
     spec: { unschedulable: true },
   })
+})
+
+test('the user’s own cordon is not marked', () => {
   const byUser = server([], { spec: { unschedulable: true } })
   byUser.run(script())
   expect(byUser.calls()).not.toContain('patch')
+})
+
+test('only a marked cordon is ended', () => {
   const { run, calls } = createMachine({
     kubectl: `echo "$*" >>"$FAKE/calls"; case "$*" in *"get node"*) printf 'node/demo-agent-2\\n' ;; esac`,
   })
@@ -133,7 +143,7 @@ test('a database is only moved aside if etcd says that its member was removed, a
   expect(after('joined again')).toEqual({ moved: '' })
 })
 
-test('so it is if RKE2 has stopped etcd for a deleted Node, before etcd could learn of its removal', () => {
+test('a database is moved aside if RKE2 has stopped etcd for a deleted Node', () => {
   const journalctl = 'echo "Local Node deleted or removed from etcd cluster, cleaning up server static pods"'
   const { run, enter } = createMachine({ systemctl: '', 'rke2-killall.sh': '', journalctl })
   const manifests = '/var/lib/rancher/rke2/agent/pod-manifests'

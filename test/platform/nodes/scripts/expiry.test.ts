@@ -1,61 +1,70 @@
-import { spawnSync } from 'node:child_process'
-import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, expect, test } from '@jest/globals'
-import timer from '../../../../src/platform/nodes/lib/timer.sh'
+import { afterEach, beforeEach, expect, test } from '@jest/globals'
 import boot from '../../../../src/platform/nodes/scripts/boot/boot.sh'
+import timer from '../../../../src/platform/nodes/lib/timer.sh'
+import clock from './virtual-clock.sh'
 
-const home = mkdtempSync(join(tmpdir(), 'expiry-'))
-afterAll(() => rmSync(home, { recursive: true, force: true }))
-
-const bash = (program: string) =>
-  spawnSync('bash', ['-euo', 'pipefail', '-c', program], {
-    encoding: 'utf8',
-    timeout: 10_000,
-    env: { PATH: `${home}:${process.env['PATH']}`, OWN_DATA: home },
-  })
-
-/**
- * Installs and runs the timer of a machine that was launched with the expiry `launched`.
- * @returns when it stopped the machine, in seconds since the epoch; later if the tests run slowly
- */
-function stoppedAt(launched: number, file: string | undefined): number {
-  for (const name of ['expires-at', 'said']) rmSync(join(home, name), { force: true })
-  if (file !== undefined) writeFileSync(join(home, 'expires-at'), file)
-  writeFileSync(join(home, 'shutdown'), `#!/bin/bash\necho "shutdown $*" >"${home}/said"\n`)
-  chmodSync(join(home, 'shutdown'), 0o755)
-  const install = /^install_expiry\(\)[\s\S]*?^\}/m.exec(boot)?.[0].replaceAll('/etc/systemd/system', home)
-  bash(`EXPIRES_AT=${launched}\nsystemctl() { :; }\n${timer}\n${install}\ninstall_expiry`)
-  bash(`bash ${home}/expire.sh`)
-  expect(readFileSync(join(home, 'said'), 'utf8')).toBe('shutdown -P now\n')
-  return Date.now() / 1000
-}
-
-/** Late enough to detect a machine that stops too early. */
-const soon = () => Math.floor(Date.now() / 1000) + 3
+const NOW = 1_800_000_000
 const PAST = 1_000_000_000
 
+let home = ''
+beforeEach(() => {
+  home = mkdtempSync(join(tmpdir(), 'expiry-'))
+  writeFileSync(join(home, 'clock.sh'), clock)
+  const shutdown = '#!/bin/sh\necho "shutdown $* after $((SLEPT_MS / 1000)) s"\n'
+  writeFileSync(join(home, 'shutdown'), shutdown, { mode: 0o755 })
+})
+afterEach(() => rmSync(home, { recursive: true }))
+
+const bash = (...words: string[]) =>
+  execFileSync('bash', ['--norc', ...words], {
+    encoding: 'utf8',
+    timeout: 60_000,
+    env: {
+      PATH: `${home}:/usr/bin:/bin`,
+      OWN_DATA: home,
+      BASH_ENV: join(home, 'clock.sh'),
+      STARTED_MS: `${NOW * 1000}`,
+    },
+  }).trim()
+
+/** Installs the timer of a machine that is launched with this expiry. */
+function launch(expiresAt: number) {
+  const install = /^install_expiry\(\)[\s\S]*?^\}/m.exec(boot)?.[0].replaceAll('/etc/systemd/system', home)
+  const program = `EXPIRES_AT=${expiresAt}\nsystemctl() { :; }\n${timer}\n${install}\ninstall_expiry`
+  bash('-euo', 'pipefail', '-c', program)
+}
+const runTimer = () => bash(join(home, 'expire.sh'))
+
 test('a machine shuts itself down at the time from its launch', () => {
-  const end = soon()
-  expect(stoppedAt(end, undefined)).toBeGreaterThanOrEqual(end)
+  launch(NOW + 150)
+  expect(runTimer()).toBe('shutdown -P now after 150 s')
 })
 
 test('a changed time is used', () => {
-  const end = soon()
-  expect(stoppedAt(PAST, `${end}\n`)).toBeGreaterThanOrEqual(end)
+  writeFileSync(join(home, 'expires-at'), `${NOW + 200}\n`)
+  launch(PAST)
+  expect(runTimer()).toBe('shutdown -P now after 200 s')
+})
+
+test('a time that is changed while the timer waits is noticed within a minute', () => {
+  launch(NOW + 3600)
+  const cat = `#!/bin/sh\n[ "$SLEPT_MS" -gt 0 ] && echo ${PAST}\n`
+  writeFileSync(join(home, 'cat'), cat, { mode: 0o755 })
+  expect(runTimer()).toBe('shutdown -P now after 60 s')
 })
 
 test('with an invalid file the time from the launch is used', () => {
-  const end = soon()
-  expect(stoppedAt(end, 'soon\n')).toBeGreaterThanOrEqual(end)
+  writeFileSync(join(home, 'expires-at'), 'soon\n')
+  launch(NOW + 150)
+  expect(runTimer()).toBe('shutdown -P now after 150 s')
 })
 
 test('after a reboot, a timer whose time has passed waits for the run that moves it', () => {
-  stoppedAt(PAST, undefined)
-  rmSync(join(home, 'said'))
-  writeFileSync(join(home, 'sleep'), '#!/bin/bash\necho "sleep $1"\nexit 9\n', { mode: 0o755 })
-  const { stdout } = bash(`bash -e ${home}/expire.sh`)
-  rmSync(join(home, 'sleep'))
-  expect([stdout, existsSync(join(home, 'said'))]).toEqual(['sleep 60\n', false])
+  launch(PAST)
+  expect(runTimer()).toBe('shutdown -P now after 0 s')
+  expect(runTimer()).toBe('shutdown -P now after 900 s')
 })

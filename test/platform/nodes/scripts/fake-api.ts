@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createMachine } from './machine.ts'
+import { inVirtualTime } from './virtual-clock.ts'
 
 /**
  * A kubectl for an API whose objects are in a file, by their paths; any other path is not found. Lists come in pages of `limit`. An eviction
@@ -37,12 +38,13 @@ else:
 if words[0] != 'get': json.dump(api, open(file, 'w'))
 END`
 
-/** A server whose API has these objects. Without any, it does not answer. */
+/** A server whose API has these objects. Without any, it does not answer. Scripts run in virtual time. */
 export function serverWith(objects: object) {
   const machine = createMachine({ kubectl: KUBECTL })
   const setApi = (api: object) => machine.writeState('api', JSON.stringify(api))
   setApi(objects)
-  return { ...machine, setApi, api: () => JSON.parse(readFileSync(join(machine.home, 'api'), 'utf8')) }
+  const run: typeof machine.run = (script) => machine.run(inVirtualTime(script))
+  return { ...machine, run, setApi, api: () => JSON.parse(readFileSync(join(machine.home, 'api'), 'utf8')) }
 }
 
 export const readiness = (isReady: boolean) => ({

@@ -49,9 +49,14 @@ test('a leader that has left does not count as the leader', () => {
   expect(run(leaveEtcd('10.0.0.1', 0))).toMatchObject({ code: 1, stdout: 'etcd has no leader\n' })
 })
 
-test('a member that has left already changes nothing, and the last member stays', () => {
+test('a member that has left already changes nothing', () => {
   const { run, calls } = machine('', { before: listOf(1) })
   expect(run(leaveEtcd('10.0.0.4'))).toMatchObject({ code: 0, answer: { left: false } })
+  expect(calls()).toBe('')
+})
+
+test('the last member stays', () => {
+  const { run, calls } = machine('', { before: listOf(1) })
   expect(run(leaveEtcd('10.0.0.1'))).toMatchObject({
     code: 1,
     stdout: expect.stringContaining('10.0.0.1 is the last etcd member'),

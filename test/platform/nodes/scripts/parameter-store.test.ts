@@ -9,11 +9,12 @@ const requestSchema = z.object({ headers: z.record(z.string(), z.string()), body
 type Request = z.output<typeof requestSchema>
 
 const START = `
-/usr/bin/python3 "$1" "$2" $3 &
+/usr/bin/python3 -IS "$1" "$2" $3 &
 server=$!
-for _ in 1 2 3 4 5 6 7 8 9 10; do curl -s -o /dev/null http://169.254.169.254/ && break; sleep 0.2; done
+until (: </dev/tcp/127.0.0.1/80) 2>/dev/null; do kill -0 "$server" || exit; sleep 0.02; done
 shift 3
-AWS_ENDPOINT_URL_SSM=http://127.0.0.1 /usr/bin/python3 -c "$(cat "$FAKE"/{ssm-endpoint,sign-request,parameter-store}.py)" "$@"
+program=$(cat "$FAKE"/{virtual-clock,ssm-endpoint,sign-request,parameter-store}.py)
+AWS_ENDPOINT_URL_SSM=http://127.0.0.1 /usr/bin/python3 -ISc "$program" "$@"
 code=$?
 kill "$server"
 exit $code`
@@ -25,6 +26,7 @@ function parameterStore(
 ) {
   const { enter, home, copy } = createMachine()
   const fake = copy('test/platform/nodes/scripts/fake-aws.py')
+  copy('test/platform/nodes/scripts/virtual-clock.py')
   for (const name of ['ssm-endpoint', 'sign-request', 'parameter-store'])
     copy(`src/platform/nodes/scripts/shared/${name}.py`)
   const program = `printf %s '${input}' | { ${START}\n}`

@@ -61,8 +61,11 @@ test('stale values of Cilium are moved when another server has applied newer one
   expect(left()).toEqual([])
 })
 
-test('without the API nothing is moved, and a server without such files needs no API', () => {
+test('without the API nothing is moved', () => {
   const { run, left } = server({ 'shop.yaml': BEFORE }, false)
   expect([run(moveAppliedManifests([])).code, left()]).toEqual([1, ['shop.yaml']])
+})
+
+test('a server without files to move needs no API', () => {
   expect(server({}, false).run(moveAppliedManifests([])).answer).toEqual({ retired: 0 })
 })

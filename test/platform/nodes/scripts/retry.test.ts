@@ -98,7 +98,7 @@ test.each([
 
 const NO_SLEEP = 'import time\ntime.sleep = lambda seconds: None'
 
-test('a download from S3 outlasts the same faults', async () => {
+test('a download from S3 outlasts an outage', async () => {
   const { url } = await flakyServer(OUTAGE, whole)
   const program = `from lib import presigned\n${NO_SLEEP}\nprint(presigned.download('${url}/a?b', lambda response: response.read()))`
   expect(await run('python3', linkPython(program))).toEqual({ failed: false, output: "b'0123456789'\n" })
@@ -115,12 +115,12 @@ function getParameter(url: string) {
   })
 }
 
-test('so does a request to Parameter Store, whose errors may be a proxy’s HTML', async () => {
+test('a request to Parameter Store outlasts an outage, whose errors may be a proxy’s HTML', async () => {
   const { url } = await flakyServer(OUTAGE, (_, response) => response.end('{"Parameter":{"Value":"found"}}'))
   expect(await getParameter(url)).toEqual({ failed: false, output: 'found' })
 })
 
-test('its last error names the URL', async () => {
+test('the last error of Parameter Store names the URL', async () => {
   const { url } = await flakyServer(always(503))
   expect((await getParameter(url)).output).toMatch(new RegExp(`^GetParameter /a: 503 .*${url}`))
 })

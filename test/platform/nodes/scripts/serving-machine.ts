@@ -3,6 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import type { Script } from '../../../../src/platform/nodes/node-runner.ts'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
 import { answerIn, createMachine } from './machine.ts'
+import { inVirtualTime } from './virtual-clock.ts'
 
 const SERVERS = 'test/platform/nodes/scripts/fake-servers.py'
 const TLS = '/var/lib/rancher/rke2/server/tls'
@@ -26,6 +27,7 @@ const FILES = [
 /**
  * A server on which etcd or the API listens on these ports, in the machine's own network. The fake `serve` answers: `$1` is like
  * `2382/v3/cluster/member/list`, `$2` is the request's body, and it prints the HTTP status, a space and the body.
+ * Scripts run in virtual time.
  */
 export function createServingMachine(ports: readonly number[], fakes: Readonly<Record<string, string>>) {
   const machine = createMachine(fakes)
@@ -35,7 +37,8 @@ export function createServingMachine(ports: readonly number[], fakes: Readonly<R
     ...machine,
     run(script: Script<unknown>) {
       const servers = ports.length ? ['python3', '-IS', machine.copy(SERVERS), ports.join(' ')] : []
-      const { status, stdout, stderr } = machine.enter([...servers, '/bin/sh', '-c', commandLine(script)])
+      const line = commandLine(inVirtualTime(script))
+      const { status, stdout, stderr } = machine.enter([...servers, '/bin/sh', '-c', line])
       return { code: status, stdout, stderr, answer: answerIn(stdout) }
     },
   }

@@ -8,6 +8,7 @@ import {
   startServer,
 } from '../../../../src/platform/nodes/scripts.ts'
 import { createMachine, FAKE_SYSTEMCTL } from './machine.ts'
+import { inVirtualTime } from './virtual-clock.ts'
 
 const SECRET = '5ecre7-value'
 // Replaces the program that reads Parameter Store, which has its own test.
@@ -244,7 +245,7 @@ test.each([
     run(before)
     writeState('sub', 'start\n')
     writeState('next', 'active\n')
-    expect(run(after).answer).toEqual({ started: true })
+    expect(run(inVirtualTime(after)).answer).toEqual({ started: true })
     expect(calls()).toMatch(/now active\n(.*\n)*systemctl restart --no-block rke2-server\n/)
   },
 )

@@ -61,8 +61,11 @@ test.each([
   expect(missingWith('dns', objects)).toEqual(missing)
 })
 
-test('a metrics API that is not available is missing, and so is an API that fails', () => {
+test('a metrics API that is not available is missing', () => {
   expect(missingWith('all', { 'v1beta1.metrics.k8s.io': { status: {} } })).toEqual(['the metrics API'])
+})
+
+test('an API that fails is missing', () => {
   const { run } = createServingMachine([6443], { serve: 'echo 500 {}' })
   expect(run(awaitSystem({ scope: 'dns', withinSeconds: 0, explains: false })).answer.missing).toEqual([
     'the API (status 500)',

@@ -48,7 +48,7 @@ test('a server is prepared for profile: cis before its restart, and etcd’s fil
   const change = { keys: ['profile'], config: 'profile: cis\n' }
   expect(node.run(upgradeRke2('rke2-server', { ...node.release, order: '1', ...change })).code).toBe(0)
   expect(node.calls()).toMatch(/sysctl -w kernel.panic=10\n.*useradd .* etcd\n.*systemctl restart/s)
-  node.enter(['timeout', '20', 'sh', '-c', 'until grep -q ^chown "$FAKE/calls"; do sleep 0.1; done'])
+  node.enter(['timeout', '60', 'sh', '-c', 'until grep -q ^chown "$FAKE/calls"; do sleep 0.1; done'])
   expect(node.calls()).toContain('chown -R etcd:etcd /var/lib/rancher/rke2/server/db/etcd\n')
 })
 

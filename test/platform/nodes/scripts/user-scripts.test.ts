@@ -7,6 +7,7 @@ import { MAX_SCRIPT_BYTES } from '../../../../src/decisions/values/script.ts'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
 import { execCommand, nodeSetup, stopCommand } from '../../../../src/platform/nodes/user-scripts.ts'
 import { createMachine } from './machine.ts'
+import { withPythonSetUp } from './virtual-clock.ts'
 
 type Machine = ReturnType<typeof createMachine>
 
@@ -36,6 +37,14 @@ const interrupt = (machine: Machine, script) =>
     commandLine(script),
   ])
 
+const NOTE_WAITING = `import os, time
+sleep, note = time.sleep, '%s/waiting-%d' % (os.environ['FAKE'], os.getpid())
+time.sleep = lambda seconds: (open(note, 'w').close(), sleep(seconds))`
+
+/** Keeps the user's command running until so many scripts with NOTE_WAITING wait for it. */
+const untilAwaitedBy = (count: number) =>
+  `until [ "$(ls "$FAKE" | grep -c ^waiting-)" = ${count} ]; do sleep 0.05; done`
+
 describe('exec', () => {
   test('arguments stay arguments', () => {
     const words = ['a b', '', '$HOME `id`', "it's", '{{ssm:x}}', 'one\r\ntwo', '*', 'é']
@@ -61,8 +70,9 @@ describe('exec', () => {
 
   test('two deliveries at once and a later one run the command once', () => {
     const machine = createMachine()
-    const request = shell('echo ran >>"$FAKE/calls"; sleep 0.3; exit 3')
-    machine.enter(['sh', '-c', 'sh -c "$0" & sh -c "$0"; wait', commandLine(execCommand(request, 0))])
+    const request = shell(`echo ran >>"$FAKE/calls"; ${untilAwaitedBy(2)}; exit 3`)
+    const delivery = commandLine(withPythonSetUp(execCommand(request, 0), NOTE_WAITING))
+    machine.enter(['sh', '-c', 'sh -c "$0" & sh -c "$0"; wait', delivery])
     expect(exec(machine, request).code).toBe(3)
     expect(machine.calls()).toBe('ran\n')
   })
@@ -154,9 +164,10 @@ describe('node-setup', () => {
 
   test('the next run waits for the script of an interrupted one', () => {
     const machine = newMachine()
-    const script = `${NOTE}; sleep 1`
+    const script = `${NOTE}; ${untilAwaitedBy(1)}`
     interrupt(machine, scriptOf(script))
-    expect(machine.run(scriptOf(script, 'second')).answer).toEqual({ state: 'done' })
+    const next = withPythonSetUp(scriptOf(script, 'second'), NOTE_WAITING)
+    expect(machine.run(next).answer).toEqual({ state: 'done' })
     expect(machine.calls()).toBe('ran 0\n')
   })
 

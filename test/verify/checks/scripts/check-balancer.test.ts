@@ -75,7 +75,7 @@ ${CURL}`
   expect(answer.addresses.map(({ api }) => api)).toEqual([200, 500])
 })
 
-test('a name that does not resolve', async () => {
+test('a name that does not resolve has no addresses to test', async () => {
   const { answer } = await ask({ getent: 'exit 2' })
   expect(answer).toMatchObject({ addresses: [], connections: 0, certificates: 0 })
 })
@@ -94,7 +94,7 @@ test('a certificate that lacks the name is reported with its cause', async () =>
   expect(answer.addresses[0]?.error).toBe(CAUSE)
 })
 
-test('so it is behind a floating address', async () => {
+test('a certificate that lacks the floating address is reported with its cause', async () => {
   const curl = WRONG_NAME.replace('printf 000; ', '')
   expect((await runScript(awaitBalancer('192.0.2.5', 0), { curl })).answer).toEqual({ error: CAUSE })
 })

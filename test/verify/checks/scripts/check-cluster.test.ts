@@ -4,6 +4,7 @@ import type { ExpectedNodes } from '../../../../src/decisions/settings/labels-an
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
 import { evaluateLeases } from '../../../../src/verify/checks/leases.ts'
 import { clusterScript } from '../../../../src/verify/checks/probes/cluster-script.ts'
+import { inVirtualTime } from '../../../platform/nodes/scripts/virtual-clock.ts'
 import { noHubble } from '../../../simulator/nodes/check-scripts.ts'
 import { runScript } from '../run-script.ts'
 
@@ -16,7 +17,7 @@ const fixture = (name: string) =>
 
 const RECORDED_AT = Date.parse('2026-11-21T11:44:26Z')
 
-/** The recorded leases, as if recorded `ago` ms before now: a microtime, as Kubernetes writes it. */
+/** The recorded leases, as if recorded `ago` ms before the script starts, with Kubernetes' microtimes. */
 const leases = (ago: number) => {
   const list = fixture('leases.json')
   for (const name of ['n1', 'n2', 'n3'])
@@ -24,9 +25,8 @@ const leases = (ago: number) => {
       metadata: { name, namespace: 'kube-node-lease' },
       spec: { holderIdentity: name, leaseDurationSeconds: 40, renewTime: '2026-11-21T11:44:26.123456Z' },
     })
-  const shift = Date.now() - ago - RECORDED_AT
   for (const { spec } of list.items)
-    spec.renewTime = new Date(Date.parse(spec.renewTime) + shift).toISOString().replace('Z', '157Z')
+    spec.renewTime = new Date(Date.parse(spec.renewTime) - ago).toISOString().replace('Z', '157Z')
   return list
 }
 
@@ -96,7 +96,7 @@ const curl = (answers: Answers = {}) =>
   })
 
 function run(body: string, expected: readonly ExpectedNodes[] = []) {
-  const script = clusterScript(expected)
+  const script = inVirtualTime(clusterScript(expected), RECORDED_AT)
   return runScript({ ...script, settings: { ...script.settings, LEASES: 'kube-scheduler' } }, { curl: body })
 }
 
@@ -111,7 +111,7 @@ const nodesWith = (names: readonly string[], labels: object = {}, taints: readon
   })
 
 test('leases are fresh with the date of uutils 0.8, which ignores a width', async () => {
-  const script = clusterScript([])
+  const script = inVirtualTime(clusterScript([]), RECORDED_AT)
   const { answer } = await runScript(
     { ...script, settings: { ...script.settings, LEASES: 'kube-scheduler' } },
     { curl: curl({}), date: '[ "$1" != +%s%3N ] || set -- +%s%N; exec /bin/date "$@"' },
@@ -161,7 +161,7 @@ test('a cluster with profile: cis is known by the arguments of RKE2', async () =
   expect((await ask(startedWith('--profile', 'cis'))).answer.hardened).toBe(true)
 })
 
-test('so is one without an ingress controller, unless somebody has installed one', async () => {
+test('a cluster that was started without an ingress controller has none until one is installed', async () => {
   const without = startedWith('--ingress-controller', 'none')
   expect((await ask(without)).answer.ingress).toBe(false)
   const own = { ingressclasses: { items: [{ metadata: { name: 'haproxy' } }] } }
@@ -188,19 +188,19 @@ test('an API server that has not renewed its identity for a minute does not coun
 async function evaluateAfterRenewal(seconds: number, leaseDurationSeconds: number) {
   const then = leases(0)
   for (const { spec } of then.items) spec.leaseDurationSeconds = leaseDurationSeconds
-  const isLate = `(( $(date +%s%N) / 1000000 < ${Date.now() + seconds * 1000} ))`
+  const isLate = `((SLEPT_MS < ${seconds * 1000}))`
   const before = curl({ '/v1/leases': then, [AGAIN]: then })
   const after = curl({ '/v1/leases': then, [AGAIN]: leases(-500) })
   const { answer } = await run(`if ${isLate}; then\n${before}\nelse\n${after}\nfi`)
   return evaluateLeases(answer, ['n1', 'n2', 'n3']).detail
 }
 
-test.each([
-  [5, 15, /kube-scheduler on n1/],
-  // Two thirds are 4 s, of which bash, which counts whole ones, waits more than 3. A slow machine adds its own.
-  [60, 6, /kube-scheduler was not renewed for ([3-9]|\d{2,})\.\d s/],
-])('a holder that renews %d s later, of a lease of %d s: %s', async (seconds, duration, expected) => {
-  expect(await evaluateAfterRenewal(seconds, duration)).toMatch(expected)
+test('a holder that renews its lease late is waited for', async () => {
+  expect(await evaluateAfterRenewal(5, 15)).toContain('kube-scheduler on n1')
+})
+
+test('a holder is given up after two thirds of its lease', async () => {
+  expect(await evaluateAfterRenewal(60, 6)).toMatch(/kube-scheduler was not renewed for 4\.\d s/)
 })
 
 test('pods of Cilium that are not ready are reported with the scheduler’s reason', async () => {
@@ -227,7 +227,10 @@ const FLOW =
   '{"flow":{"verdict":"FORWARDED","node_name":"n1"},"node_name":"n1","time":"2026-11-21T11:44:26Z"}'
 const withHubble = (crictl: string) =>
   runScript(
-    { ...clusterScript([]), settings: { LEASES: 'kube-scheduler', EXPECTED: '[]' } },
+    {
+      ...inVirtualTime(clusterScript([]), RECORDED_AT),
+      settings: { LEASES: 'kube-scheduler', EXPECTED: '[]' },
+    },
     {
       curl: curl({
         'hubble-relay': RELAY,
@@ -257,12 +260,12 @@ test('Hubble’s relay is queried with Cilium’s own client', async () => {
   })
 })
 
-test('a relay with TLS', async () => {
+test('a relay with TLS is queried too', async () => {
   const secure = `case "$*" in ps*) echo 5f3a;; *'--tls --tls-allow-insecure -o json') echo '${STATUS}';; *) exit 1;; esac`
   expect((await withHubble(secure)).answer.cilium.hubble).toMatchObject({ answers: true, flows: 0 })
 })
 
-test('a relay that does not answer', async () => {
+test('a relay that does not answer is reported with its error', async () => {
   const refused =
     'case "$*" in ps*) echo 5f3a;; *) echo "code = Unavailable: connection refused" >&2; exit 1;; esac'
   expect((await withHubble(refused)).answer.cilium.hubble).toMatchObject({

@@ -23,6 +23,7 @@ import {
   startScript,
   stopScript,
 } from '../../../../src/verify/checks/test-runs/test-run-scripts.ts'
+import { inVirtualTime } from '../../../platform/nodes/scripts/virtual-clock.ts'
 import { ended, podApi } from '../pod-api.ts'
 import { runScript } from '../run-script.ts'
 
@@ -126,24 +127,23 @@ test('a new cluster: the pod is created and checked in the same command', async 
 
 test('the end of the pod is noticed at once', async () => {
   const { kubectl, curl } = machine(undefined)
-  // The pod runs until the watch reports its end. The watch itself continues.
+  // The pod runs until the watch reports its end. A script that waits for the end of the watch too
+  // finds the pod running again.
   const watched = `case "$*" in
     *'/pods?watch=true&fieldSelector=metadata.name%3Dconformance')
       echo '{"type":"ADDED","object":{"status":{"phase":"Running"}}}'
-      sleep 0.2
       touch "$0.ended"
       echo '{"type":"MODIFIED","object":{"status":{"phase":"Succeeded"}}}'
-      exec sleep 60 ;;
+      for _ in {1..300}; do sleep 0.1; done
+      rm "$0.ended"; exit ;;
     *' GET '*/pods/conformance)
       while (($#)); do case $1 in -o) file=$2 ;; esac; shift; done
       phase=Running; [ -e "$0.ended" ] && phase=Succeeded
       printf '{"status":{"phase":"%s"}}' "$phase" >"$file"; printf 200; exit ;;
   esac
   ${curl}`
-  const started = performance.now()
   const { answer } = await runScript(pollScript(SMOKE, 30), { kubectl, curl: watched })
   expect(answer).toMatchObject({ phase: 'Succeeded', cleaned: true })
-  expect(performance.now() - started).toBeLessThan(20_000)
 })
 
 test('leftovers of an earlier run are deleted first', async () => {
@@ -229,11 +229,11 @@ test('a long run reports its progress, and is kept after its end until its files
 test.each([
   ['the same tests continue', `${IMAGE} Running`, { continued: true, phase: 'Running' }],
   [
-    'those of another version are deleted',
+    'tests of another version are deleted',
     'registry.k8s.io/conformance:v1.34.1 Running',
     { phase: 'Leftover' },
   ],
-  ['those that are being deleted too', `${IMAGE} Running2026-11-21T15:00:00Z`, { phase: 'Leftover' }],
+  ['terminating tests are deleted', `${IMAGE} Running2026-11-21T15:00:00Z`, { phase: 'Leftover' }],
 ])('after a lost runner: %s', async (_name, earlier, expected) => {
   const { curl } = machine({ status: { phase: 'Running' } })
   const kubectl = `case "$*" in
@@ -241,7 +241,7 @@ test.each([
     *' create '*) echo AlreadyExists; exit 1 ;;
   esac`
   const namespaced = curl.replaceAll('rke2-action-conformance', QUICK.namespace)
-  const script = startScript(QUICK, manifestOf(QUICK), IMAGE, 0)
+  const script = inVirtualTime(startScript(QUICK, manifestOf(QUICK), IMAGE, 0))
   expect((await runScript(script, { kubectl, curl: namespaced })).answer).toMatchObject(expected)
 })
 
@@ -303,11 +303,11 @@ test.each([
     },
     { phase: 'Pending', reason: 'Unschedulable 0/6 nodes' },
   ],
-])('%s', async (_name, pod, expected) => {
+])('the state of the pod is reported: %s', async (_name, pod, expected) => {
   expect(await poll(machine(pod))).toMatchObject(expected)
 })
 
-test('no pod', async () => {
+test('a run without a pod is missing', async () => {
   expect(await poll(machine(undefined))).toMatchObject({ phase: 'Missing' })
 })
 

@@ -4,7 +4,9 @@ import { expect, test } from '@jest/globals'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
 import { nodeScript } from '../../../../src/verify/checks/probes/node-script.ts'
 import { createMachine } from '../../../platform/nodes/scripts/machine.ts'
+import { withPythonSetUp } from '../../../platform/nodes/scripts/virtual-clock.ts'
 import { aCluster } from '../a-cluster.ts'
+import fakeNodes from './fake-nodes.py'
 
 // A network in which .1.x and .2.x are hosts and health endpoints that answer as Cilium's responder does, .3.x answers with an error,
 // .4.x to the second request only, .5.x has no route, and .6.x drops every packet, as a security group does.
@@ -16,27 +18,6 @@ ip address add 10.9.0.1/16 dev v0
 for net in 1 2 3 4; do ip route add local 10.9.$net.0/24 dev lo; done
 ip route add unreachable 10.9.5.0/24
 for host in 1 2; do ip neigh add 10.9.6.$host lladdr 02:00:00:00:00:0$host dev v0 nud permanent; done
-python3 -c '
-import asyncio
-seen = set()
-async def answer(reader, writer):
-    host = writer.get_extra_info("sockname")[0]
-    request = await reader.readline()
-    if host.startswith("10.9.4.") and host not in seen:
-        seen.add(host)
-        await asyncio.sleep(60)
-    ill = host.startswith("10.9.3.")
-    writer.write(b"HTTP/1.1 " + (b"503 Service Unavailable" if ill else b"200 OK" if request.startswith(b"GET /hello ") else b"404 Not Found") + b"\\r\\n\\r\\n")
-    writer.close()
-async def serve():
-    for port in (2380, 10250):
-        await asyncio.start_server(answer, "0.0.0.0", port)
-    await asyncio.start_server(answer, "127.0.0.1", 6443)
-    async with await asyncio.start_server(answer, "0.0.0.0", 4240, backlog=4096) as server:
-        await server.serve_forever()
-asyncio.run(serve())' 2>/dev/null &
-trap "kill $!" EXIT
-until (: </dev/tcp/10.9.1.1/4240) 2>/dev/null; do sleep 0.05; done
 "$@"`
 
 type Address = string | undefined
@@ -74,7 +55,7 @@ function ask(
   }
   const machines = aCluster(servers, agents)
   const script = nodeScript([...machines.servers, ...machines.agents])
-  const command = ['/bin/sh', '-c', commandLine(script)]
+  const command = ['/bin/sh', '-c', commandLine(withPythonSetUp(script, fakeNodes))]
   const { stdout, stderr } = machine.enter(['bash', '-c', NETWORK, 'bash', ...command])
   const line = stdout.trimEnd().split('\n').at(-1) ?? ''
   return {
@@ -85,7 +66,7 @@ function ask(
 
 const certificate = (name: string) => readFileSync(`test/fixtures/checks/${name}.crt`, 'utf8')
 
-test('all well', () => {
+test('a healthy node reports its peers, certificates and encryption', () => {
   const { answer } = ask([SELF, agent(1), agent(2)], {
     files: {
       'agent/client-kubelet.crt': certificate('client-kubelet'),
@@ -161,9 +142,12 @@ test('failures are grouped by reason, also in a Cilium cluster that is not calle
   ])
 })
 
-test('an unhealthy agent, a stopped one, and no crictl, as before the first start', () => {
+test('an unhealthy agent is reported with its status', () => {
   const ill = ask([SELF], { program: crictl('cilium: daemon unreachable') })
   expect(ill.answer.agent).toBe('cilium: daemon unreachable')
+})
+
+test('without a running agent only the servers are probed', () => {
   const none = ask([], { program: 'true' })
   expect(none.answer).toMatchObject({
     agent: '',
@@ -174,11 +158,14 @@ test('an unhealthy agent, a stopped one, and no crictl, as before the first star
     // Only the addresses of servers are known, and they are unreachable here.
     blocked: [{ why: 'network is unreachable', to: ['pr-42-server-1'] }],
   })
+})
+
+test('the error of crictl is reported, as before the first start', () => {
   const early = ask([], { program: 'echo "failed to connect: no such file" >&2; exit 1' })
   expect(early.answer.error).toMatch(/no such file/)
 })
 
-test('a thousand nodes, a third of them unreachable: a short answer after a few seconds', () => {
+test('the answer stays short if a third of a thousand nodes are unreachable', () => {
   const thousand = Array.from({ length: 1000 }, (_, at) =>
     agent(at + 1, `10.9.1.${at % 250}`, at % 3 ? `10.9.2.${at % 250}` : '10.9.6.1'),
   )

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { expect, test } from '@jest/globals'
 import { serverScript } from '../../../../src/verify/checks/probes/server-script.ts'
 import { createServingMachine } from '../../../platform/nodes/scripts/serving-machine.ts'
+import { withPythonSetUp } from '../../../platform/nodes/scripts/virtual-clock.ts'
 import { newLatency } from '../../../simulator/nodes/check-scripts.ts'
 
 interface Recorded {
@@ -29,6 +30,9 @@ const NOT_READY = {
 const REFUSED = { http: '000', body: '' }
 const FORBIDDEN = { http: '401', body: '{"kind":"Status","message":"Unauthorized"}' }
 
+/** The time on the server, in seconds. */
+const NOW = Date.parse('2027-01-04T09:00:00Z') / 1000
+
 /** The fake `serve`, with the recorded answers of one etcd member and its API server. */
 function serveOf(
   { health, status, members, metrics }: Recorded,
@@ -51,8 +55,8 @@ function serveOf(
   const cases = Object.entries(bodies)
     .filter(([, { http }]) => http !== '000')
     .map(([path, { http, body }]) => `*'/${path}') printf '${http} '; cat <<'BODY'\n${body}\nBODY\n;;`)
-  // An hour and a half ahead of UTC by its time zone, and 5 s by its clock.
-  const clock = `echo 200 "{\\"Now\\":\\"$(date -u -d '5405 seconds' +%FT%T.%N)+01:30\\"}"`
+  // An hour and a half ahead of UTC by its time zone, and 5.25 s by its clock.
+  const clock = `echo 200 '{"Now":"2027-01-04T10:30:05.250000000+01:30"}'`
   return `case $1 in\n${cases.join('\n')}\n2380/raft/probing) ${clock} ;;\nesac`
 }
 
@@ -67,7 +71,7 @@ function serverOf(name: string, { readyz = READY, alarms = {} as object | Answer
   const serve = serveOf({ ...recorded, ...changes }, readyz, alarms)
   const machine = createServingMachine(ports, { serve, systemctl: 'echo inactive; exit 3' })
   const look = (options = {}) => {
-    const script = serverScript(options)
+    const script = withPythonSetUp(serverScript(options), `import time; time.time = lambda: ${NOW}`)
     const { answer, stdout } = machine.run(script)
     return { answer: script.answer.parse(answer ?? stdout), bytes: Buffer.byteLength(stdout) }
   }
@@ -155,7 +159,7 @@ test('the clocks of the other members, by the endpoint of etcd 3.4 to 3.6', () =
   const { clocks } = look().answer
   expect(clocks).toHaveLength(2)
   expect(clocks[0]?.of).toBe('127.0.0.1')
-  expect(Math.abs((clocks[0]?.aheadMs ?? 0) - 5_000)).toBeLessThan(500)
+  expect(clocks[0]?.aheadMs).toBe(5_250)
   expect(look({ atOnce: true }).answer.clocks).toEqual([])
 })
 
@@ -167,7 +171,7 @@ test('snapshots and their settings: the newest is evaluated, and incomplete ones
   database.writeUInt32LE(0xed0cdaed, 16)
   const save = (name: string, content: Buffer, secondsAgo: number) => {
     writeFileSync(join(snapshots, name), content)
-    utimesSync(join(snapshots, name), Date.now() / 1000, Date.now() / 1000 - secondsAgo)
+    utimesSync(join(snapshots, name), NOW, NOW - secondsAgo)
   }
   mkdirSync(snapshots)
   mkdirSync(join(home, 'config.yaml.d'), { recursive: true })
@@ -189,7 +193,7 @@ test('snapshots and their settings: the newest is evaluated, and incomplete ones
     bytes: 1056,
     fault: '',
   })
-  expect(Math.abs(whole.ageSeconds - 7200)).toBeLessThan(60)
+  expect(whole.ageSeconds).toBe(7200)
   save('etcd-snapshot-a-3', database.subarray(0, 700), 60)
   expect(look().answer.snapshots).toMatchObject({
     count: 2,

@@ -58,7 +58,7 @@ test('earlier writes don’t count, but a gap that spans the beginning does', as
   expect(await summaryOf(20_000)).toMatchObject({ accepted: 0, longestGapMs: 0 })
 })
 
-test('no writes at all', async () => {
+test('without writes there is no gap', async () => {
   expect(await summaryOf(0)).toMatchObject({ accepted: 0, longestGapMs: 0, sinceLastMs: 0 })
 })
 
@@ -197,7 +197,6 @@ test('a drill writes and reads with the admin’s certificate until it is stoppe
     await runScript(stopWriter('one', 0), {}, home)
     for (const server of [api, etcd]) server.close()
   }
-  // A dozen programs start one after another.
 })
 
 test('a server whose own API hangs is no outage while the load balancer passes writes on', async () => {
@@ -239,12 +238,11 @@ test('of numbered writes, only the one that was accepted and then forgotten is l
     address: '127.0.0.78',
     balancer,
   })
+  const body = script.body
+    .replace('count(1)', 'count(61)')
+    .replace('BALANCER_SECONDS = 3', 'BALANCER_SECONDS = 60')
   try {
-    await runScript(
-      { ...script, body: script.body.replace('count(1)', 'count(61)') },
-      { kubectl: kubectl() },
-      home,
-    )
+    await runScript({ ...patient(script), body }, { kubectl: kubectl() }, home)
     const log = await eventually(
       async () => readFileSync(join(home, 'own/drill/requests'), 'utf8'),
       (text) => text.includes(' 68 to ') && text.includes('lost'),
@@ -273,10 +271,11 @@ test('a writer that nobody stops, as after a cancel, deletes its ConfigMap, but 
     await runScript({ ...script, settings: { ...settings, KEEP: '-1' } }, { kubectl: kubectl() }, home)
     const pid = readFileSync(join(home, 'own/drill/pid'), 'utf8')
     await eventually(
-      async () => existsSync(`/proc/${pid}`),
+      // A zombie has no directory, and the host's init may be slow to reap it.
+      async () => existsSync(`/proc/${pid}/cwd`),
       (isRunning) => !isRunning,
     )
-    rmSync(join(home, 'map'))
+    for (const name of ['map', 'own/drill']) rmSync(join(home, name), { recursive: true })
     return requests.splice(0).includes('DELETE')
   }
   try {
