@@ -3,13 +3,15 @@ import { once } from 'node:events'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { EC2Client, GetConsoleOutputCommand } from '@aws-sdk/client-ec2'
-import { afterAll, beforeAll, expect, test } from '@jest/globals'
+import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals'
 import { startTimeOf } from '../../../../src/runtime/start-time.ts'
 import type { Ready } from '../../../client.ts'
 import { planHostResources } from '../../../src/host/launcher/host-resources.ts'
 import { childOf } from '../../../src/machines/processes.ts'
 import { CILIUM_NAMES, elfHead, packRelease } from '../../host/releases/pack-release.ts'
-import { bundleCloud, clientOf, launchMachine, startCloud } from './started-cloud.ts'
+import { eventually } from '../eventually.ts'
+import { lockHostResources } from './lock-host-resources.ts'
+import { bundleCloud, clientOf, launchMachine, startCloud, stopClouds } from './started-cloud.ts'
 import { bundlePrograms } from './test-hypervisor.ts'
 
 const VERSION = 'v1.35.4+rke2r1'
@@ -19,32 +21,31 @@ const mirror = join(base, 'mirror')
 const states = mkdtempSync('/tmp/artifacts-state-')
 const [arch, machine] = process.arch === 'arm64' ? (['arm64', 183] as const) : (['amd64', 62] as const)
 
+lockHostResources()
+let before: string[]
+
 /** Not RKE2, and never started: it only needs to be an ELF binary for this architecture to count as real. */
 beforeAll(async () => {
+  before = sysctls()
   packRelease(join(mirror, VERSION), { program: elfHead(machine), arch })
   await bundleCloud(programs)
   await bundlePrograms(programs, { rke2: 'local-cloud/src/simulated-rke2/main.ts' })
 })
+afterEach(stopClouds)
 afterAll(() => {
   for (const directory of [base, states]) rmSync(directory, { recursive: true, force: true })
 })
 
-const start = () =>
-  startCloud(programs, '--state', states, '--artifacts', mirror, '--servers', '1', '--speed', '20')
+const start = () => startCloud(programs, '--state', states, '--artifacts', mirror, '--servers', '1')
 const sysctls = () =>
   ['vm/overcommit_memory', 'kernel/panic', 'kernel/panic_on_oops', 'fs/inotify/max_user_instances'].map(
     (name) => readFileSync(`/proc/sys/${name}`, 'utf8').trim(),
   )
-const before = sysctls()
 
 /** Control groups of the launchers of this test. */
 const groupsOf = (pid: number) =>
   planHostResources(`rke2-local-cloud-${pid}-${startTimeOf(pid)}`).cgroups.map(({ directory }) => directory)
 
-async function until(what: () => boolean | Promise<boolean>): Promise<void> {
-  for (let left = 300; left > 0 && !(await what()); left--)
-    await new Promise((resolve) => setTimeout(resolve, 100))
-}
 const kill = async (launcher: ChildProcess, signal: NodeJS.Signals) => {
   launcher.kill(signal)
   await once(launcher, 'exit')
@@ -56,10 +57,10 @@ async function bootWith(ready: Ready, last: string, script: string): Promise<{ i
   const id = await launchMachine(ready, `#!/bin/bash\ncd /root\n${script}`)
   const client = new EC2Client(clientOf(ready))
   let output = ''
-  await until(async () => {
+  await eventually(async () => {
     const { Output = '' } = await client.send(new GetConsoleOutputCommand({ InstanceId: id, Latest: true }))
     output = Buffer.from(Output, 'base64').toString()
-    return output.includes(last)
+    return output.includes(last) || output
   })
   return { id, output }
 }
@@ -83,7 +84,7 @@ curl -s -o /dev/null -w 'other %{http_code}\\n' ${url.replace('1.35.4', '1.35.7'
   const groups = groupsOf(launcher.pid ?? 0)
   expect(groups.filter((directory) => !existsSync(join(directory, id)))).toEqual([])
   await kill(launcher, 'SIGTERM')
-  expect(isBack()).toBe(true)
+  await eventually(isBack)
   expect(groups.filter((directory) => existsSync(directory))).toEqual([])
 })
 
@@ -129,38 +130,46 @@ test('after kill -9 of the launcher the host is restored all the same', async ()
   await launchMachine(ready)
   const groups = groupsOf(launcher.pid ?? 0)
   await kill(launcher, 'SIGKILL')
-  await until(isBack)
-  expect(isBack()).toBe(true)
+  await eventually(isBack)
   expect(groups.filter((directory) => existsSync(directory))).toEqual([])
 })
 
-test('after kill -9 of the helper too, the next start restores the host', async () => {
+test('after kill -9 of the helper too, clean restores the host', async () => {
   const { launcher } = await start()
   const groups = groupsOf(launcher.pid ?? 0)
-  process.kill(childOf(launcher.pid ?? 0) ?? 0, 'SIGKILL')
-  await kill(launcher, 'SIGKILL')
-  await new Promise((resolve) => setTimeout(resolve, 500))
-  // Its control groups may be gone: each start of a local cloud on this machine deletes those of dead ones.
   expect(isBack()).toBe(false)
+  // Stopped first, so that it can't clean up after its helper.
+  launcher.kill('SIGSTOP')
+  const helper = childOf(launcher.pid ?? 0)
+  if (helper) process.kill(helper, 'SIGKILL')
+  await kill(launcher, 'SIGKILL')
+  expect(helper).toBeDefined()
+  // The start of another test's cloud may do the same before it.
   execFileSync(process.execPath, [join(programs, 'index.js'), 'clean', '--state', states])
-  expect(isBack()).toBe(true)
+  await eventually(isBack)
   expect(groups.filter((directory) => existsSync(directory))).toEqual([])
 })
 
-test('a damaged mirror or too little memory is reported before anything starts', () => {
-  const startError = (...flags: string[]) => {
-    try {
-      execFileSync(process.execPath, [join(programs, 'index.js'), 'start', '--state', states, ...flags], {
-        stdio: 'pipe',
-      })
-      return 'it started'
-    } catch (error) {
-      return String((error as { stderr: Buffer }).stderr)
-    }
+const startError = (...flags: string[]) => {
+  try {
+    execFileSync(process.execPath, [join(programs, 'index.js'), 'start', '--state', states, ...flags], {
+      stdio: 'pipe',
+    })
+    return 'it started'
+  } catch (error) {
+    return String((error as { stderr: Buffer }).stderr)
   }
+}
+
+test('too little memory is reported before anything starts', () => {
   expect(startError('--artifacts', mirror, '--servers', '9999')).toMatch(
     /9999 servers and 0 agents of a real RKE2 need [\d.]+ GiB of memory, and [\d.]+ GiB are free[\s\S]*fewer nodes/,
   )
-  rmSync(join(mirror, VERSION, `rke2-images-cilium.linux-${arch}.tar.zst`))
-  expect(startError('--artifacts', mirror)).toContain(`rke2-images-cilium.linux-${arch}.tar.zst is missing`)
+})
+
+test('a damaged mirror is reported before anything starts', () => {
+  const damaged = join(base, 'damaged')
+  packRelease(join(damaged, VERSION), { program: elfHead(machine), arch })
+  rmSync(join(damaged, VERSION, `rke2-images-cilium.linux-${arch}.tar.zst`))
+  expect(startError('--artifacts', damaged)).toContain(`rke2-images-cilium.linux-${arch}.tar.zst is missing`)
 })

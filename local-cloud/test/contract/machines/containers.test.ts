@@ -1,6 +1,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals'
+import { step } from '../step.ts'
 import { missingParts, packImage, readPart } from './container-parts.ts'
+import { lockHostResources } from './lock-host-resources.ts'
 import { machineSpec, startTestHypervisor, type TestHypervisor } from './test-hypervisor.ts'
 
 const IMAGE = 'registry.internal/busybox:1'
@@ -77,11 +79,12 @@ const missing = missingParts()
 const hypervisor = missing.length ? describe.skip : describe
 const why = missing.length ? ` NOT RUN: no ${missing.join(', ')} (node bin/real-parts.mjs)` : ''
 
+lockHostResources()
+
 hypervisor(`real containerd, runc and kubelet in a machine${why}`, () => {
   let machines: TestHypervisor
   const runScript = async (script: string) => (await machines.run('i-1', script)).stdout.trim()
-  const until = (command: string, seconds: number) =>
-    runScript(`for i in $(seq ${seconds * 2}); do ${command} && exit 0; sleep 0.5; done; exit 1`)
+  const until = (command: string) => machines.until('i-1', command)
   const fetch = (path: string, file: string) => `curl -sf http://169.254.169.251${path} -o ${file}`
 
   beforeAll(async () => {
@@ -104,46 +107,54 @@ systemctl daemon-reload`,
   })
   afterAll(() => machines?.close())
 
-  test('containerd reports that it is ready, and runs a container from an image archive', async () => {
-    await runScript('systemctl start containerd')
-    expect(await runScript('systemctl is-active containerd')).toBe('active')
-    expect(
-      await runScript(
-        `${fetch('/image', '/root/image.tar')} && ctr -n k8s.io images import /root/image.tar >/dev/null && ctr -n k8s.io images list -q | grep -v ^sha256`,
-      ),
-    ).toBe(IMAGE)
-    expect(await runScript(`ctr -n k8s.io run --rm ${IMAGE} try /bin/busybox echo from a container`)).toBe(
-      'from a container',
+  test('a pod runs, and outlives containerd and a power loss', async () => {
+    await step(
+      'containerd reports that it is ready, and runs a container from an image archive',
+      async () => {
+        await runScript('systemctl start containerd')
+        expect(await runScript('systemctl is-active containerd')).toBe('active')
+        expect(
+          await runScript(
+            `${fetch('/image', '/root/image.tar')} && ctr -n k8s.io images import /root/image.tar >/dev/null && ctr -n k8s.io images list -q | grep -v ^sha256`,
+          ),
+        ).toBe(IMAGE)
+        expect(
+          await runScript(`ctr -n k8s.io run --rm ${IMAGE} try /bin/busybox echo from a container`),
+        ).toBe('from a container')
+      },
     )
-  })
 
-  test('the kubelet runs a static pod with limits in the machine’s own control groups', async () => {
-    const manifest = '/etc/kubernetes/manifests/web.yaml'
-    await runScript(fetch(manifest, manifest))
-    expect(await runScript('systemctl start kubelet; systemctl is-active kubelet')).toBe('active')
-    await until('curl -sf http://127.0.0.1:8080/', 60)
-    expect(await runScript('curl -s http://127.0.0.1:8080/')).toBe('from the machine')
-    const limit =
-      'cd /sys/fs/cgroup; for g in memory/kubepods kubepods; do find $g -name memory.limit_in_bytes -o -name memory.max; done 2>/dev/null | xargs cat | grep -cx 33554432'
-    expect(Number(await runScript(limit))).toBeGreaterThan(0)
-    await until(`curl -s http://127.0.0.1:10255/pods | grep -q '"phase":"Running"'`, 60)
-    expect(await runScript('curl -s http://127.0.0.1:10255/pods')).toContain('"phase":"Running"')
-  })
+    await step('the kubelet runs a static pod with limits in the machine’s own control groups', async () => {
+      const manifest = '/etc/kubernetes/manifests/web.yaml'
+      await runScript(fetch(manifest, manifest))
+      expect(await runScript('systemctl start kubelet; systemctl is-active kubelet')).toBe('active')
+      await until('curl -sf http://127.0.0.1:8080/')
+      expect(await runScript('curl -s http://127.0.0.1:8080/')).toBe('from the machine')
+      const limit =
+        'cd /sys/fs/cgroup; for g in memory/kubepods kubepods; do find $g -name memory.limit_in_bytes -o -name memory.max; done 2>/dev/null | xargs cat | grep -cx 33554432'
+      expect(Number(await runScript(limit))).toBeGreaterThan(0)
+      await until(`curl -s http://127.0.0.1:10255/pods | grep -q '"phase":"Running"'`)
+      expect(await runScript('curl -s http://127.0.0.1:10255/pods')).toContain('"phase":"Running"')
+    })
 
-  test('KillMode=process: the pod keeps running when containerd is stopped or killed', async () => {
-    await runScript('systemctl stop containerd')
-    expect(await runScript('curl -s http://127.0.0.1:8080/')).toBe('from the machine')
-    await runScript('systemctl start containerd; kill -9 $(systemctl show -p MainPID --value containerd)')
-    await until('[ $(systemctl show -p NRestarts --value containerd) = 1 ]', 20)
-    expect(await runScript('systemctl show -p NRestarts --value containerd')).toBe('1')
-    expect(await runScript('curl -s http://127.0.0.1:8080/')).toBe('from the machine')
-  })
+    await step('KillMode=process: the pod keeps running when containerd is stopped or killed', async () => {
+      await runScript('systemctl stop containerd')
+      expect(await runScript('curl -s http://127.0.0.1:8080/')).toBe('from the machine')
+      await runScript('systemctl start containerd; kill -9 $(systemctl show -p MainPID --value containerd)')
+      await until('[ $(systemctl show -p NRestarts --value containerd) = 1 ]')
+      expect(await runScript('systemctl show -p NRestarts --value containerd')).toBe('1')
+      expect(await runScript('curl -s http://127.0.0.1:8080/')).toBe('from the machine')
+    })
 
-  test('a power loss ends the pod and all control groups; the pod runs again after the next boot', async () => {
-    await machines.call('stop', 'i-1', { force: true })
-    await machines.call('start', 'i-1')
-    await runScript('systemctl start containerd kubelet')
-    await until('curl -sf http://127.0.0.1:8080/', 60)
-    expect(await runScript('curl -s http://127.0.0.1:8080/')).toBe('from the machine')
+    await step(
+      'a power loss ends the pod and all control groups; the pod runs again after the next boot',
+      async () => {
+        await machines.call('stop', 'i-1', { force: true })
+        await machines.call('start', 'i-1')
+        await runScript('systemctl start containerd kubelet')
+        await until('curl -sf http://127.0.0.1:8080/')
+        expect(await runScript('curl -s http://127.0.0.1:8080/')).toBe('from the machine')
+      },
+    )
   })
 })

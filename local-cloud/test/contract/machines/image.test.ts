@@ -11,8 +11,8 @@ afterAll(() => hypervisor.close())
 
 const IDENTITY = 'cat /etc/machine-id; ls /etc/ssh /root/.ssh; find /var/log /var/lib/amazon -type f'
 const USER_DATA = '#!/bin/bash\necho "born as $(hostname)"\n'
-const booted =
-  'for i in $(seq 50); do [ -e /var/lib/cloud/instance/boot-finished ] && break; sleep 0.1; done; cat /var/log/cloud-init-output.log'
+const booted = `until [ -e /var/lib/cloud/instance/boot-finished ]; do sleep 0.05; done
+cat /var/log/cloud-init-output.log`
 
 /** What a machine has before it becomes an image, as far as the script sees to it. */
 const PREPARE = `${booted}

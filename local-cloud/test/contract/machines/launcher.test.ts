@@ -1,9 +1,10 @@
-import { type ChildProcess, execFileSync, spawnSync } from 'node:child_process'
+import { type ChildProcess, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { CreateSecurityGroupCommand, DescribeVpcsCommand, EC2Client } from '@aws-sdk/client-ec2'
 import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals'
+import { eventually } from '../eventually.ts'
 import { bundleCloud, clientOf, launchMachine, startCloud, stopClouds } from './started-cloud.ts'
 
 const base = mkdtempSync('/tmp/launcher-test-')
@@ -11,34 +12,36 @@ const programs = join(base, 'programs')
 const states = mkdtempSync('/tmp/launcher-state-')
 
 beforeAll(() => bundleCloud(programs))
-afterEach(stopClouds)
+afterEach(async () => {
+  await stopClouds()
+  await waitUntilDeleted()
+})
 afterAll(() => {
   for (const directory of [base, states]) rmSync(directory, { recursive: true, force: true })
 })
 
 /** Processes, mounts and directories of this test's clouds. */
 function traces() {
-  const commands = readdirSync('/proc')
-    .filter((name) => Number(name) > 0)
-    .map((pid) => {
-      try {
-        return readFileSync(`/proc/${pid}/cmdline`, 'utf8')
-      } catch {
-        return ''
-      }
-    })
+  const isOurs = (pid: string) => {
+    try {
+      return readFileSync(`/proc/${pid}/cmdline`, 'utf8').includes(states)
+    } catch {
+      return false
+    }
+  }
   return {
-    processes: commands.filter((command) => command.includes(states)),
+    processes: readdirSync('/proc').filter((name) => Number(name) > 0 && isOurs(name)),
     mounts: readFileSync('/proc/mounts', 'utf8').includes(states),
     files: readdirSync(states),
   }
 }
 const NOTHING = { processes: [], mounts: false, files: [] }
 
-async function waitUntilDeleted(): Promise<void> {
-  for (let left = 600; left > 0 && (traces().processes.length > 0 || traces().files.length > 0); left--)
-    await new Promise((resolve) => setTimeout(resolve, 100))
-}
+const waitUntilDeleted = () =>
+  eventually(() => {
+    const left = traces()
+    return left.processes.length + left.files.length === 0 || JSON.stringify(left)
+  })
 
 const endings: [string, (launcher: ChildProcess) => void][] = [
   ['SIGINT', (launcher) => launcher.kill('SIGINT')],
@@ -58,8 +61,9 @@ test.each(endings)('%s leaves nothing behind', async (_, end) => {
 
 test('kill -9 of all processes at once leaves files, which the next start removes', async () => {
   await startCloud(programs, '--state', states)
-  execFileSync('pkill', ['-9', '-f', states])
-  while (traces().processes.length) await new Promise((resolve) => setTimeout(resolve, 50))
+  // Stopped first, so that none can clean up after the others.
+  for (const signal of ['-STOP', '-KILL']) spawnSync('kill', [signal, ...traces().processes])
+  await eventually(() => traces().processes.length === 0)
   expect(traces().files).toHaveLength(1)
   const { launcher } = await startCloud(programs, '--state', states)
   expect(traces().files).toHaveLength(1)

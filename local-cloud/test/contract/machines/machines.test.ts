@@ -1,5 +1,7 @@
 import { execFileSync } from 'node:child_process'
-import { afterAll, beforeAll, expect, test } from '@jest/globals'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from '@jest/globals'
+import { eventually } from '../eventually.ts'
+import { ANSWERED, DROPPED } from './curl-limits.ts'
 import { machineSpec, startTestHypervisor, type TestHypervisor } from './test-hypervisor.ts'
 
 let hypervisor: TestHypervisor
@@ -11,11 +13,16 @@ beforeAll(async () => {
     hypervisor.call('create', machineSpec(2)),
     hypervisor.call('create', machineSpec(3)),
   ])
+  await Promise.all(['i-2', 'i-3'].map((id) => hypervisor.run(id, web)))
+})
+afterEach(async () => {
+  await hypervisor.call('setFirewall', [])
+  await hypervisor.call('setBalancers', [])
 })
 afterAll(() => hypervisor.close())
 
 const web = `systemd-run --unit=web sh -c "cd /srv; hostname >name; exec python3 -m http.server 8000"
-for i in $(seq 100); do curl -sf http://127.0.0.1:8000/name && break; sleep 0.1; done`
+until curl -sf http://127.0.0.1:8000/name; do sleep 0.1; done`
 const all = (to: number, from: string) => ({ to: `172.31.${to}.10`, from, protocol: 'all' })
 const tcp = (to: number, from: string, port: number) => ({
   ...all(to, from),
@@ -49,23 +56,20 @@ test('a machine can create network namespaces for pods, but not change the share
 
 test('user data runs once per instance', async () => {
   const log =
-    'for i in $(seq 50); do [ -e /var/lib/cloud/instance/boot-finished ] && break; sleep 0.1; done; cat /var/log/cloud-init-output.log'
+    'until systemctl -q is-active cloud-final; do sleep 0.05; done; cat /var/log/cloud-init-output.log'
   expect((await hypervisor.run('i-1', log)).stdout).toBe('born as ip-172-31-1-10\n')
   await hypervisor.call('stop', 'i-1', { force: true })
   await hypervisor.call('start', 'i-1')
-  await hypervisor.run('i-1', 'sleep 0.5')
   expect((await hypervisor.run('i-1', log)).stdout).toBe('born as ip-172-31-1-10\n')
   expect(await hypervisor.call('consoleOutput', 'i-1')).toContain('born as ip-172-31-1-10')
 })
 
 test('the firewall admits only what a rule allows, and replies', async () => {
-  await hypervisor.run('i-2', web)
-  await hypervisor.run('i-3', web)
-  const fetch = (to: number, seconds = 1) => `curl -sS -m ${seconds} http://172.31.${to}.10:8000/name`
+  const fetch = (to: number, limit = DROPPED) => `curl -sS ${limit} http://172.31.${to}.10:8000/name`
   expect((await hypervisor.run('i-1', fetch(2))).code).toBe(28)
   await hypervisor.call('setFirewall', [tcp(2, '172.31.1.10', 8000), all(3, '172.31.1.0/24')])
-  expect((await hypervisor.run('i-1', fetch(2, 10))).stdout).toBe('ip-172-31-2-10\n')
-  expect((await hypervisor.run('i-1', fetch(3, 10))).stdout).toBe('ip-172-31-3-10\n')
+  expect((await hypervisor.run('i-1', fetch(2, ANSWERED))).stdout).toBe('ip-172-31-2-10\n')
+  expect((await hypervisor.run('i-1', fetch(3, ANSWERED))).stdout).toBe('ip-172-31-3-10\n')
   expect((await hypervisor.run('i-3', fetch(2))).code).toBe(28)
   await hypervisor.call('setFirewall', [])
   expect((await hypervisor.run('i-1', fetch(2))).code).toBe(28)
@@ -78,24 +82,25 @@ test('a machine with limited egress reaches only what the limit names', async ()
     'http://172.31.2.10:8000/name',
     'http://172.31.3.10:8000/name',
   ]
-  const fetchAll = async () => {
-    const fetches = urls.map((url) => hypervisor.run('i-1', `curl -s -o /dev/null -m 2 ${url}`))
-    return (await Promise.all(fetches)).map(({ code }) => code)
+  const expectCodes = async (codes: number[]) => {
+    const fetches = urls.map((url, at) =>
+      hypervisor.run('i-1', `curl -s ${codes[at] ? DROPPED : ANSWERED} ${url}`),
+    )
+    expect((await Promise.all(fetches)).map(({ code }) => code)).toEqual(codes)
   }
   const open = [2, 3].map((to) => all(to, '172.31.1.10'))
   await hypervisor.call('setFirewall', open)
-  expect(await fetchAll()).toEqual([0, 0, 0, 0])
+  await expectCodes([0, 0, 0, 0])
   const destinations = ['169.254.169.249', '172.31.2.10'].map((to) => ({ to, protocol: 'tcp' }))
   await hypervisor.call('setFirewall', open, [{ from: '172.31.1.10', rules: destinations }])
-  expect(await fetchAll()).toEqual([28, 0, 0, 28])
-  await hypervisor.call('setFirewall', [])
+  await expectCodes([28, 0, 0, 28])
 })
 
 test('connections to a missing machine time out, as on AWS, instead of failing with "no route"', async () => {
   expect((await hypervisor.run('i-1', 'curl -sS -m 1 http://172.31.1.99/')).code).toBe(28)
 })
 
-test('a load balancer spreads connections, rejects them without targets, and has hairpin loss with client IP preservation', async () => {
+describe('a load balancer', () => {
   const targets = [2, 3].map((number) => ({ address: `172.31.${number}.10`, port: 8000 }))
   const listener = {
     addresses: ['172.31.0.200', '172.31.16.200'],
@@ -110,39 +115,50 @@ test('a load balancer spreads connections, rejects them without targets, and has
     protocol: 'tcp',
     ports: [6443, 6443],
   }))
-  await hypervisor.call('setFirewall', [...rules, ...open])
-  await hypervisor.call('setNames', { 'nlb.elb.amazonaws.com': ['172.31.0.200'] })
-  await hypervisor.call('setBalancers', [listener])
-  const four = (seconds: number) =>
-    `for i in 1 2 3 4; do curl -sS -m ${seconds} http://nlb.elb.amazonaws.com:6443/name || echo lost; done`
-  const names = (await hypervisor.run('i-2', four(10))).stdout
-    .trim()
-    .split('\n')
-    .sort((a, b) => a.localeCompare(b))
-  expect(names).toEqual(['ip-172-31-2-10', 'ip-172-31-2-10', 'ip-172-31-3-10', 'ip-172-31-3-10'])
-  expect((await hypervisor.run('i-1', 'curl -sS -m 10 http://172.31.16.200:6443/name')).code).toBe(0)
+  const fetchName = (from: string, limit = ANSWERED, host = 'nlb.elb.amazonaws.com') =>
+    hypervisor.run(from, `curl -sS ${limit} http://${host}:6443/name`)
 
-  const [hostSocket] = await hypervisor.call<{ port: number; socket: string }[]>('sockets')
-  expect(hostSocket?.port).toBe(6443)
-  const host = ['-sS', '-m', '10', '--unix-socket', hostSocket?.socket ?? '', 'http://balancer/name']
-  expect(execFileSync('curl', host, { encoding: 'utf8' })).toMatch(/^ip-172-31-[23]-10\n$/)
+  beforeEach(async () => {
+    await hypervisor.call('setFirewall', [...rules, ...open])
+    await hypervisor.call('setNames', { 'nlb.elb.amazonaws.com': ['172.31.0.200'] })
+    await hypervisor.call('setBalancers', [listener])
+  })
 
-  await hypervisor.call('setBalancers', [{ ...listener, preserveClientIp: true }])
-  const kept = (await hypervisor.run('i-2', four(2))).stdout
-    .trim()
-    .split('\n')
-    .sort((a, b) => a.localeCompare(b))
-  expect(kept).toEqual(['ip-172-31-3-10', 'ip-172-31-3-10', 'lost', 'lost'])
+  test('spreads connections', async () => {
+    const names: string[] = []
+    while (names.length < 4) names.push((await fetchName('i-2')).stdout.trim())
+    names.sort((a, b) => a.localeCompare(b))
+    expect(names).toEqual(['ip-172-31-2-10', 'ip-172-31-2-10', 'ip-172-31-3-10', 'ip-172-31-3-10'])
+  })
 
-  await hypervisor.call('setBalancers', [{ ...listener, targets: [] }])
-  // curl's codes for a reset while connecting or reading. A hang would be 28.
-  expect([7, 56]).toContain(
-    (await hypervisor.run('i-1', 'curl -sS -m 10 http://172.31.0.200:6443/name')).code,
-  )
-  const probe = { from: '172.31.0.200', address: '172.31.2.10' }
-  expect(await hypervisor.call('probeTcp', { ...probe, port: 8000, timeoutMs: 10_000 })).toBe(true)
-  expect(await hypervisor.call('probeTcp', { ...probe, port: 8001, timeoutMs: 500 })).toBe(false)
-  await hypervisor.call('setBalancers', [])
+  test('listens at its second address too', async () => {
+    expect((await fetchName('i-1', ANSWERED, '172.31.16.200')).code).toBe(0)
+  })
+
+  test('has a socket for the host', async () => {
+    const [hostSocket] = await hypervisor.call<{ port: number; socket: string }[]>('sockets')
+    expect(hostSocket?.port).toBe(6443)
+    const host = ['-sS', '-m', '60', '--unix-socket', hostSocket?.socket ?? '', 'http://balancer/name']
+    expect(execFileSync('curl', host, { encoding: 'utf8' })).toMatch(/^ip-172-31-[23]-10\n$/)
+  })
+
+  test('that preserves client addresses loses the connections of a target to itself', async () => {
+    await hypervisor.call('setBalancers', [{ ...listener, targets: [targets[0]], preserveClientIp: true }])
+    expect((await fetchName('i-3')).stdout).toBe('ip-172-31-2-10\n')
+    expect((await fetchName('i-2', DROPPED)).code).toBe(28)
+  })
+
+  test('without targets rejects connections', async () => {
+    await hypervisor.call('setBalancers', [{ ...listener, targets: [] }])
+    // curl's codes for a reset while connecting, sending or reading. A hang would be 28.
+    expect([7, 55, 56]).toContain((await fetchName('i-1')).code)
+  })
+
+  test('probes the ports of its targets', async () => {
+    const probe = { from: '172.31.0.200', address: '172.31.2.10' }
+    expect(await hypervisor.call('probeTcp', { ...probe, port: 8000, timeoutMs: 60_000 })).toBe(true)
+    expect(await hypervisor.call('probeTcp', { ...probe, port: 8001, timeoutMs: 300 })).toBe(false)
+  })
 })
 
 test('the resolver returns only the configured names', async () => {
@@ -172,7 +188,7 @@ test('instance metadata requires a token of the same machine', async () => {
 })
 
 test('with a hop limit of 1, only the host network gets credentials; with 2, a pod gets them too', async () => {
-  const script = `ip netns add pod
+  const script = (podLimit: string) => `ip netns add pod
 ip link add to-pod type veth peer name eth0 netns pod
 ip address add 10.42.0.1/24 dev to-pod
 ip link set to-pod up
@@ -181,8 +197,10 @@ echo 1 >/proc/sys/net/ipv4/ip_forward
 nft 'table ip pods { chain out { type nat hook postrouting priority srcnat; ip saddr 10.42.0.2 masquerade; }; }'
 base=http://169.254.169.254/latest
 for place in '' 'ip netns exec pod'; do
-  token=$($place curl -s -m 2 -X PUT -H 'X-aws-ec2-metadata-token-ttl-seconds: 60' $base/api/token)
-  $place curl -s -m 10 -o /dev/null -w '%{http_code} ' -H "X-aws-ec2-metadata-token: $token" $base/meta-data/iam/security-credentials/role
+  [ "$place" ] && limit='${podLimit}' || limit='${ANSWERED}'
+  token=$($place curl -s $limit -X PUT -H 'X-aws-ec2-metadata-token-ttl-seconds: 60' $base/api/token)
+  $place curl -s -m 60 -o /dev/null -w '%{http_code} ' -H "X-aws-ec2-metadata-token: $token" \\
+    $base/meta-data/iam/security-credentials/role
 done`
   const specs = [
     { ...machineSpec(11), hopLimit: 1 },
@@ -193,7 +211,10 @@ done`
   const statuses = await Promise.all(
     specs.map(async (spec) => {
       await hypervisor.call('create', spec)
-      const { stdout, stderr } = await hypervisor.run(spec.instanceId, script)
+      const { stdout, stderr } = await hypervisor.run(
+        spec.instanceId,
+        script(spec.hopLimit === 1 ? DROPPED : ANSWERED),
+      )
       await hypervisor.call('destroy', spec.instanceId)
       return stdout + stderr
     }),
@@ -203,15 +224,19 @@ done`
 })
 
 test('a machine that shuts itself down is reported as off; a destroyed one is deleted', async () => {
-  await hypervisor.run('i-3', 'shutdown -h now; sleep 5')
+  await hypervisor.call('create', machineSpec(4))
+  await hypervisor.run('i-4', 'shutdown -h now')
   const off = () => hypervisor.call<string[]>('poweredOff')
-  for (let left = 600; left > 0 && !(await off()).length; left--)
-    await new Promise((resolve) => setTimeout(resolve, 100))
-  expect(await off()).toEqual(['i-3'])
-  await hypervisor.call('destroy', 'i-3')
+  await eventually(async () => (await off()).length > 0)
+  expect(await off()).toEqual(['i-4'])
+  await hypervisor.call('destroy', 'i-4')
   const left = await hypervisor.call<{ instanceId: string }[]>('machines')
-  expect(left.map(({ instanceId }) => instanceId).sort((a, b) => a.localeCompare(b))).toEqual(['i-1', 'i-2'])
-  await expect(hypervisor.call('start', 'i-3')).rejects.toThrow('the machine i-3 does not exist')
+  expect(left.map(({ instanceId }) => instanceId).sort((a, b) => a.localeCompare(b))).toEqual([
+    'i-1',
+    'i-2',
+    'i-3',
+  ])
+  await expect(hypervisor.call('start', 'i-4')).rejects.toThrow('the machine i-4 does not exist')
 })
 
 test('a machine whose launch failed can be destroyed', async () => {

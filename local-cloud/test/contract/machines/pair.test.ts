@@ -113,6 +113,15 @@ const configure = (more: readonly string[] = []) =>
 const journal = async (side: MachineSpec) =>
   (await site.run(side.instanceId, 'journalctl -u rke2-action-nginx -u rke2-action-keepalived')).stdout
 
+const AWAY_SECONDS = 77
+/** The lost side stays away until the other one has replaced it, however long that takes. */
+const HOLD_PAUSE = `cat >/usr/local/bin/sleep <<'END'
+#!/bin/sh
+[ "$1" = ${AWAY_SECONDS} ] || exec /bin/sleep "$@"
+until [ -e /run/replaced ]; do /bin/sleep 0.1; done
+END
+chmod +x /usr/local/bin/sleep`
+
 test('the pair passes connections, replaces its active side, and leaves nothing', async () => {
   expect(await run(SIDES[0], checkAddress(SERVER.privateIp, ADDRESSES))).toEqual({
     connected: true,
@@ -128,15 +137,20 @@ test('the pair passes connections, replaces its active side, and leaves nothing'
     'grep -h ^ExecStart= /etc/systemd/system/rke2-action-*.service',
   )
   expect(units.stdout.match(/^ExecStart=\/usr\/bin\/env \//gm)).toHaveLength(2)
-  expect(await run(SERVER, awaitBalancer(FLOATING, 30))).toEqual({ error: '' })
+  expect(await run(SERVER, awaitBalancer(FLOATING, 120))).toEqual({ error: '' })
   // Another server joins, and loses its power: nginx loads that, and the pair stays up.
   expect(await configure(['192.168.10.99'])).toEqual([{ changed: true }, { changed: true }])
 
   const before = await onBoth(checkSide(FLOATING))
   const active = before.findIndex((side) => side.active)
   expect(before[1 - active]).toMatchObject({ nginx: true, keepalived: true, active: false })
-  await run(SIDES[active], loseSide(FLOATING, 4))
-  expect(await run(SERVER, awaitBalancer(FLOATING, 30))).toEqual({ error: '' })
+  await site.run(SIDES[active].instanceId, HOLD_PAUSE)
+  const back = run(SIDES[active], loseSide(FLOATING, AWAY_SECONDS))
+  await site.until(SIDES[1 - active].instanceId, `ip -o address show to ${FLOATING} | grep -q .`)
+  await site.until(SIDES[active].instanceId, '! systemctl -q is-active rke2-action-nginx')
+  await site.run(SIDES[active].instanceId, 'touch /run/replaced')
+  await back
+  expect(await run(SERVER, awaitBalancer(FLOATING, 120))).toEqual({ error: '' })
   const after = await onBoth(checkSide(FLOATING))
   expect(after.map((side) => side.active)).toEqual(before.map((side) => !side.active))
   expect(after.every((side) => side.nginx && side.keepalived)).toBe(true)

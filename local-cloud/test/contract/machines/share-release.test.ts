@@ -69,7 +69,7 @@ function share(programs: Record<string, string>, { releaseBytes = 1, next = '' }
         script,
         'bash',
       ],
-      ...[process.execPath, join(home, 'share.mjs'), JSON.stringify({ releaseDisk, disks })],
+      ...[process.execPath, join(home, 'share.js'), JSON.stringify({ releaseDisk, disks })],
     ],
     { cwd: work, encoding: 'utf8', timeout: 100_000, killSignal: 'SIGKILL' },
   )
@@ -96,7 +96,6 @@ for image in ${IMAGE} ${OPTIONAL}; do ctr -n k8s.io run --rm --cgroup '' $image 
   () => {
     beforeAll(async () => {
       await bundlePrograms(home, { share: 'local-cloud/test/contract/machines/share-release-program.ts' })
-      execFileSync('mv', ['share.js', 'share.mjs'], { cwd: home })
     })
 
     test('a machine runs a container from an unpacked image, and from one that stayed packed', () => {
@@ -108,14 +107,14 @@ for image in ${IMAGE} ${OPTIONAL}; do ctr -n k8s.io run --rm --cgroup '' $image 
 
     const BROKEN = { containerd: 'echo unknown version >&2; exit 1' }
 
-    test('if it fails, the disks are planned again, and nothing stays mounted', () => {
+    test('if the installation fails, the disks are planned again, and nothing stays mounted', () => {
       const output = share(BROKEN, { next: 'findmnt --mountpoint store/programs/release || ls *.ext4' })
       expect(output).toMatch(
         /^warning: each node installs RKE2 by itself.*unknown version\s+disks of \d{10,} bytes, not shared\nls: cannot access/,
       )
     })
 
-    test('if those disks don’t fit, the error has both reasons', () => {
+    test('if the installation fails and full disks don’t fit, the error has both reasons', () => {
       expect(share(BROKEN, { releaseBytes: 1e14 })).toMatch(
         /unknown version\s+With a copy on each node, a real RKE2 on 1 machine needs 600003.0 GB/,
       )

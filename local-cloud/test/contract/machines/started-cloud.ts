@@ -2,9 +2,9 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { DescribeInstancesCommand, EC2Client, RunInstancesCommand } from '@aws-sdk/client-ec2'
-import { CreateInstanceProfileCommand, IAMClient } from '@aws-sdk/client-iam'
 import { GetParameterCommand, SSMClient } from '@aws-sdk/client-ssm'
 import { parseReady, type Ready } from '../../../client.ts'
+import { eventually } from '../eventually.ts'
 import { bundlePrograms } from './test-hypervisor.ts'
 
 /** Bundles the local cloud's programs into a directory. */
@@ -28,7 +28,7 @@ export async function stopClouds(): Promise<void> {
 
 /** Runs `index.js start` and parses its ready line. */
 export async function startCloud(programs, ...flags) {
-  const args = [join(programs, 'index.js'), 'start', ...flags]
+  const args = [join(programs, 'index.js'), 'start', '--speed', '100', ...flags]
   const launcher = spawn(process.execPath, args, { stdio: ['pipe', 'pipe', 'inherit'] })
   running.add(launcher)
   launcher.once('exit', () => running.delete(launcher))
@@ -44,7 +44,6 @@ export const clientOf = ({ endpoint, region, accessKeyId, secretAccessKey }: Rea
 
 /** Launches a machine and waits until it runs. Returns its id. */
 export async function launchMachine(ready: Ready, userData = '', client = clientOf(ready)): Promise<string> {
-  await new IAMClient(client).send(new CreateInstanceProfileCommand({ InstanceProfileName: 'p' }))
   const name = '/aws/service/canonical/ubuntu/server/24.04/stable/current/amd64/hvm/ebs-gp3/ami-id'
   const image = await new SSMClient(client).send(new GetParameterCommand({ Name: name }))
   const ec2 = new EC2Client(client)
@@ -57,11 +56,9 @@ export async function launchMachine(ready: Ready, userData = '', client = client
       ...(userData && { UserData: Buffer.from(userData).toString('base64') }),
     }),
   )
-  for (let left = 300; left > 0; left--) {
+  await eventually(async () => {
     const found = await ec2.send(new DescribeInstancesCommand({}))
-    if (found.Reservations?.[0]?.Instances?.[0]?.State?.Name === 'running')
-      return launched.Instances?.[0]?.InstanceId ?? ''
-    await new Promise((resolve) => setTimeout(resolve, 100))
-  }
-  throw new Error('the machine does not run')
+    return found.Reservations?.[0]?.Instances?.[0]?.State?.Name === 'running' || 'the machine does not run'
+  })
+  return launched.Instances?.[0]?.InstanceId ?? ''
 }

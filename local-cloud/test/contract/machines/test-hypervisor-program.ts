@@ -8,8 +8,13 @@ import type { MachineSpec } from '../../../src/machines/hypervisor.ts'
 
 /** Serves the hypervisor's functions to a test in another process, as `{ name, args }` over a Unix socket. */
 const [directory = '', bundle = '', settings = '{}'] = process.argv.slice(2)
-const { hostResources, realAgent, site } = z
-  .object({ hostResources: hostResourcesSchema.optional(), realAgent: z.string(), site: z.string() })
+const { hostResources, realAgent, site, speed } = z
+  .object({
+    hostResources: hostResourcesSchema.optional(),
+    realAgent: z.string(),
+    site: z.string(),
+    speed: z.number(),
+  })
   .parse(JSON.parse(settings))
 const poweredOff: string[] = []
 let sockets: unknown[] = []
@@ -29,7 +34,7 @@ const cloud = await createHypervisor({
     site,
     agent: { bundle, real: realAgent, region: 'eu-west-1' },
   },
-  speed: 20,
+  speed,
   controlPlane: 'light',
   report: console.error,
   balancerDirectory: `${directory}/balancers`,

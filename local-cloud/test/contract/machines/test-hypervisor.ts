@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type RequestListener, request } from 'node:http'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
@@ -8,6 +8,7 @@ import { build } from 'esbuild'
 import { startTimeOf } from '../../../../src/runtime/start-time.ts'
 import { hostResourcesCommand, planHostResources } from '../../../src/host/launcher/host-resources.ts'
 import { childOf } from '../../../src/machines/processes.ts'
+import { eventually } from '../eventually.ts'
 
 const HOST_RESOURCES = 'local-cloud/src/host/launcher/scripts/host-resources.sh'
 
@@ -22,6 +23,8 @@ export interface TestHypervisor {
   call<T = unknown>(name: string, ...args: unknown[]): Promise<T>
   /** Runs a bash script in a machine. */
   run(instanceId: string, script: string): Promise<CommandResult>
+  /** Repeats a script until it succeeds. */
+  until(instanceId: string, script: string): Promise<void>
   directory: string
   close(): Promise<void>
 }
@@ -44,15 +47,17 @@ export async function bundlePrograms(directory: string, entryPoints: Record<stri
     logLevel: 'error',
     mainFields: ['module', 'main'],
   })
+  writeFileSync(join(directory, 'package.json'), '{"type":"module"}')
 }
 
 /**
  * `aws` handles requests of machines to 169.254.169.251. With `containers`, machines can run containers;
  * `realAgent` is a directory with an SSM agent's programs to run instead of the stand-in, `site` one to lay over /usr of machines outside EC2.
+ * A file that asks for `containers` must call lockHostResources.
  */
 export async function startTestHypervisor(
   aws: RequestListener = (_, response) => response.end('aws\n'),
-  { containers = false, realAgent = '', site = '' } = {},
+  { containers = false, realAgent = '', site = '', speed = 20 } = {},
 ): Promise<TestHypervisor> {
   const hostResources = containers
     ? planHostResources(`test-hypervisor-cloud-${process.pid}-${startTimeOf(process.pid)}`)
@@ -71,7 +76,7 @@ export async function startTestHypervisor(
       ...(hostResources ? [...before, 'unshare'] : []),
       ...['--mount', '--net', '--pid', '--ipc', '--fork', '--kill-child', '--mount-proc', 'bash', '-c'],
       'mount -t tmpfs store "$1/store"; "$0" "$1/hypervisor.js" "$1" "$1/agent.js" "$2" & wait -n',
-      ...[process.execPath, directory, JSON.stringify({ hostResources, realAgent, site })],
+      ...[process.execPath, directory, JSON.stringify({ hostResources, realAgent, site, speed })],
     ],
     { stdio: ['ignore', 'pipe', 'inherit'] },
   )
@@ -81,9 +86,12 @@ export async function startTestHypervisor(
     if (error !== undefined) throw new Error(error)
     return value as T
   }
+  const run = (instanceId: string, script: string) => call<CommandResult>('run', instanceId, script)
   return {
     call,
-    run: (instanceId, script) => call<CommandResult>('run', instanceId, script),
+    run,
+    until: (instanceId, script) =>
+      eventually(async () => (await run(instanceId, script)).code === 0 || script),
     directory,
     async close() {
       const exited = once(child, 'exit')

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
+import { step } from '../step.ts'
 import { machineSpec, startTestHypervisor, type TestHypervisor } from './test-hypervisor.ts'
 
 // Each command starts several processes in the machine, which is slow on a busy host.
@@ -30,62 +31,11 @@ WantedBy=multi-user.target
 `
 
 const runScript = async (script: string) => (await hypervisor.run('i-1', script)).stdout.trim()
-/** Repeats a command until it succeeds or the time is up. */
-const until = (command: string, seconds = 20) =>
-  runScript(`for i in $(seq ${seconds * 10}); do ${command} && break; sleep 0.1; done`)
+const until = (command: string) => hypervisor.until('i-1', command)
+const untilMainIs = (name: string, command: string) =>
+  until(`ps -o args= -p $(systemctl show -p MainPID --value ${name}) | grep -qx '${command}'`)
 const properties = (names: string) => `systemctl show -p ${names} node`
 const killMain = 'kill -9 $(systemctl show -p MainPID --value node)'
-
-test('enable --now starts a notify unit, with the same properties as in systemd', async () => {
-  await runScript(
-    `mkdir -p /usr/local/lib/systemd/system; cat >/usr/local/lib/systemd/system/node.service <<'UNIT'\n${unit}UNIT`,
-  )
-  await runScript('echo COLOUR=blue >/etc/default/node; systemctl daemon-reload')
-  expect(await runScript('systemctl is-enabled node; systemctl is-active node')).toBe('disabled\ninactive')
-  const enabled = await hypervisor.run(
-    'i-1',
-    'systemctl enable --now node && systemctl is-active node && systemctl is-enabled node',
-  )
-  expect(enabled.stdout).toMatch(
-    /^Created symlink .*multi-user\.target\.wants\/node\.service.*\nactive\nenabled\n$/,
-  )
-  expect(await runScript(properties('ActiveState,SubState,NRestarts,Result'))).toBe(
-    'Result=success\nNRestarts=0\nActiveState=active\nSubState=running',
-  )
-  expect(await runScript('ps -o args= -p $(systemctl show -p MainPID --value node)')).toBe('sleep 200')
-  expect(await runScript('journalctl -u node -o cat --no-pager | head -3')).toBe(
-    'Starting node.service - Test of node.service...\nbefore blue\nStarted node.service - Test of node.service.',
-  )
-})
-
-test('a killed main process is restarted and counted', async () => {
-  await runScript(killMain)
-  await until('[ $(systemctl show -p NRestarts --value node) = 1 ] && systemctl -q is-active node')
-  expect(await runScript(properties('NRestarts,ExecMainStatus,ActiveState'))).toBe(
-    'NRestarts=1\nExecMainStatus=9\nActiveState=active',
-  )
-  expect(await runScript('journalctl -u node -o cat --no-pager')).toContain(
-    'node.service: Main process exited, code=killed, status=9/KILL',
-  )
-})
-
-test('KillMode=process keeps the children of a stopped unit, and ExecStopPost runs', async () => {
-  await runScript('rm -f /stopped; systemctl stop node')
-  expect(await runScript('systemctl is-active node; pgrep -c -x -f "sleep 300"; ls /stopped')).toBe(
-    'inactive\n2\n/stopped',
-  )
-})
-
-test('an enabled unit starts with the machine; /run is empty, the disk and the journal are kept', async () => {
-  await runScript('touch /run/gone /root/kept; rm -f /started')
-  await hypervisor.call('stop', 'i-1', { force: false })
-  await hypervisor.call('start', 'i-1')
-  await until('systemctl -q is-active node')
-  expect(await runScript('systemctl is-active node; ls /run/gone /root/kept 2>/dev/null')).toBe(
-    'active\n/root/kept',
-  )
-  expect(await runScript('journalctl -u node -o cat --no-pager')).toContain('before blue')
-})
 
 const setRestartSec = (time: string) =>
   `sed -i 's/^RestartSec=.*/RestartSec=${time}/' /usr/local/lib/systemd/system/node.service; systemctl daemon-reload`
@@ -97,52 +47,122 @@ async function stopBetweenAttempts() {
   await runScript(`systemctl stop node; ${setRestartSec('5s')}`)
 }
 
-test('for a failing unit start exits with 1, and restarts continue until stop', async () => {
-  await runScript('systemctl stop node; touch /broken')
-  const started = await hypervisor.run('i-1', 'systemctl start node')
-  expect(started.code).toBe(1)
-  expect(started.stderr).toContain(
-    'Job for node.service failed because the control process exited with error code',
-  )
-  await until('[ $(systemctl show -p NRestarts --value node) -gt 0 ]')
-  expect(await runScript(properties('ExecMainStatus,Result'))).toBe('Result=exit-code\nExecMainStatus=7')
-  expect(Number(await runScript('systemctl show -p NRestarts --value node'))).toBeGreaterThan(0)
-  await runScript('rm /broken')
-  await until('systemctl -q is-active node')
-  await stopBetweenAttempts()
-  expect(await runScript('systemctl is-active node')).toBe('inactive')
-})
-
 const counter = 'systemctl show -p NRestarts --value node'
-test('the counter of restarts is kept over a restart between two attempts, and ends with reset-failed or a clean stop', async () => {
-  await runScript('systemctl reset-failed node; touch /broken; systemctl start --no-block node')
-  await until(`[ $(${counter}) -ge 2 ]`)
-  await runScript('rm /broken')
-  await until('systemctl -q is-active node')
-  await stopBetweenAttempts()
-  await runScript('systemctl start node')
-  expect(Number(await runScript(counter))).toBeGreaterThanOrEqual(2)
-  expect(await runScript(`systemctl reset-failed node; ${counter}; systemctl is-active node`)).toBe(
-    '0\nactive',
-  )
-  await runScript(killMain)
-  await until(`[ $(${counter}) = 1 ] && systemctl -q is-active node`)
-  expect(await runScript(`systemctl stop node; ${counter}; systemctl start node; ${counter}`)).toBe('1\n0')
-  await runScript('systemctl stop node')
-})
 
-test('an unmet condition skips the unit without a failure', async () => {
-  await runScript('touch /forbidden')
-  expect(
-    (await hypervisor.run('i-1', 'systemctl start node; systemctl is-active node; rm /forbidden')).stdout,
-  ).toBe('inactive\n')
-})
+test('a unit like RKE2’s starts, fails, restarts and stops as under systemd', async () => {
+  await step('enable --now starts a notify unit, with the same properties as in systemd', async () => {
+    await runScript(
+      `mkdir -p /usr/local/lib/systemd/system; cat >/usr/local/lib/systemd/system/node.service <<'UNIT'\n${unit}UNIT`,
+    )
+    await runScript('echo COLOUR=blue >/etc/default/node; systemctl daemon-reload')
+    expect(await runScript('systemctl is-enabled node; systemctl is-active node')).toBe('disabled\ninactive')
+    const enabled = await hypervisor.run(
+      'i-1',
+      'systemctl enable --now node && systemctl is-active node && systemctl is-enabled node',
+    )
+    expect(enabled.stdout).toMatch(
+      /^Created symlink .*multi-user\.target\.wants\/node\.service.*\nactive\nenabled\n$/,
+    )
+    expect(await runScript(properties('ActiveState,SubState,NRestarts,Result'))).toBe(
+      'Result=success\nNRestarts=0\nActiveState=active\nSubState=running',
+    )
+    await untilMainIs('node', 'sleep 200')
+    expect(await runScript('journalctl -u node -o cat --no-pager | head -3')).toBe(
+      'Starting node.service - Test of node.service...\nbefore blue\nStarted node.service - Test of node.service.',
+    )
+  })
 
-test('start --no-block returns immediately', async () => {
-  expect(await runScript(`touch /held; systemctl start --no-block node; ${properties('ActiveState')}`)).toBe(
-    'ActiveState=activating',
+  await step('a killed main process is restarted and counted', async () => {
+    await runScript(killMain)
+    await until('[ $(systemctl show -p NRestarts --value node) = 1 ] && systemctl -q is-active node')
+    expect(await runScript(properties('NRestarts,ExecMainStatus,ActiveState'))).toBe(
+      'NRestarts=1\nExecMainStatus=9\nActiveState=active',
+    )
+    expect(await runScript('journalctl -u node -o cat --no-pager')).toContain(
+      'node.service: Main process exited, code=killed, status=9/KILL',
+    )
+  })
+
+  await step('KillMode=process keeps the children of a stopped unit, and ExecStopPost runs', async () => {
+    await runScript('rm -f /stopped; systemctl stop node')
+    expect(await runScript('systemctl is-active node; pgrep -c -x -f "sleep 300"; ls /stopped')).toBe(
+      'inactive\n2\n/stopped',
+    )
+  })
+
+  await step(
+    'an enabled unit starts with the machine; /run is empty, the disk and the journal are kept',
+    async () => {
+      await runScript('touch /run/gone /root/kept; rm -f /started')
+      await hypervisor.call('stop', 'i-1', { force: false })
+      await hypervisor.call('start', 'i-1')
+      await until('systemctl -q is-active node')
+      expect(await runScript('systemctl is-active node; ls /run/gone /root/kept 2>/dev/null')).toBe(
+        'active\n/root/kept',
+      )
+      expect(await runScript('journalctl -u node -o cat --no-pager')).toContain('before blue')
+    },
   )
-  await runScript('rm /held')
+
+  await step('for a failing unit start exits with 1, and restarts continue until stop', async () => {
+    await runScript('systemctl stop node; touch /broken')
+    const started = await hypervisor.run('i-1', 'systemctl start node')
+    expect(started.code).toBe(1)
+    expect(started.stderr).toContain(
+      'Job for node.service failed because the control process exited with error code',
+    )
+    await until('[ $(systemctl show -p NRestarts --value node) -gt 0 ]')
+    await until(
+      `[ "$(${properties('ExecMainStatus,Result')} | xargs)" = 'Result=exit-code ExecMainStatus=7' ]`,
+    )
+    expect(Number(await runScript('systemctl show -p NRestarts --value node'))).toBeGreaterThan(0)
+    await runScript('rm /broken')
+    await until('systemctl -q is-active node')
+    await stopBetweenAttempts()
+    expect(await runScript('systemctl is-active node')).toBe('inactive')
+  })
+
+  await step(
+    'the counter of restarts is kept over a restart between two attempts, and ends with reset-failed or a clean stop',
+    async () => {
+      await runScript('systemctl reset-failed node; touch /broken; systemctl start --no-block node')
+      await until(`[ $(${counter}) -ge 2 ]`)
+      await runScript('rm /broken')
+      await until('systemctl -q is-active node')
+      await stopBetweenAttempts()
+      await runScript('systemctl start node')
+      expect(Number(await runScript(counter))).toBeGreaterThanOrEqual(2)
+      expect(await runScript(`systemctl reset-failed node; ${counter}; systemctl is-active node`)).toBe(
+        '0\nactive',
+      )
+      await runScript(killMain)
+      await until(`[ $(${counter}) = 1 ] && systemctl -q is-active node`)
+      expect(await runScript(`systemctl stop node; ${counter}; systemctl start node; ${counter}`)).toBe(
+        '1\n0',
+      )
+      await runScript('systemctl stop node')
+    },
+  )
+
+  await step('an unmet condition skips the unit without a failure', async () => {
+    await runScript('touch /forbidden')
+    expect(
+      (await hypervisor.run('i-1', 'systemctl start node; systemctl is-active node; rm /forbidden')).stdout,
+    ).toBe('inactive\n')
+  })
+
+  await step('start --no-block returns immediately', async () => {
+    expect(
+      await runScript(`touch /held; systemctl start --no-block node; ${properties('ActiveState')}`),
+    ).toBe('ActiveState=activating')
+    await runScript('rm /held')
+  })
+
+  await step('systemd-cgls shows command lines, so that a shim is not taken for containerd', async () => {
+    await runScript('systemctl start --no-block node')
+    await untilMainIs('node', 'sleep 200')
+    expect(await runScript('systemd-cgls /system.slice/node.service')).toMatch(/├─\d+ sleep 200/)
+  })
 })
 
 const datagram = (message: string) =>
@@ -162,39 +182,43 @@ ExecStart=/usr/bin/python3 -I -S /root/speaker.py
 UNIT
 systemctl daemon-reload
 systemctl reset-failed speaker`)
-const sleep = 'import time; time.sleep(100)'
-const child = (code: string) => `import os\nif os.fork() == 0:\n ${code}\n${sleep}`
+const SLEEP = 'import time; time.sleep(300)'
+/** The parent goes on when the child has run this code. */
+const inChild = (code: string) => `import os
+done, tell = os.pipe()
+if os.fork() == 0:
+  ${code}; os.write(tell, b"."); ${SLEEP}
+os.read(done, 1)`
+const handOver = (more = '') => `import os
+heir = os.spawnv(os.P_NOWAIT, "/bin/sleep", ["sleep", "400"])
+${datagram(`b"${more}MAINPID=%d" % heir`)}
+${SLEEP}`
 
-const senders: [string, string, string, string][] = [
-  ['its main process', '', `${datagram('b"STATUS=up\\nREADY=1"')}\n${sleep}`, 'active'],
-  ['something else', '', `${datagram('b"STATUS=READY=1"')}\n${sleep}`, 'activating'],
-  ['its child', '', child(datagram('b"READY=1"')), 'activating'],
-  ['its child, which may', 'NotifyAccess=all', child(datagram('b"READY=1"')), 'active'],
-]
-test.each(senders)('a notification from %s', async (_, access, program, state) => {
-  await writeSpeaker(access, program)
+test.each([
+  ['READY from the main process', 'active', '', datagram('b"STATUS=up\\nREADY=1"')],
+  ['READY within a status', 'activating', '', datagram('b"STATUS=READY=1"')],
+  ['READY from a child', 'activating', '', inChild(datagram('b"READY=1"'))],
+  ['READY from a child that may notify', 'active', 'NotifyAccess=all', inChild(datagram('b"READY=1"'))],
+])('after %s a unit is %s', async (_, state, access, program) => {
+  // Notifications are read in their order, so the effect of a second one shows that the first was read.
+  await writeSpeaker(access, `${program}\n${handOver()}`)
   await runScript('systemctl start --no-block speaker')
-  // Wait a second for notifications that must not be accepted.
-  await until('systemctl -q is-active speaker', state === 'active' ? 20 : 1)
+  await untilMainIs('speaker', 'sleep 400')
   expect(await runScript('systemctl is-active speaker')).toBe(state)
 })
 
 test('MAINPID changes the main process: the old one may exit, the new one is stopped with the unit', async () => {
-  await writeSpeaker(
-    '',
-    `import os\nheir = os.fork()\nif heir == 0:\n os.execv("/bin/sleep", ["sleep", "400"])\n${datagram('b"READY=1\\nMAINPID=%d" % heir')}`,
-  )
-  expect(await runScript('systemctl start speaker; sleep 0.5; systemctl is-active speaker')).toBe('active')
+  await writeSpeaker('', handOver('READY=1\\n'))
+  await runScript('systemctl start speaker')
+  await untilMainIs('speaker', 'sleep 400')
+  const old = await runScript('ps -o ppid= -p $(systemctl show -p MainPID --value speaker)')
+  await until(`! kill ${old}`)
+  // Longer than the manager waits for a last notification, before it would end the unit.
+  expect(await runScript('sleep 0.2; systemctl is-active speaker')).toBe('active')
   expect(await runScript('ps -o args= -p $(systemctl show -p MainPID --value speaker)')).toBe('sleep 400')
   expect(await runScript('systemctl stop speaker; systemctl is-active speaker; pgrep -f "sleep 400"')).toBe(
     'inactive',
   )
-})
-
-test('systemd-cgls shows command lines, so that a shim is not taken for containerd', async () => {
-  await runScript('systemctl start --no-block node')
-  await until('systemctl -q is-active node')
-  expect(await runScript('systemd-cgls /system.slice/node.service')).toMatch(/├─\d+ sleep 200/)
 })
 
 const failures: [string, number, string][] = [
@@ -211,14 +235,17 @@ test.each(failures)('%s is rejected with code %d', async (command, code, message
   })
 })
 
-test('systemd-run starts a transient unit, at once or later, and its output is in the journal', async () => {
+test('systemd-run starts a transient unit, and its output is in the journal', async () => {
   expect(
     await runScript('systemd-run --unit=once --collect sh -c "echo \\$0 100% \\"two words\\"; exit 0"'),
   ).toBe('Running as unit: once.service')
   await until('journalctl -u once -t sh -o cat | grep -q .')
   expect(await runScript('journalctl -u once -t sh -o cat')).toBe('sh 100% two words')
-  await runScript('systemd-run --unit=later --on-active=3 touch /root/later')
-  expect((await hypervisor.run('i-1', 'ls /root/later')).code).toBe(2)
-  await until('[ -e /root/later ]')
-  expect(await runScript('ls /root/later')).toBe('/root/later')
+})
+
+test('systemd-run --on-active starts a unit when its time has come', async () => {
+  await runScript('systemd-run --unit=late --on-active=600 touch /root/late')
+  await runScript('systemd-run --unit=soon --on-active=1 touch /root/soon')
+  await until('[ -e /root/soon ]')
+  expect((await hypervisor.run('i-1', 'ls /root/late')).code).toBe(2)
 })

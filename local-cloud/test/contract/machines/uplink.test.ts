@@ -12,6 +12,9 @@ import {
 } from '@aws-sdk/client-ec2'
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals'
 import { parseReady, type Ready } from '../../../client.ts'
+import { eventually } from '../eventually.ts'
+import { step } from '../step.ts'
+import { ANSWERED, DROPPED } from './curl-limits.ts'
 import {
   CLOSED_ADDRESSES,
   type FakeRunner,
@@ -25,12 +28,10 @@ const directory = mkdtempSync(join(tmpdir(), 'uplink-'))
 const program = join(directory, 'index.js')
 const launchers: ChildProcess[] = []
 let runner: FakeRunner
-let before: string
 
 beforeAll(async () => {
   await bundleCloud(directory)
   runner = await startFakeRunner()
-  before = await runner.state()
 })
 afterAll(async () => {
   await Promise.all(launchers.map(stop))
@@ -41,7 +42,9 @@ afterAll(async () => {
 async function start(...flags: string[]) {
   const [nsenter, ...args] = runner.enter
   const command = [process.execPath, program, 'start', '--state', directory, '--control-plane', 'light']
-  const launcher = spawn(nsenter, [...args, ...command, ...flags], { stdio: ['pipe', 'pipe', 'inherit'] })
+  const launcher = spawn(nsenter, [...args, ...command, '--speed', '100', ...flags], {
+    stdio: ['pipe', 'pipe', 'inherit'],
+  })
   launchers.push(launcher)
   const [line] = await once(launcher.stdout, 'data')
   const ready = parseReady(String(line)) as Ready
@@ -55,11 +58,11 @@ async function stop(launcher: ChildProcess) {
   if (launcher.exitCode === null && launcher.kill('SIGTERM')) await once(launcher, 'exit')
 }
 
-async function eventually(read: () => Promise<string>, expected: string) {
-  for (let left = 300; left > 0 && (await read()) !== expected; left--)
-    await new Promise((resolve) => setTimeout(resolve, 200))
-  expect(await read()).toBe(expected)
-}
+const untilOutput = (read: () => Promise<string>, expected: string) =>
+  eventually(async () => {
+    const output = await read()
+    return output === expected || output
+  })
 
 /** Launches an instance, and returns a function that runs a script in its network and file system. */
 async function launch({ ready, client }: Awaited<ReturnType<typeof start>>) {
@@ -69,10 +72,12 @@ async function launch({ ready, client }: Awaited<ReturnType<typeof start>>) {
   return (script: string) => runner.run(`nsenter -t ${pid} --net --mount bash <<'END'\n${script}\nEND`)
 }
 
-const fetchFrom = (host: string) => `curl -s --noproxy '*' --connect-timeout 1 http://${host} || echo closed`
+const fetchFrom = (host: string, limit = ANSWERED) =>
+  `curl -s --noproxy '*' ${limit} http://${host} || echo closed`
 const ADDRESS = "ip -4 -o address show eth0 | grep -oP 'inet \\K[\\d.]+'"
 /** Prints curl's code for a port on which nothing listens: only a machine that is reached can refuse. */
-const knock = (address: string) => `curl -s --noproxy '*' -m 2 http://${address}:30080; echo $?`
+const knock = (address: string, limit = ANSWERED) =>
+  `curl -s --noproxy '*' ${limit} http://${address}:30080; echo $?`
 const REFUSED = '7'
 const HELLO = `hello ${RUNNER_ADDRESS}`
 
@@ -82,10 +87,12 @@ describe('with --internet', () => {
   beforeAll(async () => {
     cloud = await start('--internet')
     onMachine = await launch(cloud)
+    await untilOutput(() => onMachine(fetchFrom('web.example')), HELLO)
   })
+  afterAll(() => stop(cloud.launcher))
 
   test('a machine reaches the internet through Docker’s firewall, with segments that fit the path', async () => {
-    await eventually(() => onMachine(fetchFrom('web.example')), HELLO)
+    expect(await onMachine(fetchFrom('web.example'))).toBe(HELLO)
     expect(Number(await onMachine(fetchFrom('web.example/mss')))).toBeLessThanOrEqual(PATH_MTU - 40)
   })
 
@@ -101,10 +108,10 @@ describe('with --internet', () => {
 
   test('private ranges, the platform’s addresses and the host itself are closed', async () => {
     for (const address of CLOSED_ADDRESSES) expect(await runner.run(fetchFrom(address))).toBe(HELLO)
-    const all = CLOSED_ADDRESSES.map((address) => `(${fetchFrom(address)}) &`).join('\n')
+    const all = CLOSED_ADDRESSES.map((address) => `(${fetchFrom(address, DROPPED)}) &`).join('\n')
     expect((await onMachine(`${all}\nwait`)).split('\n')).toEqual(CLOSED_ADDRESSES.map(() => 'closed'))
     // An open host would refuse the connection, which is curl's code 7.
-    expect(await onMachine(`curl -s --noproxy '*' -m 1 http://${RUNNER_ADDRESS}; echo $?`)).toBe('28')
+    expect(await onMachine(`curl -s --noproxy '*' ${DROPPED} http://${RUNNER_ADDRESS}; echo $?`)).toBe('28')
   })
 
   test('the host reaches the machine, by a route for it alone', async () => {
@@ -118,44 +125,55 @@ describe('with --internet', () => {
     expect(await runner.run(`ip -o link show ${link}`)).toContain('mtu 9001')
   })
 
-  test('another cloud avoids the networks of the host and of the first cloud', async () => {
-    const routes = (verb: string) =>
-      `ip route ${verb} 172.30.64.0/20 dev eth0; ip route ${verb} 172.28.0.0/15 dev eth0 table 52`
-    await runner.run(routes('add'))
-    const other = await start('--internet')
-    const onOther = await launch(other)
-    const address = await onOther(ADDRESS)
-    expect(address).toMatch(/^172\.27\./)
-    expect(await runner.run(knock(address))).toBe(REFUSED)
-    expect(await onMachine(knock(address))).toBe('28')
-    await stop(other.launcher)
-    await runner.run(routes('delete'))
-  })
-
   test('outbound rules of security groups close it, and open single ports', async () => {
     const ec2 = new EC2Client(cloud.client)
     const GroupId = (await ec2.send(new DescribeSecurityGroupsCommand({}))).SecurityGroups?.[0]?.GroupId
     const all = { IpProtocol: '-1', IpRanges: [{ CidrIp: '0.0.0.0/0' }] }
     await ec2.send(new RevokeSecurityGroupEgressCommand({ GroupId, IpPermissions: [all] }))
-    await eventually(() => onMachine(fetchFrom('web.example')), 'closed')
+    await untilOutput(() => onMachine(fetchFrom('web.example', DROPPED)), 'closed')
     const one = { ...all, IpProtocol: 'tcp', FromPort: 81, ToPort: 81 }
     await ec2.send(new AuthorizeSecurityGroupEgressCommand({ GroupId, IpPermissions: [one] }))
-    await eventually(() => onMachine(fetchFrom('web.example:81')), HELLO)
-    expect(await onMachine(fetchFrom('web.example'))).toBe('closed')
+    await untilOutput(() => onMachine(fetchFrom('web.example:81')), HELLO)
+    expect(await onMachine(fetchFrom('web.example', DROPPED))).toBe('closed')
+    await ec2.send(new AuthorizeSecurityGroupEgressCommand({ GroupId, IpPermissions: [all] }))
+    await untilOutput(() => onMachine(fetchFrom('web.example')), HELLO)
+  })
+})
+
+test('two clouds share the host', async () => {
+  const before = await runner.state()
+  const first = await start('--internet')
+  const onFirst = await launch(first)
+  const routes = (verb: string) =>
+    `ip route ${verb} 172.30.64.0/20 dev eth0; ip route ${verb} 172.28.0.0/15 dev eth0 table 52`
+  await runner.run(routes('add'))
+  const second = await start('--internet')
+
+  await step('the second avoids the networks of the host and of the first', async () => {
+    const onSecond = await launch(second)
+    const address = await onSecond(ADDRESS)
+    expect(address).toMatch(/^172\.27\./)
+    expect(await runner.run(knock(address))).toBe(REFUSED)
+    expect(await onFirst(knock(address, DROPPED))).toBe('28')
   })
 
-  test('the last of two clouds restores the host', async () => {
-    await stop((await start('--internet')).launcher)
-    expect(await onMachine(fetchFrom('web.example:81'))).toBe(HELLO)
-    await stop(cloud.launcher)
+  await step('the first keeps its way out when the second ends', async () => {
+    await stop(second.launcher)
+    expect(await onFirst(fetchFrom('web.example'))).toBe(HELLO)
+  })
+
+  await step('the last one restores the host', async () => {
+    await runner.run(routes('delete'))
+    await stop(first.launcher)
     expect(await runner.state()).toBe(before)
   })
 })
 
 test('clean restores the host after the cloud was killed with its cleanup process', async () => {
+  const before = await runner.state()
   const { launcher } = await start('--internet')
   await runner.run(`kill -9 $(pgrep -P ${launcher.pid}) ${launcher.pid}`)
-  await eventually(() => runner.run('ip -o link | grep -c rke2up || true'), '0')
+  await untilOutput(() => runner.run('ip -o link | grep -c rke2up || true'), '0')
   expect(await runner.state()).not.toBe(before)
   const clean = () => runner.run(`${process.execPath} ${program} clean --state ${directory} 2>&1`)
   // As when an open connection keeps the cloud's network namespace. No process has such a high number.
@@ -179,20 +197,21 @@ describe('forwarding, which the host had off', () => {
     await runner.run('ip link add vpn type veth peer name vpn-end')
     expect(await dropsRouted()).toBe('1')
     await runner.run(turnOn)
-    await eventually(dropsRouted, '0')
+    await untilOutput(dropsRouted, '0')
     await stop(launcher)
     expect(await forwarding()).toBe('1')
     await runner.run(
       'ip link delete vpn; cd /proc/sys/net/ipv4; echo 0 | tee ip_forward conf/eth0/forwarding',
     )
     expect(await runner.run('nft list tables; ls -A /run')).not.toContain('rke2')
-    // A write to ip_forward changes other settings too.
-    before = await runner.state()
   })
 })
 
 test('without --internet the host is not changed, and machines have no way out', async () => {
-  const onMachine = await launch(await start())
-  expect(await onMachine(fetchFrom('203.0.113.10'))).toBe('closed')
+  const before = await runner.state()
+  const cloud = await start()
+  const onMachine = await launch(cloud)
+  expect(await onMachine(fetchFrom('203.0.113.10', DROPPED))).toBe('closed')
   expect(await runner.state()).toBe(before)
+  await stop(cloud.launcher)
 })

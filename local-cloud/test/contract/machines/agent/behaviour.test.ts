@@ -1,18 +1,23 @@
-import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { sleep } from './fake-agent-service.ts'
-import { INSTANCE, SPEED, startTestAgent, type TestAgent } from './test-agent.ts'
+import { setTimeout } from 'node:timers/promises'
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals'
+import { INSTANCE, startTestAgent, type TestAgent } from './test-agent.ts'
 
 // Observed behaviour of the real agent (3.3.0.0), one test per observation.
+const SPEED = 100
 let hypervisor: TestAgent
 beforeAll(async () => {
-  hypervisor = await startTestAgent()
+  hypervisor = await startTestAgent(SPEED)
 })
 afterAll(() => hypervisor.close())
 
-/** Waits until a command's script has written a line to /root/NAME. */
-async function begun(name: string): Promise<void> {
-  while ((await hypervisor.inside(`cat /root/${name} 2>/dev/null`)) === '') await sleep(50)
-}
+const STATES = `/var/lib/amazon/ssm/${INSTANCE}/document/state/current`
+
+/** Waits until a command's script has written a line to /root/NAME, and the agent has noted its process. */
+const begun = (name: string) => hypervisor.until(`[ -s /root/${name} ] && grep -q '"running"' ${STATES}/*`)
+
+/** The agent's requests of one operation, from this position among all its requests. */
+const requestsSince = (position: number, name: string) =>
+  hypervisor.service.seen.slice(position).filter(({ operation }) => operation === name)
 
 /** Makes a script wait until the test creates /root/NAME, so that it is still running when the test checks, even on a slow machine. */
 const lastsUntil = (name: string) => `until [ -e /root/${name} ]; do sleep 0.1; done`
@@ -67,38 +72,55 @@ test.each([
   })
 })
 
-test('executionTimeout exceeded: the group is killed, stdout kept, stderr empty; a child in its own session survives', async () => {
-  const script =
-    'setsid sleep 77 >/dev/null 2>&1 &\nsleep 78 >/dev/null 2>&1 &\necho partial; echo e >&2; sleep 79'
-  expect(await hypervisor.run(script, { executionTimeout: '5' })).toMatchObject({
-    status: 'TimedOut',
-    document: 'TimedOut',
-    code: 137,
-    standardOutput: 'partial\n',
-    standardError: '',
+// The shortest timeout is five real seconds, so both commands run at once.
+describe('executionTimeout exceeded', () => {
+  let inForeground: string
+  let inBackground: string
+  beforeAll(() => {
+    const script = `setsid sleep 777 >/dev/null 2>&1 &
+sleep 778 >/dev/null 2>&1 &
+echo partial; echo e >&2; sleep 779`
+    inForeground = hypervisor.send(script, { executionTimeout: '5' })
+    inBackground = hypervisor.send('sleep 600 & echo now', { executionTimeout: '5' })
   })
-  expect(await hypervisor.inside('pgrep -a sleep | cut -d" " -f2-')).toBe('sleep 77')
-  await hypervisor.inside('pkill -f "sleep 77"')
+
+  test('the group is killed, stdout kept, stderr empty; a child in its own session survives', async () => {
+    expect(await hypervisor.stepOf(inForeground)).toMatchObject({
+      status: 'TimedOut',
+      document: 'TimedOut',
+      code: 137,
+      standardOutput: 'partial\n',
+      standardError: '',
+    })
+    await hypervisor.until('[ "$(ps -eo args | grep "^sleep 77")" = "sleep 777" ]')
+  })
+
+  test('a background process that holds stdout is killed too', async () => {
+    expect(await hypervisor.stepOf(inBackground)).toMatchObject({
+      status: 'TimedOut',
+      standardOutput: 'now\n',
+    })
+  })
 })
 
-test.each(['3', 'abc'])('executionTimeout %s counts as an hour', async (executionTimeout) => {
-  expect(await hypervisor.run('sleep 4; echo fine', { executionTimeout })).toMatchObject({
+// Taken literally, both would end the script at once.
+test.each(['0', 'abc'])('executionTimeout %s is ignored', async (executionTimeout) => {
+  expect(await hypervisor.run('sleep 0.1; echo fine', { executionTimeout })).toMatchObject({
     status: 'Success',
     standardOutput: 'fine\n',
   })
 })
 
 test('a background process keeps the command running as long as it holds stdout', async () => {
-  const started = Date.now()
-  expect((await hypervisor.run('sleep 1.5 & echo now')).standardOutput).toBe('now\n')
-  expect(Date.now() - started).toBeGreaterThan(1_500)
-  await hypervisor.run('setsid sleep 300 >/dev/null 2>&1 &')
-  expect(await hypervisor.inside('pkill -x -f "sleep 300" && echo outlived')).toBe('outlived')
+  const messageId = hypervisor.send(`(${lastsUntil('let-go')}; echo later) & echo now; echo $$ >/root/holder`)
+  await hypervisor.until('[ -s /root/holder ] && ! kill -0 $(cat /root/holder)')
+  await hypervisor.run('touch /root/let-go')
+  expect((await hypervisor.stepOf(messageId)).standardOutput).toBe('now\nlater\n')
 })
 
-test('the timeout also kills a background process that holds stdout', async () => {
-  const step = await hypervisor.run('sleep 60 & echo now', { executionTimeout: '5' })
-  expect(step).toMatchObject({ status: 'TimedOut', standardOutput: 'now\n' })
+test('a background process without stdout outlives its command', async () => {
+  const { standardOutput: pid } = await hypervisor.run('setsid sleep 300 >/dev/null 2>&1 & printf $!')
+  expect(await hypervisor.inside(`kill ${pid} && echo outlived`)).toBe('outlived')
 })
 
 test.each([
@@ -131,7 +153,7 @@ test('environment: root, no HOME, no SHELL, the directory and PATH of the agent,
   ])
 })
 
-test('a missing working directory', async () => {
+test('a missing working directory fails the command', async () => {
   expect(await hypervisor.run('pwd', { workingDirectory: '/nowhere' })).toMatchObject({
     status: 'Failed',
     code: 1,
@@ -181,7 +203,7 @@ test('cancel: a running command ends at once with what it printed; the cancel it
   expect(service.repliesTo(cancel)).toMatchObject([{ documentStatus: 'InProgress' }])
 })
 
-test('cancelling an unknown command', async () => {
+test('the cancel of an unknown command is accepted', async () => {
   const { service } = hypervisor
   const cancel = service.cancel(INSTANCE, `aws.ssm.none.${INSTANCE}`)
   await service.until(() => service.about(cancel).length === 2)
@@ -190,8 +212,7 @@ test('cancelling an unknown command', async () => {
 
 test('two commands run in parallel', async () => {
   // Each ends when the other has started.
-  const beside = (own: string, other: string) =>
-    hypervisor.run(`touch /root/${own}; ${lastsUntil(other)}`, { executionTimeout: '15' })
+  const beside = (own: string, other: string) => hypervisor.run(`touch /root/${own}; ${lastsUntil(other)}`)
   const both = await Promise.all([beside('left', 'right'), beside('right', 'left')])
   expect(both.map(({ status }) => status)).toEqual(['Success', 'Success'])
 })
@@ -205,9 +226,10 @@ test('of twelve commands five run, five wait, and two are accepted later', async
     ids.filter((id) => service.about(id).some(({ operation }) => operation === 'AcknowledgeMessage')).length
   await service.until(() => accepted() === 10)
   const lines = () => hypervisor.inside('wc -l </root/twelve || echo 0')
-  while (Number(await lines()) < 5) await sleep(50)
-  // Give a sixth command time to start, which it must not.
-  await sleep(500)
+  await hypervisor.until('[ $(wc -l </root/twelve) -ge 5 ]')
+  // The agent polls again when it has given up on the last two.
+  const position = service.seen.length
+  await service.until(() => requestsSince(position, 'GetMessages').length > 0)
   const held = [await lines(), accepted()]
   await hypervisor.inside('touch /root/released')
   expect(held).toEqual(['5', 10])
@@ -219,9 +241,12 @@ test.each([
   ['kill -9 of the agent', 'kill -9 $(systemctl show -p MainPID --value amazon-ssm-agent)', 'killed'],
   ['SIGTERM', 'systemctl restart amazon-ssm-agent', 'terminated'],
 ])('%s: the script lives on, and is run once with its full outcome', async (_, end, file) => {
-  const messageId = hypervisor.send(`echo begun >>/root/${file}; sleep 3; echo done`)
+  const messageId = hypervisor.send(`echo begun >>/root/${file}; ${lastsUntil(`${file}-back`)}; echo done`)
   await begun(file)
+  const position = hypervisor.service.seen.length
   await hypervisor.inside(end)
+  await hypervisor.service.until(() => requestsSince(position, 'ListInstanceAssociations').length > 0)
+  await hypervisor.inside(`touch /root/${file}-back`)
   expect(await hypervisor.stepOf(messageId)).toMatchObject({ status: 'Success', standardOutput: 'done\n' })
   expect(await hypervisor.inside(`cat /root/${file}`)).toBe('begun')
 })
@@ -232,11 +257,15 @@ test('exit 194: polling stops, the machine reboots, the script runs again with i
   await service.until(() =>
     service.repliesTo(messageId).some(({ documentStatus }) => documentStatus === 'SuccessAndReboot'),
   )
-  const polls = () => service.seen.filter(({ operation }) => operation === 'GetMessages').length
-  const before = polls()
-  // An open poll may still finish. The shutdown is scheduled 15 s later, for one minute ahead.
-  await sleep((15_000 / SPEED) * 0.8)
-  expect(polls() - before).toBeLessThanOrEqual(1)
+  const position = service.seen.length
+  await service.until(() => {
+    service.endPolls()
+    return requestsSince(position, 'ListInstanceAssociations').length > 0
+  })
+  const operations = service.seen.slice(position).map(({ operation }) => operation)
+  const untilBoot = operations.slice(0, operations.indexOf('ListInstanceAssociations'))
+  // One poll may be on its way, and another may begin before the agent has the answer to its reply.
+  expect(untilBoot.filter((operation) => operation === 'GetMessages').length).toBeLessThanOrEqual(2)
   expect(await hypervisor.stepOf(messageId)).toMatchObject({
     status: 'Success',
     code: 0,
@@ -247,10 +276,11 @@ test('exit 194: polling stops, the machine reboots, the script runs again with i
 test('kill -9 of everything: Failed a minute after the restart, the reason in the output, and not run again', async () => {
   const messageId = hypervisor.send('echo begun >>/root/crash; sleep 60')
   await begun('crash')
-  const crashed = Date.now()
+  const crashed = performance.now()
   await hypervisor.crash()
   const step = await hypervisor.stepOf(messageId)
-  expect(Date.now() - crashed).toBeGreaterThan(60_000 / SPEED)
+  // The wait is the subject. A busy host can only make it longer.
+  expect(performance.now() - crashed).toBeGreaterThan(60_000 / SPEED)
   expect(step).toMatchObject({
     document: 'Failed',
     status: 'Failed',
@@ -262,13 +292,17 @@ test('kill -9 of everything: Failed a minute after the restart, the reason in th
   expect(await hypervisor.inside('cat /root/crash')).toBe('begun')
 })
 
-test('a payload that is not JSON, and an unknown schema: Failed, with the reason', async () => {
+test('a payload that is not JSON: Failed, with the reason', async () => {
   const { service } = hypervisor
   const noJson = service.sendRaw('aws.ssm.sendCommand', INSTANCE, 'oops')
   expect(await service.final(noJson)).toMatchObject({
     documentStatus: 'Failed',
     documentTraceOutput: expect.stringContaining('JSON'),
   })
+})
+
+test('an unknown schema: Failed, with the reason', async () => {
+  const { service } = hypervisor
   const odd = service.sendCommand({ instanceId: INSTANCE, content: { schemaVersion: '9.9' } })
   expect((await service.final(odd)).documentTraceOutput).toContain('9.9')
 })
@@ -321,17 +355,14 @@ test('schema 2.2: a step for Windows is skipped, and the document succeeds', asy
 test.each([
   ['answers 500', { status: 500, code: 'InternalServerError' }],
   ['is away', 'away'],
-] as const)('an API that %s for 40 s: polling resumes', async (_, trouble) => {
+] as const)('an API that %s for 40 polls: polling resumes', async (_, trouble) => {
   const { service } = hypervisor
   service.troubles.set('*', trouble)
-  // An open poll must end first.
-  await service.until(() => service.seen.at(-1)?.operation === 'GetMessages')
-  await sleep(40_000 / SPEED)
-  const tries = service.seen.length
+  const position = service.seen.length
+  service.endPolls()
+  await service.until(() => requestsSince(position, 'GetMessages').length >= 40)
   service.troubles.clear()
-  const messageId = hypervisor.send('echo back')
-  await service.until(() => service.seen.length > tries)
-  expect((await hypervisor.stepOf(messageId)).standardOutput).toBe('back\n')
+  expect((await hypervisor.run('echo back')).standardOutput).toBe('back\n')
 })
 
 test('first credentials refused: it asks for a role token, is denied, and sleeps; a restart finds the role that came late', async () => {
@@ -339,8 +370,9 @@ test('first credentials refused: it asks for a role token, is denied, and sleeps
   service.troubles.set('UpdateInstanceInformation', { status: 400, code: 'AccessDeniedException' })
   service.troubles.set('RequestManagedInstanceRoleToken', { status: 400, code: 'AccessDeniedException' })
   await hypervisor.inside('systemctl restart amazon-ssm-agent')
-  await service.until(() => service.seen.at(-1)?.operation === 'RequestManagedInstanceRoleToken')
-  expect(service.seen.at(-1)).toMatchObject({
+  const tokenRequests = () => requestsSince(0, 'RequestManagedInstanceRoleToken')
+  await service.until(() => tokenRequests().length > 0)
+  expect(tokenRequests()[0]).toMatchObject({
     input: { Fingerprint: INSTANCE },
     headers: {
       authorization: expect.stringContaining('Credential=ASIALOCALIDENTITY000/'),
@@ -349,7 +381,8 @@ test('first credentials refused: it asks for a role token, is denied, and sleeps
   })
   const calls = service.seen.length
   service.troubles.clear()
-  await sleep(2_000)
+  // After another error it would retry several times in these 40 s of its own. It sleeps for 25 minutes.
+  await setTimeout(40_000 / SPEED)
   expect(service.seen.length).toBe(calls)
   await hypervisor.inside('systemctl restart amazon-ssm-agent')
   expect((await hypervisor.run('echo online')).standardOutput).toBe('online\n')

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http'
 import { json } from 'node:stream/consumers'
+import { eventually } from '../../eventually.ts'
 
 interface Reply {
   documentStatus: string
@@ -19,8 +20,6 @@ interface Seen {
   operation: string
   input: Record<string, string>
   headers: IncomingHttpHeaders
-  /** Milliseconds since the epoch. */
-  at: number
 }
 
 interface Channel {
@@ -33,14 +32,11 @@ interface Queued {
   Topic: string
   Destination: string
   Payload: string
-  /** Delivered from this time on, and again without an acknowledgement, because a response may be lost. */
-  due: number
 }
 
 /** A failure instead of a successful response; `away` closes the connection. */
 type Trouble = { status: number; code: string } | 'away'
 
-const REDELIVERY_MS = 2_000
 const LONGEST_POLL_MS = 3_000
 
 const runShellScript = {
@@ -67,8 +63,6 @@ const isEndOf = (operation: string, { Payload = '{}' }: Record<string, string>) 
   ['AcknowledgeMessage', 'FailMessage'].includes(operation) ||
   (operation === 'SendReply' && isFinal(JSON.parse(Payload) as Reply))
 
-export const sleep = (milliseconds: number) => new Promise((resolve) => setTimeout(resolve, milliseconds))
-
 /** A fake service for the agent's protocol: delivers messages and records requests. */
 export function createFakeAgentService() {
   const queue: Queued[] = []
@@ -78,24 +72,24 @@ export function createFakeAgentService() {
   const troubles = new Map<string, Trouble>()
   const answers: Record<string, object> = {}
 
+  const endPolls = () => {
+    for (const notify of wake) notify()
+    wake.clear()
+  }
   const send = (topic: string, instanceId: string, id: string, payload: string) => {
     const MessageId = `aws.ssm.${id}.${instanceId}`
-    queue.push({ MessageId, Topic: topic, Destination: instanceId, Payload: payload, due: 0 })
-    for (const notify of wake) notify()
+    queue.push({ MessageId, Topic: topic, Destination: instanceId, Payload: payload })
+    endPolls()
     return MessageId
   }
-  const due = () => queue.filter((message) => message.due <= Date.now())
+  /** Each poll gets all that is not acknowledged, because the poll before may be that of a dead agent. */
   const nextMessages = async () => {
-    if (!due().length)
+    if (!queue.length)
       await new Promise<void>((resolve) => {
         wake.add(resolve)
-        setTimeout(resolve, LONGEST_POLL_MS)
+        setTimeout(resolve, LONGEST_POLL_MS).unref()
       })
-    return due().map((message) => {
-      message.due = Date.now() + REDELIVERY_MS
-      const { due: _, ...rest } = message
-      return rest
-    })
+    return [...queue]
   }
   const drop = (messageId: string | undefined) => {
     const at = queue.findIndex(({ MessageId }) => MessageId === messageId)
@@ -106,10 +100,7 @@ export function createFakeAgentService() {
     about(messageId)
       .filter(({ operation }) => operation === 'SendReply')
       .map(({ input }) => JSON.parse(input['Payload'] ?? '') as Reply)
-  const until = async (condition: () => boolean, withinMs = 60_000): Promise<void> => {
-    for (let left = withinMs; left > 0 && !condition(); left -= 20) await sleep(20)
-    if (!condition()) throw new Error(`not within ${withinMs} ms`)
-  }
+  const until = (condition: () => boolean) => eventually(condition, 10)
 
   return {
     seen,
@@ -118,6 +109,8 @@ export function createFakeAgentService() {
     about,
     repliesTo,
     until,
+    /** Answers the open polls, as if their time were up. */
+    endPolls,
     /** Responses of operations; the default is `{}`. */
     answers,
     /** Failures by operation, or `*` for all. */
@@ -130,7 +123,7 @@ export function createFakeAgentService() {
         return void response.writeHead(404).end()
       }
       const operation = String(target).split('.')[1] ?? ''
-      seen.push({ operation, input, headers: request.headers, at: Date.now() })
+      seen.push({ operation, input, headers: request.headers })
       const trouble = troubles.get(operation) ?? troubles.get('*')
       if (trouble === 'away') return void response.destroy()
       if (trouble) {
@@ -160,12 +153,8 @@ export function createFakeAgentService() {
     cancel: (instanceId: string, target: string) =>
       send('aws.ssm.cancelCommand', instanceId, randomUUID(), JSON.stringify({ CancelMessageId: target })),
     /** The final reply to a message. */
-    async final(messageId: string, withinMs = 60_000): Promise<Reply> {
-      await until(() => repliesTo(messageId).some(isFinal), withinMs).catch(() => {
-        throw new Error(
-          `no final reply to ${messageId} within ${withinMs} ms; ${JSON.stringify(repliesTo(messageId))}`,
-        )
-      })
+    async final(messageId: string): Promise<Reply> {
+      await eventually(() => repliesTo(messageId).some(isFinal) || JSON.stringify(repliesTo(messageId)), 10)
       const last = repliesTo(messageId).find(isFinal)
       if (!last) throw new Error('it was there a moment ago')
       return last

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test } from '@jest/globals'
+import { afterAll, beforeAll, describe, expect, test } from '@jest/globals'
 import { INSTANCE, startTestAgent, type TestAgent } from './test-agent.ts'
 
 // Requests of the real agent (3.3.0.0) in order. What it reads from the metadata service is tested in
@@ -148,67 +148,82 @@ test('a later start: the short report and the full one, and no second registrati
     hypervisor.service.seen.slice(before).some(({ operation }) => operation === 'ListInstanceAssociations'),
   )
   const reports = hypervisor.service.seen.slice(before).filter(({ operation }) => operation !== 'GetMessages')
-  expect(reports.map(({ operation }) => operation)).toEqual([
+  const operations = reports.map(({ operation }) => operation)
+  expect(operations).not.toContain('RegisterManagedInstance')
+  // The previous agent may have sent a health ping before them.
+  expect(operations.slice(-3)).toEqual([
     ...['UpdateInstanceInformation', 'UpdateInstanceInformation', 'ListInstanceAssociations'],
   ])
-  expect(reports[1]?.input).toMatchObject(FULL)
+  expect(reports.at(-2)?.input).toMatchObject(FULL)
 })
 
-test('hybrid: -register with an activation, then the role token, then all as mi-…; -clear ends it', async () => {
-  const { service, inside } = hypervisor
-  const nodeId = 'mi-0123456789abcdef0'
-  service.answers['RegisterManagedInstance'] = { InstanceId: nodeId }
-  service.answers['RequestManagedInstanceRoleToken'] = {
-    AccessKeyId: 'ASIAHYBRID',
-    SecretAccessKey: 's',
-    SessionToken: 't',
-    UpdateKeyPair: false,
-    TokenExpirationDate: Date.now() / 1000 + 3600,
-  }
-  const configuration = '/etc/amazon/ssm/amazon-ssm-agent.json'
-  await inside(`sed -i 's/"EC2"/"OnPrem", "EC2"/' ${configuration}`)
-  expect(await inside('amazon-ssm-agent -register -code abc 2>&1; echo $?')).toMatch(
-    /activation id[^\n]*\n1$/,
-  )
-  const before = service.seen.length
-  const registered = await inside(
-    'amazon-ssm-agent -register -code aaaaaaaaaaaaaaaaaaaa -id 1 -region eu-west-1',
-  )
-  expect(registered).toBe(
-    `Successfully registered the instance with AWS SSM using Managed instance-id: ${nodeId}`,
-  )
-  // The instance's own agent continues to poll.
-  const registration = service.seen
-    .slice(before)
-    .find(({ operation }) => operation === 'RegisterManagedInstance')
-  expect(registration).toMatchObject({
-    input: { ActivationCode: 'a'.repeat(20), ActivationId: '1', PublicKeyType: 'Rsa' },
+describe('hybrid', () => {
+  // Its requests have other credentials than the other tests expect.
+  let hybrid: TestAgent
+  beforeAll(async () => {
+    hybrid = await startTestAgent()
   })
-  expect(registration?.headers.authorization).toBeUndefined()
-  const polledAs = (id: string) =>
-    service.until(() =>
-      service.seen
-        .slice(before)
-        .some(({ operation, input }) => operation === 'GetMessages' && input['Destination'] === id),
+  afterAll(() => hybrid.close())
+
+  test('-register with an activation, then the role token, then all as mi-…; -clear ends it', async () => {
+    const { service, inside } = hybrid
+    const nodeId = 'mi-0123456789abcdef0'
+    service.answers['RegisterManagedInstance'] = { InstanceId: nodeId }
+    service.answers['RequestManagedInstanceRoleToken'] = {
+      AccessKeyId: 'ASIAHYBRID',
+      SecretAccessKey: 's',
+      SessionToken: 't',
+      UpdateKeyPair: false,
+      TokenExpirationDate: Date.now() / 1000 + 3600,
+    }
+    const configuration = '/etc/amazon/ssm/amazon-ssm-agent.json'
+    await inside(`sed -i 's/"EC2"/"OnPrem", "EC2"/' ${configuration}`)
+    expect(await inside('amazon-ssm-agent -register -code abc 2>&1; echo $?')).toMatch(
+      /activation id[^\n]*\n1$/,
     )
-  expect(await inside('amazon-ssm-agent -register -code a -id 1 -region r 2>&1; echo $?')).toMatch(
-    /already registered[^\n]*\n1$/,
-  )
-  await inside('systemctl restart amazon-ssm-agent')
-  await polledAs(nodeId)
-  const [token, report] = service.seen
-    .slice(before)
-    .filter(({ operation }) => /RoleToken|UpdateInstance/.test(operation))
-  expect(token?.headers.authorization).toContain(`Credential=${nodeId}/`)
-  expect(report).toMatchObject({ input: { InstanceId: nodeId } })
-  expect(report?.headers.authorization).toContain('Credential=ASIAHYBRID/')
-  const commandId = service.sendCommand({
-    instanceId: nodeId,
-    parameters: { commands: ['echo $AWS_SSM_INSTANCE_ID'] },
+    const before = service.seen.length
+    const registered = await inside(
+      'amazon-ssm-agent -register -code aaaaaaaaaaaaaaaaaaaa -id 1 -region eu-west-1',
+    )
+    expect(registered).toBe(
+      `Successfully registered the instance with AWS SSM using Managed instance-id: ${nodeId}`,
+    )
+    // The instance's own agent continues to poll.
+    const registration = service.seen
+      .slice(before)
+      .find(({ operation }) => operation === 'RegisterManagedInstance')
+    expect(registration).toMatchObject({
+      input: { ActivationCode: 'a'.repeat(20), ActivationId: '1', PublicKeyType: 'Rsa' },
+    })
+    expect(registration?.headers.authorization).toBeUndefined()
+    const polledAs = (id: string) =>
+      service.until(() =>
+        service.seen
+          .slice(before)
+          .some(({ operation, input }) => operation === 'GetMessages' && input['Destination'] === id),
+      )
+    expect(await inside('amazon-ssm-agent -register -code a -id 1 -region r 2>&1; echo $?')).toMatch(
+      /already registered[^\n]*\n1$/,
+    )
+    await inside('systemctl restart amazon-ssm-agent')
+    await polledAs(nodeId)
+    const [token, report] = service.seen
+      .slice(before)
+      .filter(
+        ({ operation, input }) =>
+          /RoleToken|UpdateInstance/.test(operation) && input['InstanceId'] !== INSTANCE,
+      )
+    expect(token?.headers.authorization).toContain(`Credential=${nodeId}/`)
+    expect(report).toMatchObject({ input: { InstanceId: nodeId } })
+    expect(report?.headers.authorization).toContain('Credential=ASIAHYBRID/')
+    const commandId = service.sendCommand({
+      instanceId: nodeId,
+      parameters: { commands: ['echo $AWS_SSM_INSTANCE_ID'] },
+    })
+    expect((await service.final(commandId)).runtimeStatus).toMatchObject({
+      'aws:runShellScript': { standardOutput: `${nodeId}\n` },
+    })
+    await inside('amazon-ssm-agent -clear; systemctl restart amazon-ssm-agent')
+    await polledAs(INSTANCE)
   })
-  expect((await service.final(commandId)).runtimeStatus).toMatchObject({
-    'aws:runShellScript': { standardOutput: `${nodeId}\n` },
-  })
-  await inside('amazon-ssm-agent -clear; systemctl restart amazon-ssm-agent')
-  await polledAs(INSTANCE)
 })

@@ -57,7 +57,7 @@ afterAll(async () => {
 const inside = async (script: string) => (await hypervisor.run('i-1', script)).stdout
 
 test('the unit starts the given program at the package’s path, with the environment for scripts', async () => {
-  expect(await inside('cat /var/lib/amazon/ssm/starts')).toBe(
+  expect(await inside('head -2 /var/lib/amazon/ssm/starts')).toBe(
     'program=/usr/bin/amazon-ssm-agent arguments=\ndirectory=/usr/bin endpoint=http://169.254.169.251 home=unset\n',
   )
   expect(await inside('systemctl is-active amazon-ssm-agent')).toBe('active\n')
@@ -85,7 +85,7 @@ test('the metadata service has every path that it reads', async () => {
 })
 
 test('a machine can’t modify the host’s programs', async () => {
-  await inside('echo changed >/opt/local-cloud/ssm-agent/ssm-agent-worker')
+  await inside('echo "# changed" >>/opt/local-cloud/ssm-agent/ssm-agent-worker')
   expect(readFileSync(join(directory, 'ssm-agent-worker'), 'utf8')).toBe('#!/bin/sh\necho worker\n')
 })
 

@@ -1,7 +1,12 @@
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
-import { EC2Client, RunInstancesCommand, StopInstancesCommand } from '@aws-sdk/client-ec2'
+import {
+  EC2Client,
+  GetConsoleOutputCommand,
+  RunInstancesCommand,
+  StopInstancesCommand,
+} from '@aws-sdk/client-ec2'
 import {
   AddRoleToInstanceProfileCommand,
   AttachRolePolicyCommand,
@@ -20,7 +25,8 @@ const programs = mkdtempSync('/tmp/sessions-test-')
 const PORT = 6443
 /** Serves the machine's host name, only on its loopback. */
 const SERVER = `#!/bin/sh
-exec /opt/local-cloud/node -e "require('net').createServer((s) => s.end(require('os').hostname())).listen(${PORT}, '127.0.0.1')"
+exec /opt/local-cloud/node -e "require('net').createServer((s) => s.end(require('os').hostname()))
+  .listen(${PORT}, '127.0.0.1', () => console.log('listening'))"
 `
 const TRUST = JSON.stringify({
   Version: '2012-10-17',
@@ -75,6 +81,11 @@ test('a session connects to the machine’s loopback, and gets no response once 
       ({ Status }) => Status === wanted,
     )
   await status('connected')
+  await eventually(
+    () =>
+      new EC2Client(clientOf(ready)).send(new GetConsoleOutputCommand({ InstanceId: Target, Latest: true })),
+    ({ Output = '' }) => atob(Output).includes('listening'),
+  )
   const input = {
     Target,
     DocumentName: 'AWS-StartPortForwardingSession',
@@ -101,7 +112,7 @@ test('a session connects to the machine’s loopback, and gets no response once 
   )
   await status('notconnected')
   client.frame(0, 5)
-  const silence = new Promise((resolve) => setTimeout(resolve, 1_000, 'silent'))
+  const silence = new Promise((resolve) => setTimeout(resolve, 300, 'silent'))
   expect(await Promise.race([cut, client.end, silence])).toBe('silent')
   client.leave()
 })

@@ -12,14 +12,13 @@ interface StepReply {
 }
 
 export const INSTANCE = 'i-1'
-/** The agent's waits are divided by this factor. */
-export const SPEED = 20
 
-/** A machine whose stand-in agent has registered with the test's fake service. */
-export async function startTestAgent() {
+/** A machine whose stand-in agent has registered with the test's fake service. `speed` divides its waits. */
+export async function startTestAgent(speed = 20) {
   const service = createFakeAgentService()
   const hypervisor: TestHypervisor = await startTestHypervisor(
     (request, response) => void service.handle(request, response),
+    { speed },
   )
   await hypervisor.call('create', machineSpec(1))
   await service.until(() => service.seen.some(({ operation }) => operation === 'GetMessages'))
@@ -39,6 +38,7 @@ export async function startTestAgent() {
     run: (script: string, parameters: Record<string, unknown> = {}) => stepOf(send(script, parameters)),
     /** Runs a script in the machine, without the agent, and returns its output. */
     inside: async (script: string) => (await hypervisor.run(INSTANCE, script)).stdout.trim(),
+    until: (script: string) => hypervisor.until(INSTANCE, script),
     /** Simulates a power loss. */
     crash: async () => {
       await hypervisor.call('stop', INSTANCE, { force: true })

@@ -1,0 +1,8 @@
+/** A part of a test that builds on the parts before it. A failure has its name. */
+export async function step(name: string, run: () => unknown): Promise<void> {
+  try {
+    await run()
+  } catch (cause) {
+    throw new Error(`in the step "${name}"`, { cause })
+  }
+}
