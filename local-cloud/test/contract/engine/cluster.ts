@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { build } from 'esbuild'
 import { ensureEtcd } from '../../../src/host/tools/etcd.ts'
 import { ensureKubernetesClients } from '../../../src/host/tools/kubernetes-clients.ts'
+import { eventually } from '../eventually.ts'
 
 /** API users with client certificates: name → subject. */
 const SUBJECTS = {
@@ -235,15 +236,4 @@ export async function startCluster({ members = 1, engines = 1 } = {}) {
     throw error
   }
   return cluster
-}
-
-/** Polls until `probe` returns true. Its last other value becomes the error message. */
-export async function eventually(probe: () => Promise<true | string>, withinMs = 60_000): Promise<void> {
-  const deadline = Date.now() + withinMs
-  for (;;) {
-    const seen = await probe()
-    if (seen === true) return
-    if (Date.now() > deadline) throw new Error(`not within ${withinMs} ms: ${seen}`)
-    await new Promise((resolve) => setTimeout(resolve, 100))
-  }
 }

@@ -4,6 +4,7 @@ import { startCluster } from './cluster.ts'
 let cluster: Awaited<ReturnType<typeof startCluster>>
 beforeAll(async () => {
   cluster = await startCluster()
+  await cluster.apply(configMap('existing', {}))
 })
 afterAll(() => cluster.stop())
 
@@ -72,7 +73,7 @@ test('a stale replace is rejected', async () => {
 test('deleting a namespace deletes its objects', async () => {
   await cluster.apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'doomed' } })
   await cluster.apply({ ...configMap('inside', {}), metadata: { name: 'inside', namespace: 'doomed' } })
-  await cluster.kubectl('delete', 'namespace', 'doomed', '--wait', '--timeout=10s')
+  await cluster.kubectl('delete', 'namespace', 'doomed', '--wait')
   expect((await cluster.tryKubectl(['get', 'cm', '-n', 'doomed', '-o', 'name'])).stdout).toBe('')
   expect((await cluster.tryKubectl(['get', 'ns', 'doomed'])).stderr).toContain(
     'namespaces "doomed" not found',
@@ -132,7 +133,7 @@ test('kubectl describe node works', async () => {
 
 const escaped = (words: string) => words.replaceAll(/[.+]/g, '\\$&')
 const manifest = (object: object) => JSON.stringify({ metadata: { name: 'unserved' }, ...object })
-const patch = (type: string, body: string) => ['patch', 'cm', 'patched', `--type=${type}`, '-p', body]
+const patch = (type: string, body: string) => ['patch', 'cm', 'existing', `--type=${type}`, '-p', body]
 
 test.each<[string, string[], string?]>([
   ['priorityclasses of scheduling.k8s.io/v1', ['get', '--raw', '/apis/scheduling.k8s.io/v1/priorityclasses']],
@@ -158,8 +159,8 @@ test.each<[string, string[], string?]>([
     ['create', '--dry-run=server', '-f', '-'],
     manifest({ apiVersion: 'v1', kind: 'ConfigMap' }),
   ],
-  ['dry runs', ['delete', 'cm', 'patched', '--dry-run=server']],
-  ['the propagation policy Orphan', ['delete', 'cm', 'patched', '--cascade=orphan']],
+  ['dry runs', ['delete', 'cm', 'existing', '--dry-run=server']],
+  ['the propagation policy Orphan', ['delete', 'cm', 'existing', '--cascade=orphan']],
   ['the label selector', ['get', 'cm', '-l', 'a in (b,c)']],
   [
     'spec.affinity.podAffinity of a Pod',

@@ -17,6 +17,7 @@ import { evaluatePolicies } from '../../../../src/verify/checks/policies.ts'
 import { type NodeProbe, nodeScript } from '../../../../src/verify/checks/probes/node-script.ts'
 import { policiesScript } from '../../../../src/verify/checks/probes/policies-script.ts'
 import { aNode } from '../../../../test/verify/checks/a-cluster.ts'
+import { step } from '../step.ts'
 import { isUp } from './requests.ts'
 import { createSandbox, type Sandbox, type SandboxNode, until } from './sandbox.ts'
 
@@ -56,59 +57,70 @@ beforeAll(async () => {
 })
 afterAll(() => sandbox.destroy())
 
-test('new nodes reach each other within moments', async () => {
-  await until(isReached, 'both nodes')
-})
-
-test('a network policy is enforced', () => {
-  expect(evaluatePolicies(run(n1, policiesScript('n1')))).toMatchObject({ status: 'pass' })
-})
-
-test('a closed UDP port 8472 is reported within seconds, and recovers once it is open', async () => {
-  n2.bash('nft add table ip shut; nft "add chain ip shut in { type filter hook input priority -300; }"')
-  n2.bash('nft add rule ip shut in udp dport 8472 drop')
-  const results = [n1, n2].map((node) => look(node))
-  expect(results[0]).toMatchObject({
-    agent: 'OK',
-    reached: 0,
-    failed: [{ path: 'pod', why: 'no answer', to: ['n2'] }],
+test('Cilium connects two nodes, reports a closed port, and changes to WireGuard', async () => {
+  await step('new nodes reach each other within moments', async () => {
+    await until(isReached, 'both nodes')
   })
-  const verdict = evaluateConnectivity(
-    results.map((answer, at) => ({ node: NODES[at] ?? aNode('agent', 9), answer })),
-    false,
+
+  await step('a network policy is enforced', () => {
+    expect(evaluatePolicies(run(n1, policiesScript('n1')))).toMatchObject({ status: 'pass' })
+  })
+
+  await step('a closed UDP port 8472 is reported within seconds, and recovers once it is open', async () => {
+    n2.bash('nft add table ip shut; nft "add chain ip shut in { type filter hook input priority -300; }"')
+    n2.bash('nft add rule ip shut in udp dport 8472 drop')
+    const results = [n1, n2].map((node) => look(node))
+    expect(results[0]).toMatchObject({
+      agent: 'OK',
+      reached: 0,
+      failed: [{ path: 'pod', why: 'no answer', to: ['n2'] }],
+    })
+    const verdict = evaluateConnectivity(
+      results.map((answer, at) => ({ node: NODES[at] ?? aNode('agent', 9), answer })),
+      false,
+    )
+    expect(verdict).toMatchObject({
+      status: 'fail',
+      remedy: expect.stringMatching(/Open UDP 8472 \(VXLAN\)/),
+    })
+    n2.bash('nft delete table ip shut')
+    expect(isReached()).toBe(true)
+  })
+
+  await step(
+    'without WireGuard in the kernel agents crash with a message; with it pods use its port',
+    async () => {
+      const encrypted = { ...SETTINGS, wireguard: true }
+      n2.bash('mkdir /run/modprobe.d; echo "install wireguard /bin/false" >/run/modprobe.d/hardened.conf')
+      configure(encrypted)
+      let seen = rollout(encrypted, 20)
+      const hasCrashed = () => {
+        seen = rollout(encrypted, 1)
+        return seen.unready.some((line) => line.includes('crashed'))
+      }
+      await until(hasCrashed, 'a crash', 40, () => JSON.stringify(seen))
+      expect(seen).toMatchObject({
+        done: false,
+        applied: true,
+        tail: '',
+        unready: [
+          expect.stringMatching(
+            /^cilium-\w+ on n2: cilium-agent crashed \(Error, exit code 1\): .*WireGuard not supported by the Linux kernel/,
+          ),
+        ],
+      })
+      n2.bash('rm /run/modprobe.d/hardened.conf')
+      expect(rollout(encrypted, 40)).toMatchObject({ done: true })
+      await until(isReached, 'both nodes')
+      const answers = [n1, n2].map((node, at) => ({
+        node: NODES[at] ?? aNode('agent', 9),
+        answer: look(node),
+      }))
+      expect(evaluateEncryption({ wireguard: true, ipsec: false }, answers)).toMatchObject({
+        status: 'pass',
+        detail: 'WireGuard is active between both nodes',
+      })
+      expect(n1.bash('ip -d link show cilium_vxlan')).toContain('dstport 51871')
+    },
   )
-  expect(verdict).toMatchObject({ status: 'fail', remedy: expect.stringMatching(/Open UDP 8472 \(VXLAN\)/) })
-  n2.bash('nft delete table ip shut')
-  expect(isReached()).toBe(true)
-})
-
-test('without WireGuard in the kernel agents crash with a message; with it pods use its port', async () => {
-  const encrypted = { ...SETTINGS, wireguard: true }
-  n2.bash('mkdir /run/modprobe.d; echo "install wireguard /bin/false" >/run/modprobe.d/hardened.conf')
-  configure(encrypted)
-  let seen = rollout(encrypted, 20)
-  const hasCrashed = () => {
-    seen = rollout(encrypted, 1)
-    return seen.unready.some((line) => line.includes('crashed'))
-  }
-  await until(hasCrashed, 'a crash', 40, () => JSON.stringify(seen))
-  expect(seen).toMatchObject({
-    done: false,
-    applied: true,
-    tail: '',
-    unready: [
-      expect.stringMatching(
-        /^cilium-\w+ on n2: cilium-agent crashed \(Error, exit code 1\): .*WireGuard not supported by the Linux kernel/,
-      ),
-    ],
-  })
-  n2.bash('rm /run/modprobe.d/hardened.conf')
-  expect(rollout(encrypted, 40)).toMatchObject({ done: true })
-  await until(isReached, 'both nodes')
-  const answers = [n1, n2].map((node, at) => ({ node: NODES[at] ?? aNode('agent', 9), answer: look(node) }))
-  expect(evaluateEncryption({ wireguard: true, ipsec: false }, answers)).toMatchObject({
-    status: 'pass',
-    detail: 'WireGuard is active between both nodes',
-  })
-  expect(n1.bash('ip -d link show cilium_vxlan')).toContain('dstport 51871')
 })

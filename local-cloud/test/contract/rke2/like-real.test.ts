@@ -1,30 +1,36 @@
-import { afterAll, beforeAll } from '@jest/globals'
+import { describe, test } from '@jest/globals'
 import { answerRows } from './like-real/answer-rows.ts'
-import { type Cluster, startCluster } from './like-real/cluster.ts'
+import { useCluster } from './like-real/cluster.ts'
 import { commandRows } from './like-real/command-rows.ts'
 import { failureRows } from './like-real/failure-rows.ts'
 import { fileRows } from './like-real/file-rows.ts'
 import { objectRows } from './like-real/object-rows.ts'
-import { quorumRows } from './like-real/quorum-rows.ts'
-import { resetRows } from './like-real/reset-rows.ts'
+import { quorumSteps } from './like-real/quorum-steps.ts'
+import { resetSteps } from './like-real/reset-steps.ts'
 import { startRows } from './like-real/start-rows.ts'
-import { stoppingRows } from './like-real/stopping-rows.ts'
+import { stoppingSteps } from './like-real/stopping-steps.ts'
 
-// Compares the stand-in with observations of a real RKE2: one running cluster, one test per observation. Tests that break it come last.
+// Compares the stand-in with observations of a real RKE2: one test or step for each.
 
-const cluster = {} as Cluster
-
-beforeAll(async () => {
-  Object.assign(cluster, await startCluster())
+describe('a new cluster', () => {
+  const cluster = useCluster()
+  startRows(cluster)
+  answerRows(cluster)
+  fileRows(cluster)
+  objectRows(cluster)
 })
-afterAll(() => cluster.sandbox.destroy())
 
-startRows(cluster)
-answerRows(cluster)
-fileRows(cluster)
-objectRows(cluster)
-commandRows(cluster)
-failureRows(cluster)
-stoppingRows(cluster)
-quorumRows(cluster)
-resetRows(cluster)
+describe('a cluster that gets snapshots and more nodes', () => {
+  const cluster = useCluster()
+  commandRows(cluster)
+  failureRows(cluster)
+})
+
+describe('a cluster that breaks', () => {
+  const cluster = useCluster()
+  test('its servers stop, lose their quorum, and are reset', async () => {
+    await stoppingSteps(cluster)
+    await quorumSteps(cluster)
+    await resetSteps(cluster)
+  }, 900_000)
+})

@@ -1,3 +1,4 @@
+import { afterAll, beforeAll } from '@jest/globals'
 import type { KubernetesBinaries } from '../../../../src/host/tools/kubernetes/binaries.ts'
 import { condition, type Item, isUp, type Member, members, nodeNamed, nodesSeenBy } from '../requests.ts'
 import { createSandbox, type Sandbox, type SandboxNode, until } from '../sandbox.ts'
@@ -52,7 +53,7 @@ done`
  * Starts the cluster. The other nodes start as soon as the first server has its token and port 9345. `sandbox.destroy()` deletes it.
  * @param kubernetes the upstream programs; default: the light engine
  */
-export async function startCluster(kubernetes?: KubernetesBinaries): Promise<Cluster> {
+async function startCluster(kubernetes?: KubernetesBinaries): Promise<Cluster> {
   const sandbox = await createSandbox(kubernetes)
   try {
     return await startIn(sandbox)
@@ -60,6 +61,16 @@ export async function startCluster(kubernetes?: KubernetesBinaries): Promise<Clu
     sandbox.destroy()
     throw error
   }
+}
+
+/** A cluster for the tests of the surrounding `describe`. It is empty until they run. */
+export function useCluster(kubernetes?: KubernetesBinaries): Cluster {
+  const cluster = {} as Cluster
+  beforeAll(async () => {
+    Object.assign(cluster, await startCluster(kubernetes))
+  })
+  afterAll(() => cluster.sandbox?.destroy())
+  return cluster
 }
 
 async function startIn(sandbox: Sandbox): Promise<Cluster> {

@@ -1,11 +1,12 @@
-import { expect, test } from '@jest/globals'
+import { expect } from '@jest/globals'
+import { step } from '../../step.ts'
 import { condition, etcdHealth, http, isVoter, listening, nodeNamed, supervisor } from '../requests.ts'
 import { until } from '../sandbox.ts'
 import { type Cluster, FIRST, join, memberOf, RKE2, restart } from './cluster.ts'
 
 /** Stopped and killed processes, in an order that the cluster survives. */
-export function stoppingRows(cluster: Cluster): void {
-  test('the kubelet restarts a killed etcd', async () => {
+export async function stoppingSteps(cluster: Cluster): Promise<void> {
+  await step('the kubelet restarts a killed etcd', async () => {
     const { n1 } = cluster
     const pid = () => n1.bash('cat /run/k3s/containers/etcd.pid').trim()
     const before = pid()
@@ -13,7 +14,7 @@ export function stoppingRows(cluster: Cluster): void {
     await until(() => /"health": ?"true"/.test(etcdHealth(n1).body) && pid() !== before, 'etcd again')
   })
 
-  test('SIGTERM stops RKE2 and the kubelet; etcd and the API server keep running', async () => {
+  await step('SIGTERM stops RKE2 and the kubelet; etcd and the API server keep running', async () => {
     const { n3 } = cluster
     n3.stop('SIGTERM')
     await until(() => supervisor(n3, '/ping').status === 0, '9345 closed')
@@ -23,7 +24,7 @@ export function stoppingRows(cluster: Cluster): void {
     expect(etcdHealth(n3).status).toBe(200)
   })
 
-  test('after SIGTERM it restarts as the same member, without contacting `server:`', async () => {
+  await step('after SIGTERM it restarts as the same member, without contacting `server:`', async () => {
     const { n1, n3 } = cluster
     const before = memberOf(n1, 'n3')?.ID
     // An unreachable address: a server with existing data doesn't use it.
@@ -32,7 +33,7 @@ export function stoppingRows(cluster: Cluster): void {
   })
 
   // From RKE2's source, not observed: a static pod's manifest has a hash of its certificates.
-  test('a new name in tls-san replaces etcd and the API server, and both ports serve it', async () => {
+  await step('a new name in tls-san replaces etcd and the API server, and both ports serve it', async () => {
     const { n3 } = cluster
     const pids = () =>
       ['etcd', 'kube-apiserver'].map((name) => n3.bash(`cat /run/k3s/containers/${name}.pid`))
@@ -48,7 +49,7 @@ export function stoppingRows(cluster: Cluster): void {
     expect(pids().filter((pid) => before.includes(pid))).toEqual([])
   })
 
-  test('rke2-killall.sh stops everything, empties pod-manifests and keeps the database', () => {
+  await step('rke2-killall.sh stops everything, empties pod-manifests and keeps the database', () => {
     const { n3 } = cluster
     n3.stop('killall')
     expect(listening(n3).filter((address) => !/:(22|53)$/.test(address))).toEqual([''])
@@ -56,7 +57,7 @@ export function stoppingRows(cluster: Cluster): void {
     expect(n3.bash(`ls ${RKE2}/server/db/etcd`)).toContain('member')
   })
 
-  test('a joining server waits while a member is down', async () => {
+  await step('a joining server waits while a member is down', async () => {
     const n5 = await cluster.sandbox.node('n5', '172.31.0.15')
     n5.start('server', join('n5', cluster.secret))
     await until(() => n5.journal().includes('etcdserver: unhealthy cluster'), 'the refusal', 60)
@@ -74,17 +75,20 @@ export function stoppingRows(cluster: Cluster): void {
     await isBack
   })
 
-  test('a server killed as a learner is promoted all the same, without a Node by which to remove the member', async () => {
-    await until(() => isVoter(memberOf(cluster.n1, 'n5')), 'the promotion', 60)
-    expect(nodeNamed(cluster.n1, 'n5')).toBeUndefined()
-    const { ID } = memberOf(cluster.n1, 'n5') ?? {}
-    const etcd = `${RKE2}/server/tls/etcd`
-    const removed = http(
-      cluster.n1,
-      'https://127.0.0.1:2382/v3/cluster/member/remove',
-      `--cacert ${etcd}/server-ca.crt --cert ${etcd}/client.crt --key ${etcd}/client.key -d '{"ID":"${ID}"}'`,
-    )
-    expect(removed.status).toBe(200)
-    expect(memberOf(cluster.n1, 'n5')).toBeUndefined()
-  })
+  await step(
+    'a server killed as a learner is promoted all the same, without a Node by which to remove the member',
+    async () => {
+      await until(() => isVoter(memberOf(cluster.n1, 'n5')), 'the promotion', 60)
+      expect(nodeNamed(cluster.n1, 'n5')).toBeUndefined()
+      const { ID } = memberOf(cluster.n1, 'n5') ?? {}
+      const etcd = `${RKE2}/server/tls/etcd`
+      const removed = http(
+        cluster.n1,
+        'https://127.0.0.1:2382/v3/cluster/member/remove',
+        `--cacert ${etcd}/server-ca.crt --cert ${etcd}/client.crt --key ${etcd}/client.key -d '{"ID":"${ID}"}'`,
+      )
+      expect(removed.status).toBe(200)
+      expect(memberOf(cluster.n1, 'n5')).toBeUndefined()
+    },
+  )
 }
