@@ -1,11 +1,12 @@
 import { execFileSync } from 'node:child_process'
 import { cpSync, rmSync, writeFileSync } from 'node:fs'
 import { build } from 'esbuild'
+import { root } from '../set-up.mjs'
 import { bundle, packForRunner } from './bundle.mjs'
 import { programLeftOut, withoutUndici } from './left-out.mjs'
 import { licenseNotices } from './license-notices.mjs'
 
-process.chdir(new URL('../..', import.meta.url).pathname)
+process.chdir(root)
 rmSync('build', { recursive: true, force: true })
 
 const scripts = { '.sh': 'text', '.py': 'text' }

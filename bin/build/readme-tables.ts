@@ -45,16 +45,13 @@ export function readmeTables(action: ActionDefinition, shared: readonly InputRow
   const isShared = (row: InputRow) => shared.some((one) => JSON.stringify(one) === JSON.stringify(row))
   const linked = rows.length > MANY ? rows.filter((row) => isShared(row) && !row.required) : []
   const own = rows.filter((row) => !linked.includes(row))
+  const names = linked.map(({ name }) => code(name)).join(', ')
+  const link = `${own.length ? 'Also these, which' : 'These'} mean the same as [in the root action](../../docs/inputs.md): ${names}.`
+  const inputs = [...(own.length ? [inputTable(own)] : []), ...(linked.length ? [link] : [])]
   return [
     '### Inputs',
     '',
-    own.length ? inputTable(own) : 'None.',
-    ...(linked.length
-      ? [
-          '',
-          `Also these, which mean the same as [in the root action](../../docs/inputs.md): ${linked.map(({ name }) => code(name)).join(', ')}.`,
-        ]
-      : []),
+    inputs.join('\n\n') || 'None.',
     '',
     '### Outputs',
     '',

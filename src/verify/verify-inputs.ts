@@ -33,7 +33,7 @@ export const verifyInputs = {
     })
     .prefault('standard')
     .describe(
-      'What checks: all includes. standard: everything except cis and connectivity-test. quick: also omits policies and conformance, which start pods. full: standard, every drill except lose-quorum, and cis if RKE2 uses that profile. Named checks and drills always run.',
+      'What checks: all includes. standard: everything except cis and connectivity-test. quick: also omits policies and conformance, which start pods. full: standard, every drill that the number of servers allows except lose-quorum, and cis if rke2-config has profile: cis. Named checks and drills always run.',
     ),
   conformance: choice(...CONFORMANCE_MODES)
     .optional()

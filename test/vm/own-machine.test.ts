@@ -3,7 +3,8 @@ import { keepalivedConfig } from '../../src/decisions/balancer/keepalived-config
 import { nginxConfig } from '../../src/decisions/balancer/nginx-config.ts'
 import { joinMesh, restoreMachine } from '../../src/features/own-machines/platform/machine-scripts.ts'
 import { configureBalancer, installBalancer } from '../../src/platform/balancer/balancer-scripts.ts'
-import { installRke2, PARAMETER_STORE } from '../../src/platform/nodes/scripts.ts'
+import { PARAMETER_STORE } from '../../src/platform/nodes/lib/parameter-store.ts'
+import { installRke2 } from '../../src/platform/nodes/scripts.ts'
 import { story } from '../story.ts'
 import { bootGuest, eventually, type Guest } from './guest.ts'
 import {

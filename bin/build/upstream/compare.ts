@@ -249,7 +249,7 @@ function imageFindings({ images, chartImages }: Release, known: Known): Finding[
     ...each(missingIn(chartImages, imported), {
       ...{ part: 'images', change: 'new', effect: 'breaks' },
       why: `in none of the archives that nodes import (${known.archives.join(', ')}), so each node pulls it`,
-      fix: 'src/platform/nodes/scripts/rke2/install.sh',
+      fix: 'src/platform/nodes/lib/install.sh',
     }),
     ...each(missingIn(known.images, all), {
       ...{ part: 'images', change: 'gone', effect: 'differs', why: 'the local cloud still has it' },
@@ -272,7 +272,7 @@ function fileFindings({ files, programFiles }: Release, known: Known): Finding[]
   return [
     ...each(missingIn(known.files, files), {
       ...about,
-      ...{ why: 'nodes download it', fix: 'src/platform/nodes/scripts/rke2/install.sh' },
+      ...{ why: 'nodes download it', fix: 'src/platform/nodes/lib/install.sh' },
     }),
     ...each(missingIn(known.programFiles, programFiles), {
       ...about,

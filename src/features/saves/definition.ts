@@ -29,7 +29,7 @@ export const save = defineOperation({
       })
       .prefault('7d')
       .describe(
-        'Lifetime of the saved cluster. After expiry, sweep deletes it. The original cluster keeps its own ttl. If you leave it out, a longer one of the save that it replaces applies.',
+        'Lifetime of the saved cluster. After expiry, sweep deletes it. The original cluster keeps its own ttl. If you leave it out, and the save that it replaces had a longer ttl, that ttl applies.',
       ),
   }),
   outputs: {

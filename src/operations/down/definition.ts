@@ -14,7 +14,7 @@ export const teardown = defineOperation({
   icon: 'trash-2',
   inputs: inputsOf({
     ...inputsFor('on-cluster', 'teardown'),
-    timeout: inputs.timeout.describe('Timeout for the whole deletion. Most clusters take 3 minutes.'),
+    timeout: inputs.timeout.describe('Timeout for the whole deletion.'),
     protect: inputs.protect.describe('Set to false to delete a protected cluster.'),
     'dry-run': dryRunInput.describe('Only show what would be deleted.'),
     'keep-existing': flag

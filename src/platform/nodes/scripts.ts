@@ -23,8 +23,6 @@ import startFirstServerBody from './scripts/rke2/start-first-server.sh'
 import startServerBody from './scripts/rke2/start-server.sh'
 import writeFilesBody from './scripts/rke2/write-files.sh'
 
-export { PARAMETER_STORE } from './lib/parameter-store.ts'
-
 /** A secret that a server stores. */
 export interface Published {
   readonly parameter: string
