@@ -29,7 +29,6 @@ const withSetUp = (config, file) => ({
 const shared = {
   ...withSetUp(isolated, 'reset-modules.ts'),
   testRunner: '<rootDir>/test/runner/run-test-file.mjs',
-  testTimeout: 40_000,
 }
 
 const onlyNode = (config) => withSetUp(config, 'only-node.ts')

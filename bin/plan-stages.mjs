@@ -5,12 +5,12 @@
  * @typedef {object} Stage
  * @property {string} name
  * @property {Need[]} [needs] without one of these, none of it runs
- * @property {Record<string, Need>} [parts] what is left out of it without that need
  * @property {boolean} [isNamed] the user asked for it, and not for its group
  */
 
 /** Why there is no way to root, and the next step, for each state of sudo that gives none. */
 const NO_ROOT = {
+  'not Linux': ['this is not Linux', 'Run on Linux.'],
   missing: ['sudo is not installed', 'Run as root.'],
   refused: ['sudo refused', 'Run as root, or as a user who may use sudo.'],
   'no terminal': [
@@ -33,17 +33,14 @@ const LACKS = {
 const list = (words) => [...new Set(words)].join(', ')
 
 /**
- * The stages, and parts of stages, that this user can't run.
+ * The stages that this user can't run.
  * @param {Stage[]} stages
  * @param {Record<Need, boolean>} has
  */
 export const blockedOf = (stages, has) =>
   stages.flatMap((stage) => {
     const lacks = (stage.needs ?? []).filter((need) => !has[need])
-    if (lacks.length) return [{ what: stage.name, lacks, stage }]
-    return Object.entries(stage.parts ?? {})
-      .filter(([, need]) => !has[need])
-      .map(([what, need]) => ({ what, lacks: [need] }))
+    return lacks.length ? [{ what: stage.name, lacks, stage }] : []
   })
 
 /**
@@ -64,7 +61,7 @@ export function planStages(stages, { has, sudo, everything = false }) {
     return { sudo: `The tests run as root, with sudo, for: ${names(blocked)} (${lacks(blocked)}).` }
   const [cause, nextStep] = NO_ROOT[sudo]
   const explain = (some) => `${names(some)} (${lacks(some)}, and ${cause}). ${nextStep}`
-  const required = blocked.filter(({ stage }) => everything || stage?.isNamed)
+  const required = blocked.filter(({ stage }) => everything || stage.isNamed)
   if (required.length) return { error: `can't run: ${explain(required)}` }
   return { run, leftOut: `left out: ${explain(blocked)}` }
 }

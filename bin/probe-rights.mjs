@@ -25,6 +25,7 @@ export function probeRights() {
 
 /** Call it only if root is needed: sudo logs each attempt, and may report it to the administrator. */
 export function probeSudo() {
+  if (process.platform !== 'linux') return 'not Linux'
   if (process.getuid() === 0) return 'is root'
   if (!has('sudo')) return 'missing'
   if (works('sudo', '-n', 'true')) return 'ready'

@@ -1,12 +1,12 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdtempSync, readFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import { root } from './set-up.mjs'
 
-/** Far above what a project takes on a slow machine. `vm` emulates its processors, and needs hours for a real RKE2. */
-const deadlineMinutes = (project) => (project === 'vm' ? 360 : 60)
+/** Far above what a part takes on a slow machine. `vm` emulates its processors, and needs hours for a real RKE2. */
+const deadlineMinutes = (part) => (part === 'vm' ? 360 : 60)
 /** Jest's own end, after its report is written. */
 const LINGERING_SECONDS = 30
 
@@ -26,6 +26,9 @@ const V8_FLAGS = [
   ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=1500000'] : []),
 ]
 
+/** They stay, because they have the time of each test. */
+const REPORTS = join(root, '.cache/test-reports')
+
 const groups = new Set()
 
 /** Ctrl-C does not reach jest, which has a process group of its own. */
@@ -41,17 +44,20 @@ function kill(group, signal) {
   try {
     process.kill(-group, signal)
   } catch (error) {
-    if (error.code !== 'ESRCH') throw error
+    // macOS answers EPERM for a group of processes that have all ended.
+    if (!['ESRCH', 'EPERM'].includes(error.code)) throw error
   }
 }
 
 /**
- * Runs one of jest's projects in a process group of its own, so that nothing of it outlives it: a test that leaves something
+ * Runs Jest in a process group of its own, so that nothing of it outlives it: a test that leaves something
  * open would keep jest, and with it the whole gate, waiting for ever.
  * @returns what jest reported, why the run is no good, if it is not, and the tests that failed, if that is why
  */
-export async function runJest(project, scratch, options) {
-  const file = join(mkdtempSync(join(scratch, `${project}-`)), 'report.json')
+export async function runJest(part, options) {
+  const file = join(REPORTS, `${part}.json`)
+  mkdirSync(REPORTS, { recursive: true })
+  rmSync(file, { force: true })
   const child = spawn(
     process.execPath,
     [
@@ -59,8 +65,6 @@ export async function runJest(project, scratch, options) {
       '--experimental-vm-modules',
       '--disable-warning=ExperimentalWarning',
       'node_modules/jest/bin/jest.js',
-      '--selectProjects',
-      project,
       '--json',
       `--outputFile=${file}`,
       ...options,
@@ -68,18 +72,18 @@ export async function runJest(project, scratch, options) {
     {
       cwd: root,
       detached: true,
-      stdio: ['ignore', 'ignore', 'inherit'],
+      stdio: ['ignore', 'inherit', 'inherit'],
       env: { ...process.env, AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED: 'true' },
     },
   )
   groups.add(child.pid)
-  const hung = watch(child.pid, file, deadlineMinutes(project))
+  const hung = watch(child.pid, file, deadlineMinutes(part))
   const [status] = await once(child, 'close')
   hung.stop()
   kill(child.pid, 'SIGKILL')
   groups.delete(child.pid)
   const report = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined
-  return { report, fault: hung.why ?? faultOf(status, report), tests: hung.why ? [] : failedTests(report) }
+  return { report, fault: hung.why ?? faultOf(status, report), failures: hung.why ? [] : failedTests(report) }
 }
 
 /** A file that failed as a whole, before or after its tests, has no name of a test. */

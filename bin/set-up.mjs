@@ -1,11 +1,12 @@
 import { execFileSync } from 'node:child_process'
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
 
 // Plain JavaScript with no package: this runs before anything is installed.
 
-export const root = new URL('..', import.meta.url).pathname
+export const root = fileURLToPath(new URL('..', import.meta.url))
 export const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'rke2-action')
 
 /** Set by .ci/run: what can't run is an error, and is not left out. */
@@ -40,12 +41,18 @@ export function requireNode() {
   process.exit(1)
 }
 
-/** `npm ci` when the installed packages are not those of package-lock.json. */
+/** Compares the `packages` of two lock files. Optional ones may be missing, because most are for other platforms. */
+export const isInstalled = (locked, installed) =>
+  Object.entries(locked).every(([path, { version, optional }]) =>
+    installed[path] ? installed[path].version === version : !path || Boolean(optional),
+  )
+
+/** `npm ci`, unless npm's own record says that the packages of package-lock.json are installed. */
 export function ensurePackages() {
-  const stamp = join(root, 'node_modules', '.rke2-action-lock')
-  const lock = readFileSync(join(root, 'package-lock.json'), 'utf8')
-  if (existsSync(stamp) && readFileSync(stamp, 'utf8') === lock) return
+  const [locked, installed] = ['package-lock.json', 'node_modules/.package-lock.json']
+    .map((name) => join(root, name))
+    .map((file) => (existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')).packages : {}))
+  if (isInstalled(locked, installed)) return
   say('installing npm packages (npm ci)')
   run('npm', ['ci', '--no-audit', '--no-fund', '--loglevel=error'], { stdio: ['ignore', 2, 2] })
-  writeFileSync(stamp, lock)
 }

@@ -4,7 +4,7 @@ import { basename, dirname, join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { parse } from 'yaml'
 
-const SETPRIV = '/usr/bin/setpriv'
+const hasSetpriv = () => process.env['PATH']?.split(':').some((folder) => existsSync(join(folder, 'setpriv')))
 
 export interface ActionRun {
   exitCode: number
@@ -40,7 +40,7 @@ export function startAction({ file, inputs, env, directory, enter = [], signal, 
     value,
   ])
   // Kills the action with this process. It would otherwise keep retrying an API that no longer exists.
-  const killer = existsSync(SETPRIV) ? [SETPRIV, '--pdeathsig', 'KILL'] : []
+  const killer = hasSetpriv() ? ['setpriv', '--pdeathsig', 'KILL'] : []
   const [program = '', ...args] = [...enter, ...killer, process.execPath, file]
   const child = spawn(program, args, {
     // In its own process group, so that Ctrl-C only reaches this process, which then cleans up.

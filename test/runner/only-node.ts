@@ -1,3 +1,4 @@
+import type { ChildProcess } from 'node:child_process'
 import { createRequire, syncBuiltinESMExports } from 'node:module'
 import { afterAll } from '@jest/globals'
 import { fakeProc } from '../simulator/process/fake-proc.ts'
@@ -9,17 +10,21 @@ import { replaceMembers } from '../simulator/process/replace-members.ts'
 const require = createRequire(import.meta.url)
 const children = require('node:child_process')
 
-const guard = (real) =>
-  function startIfNode(this: unknown, first, ...rest) {
-    const program = first.file ?? first
-    if (program === process.execPath || program.includes('/node_modules/'))
-      return real.call(this, first, ...rest)
-    const message = `npm test has no ${program}: a test that needs it belongs in a file named *.linux.test.ts`
-    throw Object.assign(new Error(message), { code: 'ENOENT' })
-  }
+/** Any other program gets a name that explains its ENOENT. */
+const ifNode = (program: string) =>
+  program === process.execPath || program.includes('/node_modules/')
+    ? program
+    : `${program} (only a file named *.linux.test.ts may start it)`
 
-const guardAll = (holder: object, ...names: string[]) =>
-  replaceMembers(holder, Object.fromEntries(names.map((name) => [name, guard(holder[name])])))
+const { spawnSync, execFileSync } = children
+const { spawn } = children.ChildProcess.prototype
+
+function spawnIfNode(this: ChildProcess, options) {
+  const result = spawn.call(this, { ...options, file: ifNode(options.file) })
+  // Node would send the signal to pid 0, which is the whole process group.
+  if (!this.pid) this.kill = () => false
+  return result
+}
 
 function isRunning(pid: number): boolean {
   try {
@@ -30,8 +35,11 @@ function isRunning(pid: number): boolean {
 }
 
 const restores = [
-  guardAll(children.ChildProcess.prototype, 'spawn'),
-  guardAll(children, 'spawnSync', 'execFileSync', 'execSync'),
+  replaceMembers(children.ChildProcess.prototype, { spawn: spawnIfNode }),
+  replaceMembers(children, {
+    spawnSync: (program, ...rest) => spawnSync(ifNode(program), ...rest),
+    execFileSync: (program, ...rest) => execFileSync(ifNode(program), ...rest),
+  }),
   replaceMembers(require('node:fs'), fakeProc(isRunning)),
 ]
 syncBuiltinESMExports()

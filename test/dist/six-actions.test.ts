@@ -1,0 +1,43 @@
+import { join } from 'node:path'
+import { afterEach, expect, test } from '@jest/globals'
+import { dist } from '../e2e/cloud.ts'
+import { startRecordedJob } from '../e2e/recorded-job.ts'
+import { machinesOf } from '../simulator/observe.ts'
+import { SIX } from '../simulator/process/run-job.ts'
+import { startRecordedCloud } from '../simulator/recorded-cloud.ts'
+
+// The committed bundles, started as GitHub's runner starts them. They reach the simulated AWS over HTTP, and its machines are fake.
+
+let close = async () => {}
+afterEach(() => close())
+
+test('the six actions create and verify a cluster, and teardown leaves nothing', async () => {
+  const cloud = await startRecordedCloud()
+  // These processes have no network namespace, so an unreachable proxy keeps their requests on this machine.
+  const offline = {
+    HTTP_PROXY: 'http://127.0.0.1:9',
+    HTTPS_PROXY: 'http://127.0.0.1:9',
+    NO_PROXY: '127.0.0.1',
+  }
+  const job = startRecordedJob(cloud, { ...offline, GITHUB_RUN_ID: '1', GITHUB_REPOSITORY: 'acme/shop' })
+  job.env['HOME'] = job.directory
+  close = () => job.end().finally(cloud.stop)
+  const uses = async (action: string, inputs = {}) => {
+    const { exitCode, log, outputs } = await job.uses(action, { 'cluster-name': 'shop', ...inputs })
+    expect(exitCode && `${action} failed:\n${log}`).toBe(0)
+    return outputs
+  }
+
+  const { checks: _, ...sources } = cloud.inputs
+  // The trial of HTTPS health checks may wait for 35 real seconds.
+  const config = '{health-check: classic, api-access: none}'
+  await uses('provision-nodes', { ...sources, servers: '3', agents: '1', config })
+  for (const action of SIX.slice(1, -1)) await uses(action)
+  expect(await uses('verify-ha')).toMatchObject({ verdict: 'pass' })
+  expect(machinesOf(cloud).map(({ isReady }) => isReady)).toEqual([true, true, true, true])
+  expect(await job.run(process.execPath, join(dist, 'cli/index.js'), 'list')).toContain('shop')
+
+  await uses('teardown')
+  expect((await job.post('success')).filter(({ exitCode }) => exitCode)).toEqual([])
+  expect([await cloud.listResources(), cloud.errors]).toEqual([[], []])
+})
