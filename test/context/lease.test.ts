@@ -173,7 +173,7 @@ test('a run that resumes after another one took over, deleted the cluster and en
   expect(await room.states()).toEqual([])
 })
 
-test('it does not touch the lease of a third run, which has the same number', async () => {
+test('a run that resumes does not touch the lease of a third run, which has the same number', async () => {
   const room = await setUp()
   const first = await sleeper(room)
   await withLease(room.as('43-1'), { ...OPTIONS, idleSeconds: 0 }, nothing)

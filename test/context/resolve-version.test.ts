@@ -59,7 +59,7 @@ test('a version that the mirror doesn’t have is rejected before anything is cr
   )
 })
 
-test('so is the current version of a channel', async () => {
+test('a channel whose current version the mirror lacks is rejected', async () => {
   const to = 'https://github.com/rancher/rke2/releases/tag/v1.35.4%2Brke2r1'
   const mirror = await serve({ 'GET /channels/stable': [302, to] })
   const channelUrl = `${mirror}/channels`

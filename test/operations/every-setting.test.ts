@@ -159,7 +159,7 @@ test.each(Object.entries({ APPLIED, REPORTED, REPORTED_TOO }))(
 )
 
 test.each(['2e1b13ca-small', '20440be9-small'])(
-  'so does a cluster of an earlier release: %s',
+  'a cluster of an earlier release gets each setting, or the run says why not: %s',
   async (from) => {
     const names = ['network', 'registries', 'audit-policy', 'pod-security', 'kms-key', 'node-setup', 'tags']
     const changes = Object.entries(REPORTED).filter(([name]) => names.includes(name))
@@ -167,7 +167,7 @@ test.each(['2e1b13ca-small', '20440be9-small'])(
   },
 )
 
-test('so does a cluster on the user’s own machines', async () => {
+test('a cluster on own machines gets each setting, or the run says why not', async () => {
   const played = await start()
   const site = 'shop --topology datacenter --servers 1 --agents 0'
   await played.ok(`invite ${site}`)

@@ -5,7 +5,7 @@ import { start } from './running.ts'
 
 // More cases of test/e2e/failing-runs.test.ts, in virtual time, where a back-off costs nothing.
 
-const UP = 'uses cluster shop --servers 3 --agents 3 --timeout 5m --checks zones,connectivity'
+const UP = 'uses cluster shop --servers 3 --agents 1 --timeout 5m --checks zones,connectivity'
 const DOWN = 'uses teardown shop --timeout 5m'
 
 test.each(['PutParameter', 'CreateLoadBalancer', 'RunInstances', 'SendCommand join-agent'])(

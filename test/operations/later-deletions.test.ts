@@ -186,7 +186,7 @@ test('on-failure keeps a cluster whose kubeconfig is deleted and whose server is
   expect(text).toMatch(/may have worked before this run.*cost money until/s)
 })
 
-test('so does a cleanup job with keep-existing', async () => {
+test('keep-existing keeps a cluster whose kubeconfig is deleted and whose server is off', async () => {
   const { run, ok, names, inOneRun } = await withoutKubeconfig()
   await inOneRun(async () => {
     await run('uses cluster shop -- false')
@@ -206,4 +206,14 @@ test('a sweep does not give the expiry of a save that it will delete in an hour'
   const { ok } = await running()
   for (const _ of [1, 2]) await ok('save shop --as golden')
   expect((await ok('sweep')).text).toMatch(/stays: golden\/\S+ replaces it at 2027-01-04T10:00/)
+})
+
+test('a shorter ttl does not shut machines down before their hold ends', async () => {
+  const played = await running(`${ONE} --ttl 30d`)
+  tagAll(played, 'rke2-action:hold-until', NEXT_WEEK)
+  const ends: number[] = []
+  // A later step of the run may correct the timers, but the run may be killed before it.
+  played.before('ssm', 'ListCommandInvocations', () => ends.push(...played.daysLeft()))
+  await played.ok('up shop --ttl 1d --checks api')
+  expect([Math.min(...ends), played.daysLeft()]).toEqual([7, [7, 7]])
 })

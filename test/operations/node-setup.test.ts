@@ -27,7 +27,7 @@ async function withSetup() {
   return { ...played, taken: () => ran.splice(0) }
 }
 
-test('it runs on all nodes before that of a group, later only on new machines, and a change is reported', async () => {
+test('node-setup runs on all nodes before that of a group, later only on new machines, and a change is reported', async () => {
   const { ok, taken } = await withSetup()
   const groups = (count) =>
     `--node-groups '[{name: gpu, count: ${count}, node-setup: echo gpu}, {name: b, count: 1}]'`

@@ -30,7 +30,7 @@ test('an API server that can never start ends the wait at its third crash', asyn
   expect(ran(/^await-server/).length).toBeLessThan(8)
 })
 
-test('so does an agent’s kubelet', async () => {
+test('an agent’s kubelet that keeps crashing ends the wait', async () => {
   const { context, amend } = await recordedCluster({ servers: 1, agents: 1 })
   await runPhases([provisionNodes, bootstrapFirstServer], context)
   let kubeletExits = 0
@@ -44,7 +44,7 @@ test('so does an agent’s kubelet', async () => {
   )
 })
 
-test('so does a controller manager, without which Cilium never starts', async () => {
+test('a controller manager that keeps crashing ends the wait for Cilium', async () => {
   const { context, amend } = await recordedCluster({ servers: 1, agents: 0 })
   await runPhases([provisionNodes, bootstrapFirstServer], context)
   const crashes = crashing('kube-controller-manager', 'Error: invalid value')

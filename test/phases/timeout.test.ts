@@ -85,7 +85,7 @@ test('if no probe has ended, the error names the script', async () => {
 })
 
 test.each(['SendCommand', 'ListCommandInvocations'])(
-  'so does a %s that AWS never answers',
+  'the timeout ends a %s that AWS never answers',
   async (silent) => {
     const handle = async ({ headers }, { abortSignal }) => {
       if (headers['x-amz-target'].endsWith(silent))

@@ -10,7 +10,7 @@ import { withStack } from './with-stack.ts'
 
 const obstaclesOf = ({ outputs }) => JSON.parse(outputs['obstacles']).join('\n')
 
-test('a run and a plan name each parameter that refuses them, before anything is created', async () => {
+test('up and plan name each parameter of the stack that refuses them, with a value that lets up pass', async () => {
   const { actAs, ok, refused, world, update } = await withStack({}, { PullRequestVpc: 'vpc-0123' })
   actAs(PULL_REQUEST)
   const [vpc] = world.network.vpcs.keys()
@@ -28,20 +28,29 @@ test('a run and a plan name each parameter that refuses them, before anything is
   ])
     expect(overrides.filter((one) => !text.includes(`'${one}'`))).toEqual([])
   expect([world.securityGroups.size, world.profiles.size, world.parameters.size]).toEqual([1, 0, 0])
-  // A VPC of its own reaches no other network.
-  expect(obstaclesOf(await ok('plan pr-2 --create-vpc --json'))).toBe('')
-  await ok(`up pr-2 ${ONE} --create-vpc`)
   await update(Object.fromEntries(overrides.map((one) => one.split('='))))
   actAs(PULL_REQUEST)
   await ok(`up ${settings}`)
 })
 
-test('IAM’s refusals name their parameter too', async () => {
-  const { actAs, ok, refused, world, update } = await withStack({}, { PullRequestRegions: 'us-east-1' })
+test('PullRequestVpc allows a VPC of the cluster’s own, which reaches no other network', async () => {
+  const { actAs, ok } = await withStack({}, { PullRequestVpc: 'vpc-0123' })
   actAs(PULL_REQUEST)
-  for (const command of ['up', 'plan', 'down'])
+  expect(obstaclesOf(await ok('plan pr-2 --create-vpc --json'))).toBe('')
+  await ok(`up pr-2 ${ONE} --create-vpc`)
+})
+
+test.each(['up', 'plan', 'down'])(
+  '%s names PullRequestRegions when IAM refuses the region',
+  async (command) => {
+    const { actAs, refused } = await withStack({}, { PullRequestRegions: 'us-east-1' })
+    actAs(PULL_REQUEST)
     await refused(`${command} pr-1`, 'aws-refused', 'PullRequestRegions')
-  await update({ PullRequestRegions: '' })
+  },
+)
+
+test('up and plan name PullRequestVolumeIops when IAM refuses the disks of an image', async () => {
+  const { actAs, ok, refused, world } = await withStack()
   actAs(PULL_REQUEST)
   const id = addImage(world, {})
   const image = world.images.get(id)
@@ -67,8 +76,8 @@ test('plan finds nothing missing or unclear under either role, with any teardown
     }
 })
 
-test('the stack of c687163b runs what it ran, and only the update brings the budget and the key for disks', async () => {
-  const { actAs, ok, run, wait, names, world, update } = await withStack({}, {}, earlierTemplate())
+test('the stack of c687163b limits neither the size nor the age of a cluster', async () => {
+  const { actAs, ok, wait, names } = await withStack({}, {}, earlierTemplate())
   actAs(PULL_REQUEST)
   await ok(`up pr-1 ${ONE} --agent-instance-type m6i.2xlarge --volume-size 200 --ttl 7d`)
   await ok(`up pr-2 ${ONE}`)
@@ -79,27 +88,43 @@ test('the stack of c687163b runs what it ran, and only the update brings the bud
   await wait('2d')
   await ok('sweep')
   expect(names()).toEqual(['pr-1-agent-1', 'pr-1-server-1'])
+})
 
+test('after an update of the stack of c687163b, up warns about a cluster that is too old already', async () => {
+  const { actAs, ok, wait, update } = await withStack({}, {}, earlierTemplate())
+  actAs(PULL_REQUEST)
+  await ok(`up pr-1 ${ONE} --agent-instance-type m6i.2xlarge --volume-size 200 --ttl 7d`)
+  await wait('2d')
+  await update()
+  actAs(PULL_REQUEST)
+  expect((await ok('up pr-1 --ttl 1h')).text).toMatch(/after 24 hours.*PullRequestHours/)
+  await ok('down pr-1')
+})
+
+test('the account’s own key for disks needs an update of the stack of c687163b', async () => {
+  const { actAs, ok, run, world, update } = await withStack({}, {}, earlierTemplate())
+  actAs(MAIN)
   world.ebsKeys.set(world.region, keyOf(world).replace(/\/.*/, '/company'))
   expect(await run(`up prod ${ONE}`)).toFailWith('machine-terminated', 'kms:CreateGrant')
   await update()
   actAs(PULL_REQUEST)
-  // It launches nothing, but is too old already.
-  expect((await ok('up pr-1 --ttl 1h')).text).toMatch(/after 24 hours.*PullRequestHours/)
   expect((await ok(`up pr-2 ${ONE} --storage ebs --ttl 24h`)).text).not.toContain('PullRequestHours')
   const mayUse = (role: string) => mayUseEbsKey(world, { ...sessionOf(world, role), region: world.region })
   expect(['rke2-pr-2-eu-west-1', 'rke2-pr-2-euwest1-a'].map(mayUse)).toEqual([true, false])
-  await ok('down pr-1')
 })
 
-test('plan and up still tell what the stack denies', async () => {
-  const { actAs, ok, refused } = await withStack()
-  actAs(PULL_REQUEST)
-  const endpoints = await ok('plan pr-1 --create-endpoints --json')
-  expect(obstaclesOf(endpoints)).toMatch(/route53:AssociateVPCWithHostedZone .* is not allowed/)
+test.each([
+  ['pr-1 --create-endpoints', 'route53:AssociateVPCWithHostedZone', PULL_REQUEST],
+  ['prod --iam-path /team/ --teardown always', 'iam:DeleteRole', MAIN],
+])('plan %s says that the stack denies %s', async (options, action, role) => {
+  const { actAs, ok } = await withStack()
+  actAs(role)
+  expect(obstaclesOf(await ok(`plan ${options} --json`))).toMatch(new RegExp(`${action} .* is not allowed`))
+})
+
+test('up refuses a cloud provider that the stack’s boundary can’t allow', async () => {
+  const { actAs, refused } = await withStack()
   actAs(MAIN)
-  const path = await ok('plan prod --iam-path /team/ --teardown always --json')
-  expect(obstaclesOf(path)).toMatch(/iam:DeleteRole .* is not allowed/)
   await refused('up prod --cloud-provider aws', 'boundary-insufficient', 'can’t allow cloud-provider: aws')
 })
 

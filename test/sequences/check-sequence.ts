@@ -287,10 +287,14 @@ const DISTURBANCES = ['faults', 'SIGINT', 'SIGKILL']
 const isDisturbed = (step: Step) => 'line' in step && (step.faults || step.interrupt || step.secondsLeft)
 
 /** Plays a sequence, and checks the invariants after each step. */
-export async function checkSequence({ from, steps }: Sequence, program?: Program): Promise<Outcome> {
+export async function checkSequence(
+  { from, steps }: Sequence,
+  program?: Program,
+  { sendsChanges = true } = {},
+): Promise<Outcome> {
   if (!features.has(program)) features.set(program, play({ program }).then(featuresOf))
   const { canProtect, withDryRun = [] } = (await features.get(program)) ?? {}
-  const user = await play({ program, from, sendsChanges: true })
+  const user = await play({ program, from, sendsChanges })
   const outcome = { transcript: [], violations: [], covered: new Set<string>(), text: '' }
   const session: Session = {
     ...outcome,

@@ -79,6 +79,8 @@ export const operationOf = (command: object): string => command.constructor.name
 async function toCall({ config }, command, { handlers, authority }: DirectCloud) {
   const [service, operation] = [SERVICES[config.serviceId], operationOf(command)]
   if (!service || !handlers[service]?.[operation]) return undefined
+  // The program's middleware remembers what was created, to retry refusals.
+  if (/^Create(?!Tags)/.test(operation)) return undefined
   const { members } = structureOf(models[service], models[service].operations[operation]?.input)
   // The SDK fills in tokens.
   if ('ClientToken' in members || changesOnTheWire(command.input)) return undefined

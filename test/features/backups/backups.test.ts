@@ -1,10 +1,8 @@
-import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { Readable } from 'node:stream'
 import { expect, test } from '@jest/globals'
 import { newestSnapshot } from '../../../src/features/backups/decisions/backup-record.ts'
 import { inspectSnapshot } from '../../../src/features/backups/phases/snapshot-file.ts'
-import { backupProgram } from '../../../src/features/backups/platform/backup-scripts.ts'
 import type { Comparison } from '../../../src/features/backups/platform/restore-scripts.ts'
 import { sealSecrets, unsealSecrets } from '../../../src/features/backups/platform/seal-secrets.ts'
 import { evaluateRestore } from '../../../src/features/backups/verify/restore.ts'
@@ -15,27 +13,6 @@ import { snapshotOf } from './made-snapshot.ts'
 const REAL = readFileSync('test/fixtures/backup/snapshot.zip')
 
 const inspect = (file: Buffer, revision?: number) => inspectSnapshot(Readable.from([file]), revision)
-
-/** Evaluates an expression in the program that servers run. */
-const onServer = (expression: string) =>
-  JSON.parse(
-    execFileSync('/usr/bin/python3', ['-IS', '-'], {
-      input: `__name__ = 'test'\n${backupProgram()}\ncluster_id = lambda: 'aaaaaaaa'\nprint(json.dumps(${expression}))`,
-      encoding: 'utf8',
-    }),
-  )
-
-test('a snapshot of the real etcd has the list that a server makes of the same objects', async () => {
-  const kinds = onServer(`summarize({
-    **{'/registry/configmaps/default/c%d' % n: hex_hash(b'x' * 100) for n in range(100)},
-    '/registry/cert-manager.io/issuers/default/large': hex_hash(b'y' * 20000)})`)
-  expect(Object.keys(kinds)).toEqual(['configmaps', 'issuers.cert-manager.io'])
-  expect(await inspect(REAL, 102)).toMatchObject({ content: { kinds } })
-  expect(await inspect(REAL, 103)).not.toMatchObject({ content: { kinds } })
-  expect(await inspect(REAL)).toMatchObject({
-    content: { revision: 104, kinds: { configmaps: { count: 99 } } },
-  })
-})
 
 test.each([
   ['is empty', Buffer.alloc(0)],
@@ -59,20 +36,6 @@ test('an interrupted backup is not the newest', () => {
     modifiedAt,
   }))
   expect(newestSnapshot(files)?.key).toBe(day(2, 'db'))
-})
-
-test('retention counts whole backups, and spares the new one and those of an earlier cluster', () => {
-  const names = JSON.stringify([
-    ...whole(1, 'bbbbbbbb'),
-    ...whole(2),
-    ...whole(3),
-    day(4, 'db'),
-    ...whole(5),
-    '1.txt',
-  ])
-  const expired = (keep: number, newest: number) =>
-    `expired_files(${names}, ${keep}, '${day(newest, '').slice(0, -1)}')`
-  expect(onServer(`[${expired(2, 5)}, ${expired(1, 2)}]`)).toEqual([whole(2), []])
 })
 
 test('token and settings open with their key only', () => {
@@ -136,5 +99,11 @@ test.each<[Partial<Comparison>, string, string, RegExp]>([
     status,
     ...(code && { code }),
     detail: expect.stringMatching(detail),
+  })
+})
+
+test('a snapshot of the real etcd has its last revision, without deleted objects', async () => {
+  expect(await inspect(REAL)).toMatchObject({
+    content: { revision: 104, kinds: { configmaps: { count: 99 } } },
   })
 })

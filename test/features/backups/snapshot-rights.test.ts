@@ -18,7 +18,7 @@ test('a role that may not use the bucket for snapshots is a warning', async () =
   )
 })
 
-test('the role that a run creates for these settings may use it', async () => {
+test('the role that a run creates for these settings may use the bucket', async () => {
   const { context, lines } = await recordedCluster({ servers: 1, agents: 0, ...BACKUPS })
   await runPhases([provisionNodes], context)
   expect(lines.join('\n')).toContain('snapshots in the bucket shop only')
@@ -26,7 +26,7 @@ test('the role that a run creates for these settings may use it', async () => {
   expect(lines.join('\n')).not.toContain('will not reach')
 })
 
-test('so may the role of own machines, if the invitation has these settings', async () => {
+test('the role of own machines may use the bucket, if the invitation has these settings', async () => {
   const { context, contextOf, lines } = await recordedCluster({ machines: 'own', servers: 1, agents: 0 })
   const own = contextOf({ machines: 'own', servers: 1, agents: 0, ...BACKUPS })
   await runPhases([inviteWith({})], context)

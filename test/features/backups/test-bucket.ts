@@ -1,3 +1,6 @@
+import { once } from 'node:events'
+import { request } from 'node:http'
+import { buffer } from 'node:stream/consumers'
 import { SSMClient } from '@aws-sdk/client-ssm'
 import { SignatureV4 } from '@smithy/signature-v4'
 
@@ -28,13 +31,11 @@ export async function createBucket(
       body,
       headers: { host },
     })
-    const response = await fetch(url, {
-      method,
-      headers: { ...headers, connection: 'close' },
-      body: body ?? null,
-    })
-    if (!response.ok) throw new Error(await response.text())
-    return Buffer.from(await response.arrayBuffer())
+    // Not fetch, whose requests don't hold virtual time.
+    const [response] = await once(request(url, { method, headers, agent: false }).end(body), 'response')
+    const answer = await buffer(response)
+    if (response.statusCode >= 300) throw new Error(String(answer))
+    return answer
   }
   await call(
     'PUT',

@@ -22,7 +22,7 @@ test('a later step can’t set what the shared installation of RKE2 can’t do',
   )
 })
 
-test('it can where each node has its own, and can always turn such a setting off', async () => {
+test('a later step may turn such a setting off, and on where each node has its own installation', async () => {
   const own = { 'rke2-config': { snapshotter: 'native' } }
   expect(await runWith(own, { isPreinstalled: false })).toMatchObject({ given: own })
   const off = { 'rke2-server-config': { 'embedded-registry': false } }

@@ -190,16 +190,19 @@ test.each([
   expect([end, standing]).toEqual([undefined, NOTHING])
 })
 
-test('a cluster that another run has continued stays with teardown: on-failure, and nobody is advised to delete it', async () => {
-  const { end, standing, lines, summaries } = await job({
-    settings: { teardown: 'on-failure' },
-    status: 'failure',
-    meanwhile: continuedBy('43-1'),
-  })
-  expect([end, standing.machines]).toEqual([undefined, 2])
-  expect(lines.at(-1)).toMatch(/^notice .*pr-42 stays: /)
-  expect(summaries.join()).not.toContain('deleted')
-})
+test.each(['failure', 'cancelled'])(
+  'with the status %s and teardown: on-failure, a cluster that another run has continued stays, and nobody is advised to delete it',
+  async (status) => {
+    const { end, standing, lines, summaries } = await job({
+      settings: { teardown: 'on-failure' },
+      status,
+      meanwhile: continuedBy('43-1'),
+    })
+    expect([end, standing.machines]).toEqual([undefined, 2])
+    expect(lines.at(-1)).toMatch(/^notice .*pr-42 stays: /)
+    expect(summaries.join()).not.toContain('deleted')
+  },
+)
 
 test('an error of STS that is not about credentials is not blamed on them', async () => {
   const { end, lines } = await job({

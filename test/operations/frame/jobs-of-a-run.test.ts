@@ -19,6 +19,7 @@ async function beside(played, first: string, second: string) {
 test.each([
   `${UP} --rke2-version v1.36 --teardown always`,
   UP.replace('cluster', 'cluster+teardown'),
+  `${UP.replace('cluster', 'cluster+teardown')} --only-own`,
   'uses save shop --as golden --then delete',
   'uses backup shop',
 ])('between the steps of a job, another one of its run is refused: %s', async (second) => {
@@ -72,7 +73,7 @@ test('jobs that only load images or take backups share a cluster', async () => {
   expect([own.exitCode, other.exitCode]).toEqual([0, 0])
 })
 
-test('but none deletes it under them', async () => {
+test('no job deletes a cluster that another one shares', async () => {
   const { other } = await beside(await running(), 'uses backup shop', `${UP} --teardown always`)
   expect(other).toFailWith('cluster-busy')
 })

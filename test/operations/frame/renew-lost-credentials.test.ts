@@ -34,7 +34,7 @@ test('credentials that have expired by the end of the job are renewed by its ide
   expect(lines[0]).toContain(`assumed ${ROLE} again`)
 })
 
-test('those that another step removed are renewed too', async () => {
+test('credentials that another step has removed are renewed', async () => {
   for (const name of ['AWS_ACCESS_KEY_ID', 'AWS_SECRET_ACCESS_KEY', 'AWS_SESSION_TOKEN'])
     process.env[name] = ''
   Object.assign(process.env, { AWS_EC2_METADATA_DISABLED: 'true', HOME: '/nowhere' })

@@ -4,7 +4,7 @@ import { stringify } from 'yaml'
 import { observe } from '../../simulator/observe.ts'
 import { SIX } from '../../simulator/process/run-job.ts'
 import { withFiles } from '../../simulator/user-files.ts'
-import { ONE, running, start } from '../running.ts'
+import { after, ONE, running, start } from '../running.ts'
 import { breakStep } from './break-step.ts'
 
 // `uses chain` is a job with the six actions, of which only the first gets the options.
@@ -65,8 +65,7 @@ test.each([
 ])('the six actions do what the root action does: %s', async (_, before, config, inputs) => {
   const results = []
   for (const action of ['cluster', 'chain']) {
-    const played = await start()
-    for (const line of before) await played.ok(line)
+    const played = await after(...before)
     const images = inputs ? { images: withFiles(' ./first.tar', played.directory).trim() } : {}
     const settings = configOf({ ...config, ...images, 'api-access': 'none' })
     results.push(resultOf(played, await played.ok(`uses ${action} shop ${inputs} ${settings}`)))
@@ -74,7 +73,7 @@ test.each([
   expect(results[1]).toEqual(results[0])
 })
 
-test('they finish a removal that was interrupted', async () => {
+test('the six actions finish a removal that was interrupted', async () => {
   const { run, ok, names, fail } = await running('--servers 1 --agents 2 --balancer none')
   const repair = fail('ec2', 'TerminateInstances', 'InvalidParameterValue', ({ DryRun }) => !DryRun)
   await run('scale shop --agents 1')
@@ -134,7 +133,7 @@ test.each([
   expect([outputs['failure'], names()]).toEqual([expect.stringMatching(cause), []])
 })
 
-test('as in the reusable workflows, they add no machine whose settings an earlier release did not store', async () => {
+test('as in the reusable workflows, the six actions add no machine whose settings an earlier release did not store', async () => {
   const { refused } = await start({ from: '20440be9-small' })
   await refused('uses chain shop --agents 2 --teardown config', 'settings-unknown', 'rke2-config')
 })

@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals'
+import { IMAGES } from '../../../local-cloud/src/simulated-aws/world/image.ts'
 import { addBucket } from '../../phases/add-bucket.ts'
 import { addVolume } from '../../phases/attachments.ts'
 import { createRole, MAIN, PULL_REQUEST } from '../../security/stack.ts'
@@ -15,63 +16,106 @@ const tagsOf = (cluster: string, expiry: string) => [
   { Key: 'rke2-action:expires-at', Value: expiry },
 ]
 
-test('it ends the clusters of pull requests by their age, and no cluster that somebody else gave such a name', async () => {
-  const { actAs, ok, run, wait, machines, world, call, iam, update } = await withStack(
-    {},
-    { PullRequestHours: '0' },
-  )
-  const clusters = () =>
-    [...new Set(machines().map(({ cluster }) => cluster))].toSorted((a, b) => a.localeCompare(b))
+const ALONE = '--servers 1 --agents 0 --balancer none --checks api'
+const LEASE = { run: '1', repository: 'a/b', since: FOREVER, state: 'working', seconds: 60, process: '' }
+
+/** An account in which a pull request has created the cluster pr-1. */
+async function withPullRequest(options: string, PullRequestHours = '24') {
+  const played = await withStack({}, { PullRequestHours })
+  played.actAs(PULL_REQUEST)
+  return { ...played, up: await played.ok(`up pr-1 ${ALONE} ${options}`) }
+}
+
+/** The clusters that a sweep of the main role deletes 25 hours from now. */
+async function sweptTomorrow({ wait, actAs, ok }) {
+  await wait('25h')
+  actAs(MAIN)
+  return JSON.parse((await ok('sweep --json')).outputs['swept'])
+}
+
+const writeLease = ({ call }, Value: string) =>
+  call('ssm', 'PutParameter', { Name: '/rke2-action/lease.pr-1/9', Type: 'String', Value })
+
+async function createOwnProfile({ iam }) {
   await createRole(iam, 'nodes', [ANYTHING])
   await iam('CreateInstanceProfile', { InstanceProfileName: 'nodes' })
   await iam('AddRoleToInstanceProfile', { InstanceProfileName: 'nodes', RoleName: 'nodes' })
-  await ok(`up pr-profile ${ONE} --protect --instance-profile nodes`)
-  await ok(`up pr-user ${ONE} --protect`)
-  actAs(MAIN)
-  await ok(`up pr-main ${ONE} --protect`)
-  actAs(PULL_REQUEST)
-  await ok(`up pr-1 ${ONE} --protect`)
-  await ok(`up pr-2 ${ONE} --ttl 30d`)
-  // It can launch machines with both protections, set any tag at the launch, and write any lease.
-  for (const { instanceId: id } of machines('pr-2')) {
-    world.instances.set(id, { ...world.instances.get(id), terminationProtected: true, stopProtected: true })
-    world.tags.set(id, { ...world.tags.get(id), 'rke2-action:hold-until': 'forever' })
-  }
-  const lease = { run: '1', repository: 'a/b', since: FOREVER, state: 'working', seconds: 1e9, process: '' }
-  for (const [cluster, Value] of [
-    ['pr-1', JSON.stringify(lease)],
-    ['pr-2', 'mine'],
-  ])
-    await call('ssm', 'PutParameter', { Name: `/rke2-action/lease.${cluster}/9`, Type: 'String', Value })
-  const TagSpecifications = [{ ResourceType: 'security-group', Tags: tagsOf('pr-3', FOREVER) }]
-  await call('ec2', 'CreateSecurityGroup', { GroupName: 'pr-3', Description: 'x', TagSpecifications })
-  // No cluster has this name, and in a filter of EC2 it would match all the others.
-  const { imageId: ImageId } = world.instances.get(machines('pr-1')[0].instanceId)
-  const misnamed = [{ ResourceType: 'instance', Tags: tagsOf('pr-*', FOREVER) }]
-  const launch = { ImageId, InstanceType: 't3.large', MinCount: 1, MaxCount: 1, DisableApiTermination: true }
-  const [{ Instances }] = await call('ec2', 'RunInstances', { ...launch, TagSpecifications: misnamed })
+}
 
-  await wait('25h')
-  actAs(MAIN)
-  expect((await run('sweep --json')).outputs['swept']).toBe('[]')
-  await update({ PullRequestHours: '24' })
-  actAs(PULL_REQUEST)
-  expect((await ok(`up pr-young ${ONE} --protect`)).text).toMatch(/after 24 hours.*PullRequestHours/)
-  // Only the role of the stack has the order.
-  actAs()
-  expect((await run('sweep --json')).outputs['swept']).toBe('[]')
-  actAs(MAIN)
-  const overruled = (await ok('list')).text.match(/pr-\w+(?=: whatever its tags say)/g)
-  expect(overruled?.toSorted((a, b) => a.localeCompare(b))).toEqual(['pr-1', 'pr-2', 'pr-young'])
-  expect((await ok('sweep --dry-run')).text).toMatch(/pr-1 is deleted \(dry run.*PullRequestHours is 24/)
-  expect(clusters()).toContain('pr-1')
-  expect((await ok('sweep --json')).outputs['swept']).toBe('["pr-1","pr-2","pr-3"]')
-  expect(world.instances.get(Instances[0].InstanceId).state).toBe('terminated')
-  expect(clusters()).toEqual(['pr-main', 'pr-profile', 'pr-user', 'pr-young'])
-  expect([...world.roles.keys(), ...world.parameters.keys()].filter((name) => /pr-\d/.test(name))).toEqual([])
+test('a sweep deletes a pull request’s old cluster in spite of protect and an endless lease', async () => {
+  const played = await withPullRequest('--protect')
+  await writeLease(played, JSON.stringify({ ...LEASE, seconds: 1e9 }))
+  expect(await sweptTomorrow(played)).toEqual(['pr-1'])
+  const { roles, parameters } = played.world
+  expect(
+    [...played.names(), ...roles.keys(), ...parameters.keys()].filter((name) => /pr-1/.test(name)),
+  ).toEqual([])
 })
 
-test('it finds the roles and profiles below our path, with all inline policies', async () => {
+test('a sweep deletes a pull request’s old cluster in spite of locks, a hold and an unreadable lease', async () => {
+  const played = await withPullRequest('--ttl 30d')
+  const { instances, tags, parameters } = played.world
+  for (const { instanceId: id } of played.machines()) {
+    instances.set(id, { ...instances.get(id), terminationProtected: true, stopProtected: true })
+    tags.set(id, { ...tags.get(id), 'rke2-action:hold-until': 'forever' })
+  }
+  await writeLease(played, 'mine')
+  expect([await sweptTomorrow(played), played.names(), parameters.size]).toEqual([['pr-1'], [], 0])
+})
+
+test('a sweep deletes a pull request’s security group that has no machines', async () => {
+  const played = await withStack()
+  const TagSpecifications = [{ ResourceType: 'security-group', Tags: tagsOf('pr-3', FOREVER) }]
+  await played.call('ec2', 'CreateSecurityGroup', { GroupName: 'pr-3', Description: 'x', TagSpecifications })
+  expect(await sweptTomorrow(played)).toEqual(['pr-3'])
+})
+
+test.each([
+  ['a user', undefined],
+  ['the main role', MAIN],
+])('a sweep spares an old cluster that %s has named like a pull request’s', async (_, role) => {
+  const played = await withStack()
+  played.actAs(role)
+  await played.ok(`up pr-1 ${ALONE} --protect`)
+  expect([await sweptTomorrow(played), played.names().length]).toEqual([[], 1])
+  expect((await played.ok('list')).text).not.toContain('whatever its tags say')
+})
+
+test('a sweep terminates an old machine that is tagged pr-*, and spares the young cluster that this matches', async () => {
+  const { call, wait, actAs, ok, machines } = await withStack()
+  const TagSpecifications = [{ ResourceType: 'instance', Tags: tagsOf('pr-*', FOREVER) }]
+  const launch = { ImageId: IMAGES[0].id, InstanceType: 't3.large', MinCount: 1, MaxCount: 1 }
+  await call('ec2', 'RunInstances', { ...launch, DisableApiTermination: true, TagSpecifications })
+  await wait('25h')
+  actAs(PULL_REQUEST)
+  await ok(`up pr-young ${ALONE} --protect`)
+  actAs(MAIN)
+  await ok('sweep')
+  expect(machines().map(({ cluster }) => cluster)).toEqual(['pr-young'])
+})
+
+test('with PullRequestHours 0, a sweep deletes nothing by its age', async () => {
+  expect(await sweptTomorrow(await withPullRequest('--ttl 30d', '0'))).toEqual([])
+})
+
+test('a sweep without the stack’s role deletes nothing by its age', async () => {
+  const { wait, actAs, ok } = await withPullRequest('--ttl 30d')
+  await wait('25h')
+  actAs()
+  expect((await ok('sweep --json')).outputs['swept']).toBe('[]')
+})
+
+test('up, list and a dry run announce the deletion by age', async () => {
+  const { up, wait, actAs, ok, names } = await withPullRequest('--protect')
+  expect(up.text).toMatch(/after 24 hours.*PullRequestHours/)
+  actAs(MAIN)
+  expect((await ok('list')).text).toContain('pr-1: whatever its tags say')
+  await wait('25h')
+  expect((await ok('sweep --dry-run')).text).toMatch(/pr-1 is deleted \(dry run.*PullRequestHours is 24/)
+  expect(names()).toHaveLength(1)
+})
+
+test('a sweep deletes stray roles and profiles below our path once they have expired or are too old', async () => {
   const { actAs, ok, wait, world, iam, time } = await withStack()
   const soon = new Date(time.now() + 3_600_000).toISOString()
   const Path = '/rke2-action/'
@@ -139,30 +183,28 @@ test('what a pull request has tagged with an invalid name is deleted once it is 
 })
 
 test('a cluster that is too old stays while a run has a valid lease on it', async () => {
-  const { actAs, ok, call, wait, names } = await withStack({}, { PullRequestHours: '24' })
-  actAs(PULL_REQUEST)
-  await ok(`up pr-1 ${ONE} --ttl 30d`)
-  await wait('25h')
-  const lease = { run: '1', repository: 'a/b', since: FOREVER, state: 'working', seconds: 60, process: '' }
-  await call('ssm', 'PutParameter', {
-    Name: '/rke2-action/lease.pr-1/9',
-    Type: 'String',
-    Value: JSON.stringify(lease),
-  })
-  actAs(MAIN)
-  await ok('sweep')
-  expect(names()).toHaveLength(2)
+  const played = await withPullRequest('--ttl 30d')
+  await played.wait('25h')
+  await writeLease(played, JSON.stringify(LEASE))
+  played.actAs(MAIN)
+  await played.ok('sweep')
+  expect(played.names()).toHaveLength(1)
 })
 
-test('it deletes a locked load balancer, and buckets and parameters whatever their tags and keys', async () => {
-  const { actAs, ok, wait, world, call, time } = await withStack()
-  actAs(MAIN)
-  await ok(`up pr-main ${ONE} --protect`)
-  actAs(PULL_REQUEST)
-  await ok('up pr-1 --servers 1 --agents 0 --protect')
-  const [LoadBalancerArn] = world.loadBalancers.keys()
+test('a sweep deletes a pull request’s old load balancer in spite of its deletion protection', async () => {
+  const played = await withStack()
+  played.actAs(PULL_REQUEST)
+  await played.ok('up pr-1 --servers 1 --agents 0 --protect --checks api')
+  const [LoadBalancerArn] = played.world.loadBalancers.keys()
   const Attributes = [{ Key: 'deletion_protection.enabled', Value: 'true' }]
-  await call('elbv2', 'ModifyLoadBalancerAttributes', { LoadBalancerArn, Attributes })
+  await played.call('elbv2', 'ModifyLoadBalancerAttributes', { LoadBalancerArn, Attributes })
+  expect([await sweptTomorrow(played), played.world.loadBalancers.size]).toEqual([['pr-1'], 0])
+})
+
+test('a sweep deletes old buckets and parameters of pull requests by their names, whatever their tags say', async () => {
+  const { actAs, ok, wait, world, call, time } = await withPullRequest('--protect')
+  actAs(MAIN)
+  await ok(`up pr-main ${ALONE} --protect`)
   for (const cluster of ['pr-1', 'pr-2', 'pr-main', 'prod']) {
     const bucket = addBucket(world, cluster, { 'rke2-action:cluster': 'pr-1' })
     bucket.objects.set('x-an/rke2-action.tmp/large', {
@@ -184,24 +226,23 @@ test('it deletes a locked load balancer, and buckets and parameters whatever the
     'pr-main',
     'prod',
   ])
-  expect(world.loadBalancers.size).toBe(0)
 })
 
-test('a cluster that only its machines tell from a pull request’s is warned about, and spared while it has one', async () => {
-  const { actAs, ok, wait, world, iam, names } = await withStack()
-  await createRole(iam, 'nodes', [ANYTHING])
-  await iam('CreateInstanceProfile', { InstanceProfileName: 'nodes' })
-  await iam('AddRoleToInstanceProfile', { InstanceProfileName: 'nodes', RoleName: 'nodes' })
-  const warningOf = async (line: string) => /.*last machine.*/.exec((await ok(`${line} ${ONE}`)).text)?.[0]
-  expect(await warningOf('up pr-demo --protect --instance-profile nodes')).toContain(
-    'even if it is protected',
-  )
-  expect(await warningOf('plan demo --protect --instance-profile nodes')).toBeUndefined()
-  expect(await warningOf('plan pr-other --protect')).toBeUndefined()
-  expect(await warningOf('plan pr-other --instance-profile nodes')).toBeUndefined()
-  await wait('25h')
-  actAs(MAIN)
-  await ok('sweep')
-  expect(names()).toHaveLength(2)
-  expect(world.parameters.has('/rke2-action/pr-demo/token')).toBe(true)
+test('a pr- cluster with the user’s instance profile is spared while it has a machine, and up warns of that limit', async () => {
+  const played = await withStack()
+  await createOwnProfile(played)
+  const { text } = await played.ok(`up pr-demo ${ALONE} --protect --instance-profile nodes`)
+  expect(/.*last machine.*/.exec(text)?.[0]).toContain('even if it is protected')
+  expect([await sweptTomorrow(played), played.names().length]).toEqual([[], 1])
+  expect(played.world.parameters.has('/rke2-action/pr-demo/token')).toBe(true)
+})
+
+test.each([
+  'demo --protect --instance-profile nodes',
+  'pr-other --protect',
+  'pr-other --instance-profile nodes',
+])('plan %s has no warning about the last machine', async (options) => {
+  const played = await withStack()
+  await createOwnProfile(played)
+  expect((await played.ok(`plan ${options} ${ONE}`)).text).not.toContain('last machine')
 })

@@ -26,7 +26,7 @@ test('later phases find the answers of the machines that run', async () => {
   expect(ran).toHaveLength(3)
 })
 
-test('it never fails: the phases report it', async () => {
+test('asking early never fails, because the phases report the error', async () => {
   const { ran, runner } = recorded()
   await askEarly({ runner, nodes: () => Promise.reject(new Error('AccessDenied')) })
   await askEarly({ runner, nodes: async () => ({ servers: [], agents: [] }) })

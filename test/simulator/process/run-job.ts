@@ -37,7 +37,7 @@ export const SIX = [
 
 /**
  * Runs a job with one action, as GitHub's runner does: its main step, the next step, and its post step. `chain` stands for the six actions,
- * and `cluster+teardown` for those two. The first gets the options, and a teardown also runs after a failure.
+ * and `cluster+teardown` for those two. The first gets the options. So does a teardown, which also runs after a failure.
  */
 export async function runJob(
   { command, cluster, options, program }: CommandLine,
@@ -62,7 +62,7 @@ export async function runJob(
     if (step === 'post' && !metadata.hasPost) return 0
     const inputs = {
       ...metadata.inputs,
-      ...(action === actions[0] && options),
+      ...((action === actions[0] || action === 'teardown') && options),
       ...(cluster && { 'cluster-name': cluster }),
       ...((step === 'post' || 'job-status' in metadata.inputs) && { 'job-status': status }),
     }
