@@ -78,6 +78,13 @@ test.each([
   ['etcd 3.5 without its last step', ['v1.33.5+rke2r1'], 'v1.34.13+rke2r1', '3.5.26', 'v1.33.10+rke2r3'],
   ['the same inside of a minor', ['v1.33.7+rke2r1'], 'v1.33.13+rke2r2', '3.5.26', 'v1.33.10+rke2r3'],
   ['the same with a skipped minor', ['v1.33.7+rke2r1'], 'v1.35.10+rke2r1', 'skip a minor', 'v1.33.10+rke2r3'],
+  [
+    'etcd 3.5 without its last step on one of the servers',
+    ['v1.33.10+rke2r3', 'v1.33.5+rke2r1'],
+    'v1.34.13+rke2r1',
+    '3.5.26',
+    'v1.33.10+rke2r3',
+  ],
   ['etcd 3.6 without its last step', ['v1.36.1+rke2r2'], 'v1.37.2+rke2r1', '3.6.11', 'v1.36 '],
 ])('refuses %s', (_, versions, version, error, hint) => {
   expect(stepsOf(servers(...versions), version)).toEqual({

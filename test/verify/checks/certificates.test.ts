@@ -83,6 +83,13 @@ test.each([
     /^Move/,
   ],
   [
+    'only unreadable authorities',
+    node('server', 1, {}, { count: 0, broken: ['client-ca'] }),
+    'fail: certificate-invalid',
+    /in client-ca.crt/,
+    /./,
+  ],
+  [
     'no file at all',
     node('agent', 1, { count: 0 }),
     'fail: certificate-invalid',
