@@ -19,30 +19,37 @@ const notPassed = (verdicts) =>
     .map(([name]) => name)
 
 const healthy = await verdictsOn(HEALTHY)
-const rows = []
+const states = new Map()
+for (const { name } of CHECKS) {
+  const { broken, unknown } = STATES[name]
+  states.set(name, {
+    found: await verdictsOn(broken, followCauses),
+    unsure: (await verdictsOn(unknown)).get(name),
+  })
+}
+const NAMES = [...states.keys()]
 
 test('every check passes on a healthy cluster', () => {
   expect(notPassed(healthy)).toEqual([])
 })
 
-test.each(CHECKS.map(({ name }) => name))(
-  '%s, and no other check, notices that its subject is broken; it fails if it can’t find out',
-  async (name) => {
-    const { broken, unknown } = STATES[name]
-    const found = await verdictsOn(broken, followCauses)
-    expect(notPassed(found)).toEqual([name])
-    const unsure = (await verdictsOn(unknown)).get(name)
-    expect(unsure).toMatchObject({ status: 'fail', remedy: expect.stringMatching(/./) })
-    const verdicts = [healthy.get(name), found.get(name), unsure]
-    rows.push([`\`${name}\``, ...verdicts.map(({ status, detail }) => `${status}: ${plain(detail)}`)])
-  },
-)
+test.each(NAMES)('%s, and no other check, notices that its subject is broken', (name) => {
+  expect(notPassed(states.get(name).found)).toEqual([name])
+})
 
-test('test/verify/checks/README.md is up to date; if it was not, this has updated it: commit it', () => {
+test.each(NAMES)('%s fails if it gets no answer', (name) => {
+  expect(states.get(name).unsure).toMatchObject({ status: 'fail', remedy: expect.stringMatching(/./) })
+})
+
+test('test/verify/checks/README.md is up to date (to update it, run this with UPDATE_TABLES=1)', () => {
+  const rows = [...states].map(([name, { found, unsure }]) => {
+    const verdicts = [healthy.get(name), found.get(name), unsure]
+    return [`\`${name}\``, ...verdicts.map(({ status, detail }) => `${status}: ${plain(detail)}`)]
+  })
   const file = new URL('README.md', import.meta.url)
   const onDisk = readFileSync(file, 'utf8')
   const columns = ['check', 'healthy', 'its subject is broken', 'it can’t find out']
   const expected = `${onDisk.slice(0, onDisk.indexOf('| check |'))}${table(columns, rows)}\n`
-  if (onDisk !== expected) writeFileSync(file, expected)
-  expect(onDisk).toBe(expected)
+  if (process.env['UPDATE_TABLES'] === '1') writeFileSync(file, expected)
+  expect(readFileSync(file, 'utf8')).toBe(expected)
 })

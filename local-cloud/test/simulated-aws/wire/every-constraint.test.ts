@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, test } from '@jest/globals'
+import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals'
 import { models } from '../../../src/simulated-aws/wire/models.ts'
 import operations from '../../../src/simulated-aws/wire/operations.json' with { type: 'json' }
 import { SIGNING_NAMES } from '../../../src/simulated-aws/wire/router.ts'
@@ -27,6 +27,8 @@ beforeAll(async () => {
   server = await startWireServer(handlers)
 })
 afterAll(() => server.close())
+// No rejected request may reach a handler.
+afterEach(() => expect(handled.splice(0)).toEqual([]))
 
 /** The service's error code for a violation. For EC2 it depends on the constraint. */
 function codeOf(service: SdkService, rule: string): string {
@@ -71,5 +73,3 @@ describe.each(services)('%s', (service) => {
     expect(text).toMatch(/nonsense/i)
   })
 })
-
-test('no rejected request has reached a handler', () => expect(handled).toEqual([]))

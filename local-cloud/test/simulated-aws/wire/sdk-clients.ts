@@ -26,6 +26,9 @@ const packages = {
   servicequotas: { commands: servicequotas, client: servicequotas.ServiceQuotasClient },
 }
 
+/** Clients are reused, with their connections. */
+const clients = new Map()
+
 /** The real SDK against an endpoint: sends any operation by name and returns its output without `$metadata`. */
 export function sdkSender(
   service: SdkService,
@@ -33,9 +36,9 @@ export function sdkSender(
   { region = 'eu-west-3', credentials = testKey }: Caller = {},
 ): Send {
   const { commands, client: Client } = packages[service]
-  const client = Object.assign(new Client({ endpoint, region, credentials, maxAttempts: 1 }), {
-    sendsAnything: true,
-  })
+  const key = JSON.stringify([service, endpoint, region, credentials])
+  const client = clients.get(key) ?? new Client({ endpoint, region, credentials, maxAttempts: 1 })
+  clients.set(key, Object.assign(client, { sendsAnything: true }))
   return async (operation, input) => {
     const Command = (commands as unknown as Record<string, new (input: unknown) => unknown>)[
       `${operation}Command`
