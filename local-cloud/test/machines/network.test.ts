@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { decode, encode } from 'dns-packet'
+import { skipWaits } from '../../../test/simulator/skip-waits.ts'
 import { readMetadata } from '../../src/machines/metadata-tree.ts'
 import { createQueue } from '../../src/machines/queue.ts'
 import { answerQuery, replyTo } from '../../src/machines/resolver.ts'
@@ -45,6 +46,7 @@ test('the gateway is the first address of the /20', () => {
 })
 
 test('tasks of one key keep their order, also after a failure', async () => {
+  skipWaits()
   const inOrder = createQueue()
   const done: string[] = []
   const task = (name: string, milliseconds: number) => async () => {

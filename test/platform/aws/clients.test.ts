@@ -1,12 +1,14 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
-import type { AddressInfo } from 'node:net'
+import { type AddressInfo, Socket } from 'node:net'
 import { DescribeVpcsCommand } from '@aws-sdk/client-ec2'
-import { afterEach, expect, test } from '@jest/globals'
+import { afterEach, expect, jest, test } from '@jest/globals'
 import { nameStandIns } from '../../../local-cloud/src/name-stand-ins.ts'
 import { testKey } from '../../../local-cloud/test/simulated-aws/wire/wire-server.ts'
 import { awsClients } from '../../../src/platform/aws/clients.ts'
 import { isRetryable } from '../../../src/platform/aws/errors.ts'
+import { skipWaits } from '../../simulator/skip-waits.ts'
 
 const before = { ...process.env }
 const closing: (() => unknown)[] = []
@@ -52,10 +54,24 @@ test.each<[string, (response: ServerResponse) => void]>([
   ['accepts a call and never answers', () => {}],
   ['begins an answer and never ends it', (response) => response.writeHead(200).write('<Describe')],
 ])('a server that %s: the call times out', async (_, answer) => {
+  const time = skipWaits()
+  // Node's own timeout of a socket runs in real time.
+  const socketTimeout = jest.spyOn(Socket.prototype, 'setTimeout').mockImplementation(function (ms, fire) {
+    if (fire) this.once('close', time.after(ms, fire))
+    return this
+  })
+  // Virtual time stands still during a request, so it is moved on once the client has all that it will get.
+  const passTimeout = () => setImmediate(() => time.advance(time.now() + 300))
+  subscribe('http.client.response.finish', passTimeout)
+  closing.push(
+    () => unsubscribe('http.client.response.finish', passTimeout),
+    () => socketTimeout.mockRestore(),
+  )
   let calls = 0
   await useServer((response) => {
     calls++
     answer(response)
+    if (!response.headersSent) passTimeout()
   })
   const { ec2 } = awsClients('eu-west-1', { answerSeconds: 0.3 })
   const error = await ec2.send(new DescribeVpcsCommand({})).catch((thrown: unknown) => thrown)

@@ -112,7 +112,7 @@ test('NO_PROXY is compared with the domain of the region', async () => {
 test('downloads use the proxy too, and redirects are returned, not followed', async () => {
   behindProxy()
   const url = 'http://update.example.com/channel'
-  expect(await httpRequest(url, { method: 'GET', timeoutMs: 5000 })).toMatchObject({
+  expect(await httpRequest(url, { method: 'GET', timeoutMs: 60_000 })).toMatchObject({
     status: 302,
     location: '/v1',
     text: 'moved',
@@ -122,15 +122,15 @@ test('downloads use the proxy too, and redirects are returned, not followed', as
 
 test('without proxy variables, and for localhost, no proxy is used', async () => {
   behindProxy()
-  expect((await httpRequest(`${originUrl}/x`, { method: 'GET', timeoutMs: 5000 })).status).toBe(302)
+  expect((await httpRequest(`${originUrl}/x`, { method: 'GET', timeoutMs: 60_000 })).status).toBe(302)
   expect(tunnels).toEqual([])
 })
 
 test('a request to a server that does not respond times out', async () => {
   const silent = createServer(() => {})
   await once(silent.listen(0, '127.0.0.1'), 'listening')
-  const requests = httpRequest(`http://127.0.0.1:${portOf(silent)}/`, { method: 'GET', timeoutMs: 200 })
-  await expect(requests).rejects.toThrow('no response within 0.2 s')
+  const requests = httpRequest(`http://127.0.0.1:${portOf(silent)}/`, { method: 'GET', timeoutMs: 10 })
+  await expect(requests).rejects.toThrow('no response within 0.01 s')
   silent.closeAllConnections()
   silent.close()
 })

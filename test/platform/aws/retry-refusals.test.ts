@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises'
 import { AuthorizeSecurityGroupIngressCommand, CreateSecurityGroupCommand } from '@aws-sdk/client-ec2'
 import { DeleteParameterCommand, PutParameterCommand } from '@aws-sdk/client-ssm'
 import { afterEach, expect, test } from '@jest/globals'
@@ -92,10 +93,13 @@ test('a parameter with tags can be created again right after its deletion', asyn
   expect(await parameterTags(ssm, '/a')).toEqual({ a: 'b' })
 })
 
-test('two concurrent updates of a parameter both succeed', async () => {
+test('concurrent updates of a parameter all succeed', async () => {
   const { open, cloud } = await slowCloud()
-  // An update has to take real time, for the others to meet it.
-  cloud.world.clock.sleep = (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds))
+  // The first update lasts until the others have met it.
+  cloud.world.clock.sleep = async () => {
+    while (cloud.world.calls.get('ssm:PutParameter') < 3) await setImmediate()
+    await setImmediate()
+  }
   const written = [open(), open(), open()].map(({ ssm }) => ssm.send(parameter({ Overwrite: true })))
   expect((await Promise.all(written)).map(({ Version }) => Version).toSorted()).toEqual([1, 2, 3])
   expect(cloud.world.calls.get('ssm:PutParameter')).toBeGreaterThan(3)

@@ -1,7 +1,10 @@
-import { expect, test } from '@jest/globals'
+import { beforeEach, expect, test } from '@jest/globals'
 import { runTogether } from '../../../src/platform/nodes/run-together.ts'
 import { systemClock } from '../../../src/runtime/clock.ts'
 import { UserError } from '../../../src/runtime/errors.ts'
+import { skipWaits } from '../../simulator/skip-waits.ts'
+
+beforeEach(() => void skipWaits())
 
 const contextOf = (more = {}) => ({ signal: new AbortController().signal, ...more })
 

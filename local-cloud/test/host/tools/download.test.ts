@@ -6,6 +6,8 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from '@jest/globals'
+import { recordPauses } from '../../../../test/record-pauses.ts'
+import { skipWaits } from '../../../../test/simulator/skip-waits.ts'
 import { download } from '../../../src/host/tools/download.ts'
 import { withLock } from '../../../src/host/tools/with-lock.ts'
 
@@ -56,6 +58,7 @@ const release =
   }
 
 test('an interrupted download is resumed', async () => {
+  recordPauses()
   const requests: string[] = []
   const url = await serve(
     release(requests, (request) => (request === 1 ? 100_000 : Number.POSITIVE_INFINITY)),
@@ -67,7 +70,7 @@ test('an interrupted download is resumed', async () => {
   expect(existsSync(`${file()}.part`)).toBe(false)
 })
 
-test('a complete file is not downloaded again, and a complete part is only verified', async () => {
+test('a part that an earlier run has left is continued', async () => {
   const requests: string[] = []
   const url = await serve(release(requests, () => Number.POSITIVE_INFINITY))
   writeFileSync(`${file()}.part`, content.subarray(0, 200_000))
@@ -89,6 +92,7 @@ test('with a wrong checksum nothing is kept', async () => {
 })
 
 test('a second process waits for the lock; the lock of a killed process is released', async () => {
+  skipWaits()
   const lock = join(directory, 'lock')
   writeFileSync(lock, '999999999-1')
   const order: string[] = []

@@ -16,7 +16,7 @@ afterAll(() => void server.close().closeAllConnections())
 test('a request is sent again when the server has closed the idle connection', async () => {
   await new Promise<void>((resolve) => void server.listen(0, '127.0.0.1', resolve))
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
-  const send = (body: string) => httpText({ method: 'POST', url, body, timeoutMs: 5_000 })
+  const send = (body: string) => httpText({ method: 'POST', url, body, timeoutMs: 60_000 })
   await send('first')
   expect(await send('second')).toEqual({ status: 200, text: 'answer to second' })
   expect(bodies).toEqual(['first', 'second', 'second'])

@@ -23,7 +23,7 @@ async function onInstance(launch: object) {
   cloud.machines.connect({ ssm: { UpdateInstanceInformation: () => Promise.reject(new Error('silent')) } })
   await cloud.createProfile('node')
   const id = await cloud.launchOne(launch)
-  const wire = await startWireServer(cloud.handlers, { authority: authorityOf(cloud.world) })
+  const wire = await startWireServer(cloud.overHttp, { authority: authorityOf(cloud.world) })
   const metadata = createMetadataService({ now: Date.now, treeOf: () => metadataOf(cloud.world, id) })
   const requests: string[] = []
   metadata.prependListener('request', ({ method, url }) => requests.push(`${method} ${url}`))

@@ -54,17 +54,13 @@ test('only the full report registers a node', async () => {
   expect(list).toMatchObject([{ InstanceId: agent.id, PingStatus: 'Online', ComputerName: 'n' }])
 })
 
-/** Duration of a poll without messages. */
-const HELD_MS = 19_000
-
 test('a poll returns as soon as there is a message', async () => {
   const agent = await withAgent()
   await agent.callAs('ssm', 'UpdateInstanceInformation', agent.report)
   const polling = agent.poll()
-  const started = Date.now()
   const commandId = await agent.send()
-  const [message] = await polling
-  expect(Date.now() - started).toBeLessThan(HELD_MS / 2)
+  const emptyAfterASecond = agent.world.clock.sleep(1000).then(() => [])
+  const [message] = await Promise.race([polling, emptyAfterASecond])
   expect(message).toMatchObject({
     MessageId: `aws.ssm.${commandId}.${agent.id}`,
     Topic: 'aws.ssm.sendCommand',

@@ -19,7 +19,7 @@ afterEach(async () => {
 /** The same calls as Kubernetes' cloud provider, through the SDK. */
 async function classic(speed = 400) {
   const cloud = startCloud({ speed })
-  const { endpoint, close } = await startWireServer(cloud.handlers, { authority: authorityOf(cloud.world) })
+  const { endpoint, close } = await startWireServer(cloud.overHttp, { authority: authorityOf(cloud.world) })
   closing.push(close)
   const { region, userKey: credentials, network } = cloud.world
   const elb = new ElasticLoadBalancingClient({ endpoint, region, credentials, maxAttempts: 1 })

@@ -32,8 +32,8 @@ afterEach(() => wire?.close())
 /** A cloud with an HTTP server, and SDK clients without retries. Slow enough for everything that must happen within AWS's minute. */
 async function clients(options: StartOptions = {}) {
   const cloud = startCloud({ speed: 10, ...options })
-  const { world, handlers } = cloud
-  wire = await startWireServer(handlers, { authority: authorityOf(world) })
+  const { world, overHttp } = cloud
+  wire = await startWireServer(overHttp, { authority: authorityOf(world) })
   const settings = {
     endpoint: wire.endpoint,
     region: world.region,

@@ -1,7 +1,9 @@
+import crypto from 'node:crypto'
 import { mkdtempSync, rmSync } from 'node:fs'
+import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, expect, test } from '@jest/globals'
+import { afterAll, afterEach, expect, jest, test } from '@jest/globals'
 import { createAgentApi } from '../../../src/machines/agent/agent-api.ts'
 import { readHybridIdentity, registerHybrid } from '../../../src/machines/agent/hybrid-identity.ts'
 import type { Identity } from '../../../src/machines/agent/identity.ts'
@@ -14,6 +16,17 @@ import { reportInstance } from '../../../src/machines/agent/report-instance.ts'
 import { authorityOf } from '../../../src/simulated-aws/services/authority.ts'
 import { startWireServer } from '../wire/wire-server.ts'
 import { errorCode, startCloud } from './start-cloud.ts'
+
+// Generating keys of the real size would take most of these tests' time.
+const { generateKeyPairSync } = crypto
+const smallKeys = jest
+  .spyOn(crypto, 'generateKeyPairSync')
+  .mockImplementation((type) => generateKeyPairSync(type, { modulusLength: 1024 }))
+syncBuiltinESMExports()
+afterAll(() => {
+  smallKeys.mockRestore()
+  syncBuiltinESMExports()
+})
 
 const cleanUp: (() => unknown)[] = []
 afterEach(async () => {
@@ -28,7 +41,7 @@ const CORE = 'arn:aws:iam::aws:policy/AmazonSSMManagedInstanceCore'
 /** Runs the stand-in agent's code over HTTP, for a machine outside EC2. */
 async function outsideEc2() {
   const cloud = startCloud()
-  const server = await startWireServer(cloud.handlers, { authority: authorityOf(cloud.world) })
+  const server = await startWireServer(cloud.overHttp, { authority: authorityOf(cloud.world) })
   const directory = mkdtempSync(join(tmpdir(), 'hybrid-node-'))
   cleanUp.push(server.close, () => rmSync(directory, { recursive: true }))
   await cloud.call('iam', 'CreateRole', { RoleName: 'hybrid', AssumeRolePolicyDocument: TRUST })

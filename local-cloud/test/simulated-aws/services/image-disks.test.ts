@@ -6,7 +6,7 @@ import {
   RunInstancesCommand,
   TerminateInstancesCommand,
 } from '@aws-sdk/client-ec2'
-import { afterAll, beforeAll, expect, test } from '@jest/globals'
+import { afterEach, beforeEach, expect, test } from '@jest/globals'
 import { authorityOf } from '../../../src/simulated-aws/services/authority.ts'
 import { policySchema } from '../../../src/simulated-aws/world/policy.ts'
 import { startWireServer, type WireServer } from '../wire/wire-server.ts'
@@ -17,16 +17,13 @@ const WITH_DATA_DISKS = 'ami-0a1b2c3d4e5f60007'
 let wire: WireServer
 let cloud: ReturnType<typeof startCloud>
 let ec2: EC2Client
-beforeAll(async () => {
-  cloud = startCloud({ keepOpen: true })
-  wire = await startWireServer(cloud.handlers, { authority: authorityOf(cloud.world) })
+beforeEach(async () => {
+  cloud = startCloud()
+  wire = await startWireServer(cloud.overHttp, { authority: authorityOf(cloud.world) })
   const { region, userKey: credentials } = cloud.world
   ec2 = new EC2Client({ endpoint: wire.endpoint, region, credentials, maxAttempts: 1 })
 })
-afterAll(async () => {
-  await wire.close()
-  cloud.close()
-})
+afterEach(() => wire.close())
 
 const GP3 = { VolumeType: 'gp3', Iops: 3000 } as const
 const LAST = { DeviceName: '/dev/sdc', Ebs: GP3 }

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { systemClock } from '../../../../src/runtime/clock.ts'
+import { skipWaits } from '../../../../test/simulator/skip-waits.ts'
 import { errorCode, eventually, startCloud } from './start-cloud.ts'
 
 type Cloud = ReturnType<typeof startCloud>
@@ -176,14 +176,14 @@ test('a protected instance does not save those in other zones', async () => {
 })
 
 test('a lifted stop protection still applies for some seconds', async () => {
-  let now = Date.now()
-  const cloud = startCloud({ clock: { ...systemClock, now: () => now } })
+  const time = skipWaits()
+  const cloud = startCloud()
   const InstanceId = await cloud.launchOne()
   for (const Value of ['true', 'false'])
     await cloud.call('ec2', 'ModifyInstanceAttribute', { InstanceId, Attribute: 'disableApiStop', Value })
   const terminate = () => cloud.call('ec2', 'TerminateInstances', { InstanceIds: [InstanceId] })
   expect(await errorCode(terminate())).toBe('OperationNotPermitted')
-  now += 5000
+  await time.jump(5000)
   await terminate()
 })
 

@@ -9,7 +9,7 @@ const machine = { ImageId: UBUNTU, InstanceType: 't3.large' as const, MinCount: 
 
 async function onWire(work: (cloud: ReturnType<typeof startCloud>, endpoint: string) => Promise<void>) {
   const cloud = startCloud()
-  const server = await startWireServer(cloud.handlers, { authority: authorityOf(cloud.world) })
+  const server = await startWireServer(cloud.overHttp, { authority: authorityOf(cloud.world) })
   await work(cloud, server.endpoint).finally(server.close)
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { errorCode, startCloud } from './start-cloud.ts'
+import { errorCode, eventually, startCloud } from './start-cloud.ts'
 
 /** Sends a command to two nodes that fails on the first before it is delivered to the second. */
 async function secondAfterFailure(MaxErrors: string | undefined): Promise<string> {
@@ -13,7 +13,10 @@ async function secondAfterFailure(MaxErrors: string | undefined): Promise<string
       InstanceIds: ids,
       MaxErrors,
     })
-  while ((await errorCode(send())) === 'InvalidInstanceId') await new Promise((done) => setTimeout(done, 5))
+  await eventually(
+    () => errorCode(send()),
+    (code) => code !== 'InvalidInstanceId',
+  )
   // A stopped machine gets no messages, so the command waits.
   await cloud.machines.stop(ids[1] ?? '', { hard: true } as never)
   const { Command } = await send()

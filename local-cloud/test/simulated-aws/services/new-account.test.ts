@@ -35,8 +35,8 @@ test('a new account may launch six types, after some minutes of validation, and 
 })
 
 test('AWS’s own errors reach the SDK: no load balancers, and any other refusal', async () => {
-  const { world, handlers, launch } = startCloud({ isNewAccount: true })
-  wire = await startWireServer(handlers, { authority: authorityOf(world) })
+  const { world, overHttp, launch } = startCloud({ isNewAccount: true })
+  wire = await startWireServer(overHttp, { authority: authorityOf(world) })
   const settings = {
     endpoint: wire.endpoint,
     region: world.region,

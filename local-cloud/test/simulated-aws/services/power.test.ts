@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { systemClock } from '../../../../src/runtime/clock.ts'
+import { skipWaits } from '../../../../test/simulator/skip-waits.ts'
 import type { Hypervisor } from '../../../src/machines/hypervisor.ts'
 import { createServices } from '../../../src/simulated-aws/services/create-services.ts'
 import { recordHypervisor } from '../../../src/simulated-aws/services/record-hypervisor.ts'
@@ -8,6 +9,7 @@ import { eventually, UBUNTU } from './start-cloud.ts'
 
 /** A cloud with recorded machines and some functions replaced by the test. */
 function cloudWith(different: Partial<Hypervisor>) {
+  skipWaits()
   const controller = new AbortController()
   const world = createWorld({ clock: systemClock, speed: 400, signal: controller.signal })
   const records = recordHypervisor({ world, answer: () => ({ exitCode: 0, stdout: '' }) })

@@ -1,6 +1,9 @@
 import { randomUUID } from 'node:crypto'
 import { afterEach } from '@jest/globals'
 import { type Clock, systemClock } from '../../../../src/runtime/clock.ts'
+import { aroundHandlers } from '../../../../test/simulator/account/wrap-handlers.ts'
+import { whileAnswering } from '../../../../test/simulator/process/pending-work.ts'
+import { skipWaits } from '../../../../test/simulator/skip-waits.ts'
 import type {
   BalancerListener,
   EgressLimit,
@@ -29,7 +32,7 @@ export interface StartOptions {
   /** Policy of the account's user. */
   userPolicy?: Policy
   answer?: Answer
-  /** Keeps the cloud after the test. The caller must call `close`. */
+  /** Keeps the cloud after the test, in real time. The caller must call `close`. */
   keepOpen?: boolean
 }
 
@@ -77,6 +80,7 @@ export function startCloud({
 }: StartOptions = {}) {
   const controller = new AbortController()
   if (!keepOpen) closing.push(controller)
+  if (!keepOpen && clock === systemClock) skipWaits()
   const world = createWorld({
     clock,
     speed,
@@ -116,7 +120,9 @@ export function startCloud({
     })
   }
   const close = () => controller.abort()
-  return { close, world, machines, channels, handlers, ether, troubles, call, ...steps(call) }
+  // For a server: virtual time has to pass while a handler sleeps.
+  const overHttp = aroundHandlers(handlers, (_call, _input, work) => whileAnswering(work))
+  return { close, world, machines, channels, handlers, overHttp, ether, troubles, call, ...steps(call) }
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: a test reads what it expects

@@ -17,7 +17,7 @@ import {
   SSMClient,
 } from '@aws-sdk/client-ssm'
 import { GetCallerIdentityCommand, STSClient } from '@aws-sdk/client-sts'
-import { afterAll, beforeAll, expect, test } from '@jest/globals'
+import { afterEach, beforeEach, expect, test } from '@jest/globals'
 import { authorityOf } from '../../../src/simulated-aws/services/authority.ts'
 import { models } from '../../../src/simulated-aws/wire/models.ts'
 import type { ServiceName } from '../../../src/simulated-aws/wire/service.ts'
@@ -26,14 +26,11 @@ import { eventually, startCloud, UBUNTU } from './start-cloud.ts'
 
 let wire: WireServer
 let cloud: ReturnType<typeof startCloud>
-beforeAll(async () => {
-  cloud = startCloud({ keepOpen: true })
-  wire = await startWireServer(cloud.handlers, { authority: authorityOf(cloud.world) })
+beforeEach(async () => {
+  cloud = startCloud()
+  wire = await startWireServer(cloud.overHttp, { authority: authorityOf(cloud.world) })
 })
-afterAll(async () => {
-  await wire.close()
-  cloud.close()
-})
+afterEach(() => wire.close())
 
 const settings = () => ({
   endpoint: wire.endpoint,

@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals'
+import { skipWaits } from '../../../../test/simulator/skip-waits.ts'
 import { type Controller, runController } from '../../../src/simulated-rke2/engine/controllers/controller.ts'
 import { builtin } from '../../../src/simulated-rke2/engine/store/resources.ts'
 
@@ -6,6 +7,7 @@ const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a', resourceVers
 
 /** How many pods exist after two rounds of a controller that wants one, with a cache that catches up only when it is asked to. */
 async function podsAfterTwoRounds({ stored = [], reached = async () => {} }) {
+  skipWaits()
   let cached = []
   const objects = {
     cached: () => cached,

@@ -6,6 +6,8 @@ import { forwardPort } from '../../../../src/platform/nodes/session/forward-port
 import { createSessionPool } from '../../../../src/platform/nodes/session/session-pool.ts'
 import type { Tunnel } from '../../../../src/platform/nodes/session/tunnel.ts'
 import { createLog, formatEntry } from '../../../../src/runtime/log.ts'
+import { skipWaits } from '../../../simulator/skip-waits.ts'
+import { waitForLoopback } from '../../../wait-for-loopback.ts'
 
 const closing: (() => void)[] = []
 afterEach(() => {
@@ -59,6 +61,8 @@ function tunnelTo(target: Machine): Tunnel {
 }
 
 async function forwarded(...targets: Machine[]) {
+  skipWaits()
+  await waitForLoopback()
   const time = { now: 1e6 }
   const lines: string[] = []
   const log = createLog({ write: (entry) => lines.push(formatEntry(entry)), mask: () => {} }, Date.now)

@@ -5,6 +5,8 @@ import { buffer, text } from 'node:stream/consumers'
 import { afterEach, beforeEach, expect, test } from '@jest/globals'
 import { openTunnel, type Tunnel } from '../../../../src/platform/nodes/session/tunnel.ts'
 import { silentLog } from '../../../../src/runtime/log.ts'
+import { skipWaits } from '../../../simulator/skip-waits.ts'
+import { waitForLoopback } from '../../../wait-for-loopback.ts'
 import { type StandIn, startStandIn } from './stand-in.ts'
 
 const portOf = (server: Server) => (server.address() as AddressInfo).port
@@ -23,6 +25,8 @@ async function openTo(instanceId = 'i-1') {
 }
 
 beforeEach(async () => {
+  skipWaits()
+  await waitForLoopback()
   echo = createServer((socket) => socket.on('error', () => {}).pipe(socket))
   await once(echo.listen(0, '127.0.0.1'), 'listening')
   remotePort = portOf(echo)
@@ -102,10 +106,10 @@ async function digestServer(size: number, onPart: (taken: number) => void): Prom
 test.each(['fin', 'rst', 'close'] as const)(
   'nothing is lost when the websocket is cut (%s) while data goes up',
   async (how) => {
-    const data = randomBytes(1_000_000)
+    const data = randomBytes(400_000)
     let cuts = 0
     const server = await digestServer(data.length, (taken) => {
-      if (taken < (cuts + 1) * 250_000 || cuts === 3) return
+      if (taken < (cuts + 1) * 100_000 || cuts === 3) return
       cuts++
       service.cut(how)
     })

@@ -16,6 +16,7 @@ import {
 } from '@aws-sdk/client-ssm'
 import { afterEach } from '@jest/globals'
 import { WebSocket } from 'ws'
+import { waitForLoopback } from '../../../../../test/wait-for-loopback.ts'
 import type { Identity } from '../../../../src/machines/agent/identity.ts'
 import { serveSessions } from '../../../../src/machines/agent/session/sessions.ts'
 import { authorityOf } from '../../../../src/simulated-aws/services/authority.ts'
@@ -24,8 +25,6 @@ import { createWire } from '../../../../src/simulated-aws/wire/create-wire.ts'
 import { signedHeaders } from '../../wire/sign.ts'
 import { eventually, type StartOptions, startCloud } from '../start-cloud.ts'
 import { openClient } from './session-client.ts'
-
-// Booting a machine and opening a session is slow when this process gets little CPU time.
 
 const closing: (() => void)[] = []
 afterEach(() => {
@@ -37,7 +36,8 @@ const MANAGED_NODES = 'arn:aws:iam::aws:policy/AmazonSSMManagedInstanceCore'
 /** A cloud with an HTTP server and one machine whose agent serves sessions, all in this process. */
 export async function startSessionCloud(options: StartOptions = {}) {
   const cloud = startCloud(options)
-  const { world, handlers, channels, call } = cloud
+  await waitForLoopback()
+  const { world, overHttp: handlers, channels, call } = cloud
   const authority = authorityOf(world)
   const gateway = createSessionGateway({ handlers, authority, region: world.region, channels })
   const server = createServer(gateway.before(createWire(handlers, { authority }))).on(

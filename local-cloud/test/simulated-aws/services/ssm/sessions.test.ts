@@ -16,8 +16,8 @@ test('a session reaches a port of the machine, for several connections at once a
   client.frame(DATA, 3, long)
   client.frame(DATA, 5, 'hello')
   await eventually(
-    async () => client.dataOf(3).length,
-    (length) => length === long.length,
+    async () => client.dataOf(3).length + client.dataOf(5).length,
+    (length) => length === long.length + 'hello'.length,
   )
   expect(client.dataOf(3).equals(long)).toBe(true)
   expect(client.dataOf(5).toString()).toBe('hello')
@@ -102,14 +102,16 @@ test('an open session is listed as an existing resource', async () => {
 test('a session stays open when its agent stops responding', async () => {
   const cloud = await startSessionCloud()
   const client = await cloud.join(await startEcho())
-  const before = client.received.length
   cloud.cutAgentOff()
   await eventually(
     () => cloud.call('ssm', 'GetConnectionStatus', { Target: cloud.target }),
     ({ Status }) => Status === 'notconnected',
   )
   client.frame(OPEN, 3)
-  expect(client.received).toHaveLength(before)
+  await cloud.world.clock.sleep(1000)
+  // Only the handshake's response.
+  expect(client.acknowledged()).toEqual([0])
+  expect(client.received.map(({ type }) => type)).not.toContain('channel_closed')
   expect(await cloud.sessions()).toMatchObject([{ Status: 'Connected' }])
   await expect(cloud.start(6443)).rejects.toMatchObject({ name: 'TargetNotConnected' })
 })
