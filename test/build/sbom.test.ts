@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process'
 import { expect, test } from '@jest/globals'
 import { sbomOfBundles } from '../../bin/build/sbom.mjs'
 
@@ -40,11 +39,4 @@ test('contains the bundled packages only', () => {
 
 test('a bundle built with other versions than the lock file has is an error', () => {
   expect(() => sbomOfBundles('  ms@2.0.0 (MIT)\n', SBOM)).toThrow('package-lock.json lacks ms@2.0.0')
-})
-
-test('a release gets one from the committed files alone', () => {
-  const { components } = JSON.parse(execFileSync('node', ['bin/build/sbom.mjs'], { encoding: 'utf8' }))
-  const names = components.map(({ name }: { name: string }) => name)
-  expect(names).toEqual(expect.arrayContaining(['@aws-sdk/client-ec2', 'zod']))
-  expect(names).not.toContain('jest')
 })

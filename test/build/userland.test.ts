@@ -1,14 +1,10 @@
-import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
+import { filesOf } from '../repository-files.ts'
 
 // What has broken our scripts with Rust's coreutils, which Ubuntu 26.04 has. bin/with-userland.sh finds more.
 
-const scripts = execFileSync('git', ['ls-files', 'src/*.sh', 'local-cloud/src/*.sh', 'actions/*.sh'], {
-  encoding: 'utf8',
-})
-  .trim()
-  .split('\n')
+const scripts = ['src/*.sh', 'local-cloud/src/*.sh', 'actions/*.sh'].flatMap(filesOf)
 
 test.each([
   ['pipes into tee, which in 0.8.0 ends after its first short read', /\| *tee\b/],

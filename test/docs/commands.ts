@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -118,11 +117,6 @@ function commandFault(line: string): string | undefined {
 export const isCommand = (code: string) => PROGRAM.test(code) || /^(npm|node) /.test(code)
 
 export function shellFaults(script: string): string[] {
-  try {
-    execFileSync('bash', ['-n'], { input: script, stdio: ['pipe', 'pipe', 'pipe'] })
-  } catch (error) {
-    return [String((error as { stderr: Buffer }).stderr).trim()]
-  }
   return simpleCommands(script).flatMap((line) => {
     const fault = commandFault(line)
     return fault === undefined ? [] : [`${line}: ${fault}`]

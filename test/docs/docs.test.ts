@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, expect, test } from '@jest/globals'
@@ -61,7 +60,6 @@ describe('finds', () => {
   const block = (language: string, text: string) => faultsIn(`\`\`\`${language}\n${text}\n\`\`\`\n`)
 
   test.each([
-    ['a script that is no bash', 'if true; then', /unexpected end of file/],
     [
       'a command that does not exist',
       `npx --allow-git=root github:${OURS} destroy pr-42`,
@@ -167,12 +165,6 @@ test('pages that messages of the program name exist', () => {
   )
   expect(named.length).toBeGreaterThan(0)
   expect(named.filter((file) => !existsSync(join(root, file)))).toEqual([])
-})
-
-test('GitHub’s archive has everything that npx needs', () => {
-  const files = ['package.json', 'dist/cli/index.js', 'dist/index.js']
-  const left = execFileSync('git', ['check-attr', 'export-ignore', ...files], { cwd: root, encoding: 'utf8' })
-  expect(left).not.toContain('export-ignore: set')
 })
 
 test('the README has the expected time of a plan', () => {

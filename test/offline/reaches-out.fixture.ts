@@ -2,7 +2,8 @@ import { execFileSync } from 'node:child_process'
 import { lookup } from 'node:dns/promises'
 import { test } from '@jest/globals'
 
-// Run by refuse-strangers.test.ts: requests that tests must not make. 127.1.0.1 is this machine too, but the guard treats it as another one.
+// Run by refuse-strangers.linux.test.ts: requests that tests must not make.
+// 127.1.0.1 is this machine too, but the guard treats it as another one.
 
 const ignoring = (error: unknown) => String(error)
 

@@ -1,10 +1,10 @@
-import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { expect, test } from '@jest/globals'
 import { lifeOf, mayBeRunning, processMark } from '../../src/runtime/process-mark.ts'
+import { startIdleProcess } from '../idle-process.ts'
 
 test('a process may be alive until it has ended', async () => {
-  const child = spawn('sleep', ['60'])
+  const child = startIdleProcess()
   const mark = processMark(child.pid)
   expect(mayBeRunning(mark)).toBe(true)
   child.kill('SIGKILL')
@@ -13,9 +13,9 @@ test('a process may be alive until it has ended', async () => {
 })
 
 test('another process with the same pid is not the same process', () => {
-  const [boot, namespace, pid] = processMark().split('/')
+  const [boot, namespace, pid, started] = processMark().split('/')
   expect(lifeOf(processMark())).toBe('living')
-  expect(mayBeRunning([boot, namespace, pid, '1'].join('/'))).toBe(false)
+  expect(mayBeRunning([boot, namespace, pid, Number(started) + 1].join('/'))).toBe(false)
 })
 
 test.each([

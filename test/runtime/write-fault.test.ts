@@ -1,13 +1,13 @@
-import { writeFile } from 'node:fs/promises'
 import { expect, test } from '@jest/globals'
 import { describeError } from '../../src/runtime/errors.ts'
 import { withPath } from '../../src/runtime/write-fault.ts'
 
 test('a full disk is named with the path', async () => {
-  // Every write to this device fails as on a full disk.
-  const failed = withPath('/dev/full', () => writeFile('/dev/full', 'text'))
+  // Node's error for a failed write has no path.
+  const full = Object.assign(new Error('no space left on device'), { code: 'ENOSPC', syscall: 'write' })
+  const failed = withPath('/logs/a', () => Promise.reject(full))
   expect(await failed.catch(describeError)).toBe(
-    '/dev/full can’t be written: this machine’s disk is full\n→ Free some disk space, and try again.',
+    '/logs/a can’t be written: this machine’s disk is full\n→ Free some disk space, and try again.',
   )
 })
 

@@ -1,4 +1,3 @@
-import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -9,6 +8,7 @@ import { processMark } from '../../src/runtime/process-mark.ts'
 import { finishVerification } from '../../src/verify/finish-verification.ts'
 import { VERIFICATION_STATE } from '../../src/verify/start-verification.ts'
 import { createFiles, logOf, writeOutcome, writeProcess } from '../../src/verify/verification-files.ts'
+import { startIdleProcess } from '../idle-process.ts'
 import { stepKit } from '../operations/step-kit.ts'
 import { recordedCluster } from '../simulator/recorded-cluster.ts'
 import { hurriedClock } from '../simulator/virtual-time.ts'
@@ -41,7 +41,7 @@ async function postStep() {
 
 test('a verification that does not end is stopped, and the error says what it was doing', async () => {
   const { directory, finish } = await postStep()
-  const child = spawn('sleep', ['60'])
+  const child = startIdleProcess()
   const ended = once(child, 'exit')
   await writeProcess(directory, { pid: child.pid, mark: processMark(child.pid), log: logOf(directory) })
   await writeFile(

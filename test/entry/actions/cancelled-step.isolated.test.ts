@@ -60,7 +60,7 @@ test('a step that is still starting the local cloud gives no advice for AWS', as
   expect(await cancel('local')).toBe(ON_RUNNER)
 })
 
-test('nor does a later step of that job', async () => {
+test('a later step of a job with a local cloud gives no advice for AWS', async () => {
   const env = newJob()
   writeJobCloud(env, { process: { pid: process.pid, mark: processMark(process.pid), log: '' }, account: {} })
   expect(await cancel('', env)).toBe(ON_RUNNER)

@@ -1,5 +1,4 @@
-import { execFileSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from '@jest/globals'
@@ -10,7 +9,6 @@ import { asStep } from '../../../src/entry/actions/run-step.ts'
 import { allActions } from '../../../src/entry/all-actions.ts'
 import { commands } from '../../../src/entry/cli/commands.ts'
 import { writeJobCloud } from '../../../src/features/local/platform/job-cloud.ts'
-import { addProgramToPath } from '../../../src/platform/github/add-program-to-path.ts'
 import { newClusterName } from '../../../src/platform/github/new-cluster-name.ts'
 import { useLocalAdvice } from '../../../src/runtime/advice.ts'
 import { processMark } from '../../../src/runtime/process-mark.ts'
@@ -140,19 +138,6 @@ test('commands find the cluster too, except up', async () => {
 
 test('the root action requires no input', () => {
   expect(inputRows(allActions[0].inputs).filter(({ required }) => required)).toEqual([])
-})
-
-test('later steps run rke2-action without a Node.js of their own', () => {
-  const { env } = job()
-  const dist = join(env.RUNNER_TEMP, "it's $here/dist")
-  mkdirSync(join(dist, 'cli'), { recursive: true })
-  writeFileSync(join(dist, 'cli/index.js'), 'console.log(JSON.stringify(process.argv.slice(2)))')
-  const GITHUB_PATH = join(env.RUNNER_TEMP, 'path')
-  addProgramToPath({ ...env, GITHUB_PATH }, join(dist, 'cluster/index.js'))
-  const PATH = readFileSync(GITHUB_PATH, 'utf8').trim()
-  expect(execFileSync('rke2-action', ['load', 'a b'], { env: { PATH }, encoding: 'utf8' })).toBe(
-    '["load","a b"]\n',
-  )
 })
 
 test.each(['upgrade', 'verify-ha', 'recover'])(

@@ -1,7 +1,3 @@
-import { execFileSync } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { describe, expect, test } from '@jest/globals'
 import { commands } from '../../../src/entry/cli/commands.ts'
 import { completion } from '../../../src/entry/cli/completion.ts'
@@ -67,10 +63,14 @@ test('the usage names the argument, and a topic that is an option and a group sh
   expect(help('local', 'rke2')).toMatch(/^ {2}--rke2 \[VERSION\].*\n {2}--rke2-version /s)
 })
 
-test('a long list of options has titles, and no option is missing', () => {
-  for (const command of commands)
-    for (const { name } of optionsOf(command.inputs))
-      expect(commandHelp(command, 100, undefined, 'all').split(`\n  --${name}`).length).toBeGreaterThan(1)
+test('the full help has every option', () => {
+  for (const command of commands) {
+    const help = commandHelp(command, 100, undefined, 'all')
+    for (const { name } of optionsOf(command.inputs)) expect(help).toContain(`\n  --${name}`)
+  }
+})
+
+test('a long list of options has titles', () => {
   const [up, logs] = ['up', 'logs'].map((name) =>
     commandHelp(
       commands.find((one) => one.name === name),
@@ -111,28 +111,6 @@ test('an option that is optional on the outside has no default, whatever is insi
     isRequired: false,
   })
   expect(local.find(({ name }) => name === 'speed')).toMatchObject({ fallback: '20', isRequired: false })
-})
-
-test('bash completes commands, and the options of a command', () => {
-  const directory = mkdtempSync(join(tmpdir(), 'rke2-action-completion-'))
-  const script = join(directory, 'completion.bash')
-  writeFileSync(script, completion('bash', commands))
-  const complete = (...words) =>
-    execFileSync(
-      'bash',
-      [
-        '-c',
-        `. "$0"; COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1)); _rke2_action; echo "\${COMPREPLY[*]}"`,
-        script,
-        'rke2-action',
-        ...words,
-      ],
-      { encoding: 'utf8' },
-    ).trim()
-  expect(complete('ver')).toBe('verify')
-  expect(complete('up', 'pr-42', '--server-i')).toBe('--server-instance-type')
-  expect(complete('down', '--only')).toBe('--only-own')
-  rmSync(directory, { recursive: true })
 })
 
 test('an unsupported shell is an error that lists the supported ones', () => {

@@ -1,21 +1,29 @@
+import { basename, dirname } from 'node:path'
 import { expect, test } from '@jest/globals'
 import { programFault, runProgram } from '../../../src/entry/cli/run-program.ts'
 
+const NODE = process.execPath
+
 test.each([
-  ['sh', undefined],
-  ['/bin/sh', undefined],
+  [basename(NODE), undefined],
+  [NODE, undefined],
   ['no-such-program', 'no-such-program: no such program on the PATH'],
   ['./no-such-program', './no-such-program: no such program, or not executable'],
   // A directory, and a file without the right to run it.
-  ['/tmp', '/tmp: no such program, or not executable'],
-  ['/etc/passwd', '/etc/passwd: no such program, or not executable'],
+  ['./src', './src: no such program, or not executable'],
+  ['./package.json', './package.json: no such program, or not executable'],
 ])('%s is looked up as a shell does', (program, fault) => {
-  expect(programFault(program, { PATH: '/nowhere:/usr/bin:/bin' })).toBe(fault)
+  expect(programFault(program, { PATH: `/nowhere:${dirname(NODE)}` })).toBe(fault)
 })
 
 test('the exit code is that of a shell', async () => {
-  expect(await runProgram(['sh', '-c', 'exit 7'], process.env)).toEqual({ exitCode: 7, signal: null })
-  expect(await runProgram(['sh', '-c', 'kill -TERM $$'], process.env)).toEqual({
+  expect(await runProgram([NODE, '-e', 'process.exit(7)'], process.env)).toEqual({
+    exitCode: 7,
+    signal: null,
+  })
+  expect(
+    await runProgram([NODE, '-e', 'process.kill(process.pid); setInterval(() => {})'], process.env),
+  ).toEqual({
     exitCode: 143,
     signal: 'SIGTERM',
   })

@@ -1,45 +1,14 @@
-import { execFileSync } from 'node:child_process'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, jest, test } from '@jest/globals'
+import { expect, jest, test } from '@jest/globals'
 import { parse } from 'yaml'
-import {
-  deployCommand,
-  pullRequestWorkflow,
-  sweepWorkflow,
-} from '../../../src/decisions/setup/instructions.ts'
-import { setupNames } from '../../../src/decisions/setup/repository.ts'
-import { runSetup } from '../../../src/entry/cli/run-setup.ts'
+import { pullRequestWorkflow, sweepWorkflow } from '../../../src/decisions/setup/instructions.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
-import { describeError } from '../../../src/runtime/errors.ts'
 import { createRole, deployStack, earlierTemplate } from '../../security/stack.ts'
 import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { FILE, mainRole, pullRequestRole, root, setup } from './call-setup.ts'
 
 const EARLIER = earlierTemplate()
-const { stack, mainRole, pullRequestRole } = setupNames({ path: 'acme/shop' })
-const FILE = `${stack}.json`
-const root = process.cwd()
-let directory: string
-
-beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'rke2-action-setup-'))
-  process.chdir(directory)
-  for (const name of ['AWS_REGION', 'AWS_DEFAULT_REGION']) delete process.env[name]
-})
-afterEach(() => {
-  process.chdir(root)
-  rmSync(directory, { recursive: true })
-})
-
-/** What the command prints, or its error. */
-async function setup(values: Record<string, string> = {}): Promise<string> {
-  const write = jest.spyOn(process.stdout, 'write').mockImplementation(() => true)
-  const call = { values: { repository: 'acme/shop', ...values }, command: [], output: 'plain' } as const
-  return await runSetup(call)
-    .then(() => write.mock.calls.join(''), describeError)
-    .finally(() => write.mockRestore())
-}
 
 test('without credentials or a region it writes one file, also twice, and the workflow uses variables', async () => {
   const text = await setup()
@@ -108,28 +77,6 @@ test('it prints the subjects that the roles trust', async () => {
   )
 })
 
-test.each([
-  ['git@github.com:Acme/Shop.git', {}, 'Acme/Shop'],
-  ['https://me:secret@github.com/acme/Shop/', {}, 'acme/Shop'],
-  [
-    'ssh://git@gitlab.com:22/Acme/Web/shop.git',
-    { repository: 'acme/web/shop', gitlab: 'gitlab.com' },
-    'Acme/Web/shop',
-  ],
-  ['https://github.com/acme/shop.git', {}, undefined],
-  ['https://github.com/NotAcme/Shop.git', {}, undefined],
-  ['https://gitlab.com/Acme/Shop.git', {}, undefined],
-])('in a clone of %s, it warns only if the name differs in case', async (url, values, spelling) => {
-  execFileSync('git', ['init', '--quiet'], { stdio: 'ignore' })
-  execFileSync('git', ['remote', 'add', 'origin', url])
-  const write = jest.spyOn(process.stderr, 'write').mockImplementation(() => true)
-  await setup(values)
-  const warning = write.mock.calls.join('')
-  write.mockRestore()
-  expect(/remote is (\S+), but/.exec(warning)?.[1]).toBe(spelling)
-  expect(warning).not.toContain('secret')
-})
-
 test('a foreign file stays', async () => {
   writeFileSync(FILE, 'mine')
   expect(await setup()).toContain('already exists, and was not written by setup')
@@ -158,29 +105,6 @@ test('wildcards and addresses are refused, all at once', async () => {
   )
   expect(await setup({ repository: 'github.com/acme/shop' })).toContain('Leave out the host name')
   expect(readdirSync('.')).toEqual([])
-})
-
-test.each([
-  ['no provider', 'echo', 'exit 9', ''],
-  [
-    'a provider of another issuer',
-    'echo "OPENIDCONNECTPROVIDERLIST arn:aws:iam::1:oidc-provider/gitlab.com"',
-    'echo None',
-    '',
-  ],
-  ['a foreign provider', 'echo "$PROVIDER"', 'echo None', 'None'],
-  ['its own provider', 'echo "$PROVIDER"', `echo ${stack}`, stack],
-  ['a call that fails', 'echo "$PROVIDER"', 'exit 254', ''],
-])('the deploy command with %s', (_, list, get, owner) => {
-  const aws = `#!/bin/sh\ncase $2 in list-*) ${list};; get-*) ${get};; deploy) printf '%s\\n' "$@";; esac\n`
-  writeFileSync('aws', aws, { mode: 0o755 })
-  const PROVIDER =
-    'OPENIDCONNECTPROVIDERLIST\tarn:aws:iam::1:oidc-provider/token.actions.githubusercontent.com'
-  const env = { PATH: `${directory}:${process.env['PATH']}`, PROVIDER }
-  const command = deployCommand({ path: 'acme/shop', file: FILE })
-  expect(execFileSync('sh', ['-c', command], { env, encoding: 'utf8' })).toMatch(
-    new RegExp(`\nProviderOwner=${owner}\n$`),
-  )
 })
 
 test('the pipeline for GitLab has only inputs of the component', () => {

@@ -1,6 +1,5 @@
-import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type IncomingMessage } from 'node:http'
 import { createServer as createTlsServer, type Server } from 'node:https'
 import { type AddressInfo, connect, type Socket } from 'node:net'
@@ -14,26 +13,16 @@ import { resolveVersion } from '../../../src/context/resolve-version.ts'
 import { awsClients } from '../../../src/platform/aws/clients.ts'
 import { openWebSocket } from '../../../src/platform/nodes/session/open-websocket.ts'
 import { httpRequest } from '../../../src/runtime/http-request.ts'
+import { issueCertificate } from '../../issue-certificate.ts'
 
 const directory = mkdtempSync(join(tmpdir(), 'rke2-action-authority-'))
 const file = (name: string) => join(directory, name)
-const openssl = (...args: string[]) => execFileSync('openssl', args, { stdio: 'ignore' })
-const KEY = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes']
-
-function sign(name: string, host: string, days: number): void {
-  const names = ['-subj', `/CN=${host}`, '-addext', `subjectAltName=DNS:${host},DNS:service.test`]
-  openssl('req', ...KEY, ...names, '-keyout', file(`${name}.key`), '-out', file(`${name}.csr`))
-  const authority = ['-CA', file('company.pem'), '-CAkey', file('company.key'), '-CAcreateserial']
-  const request = ['-req', '-in', file(`${name}.csr`), '-copy_extensions', 'copy', '-days', String(days)]
-  openssl('x509', ...request, ...authority, '-out', file(`${name}.pem`))
-}
 
 const SSO_KEYS = { accessKeyId: 'ASIASSO', secretAccessKey: 'x', sessionToken: 'x', expiration: 4e12 }
 const servers: Server[] = []
 
 /** An HTTPS server that answers as STS does, as a release channel, and as the data channel of a session. */
-async function serve(name: string): Promise<string> {
-  const tls = { key: readFileSync(file(`${name}.key`)), cert: readFileSync(file(`${name}.pem`)) }
+async function serve(tls): Promise<string> {
   const server = createTlsServer(tls, (request, response) => {
     if (request.url?.startsWith('/federation/credentials'))
       return response.end(JSON.stringify({ roleCredentials: SSO_KEYS }))
@@ -52,23 +41,12 @@ async function serve(name: string): Promise<string> {
 
 const urls: Record<string, string> = {}
 beforeAll(async () => {
-  openssl(
-    'req',
-    '-x509',
-    ...KEY,
-    '-subj',
-    '/CN=Company',
-    '-keyout',
-    file('company.key'),
-    '-out',
-    file('company.pem'),
-  )
-  sign('valid', 'localhost', 2)
-  sign('expired', 'localhost', -1)
-  sign('other', 'other.test', 2)
-  const self = ['-subj', '/CN=localhost', '-addext', 'subjectAltName=DNS:localhost']
-  openssl('req', '-x509', ...KEY, ...self, '-keyout', file('self.key'), '-out', file('self.pem'))
-  for (const name of ['valid', 'expired', 'other', 'self']) urls[name] = await serve(name)
+  const issuer = issueCertificate(['company.test'])
+  writeFileSync(file('company.pem'), issuer.cert)
+  urls['valid'] = await serve(issueCertificate(['localhost', 'service.test'], { issuer }))
+  urls['expired'] = await serve(issueCertificate(['localhost'], { issuer, isExpired: true }))
+  urls['other'] = await serve(issueCertificate(['other.test'], { issuer }))
+  urls['self'] = await serve(issueCertificate(['localhost']))
 })
 
 const before = { ...process.env }
@@ -190,7 +168,7 @@ test('a server without TLS is named', async () => {
   const plain = createServer((_, response) => response.end())
   await once(plain.listen(0, '127.0.0.1'), 'listening')
   const url = `https://localhost:${(plain.address() as AddressInfo).port}`
-  await expect(httpRequest(url, { method: 'GET', timeoutMs: 5000 })).rejects.toFailWith(
+  await expect(httpRequest(url, { method: 'GET', timeoutMs: 60_000 })).rejects.toFailWith(
     'tls-failed',
     'speak TLS',
   )

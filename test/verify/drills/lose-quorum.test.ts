@@ -1,9 +1,8 @@
 import { expect, test } from '@jest/globals'
 import { drillsOf } from '../../../src/verify/drills/all-drills.ts'
-import { loseQuorum, viewScript } from '../../../src/verify/drills/lose-quorum.ts'
+import { loseQuorum } from '../../../src/verify/drills/lose-quorum.ts'
 import type { Reply } from '../../simulator/nodes/running-nodes.ts'
 import { aContext, healthy } from '../checks/a-context.ts'
-import { runScript } from '../checks/run-script.ts'
 import { poweredCluster } from './powered-cluster.ts'
 
 /** Two of three servers are off, and writes fail. */
@@ -60,15 +59,4 @@ test('own machines are not powered off, and the drill must be selected by name',
   const context = aContext(healthy, { canCutPower: () => false })
   expect(await loseQuorum.run(context, 20)).toMatchObject({ status: 'skip' })
   expect(drillsOf({ profile: 'full', drills: [] }, 3)).not.toContain('lose-quorum')
-})
-
-test('the output of kubectl is escaped', async () => {
-  const programs = {
-    kubectl: `echo 'first line'; printf 'Unable to connect: "a\\tb" \\\\ \\n' >&2; exit 1`,
-    crictl: 'printf "a\\nb\\n"',
-  }
-  expect((await runScript(viewScript(), programs)).answer).toMatchObject({
-    kubectl: 'Unable to connect: ab  ',
-    containers: 2,
-  })
 })

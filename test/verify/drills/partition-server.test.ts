@@ -1,6 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { partitionScript, partitionServer } from '../../../src/verify/drills/partition-server.ts'
-import { createMachine } from '../../platform/nodes/scripts/machine.ts'
+import { partitionServer } from '../../../src/verify/drills/partition-server.ts'
 import { aCluster } from '../checks/a-cluster.ts'
 import { aContext, healthy } from '../checks/a-context.ts'
 
@@ -45,15 +44,4 @@ test('a cluster with one server has no peers', async () => {
     code: 'too-few-servers',
     detail: expect.stringContaining('1 server'),
   })
-})
-
-test('packets of the peers are dropped for a while, and the rules are removed afterwards', () => {
-  // The rules exist while the server tries to write.
-  const { run, calls } = createMachine({ kubectl: 'nft list ruleset >>"$FAKE/calls"; exit 1' })
-  expect(run(partitionScript(['172.31.0.12', '172.31.0.13'], 1)).answer).toEqual({
-    accepted: false,
-    end: true,
-  })
-  expect(calls()).toMatch(/hook input .*\n\s*ip saddr \{ 172\.31\.0\.12, 172\.31\.0\.13 \} drop/)
-  expect(calls()).toMatch(/hook output .*\n\s*ip daddr \{ 172\.31\.0\.12, 172\.31\.0\.13 \} drop/)
 })

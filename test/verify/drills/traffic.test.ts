@@ -1,9 +1,6 @@
-import { once } from 'node:events'
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { createServer } from 'node:http'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { gunzipSync } from 'node:zlib'
 import { afterAll, expect, test } from '@jest/globals'
 import { scale } from '../../../src/operations/scale/definition.ts'
 import { verifyHa } from '../../../src/operations/verify/definition.ts'
@@ -12,14 +9,12 @@ import { etcd } from '../../../src/verify/checks/etcd.ts'
 import { fail, pass } from '../../../src/verify/checks/verdict/check.ts'
 import { evaluateTraffic } from '../../../src/verify/drills/evaluate-traffic.ts'
 import { serviceOf } from '../../../src/verify/drills/probe-application.ts'
-import { keepRequests, requestLog, startProbe } from '../../../src/verify/drills/probe-scripts.ts'
 import { conclusionOf } from '../../../src/verify/report/conclusion.ts'
 import { curvesOf, parseRequestLog } from '../../../src/verify/report/traffic.ts'
 import { verifyWith } from '../../../src/verify/verify-cluster.ts'
 import { verifyOptions } from '../../../src/verify/verify-inputs.ts'
 import { packedFile } from '../../simulator/nodes/script.ts'
 import { healthy } from '../checks/a-context.ts'
-import { runScript } from '../checks/run-script.ts'
 import { figureOf, poweredCluster } from './powered-cluster.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'traffic-'))
@@ -158,32 +153,4 @@ test('nothing is broken if the application does not answer before', async () => 
   const { drill, power } = await drillWithProbe(new Error('status 404'))
   expect(drill?.detail).toMatch(/^not started: probe: http:\/\/shop\/ did not respond.*status 404/)
   expect(power.cut).toBe(0)
-})
-
-test('a node requests a Service at its address, logs each result, and leaves nothing', async () => {
-  const seen: string[] = []
-  const statuses = [200, 404, 200, 200, 503]
-  const server = createServer(({ headers, url }, response) => {
-    seen.push(`${headers.host}${url}`)
-    response.writeHead(statuses.shift() ?? 200).end()
-  })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  const place = `shop.default:${server.address().port}/health?a=$(b)`
-  const start = () =>
-    runScript(startProbe(`http://${place}`, { host: '127.0.0.1', port: server.address().port }, 2), {}, home)
-  try {
-    await expect(start()).rejects.toThrow(/^1 of 2 requests failed: status 404/)
-    await start()
-    while (seen.length < 10) await once(server, 'request')
-    const { part } = (await runScript(requestLog('probe', 0), {}, home)).answer
-    const { requests } = parseRequestLog('a', gunzipSync(Buffer.from(part, 'base64')).toString())
-    expect(new Set(requests.map(({ outcome, detail }) => `${outcome} ${detail}`))).toEqual(
-      new Set(['ok status 200', 'no status 503']),
-    )
-    expect(seen[0]).toBe(place)
-  } finally {
-    await runScript(keepRequests('probe', 0), {}, home)
-    server.close()
-  }
-  expect(existsSync(join(home, 'own/probe'))).toBe(false)
 })

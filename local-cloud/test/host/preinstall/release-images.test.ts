@@ -1,34 +1,6 @@
-import { execFileSync } from 'node:child_process'
-import { createHash } from 'node:crypto'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
-import { afterAll, expect, test } from '@jest/globals'
-import {
-  dataDirectoryOf,
-  digestOf,
-  isOptional,
-  packWithoutLayers,
-  readImages,
-} from '../../../src/host/preinstall/release-images.ts'
-
-const base = mkdtempSync(join(tmpdir(), 'release-images-'))
-afterAll(() => rmSync(base, { recursive: true }))
-const [UNPACKED, PACKED] = ['a'.repeat(64), 'b'.repeat(64)]
-
-function read(layer: string, name = 'rancher/mirrored-pause:3.6') {
-  const directory = mkdtempSync(join(base, 'archive-'))
-  const files = {
-    'manifest.json': JSON.stringify([{ Config: 'config', RepoTags: [name], Layers: [layer] }]),
-    config: JSON.stringify({ rootfs: { diff_ids: [`sha256:${UNPACKED}`] } }),
-    [layer]: 'layer',
-  }
-  for (const [path, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(directory, path)), { recursive: true })
-    writeFileSync(join(directory, path), text)
-  }
-  return readImages(directory)[0]
-}
+import { expect, test } from '@jest/globals'
+import { dataDirectoryOf, isOptional } from '../../../src/host/preinstall/release-images.ts'
+import { PACKED, read, UNPACKED } from './an-image.ts'
 
 test.each([
   ['docker save', `blobs/sha256/${UNPACKED}`, UNPACKED, false],
@@ -56,17 +28,4 @@ test('the runtime image goes where published releases have it', () => {
 test('an unknown image is unpacked, like those that run by default', () => {
   const names = ['mirrored-cilium-cilium', 'mirrored-cilium-cilium-envoy', 'kube-webhook-certgen', 'new']
   expect(names.filter((name) => isOptional(read('layer', `rancher/${name}:v1`)))).toEqual([names[1]])
-})
-
-test('the archive for containerd leads from the name to the layer', () => {
-  const image = read(`${PACKED}.tar.gz`)
-  const member = (path: string) =>
-    String(execFileSync('tar', ['-xO', path], { input: packWithoutLayers([image]) }))
-  const [{ digest, annotations }] = JSON.parse(member('index.json')).manifests
-  expect([digest, annotations]).toEqual([digestOf(image), { 'io.containerd.image.name': image.name }])
-  const manifest = member(`blobs/${digest.replace(':', '/')}`)
-  expect(digest).toContain(createHash('sha256').update(manifest).digest('hex'))
-  expect(JSON.parse(manifest).layers).toEqual([
-    { digest: `sha256:${PACKED}`, size: 5, mediaType: expect.stringMatching(/gzip$/) },
-  ])
 })

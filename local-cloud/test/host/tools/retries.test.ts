@@ -1,19 +1,16 @@
 import { createHash } from 'node:crypto'
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from '@jest/globals'
 import { always, flakyServer, OUTAGE } from '../../../../test/flaky-server.ts'
 import { recordPauses } from '../../../../test/record-pauses.ts'
 import { download, downloadText, remoteSize } from '../../../src/host/tools/download.ts'
-import { fetchNpmPackage } from '../../../src/host/tools/fetch-npm-package.ts'
-import { fetchModules } from '../../../src/host/tools/go.ts'
 
 const CONTENT = '0123456789'
 const sha256 = createHash('sha256').update(CONTENT).digest('hex')
 const whole = (_, response) => response.writeHead(200, { 'content-length': CONTENT.length }).end(CONTENT)
 const log = () => {}
-const { PATH } = process.env
 
 let directory = ''
 let pauses: number[] = []
@@ -22,7 +19,6 @@ beforeEach(() => {
   pauses = recordPauses()
 })
 afterEach(() => {
-  process.env['PATH'] = PATH
   rmSync(directory, { recursive: true })
 })
 
@@ -66,37 +62,4 @@ test('a download is not given up while it makes progress', async () => {
     socket.on('close', () => clearInterval(poll))
   })
   expect(await downloadFile(url)).toBe(CONTENT)
-})
-
-/** Installs a program that fails `count` times, as `failure` says. @returns its path */
-function failing(name: string, count: number, failure: string): string {
-  const file = join(directory, name)
-  const body = `echo >>"$0.calls"; [ "$(wc -l <"$0.calls")" -gt ${count} ] && exit; ${failure}; exit 1`
-  writeFileSync(file, `#!/bin/sh\n${body}\n`, { mode: 0o755 })
-  return file
-}
-
-const GO = 'echo "go: downloading a v1\nreading https://proxy.example/a.zip: 503 Service Unavailable" >&2'
-
-test('Go is retried, and its last error is kept', async () => {
-  await expect(fetchModules(failing('go', 2, GO), ['list'], directory, log)).resolves.toBe('')
-  await expect(fetchModules(failing('go', 99, GO), ['list'], directory, log)).rejects.toThrow(
-    "Go can't download modules: reading https://proxy.example/a.zip: 503 Service Unavailable (6 attempts)",
-  )
-})
-
-test.each([
-  ['E503', 6],
-  ['ECONNRESET', 6],
-  ['E404', 1],
-])('npm’s %s ends after %i attempts, with its message', (code, count) => {
-  const npm = failing(
-    'npm',
-    99,
-    `echo '{"error":{"code":"${code}","summary":"GET https://registry.example/a"}}'`,
-  )
-  failing('sleep', 0, ':')
-  process.env['PATH'] = `${directory}:${PATH}`
-  expect(() => fetchNpmPackage('a@1', directory, log)).toThrow('a@1: GET https://registry.example/a')
-  expect(readFileSync(`${npm}.calls`)).toHaveLength(count)
 })

@@ -1,4 +1,4 @@
-import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeEach, expect, test } from '@jest/globals'
@@ -13,8 +13,7 @@ let count = 0
 beforeEach(() => {
   directory = join(root, String(count++))
   mkdirSync(directory)
-  // Real programs of this machine's architecture.
-  for (const name of PROGRAMS) copyFileSync('/usr/bin/true', join(directory, name))
+  for (const name of PROGRAMS) install(name)
 })
 
 /** The first bytes of a program for `machine`, an `e_machine`. */
@@ -27,31 +26,30 @@ const elf = (machine: number, order = 1) => {
   return head
 }
 
+const install = (name: string) => writeFileSync(join(directory, name), elf(62), { mode: 0o755 })
+
 test('required and optional programs are found', async () => {
-  expect(await findRealAgent(directory, process.arch)).toEqual(PROGRAMS)
-  copyFileSync('/usr/bin/true', join(directory, 'ssm-cli'))
-  expect(await findRealAgent(directory, process.arch)).toEqual([...PROGRAMS, 'ssm-cli'])
+  expect(await findRealAgent(directory, 'x64')).toEqual(PROGRAMS)
+  install('ssm-cli')
+  expect(await findRealAgent(directory, 'x64')).toEqual([...PROGRAMS, 'ssm-cli'])
 })
 
 test('missing programs are named', async () => {
   rmSync(join(directory, 'ssm-document-worker'))
   rmSync(join(directory, 'ssm-agent-worker'))
-  await expect(findRealAgent(directory, process.arch)).rejects.toThrow(
+  await expect(findRealAgent(directory, 'x64')).rejects.toThrow(
     `${directory} does not contain ssm-agent-worker, ssm-document-worker`,
   )
 })
 
 test('invalid programs, and those of another architecture, are named with a hint', async () => {
-  const other = process.arch === 'arm64' ? 'x64' : 'arm64'
-  await expect(findRealAgent(directory, other)).rejects.toMatchObject({
-    message: `${directory}/amazon-ssm-agent is for ${process.arch}, and this machine is ${other}`,
+  await expect(findRealAgent(directory, 'arm64')).rejects.toMatchObject({
+    message: `${directory}/amazon-ssm-agent is for x64, and this machine is arm64`,
     hint: expect.stringContaining('for this architecture'),
   })
   writeFileSync(join(directory, 'ssm-session-worker'), 'version https://git-lfs…')
   chmodSync(join(directory, 'ssm-session-worker'), 0o755)
-  await expect(findRealAgent(directory, process.arch)).rejects.toThrow(
-    'ssm-session-worker is not a Linux program',
-  )
+  await expect(findRealAgent(directory, 'x64')).rejects.toThrow('ssm-session-worker is not a Linux program')
 })
 
 test('no such directory', async () => {

@@ -3,8 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { connect, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { setTimeout } from 'node:timers/promises'
-import { expect, test } from '@jest/globals'
+import { expect, jest, test } from '@jest/globals'
 import { holdFirstRequest } from '../../../src/host/preinstall/hold-first-request.ts'
 
 test('the first connection reaches containerd once etcd runs, and no other one is held', async () => {
@@ -20,11 +19,17 @@ test('the first connection reaches containerd once etcd runs, and no other one i
   touch(join(root, 'var/lib/rancher/rke2/agent/pod-manifests/etcd.yaml'))
   rmSync(socket)
   const containerd = createServer((one) => one.end(`etcd runs: ${existsSync(etcdLog)}`)).listen(socket)
-  // Gives a relay that doesn't wait its chance to fail.
-  await setTimeout(300)
-  touch(etcdLog)
+  // The relay reads the clock once for its deadline, and then before each pause. etcd starts in the first one.
+  const now = jest
+    .spyOn(Date, 'now')
+    .mockReturnValueOnce(0)
+    .mockImplementation(() => {
+      touch(etcdLog)
+      return 0
+    })
   expect(String(await once(client, 'data'))).toBe('etcd runs: true')
   expect([existsSync(own), existsSync(socket)]).toEqual([false, true])
+  now.mockRestore()
   client.destroy()
   containerd.close()
   rmSync(root, { recursive: true })

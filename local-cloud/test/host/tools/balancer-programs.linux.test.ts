@@ -2,27 +2,19 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals'
-import { run } from '../../../src/host/tools/run.ts'
+import { ensureBalancerPrograms } from '../../../src/host/tools/balancer-programs.ts'
 
-/** The files of the one package that apt downloads. Without any, it downloads nothing. */
-let files: string[] = []
-const shell = (script: string, ...args: string[]) => run('sh', ['-ec', script, ...args])
-
-jest.unstable_mockModule('../../../src/host/tools/run.ts', () => ({
-  run(command: string, args: string[], cwd = '') {
-    if (command === 'apt-get')
-      shell('mkdir "$0/archives"; [ -z "$1" ] || touch "$0/archives/a.deb"', cwd, ...files)
-    else if (command === 'dpkg-deb')
-      shell('for file; do install -D /dev/null "$0/$file"; done', args[2] ?? '', ...files)
-    else run(command, args)
-  },
-}))
-const { ensureBalancerPrograms } = await import('../../../src/host/tools/balancer-programs.ts')
+/** apt downloads one package with FILES. Without any, it downloads nothing. */
+const PROGRAMS = {
+  'apt-get': 'mkdir -p archives; [ -z "$FILES" ] || touch archives/a.deb',
+  'dpkg-deb': 'for file in $FILES; do install -D /dev/null "$3/$file"; done',
+}
 
 let home = ''
 beforeEach(() => {
   home = mkdtempSync(join(tmpdir(), 'balancer-'))
-  for (const name of ['apt-get', 'dpkg-deb']) writeFileSync(join(home, name), '', { mode: 0o755 })
+  for (const [name, body] of Object.entries(PROGRAMS))
+    writeFileSync(join(home, name), `#!/bin/sh -e\n${body}\n`, { mode: 0o755 })
   jest.replaceProperty(process, 'env', {
     ...process.env,
     PATH: `${home}:${process.env['PATH']}`,
@@ -40,7 +32,7 @@ test.each([
   ['use /sbin, and have no documents', ['sbin/a'], ['sbin', 'sbin/a']],
   ['are all installed', [], []],
 ])('the layer over /usr if the packages %s', (_, packaged, expected) => {
-  files = packaged
+  process.env['FILES'] = packaged.join(' ')
   expect(
     readdirSync(
       ensureBalancerPrograms(() => {}),

@@ -7,13 +7,13 @@ import { expect, test } from '@jest/globals'
 import config from '../../jest.config.mjs'
 
 const root = join(import.meta.dirname, '../..')
-const fixture = new URL('./reaches-out.fixture.ts', import.meta.url).pathname
+const fixture = join(import.meta.dirname, 'reaches-out.fixture.ts')
 
 /** The result of reaches-out.fixture.ts, in its own network namespace, so that its attempts don't count for this test. */
 async function runFixture() {
   const { OFFLINE_NODE: hasOwnNetwork, ...env } = process.env
-  const unit = config.projects.find(({ displayName }) => displayName === 'unit')
-  const settings = { ...unit, rootDir: root, testMatch: [fixture] }
+  const linux = config.projects.find(({ displayName }) => displayName === 'linux')
+  const settings = { ...linux, rootDir: root, testMatch: [fixture] }
   const { stdout } = await promisify(execFile)(
     process.execPath,
     [

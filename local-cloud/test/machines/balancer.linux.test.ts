@@ -43,11 +43,12 @@ async function startBalancer(target: { address: string; port: number }) {
 // An uncaught TypeError would end this process, as it would the cloud.
 test('a target that resets a connection through the host’s socket ends that connection, and nothing else', async () => {
   const { hostSocket } = await startBalancer(
-    await startTarget((socket) => void setTimeout(() => socket.resetAndDestroy(), 20)),
+    await startTarget((socket) => void socket.once('data', () => socket.resetAndDestroy())),
   )
   for (let round = 0; round < 2; round++) {
     const client = connect(hostSocket)
     client.on('error', () => undefined)
+    client.write('hello')
     await once(client, 'close')
     expect(client.destroyed).toBe(true)
   }
