@@ -1,5 +1,5 @@
 import dns from 'node:dns'
-import { readFileSync } from 'node:fs'
+import fs from 'node:fs'
 import net from 'node:net'
 import { afterAll, afterEach, expect } from '@jest/globals'
 
@@ -59,6 +59,9 @@ replace(dns.promises, 'lookup', (real) => async (host: string, ...rest) => {
   if (isOwn(host)) return real(host, ...rest)
   throw refusal(host)
 })
+
+// The real function, before only-node.ts hides /proc.
+const { readFileSync } = fs
 
 /** How often the kernel found no route to an address, for all processes in this network namespace; see proc_pid_net(5). */
 function unreachable(): number {
