@@ -4,7 +4,7 @@ import { startLocalCloud } from '../local-cloud/client.ts'
 import type { ExistingResource } from '../local-cloud/src/simulated-aws/world/existing-resources.ts'
 import type { Account, Inputs } from './measure-action.ts'
 
-/** A local cloud with sandboxed or recorded machines. */
+/** A local cloud with sandboxed or fake machines. */
 export interface BenchCloud extends Account {
   /** The inputs that actions need here, besides the cluster's name and size. */
   inputs: Inputs

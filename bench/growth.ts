@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { gzipSync } from 'node:zlib'
 import { dockerFiles, imageOf, writeArchive } from '../test/features/container-images/make-archive.ts'
-import { startRecordedCloud } from '../test/simulator/recorded-cloud.ts'
+import { startFakeCloud } from '../test/simulator/fake-cloud.ts'
 import { createBucketWatch } from './bucket-watch.ts'
 
 export interface Cost {
@@ -68,7 +68,7 @@ async function onCluster<Result>(
   work: (run: (line: string) => Promise<Cost>, archive: (images: number) => string) => Promise<Result>,
 ): Promise<Result> {
   const buckets = createBucketWatch()
-  const cloud = await startRecordedCloud(buckets.watch)
+  const cloud = await startFakeCloud(buckets.watch)
   const directory = mkdtempSync(join(tmpdir(), 'rke2-action-bench-'))
   cloud.scripts['exec'] = ({ settings }) => partOf(Number(settings['PART']))
   cloud.world.buckets.set('acme', cloud.bucket)

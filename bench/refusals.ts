@@ -36,7 +36,7 @@ const namesCause = ({ text, exitCode }: Result) => {
   return (exitCode === 3 ? text : last).includes(MESSAGE) && !CRASH.test(last)
 }
 
-/** Refuses every request of one call after another, on recorded machines. */
+/** Refuses every request of one call after another, on fake machines. */
 export async function refuseEachCall(): Promise<Trial[]> {
   const trials: Trial[] = []
   for (const { call, command, isEssential } of documentedCalls().filter((one) => !one.needsTunnel)) {
@@ -73,7 +73,7 @@ export async function refuseEachRequest(): Promise<Trial[]> {
       if (call.accessKeyId && ++count === nth) throw new AwsFault('NeverSeenBefore', MESSAGE)
       return handle(input, call)
     }
-    // Recorded machines have no sessions. A pending fault also sends each request over the wire, and only once.
+    // Fake machines have no sessions. A pending fault also sends each request over the wire, and only once.
     account.world.faults.inject(refusalOf('StartSession'))
     const result = await run(LINES.up)
     service[operation] = handle

@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util'
 import { loadTypeScript } from '../bin/load-typescript.mjs'
 
-export const title = 'verify-ha on recorded clusters with one or two faults, and on healthy ones'
+export const title = 'verify-ha on fake clusters with one or two faults, and on healthy ones'
 
 /** `--seeds N` (300) clusters of each kind, or `--seed K` alone. */
 export async function measure(args) {

@@ -17,9 +17,9 @@ const MOST_COMMANDS_A_BATCH = 8
 // 250 MB in MiB, since the user's own programs share the memory of a hosted runner.
 const MOST_MEMORY = 238
 
-async function callsFor(agents, { startRecordedCloud, createBucketWatch, runAction }) {
+async function callsFor(agents, { startFakeCloud, createBucketWatch, runAction }) {
   const buckets = createBucketWatch()
-  const cloud = await startRecordedCloud(buckets.watch)
+  const cloud = await startFakeCloud(buckets.watch)
   try {
     const { seconds, rss } = await runAction(join(root, 'dist/cluster/index.js'), cloud, {
       'cluster-name': 'bench',
@@ -37,7 +37,7 @@ async function callsFor(agents, { startRecordedCloud, createBucketWatch, runActi
 export async function measure(args) {
   const { json } = parseArgs({ args, options: { json: { type: 'boolean' } } }).values
   const parts = {
-    ...(await loadTypeScript('test/simulator/recorded-cloud.ts')),
+    ...(await loadTypeScript('test/simulator/fake-cloud.ts')),
     ...(await loadTypeScript('bench/bucket-watch.ts')),
     ...(await loadTypeScript('bench/measure-action.ts')),
   }

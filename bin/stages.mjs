@@ -25,7 +25,7 @@ const EVERY_WORKFLOW = 'workflows/every-'
 /** @type {Record<string, Part>} */
 export const PARTS = {
   // One run of Jest, so that each worker loads the program once.
-  tests: { projects: ['dist', 'flows', 'unit', 'isolated'], workers: 2 },
+  tests: { projects: ['flows', 'unit', 'isolated'], workers: 2 },
   unit: { projects: ['unit', 'isolated'], workers: 2 },
   flows: { projects: ['flows'], workers: 2 },
   dist: { projects: ['dist'] },
@@ -67,7 +67,7 @@ export const PARTS = {
 
 /** The longest parts start first, and those that compute run beside those that wait. */
 export const STAGES = {
-  quick: ['tests', 'types', 'biome'],
+  quick: ['tests', 'dist', 'types', 'biome'],
   slow: [
     'build',
     'kubernetes',

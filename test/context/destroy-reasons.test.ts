@@ -15,7 +15,7 @@ import {
 import { takeOver } from '../../src/phases/leftovers/cluster-owner.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { moveExpiry } from '../../src/platform/nodes/move-expiry.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 const now = Date.parse('2027-01-04T09:00:00Z')
 const image = { id: 'ami-1', state: 'available', expiresAt: now - 1, createdAt: 0, snapshotIds: ['snap-1'] }
@@ -52,7 +52,7 @@ test.each([
 ])(
   'begun by %s and continued by %j, a cluster is the creation of %s: %s',
   async (first, later, id, isOwn) => {
-    const { context } = await recordedCluster({ servers: 1, agents: 0, balancer: 'none' })
+    const { context } = await fakeCluster({ servers: 1, agents: 0, balancer: 'none' })
     const repository = id.includes('@') ? 'none' : 'acme/shop'
     const asRun = (id: string) => ({ ...context, run: { id, repository } })
     await provisionNodes.run(asRun(first))
@@ -64,7 +64,7 @@ test.each([
 )
 
 test('a cluster that was created again after a sweep found it too old is kept', async () => {
-  const { context } = await recordedCluster({ servers: 1, agents: 0, balancer: 'none' })
+  const { context } = await fakeCluster({ servers: 1, agents: 0, balancer: 'none' })
   await provisionNodes.run(context)
   const reason = { because: 'too old', limit: { hours: 1, boundary: '' } }
   await expect(permitDeletion({ ...context, cluster: 'pr-42', reason })).rejects.toFailWith(
@@ -93,7 +93,7 @@ test.each([
 })
 
 test('a protected cluster gives up only a node that has already begun to leave', async () => {
-  const { context, nextRun } = await recordedCluster()
+  const { context, nextRun } = await fakeCluster()
   await provisionNodes.run(await nextRun({ servers: 1, agents: 0, balancer: 'none', protect: true }))
   const permit = (leaving: boolean) =>
     permitRemoval({ ...context, changes: { chosen: { agents: 0 } } }, { role: 'agent', leaving })

@@ -11,7 +11,7 @@ import {
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { removeNode } from '../../src/phases/remove-node.ts'
 import { reason, SMALLER } from '../phases/removal.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 // The callers decide first, so no command reaches these guards unless its decision is wrong or out of date.
 
@@ -20,7 +20,7 @@ const denied = () => new AwsFault('UnauthorizedOperation', 'not authorized')
 const OTHER_SOURCES = ['DescribeSecurityGroups', 'DescribeVolumes', 'DescribeNetworkInterfaces', 'GetRole']
 
 async function provisioned() {
-  const cluster = await recordedCluster({ servers: 1, agents: 1, balancer: 'none' })
+  const cluster = await fakeCluster({ servers: 1, agents: 1, balancer: 'none' })
   await provisionNodes.run(cluster.context)
   return cluster
 }

@@ -6,13 +6,13 @@ import { readLeases } from '../../src/platform/aws/leases.ts'
 import { parameterTags } from '../../src/platform/aws/parameters.ts'
 import { type Clock, systemClock } from '../../src/runtime/clock.ts'
 import { wrapHandlers } from '../simulator/account/wrap-handlers.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 const OPTIONS: WithLeaseOptions = { onBusy: 'fail', timeout: 20, idleSeconds: 600 }
 const run = (id: string) => ({ id, repository: 'acme/shop' })
 
-async function setUp(wrap?: Parameters<typeof recordedCluster>[1]) {
-  const { context, world, lines } = await recordedCluster({}, wrap)
+async function setUp(wrap?: Parameters<typeof fakeCluster>[1]) {
+  const { context, world, lines } = await fakeCluster({}, wrap)
   const { aws, log, signal } = context
   const as = (id: string, clock: Clock = systemClock): LeaseContext => ({
     cluster: 'pr-42',
@@ -72,7 +72,7 @@ test('the next step of the same run keeps the lease, and the end of the job rele
 
 test('a lease is created again at once, although AWS refuses its tags for half a minute', async () => {
   const refused = new Set<string>()
-  const { context, world } = await recordedCluster({}, (_, handlers) =>
+  const { context, world } = await fakeCluster({}, (_, handlers) =>
     wrapHandlers(handlers, (input, { operation }) => {
       if (operation !== 'PutParameter' || !input.Tags || !refused.has('deleted')) return
       refused.add(input.Name)
@@ -248,7 +248,7 @@ test.each(['GetParametersByPath', 'PutParameter', 'DeleteParameters'])(
 
 test('waits, with pauses, until a deleted name can be created again', async () => {
   let refusals = 5
-  const { context } = await recordedCluster({}, (_, handlers) =>
+  const { context } = await fakeCluster({}, (_, handlers) =>
     wrapHandlers(handlers, (_, { operation }) => {
       if (operation === 'PutParameter' && refusals-- > 0)
         throw new AwsFault('ParameterAlreadyExists', 'The parameter already exists.')

@@ -2,10 +2,10 @@ import { expect, test } from '@jest/globals'
 import { ownership } from '../../src/context/ownership.ts'
 import { runPhases } from '../../src/context/phase.ts'
 import { clusterPhases } from '../../src/phases/cluster.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 test('user tags are on every created resource, also by later steps', async () => {
-  const { contextOf, world } = await recordedCluster({
+  const { contextOf, world } = await fakeCluster({
     servers: 1,
     agents: 1,
     'metadata-hop-limit': 2,

@@ -1,10 +1,10 @@
 import { join } from 'node:path'
 import { afterEach, expect, test } from '@jest/globals'
 import { dist } from '../e2e/cloud.ts'
-import { startRecordedJob } from '../e2e/recorded-job.ts'
+import { startFakeJob } from '../e2e/fake-job.ts'
+import { startFakeCloud } from '../simulator/fake-cloud.ts'
 import { machinesOf } from '../simulator/observe.ts'
 import { SIX } from '../simulator/process/run-job.ts'
-import { startRecordedCloud } from '../simulator/recorded-cloud.ts'
 
 // The committed bundles, started as GitHub's runner starts them. They reach the simulated AWS over HTTP, and its machines are fake.
 
@@ -12,14 +12,14 @@ let close = async () => {}
 afterEach(() => close())
 
 test('the six actions create and verify a cluster, and teardown leaves nothing', async () => {
-  const cloud = await startRecordedCloud()
+  const cloud = await startFakeCloud()
   // These processes have no network namespace, so an unreachable proxy keeps their requests on this machine.
   const offline = {
     HTTP_PROXY: 'http://127.0.0.1:9',
     HTTPS_PROXY: 'http://127.0.0.1:9',
     NO_PROXY: '127.0.0.1',
   }
-  const job = startRecordedJob(cloud, { ...offline, GITHUB_RUN_ID: '1', GITHUB_REPOSITORY: 'acme/shop' })
+  const job = startFakeJob(cloud, { ...offline, GITHUB_RUN_ID: '1', GITHUB_REPOSITORY: 'acme/shop' })
   job.env['HOME'] = job.directory
   close = () => job.end().finally(cloud.stop)
   const uses = async (action: string, inputs = {}) => {

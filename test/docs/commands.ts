@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as z from 'zod'
+import { NAMES } from '../../bin/stages.mjs'
 import { parseCommandLine } from '../../src/entry/cli/command-line.ts'
 import { type Command, commands } from '../../src/entry/cli/commands.ts'
 import { optionsOf } from '../../src/entry/cli/options.ts'
@@ -64,11 +65,6 @@ function callFault(command: Command, args: string[]): string | undefined {
   }
 }
 
-const stages = () =>
-  [...read('bin/test.mjs').matchAll(/^const (?:stages|groups) = \{\n(.*?)^\}/gms)].flatMap(([, body]) =>
-    [...body.matchAll(/^ {2}'?([\w-]+)/gm)].map(([, name]) => name),
-  )
-
 /** Commands of npm itself. */
 const BUILT_IN = ['ci', 'install', 'pack', 'version']
 
@@ -82,7 +78,9 @@ function npmFault([name = '', ...rest]: string[]): string | undefined {
   const args = rest[0] === '--' ? rest.slice(1) : rest
   if (script === 'start') return programFault(['local', ...args])
   if (script === 'test') {
-    const unknown = args.filter((stage) => !stages().includes(stage))
+    const unknown = args.filter(
+      (word) => /^[a-z][\w-]*$/.test(word) && word !== ANYTHING && !NAMES.includes(word),
+    )
     return unknown.length ? `npm test has no stage ${unknown.join(', ')}` : undefined
   }
   const [benchmark] = args.filter((word) => !word.startsWith('-') && word !== ANYTHING)

@@ -1,8 +1,8 @@
 import { afterEach, expect, test } from '@jest/globals'
 import { expectClearEnd } from '../operations/expect-clear-end.ts'
 import { aroundHandlers } from '../simulator/account/wrap-handlers.ts'
-import { startRecordedCloud } from '../simulator/recorded-cloud.ts'
-import { startRecordedJob } from './recorded-job.ts'
+import { startFakeCloud } from '../simulator/fake-cloud.ts'
+import { startFakeJob } from './fake-job.ts'
 
 // The committed bundles, as real processes with real signals. test/operations/failing-runs.test.ts has more
 // cases, and `npm run bench -- kills` interrupts a simulated process at every call.
@@ -17,8 +17,8 @@ async function start({ call = 0, signal = 'SIGKILL' as NodeJS.Signals, ...option
   let calls = 0
   const around = (_, __, work) =>
     Promise.resolve(work()).finally(() => ++calls === call && job.signal?.(signal))
-  const cloud = await startRecordedCloud((_, handlers) => aroundHandlers(handlers, around), options)
-  const job = startRecordedJob(cloud)
+  const cloud = await startFakeCloud((_, handlers) => aroundHandlers(handlers, around), options)
+  const job = startFakeJob(cloud)
   close = () => job.end().finally(cloud.stop)
   const inputs = { ...NAME, servers: '3', agents: '3', 'api-access': 'none', ...cloud.inputs }
   return {

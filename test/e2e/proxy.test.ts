@@ -9,7 +9,7 @@ import { createServer as createTlsServer } from 'node:tls'
 import { afterAll, expect, test } from '@jest/globals'
 import { authorityOf } from '../../local-cloud/src/simulated-aws/services/authority.ts'
 import { createServices } from '../../local-cloud/src/simulated-aws/services/create-services.ts'
-import { recordHypervisor } from '../../local-cloud/src/simulated-aws/services/record-hypervisor.ts'
+import { fakeHypervisor } from '../../local-cloud/src/simulated-aws/services/fake-hypervisor.ts'
 import { serveS3 } from '../../local-cloud/src/simulated-aws/services/s3/serve-s3.ts'
 import { createWorld } from '../../local-cloud/src/simulated-aws/world/world.ts'
 import { startWireServer } from '../../local-cloud/test/simulated-aws/wire/wire-server.ts'
@@ -44,7 +44,7 @@ function certificate(): { key: string; cert: string } {
 test('the committed bundle works through a proxy, with end-to-end TLS', async () => {
   const controller = new AbortController()
   const world = createWorld({ clock: systemClock, speed: 200, signal: controller.signal })
-  const machines = recordHypervisor({ world, answer: () => ({ exitCode: 0, stdout: '' }) })
+  const machines = fakeHypervisor({ world, answer: () => ({ exitCode: 0, stdout: '' }) })
   const aws = await startWireServer(
     createServices(world, machines),
     { authority: authorityOf(world) },

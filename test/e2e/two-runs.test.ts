@@ -1,16 +1,16 @@
 import { afterEach, beforeEach, expect, test } from '@jest/globals'
-import { startRecordedCloud } from '../simulator/recorded-cloud.ts'
+import { startFakeCloud } from '../simulator/fake-cloud.ts'
+import { startFakeJob } from './fake-job.ts'
 import type { Job } from './job.ts'
-import { startRecordedJob } from './recorded-job.ts'
 
-let cloud: Awaited<ReturnType<typeof startRecordedCloud>>
+let cloud: Awaited<ReturnType<typeof startFakeCloud>>
 let first: Job
 let second: Job
 beforeEach(async () => {
-  cloud = await startRecordedCloud()
+  cloud = await startFakeCloud()
   const run = { GITHUB_RUN_ATTEMPT: '1', GITHUB_REPOSITORY: 'acme/shop' }
-  first = startRecordedJob(cloud, { ...run, GITHUB_RUN_ID: '100' })
-  second = startRecordedJob(cloud, { ...run, GITHUB_RUN_ID: '200' })
+  first = startFakeJob(cloud, { ...run, GITHUB_RUN_ID: '100' })
+  second = startFakeJob(cloud, { ...run, GITHUB_RUN_ID: '200' })
 })
 afterEach(async () => {
   await Promise.all([first.end(), second.end()])

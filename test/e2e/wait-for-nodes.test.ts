@@ -1,15 +1,15 @@
 import { afterEach, beforeEach, expect, test } from '@jest/globals'
+import { startFakeCloud } from '../simulator/fake-cloud.ts'
 import { failing } from '../simulator/nodes/script.ts'
-import { startRecordedCloud } from '../simulator/recorded-cloud.ts'
+import { startFakeJob } from './fake-job.ts'
 import type { Job } from './job.ts'
 import { livingIn } from './process-tree.ts'
-import { startRecordedJob } from './recorded-job.ts'
 
-let cloud: Awaited<ReturnType<typeof startRecordedCloud>>
+let cloud: Awaited<ReturnType<typeof startFakeCloud>>
 let job: Job
 beforeEach(async () => {
-  cloud = await startRecordedCloud()
-  job = startRecordedJob(cloud)
+  cloud = await startFakeCloud()
+  job = startFakeJob(cloud)
 })
 afterEach(async () => {
   await job.end()

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { ONE, start } from './running.ts'
 
-// Recorded machines fail the test if they join with another token than their datastore has.
+// Fake machines fail the test if they join with another token than their datastore has.
 
 const KEY = 'arn:aws:kms:eu-west-1:123456789012:key/1234abcd'
 const SHARED = 'hold the servers’ token'

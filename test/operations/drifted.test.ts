@@ -134,7 +134,7 @@ test('a changed token gets its own advice', async () => {
 test('timeout also limits the first wait for servers that do not answer', async () => {
   const played = await running()
   const { account, run, machines } = played
-  await account.power.recorded.stop(machines()[1].instanceId, { force: true })
+  await account.power.fake.stop(machines()[1].instanceId, { force: true })
   await played.wait('30s')
   const { startedAt, endedAt } = await run('scale shop --agents 1 --dry-run --timeout 30s')
   expect(endedAt - startedAt).toBeLessThan(100_000)

@@ -107,7 +107,7 @@ test.each([
   ],
 ])('images take the tunnel if %s, and no bucket is left', async (_, inject, cause) => {
   const { ok, run, world, account } = await running()
-  // Recorded machines have no sessions.
+  // Fake machines have no sessions.
   world.faults.inject(refusalOf('StartSession'))
   inject(world.faults, account.handlers.ssm)
   const result = await run(LINES.load)

@@ -20,7 +20,7 @@ import { findNetwork } from '../../src/platform/aws/network.ts'
 import { describeError } from '../../src/runtime/errors.ts'
 import { flakyServer, OUTAGE } from '../flaky-server.ts'
 import { recordPauses } from '../record-pauses.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 import { provisionError } from './provision-error.ts'
 
 const STRANGE = 'subnet-0123456789abcdef0'
@@ -189,7 +189,7 @@ test.each<[string, Record<string, unknown>, (world: World) => Record<string, unk
     /→ aws-region: this region is not enabled for the account/,
   ],
 ])('%s: one error that names the input, and nothing is created', async (_, settings, change, expected) => {
-  const { world, contextOf, calls } = await recordedCluster(settings)
+  const { world, contextOf, calls } = await fakeCluster(settings)
   const context = contextOf(change(world))
   const message = describeError(await provisionError(context))
   expect(message).toMatch(expected)
@@ -220,7 +220,7 @@ const TRUST = JSON.stringify({
 })
 
 test('conflicting resources are reported and not changed', async () => {
-  const { world, context, contextOf, calls } = await recordedCluster()
+  const { world, context, contextOf, calls } = await fakeCluster()
   await addConflicts(context, world)
   calls.clear()
   const message = describeError(await provisionError(context))
@@ -246,7 +246,7 @@ test('conflicting resources are reported and not changed', async () => {
 
 test('subnet-ids alone determine the VPC', async () => {
   const settings = { servers: 1, agents: 0 }
-  const { world, contextOf } = await recordedCluster(settings)
+  const { world, contextOf } = await fakeCluster(settings)
   const [, second] = world.network.subnets.keys()
   withoutDefault(world)
   await runPhases([provisionNodes], contextOf({ 'subnet-ids': [second] }))

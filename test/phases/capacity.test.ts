@@ -6,12 +6,12 @@ import { runPhases } from '../../src/context/phase.ts'
 import { inputs } from '../../src/decisions/settings/inputs.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { wrapHandlers } from '../simulator/account/wrap-handlers.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 async function provisioned(settings: Record<string, unknown>, faults: Record<string, number>) {
   const wanted = Object.keys(settings) as (keyof typeof inputs)[]
   const parsed = Object.fromEntries(wanted.map((name) => [name, z.parse(inputs[name], settings[name])]))
-  const cluster = await recordedCluster(parsed)
+  const cluster = await fakeCluster(parsed)
   for (const [name, count] of Object.entries(faults)) cluster.world.faults.inject({ name, count })
   return { ...cluster, run: runPhases([provisionNodes], cluster.context) }
 }
@@ -156,7 +156,7 @@ test('every unavailable instance type is reported before anything is created', a
 })
 
 test('a zone without network load balancers is served from the other zones', async () => {
-  const { context, lines, world } = await recordedCluster({ agents: 0 })
+  const { context, lines, world } = await fakeCluster({ agents: 0 })
   world.network.zones = world.network.zones.map((zone, at) => ({ ...zone, isConstrained: at === 0 }))
   await runPhases([provisionNodes], context)
   await runPhases([provisionNodes], context)
@@ -168,7 +168,7 @@ test('a zone without network load balancers is served from the other zones', asy
 
 test('a machine that was replaced a dozen times today is replaced again', async () => {
   const used = new Set()
-  const { context } = await recordedCluster({ servers: 1, agents: 0 }, (_, handlers) =>
+  const { context } = await fakeCluster({ servers: 1, agents: 0 }, (_, handlers) =>
     wrapHandlers(handlers, ({ ClientToken, DryRun }, { operation }) => {
       if (operation === 'RunInstances' && !DryRun && used.add(ClientToken).size <= 12)
         throw new AwsFault('IdempotentInstanceTerminated', 'The instance of this token was terminated')

@@ -8,19 +8,19 @@ import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { cutPower } from '../../src/platform/aws/instance-power.ts'
 import { terminateInstances } from '../../src/platform/aws/instances.ts'
 import { deleteParameters } from '../../src/platform/aws/parameters.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 import { stopRke2 } from '../simulator/nodes/machine.ts'
 import { failing } from '../simulator/nodes/script.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
 
 const STARTS = /^(start|join)-/
 
-/** Recorded machines whose first server is ready only after `count` of them have been started. */
+/** Fake machines whose first server is ready only after `count` of them have been started. */
 async function slowFirstServer(count: number, settings: Record<string, unknown> = {}) {
-  const recorded = await recordedCluster(settings)
-  const isEarly = () => recorded.ran(STARTS).length < count
+  const cluster = await fakeCluster(settings)
+  const isEarly = () => cluster.ran(STARTS).length < count
   const starting = { unit: 'activating', etcd: false, readyz: false, voter: false, data: false, members: [] }
-  recorded.amend('await-server', ({ machine }) => machine.rke2 && isEarly() && starting)
-  return recorded
+  cluster.amend('await-server', ({ machine }) => machine.rke2 && isEarly() && starting)
+  return cluster
 }
 
 test('the other servers and the agents start while the first server starts', async () => {
@@ -46,7 +46,7 @@ test('when another node can’t start, the first server is not waited for', asyn
 })
 
 test('a second run changes nothing', async () => {
-  const { calls, context, sent, ran } = await recordedCluster()
+  const { calls, context, sent, ran } = await fakeCluster()
   await runPhases(clusterPhases, context)
   const before = (await context.nodes()).servers.map((node) => node.instanceId)
   sent.length = 0
@@ -58,7 +58,7 @@ test('a second run changes nothing', async () => {
 })
 
 test('starts a stopped machine', async () => {
-  const { context, lines } = await recordedCluster({ servers: 3, agents: 0 })
+  const { context, lines } = await fakeCluster({ servers: 3, agents: 0 })
   await runPhases(clusterPhases, context)
   const [first] = (await context.nodes()).servers
   await cutPower(context.aws.ec2, first?.instanceId ?? '')
@@ -70,7 +70,7 @@ test('starts a stopped machine', async () => {
 })
 
 test('restarts a stopped rke2-server and waits for it', async () => {
-  const { context, amend, sent, ran, lines } = await recordedCluster({ servers: 3, agents: 0 })
+  const { context, amend, sent, ran, lines } = await fakeCluster({ servers: 3, agents: 0 })
   await runPhases(clusterPhases, context)
   const [first] = (await context.nodes()).servers
   let unit = 'inactive'
@@ -94,7 +94,7 @@ test('restarts a stopped rke2-server and waits for it', async () => {
 })
 
 test('a voter whose rke2-server keeps failing has not joined: the step waits for it, and fails as long as it fails', async () => {
-  const { context, amend, sent, ran, lines } = await recordedCluster({ servers: 3, agents: 0 })
+  const { context, amend, sent, ran, lines } = await fakeCluster({ servers: 3, agents: 0 })
   await runPhases(clusterPhases, context)
   const { servers } = await context.nodes()
   const second = servers[1]?.instanceId
@@ -111,7 +111,7 @@ test('a voter whose rke2-server keeps failing has not joined: the step waits for
 })
 
 test('an empty first server starts no second cluster while the others still have the data of the first', async () => {
-  const { context, contextOf, fleet, scripts, amend, sent, ran, lines } = await recordedCluster({
+  const { context, contextOf, fleet, scripts, amend, sent, ran, lines } = await fakeCluster({
     servers: 3,
     agents: 0,
   })
@@ -145,7 +145,7 @@ test('an empty first server starts no second cluster while the others still have
 })
 
 test('install-cilium before the first server has started says that no API is ready', async () => {
-  const { context } = await recordedCluster({ servers: 1, agents: 0, balancer: 'none' })
+  const { context } = await fakeCluster({ servers: 1, agents: 0, balancer: 'none' })
   await provisionNodes.run(context)
   await expect(installCilium.run(context)).rejects.toFailWith('no-ready-server')
 })
@@ -154,7 +154,7 @@ const created = (calls: ReadonlyMap<string, number>) =>
   [...calls.keys()].filter((operation) => /^(Create|Run|Put|Authorize)/.test(operation))
 
 test('a server that keeps failing is reported with the cause and its log', async () => {
-  const { context, scripts, amend } = await recordedCluster()
+  const { context, scripts, amend } = await fakeCluster()
   const says = 'level=fatal msg="failed to bootstrap cluster data: not authorized"'
   scripts['join-server'] = () => ({ started: true })
   amend('await-server', ({ machine }) => !machine.rke2 && { unit: 'activating', restarts: 4, tail: says })
@@ -166,7 +166,7 @@ test('a server that keeps failing is reported with the cause and its log', async
 })
 
 test('a replaced agent joins after the former Node of its name is deleted; other Nodes are kept', async () => {
-  const { context, fleet, amend, sent, lines } = await recordedCluster({ servers: 1, agents: 3 })
+  const { context, fleet, amend, sent, lines } = await fakeCluster({ servers: 1, agents: 3 })
   await runPhases(clusterPhases, context)
   const [gone, stopped, refused] = (await context.nodes()).agents
   await terminateInstances(context.aws.ec2, [gone?.instanceId ?? ''])
@@ -186,7 +186,7 @@ test('a replaced agent joins after the former Node of its name is deleted; other
 
 test('the number of SSM calls grows with batches of 50, not with nodes', async () => {
   const callsFor = async (agents: number) => {
-    const { context, calls } = await recordedCluster({ servers: 1, agents })
+    const { context, calls } = await fakeCluster({ servers: 1, agents })
     await runPhases(clusterPhases, context)
     expect((await context.nodes()).agents.at(-1)?.name).toBe(`pr-42-agent-${agents}`)
     return calls.get('SendCommand') ?? 0

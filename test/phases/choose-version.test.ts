@@ -4,7 +4,7 @@ import { excludes } from '../../src/decisions/values/version.ts'
 import { chooseVersion } from '../../src/phases/choose/choose-version.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { ensureSecret } from '../../src/platform/aws/parameters.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 test.each([
   ['v1.35.4+rke2r1', false],
@@ -19,7 +19,7 @@ test.each([
 })
 
 test('another version than that of the machines is an error until they run a cluster, then a warning', async () => {
-  const { context, contextOf, lines } = await recordedCluster({ servers: 1, agents: 0, 'min-zones': 1 })
+  const { context, contextOf, lines } = await fakeCluster({ servers: 1, agents: 0, 'min-zones': 1 })
   await provisionNodes.run(context)
   const other = contextOf({ 'rke2-version': 'v1.36.3+rke2r1' })
   const choose = async () => chooseVersion(other, await other.nodes())
@@ -60,7 +60,7 @@ test.each([
   ['v1.30.1+rke2r1', /older than the releases/],
   ['v1.99.0+rke2r1', /newer than the releases/],
 ])('a new cluster with %s gets a warning, in a plan too', async (version, words) => {
-  const { contextOf, lines } = await recordedCluster()
+  const { contextOf, lines } = await fakeCluster()
   const context = contextOf({ 'rke2-version': version })
   expect(await chooseVersion(context, await context.nodes())).toBe(version)
   expect(lines.filter((line) => line.startsWith('warning'))).toEqual([expect.stringMatching(words)])

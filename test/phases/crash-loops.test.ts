@@ -5,7 +5,7 @@ import { bootstrapFirstServer } from '../../src/phases/bootstrap-first-server.ts
 import { installCilium } from '../../src/phases/install-cilium.ts'
 import { joinAgents } from '../../src/phases/join-agents.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 /** A container that has crashed once more at each look. */
 function crashing(name: string, reason: string) {
@@ -14,7 +14,7 @@ function crashing(name: string, reason: string) {
 }
 
 test('an API server that can never start ends the wait at its third crash', async () => {
-  const { context, amend, ran } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, amend, ran } = await fakeCluster({ servers: 1, agents: 0 })
   await runPhases([provisionNodes], context)
   const crashes = crashing('kube-apiserver', 'Error: unrecognized feature gate: Typo')
   amend(
@@ -31,7 +31,7 @@ test('an API server that can never start ends the wait at its third crash', asyn
 })
 
 test('an agent’s kubelet that keeps crashing ends the wait', async () => {
-  const { context, amend } = await recordedCluster({ servers: 1, agents: 1 })
+  const { context, amend } = await fakeCluster({ servers: 1, agents: 1 })
   await runPhases([provisionNodes, bootstrapFirstServer], context)
   let kubeletExits = 0
   const tail = 'Error: invalid configuration: maxPods\nlevel=error msg="Kubelet exited: exit status 1"'
@@ -45,7 +45,7 @@ test('an agent’s kubelet that keeps crashing ends the wait', async () => {
 })
 
 test('a controller manager that keeps crashing ends the wait for Cilium', async () => {
-  const { context, amend } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, amend } = await fakeCluster({ servers: 1, agents: 0 })
   await runPhases([provisionNodes, bootstrapFirstServer], context)
   const crashes = crashing('kube-controller-manager', 'Error: invalid value')
   amend('cilium-rollout', () => ({ done: false, crashes: crashes() }))
@@ -56,7 +56,7 @@ test('a controller manager that keeps crashing ends the wait for Cilium', async 
 })
 
 async function withCrashingIngress(settings: object) {
-  const cluster = await recordedCluster({ servers: 1, agents: 0, ...settings })
+  const cluster = await fakeCluster({ servers: 1, agents: 0, ...settings })
   await runPhases([provisionNodes, bootstrapFirstServer], cluster.context)
   const crashes = crashing('rke2-traefik', 'exec /traefik: no such file or directory')
   cluster.amend(
@@ -83,7 +83,7 @@ test('otherwise it is a warning, and the step goes on', async () => {
 })
 
 async function withFailingRelease(reason: string) {
-  const cluster = await recordedCluster({ servers: 1, agents: 0 })
+  const cluster = await fakeCluster({ servers: 1, agents: 0 })
   await runPhases([provisionNodes, bootstrapFirstServer], cluster.context)
   const crashes = crashing('helm-install-rke2-coredns', reason)
   cluster.amend('await-system', ({ settings: { EXPLAINS } }) => ({

@@ -2,12 +2,12 @@ import { expect, test } from '@jest/globals'
 import { runPhases } from '../../src/context/phase.ts'
 import { bootstrapFirstServer } from '../../src/phases/bootstrap-first-server.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 const CRASH = 'kube-apiserver has crashed 4 times: Error: unknown flag: --nonsense'
 
 test('an API server that keeps crashing is named during the wait, and its last lines are in the error', async () => {
-  const { context, amend, lines } = await recordedCluster({ servers: 1, agents: 0, timeout: 3 })
+  const { context, amend, lines } = await fakeCluster({ servers: 1, agents: 0, timeout: 3 })
   await runPhases([provisionNodes], context)
   const crashing = { unit: 'activating', readyz: false, voter: false, crash: CRASH }
   amend('await-server', ({ machine }) => machine.rke2 && { ...crashing, tail: 'Waiting for the API server' })

@@ -8,7 +8,7 @@ import { settledNodes } from '../../src/phases/nodes/await-ready.ts'
 import { awaitRunning } from '../../src/phases/provision/launch-machines.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { wrapHandlers } from '../simulator/account/wrap-handlers.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 test.each([
   'not-found:AuthorizeSecurityGroupIngress',
@@ -20,7 +20,7 @@ test.each([
   'not-found:AddRoleToInstanceProfile',
   'unknown-profile',
 ])('%s: retries until AWS knows a new resource', async (name) => {
-  const { context, world } = await recordedCluster({ servers: 1, agents: 1 })
+  const { context, world } = await fakeCluster({ servers: 1, agents: 1 })
   world.faults.inject({ name, count: 1 })
   await runPhases([provisionNodes], context)
   expect(world.faults.pending()).toEqual([])
@@ -30,7 +30,7 @@ test.each([
 
 test('only the first server asks until EC2 knows the instance profile, so that the others are not held up by its rate limit', async () => {
   const asked: unknown[] = []
-  const { context, world } = await recordedCluster({ servers: 3, agents: 1 }, (_, handlers) =>
+  const { context, world } = await fakeCluster({ servers: 3, agents: 1 }, (_, handlers) =>
     wrapHandlers(handlers, (input, { operation }) => {
       if (operation === 'RunInstances' && !input.DryRun)
         asked.push(/pr-42-(server|agent)-\d/.exec(JSON.stringify(input))?.[0])
@@ -42,7 +42,7 @@ test('only the first server asks until EC2 knows the instance profile, so that t
 })
 
 test('a security group whose creation got no response is reused once EC2 lists it', async () => {
-  const { context, world } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, world } = await fakeCluster({ servers: 1, agents: 0 })
   world.faults.inject({ name: 'lose-answer:CreateSecurityGroup', count: 2 })
   world.faults.inject({ name: 'stale:DescribeSecurityGroups', count: 2 })
   await runPhases([provisionNodes], context)
@@ -53,7 +53,7 @@ test('a security group whose creation got no response is reused once EC2 lists i
 })
 
 test('a role that was added to its profile without a response is found at once', async () => {
-  const { context, world, calls } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, world, calls } = await fakeCluster({ servers: 1, agents: 0 })
   world.faults.inject({ name: 'lose-answer:AddRoleToInstanceProfile', count: 1 })
   await runPhases([provisionNodes], context)
   expect(world.faults.pending()).toEqual([])
@@ -62,7 +62,7 @@ test('a role that was added to its profile without a response is found at once',
 })
 
 test('an instance profile with somebody else’s role is rejected at once', async () => {
-  const { context, calls } = await recordedCluster({ servers: 1, agents: 0 }, (world, handlers) =>
+  const { context, calls } = await fakeCluster({ servers: 1, agents: 0 }, (world, handlers) =>
     wrapHandlers(handlers, (_, { operation }) => {
       if (operation === 'AddRoleToInstanceProfile') putOtherRole(world)
     }),
@@ -81,7 +81,7 @@ test.each([
   // Must not be reported as rejected credentials.
   'GetCallerIdentity',
 ])('a lasting outage of %s is an error that says what to do', async (operation) => {
-  const { context, world } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, world } = await fakeCluster({ servers: 1, agents: 0 })
   world.faults.inject({ name: `error-before:${operation}`, count: 100 })
   await expect(runPhases([provisionNodes], context)).rejects.toFailWith(
     'aws-outage',
@@ -92,7 +92,7 @@ test.each([
 })
 
 test('machines that EC2 lists late are waited for, and join', async () => {
-  const { context, world, ran } = await recordedCluster({ servers: 3, agents: 1 })
+  const { context, world, ran } = await fakeCluster({ servers: 3, agents: 1 })
   await runPhases([provisionNodes], context)
   // An outdated list: one server is missing, another is pending.
   const nodes = await context.nodes()
@@ -110,7 +110,7 @@ test('machines that EC2 lists late are waited for, and join', async () => {
 })
 
 test('extra agents don’t replace a server that is not running yet', async () => {
-  const { context } = await recordedCluster({ servers: 1, agents: 1 })
+  const { context } = await fakeCluster({ servers: 1, agents: 1 })
   await runPhases([provisionNodes], context)
   const nodes = await context.nodes()
   const agents = [...nodes.agents, ...nodes.agents]
@@ -121,7 +121,7 @@ test('extra agents don’t replace a server that is not running yet', async () =
 })
 
 test('a cluster with fewer machines than requested continues with those that exist', async () => {
-  const { context, lines } = await recordedCluster({ servers: 1, agents: 1 })
+  const { context, lines } = await fakeCluster({ servers: 1, agents: 1 })
   await runPhases([provisionNodes], context)
   const { servers } = await context.nodes()
   const nodes = async () => ({ servers, agents: [] })
@@ -135,7 +135,7 @@ test.each([
   { servers: 1, agents: 0 },
   { servers: 1, agents: 1 },
 ])('a step that doesn’t know how many there are waits for no more: %j', async (counts) => {
-  const { context, contextOf, lines } = await recordedCluster(counts)
+  const { context, contextOf, lines } = await fakeCluster(counts)
   await runPhases([provisionNodes], context)
   const withCounts = contextOf({ servers: 3, agents: 3 })
   await expect(settledNodes(withCounts, ['server', 'agent'])).resolves.toEqual(await context.nodes())

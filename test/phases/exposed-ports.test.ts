@@ -3,7 +3,7 @@ import type { World } from '../../local-cloud/src/simulated-aws/world/world.ts'
 import { runPhases } from '../../src/context/phase.ts'
 import { planCluster } from '../../src/operations/plan/plan-cluster.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 import { tearDown } from './removal.ts'
 
 /** Who may reach a port of a security group. */
@@ -21,7 +21,7 @@ const balancedPorts = (world: World) => new Set([...world.targetGroups.values()]
 
 test('exposed ports reach the agents from their own ranges, and are deleted with the cluster', async () => {
   const settings = { servers: 1, agents: 2, expose: [80], 'expose-cidrs': ['203.0.113.0/24'] }
-  const { context, contextOf, world } = await recordedCluster(settings)
+  const { context, contextOf, world } = await fakeCluster(settings)
   const { resources } = await planCluster(context)
   expect(resources).toContainEqual({
     kind: 'target group and listener',

@@ -8,7 +8,7 @@ import { planCluster } from '../../src/operations/plan/plan-cluster.ts'
 import { sweep } from '../../src/operations/sweep/sweep-clusters.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { teardown } from '../../src/phases/teardown.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 import { removalOf, tearDown } from './removal.ts'
 import { assumePolicies, asUser } from './role-session.ts'
 
@@ -27,7 +27,7 @@ function followed(role: PolicyRole): string {
 }
 
 test('the command in the README adapts the policies to the path', async () => {
-  const { world, context, contextOf } = await recordedCluster(SETTINGS)
+  const { world, context, contextOf } = await fakeCluster(SETTINGS)
   const as = async (role: PolicyRole) => {
     const policy = followed(role)
     expect(JSON.stringify(JSON.parse(policy)).length).toBeLessThan(6144)

@@ -5,7 +5,7 @@ import { runPhases } from '../../src/context/phase.ts'
 import { inviteWith } from '../../src/features/own-machines/phases/invite-machines.ts'
 import { sweep } from '../../src/operations/sweep/sweep-clusters.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 import { removalOf, tearDown } from './removal.ts'
 
 const SETTINGS = { servers: 1, agents: 0, ttl: 1, 'iam-path': '/team-a/nodes/' }
@@ -17,7 +17,7 @@ const later = (context: Context) => ({
 })
 
 test('role and profile are created below the path, and a teardown finds them without the input', async () => {
-  const { world, context } = await recordedCluster(SETTINGS)
+  const { world, context } = await fakeCluster(SETTINGS)
   await runPhases([provisionNodes], context)
   expect([...world.roles.values(), ...world.profiles.values()].map(({ arn }) => arn)).toEqual([
     `${ARN}:role/team-a/nodes/rke2-pr-42-eu-west-1`,
@@ -32,7 +32,7 @@ test('role and profile are created below the path, and a teardown finds them wit
 
 test('a path that is too long for the role of own machines is refused before anything is created', async () => {
   const path = '/platform-engineering/kubernetes/production/nodes/'
-  const { world, context } = await recordedCluster({ ...SETTINGS, machines: 'own', 'iam-path': path })
+  const { world, context } = await fakeCluster({ ...SETTINGS, machines: 'own', 'iam-path': path })
   await expect(runPhases([inviteWith({})], context)).rejects.toFailWith(
     'role-name-too-long',
     /^iam-path: .* 64 /,
@@ -42,7 +42,7 @@ test('a path that is too long for the role of own machines is refused before any
 })
 
 test('a sweep finds them by name and tag, and keeps an untagged role with a similar name', async () => {
-  const { world, context } = await recordedCluster(SETTINGS)
+  const { world, context } = await fakeCluster(SETTINGS)
   const { iam } = context.aws
   const stranger = { RoleName: 'rke2-other-eu-west-1', AssumeRolePolicyDocument: '{"Statement":[]}' }
   await iam.send(new CreateRoleCommand({ ...stranger, Path: '/rke2-action/' }))

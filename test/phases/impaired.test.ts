@@ -6,10 +6,10 @@ import { runPhases } from '../../src/context/phase.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { terminateInstances } from '../../src/platform/aws/instances.ts'
 import { registerTargets } from '../../src/platform/balancer/target-groups.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 test('a machine that never registers is replaced, and the others are kept', async () => {
-  const { world, context, lines } = await recordedCluster({ servers: 1, agents: 2 })
+  const { world, context, lines } = await fakeCluster({ servers: 1, agents: 2 })
   world.faults.inject({ name: 'never-registers', count: 1 })
   await runPhases([provisionNodes], context)
   const { servers, agents } = await context.nodes()
@@ -26,7 +26,7 @@ test('a machine that never registers is replaced, and the others are kept', asyn
 })
 
 test('a machine that an earlier run has launched is not terminated, and the error says how to replace it', async () => {
-  const { world, context } = await recordedCluster({ servers: 3, agents: 1 })
+  const { world, context } = await fakeCluster({ servers: 3, agents: 1 })
   world.faults.inject({ name: 'never-registers', count: 1 })
   const killed = abortedWhenWaiting(context, /SSM registration/)
   await expect(runPhases([provisionNodes], killed)).rejects.toThrow('killed')
@@ -39,7 +39,7 @@ test('a machine that an earlier run has launched is not terminated, and the erro
 })
 
 test('a server that has run commands is kept, even if it does not register again after a stop', async () => {
-  const { world, context } = await recordedCluster({ servers: 3, agents: 1 })
+  const { world, context } = await fakeCluster({ servers: 3, agents: 1 })
   await runPhases([provisionNodes], context)
   const id = (await context.nodes()).servers[1]?.instanceId ?? ''
   await context.aws.ec2.send(new StopInstancesCommand({ InstanceIds: [id] }))
@@ -56,7 +56,7 @@ test('a server that has run commands is kept, even if it does not register again
 })
 
 test('when no new machine registers, none is replaced', async () => {
-  const { world, context, contextOf } = await recordedCluster({ servers: 1, agents: 0 })
+  const { world, context, contextOf } = await fakeCluster({ servers: 1, agents: 0 })
   await runPhases([provisionNodes], context)
   world.faults.inject({ name: 'never-registers', count: 2 })
   await expect(runPhases([provisionNodes], contextOf({ agents: 2 }))).rejects.toFailWith(
@@ -68,7 +68,7 @@ test('when no new machine registers, none is replaced', async () => {
 })
 
 test('a terminated server is replaced and removed from the target groups; unknown targets are kept', async () => {
-  const { world, context, lines } = await recordedCluster({ servers: 3, agents: 1 })
+  const { world, context, lines } = await fakeCluster({ servers: 3, agents: 1 })
   await runPhases([provisionNodes], context)
   const { servers, agents } = await context.nodes()
   const replaced = servers[0]?.instanceId ?? ''

@@ -5,12 +5,12 @@ import { planCluster } from '../../src/operations/plan/plan-cluster.ts'
 import { headlineOf, obstaclesOf } from '../../src/operations/plan/plan-markdown.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { wrapHandlers } from '../simulator/account/wrap-handlers.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 const FREE = { 'server-instance-type': ['m7i-flex.large'], 'agent-instance-type': ['m7i-flex.large'] }
 
 async function newAccount(settings = {}, watch = undefined) {
-  const cluster = await recordedCluster({ servers: 1, agents: 1, ...settings }, watch)
+  const cluster = await fakeCluster({ servers: 1, agents: 1, ...settings }, watch)
   Object.assign(cluster.world, { isNewAccount: true })
   /** The error that a run ends with. No machine may start afterwards. */
   const refusal = async (context = cluster.context) => {
@@ -99,7 +99,7 @@ test('the free plan is found before a VPC is created, also by plan', async () =>
 })
 
 test('a region without a default VPC is no obstacle for a new VPC', async () => {
-  const { context, world } = await recordedCluster({ servers: 1, agents: 0, 'create-vpc': true })
+  const { context, world } = await fakeCluster({ servers: 1, agents: 0, 'create-vpc': true })
   world.network.subnets.clear()
   expect(obstaclesOf(await planCluster(context))).toEqual([])
   await runPhases([provisionNodes], context)

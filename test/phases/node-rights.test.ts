@@ -13,7 +13,7 @@ import { nodePolicy } from '../../src/decisions/permissions/node-policy.ts'
 import { checkNodeRights } from '../../src/phases/choose/check-node-rights.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { describeError } from '../../src/runtime/errors.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 import { provisionError } from './provision-error.ts'
 import { tearDown } from './removal.ts'
 
@@ -95,7 +95,7 @@ test.each<[string, Record<string, unknown>, (context: Context) => Promise<unknow
     /image: ami-0a1b2c3d4e5f60005 \(debian-12-amd64-\S+\) does not include the SSM agent\n→ Use ubuntu-24\.04/,
   ],
 ])('%s: one error that names the input, and nothing is created', async (_, settings, before, expected) => {
-  const { context, calls } = await recordedCluster({ ...SMALL, ...settings })
+  const { context, calls } = await fakeCluster({ ...SMALL, ...settings })
   await before(context)
   calls.clear()
   expect(describeError(await provisionError(context))).toMatch(expected)
@@ -106,7 +106,7 @@ test.each([
   [nodePolicy(PLACE), false],
   [allowing('ssm:*', 'ssmmessages:*'), true],
 ])('a profile of the user’s own that reads other clusters gets a warning: %#', async (policy, isWide) => {
-  const { context, lines } = await recordedCluster({ servers: 1, agents: 1, 'instance-profile': 'own' })
+  const { context, lines } = await fakeCluster({ servers: 1, agents: 1, 'instance-profile': 'own' })
   await ownProfile(context, policy)
   await checkNodeRights(context)
   expect(lines.join()).toContain('the agents share it with the servers')
@@ -114,7 +114,7 @@ test.each([
 })
 
 test('the user’s own profile with the permissions of policies/node.json is accepted', async () => {
-  const { context, world } = await recordedCluster({ ...SMALL, 'instance-profile': 'own' })
+  const { context, world } = await fakeCluster({ ...SMALL, 'instance-profile': 'own' })
   await ownProfile(context, nodePolicy(PLACE))
   await runPhases([provisionNodes], context)
   expect([...world.instances.values()].map(({ profileName }) => profileName)).toEqual(['own'])
@@ -123,7 +123,7 @@ test('the user’s own profile with the permissions of policies/node.json is acc
 test.each(['ssmmessages', 'ec2messages'])(
   'a profile that allows commands through %s alone is accepted',
   async (channel) => {
-    const { context } = await recordedCluster({ ...SMALL, 'instance-profile': 'own' })
+    const { context } = await fakeCluster({ ...SMALL, 'instance-profile': 'own' })
     await ownProfile(context, allowing('ssm:*', `${channel}:*`))
     await runPhases([provisionNodes], context)
   },
@@ -137,7 +137,7 @@ const onCondition = (key: string, value: string, which: 'all' | 'parameters') =>
   )
 
 test('permissions with a condition that IAM’s simulator can’t evaluate are accepted and reported', async () => {
-  const { context, world, lines } = await recordedCluster({ ...SMALL, 'instance-profile': 'own' })
+  const { context, world, lines } = await fakeCluster({ ...SMALL, 'instance-profile': 'own' })
   await ownProfile(context, onCondition('aws:ResourceTag/team', 'a', 'parameters'))
   await runPhases([provisionNodes], context)
   expect(world.instances.size).toBe(1)
@@ -150,7 +150,7 @@ test.each([
   ['eu-west-1', undefined],
   ['us-east-1', /does not allow ssm:UpdateInstanceInformation/],
 ])('permissions in %s alone are evaluated, as the region of nodes is known', async (region, expected) => {
-  const { context, lines } = await recordedCluster({ ...SMALL, 'instance-profile': 'own' })
+  const { context, lines } = await fakeCluster({ ...SMALL, 'instance-profile': 'own' })
   await ownProfile(context, onCondition('aws:RequestedRegion', region, 'all'))
   if (expected) expect(await provisionError(context)).toFailWith('node-role-insufficient', expected)
   else await runPhases([provisionNodes], context)
@@ -158,7 +158,7 @@ test.each([
 })
 
 test('the created role has the boundary and is deleted with the cluster; the boundary is not', async () => {
-  const { context, world } = await recordedCluster({ ...SMALL, 'permissions-boundary': BOUNDARY })
+  const { context, world } = await fakeCluster({ ...SMALL, 'permissions-boundary': BOUNDARY })
   await limit(context, allowing('ssm:*', 'ec2messages:*', 'ssmmessages:*'))
   await runPhases([provisionNodes], context)
   expect([...world.roles.values()].map(({ permissionsBoundary }) => permissionsBoundary)).toEqual([
@@ -171,7 +171,7 @@ test('the created role has the boundary and is deleted with the cluster; the bou
 
 test('without permission to query IAM the profile is not checked, and a machine that never answers is reported with likely causes', async () => {
   const settings = { ...SMALL, 'instance-profile': 'own', timeout: 3 }
-  const { context, lines, failCall } = await recordedCluster(settings)
+  const { context, lines, failCall } = await fakeCluster(settings)
   await ownProfile(context, allowing('ssm:GetParameter'))
   failCall('SimulatePrincipalPolicy', () => new AwsFault('AccessDenied', 'not authorized', { status: 403 }))
   expect(await provisionError(context)).toFailWith(
@@ -183,7 +183,7 @@ test('without permission to query IAM the profile is not checked, and a machine 
 })
 
 test('with a private image without the SSM agent the machines never answer', async () => {
-  const { context } = await recordedCluster({ ...SMALL, image: 'ami-0a1b2c3d4e5f60006', timeout: 3 })
+  const { context } = await fakeCluster({ ...SMALL, image: 'ami-0a1b2c3d4e5f60006', timeout: 3 })
   expect(await provisionError(context)).toFailWith('timeout', /→ .*SSM agent.*\(image\)/)
   const { residue } = await tearDown(context)
   expect(Object.values(residue).flat()).toEqual([])

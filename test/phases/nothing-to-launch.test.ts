@@ -4,13 +4,13 @@ import { planCluster } from '../../src/operations/plan/plan-cluster.ts'
 import { estimateCost } from '../../src/phases/plan/estimate-cost.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { describeError } from '../../src/runtime/errors.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 /** Each machine has 50 GiB besides its root volume of 30. */
 const WITH_DATA_DISKS = 'ami-0a1b2c3d4e5f60007'
 
 test('a deregistered image stops only a run that launches a machine', async () => {
-  const { context, contextOf, failCall, lines } = await recordedCluster({
+  const { context, contextOf, failCall, lines } = await fakeCluster({
     servers: 1,
     agents: 1,
     image: WITH_DATA_DISKS,
@@ -36,7 +36,7 @@ test.each([
   [{ 'instance-profile': 'deleted' }, 'deleted does not exist'],
   [{ 'security-group-ids': ['sg-0123456789abcdef0'] }, 'sg-0123456789abcdef0 does not exist'],
 ])('%j is a warning until a machine needs it', async (gone, fault) => {
-  const { context, contextOf, lines } = await recordedCluster({ servers: 1, agents: 1 })
+  const { context, contextOf, lines } = await fakeCluster({ servers: 1, agents: 1 })
   await provisionNodes.run(context)
   await provisionNodes.run(contextOf(gone))
   expect(lines.filter((line) => line.startsWith('warning'))).toEqual([expect.stringContaining(fault)])
@@ -45,7 +45,7 @@ test.each([
 })
 
 test('a retired type of the servers does not keep an agent from being added', async () => {
-  const { context, contextOf } = await recordedCluster({ servers: 1, agents: 1 })
+  const { context, contextOf } = await fakeCluster({ servers: 1, agents: 1 })
   await provisionNodes.run(context)
   await provisionNodes.run(contextOf({ 'server-instance-type': ['m1.retired'], agents: 2 }))
   expect((await context.nodes()).agents).toHaveLength(2)

@@ -13,7 +13,7 @@ import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { deleteLoadBalancer } from '../../src/platform/balancer/network-balancer.ts'
 import { describeError } from '../../src/runtime/errors.ts'
 import { aroundHandlers } from '../simulator/account/wrap-handlers.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 import { provisionError } from './provision-error.ts'
 import { removalOf, tearDown } from './removal.ts'
 
@@ -31,7 +31,7 @@ const NOTHING = { vpcs: 0, subnets: 0, gateways: 0, tables: 0 }
 const ALL = { vpcs: 1, subnets: 3, gateways: 1, tables: 1 }
 
 test('creates machines in the cluster’s own VPC, in three zones, and deletes all of it', async () => {
-  const { context, contextOf, world, calls } = await recordedCluster({ ...OWN, agents: 0 })
+  const { context, contextOf, world, calls } = await fakeCluster({ ...OWN, agents: 0 })
   await runPhases([provisionNodes], context)
   expect(ownResources(world)).toEqual(ALL)
   const { servers } = await context.nodes()
@@ -73,7 +73,7 @@ const CHANGES = 14
 
 test('creating the VPC takes fourteen calls', async () => {
   const changes: string[] = []
-  const { context } = await recordedCluster(OWN, failingAt(0, changes))
+  const { context } = await fakeCluster(OWN, failingAt(0, changes))
   await build(context)
   expect(changes).toHaveLength(CHANGES)
 })
@@ -83,7 +83,7 @@ test.each(Array.from({ length: CHANGES }, (_, at) => at + 1))(
   'killed after call %i: the next run continues, and teardown leaves nothing',
   async (at) => {
     const changes: string[] = []
-    const { context, world } = await recordedCluster(OWN, failingAt(at, changes))
+    const { context, world } = await fakeCluster(OWN, failingAt(at, changes))
     await expect(build(context)).rejects.toThrow('the runner is gone')
     const { vpcId, subnets } = await build(context)
     expect(ownResources(world)).toEqual(ALL)
@@ -103,7 +103,7 @@ test.each(Array.from({ length: CHANGES }, (_, at) => at + 1))(
 test.each(['CreateVpc', 'CreateInternetGateway', 'CreateRouteTable', 'CreateSubnet'])(
   'a lost response of %s: a duplicate resource is not used, and is deleted too',
   async (operation) => {
-    const { context, world } = await recordedCluster(OWN)
+    const { context, world } = await fakeCluster(OWN)
     world.faults.inject({ name: `lose-answer:${operation}`, count: 1 })
     const { vpcId, subnets } = await build(context)
     expect((await build(context)).vpcId).toBe(vpcId)
@@ -129,7 +129,7 @@ test.each(
       ),
     ),
 )('%s, as EC2 is eventually consistent: every resource is created once', async (name) => {
-  const { context, world } = await recordedCluster(OWN)
+  const { context, world } = await fakeCluster(OWN)
   world.faults.inject({ name, count: 2 })
   await build(context)
   expect(ownResources(world)).toEqual(ALL)
@@ -137,7 +137,7 @@ test.each(
 })
 
 test('a sweep deletes the VPC of an expired cluster, and no other', async () => {
-  const { context, contextOf, world } = await recordedCluster({ ...OWN, agents: 0, servers: 1, ttl: 1 })
+  const { context, contextOf, world } = await fakeCluster({ ...OWN, agents: 0, servers: 1, ttl: 1 })
   await runPhases([provisionNodes], context)
   const more = { 'cluster-name': 'pr-43', 'vpc-cidr': '10.50.0.0/16', ttl: 9999 }
   await runPhases([provisionNodes], contextOf(more))
@@ -148,7 +148,7 @@ test('a sweep deletes the VPC of an expired cluster, and no other', async () => 
 })
 
 test('resources of others in the VPC are reported at once with the command that deletes them', async () => {
-  const { context, world } = await recordedCluster(OWN)
+  const { context, world } = await fakeCluster(OWN)
   const { vpcId, subnets } = await build(context)
   const { ec2, elb } = context.aws
   const { Instances = [] } = await ec2.send(
@@ -188,7 +188,7 @@ test('resources of others in the VPC are reported at once with the command that 
 })
 
 test('a cluster alone in its VPC has no dependents, also after an interrupted teardown', async () => {
-  const { context, lines } = await recordedCluster({ ...OWN, servers: 1, agents: 0 })
+  const { context, lines } = await fakeCluster({ ...OWN, servers: 1, agents: 0 })
   await runPhases([provisionNodes], context)
   const balancer = await context.balancer()
   await deleteLoadBalancer(context.aws.elb, balancer?.arn ?? '')
@@ -197,7 +197,7 @@ test('a cluster alone in its VPC has no dependents, also after an interrupted te
 })
 
 test('the plan lists what a run creates, and nothing after the run', async () => {
-  const { context } = await recordedCluster({ ...OWN, servers: 1, agents: 0 })
+  const { context } = await fakeCluster({ ...OWN, servers: 1, agents: 0 })
   const planned = await planCluster(context)
   const network = (plan: typeof planned, change: string) =>
     plan.resources
@@ -218,7 +218,7 @@ test('the plan lists what a run creates, and nothing after the run', async () =>
 })
 
 test('when the VPC quota is reached, one error names the input and the quota, and nothing is created', async () => {
-  const { context, world, calls, failCall } = await recordedCluster(OWN)
+  const { context, world, calls, failCall } = await fakeCluster(OWN)
   world.quotas.set('L-F678F1CE', 1)
   // With permission to read the quota the error comes before anything is created.
   failCall('GetServiceQuota', () => new AwsFault('AccessDeniedException', 'no'))
@@ -229,7 +229,7 @@ test('when the VPC quota is reached, one error names the input and the quota, an
 })
 
 test("an existing cluster can't move to another VPC", async () => {
-  const { context, contextOf, world } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, contextOf, world } = await fakeCluster({ servers: 1, agents: 0 })
   await runPhases([provisionNodes], context)
   const error = await provisionError(contextOf(OWN))
   expect(error).toFailWith('vpc-mismatch', /pr-42-server-1 .*vpc-\w+/, /→ .*vpc-id/)

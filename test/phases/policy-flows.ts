@@ -39,16 +39,16 @@ import { findApiServers } from '../../src/platform/nodes/session/session-process
 import { ssmRunner } from '../../src/platform/nodes/ssm-runner.ts'
 import { type Clock, systemClock } from '../../src/runtime/clock.ts'
 import { checkContextOf } from '../../src/verify/checks/probes/check-context-of.ts'
-import { FOREIGN, withSnapshot } from '../features/backups/recorded-restore.ts'
+import { FOREIGN, withSnapshot } from '../features/backups/fake-restore.ts'
+import type { fakeCluster } from '../simulator/fake-cluster.ts'
 import { AGENT_CRASH } from '../simulator/nodes/script.ts'
-import type { recordedCluster } from '../simulator/recorded-cluster.ts'
 import { addBucket } from './add-bucket.ts'
 import { addImage } from './add-image.ts'
 import { addVolume, createdByController, createdByKubernetes } from './attachments.ts'
 import { makeSubnetsPrivate } from './make-subnets-private.ts'
 import { removalOf, SMALLER } from './removal.ts'
 
-type Cluster = Awaited<ReturnType<typeof recordedCluster>>
+type Cluster = Awaited<ReturnType<typeof fakeCluster>>
 
 interface Flow {
   /** What is there already, made by the account's user. */

@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals'
 import { runPhases } from '../../src/context/phase.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 test('ports between nodes are opened in their security group, on a second run too', async () => {
-  const { context, contextOf, world, lines } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, contextOf, world, lines } = await fakeCluster({ servers: 1, agents: 0 })
   const isOpen = (port: number) =>
     [...world.securityGroups.values()]
       .filter(({ name }) => name === 'pr-42-nodes')

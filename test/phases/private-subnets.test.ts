@@ -3,7 +3,7 @@ import { runPhases } from '../../src/context/phase.ts'
 import { planCluster } from '../../src/operations/plan/plan-cluster.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { onlineInstances } from '../../src/platform/aws/managed-nodes.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 import { makeSubnetsPrivate } from './make-subnets-private.ts'
 import { provisionError } from './provision-error.ts'
 import { tearDown } from './removal.ts'
@@ -14,7 +14,7 @@ const createCalls = (calls: ReadonlyMap<string, number>) =>
 const WITH = { servers: 1, agents: 0, 'min-zones': 1, 'create-endpoints': true }
 
 test('private subnets without egress are rejected by name, with what is missing, before anything is created', async () => {
-  const { context, world, calls } = await recordedCluster({ agents: 0 })
+  const { context, world, calls } = await fakeCluster({ agents: 0 })
   makeSubnetsPrivate(world)
   expect(await provisionError(context)).toFailWith(
     'network-unreachable',
@@ -25,7 +25,7 @@ test('private subnets without egress are rejected by name, with what is missing,
 })
 
 test('an internet gateway is no egress for a machine without a public address', async () => {
-  const { context, world, calls } = await recordedCluster({ agents: 0 })
+  const { context, world, calls } = await fakeCluster({ agents: 0 })
   const [gateway] = world.network.gateways.keys()
   makeSubnetsPrivate(world, gateway)
   expect(await provisionError(context)).toFailWith(
@@ -37,14 +37,14 @@ test('an internet gateway is no egress for a machine without a public address', 
 })
 
 test('behind a NAT gateway no endpoints are needed', async () => {
-  const { context, world, calls } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, world, calls } = await fakeCluster({ servers: 1, agents: 0 })
   makeSubnetsPrivate(world, 'nat-0123456789abcdef0')
   await runPhases([provisionNodes], context)
   expect(calls.has('DescribeVpcEndpoints')).toBe(false)
 })
 
 test('an ordinary VPC: its isolated subnets are left alone, and the log names those that are used', async () => {
-  const { context, contextOf, world, lines } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, contextOf, world, lines } = await fakeCluster({ servers: 1, agents: 0 })
   const { subnets, routeTables } = world.network
   const [table] = [...routeTables.values()]
   const given = [...subnets.values()]
@@ -87,7 +87,7 @@ test('an ordinary VPC: its isolated subnets are left alone, and the log names th
 })
 
 test('endpoints of another network, behind a transit gateway, are only a warning', async () => {
-  const { context, world, lines } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, world, lines } = await fakeCluster({ servers: 1, agents: 0 })
   makeSubnetsPrivate(world)
   for (const table of world.network.routeTables.values())
     world.network.routeTables.set(table.id, {
@@ -102,7 +102,7 @@ test('endpoints of another network, behind a transit gateway, are only a warning
 })
 
 test('an internet-facing load balancer behind a NAT gateway is rejected', async () => {
-  const { context, world, calls } = await recordedCluster({
+  const { context, world, calls } = await fakeCluster({
     servers: 1,
     agents: 0,
     'load-balancer': 'internet-facing',
@@ -114,7 +114,7 @@ test('an internet-facing load balancer behind a NAT gateway is rejected', async 
 })
 
 test('create-endpoints creates exactly the endpoints that machines need to answer', async () => {
-  const { context, contextOf, world, lines, calls } = await recordedCluster(WITH)
+  const { context, contextOf, world, lines, calls } = await fakeCluster(WITH)
   makeSubnetsPrivate(world)
   const planned = await planCluster(context)
   expect(
@@ -147,7 +147,7 @@ test('create-endpoints creates exactly the endpoints that machines need to answe
 })
 
 test('soon after a teardown, the next cluster waits until the private DNS names are free', async () => {
-  const { context, world, lines } = await recordedCluster(WITH)
+  const { context, world, lines } = await fakeCluster(WITH)
   makeSubnetsPrivate(world)
   const message = 'private-dns-enabled cannot be set because there is already a conflicting DNS domain for …'
   world.faults.inject({ name: 'refuse:CreateVpcEndpoint/InvalidParameter', count: 3, message })
@@ -159,7 +159,7 @@ test('soon after a teardown, the next cluster waits until the private DNS names 
 const BUCKET = { 'artifact-url': 'https://mirror.s3.eu-west-1.amazonaws.com/rke2' }
 
 test('a mirror in S3 gets a gateway endpoint, whose routes are deleted with the cluster', async () => {
-  const { context, world } = await recordedCluster({ ...WITH, ...BUCKET })
+  const { context, world } = await fakeCluster({ ...WITH, ...BUCKET })
   makeSubnetsPrivate(world)
   await runPhases([provisionNodes], context)
   const routes = () => [...world.network.routeTables.values()].flatMap((table) => table.routes)
@@ -174,7 +174,7 @@ test('a mirror in S3 gets a gateway endpoint, whose routes are deleted with the 
 })
 
 test('endpoints whose creation got no response are reused by the retry', async () => {
-  const { context, world, calls } = await recordedCluster({ ...WITH, ...BUCKET })
+  const { context, world, calls } = await fakeCluster({ ...WITH, ...BUCKET })
   makeSubnetsPrivate(world)
   world.faults.inject({ name: 'lose-answer:CreateVpcEndpoint', count: 3 })
   await runPhases([provisionNodes], context)
@@ -186,7 +186,7 @@ test('endpoints whose creation got no response are reused by the retry', async (
 })
 
 test('without create-endpoints a mirror in S3 is reported as unreachable', async () => {
-  const { context, contextOf, world } = await recordedCluster(WITH)
+  const { context, contextOf, world } = await fakeCluster(WITH)
   makeSubnetsPrivate(world)
   await runPhases([provisionNodes], context)
   for (const id of world.network.endpoints.keys()) world.tags.delete(id)
@@ -203,7 +203,7 @@ test('without create-endpoints a mirror in S3 is reported as unreachable', async
 })
 
 test('a VPC without private DNS is reported with the command that fixes it', async () => {
-  const { context, world, calls } = await recordedCluster(WITH)
+  const { context, world, calls } = await fakeCluster(WITH)
   makeSubnetsPrivate(world)
   for (const vpc of world.network.vpcs.values())
     world.network.vpcs.set(vpc.id, { ...vpc, dnsHostnames: false })
@@ -212,7 +212,7 @@ test('a VPC without private DNS is reported with the command that fixes it', asy
 })
 
 test("endpoints of another cluster don't count as egress, nor do those whose security group blocks the nodes", async () => {
-  const { context, contextOf, world, calls } = await recordedCluster(WITH)
+  const { context, contextOf, world, calls } = await fakeCluster(WITH)
   makeSubnetsPrivate(world)
   await runPhases([provisionNodes], contextOf({ 'cluster-name': 'other' }))
   const before = createCalls(calls).map((call) => calls.get(call))

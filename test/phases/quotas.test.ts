@@ -3,7 +3,7 @@ import { AwsFault } from '../../local-cloud/src/simulated-aws/wire/service.ts'
 import { runPhases } from '../../src/context/phase.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { describeError } from '../../src/runtime/errors.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 import { makeSubnetsPrivate } from './make-subnets-private.ts'
 import { provisionError } from './provision-error.ts'
 
@@ -45,7 +45,7 @@ test.each<[string, number, Record<string, unknown>, RegExp]>([
   ['L-A4707A72', 1, { 'create-vpc': true }, /^internet gateways: .* is 1, 1 are in use, and 1 more/],
   ['L-34B43A08', 1, { 'agent-capacity-type': 'spot' }, /^vCPUs of running spot standard .* 2 more/],
 ])('quota %s of %i is reported before anything is created', async (code, value, settings, expected) => {
-  const { world, context, calls } = await recordedCluster({ ...SMALL, ...settings })
+  const { world, context, calls } = await fakeCluster({ ...SMALL, ...settings })
   world.quotas.set(code, value)
   const error = await provisionError(context)
   expect(error).toFailWith('quota-exceeded', expected, code, 'Nothing was created')
@@ -58,7 +58,7 @@ test.each([
 ])('quota %s includes endpoints that will be created', async (code, name, needed) => {
   const artifacts = 'https://mirror.s3.eu-west-1.amazonaws.com/rke2'
   const settings = { ...SMALL, 'create-endpoints': true, 'artifact-url': artifacts }
-  const { world, context, calls } = await recordedCluster(settings)
+  const { world, context, calls } = await fakeCluster(settings)
   makeSubnetsPrivate(world)
   world.quotas.set(code, 0)
   expect(await provisionError(context)).toFailWith(
@@ -69,7 +69,7 @@ test.each([
 })
 
 test('all quotas that would be exceeded are reported at once', async () => {
-  const { world, context, calls } = await recordedCluster(SMALL)
+  const { world, context, calls } = await fakeCluster(SMALL)
   world.quotas.set('L-1216C47A', 3).set('L-69A177A2', 0).set('L-FE177D64', 0)
   const message = describeError(await provisionError(context))
   expect(message.match(/the limit is/g)).toHaveLength(3)
@@ -80,7 +80,7 @@ test('all quotas that would be exceeded are reported at once', async () => {
 })
 
 test('no quota is read when no machine is missing', async () => {
-  const { context, calls } = await recordedCluster(SMALL)
+  const { context, calls } = await fakeCluster(SMALL)
   await runPhases([provisionNodes], context)
   // With a missing machine the calls must appear, or the check below would prove nothing.
   expect(quotaCalls(calls)).toEqual(
@@ -92,7 +92,7 @@ test('no quota is read when no machine is missing', async () => {
 })
 
 test('resources of an interrupted run are not counted twice', async () => {
-  const { world, context, contextOf } = await recordedCluster({ servers: 1, agents: 0 })
+  const { world, context, contextOf } = await fakeCluster({ servers: 1, agents: 0 })
   await runPhases([provisionNodes], context)
   for (const [code, value] of [
     ['L-69A177A2', world.loadBalancers.size],
@@ -107,7 +107,7 @@ test('resources of an interrupted run are not counted twice', async () => {
 })
 
 test('without permission to read quotas the run goes on and says so; then AWS’s own error has a hint', async () => {
-  const { world, context, lines, failCall } = await recordedCluster(SMALL)
+  const { world, context, lines, failCall } = await fakeCluster(SMALL)
   const denied = (action: string) => () =>
     new AwsFault('AccessDenied', `User: x is not authorized to perform: ${action}`, { status: 403 })
   failCall('GetServiceQuota', denied('servicequotas:GetServiceQuota'))

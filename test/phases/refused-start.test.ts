@@ -3,10 +3,10 @@ import { runPhases } from '../../src/context/phase.ts'
 import { bootstrapFirstServer } from '../../src/phases/bootstrap-first-server.ts'
 import { joinAgents } from '../../src/phases/join-agents.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 test('a server whose image was created from a node is reported at once, and nothing starts', async () => {
-  const { context, amend, ran } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, amend, ran } = await fakeCluster({ servers: 1, agents: 0 })
   await runPhases([provisionNodes], context)
   amend('await-server', () => ({ name: 'old', unit: 'activating', restarts: 9, data: true, otherData: true }))
   await expect(runPhases([bootstrapFirstServer], context)).rejects.toFailWith(
@@ -18,7 +18,7 @@ test('a server whose image was created from a node is reported at once, and noth
 })
 
 test('values that a new cluster can’t have are rejected before anything is created', async () => {
-  const { context, world } = await recordedCluster({
+  const { context, world } = await fakeCluster({
     servers: 1,
     agents: 0,
     'cilium-values': { prometheus: { enabled: true, serviceMonitor: { enabled: true } } },
@@ -31,7 +31,7 @@ test('values that a new cluster can’t have are rejected before anything is cre
 })
 
 test('the API server’s policies are on the node before it starts', async () => {
-  const { context, contextOf, sent } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, contextOf, sent } = await fakeCluster({ servers: 1, agents: 0 })
   await runPhases([provisionNodes], context)
   await runPhases([bootstrapFirstServer], contextOf({ 'pod-security': 'baseline' }))
   const order = sent.map(({ name }) => name)
@@ -40,7 +40,7 @@ test('the API server’s policies are on the node before it starts', async () =>
 })
 
 test('a warning says which pods stay Pending when all nodes have taints', async () => {
-  const { context, lines } = await recordedCluster({
+  const { context, lines } = await fakeCluster({
     servers: 1,
     agents: 1,
     'agent-taints': ['dedicated=ci:NoSchedule'],

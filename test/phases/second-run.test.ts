@@ -11,13 +11,13 @@ import { clusterPhases } from '../../src/phases/cluster.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { deleteParameters, tagParameter } from '../../src/platform/aws/parameters.ts'
 import { earlierTags } from '../compat/earlier-tags.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 const HOUR = 3600
 
 /** A cluster, and a function that runs the same action again with other settings. */
 async function setUp(settings: Record<string, unknown>) {
-  const cluster = await recordedCluster()
+  const cluster = await fakeCluster()
   const { sent, ran, lines, nextRun } = cluster
   const run = async (more: Record<string, unknown> = {}) => {
     lines.length = sent.length = 0
@@ -80,7 +80,7 @@ test('a cluster of an earlier release keeps what was not in its tags', async () 
 })
 
 test('a run that failed before there were machines decides nothing for the next one', async () => {
-  const { nextRun, context, world } = await recordedCluster({}, (newWorld, handlers) => {
+  const { nextRun, context, world } = await fakeCluster({}, (newWorld, handlers) => {
     newWorld.isNewAccount = true
     return handlers
   })
@@ -117,7 +117,7 @@ test('a verification expects what the cluster was made with', async () => {
 })
 
 test('an agent whose Node was deleted registers again', async () => {
-  const { context, amend, ran, lines } = await recordedCluster({ servers: 1, agents: 2 })
+  const { context, amend, ran, lines } = await fakeCluster({ servers: 1, agents: 2 })
   amend('label-nodes', () => !ran(/register-again/).length && { absent: ['pr-42-agent-2'] })
   await runPhases(clusterPhases, context)
   expect(ran(/^register-again/)).toHaveLength(1)

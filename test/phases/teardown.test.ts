@@ -24,7 +24,7 @@ import { registerTargets } from '../../src/platform/balancer/target-groups.ts'
 import { describeError } from '../../src/runtime/errors.ts'
 import type { Log } from '../../src/runtime/log.ts'
 import { wrapHandlers } from '../simulator/account/wrap-handlers.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 import { addHybridNode, addVolume, createdByController, createdByKubernetes } from './attachments.ts'
 import { tearDown } from './removal.ts'
 
@@ -32,7 +32,7 @@ const OWNED = [{ Key: 'kubernetes.io/cluster/pr-42', Value: 'owned' }]
 const OURS = [{ Key: 'rke2-action:cluster', Value: 'pr-42' }]
 
 test('resources that the cluster created are deleted with it, and those of others are kept', async () => {
-  const { context, world } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, world } = await fakeCluster({ servers: 1, agents: 0 })
   await provisionNodes.run(context)
   await createdByKubernetes(context.aws, world, 'pr-42')
   addVolume(world, 'vol-0bbbbbbbbbbbbbbb1', { 'kubernetes.io/cluster/pr-42': 'shared' })
@@ -59,7 +59,7 @@ test('resources that the cluster created are deleted with it, and those of other
 })
 
 test('a classic load balancer with another cluster’s tag is kept', async () => {
-  const { context, world } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, world } = await fakeCluster({ servers: 1, agents: 0 })
   const others: Record<string, Record<string, string>> = {
     shared: { 'kubernetes.io/cluster/pr-42': 'shared' },
     alike: { 'kubernetes.io/cluster/pr-421': 'owned' },
@@ -83,7 +83,7 @@ test('a classic load balancer with another cluster’s tag is kept', async () =>
 })
 
 test('resources of the AWS Load Balancer Controller are deleted with the cluster, and another cluster’s are kept', async () => {
-  const { context, world } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, world } = await fakeCluster({ servers: 1, agents: 0 })
   await provisionNodes.run(context)
   await createdByController(context.aws, world, 'pr-42')
   const create = (name: string, tags: Record<string, string>) =>
@@ -117,7 +117,7 @@ test('resources of the AWS Load Balancer Controller are deleted with the cluster
 })
 
 test('a load balancer of a controller with another cluster name is reported once and kept', async () => {
-  const { context, world, lines } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, world, lines } = await fakeCluster({ servers: 1, agents: 0 })
   await provisionNodes.run(context)
   await createdByController(context.aws, world, 'pr-42', 'shop')
   const { residue } = await tearDown(context)
@@ -136,7 +136,7 @@ test('a load balancer of a controller with another cluster name is reported once
 
 /** A cluster whose machine is a target of a controller with another cluster name. No security group shows that. */
 async function targetedByController() {
-  const cluster = await recordedCluster({ servers: 1, agents: 0 })
+  const cluster = await fakeCluster({ servers: 1, agents: 0 })
   const { context, world } = cluster
   await provisionNodes.run(context)
   const { elb } = context.aws
@@ -176,7 +176,7 @@ test('a role that may not read targets deletes the cluster, and says what it cou
 })
 
 test('the machines of a copy are called the copy’s, as they have the names of the original', async () => {
-  const { context, world, lines } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, world, lines } = await fakeCluster({ servers: 1, agents: 0 })
   await provisionNodes.run(context)
   const [id] = world.instances.keys()
   world.tags.set(id, { ...world.tags.get(id), 'rke2-action:node-prefix': 'staging' })
@@ -185,7 +185,7 @@ test('the machines of a copy are called the copy’s, as they have the names of 
 })
 
 test('an attached volume without a cluster tag is reported and kept', async () => {
-  const { context, world, lines } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, world, lines } = await fakeCluster({ servers: 1, agents: 0 })
   await provisionNodes.run(context)
   const [machine] = world.instances.keys()
   const claim = {
@@ -208,7 +208,7 @@ test('an attached volume without a cluster tag is reported and kept', async () =
 })
 
 test('detached CSI volumes are reported after the machines shut themselves down', async () => {
-  const { context, world, lines } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, world, lines } = await fakeCluster({ servers: 1, agents: 0 })
   await provisionNodes.run(context)
   await terminateInstances(context.aws.ec2, [...world.instances.keys()])
   const byDriver = { 'ebs.csi.aws.com/cluster': 'true', CSIVolumeName: 'pvc-1' }
@@ -231,7 +231,7 @@ test('detached CSI volumes are reported after the machines shut themselves down'
 })
 
 test('snapshots with the cluster’s tag are reported and not deleted', async () => {
-  const { context, world, lines, failCall } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, world, lines, failCall } = await fakeCluster({ servers: 1, agents: 0 })
   const create = (id: string, tags: Record<string, string>) => {
     world.snapshots.set(id, { id, volumeId: 'vol-0ffffffffffffffff', sizeGib: 8, startedAt: 0 })
     world.tags.set(id, tags)
@@ -254,14 +254,14 @@ test('snapshots with the cluster’s tag are reported and not deleted', async ()
 })
 
 test('when the age of a cluster is unknown, all detached CSI volumes are reported', async () => {
-  const { context, world, lines } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, world, lines } = await fakeCluster({ servers: 1, agents: 0 })
   addVolume(world, 'vol-0ddddddddddddddd1', { 'ebs.csi.aws.com/cluster': 'true' }, undefined, 0)
   await tearDown(context)
   expect(lines.join('\n')).toMatch(/warning .*vol-0d+1: created by an EBS CSI driver, not attached/)
 })
 
 test('when another cluster has the same name, resources that Kubernetes created are kept', async () => {
-  const { context, world, lines } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, world, lines } = await fakeCluster({ servers: 1, agents: 0 })
   await provisionNodes.run(context)
   const own = [...world.instances.values()][0]
   await context.aws.ec2.send(
@@ -285,7 +285,7 @@ test('when another cluster has the same name, resources that Kubernetes created 
 })
 
 test('deletes activations, and deregisters their machines', async () => {
-  const { context, world } = await recordedCluster()
+  const { context, world } = await fakeCluster()
   const trust = {
     Version: '2012-10-17',
     Statement: [{ Effect: 'Allow', Principal: { Service: 'ssm.amazonaws.com' }, Action: 'sts:AssumeRole' }],
@@ -306,7 +306,7 @@ test('deletes activations, and deregisters their machines', async () => {
 })
 
 test('a kind that can’t be deleted does not stop the others, and is reported with a hint', async () => {
-  const { context, world, failCall } = await recordedCluster({ servers: 1, agents: 0 }, undefined)
+  const { context, world, failCall } = await fakeCluster({ servers: 1, agents: 0 }, undefined)
   await provisionNodes.run(context)
   failCall('DeleteTargetGroup', () => new AwsFault('AccessDenied', 'not authorized to DeleteTargetGroup'))
   const failure = await tearDown(context).catch((error: unknown) => error)
@@ -317,7 +317,7 @@ test('a kind that can’t be deleted does not stop the others, and is reported w
 })
 
 test('a security group that somebody else’s rule references is reported with the rule’s group', async () => {
-  const { context, world } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, world } = await fakeCluster({ servers: 1, agents: 0 })
   await provisionNodes.run(context)
   const nodes = [...world.securityGroups.values()].find(({ name }) => name === 'pr-42-nodes')
   const { GroupId } = await context.aws.ec2.send(
@@ -338,7 +338,7 @@ test('a security group that somebody else’s rule references is reported with t
 })
 
 test('credentials that expire during a teardown are reported once, with what to do', async () => {
-  const { context, failCall } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, failCall } = await fakeCluster({ servers: 1, agents: 0 })
   await provisionNodes.run(context)
   const over = () => new AwsFault('ExpiredToken', 'The security token included in the request is expired')
   // The credentials expire from here on, so only the first resources are deleted.
@@ -357,7 +357,7 @@ test('credentials that expire during a teardown are reported once, with what to 
 /** EC2 lists no machine until `isShown` returns true for a call of the teardown. */
 async function withLateMachine(isShown: (operation: string, input: unknown) => boolean) {
   let hides = false
-  const cluster = await recordedCluster({ servers: 1, agents: 0 }, (_, handlers) => {
+  const cluster = await fakeCluster({ servers: 1, agents: 0 }, (_, handlers) => {
     const watched = wrapHandlers(handlers, (input, { operation }) => {
       if (isShown(operation, input)) hides = false
     })
@@ -395,7 +395,7 @@ test.each<[string, { role: boolean; profile: boolean }]>([
   ['only the role is tagged', { role: true, profile: false }],
   ['only the profile is tagged', { role: false, profile: true }],
 ])('a role or profile with the cluster’s name but without its tag is kept: %s', async (_, own) => {
-  const { context, world } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, world } = await fakeCluster({ servers: 1, agents: 0 })
   const { iam } = context.aws
   const both = { InstanceProfileName: ACCESS, RoleName: ACCESS }
   const tagged = (isOwn: boolean) => (isOwn ? { Tags: OURS } : {})
@@ -411,7 +411,7 @@ test.each<[string, { role: boolean; profile: boolean }]>([
 
 test('retries a profile that IAM still lists with a role', async () => {
   let conflicts = 2
-  const { context, world } = await recordedCluster({ servers: 1, agents: 0 }, (_, handlers) =>
+  const { context, world } = await fakeCluster({ servers: 1, agents: 0 }, (_, handlers) =>
     wrapHandlers(handlers, (_, { operation }) => {
       if (operation === 'DeleteInstanceProfile' && conflicts-- > 0)
         throw new AwsFault('DeleteConflict', 'Cannot delete entity, must remove roles first.')
@@ -423,7 +423,7 @@ test('retries a profile that IAM still lists with a role', async () => {
 })
 
 test('a role with additional attachments is reported with the command that removes them', async () => {
-  const { context } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context } = await fakeCluster({ servers: 1, agents: 0 })
   await provisionNodes.run(context)
   const own = { PolicyName: 'own', PolicyDocument: '{"Statement":[]}' }
   await context.aws.iam.send(new PutRolePolicyCommand({ RoleName: ACCESS, ...own }))
@@ -442,7 +442,7 @@ test.each([
 ])(
   'an outage of %s that outlasts the SDK’s retries is waited out, and nothing is left',
   async (operation) => {
-    const { context, world } = await recordedCluster({ servers: 1, agents: 0 })
+    const { context, world } = await fakeCluster({ servers: 1, agents: 0 })
     await provisionNodes.run(context)
     world.faults.inject({ name: `error-before:${operation}`, count: 8 })
     const { residue } = await tearDown(context)
@@ -454,7 +454,7 @@ test.each([
 
 test('deleted resources that AWS still lists for a while don’t count as leftovers', async () => {
   let stale = 5
-  const { context, world } = await recordedCluster({ servers: 1, agents: 0 }, (world, handlers) => {
+  const { context, world } = await fakeCluster({ servers: 1, agents: 0 }, (world, handlers) => {
     const iam = handlers.iam ?? {}
     let shown: unknown
     const GetRole: Handler = async (input, call) => {

@@ -13,7 +13,7 @@ import { systemClock } from '../../src/runtime/clock.ts'
 import { describeError } from '../../src/runtime/errors.ts'
 import { silentLog } from '../../src/runtime/log.ts'
 import { answering } from '../platform/aws/model/answering.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 import { skipWaits } from '../simulator/skip-waits.ts'
 
 // All times are those of the virtual clock. The timeout is 20 s, and a last probe has 15 s.
@@ -105,7 +105,7 @@ test.each([
   ['start-first-server', [provisionNodes], bootstrapFirstServer],
   ['join-server', [provisionNodes, bootstrapFirstServer], joinServers],
 ])('the timeout ends %s, which waits on the node for a former start', async (name, before, phase) => {
-  const { context } = await recordedCluster()
+  const { context } = await fakeCluster()
   await runPhases(before, context)
   const { ssm, cancelled } = slowSsm()
   const stuck = ssmRunner({ ssm, clock: systemClock, signal })

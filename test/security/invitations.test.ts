@@ -5,7 +5,7 @@ import { rolePolicy } from '../../src/decisions/permissions/role-policy.ts'
 import { mainPermissions, managedPolicies } from '../../src/decisions/setup/grants.ts'
 import { flows } from '../phases/policy-flows.ts'
 import { assumePolicies } from '../phases/role-session.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 const IN = 'eu-west-1:123456789012'
 const keys = {
@@ -33,7 +33,7 @@ test.each([
 })
 
 test('a role from an earlier own-machines.json is told what to update', async () => {
-  const cluster = await recordedCluster({ servers: 1, agents: 1 })
+  const cluster = await fakeCluster({ servers: 1, agents: 1 })
   const earlier = permissions.filter(
     ({ action, resource }) => action !== 'ssm:AddTagsToResource' || resource !== '*',
   )

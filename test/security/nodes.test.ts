@@ -6,7 +6,7 @@ import { runPhases } from '../../src/context/phase.ts'
 import { inviteWith } from '../../src/features/own-machines/phases/invite-machines.ts'
 import { ONE, start } from '../operations/running.ts'
 import { refusalOf } from '../simulator/account/node-role.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 // The rows "a pod", "an agent" and "a server" of SECURITY.md.
 
@@ -134,7 +134,7 @@ describe('in a cluster with a key, backups, volumes and load balancers', () => {
 })
 
 test('of your own machines, only a server reads the servers’ token or a script that joins', async () => {
-  const { context, join, world } = await recordedCluster({
+  const { context, join, world } = await fakeCluster({
     machines: 'own',
     ...{ servers: 1, agents: 1, balancer: 'nginx', 'balancer-address': '192.168.10.5' },
     'kms-key': KEY,
@@ -155,7 +155,7 @@ test('of your own machines, only a server reads the servers’ token or a script
 })
 
 test('an invitation that gives agents the role of the servers, as in earlier releases, is replaced', async () => {
-  const { context, world } = await recordedCluster({
+  const { context, world } = await fakeCluster({
     machines: 'own',
     servers: 1,
     agents: 1,

@@ -15,7 +15,7 @@ import { describeError } from '../../src/runtime/errors.ts'
 import { flows } from '../phases/policy-flows.ts'
 import { assumePolicies, asUser, permissionsOf } from '../phases/role-session.ts'
 import { wrapHandlers } from '../simulator/account/wrap-handlers.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 /** Small clusters are enough, as permissions don't depend on the number of machines. The sweep needs an expired one. */
 const SETTINGS = { servers: 1, agents: 1, ttl: 1, timeout: 600, 'agent-capacity-type': 'spot' }
@@ -51,7 +51,7 @@ const filledIn = (rights: readonly Permission[], role: PolicyRole) =>
   JSON.stringify(rolePolicy(rights, role)).replaceAll('CLUSTER', 'pr-42').replaceAll('BUCKET', 'acme')
 
 async function runUnder(role: PolicyRole, rights: readonly Permission[], demands: Question[] = []) {
-  const cluster = await recordedCluster(SETTINGS, writtenDown(demands))
+  const cluster = await fakeCluster(SETTINGS, writtenDown(demands))
   asUser(cluster.world)
   await flows[role].before(cluster)
   const documents = withThoseBeneath(role).map((one) =>
@@ -169,7 +169,7 @@ test.each<[PolicyRole, string]>([
 })
 
 test('resources that Kubernetes created need a second policy beside teardown.json, and the error names it', async () => {
-  const cluster = await recordedCluster(SETTINGS)
+  const cluster = await fakeCluster(SETTINGS)
   const { world } = cluster
   asUser(world)
   await flows.kubernetes.before(cluster)

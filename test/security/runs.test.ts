@@ -5,7 +5,7 @@ import { expect, test } from '@jest/globals'
 import { dockerFiles, imageOf, writeArchive } from '../features/container-images/make-archive.ts'
 import { ONE } from '../operations/running.ts'
 import { flows } from '../phases/policy-flows.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 import { createRole, deployStack, keyOf, MAIN, PULL_REQUEST, sessionOf } from './stack.ts'
 import { withStack } from './with-stack.ts'
 
@@ -141,7 +141,7 @@ test('a role with the policies of 2e1b13ca runs what it ran, and plan warns abou
 })
 
 test('the default branch creates a cluster on own machines', async () => {
-  const cluster = await recordedCluster({ servers: 1, agents: 1, timeout: 600 })
+  const cluster = await fakeCluster({ servers: 1, agents: 1, timeout: 600 })
   const { world, handlers, contextOf } = cluster
   await deployStack(
     async (operation, input) => handlers.iam[operation](input, { service: 'iam', operation }),

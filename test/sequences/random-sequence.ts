@@ -181,7 +181,7 @@ const loseQuorum = fc.record({
   lose: fc.constantFrom(['shop-server-1', 'shop-server-2'], ['shop-server-2', 'shop-server-3']),
 })
 const shutDown = fc.record({ shutDown: fc.constantFrom(['shop-server-1'], ['shop-agent-1']) })
-// Recorded machines answer checks in today's form.
+// Fake machines answer checks in today's form.
 const pinned = fc.record({
   release: fc.constantFrom('2e1b13ca', 'c687163b'),
   pinned: fc.constantFrom(

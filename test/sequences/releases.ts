@@ -45,7 +45,7 @@ export async function recordReleases(): Promise<void> {
   mkdirSync('test/fixtures/releases', { recursive: true })
   for (const [name, line] of Object.entries(RECORDED)) {
     const { run, account, close } = await play({ program: await loadRelease(name.replace(/-.*/, '')) })
-    // Recorded machines answer checks in today's form.
+    // Fake machines answer checks in today's form.
     const { exitCode, text } = await run(`${line} --checks connectivity`)
     if (exitCode !== 0) throw new Error(`${name}: ${text}`)
     writeRecording(account, name)

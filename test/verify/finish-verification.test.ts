@@ -10,7 +10,7 @@ import { VERIFICATION_STATE } from '../../src/verify/start-verification.ts'
 import { createFiles, logOf, writeOutcome, writeProcess } from '../../src/verify/verification-files.ts'
 import { startIdleProcess } from '../idle-process.ts'
 import { stepKit } from '../operations/step-kit.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 import { hurriedClock } from '../simulator/virtual-time.ts'
 
 let tempDirectory = ''
@@ -59,7 +59,7 @@ test('without its files there is no verdict', async () => {
 })
 
 test('a cluster that was deleted meanwhile is not called unhealthy', async () => {
-  await recordedCluster()
+  await fakeCluster()
   const { directory, finish } = await postStep()
   await writeOutcome(directory, async () => ({ verdict: 'fail', findings: [], topology: [] }))
   await expect(finish()).rejects.toFailWith('cluster-deleted')
@@ -72,7 +72,7 @@ test.each([
 ])(
   'the teardown of %s in a job with the status %s waits for the verdict: %s',
   async (name, status, waits) => {
-    await recordedCluster()
+    await fakeCluster()
     const { directory } = await postStep()
     await writeProcess(directory, { pid: process.pid, mark: processMark(process.pid), log: logOf(directory) })
     const { kit, lines, outputs } = stepKit()

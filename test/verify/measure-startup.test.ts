@@ -1,11 +1,11 @@
 import { expect, test } from '@jest/globals'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { measureStartup, withStartup } from '../../src/verify/measure-startup.ts'
-import { recordedCluster } from '../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../simulator/fake-cluster.ts'
 import { SAMPLE } from './report/sample.ts'
 
 test('only a run that starts machines measures how long they took', async () => {
-  const { context, scripts, sent, ran } = await recordedCluster({ servers: 1, agents: 1 })
+  const { context, scripts, sent, ran } = await fakeCluster({ servers: 1, agents: 1 })
   const began = context.clock.now()
   await provisionNodes.run(context)
   // This image had RKE2 an hour ago.

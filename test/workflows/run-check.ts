@@ -4,7 +4,7 @@ import { expect } from '@jest/globals'
 import { stringify } from 'yaml'
 import { startLocalRunner } from '../e2e/local-runner.ts'
 import { startGithubApi } from '../github-api/github-api.ts'
-import { startRecordedCloud } from '../simulator/recorded-cloud.ts'
+import { startFakeCloud } from '../simulator/fake-cloud.ts'
 import { pullRequest } from './pull-request.ts'
 import { startReal } from './real.ts'
 import { relayInto } from './relay-into.ts'
@@ -59,9 +59,9 @@ export async function checkOnRunner({ releases, config, ...options }) {
   }
 }
 
-/** In an account with recorded machines, in which it must leave nothing. @param prepare may break the account's scripts */
+/** In an account with fake machines, in which it must leave nothing. @param prepare may break the account's scripts */
 export async function checkOnAws(workflow, prepare = (_cloud) => {}) {
-  const cloud = await startRecordedCloud()
+  const cloud = await startFakeCloud()
   try {
     prepare(cloud)
     const before = await cloud.listResources()

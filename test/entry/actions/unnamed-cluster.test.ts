@@ -5,7 +5,7 @@ import { afterAll, expect, test } from '@jest/globals'
 import { asStep } from '../../../src/entry/actions/run-step.ts'
 import { provisionNodes } from '../../../src/operations/single-phase/definition.ts'
 import { stepKit } from '../../operations/step-kit.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'unnamed-'))
 afterAll(() => rmSync(root, { recursive: true }))
@@ -16,7 +16,7 @@ test.each([
 ])(
   'after a job whose provision-nodes has the name %j and the config %j, %i machines are left',
   async (name, config, left) => {
-    const { world } = await recordedCluster()
+    const { world } = await fakeCluster()
     const { kit } = stepKit({
       RUNNER_TEMP: mkdtempSync(join(root, 'job-')),
       'INPUT_CLUSTER-NAME': name,

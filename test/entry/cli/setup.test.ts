@@ -5,7 +5,7 @@ import { parse } from 'yaml'
 import { pullRequestWorkflow, sweepWorkflow } from '../../../src/decisions/setup/instructions.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { createRole, deployStack, earlierTemplate } from '../../security/stack.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { FILE, mainRole, pullRequestRole, root, setup } from './call-setup.ts'
 
 const EARLIER = earlierTemplate()
@@ -21,7 +21,7 @@ test('without credentials or a region it writes one file, also twice, and the wo
 })
 
 test('with credentials, the workflow needs no variable', async () => {
-  await recordedCluster()
+  await fakeCluster()
   const text = await setup({ 'aws-region': 'eu-west-1' })
   expect(text).toContain(`role-to-assume: arn:aws:iam::123456789012:role/${pullRequestRole}\n`)
   expect(text).toMatch(new RegExp(`\n3\\. .*scheduled-teardown[^]*role/${mainRole}\n[^]*actions/sweep@v1`))
@@ -48,7 +48,7 @@ test.each([
       'server-instance-type': ['m6i.2xlarge'],
       'volume-size': 200,
     }
-    const { world, handlers, context } = await recordedCluster({
+    const { world, handlers, context } = await fakeCluster({
       ...settings,
       'permissions-boundary': PermissionsBoundary,
     })

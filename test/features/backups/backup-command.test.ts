@@ -45,7 +45,7 @@ test('a server that can’t download the snapshot gets it through a session', as
     if (settings['URL_PARAMETER']) throw scriptFailure('could not download: AccessDenied')
     return { present: false }
   }
-  // Recorded machines have no sessions.
+  // Fake machines have no sessions.
   const { text, interruptedAt } = await run('up test --restore-from s3://acme/shop', {
     signal: 'SIGKILL',
     at: /StartSession/,

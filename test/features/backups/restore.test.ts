@@ -9,13 +9,13 @@ import { startPhases } from '../../../src/operations/up/up.ts'
 import { checkUnfinished } from '../../../src/phases/unfinished.ts'
 import { readSecret } from '../../../src/platform/aws/parameters.ts'
 import { describeError } from '../../../src/runtime/errors.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { scriptFailure } from '../../simulator/nodes/script.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { FOREIGN, SNAPSHOT, withSnapshot } from './fake-restore.ts'
 import { rke2Snapshot, snapshotOf } from './made-snapshot.ts'
-import { FOREIGN, SNAPSHOT, withSnapshot } from './recorded-restore.ts'
 
 test('what can’t be restored is refused with its reason, and nothing is created', async () => {
-  const cluster = await recordedCluster()
+  const cluster = await fakeCluster()
   const bucket = await withSnapshot(cluster)
   await bucket.put('other', rke2Snapshot('other'))
   await bucket.put('expired', rke2Snapshot('example', { expired: true }))
@@ -49,7 +49,7 @@ test('what can’t be restored is refused with its reason, and nothing is create
 })
 
 test('a restore closes the network first, and after a failure only continues with its own snapshot', async () => {
-  const cluster = await recordedCluster()
+  const cluster = await fakeCluster()
   const { world } = cluster
   const bucket = await withSnapshot(cluster)
   cluster.scripts['restore-snapshot'] = () => {
@@ -100,7 +100,7 @@ test('the script of a restore gets every setting that its parts require', () => 
 })
 
 test('a folder with backups of two clusters causes a warning that names the newest of the other', async () => {
-  const cluster = await recordedCluster()
+  const cluster = await fakeCluster()
   const bucket = await withSnapshot(cluster)
   const put = async (name: string) => {
     for (const ending of ['db', 'json']) await bucket.put(`prod/${name}.${ending}`, 'x')

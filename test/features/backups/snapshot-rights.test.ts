@@ -3,12 +3,12 @@ import { runPhases } from '../../../src/context/phase.ts'
 import { checkSnapshotRights } from '../../../src/features/backups/phases/check-snapshot-rights.ts'
 import { inviteWith } from '../../../src/features/own-machines/phases/invite-machines.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 const BACKUPS = { 'rke2-server-config': { 'etcd-s3': true, 'etcd-s3-bucket': 'shop' } }
 
 test('a role that may not use the bucket for snapshots is a warning', async () => {
-  const { context, contextOf, lines } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, contextOf, lines } = await fakeCluster({ servers: 1, agents: 0 })
   await runPhases([provisionNodes], context)
   await checkSnapshotRights(context)
   expect(lines.join('\n')).not.toContain('snapshots')
@@ -19,7 +19,7 @@ test('a role that may not use the bucket for snapshots is a warning', async () =
 })
 
 test('the role that a run creates for these settings may use the bucket', async () => {
-  const { context, lines } = await recordedCluster({ servers: 1, agents: 0, ...BACKUPS })
+  const { context, lines } = await fakeCluster({ servers: 1, agents: 0, ...BACKUPS })
   await runPhases([provisionNodes], context)
   expect(lines.join('\n')).toContain('snapshots in the bucket shop only')
   await checkSnapshotRights(context)
@@ -27,7 +27,7 @@ test('the role that a run creates for these settings may use the bucket', async 
 })
 
 test('the role of own machines may use the bucket, if the invitation has these settings', async () => {
-  const { context, contextOf, lines } = await recordedCluster({ machines: 'own', servers: 1, agents: 0 })
+  const { context, contextOf, lines } = await fakeCluster({ machines: 'own', servers: 1, agents: 0 })
   const own = contextOf({ machines: 'own', servers: 1, agents: 0, ...BACKUPS })
   await runPhases([inviteWith({})], context)
   await checkSnapshotRights(own)

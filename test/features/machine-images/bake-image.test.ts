@@ -8,7 +8,7 @@ import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { parseInputs } from '../../../src/runtime/inputs.ts'
 import { stepKit } from '../../operations/step-kit.ts'
 import { addImage } from '../../phases/add-image.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 const VERSION = 'v1.35.4+rke2r1'
 const inputs = (more: Record<string, string> = {}) =>
@@ -32,7 +32,7 @@ const imagesOf = (lines: readonly string[]) =>
   lines.flatMap((line) => /(?:servers|agents): .* with (ami-\w+.*)/.exec(line)?.[1] ?? [])
 
 test('an image is made, nothing else is left, and new machines start from it', async () => {
-  const { world, sent, context, lines } = await recordedCluster({ servers: 1, agents: 1 })
+  const { world, sent, context, lines } = await fakeCluster({ servers: 1, agents: 1 })
   const { kit, outputs } = stepKit()
   await runBakeImage(inputs(), kit)
   const [image] = world.images.values()
@@ -51,7 +51,7 @@ test('an image is made, nothing else is left, and new machines start from it', a
 })
 
 test('import: true makes another image beside one with archives, and the newest is used', async () => {
-  const { world, sent, context, lines } = await recordedCluster({ servers: 1, agents: 0 })
+  const { world, sent, context, lines } = await fakeCluster({ servers: 1, agents: 0 })
   await runBakeImage(inputs(), stepKit().kit)
   sent.length = 0
 
@@ -66,7 +66,7 @@ test('import: true makes another image beside one with archives, and the newest 
 })
 
 /** A run that is cancelled when the machine is ready for its image. */
-async function cancelledRun(room: Awaited<ReturnType<typeof recordedCluster>>) {
+async function cancelledRun(room: Awaited<ReturnType<typeof fakeCluster>>) {
   const { kit, lines } = stepKit({ 'INPUT_JOB-STATUS': 'cancelled' })
   const controller = new AbortController()
   room.amend('forget-machine', () => void controller.abort(new Error('cancelled')))
@@ -77,7 +77,7 @@ async function cancelledRun(room: Awaited<ReturnType<typeof recordedCluster>>) {
 }
 
 test('after a cancel the post step deletes the machine', async () => {
-  const room = await recordedCluster()
+  const room = await fakeCluster()
   const { kit } = await cancelledRun(room)
   expect(room.world.instances.size).toBe(1)
   await endJob(kit, { ended: false })
@@ -85,7 +85,7 @@ test('after a cancel the post step deletes the machine', async () => {
 })
 
 test('the next run continues with the machine of a killed one', async () => {
-  const room = await recordedCluster()
+  const room = await fakeCluster()
   const { kit } = await cancelledRun(room)
   const [first] = room.world.instances.keys()
   // Not by their number: EC2 forgets a terminated machine after an hour, which is seconds here.
@@ -99,7 +99,7 @@ test('the next run continues with the machine of a killed one', async () => {
 })
 
 test('without baked-image, and for another version, machines start from the operating system’s own image', async () => {
-  const { world, contextOf, lines } = await recordedCluster({ servers: 1, agents: 0 })
+  const { world, contextOf, lines } = await fakeCluster({ servers: 1, agents: 0 })
   addImage(world, {})
   const usual = 'ami-0a1b2c3d4e5f60001 (amd64)'
   for (const settings of [{ 'baked-image': false }, { 'rke2-version': 'v1.35.5+rke2r1' }])
@@ -110,7 +110,7 @@ test('without baked-image, and for another version, machines start from the oper
 })
 
 test('an image that is too large for the machines is not used, and the log says why', async () => {
-  const { world, context, lines } = await recordedCluster({ servers: 1, agents: 0 })
+  const { world, context, lines } = await fakeCluster({ servers: 1, agents: 0 })
   const id = addImage(world, { gib: 100 })
   await chooseMachines(context)
   expect(imagesOf(lines)).toEqual(['ami-0a1b2c3d4e5f60001 (amd64)'])
@@ -118,7 +118,7 @@ test('an image that is too large for the machines is not used, and the log says 
 })
 
 test('if new machines from an image of bake-image never answer, the error names the image and how to go without it', async () => {
-  const { world, context } = await recordedCluster({ servers: 1, agents: 0, timeout: 1 })
+  const { world, context } = await fakeCluster({ servers: 1, agents: 0, timeout: 1 })
   const id = addImage(world, {})
   world.faults.inject({ name: 'never-registers', count: 2 })
   const failure = await provisionNodes.run(context).catch((error) => error)

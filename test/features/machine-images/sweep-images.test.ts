@@ -5,13 +5,13 @@ import { sweepMarkdown } from '../../../src/operations/sweep/sweep.ts'
 import { sweep } from '../../../src/operations/sweep/sweep-clusters.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { addImage } from '../../phases/add-image.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 const sweepOf = ({ aws, clock, log, run, signal }: Context, dryRun = false) =>
   sweep({ aws, clock, log, run, signal, timeout: 20, dryRun })
 
 test('images that expired or were replaced are deleted with their snapshots, a dry run lists them', async () => {
-  const { world, context } = await recordedCluster()
+  const { world, context } = await fakeCluster()
   const expired = addImage(world, { age: 730, left: -1, version: 'v1.34.1+rke2r1' })
   const replaced = addImage(world, { age: 48 })
   const newest = addImage(world, { age: 24 })
@@ -32,7 +32,7 @@ test('images that expired or were replaced are deleted with their snapshots, a d
 })
 
 test('the snapshots of an image are deleted with it, though EC2 finds them in use for a while', async () => {
-  const { world, context, failCall } = await recordedCluster()
+  const { world, context, failCall } = await fakeCluster()
   addImage(world, { left: -1 })
   failCall('DeleteSnapshot', () => new AwsFault('InvalidSnapshot.InUse', 'currently in use by ami-1'))
   const { images } = await sweepOf(context)
@@ -40,7 +40,7 @@ test('the snapshots of an image are deleted with it, though EC2 finds them in us
 })
 
 test('a snapshot that an image of another kind needs is not reported as deleted', async () => {
-  const { world, context } = await recordedCluster()
+  const { world, context } = await fakeCluster()
   const id = addImage(world, { age: 48 })
   // Without its tags, it is no longer an image of bake-image.
   world.tags.delete(id)
@@ -49,7 +49,7 @@ test('a snapshot that an image of another kind needs is not reported as deleted'
 })
 
 test('an image that machines run from stays, and a snapshot that lost its image does not', async () => {
-  const { world, context } = await recordedCluster({ servers: 1, agents: 0 })
+  const { world, context } = await fakeCluster({ servers: 1, agents: 0 })
   const used = addImage(world, { age: 48 })
   const forgotten = addImage(world, { age: 48, version: 'v1.33.1+rke2r1' })
   await provisionNodes.run(context)
@@ -64,7 +64,7 @@ test('an image that machines run from stays, and a snapshot that lost its image 
 })
 
 test('a role with the policy of an older version still sweeps clusters', async () => {
-  const { context, failCall, lines } = await recordedCluster()
+  const { context, failCall, lines } = await fakeCluster()
   failCall('DescribeImages', () => new AwsFault('UnauthorizedOperation', 'not authorized'))
   expect((await sweepOf(context)).failures).toEqual([])
   expect(lines.join('\n')).toContain('skipped images from bake-image')
@@ -73,7 +73,7 @@ test('a role with the policy of an older version still sweeps clusters', async (
 test.each(['DescribeInstances', 'DescribeImages'])(
   'no image or snapshot is deleted when %s fails',
   async (call) => {
-    const { world, context, failCall } = await recordedCluster()
+    const { world, context, failCall } = await fakeCluster()
     addImage(world, { age: 48, left: -1 })
     failCall(call, () => new AwsFault('UnauthorizedOperation', 'not authorized'))
     const { images } = await sweepOf(context)

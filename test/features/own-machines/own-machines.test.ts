@@ -9,14 +9,14 @@ import { joinAgents } from '../../../src/phases/join-agents.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { planScale } from '../../../src/phases/remove-nodes.ts'
 import { SMALLER, tearDown } from '../../phases/removal.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { failing } from '../../simulator/nodes/script.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const SIZE = { servers: 3, agents: 2 }
 
 /** A site whose machines have joined: hv-1 to hv-3 as servers, then the agents. */
 async function joinedSite(settings: Record<string, unknown> = SIZE) {
-  const site = await recordedCluster({ machines: 'own', ...settings })
+  const site = await fakeCluster({ machines: 'own', ...settings })
   /** What is unusual about a machine, by its name. */
   const facts: Record<string, Partial<MachineFacts>> = {}
   site.amend('check-machine', ({ machine }) => facts[machine.hostname ?? ''])
@@ -152,7 +152,7 @@ test('at the edge, nodes know one another by their tailnet addresses only', asyn
 })
 
 test('a second invitation keeps the commands of the first, and admits what is missing', async () => {
-  const site = await recordedCluster({ machines: 'own', ...SIZE })
+  const site = await fakeCluster({ machines: 'own', ...SIZE })
   await runPhases([inviteWith({})], site.context)
   const before = [...site.world.activations.keys()]
   await runPhases([inviteWith({})], site.context)
@@ -207,7 +207,7 @@ test.each([
 })
 
 test('the wait for machines ends with what is missing and what to do', async () => {
-  const site = await recordedCluster({ machines: 'own', ...SIZE, timeout: 1 })
+  const site = await fakeCluster({ machines: 'own', ...SIZE, timeout: 1 })
   await runPhases([inviteWith({})], site.context)
   await site.join('hv-1', 'server')
   await expect(provisionNodes.run(site.context)).rejects.toFailWith(
@@ -218,7 +218,7 @@ test('the wait for machines ends with what is missing and what to do', async () 
 })
 
 test('a machine that is offline is named, the others keep their RKE2, and a later teardown finishes', async () => {
-  const site = await recordedCluster({ machines: 'own', servers: 1, agents: 1 })
+  const site = await fakeCluster({ machines: 'own', servers: 1, agents: 1 })
   const { context, lines, ran, world } = site
   await runPhases([inviteWith({})], context)
   await site.join('hv-1', 'server')
@@ -252,7 +252,7 @@ test.each([
 })
 
 test('an agent with the name of a server does not get its registration deleted', async () => {
-  const site = await recordedCluster({ machines: 'own', servers: 1, agents: 1 })
+  const site = await fakeCluster({ machines: 'own', servers: 1, agents: 1 })
   await runPhases([inviteWith({})], site.context)
   site.turnOff(await site.join('hv-2', 'server'))
   await runPhases([inviteWith({})], site.context)
@@ -263,7 +263,7 @@ test('an agent with the name of a server does not get its registration deleted',
 })
 
 test('a machine that was reinstalled under its name takes its own place', async () => {
-  const site = await recordedCluster({ machines: 'own', servers: 1, agents: 1 })
+  const site = await fakeCluster({ machines: 'own', servers: 1, agents: 1 })
   const { context, lines } = site
   await runPhases([inviteWith({})], context)
   await site.join('hv-1', 'server')

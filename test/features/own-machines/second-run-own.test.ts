@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals'
 import { runPhases } from '../../../src/context/phase.ts'
 import { inviteWith } from '../../../src/features/own-machines/phases/invite-machines.ts'
 import { clusterPhases } from '../../../src/phases/cluster.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 const EDGE = { topology: 'edge', servers: 1, agents: 1, 'tailscale-key': '/edge/key' }
 const PAIR = { topology: 'datacenter', servers: 1, agents: 1, 'balancer-address': '192.168.10.5' }
@@ -16,7 +16,7 @@ test.each([
 ])(
   '%s: the same run again, and one without any setting, change nothing and warn of nothing',
   async (_, settings, addresses) => {
-    const cluster = await recordedCluster()
+    const cluster = await fakeCluster()
     const { sent, ran, lines, nextRun, join } = cluster
 
     await runPhases([inviteWith({})], await nextRun(settings))

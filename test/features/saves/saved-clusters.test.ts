@@ -16,8 +16,8 @@ import { readSecret } from '../../../src/platform/aws/parameters.ts'
 import { describeError } from '../../../src/runtime/errors.ts'
 import { parseInputs } from '../../../src/runtime/inputs.ts'
 import { stepKit } from '../../operations/step-kit.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { runningOf } from '../../simulator/nodes/machine.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const SHOP = { name: 'shop', lifetime: 86_400 }
 const COPY = { 'cluster-name': 'copy', from: 'shop' }
@@ -31,7 +31,7 @@ const later = (context: Context, hours: number) => ({
 })
 
 async function original(settings: Record<string, unknown> = {}) {
-  const cluster = await recordedCluster()
+  const cluster = await fakeCluster()
   await up(await cluster.nextRun({ servers: 1, agents: 1, balancer: 'none', ...settings }))
   return { ...cluster, context: await cluster.nextRun() }
 }

@@ -13,8 +13,8 @@ import { tagResources } from '../../../src/platform/aws/leftovers.ts'
 import { systemClock } from '../../../src/runtime/clock.ts'
 import { describeError } from '../../../src/runtime/errors.ts'
 import { stepKit } from '../../operations/step-kit.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { runningOf } from '../../simulator/nodes/machine.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const SHOP = { name: 'shop', lifetime: 7 * 86_400 }
 const AND_START = { ...SHOP, restart: true }
@@ -23,7 +23,7 @@ const HOUR = 3_600_000
 /** A cluster of one machine. `ec2.shows` keeps its images in an early state, and `ec2.onPoll` runs before each look at one. */
 async function original() {
   const ec2 = { shows: '' as '' | 'pending' | 'no snapshots', onPoll: async () => {} }
-  const cluster = await recordedCluster({}, (world, handlers) => ({
+  const cluster = await fakeCluster({}, (world, handlers) => ({
     ...handlers,
     ec2: {
       ...handlers.ec2,

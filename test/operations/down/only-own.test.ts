@@ -7,7 +7,7 @@ import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { teardownUnlessKept } from '../../../src/phases/teardown-unless-kept.ts'
 import { ensureSecret } from '../../../src/platform/aws/parameters.ts'
 import { removalOf } from '../../phases/removal.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 afterEach(() => jest.restoreAllMocks())
 
@@ -15,7 +15,7 @@ const runOf = (id: string) => ({ id, repository: 'acme/shop' })
 
 /** A cluster that run 501 created, and the teardown of another run. */
 async function setUp() {
-  const cluster = await recordedCluster({ servers: 1, agents: 0 })
+  const cluster = await fakeCluster({ servers: 1, agents: 0 })
   const { context, contextOf, world } = cluster
 
   const provision = (id: string, more: Record<string, unknown> = {}) =>

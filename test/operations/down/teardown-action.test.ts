@@ -1,13 +1,13 @@
 import { CreateSecurityGroupCommand } from '@aws-sdk/client-ec2'
 import { expect, test } from '@jest/globals'
 import { runTeardown } from '../../../src/operations/down/down.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { stepKit } from '../step-kit.ts'
 
 const options = { 'aws-region': 'eu-west-1', timeout: 20, 'on-busy': 'fail', 'only-own': false } as const
 
 async function tearDown(name: string, standing: readonly string[]) {
-  const { context } = await recordedCluster()
+  const { context } = await fakeCluster()
   for (const cluster of standing)
     await context.aws.ec2.send(
       new CreateSecurityGroupCommand({

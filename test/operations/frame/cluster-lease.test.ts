@@ -9,12 +9,12 @@ import { withClusterLease } from '../../../src/operations/frame/with-cluster-lea
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { cutPower } from '../../../src/platform/aws/instance-power.ts'
 import { runIdentity } from '../../../src/platform/github/run-identity.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { stepKit } from '../step-kit.ts'
 
 /** A cluster that a step of `run` created, and the post step of a cancelled step of this run. */
 async function cancelled(run: Context['run']) {
-  const { context, world, lines } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, world, lines } = await fakeCluster({ servers: 1, agents: 0 })
   const { aws, clock, log, signal } = context
   const lease = { cluster: 'pr-42', aws, clock, log, signal, run }
   await withLease(lease, { onBusy: 'fail', timeout: 20, idleSeconds: 600 }, () => provisionNodes.run(context))
@@ -46,13 +46,13 @@ test.each([
   ['held until the post step', true, ['/rke2-action/lease.pr-42/1']],
   ['free without a post step', false, []],
 ])('after a step the cluster is %s', async (_, hasPostStep, expected) => {
-  const { context, world } = await recordedCluster()
+  const { context, world } = await fakeCluster()
   await withClusterLease(context.spec, stepKit({}, { hasPostStep }).kit, async () => {})
   expect(leases(world)).toEqual(expected)
 })
 
 test('a cluster on which another run has a drill is not touched, nor deleted afterwards', async () => {
-  const { context, amend } = await recordedCluster({ servers: 1, agents: 1 })
+  const { context, amend } = await fakeCluster({ servers: 1, agents: 1 })
   await provisionNodes.run(context)
   const { agents } = await context.nodes()
   await cutPower(context.aws.ec2, agents[0]?.instanceId ?? '')

@@ -5,7 +5,7 @@ import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { renewNow } from '../../../src/platform/aws/account.ts'
 import { assumePolicies } from '../../phases/role-session.ts'
 import { serveJobRole } from '../../platform/github/job-role.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { stepKit } from '../step-kit.ts'
 
 let job = { requests: [], close: () => {} }
@@ -16,7 +16,7 @@ afterEach(() => {
 
 /** A job with a role, whose STS is that of GitHub's stand-in. */
 async function operateInJob(operation) {
-  const { nextRun, world } = await recordedCluster()
+  const { nextRun, world } = await fakeCluster()
   await provisionNodes.run(await nextRun({ servers: 1, agents: 0 }))
   await assumePolicies(world, [
     JSON.stringify({ Statement: { Effect: 'Allow', Action: '*', Resource: '*' } }),

@@ -22,8 +22,8 @@ import { processMark } from '../../../src/runtime/process-mark.ts'
 import { VERIFICATION_STATE } from '../../../src/verify/start-verification.ts'
 import { aScene } from '../../decisions/workloads/a-scene.ts'
 import { startIdleProcess } from '../../idle-process.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { failing, packedFile } from '../../simulator/nodes/script.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 import { stepKit } from '../step-kit.ts'
 
 const LEASE = /\/lease\./
@@ -37,12 +37,12 @@ interface Job {
   work?: (context: Context) => Promise<void>
   undo?: () => Promise<void>
   /** Runs between the step and its post step. */
-  meanwhile?: (room: Awaited<ReturnType<typeof recordedCluster>>) => Promise<void> | void
+  meanwhile?: (room: Awaited<ReturnType<typeof fakeCluster>>) => Promise<void> | void
 }
 
 /** Runs a job whose first step creates two machines, including its post steps. */
 async function job({ settings, status = 'success', ended = true, work, undo, meanwhile }: Job) {
-  const room = await recordedCluster({ servers: 1, agents: 1, ...settings })
+  const room = await fakeCluster({ servers: 1, agents: 1, ...settings })
   const { kit, lines, summaries, state } = stepKit({ 'INPUT_JOB-STATUS': status })
   const phases = [provisionNodes, async (context) => work?.(context)]
   const operation = {

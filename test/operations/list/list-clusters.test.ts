@@ -7,12 +7,12 @@ import { listClusters } from '../../../src/operations/list/list-clusters.ts'
 import { listLines, listOutput, listsOf } from '../../../src/operations/list/tables.ts'
 import { clusterPhases } from '../../../src/phases/cluster.ts'
 import { terminateInstances } from '../../../src/platform/aws/instances.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 const HOUR = 3_600_000
 
 test('shows size, version, age, end, cost and run of each cluster', async () => {
-  const { context, contextOf, amend } = await recordedCluster({ servers: 1, agents: 2 })
+  const { context, contextOf, amend } = await fakeCluster({ servers: 1, agents: 2 })
   expect(await listClusters(context)).toEqual([])
   const shop = contextOf({ 'cluster-name': 'shop', servers: 1, agents: 0, ttl: 3600 })
   await runPhases(clusterPhases, context)
@@ -41,7 +41,7 @@ test('shows size, version, age, end, cost and run of each cluster', async () => 
 })
 
 test('a cluster whose machines have shut down is still there; a role that only verifies sees machines', async () => {
-  const { context, failCall } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, failCall } = await fakeCluster({ servers: 1, agents: 0 })
   await runPhases(clusterPhases, context)
   failCall('DescribeParameters', () => new AwsFault('AccessDeniedException', 'not authorized'))
   expect(await listClusters(context)).toMatchObject([{ servers: 1, createdAt: Number.NaN }])
@@ -54,7 +54,7 @@ test('a cluster whose machines have shut down is still there; a role that only v
 })
 
 test('a cluster of own machines is found without EC2', async () => {
-  const cluster = await recordedCluster()
+  const cluster = await fakeCluster()
   const context = await cluster.nextRun({ topology: 'edge', servers: 1, agents: 0 })
   await runPhases([inviteWith({})], context)
   await storeSettings(context)
@@ -63,7 +63,7 @@ test('a cluster of own machines is found without EC2', async () => {
 })
 
 test('own machines without stored settings, a mesh or a load balancer have the topology that a run finds', async () => {
-  const cluster = await recordedCluster({ machines: 'own', servers: 1, agents: 0 })
+  const cluster = await fakeCluster({ machines: 'own', servers: 1, agents: 0 })
   await runPhases([inviteWith({})], cluster.context)
   await cluster.join('hv-1', 'server')
   await runPhases(clusterPhases, cluster.context)

@@ -6,13 +6,13 @@ import { expect, test } from '@jest/globals'
 import { runNodeLogs } from '../../../src/operations/logs/logs.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { createMachine } from '../../platform/nodes/scripts/machine.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { failing } from '../../simulator/nodes/script.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 import { stepKit } from '../step-kit.ts'
 
 // Its log needs several answers.
 test('the archive has what the machines return through Run Command', async () => {
-  const { context, scripts, world } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, scripts, world } = await fakeCluster({ servers: 1, agents: 0 })
   await provisionNodes.run({ ...context, run: { id: '1-1', repository: 'acme/shop' } })
   const machine = createMachine({ crictl: 'exit 1', journalctl: 'exit 1' })
   const logs = machine.disk('/var/lib/rancher/rke2/agent/logs')

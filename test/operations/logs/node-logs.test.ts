@@ -1,11 +1,11 @@
 import { expect, test } from '@jest/globals'
 import { runNodeLogs } from '../../../src/operations/logs/logs.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { stepKit } from '../step-kit.ts'
 
 test('a mistyped name fails the command, but not the diagnosis of a job that created nothing', async () => {
-  const { context, world } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, world } = await fakeCluster({ servers: 1, agents: 0 })
   await provisionNodes.run(context)
   const { kit, lines } = stepKit()
   const inputs = { 'cluster-name': 'pr-24', 'aws-region': world.region }

@@ -5,7 +5,7 @@ import { afterEach, expect, test } from '@jest/globals'
 import { plan } from '../../../src/operations/plan/definition.ts'
 import { provisionNodes } from '../../../src/operations/single-phase/definition.ts'
 import { readInputs } from '../../../src/runtime/inputs.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { stepKit } from '../step-kit.ts'
 
 const directories: string[] = []
@@ -32,7 +32,7 @@ async function step() {
 }
 
 test('a plan writes its file, outputs and summary; a quota that would be exceeded is a warning', async () => {
-  const { world } = await recordedCluster()
+  const { world } = await fakeCluster()
   world.quotas.set('L-1216C47A', 1)
   const { kit, outputs, lines, summaries } = await step()
   await plan.run(readInputs(plan.inputs, env), kit)
@@ -53,7 +53,7 @@ test('a plan writes its file, outputs and summary; a quota that would be exceede
 })
 
 test('a run reports the same cost, or an empty one with the reason when prices can’t be read', async () => {
-  const { world } = await recordedCluster()
+  const { world } = await fakeCluster()
   const first = await step()
   await provisionNodes.run(readInputs(provisionNodes.inputs, env), first.kit)
   expect(first.outputs['cost-estimate-usd']).toBe('0.64')

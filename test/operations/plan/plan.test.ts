@@ -13,7 +13,7 @@ import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { cutPower } from '../../../src/platform/aws/instance-power.ts'
 import { addImage } from '../../phases/add-image.ts'
 import { makeSubnetsPrivate } from '../../phases/make-subnets-private.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 /** All resources of the account as text, to detect any change. */
 const holdings = ({ instances, volumes, interfaces, securityGroups, loadBalancers, ...rest }: World) =>
@@ -39,7 +39,7 @@ const of = ({ resources }: Plan, change: Change) => resources.filter((one) => on
 const namesOf = (resources: readonly PlanRow[]) => resources.map(({ name }) => name)
 
 test('a new cluster is planned, and nothing is created', async () => {
-  const { context, world } = await recordedCluster({ servers: 3, agents: 4 })
+  const { context, world } = await fakeCluster({ servers: 3, agents: 4 })
   const before = holdings(world)
   const plan = await planCluster(context)
   expect(holdings(world)).toBe(before)
@@ -93,7 +93,7 @@ test('a new cluster is planned, and nothing is created', async () => {
 })
 
 test('a run creates what was planned, and the next plan is empty', async () => {
-  const { context, world, contextOf } = await recordedCluster({ servers: 3, agents: 1 })
+  const { context, world, contextOf } = await fakeCluster({ servers: 3, agents: 1 })
   const planned = await planCluster(context)
   await runPhases([provisionNodes], context)
   const after = await planCluster(context)
@@ -119,12 +119,12 @@ test('a run creates what was planned, and the next plan is empty', async () => {
 })
 
 test('an invalid setting causes the same error as in a run', async () => {
-  const { context } = await recordedCluster({ 'server-instance-type': ['z9.large'] })
+  const { context } = await fakeCluster({ 'server-instance-type': ['z9.large'] })
   await expect(planCluster(context)).rejects.toFailWith('instance-type-unusable', 'z9.large')
 })
 
 test('the cost is that of the price list until expires-at', async () => {
-  const { context } = await recordedCluster({ servers: 3, agents: 3, ttl: 4 * 3600 })
+  const { context } = await fakeCluster({ servers: 3, agents: 3, ttl: 4 * 3600 })
   const { cost: estimate } = await planCluster(context)
   const { cost } = estimate as Extract<typeof estimate, { cost: unknown }>
   // Prices of the local cloud: t3.large 0.12, GB-month 0.1, load balancer 0.03, address 0.006.
@@ -150,7 +150,7 @@ test('an internet-facing load balancer has an address in each zone', async () =>
     'allowed-cidrs': ['203.0.113.7/32'],
     'create-vpc': true,
   }
-  const { context } = await recordedCluster({ ...settings, servers: 3, agents: 1 })
+  const { context } = await fakeCluster({ ...settings, servers: 3, agents: 1 })
   expect(await charged(context)).toMatchObject({ 'public IPv4 addresses': 4 + 3 })
   expect(
     await charged(
@@ -161,7 +161,7 @@ test('an internet-facing load balancer has an address in each zone', async () =>
 })
 
 test('in private subnets the cost includes created endpoints, before and after, and no addresses', async () => {
-  const { context, world } = await recordedCluster({ servers: 1, agents: 1, 'create-endpoints': true })
+  const { context, world } = await fakeCluster({ servers: 1, agents: 1, 'create-endpoints': true })
   makeSubnetsPrivate(world)
   const before = await charged(
     context,
@@ -191,7 +191,7 @@ const failCall = () => {
 }
 
 test('without permission to read prices the cost is unknown', async () => {
-  const { context, world } = await recordedCluster()
+  const { context, world } = await fakeCluster()
   await deny(world, { pricing: { GetProducts: failCall } }, 'AWS_ENDPOINT_URL_PRICING')
   const plan = await planCluster(context)
   expect(plan.cost).toEqual({
@@ -202,7 +202,7 @@ test('without permission to read prices the cost is unknown', async () => {
 })
 
 test('quotas that would be exceeded are reported with the current use', async () => {
-  const { context, world, contextOf } = await recordedCluster({ servers: 1, agents: 1 })
+  const { context, world, contextOf } = await fakeCluster({ servers: 1, agents: 1 })
   await runPhases([provisionNodes], context)
   world.quotas.set('L-1216C47A', 8).set('L-69A177A2', 1)
   const more = await planCluster(contextOf({ servers: 3, agents: 1 }))
@@ -219,7 +219,7 @@ test('quotas that would be exceeded are reported with the current use', async ()
 })
 
 test('spot machines have their own quota', async () => {
-  const { contextOf, world } = await recordedCluster({ servers: 1, 'agent-capacity-type': 'spot' })
+  const { contextOf, world } = await fakeCluster({ servers: 1, 'agent-capacity-type': 'spot' })
   world.quotas.set('L-1216C47A', 2).set('L-34B43A08', 6)
   expect(obstaclesOf(await planCluster(contextOf({ agents: 3 })))).toEqual([])
   expect(obstaclesOf(await planCluster(contextOf({ agents: 4 })))).toEqual([
@@ -230,7 +230,7 @@ test('spot machines have their own quota', async () => {
 })
 
 test('without permission to read some quotas the plan says so', async () => {
-  const { context, world } = await recordedCluster()
+  const { context, world } = await fakeCluster()
   await deny(world, { servicequotas: { GetServiceQuota: failCall } }, 'AWS_ENDPOINT_URL_SERVICE_QUOTAS')
   const plan = await planCluster(context)
   // IAM has its own quotas.
@@ -245,7 +245,7 @@ test('without permission to read some quotas the plan says so', async () => {
 })
 
 test('without permission to read any quota they are unknown', async () => {
-  const { context, world, failCall: deny1 } = await recordedCluster({ 'instance-profile': 'own' })
+  const { context, world, failCall: deny1 } = await fakeCluster({ 'instance-profile': 'own' })
   deny1('GetInstanceProfile', () => new AwsFault('AccessDenied', 'not authorized', { status: 403 }))
   await deny(world, { servicequotas: { GetServiceQuota: failCall } }, 'AWS_ENDPOINT_URL_SERVICE_QUOTAS')
   const plan = await planCluster(context)
@@ -254,7 +254,7 @@ test('without permission to read any quota they are unknown', async () => {
 })
 
 test('a launch that EC2 would refuse is an obstacle, and so is a missing permission', async () => {
-  const { context, failCall: deny } = await recordedCluster({ 'instance-profile': 'no-such-profile' })
+  const { context, failCall: deny } = await fakeCluster({ 'instance-profile': 'no-such-profile' })
   deny('GetInstanceProfile', () => new AwsFault('AccessDenied', 'not authorized', { status: 403 }))
   const plan = await planCluster(context)
   expect(plan.calls.filter(({ refusal }) => refusal).map(({ call, allowed }) => [call, allowed])).toEqual([
@@ -267,7 +267,7 @@ test('a launch that EC2 would refuse is an obstacle, and so is a missing permiss
 })
 
 test('a plan says that new machines start from an image of bake-image', async () => {
-  const { world, context } = await recordedCluster({ servers: 1, agents: 0 })
+  const { world, context } = await fakeCluster({ servers: 1, agents: 0 })
   const id = addImage(world, {})
   const plan = await planCluster(context)
   expect(plan.images[0]).toMatchObject({ id, baked: { from: 'ubuntu-24.04' } })
@@ -275,7 +275,7 @@ test('a plan says that new machines start from an image of bake-image', async ()
 })
 
 test('an existing load balancer is listed with the scheme that it has', async () => {
-  const { context, contextOf } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, contextOf } = await fakeCluster({ servers: 1, agents: 0 })
   await provisionNodes.run(context)
   const open = contextOf({ 'load-balancer': 'internet-facing', 'allowed-cidrs': ['203.0.113.7/32'] })
   expect(planMarkdown(await planCluster(open))).toContain('internal, cross-zone')

@@ -6,11 +6,11 @@ import { planCluster } from '../../../src/operations/plan/plan-cluster.ts'
 import { obstaclesOf, planMarkdown } from '../../../src/operations/plan/plan-markdown.ts'
 import { withoutRefuted } from '../../../src/operations/plan/simulate-rights.ts'
 import { assumePolicies, assumeRole, asUser, permissionsOf } from '../../phases/role-session.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 /** A plan with the permissions of the deploy policy, except these. */
 async function planWithout(...actions: string[]) {
-  const { world, contextOf } = await recordedCluster({ servers: 1, agents: 1 })
+  const { world, contextOf } = await fakeCluster({ servers: 1, agents: 1 })
   asUser(world)
   await assumeRole(
     world,
@@ -29,7 +29,7 @@ test('with the generated policy no permission is missing, and the plan names the
 })
 
 test('the simulation uses the tags of the launch, for policies that require them', async () => {
-  const { world, contextOf } = await recordedCluster({ servers: 1, agents: 1, tags: ['team=web'] })
+  const { world, contextOf } = await fakeCluster({ servers: 1, agents: 1, tags: ['team=web'] })
   asUser(world)
   const needsTeam = (right) => ({
     ...right,
@@ -43,7 +43,7 @@ test('the simulation uses the tags of the launch, for policies that require them
 })
 
 test('policies of a company that depend on region, encryption or caller don’t look like missing permissions', async () => {
-  const { world, contextOf } = await recordedCluster({ servers: 1, agents: 1 })
+  const { world, contextOf } = await fakeCluster({ servers: 1, agents: 1 })
   const deny = (NotAction: string, Condition: object) => ({
     Effect: 'Deny',
     NotAction,
@@ -107,7 +107,7 @@ test('a permission that the simulator can’t evaluate is not reported as grante
 })
 
 test('with create-vpc the network policy is checked too', async () => {
-  const { world, contextOf } = await recordedCluster({ servers: 1, agents: 1, 'create-vpc': true })
+  const { world, contextOf } = await fakeCluster({ servers: 1, agents: 1, 'create-vpc': true })
   asUser(world)
   await assumeRole(world, 'network', permissionsOf('network'))
   const plan = await planCluster(contextOf())
@@ -146,7 +146,7 @@ test.each([
   ['may look at itself', '*', { policies: ['deploy'], denied: [], unclear: [] }],
   ['may not', NAMED, { unknown: expect.stringMatching(/path is not \/ .*\. Allow iam:GetRole on the role/) }],
 ])('a role below a path that %s', async (_, on, rights) => {
-  const { world, contextOf } = await recordedCluster({ servers: 1, agents: 1 })
+  const { world, contextOf } = await fakeCluster({ servers: 1, agents: 1 })
   const narrowed = permissionsOf('deploy').map((right) =>
     right.action === 'iam:GetRole' ? { ...right, resource: on } : right,
   )
@@ -155,7 +155,7 @@ test.each([
 })
 
 test('a denial by the caller’s permissions boundary is reported as such', async () => {
-  const { world, contextOf } = await recordedCluster({ servers: 1, agents: 1 })
+  const { world, contextOf } = await fakeCluster({ servers: 1, agents: 1 })
   asUser(world)
   const { iam } = contextOf().aws
   const document =

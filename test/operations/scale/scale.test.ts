@@ -10,15 +10,15 @@ import { joinServers } from '../../../src/phases/join-servers.ts'
 import { planScale } from '../../../src/phases/remove-nodes.ts'
 import { describeError } from '../../../src/runtime/errors.ts'
 import { assumePolicies, asUser } from '../../phases/role-session.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { stopRke2 } from '../../simulator/nodes/machine.ts'
 import { failing } from '../../simulator/nodes/script.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 const scaleTo = async (context: Context, drainSeconds: number) =>
   scaleCluster(context, await planScale(context), drainSeconds)
 
 async function setUp(settings: Record<string, unknown>) {
-  const cluster = await recordedCluster()
+  const cluster = await fakeCluster()
   const { sent, fleet, nextRun } = cluster
   await runPhases(clusterPhases, await nextRun(settings))
   const members = () => Object.values(fleet.datastores)[0].members

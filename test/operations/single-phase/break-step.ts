@@ -8,7 +8,7 @@ const SCRIPT_OF = {
   'install-cilium': 'cilium-config',
 }
 
-/** Makes one of the six actions fail on recorded machines: verify-ha by a conformance test, the others by a full disk. */
+/** Makes one of the six actions fail on fake machines: verify-ha by a conformance test, the others by a full disk. */
 export function breakStep(account, id) {
   account.scripts['check-conformance-file'] = () => packedFile('')
   if (id === 'verify-ha')

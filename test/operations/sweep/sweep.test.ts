@@ -20,7 +20,7 @@ import { findSecurityGroups } from '../../../src/platform/aws/security-groups.ts
 import type { Clock } from '../../../src/runtime/clock.ts'
 import { addVolume, createdByKubernetes } from '../../phases/attachments.ts'
 import { removalOf } from '../../phases/removal.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 const HOUR = 3600_000
 
@@ -35,7 +35,7 @@ const decisions = ({ clusters }: Awaited<ReturnType<typeof sweepOf>>) =>
   clusters.map(({ name, decision, removed }) => `${name} ${decision}${removed ? ', deleted' : ''}`)
 
 test('deletes only expired clusters, a dry run none, and both report the owner', async () => {
-  const { context, contextOf } = await recordedCluster({ servers: 1, agents: 1 })
+  const { context, contextOf } = await fakeCluster({ servers: 1, agents: 1 })
   const over = contextOf({ 'cluster-name': 'over', ttl: 1 })
   await runPhases(clusterPhases, context)
   await runPhases(clusterPhases, { ...over, run: { id: '42-1', repository: 'acme/shop' } })
@@ -56,7 +56,7 @@ test('deletes only expired clusters, a dry run none, and both report the owner',
 })
 
 test('load balancers that Kubernetes created are deleted with the cluster, and reported', async () => {
-  const { context, world } = await recordedCluster({ servers: 1, agents: 0, ttl: 1 })
+  const { context, world } = await fakeCluster({ servers: 1, agents: 0, ttl: 1 })
   await runPhases(clusterPhases, context)
   await createdByKubernetes(context.aws, world, 'pr-42')
   const swept = await sweepOf(context, { later: HOUR })
@@ -70,7 +70,7 @@ test('load balancers that Kubernetes created are deleted with the cluster, and r
 })
 
 test('a cluster without an expiry is marked first, and deleted by a later sweep', async () => {
-  const { context } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context } = await fakeCluster({ servers: 1, agents: 0 })
   await runPhases(clusterPhases, context)
   // A tag that is not a date.
   await tagFound(context.aws, await findAll(context.aws, { cluster: 'pr-42' }), {
@@ -91,7 +91,7 @@ test('a cluster without an expiry is marked first, and deleted by a later sweep'
 })
 
 test('a hold on any resource keeps the whole cluster until its date', async () => {
-  const { lines, context, amend } = await recordedCluster({ servers: 1, agents: 0, ttl: 1 })
+  const { lines, context, amend } = await fakeCluster({ servers: 1, agents: 0, ttl: 1 })
   await runPhases(clusterPhases, context)
   const [group] = await findSecurityGroups(context.aws.ec2, { cluster: 'pr-42' })
   const hold = (Value: string) =>
@@ -118,7 +118,7 @@ test('a hold on any resource keeps the whole cluster until its date', async () =
 })
 
 test('a cluster that can’t be deleted does not stop the others', async () => {
-  const { context, contextOf, world } = await recordedCluster({ servers: 1, agents: 0, ttl: 1 })
+  const { context, contextOf, world } = await fakeCluster({ servers: 1, agents: 0, ttl: 1 })
   const other = contextOf({ 'cluster-name': 'other' })
   await runPhases(clusterPhases, other)
   await runPhases(clusterPhases, context)
@@ -137,7 +137,7 @@ test.each<[string, string, string[]]>([
   ['could hide a hold keeps the cluster', 'DescribeLoadBalancers', ['running']],
   ['could not have a hold does not', 'DescribeActivations', []],
 ])('a failed search is reported; one that %s', async (_, operation, alive) => {
-  const { context, world, failCall } = await recordedCluster({ servers: 1, agents: 0, ttl: 1 })
+  const { context, world, failCall } = await fakeCluster({ servers: 1, agents: 0, ttl: 1 })
   await runPhases(clusterPhases, context)
   failCall(operation, () => new AwsFault('AccessDenied', `not authorized to ${operation}`))
   const { failures } = await sweepOf(context, { later: HOUR })
@@ -147,7 +147,7 @@ test.each<[string, string, string[]]>([
 })
 
 test('an expired cluster that a run is working on is kept', async () => {
-  const { context, lines } = await recordedCluster({ servers: 1, agents: 0, ttl: 1 })
+  const { context, lines } = await fakeCluster({ servers: 1, agents: 0, ttl: 1 })
   await runPhases(clusterPhases, context)
   const { aws, clock, log, signal } = context
   const other = { cluster: 'pr-42', aws, log, signal, run: { id: '42-1', repository: 'acme/shop' } }
@@ -170,7 +170,7 @@ test('an expired cluster that a run is working on is kept', async () => {
 })
 
 test('without permission to read prices a sweep works, and the cost is unknown', async () => {
-  const { context, failCall } = await recordedCluster({ servers: 1, agents: 0, ttl: 1 })
+  const { context, failCall } = await fakeCluster({ servers: 1, agents: 0, ttl: 1 })
   await runPhases(clusterPhases, context)
   failCall(
     'GetProducts',
@@ -184,7 +184,7 @@ test('without permission to read prices a sweep works, and the cost is unknown',
 })
 
 test('CSI volumes without a cluster tag are reported once for all clusters of a sweep', async () => {
-  const { context, contextOf, world, lines } = await recordedCluster({ servers: 1, agents: 0, ttl: 1 })
+  const { context, contextOf, world, lines } = await fakeCluster({ servers: 1, agents: 0, ttl: 1 })
   for (const one of [context, contextOf({ 'cluster-name': 'other' })]) {
     await runPhases(clusterPhases, one)
     await terminateInstances(one.aws.ec2, [...world.instances.keys()])
@@ -200,7 +200,7 @@ test('CSI volumes without a cluster tag are reported once for all clusters of a 
 })
 
 test('a cluster whose machines are terminated is reported with their cost, never with zero', async () => {
-  const { context, world, lines } = await recordedCluster({ servers: 1, agents: 0, ttl: 1 })
+  const { context, world, lines } = await fakeCluster({ servers: 1, agents: 0, ttl: 1 })
   await runPhases(clusterPhases, context)
   const launchedAt = Date.now() - 10 * HOUR
   for (const [id, one] of world.instances) world.instances.set(id, { ...one, launchedAt })
@@ -223,7 +223,7 @@ test('a cluster whose machines are terminated is reported with their cost, never
 })
 
 test('leases of killed runs are deleted once nothing else exists and all have expired', async () => {
-  const { context, world } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, world } = await fakeCluster({ servers: 1, agents: 0 })
   const { aws, clock, log, signal } = context
   const own = { cluster: 'pr-42', aws, clock, log, signal, run: { id: '42-1', repository: 'acme/shop' } }
   await acquireLease(own, { onBusy: 'fail', timeout: 20 })
@@ -243,7 +243,7 @@ test('leases of killed runs are deleted once nothing else exists and all have ex
 })
 
 test('an expired lease is kept after a failed search', async () => {
-  const { context, world, failCall } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, world, failCall } = await fakeCluster({ servers: 1, agents: 0 })
   const { aws, clock, log, signal, run } = context
   await acquireLease({ cluster: 'pr-42', aws, clock, log, signal, run }, { onBusy: 'fail', timeout: 20 })
   failCall('DescribeActivations', () => new AwsFault('AccessDenied', 'not authorized'))
@@ -252,19 +252,19 @@ test('an expired lease is kept after a failed search', async () => {
 })
 
 test('a sweep whose credentials are rejected reports that once', async () => {
-  const { context } = await recordedCluster()
+  const { context } = await fakeCluster()
   process.env['AWS_SECRET_ACCESS_KEY'] = 'wrong'
   await expect(sweepOf(context)).rejects.toFailWith('listing-failed', 'instances')
 })
 
 test('a sweep of a region without clusters says so', async () => {
-  const { context, lines } = await recordedCluster()
+  const { context, lines } = await fakeCluster()
   await sweepOf(context)
   expect(lines.join('\n')).toContain('no clusters were found in eu-west-1')
 })
 
 test('an expired instance profile without a cluster is deleted, but not in a dry run', async () => {
-  const { context } = await recordedCluster()
+  const { context } = await fakeCluster()
   const Tags = Object.entries({ cluster: 'gone', 'expires-at': '2020-01-01T00:00:00Z' }).map(
     ([key, Value]) => ({ Key: `rke2-action:${key}`, Value }),
   )
@@ -278,7 +278,7 @@ test('an expired instance profile without a cluster is deleted, but not in a dry
 })
 
 test('a dry run leaves the role in an expired instance profile', async () => {
-  const { context } = await recordedCluster()
+  const { context } = await fakeCluster()
   const { iam } = context.aws
   const [InstanceProfileName, RoleName, Path] = ['stray', 'mine', '/rke2-action/']
   const Tags = Object.entries({ cluster: 'gone', 'expires-at': '2020-01-01T00:00:00Z' }).map(

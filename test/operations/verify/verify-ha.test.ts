@@ -7,7 +7,7 @@ import { verifyHa } from '../../../src/operations/verify/definition.ts'
 import { runVerifyHa } from '../../../src/operations/verify/verify.ts'
 import { ensureSecurityGroup } from '../../../src/platform/aws/security-groups.ts'
 import { parseInputs } from '../../../src/runtime/inputs.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { stepKit } from '../step-kit.ts'
 
 let tempDirectory = ''
@@ -17,7 +17,7 @@ beforeEach(async () => {
 afterEach(() => rm(tempDirectory, { recursive: true }))
 
 test('without such a cluster the error names it, and the next steps get a verdict', async () => {
-  await recordedCluster()
+  await fakeCluster()
   const { kit, outputs } = stepKit()
   const inputs = parseInputs(verifyHa.inputs, { 'cluster-name': 'pr-24' })
   await expect(runVerifyHa(inputs, { ...kit, tempDirectory })).rejects.toFailWith(
@@ -31,7 +31,7 @@ test('without such a cluster the error names it, and the next steps get a verdic
 })
 
 test('a cluster whose machines have expired is not called missing', async () => {
-  const { context, world } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, world } = await fakeCluster({ servers: 1, agents: 0 })
   await ensureSecurityGroup(context.aws.ec2, {
     name: 'pr-42-nodes',
     description: 'nodes',

@@ -7,12 +7,12 @@ import { allTargets, awaitHealthyTarget } from '../../../src/phases/balancer/awa
 import { returnToBalancer, withoutTraffic } from '../../../src/phases/balancer/out-of-balancer.ts'
 import { clusterPhases } from '../../../src/phases/cluster.ts'
 import { deregisterTargets } from '../../../src/platform/balancer/target-groups.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { startRke2, stopRke2 } from '../../simulator/nodes/machine.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 /** A running cluster whose targets are all healthy. */
 async function running(settings: Record<string, unknown> = {}) {
-  const cluster = await recordedCluster({ servers: 3, agents: 0, ...settings })
+  const cluster = await fakeCluster({ servers: 3, agents: 0, ...settings })
   const { context } = cluster
   await runPhases(clusterPhases, context)
   const [balancer, { servers }] = await Promise.all([context.balancer(), context.nodes()])
@@ -76,7 +76,7 @@ test('an endpoint of the user’s own is named, and the server restarts', async 
 
 test('both machines of a pair leave a server out, and get it back after a failure that left it out', async () => {
   const settings = { servers: 3, agents: 0, topology: 'datacenter', 'balancer-address': '192.168.10.5' }
-  const site = await recordedCluster({ machines: 'own', ...settings })
+  const site = await fakeCluster({ machines: 'own', ...settings })
   const { context, fleet } = site
   const upstreams = () =>
     Object.values(fleet.machines).flatMap(({ disk }) => (disk.balancer ? [disk.balancer.servers] : []))

@@ -4,12 +4,12 @@ import { clusterSpec } from '../../../src/decisions/settings/spec.ts'
 import { planCluster } from '../../../src/operations/plan/plan-cluster.ts'
 import { clusterPhases } from '../../../src/phases/cluster.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 const ONE = { servers: 1, agents: 0, balancer: 'none' }
 
 test('balancer: none creates no load balancer, and opens the API of the servers to the VPC', async () => {
-  const { context, world } = await recordedCluster(ONE)
+  const { context, world } = await fakeCluster(ONE)
   await runPhases(clusterPhases, context)
   expect([world.loadBalancers.size, world.targetGroups.size]).toEqual([0, 0])
   const own = [...world.securityGroups.values()].filter(({ name }) => name !== 'default')
@@ -19,7 +19,7 @@ test('balancer: none creates no load balancer, and opens the API of the servers 
 })
 
 test('a cluster keeps the balancer that it was created with, and a run that asks for another says so', async () => {
-  const { nextRun, world, lines } = await recordedCluster()
+  const { nextRun, world, lines } = await fakeCluster()
   await provisionNodes.run(await nextRun(ONE))
   await provisionNodes.run(await nextRun({ ...ONE, balancer: 'nlb' }))
   expect(world.loadBalancers.size).toBe(0)
@@ -27,7 +27,7 @@ test('a cluster keeps the balancer that it was created with, and a run that asks
 })
 
 test('the plan names no load balancer', async () => {
-  const { context } = await recordedCluster(ONE)
+  const { context } = await fakeCluster(ONE)
   const { resources, time } = await planCluster(context)
   expect(JSON.stringify([resources, time])).not.toContain('balancer')
 })

@@ -2,12 +2,12 @@ import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
 import { confirmExpiry, withExpiryExtended } from '../../../src/phases/lifetime/ensure-expiry.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 const denied = () => new AwsFault('UnauthorizedOperation', 'not authorized')
 
 async function provisioned() {
-  const cluster = await recordedCluster({ servers: 1, agents: 0, balancer: 'none', ttl: 20 })
+  const cluster = await fakeCluster({ servers: 1, agents: 0, balancer: 'none', ttl: 20 })
 
   await provisionNodes.run(cluster.context)
   return cluster
@@ -37,7 +37,7 @@ test('a new expiry is not confirmed while a resource has the old one', async () 
 })
 
 test('a cluster without resources has no expiry to extend', async () => {
-  const { context, lines } = await recordedCluster()
+  const { context, lines } = await fakeCluster()
   await confirmExpiry(context)
   expect(lines).toEqual([])
 })

@@ -12,8 +12,8 @@ import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { teardown } from '../../../src/phases/teardown.ts'
 import { teardownUnlessKept } from '../../../src/phases/teardown-unless-kept.ts'
 import { terminateInstances } from '../../../src/platform/aws/instances.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { failing } from '../../simulator/nodes/script.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 import { removalOf } from '../removal.ts'
 
 const withHold = (context, work) => runSteps([work, ...holdOnFailure(context)])
@@ -29,7 +29,7 @@ const times = ({ tags }: World) => [
 ]
 
 async function provisioned(more: Record<string, unknown>) {
-  const setUp = await recordedCluster({ servers: 1, agents: 1, ttl: 60, ...more })
+  const setUp = await fakeCluster({ servers: 1, agents: 1, ttl: 60, ...more })
   const moved: string[] = []
   setUp.amend('move-expiry', ({ machine }) => void moved.push(machine.instanceId))
   await provisionNodes.run(setUp.context)
@@ -99,7 +99,7 @@ test('after a cancel all existing resources get one expiry, and are reported', a
 })
 
 test('after a cancel without resources there is no warning', async () => {
-  const { context, lines } = await recordedCluster()
+  const { context, lines } = await fakeCluster()
   await reportRunningCluster(
     context,
     { summary: () => Promise.reject(new Error('no summary')) },
@@ -109,7 +109,7 @@ test('after a cancel without resources there is no warning', async () => {
 })
 
 test('a failure before anything exists holds nothing', async () => {
-  const { context, lines } = await recordedCluster({ 'hold-on-failure': 7200 })
+  const { context, lines } = await fakeCluster({ 'hold-on-failure': 7200 })
   await expect(withHold(context, fails)).rejects.toThrow('the work failed')
   expect(lines).toEqual([])
 })
@@ -194,7 +194,7 @@ test.each([
   ['none', false],
   ['acme/shop', true],
 ])('a teardown by a run of repository %s checks for a hold first: %s', async (repository, looks) => {
-  const { context, calls } = await recordedCluster()
+  const { context, calls } = await fakeCluster()
   const own = removalOf(context, { onlyOwn: false })
   const callsOf = async (work: Promise<unknown>) => {
     calls.clear()

@@ -6,12 +6,12 @@ import { clusterPhases } from '../../../src/phases/cluster.ts'
 import { joinServers } from '../../../src/phases/join-servers.ts'
 import { deleteOrphanedNodes, findLostMembers } from '../../../src/phases/nodes/lost-machines.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { allScripts } from '../../simulator/nodes/all-scripts.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 /** The members of etcd as each server reports them: the real ones, and those that a test adds. */
 function showMembers(
-  { scripts }: Awaited<ReturnType<typeof recordedCluster>>,
+  { scripts }: Awaited<ReturnType<typeof fakeCluster>>,
   ...more: { name: string; address: string }[]
 ) {
   scripts['await-server'] = (on) => {
@@ -24,7 +24,7 @@ function showMembers(
 }
 
 test('a member is removed when EC2 has no machine with its address, and stays when only our tag is missing', async () => {
-  const cluster = await recordedCluster({ servers: 1, agents: 1 })
+  const cluster = await fakeCluster({ servers: 1, agents: 1 })
   const { context, ran, lines, world } = cluster
   await runPhases(clusterPhases, context)
   const [agent] = (await context.nodes()).agents
@@ -42,7 +42,7 @@ test('a member is removed when EC2 has no machine with its address, and stays wh
 })
 
 test('a machine of the user’s own with another address keeps its member', async () => {
-  const { context, fleet, ran, join, lines } = await recordedCluster({
+  const { context, fleet, ran, join, lines } = await fakeCluster({
     machines: 'own',
     servers: 1,
     agents: 0,
@@ -59,7 +59,7 @@ test('a machine of the user’s own with another address keeps its member', asyn
 })
 
 test('after a cluster reset, the Nodes of former servers go before new machines join', async () => {
-  const { context, sent } = await recordedCluster({ servers: 3, agents: 0 })
+  const { context, sent } = await fakeCluster({ servers: 3, agents: 0 })
   await runPhases([provisionNodes, bootstrapFirstServer], context)
   // The first server is the survivor, and the others are new machines.
   await joinServers.run(context)
@@ -78,7 +78,7 @@ test.each([
 })
 
 test('a Node is only deleted if it has one of our names, and an address that no machine has', async () => {
-  const { context, fleet } = await recordedCluster({ servers: 1, agents: 0, balancer: 'none' })
+  const { context, fleet } = await fakeCluster({ servers: 1, agents: 0, balancer: 'none' })
   await runPhases([provisionNodes, bootstrapFirstServer], context)
   const [seed] = (await context.nodes()).servers
   const { nodes } = Object.values(fleet.datastores)[0]

@@ -2,11 +2,11 @@ import { TerminateInstancesCommand } from '@aws-sdk/client-ec2'
 import { expect, test } from '@jest/globals'
 import { runPhases } from '../../../src/context/phase.ts'
 import { clusterPhases } from '../../../src/phases/cluster.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 /** A cluster of 1 + 2, and the Nodes of its API. */
 async function setUp() {
-  const cluster = await recordedCluster()
+  const cluster = await fakeCluster()
   await runPhases(clusterPhases, await cluster.nextRun({ servers: 1, agents: 2 }))
   const { agents } = await (await cluster.nextRun()).nodes()
   return { ...cluster, agents, nodes: Object.values(cluster.fleet.datastores)[0].nodes }

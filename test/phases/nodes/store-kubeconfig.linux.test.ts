@@ -5,7 +5,7 @@ import { ensureKubeconfig } from '../../../src/phases/nodes/store-kubeconfig.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { ensureSecret } from '../../../src/platform/aws/parameters.ts'
 import { storedKubeconfig } from '../../decisions/state/stored-kubeconfig.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 function kubeconfigFor(days: number) {
   const request = `req -x509 -newkey ed25519 -nodes -keyout /dev/null -subj /CN=system:admin -days ${days}`
@@ -17,7 +17,7 @@ test.each([
   [119, 1],
   [121, 0],
 ])('a stored kubeconfig with %d days left is stored again %d times', async (days, times) => {
-  const { context, ran, scripts } = await recordedCluster({ servers: 1, agents: 0, balancer: 'none' })
+  const { context, ran, scripts } = await fakeCluster({ servers: 1, agents: 0, balancer: 'none' })
   await provisionNodes.run(context)
   scripts['publish-kubeconfig'] = () => ({ fresh: true })
   const name = names.kubeconfig('pr-42')

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { storeRegistries } from '../../../src/phases/nodes/install-on.ts'
 import { readSecret } from '../../../src/platform/aws/parameters.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 const fileWith = (password: string) => `configs:
   registry.example.com:
@@ -10,7 +10,7 @@ const fileWith = (password: string) => `configs:
 const NAME = '/rke2-action/pr-42/registries'
 
 test('registries are stored once, and a new file replaces them', async () => {
-  const { contextOf, lines } = await recordedCluster({ servers: 1, agents: 0 })
+  const { contextOf, lines } = await fakeCluster({ servers: 1, agents: 0 })
   const first = contextOf({ registries: fileWith('first-one') })
   await storeRegistries(first)
   await storeRegistries(first)
@@ -21,7 +21,7 @@ test('registries are stored once, and a new file replaces them', async () => {
 })
 
 test('without registries nothing is asked or stored', async () => {
-  const { context, calls } = await recordedCluster({ servers: 1, agents: 0 })
+  const { context, calls } = await fakeCluster({ servers: 1, agents: 0 })
   await storeRegistries(context)
   expect([...calls.keys()].filter((call) => call.includes('Parameter'))).toEqual([])
 })

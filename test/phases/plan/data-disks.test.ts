@@ -4,7 +4,7 @@ import { planCluster } from '../../../src/operations/plan/plan-cluster.ts'
 import { estimateCost } from '../../../src/phases/plan/estimate-cost.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { terminateInstances } from '../../../src/platform/aws/instances.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { provisionError } from '../provision-error.ts'
 import { tearDown } from '../removal.ts'
 
@@ -13,7 +13,7 @@ const WITH_DATA_DISKS = 'ami-0a1b2c3d4e5f60007'
 const SMALL = { servers: 1, agents: 1, image: WITH_DATA_DISKS }
 
 test('all disks of an image become encrypted gp3, and a teardown leaves none', async () => {
-  const { context, world } = await recordedCluster(SMALL)
+  const { context, world } = await fakeCluster(SMALL)
   await provisionNodes.run(context)
   const volumes = [...world.volumes.values()]
   const machine = ['/dev/sda1 30', '/dev/sdb 40', '/dev/sdc 10']
@@ -25,7 +25,7 @@ test('all disks of an image become encrypted gp3, and a teardown leaves none', a
 })
 
 test('all disks are deleted with their machine, also without a teardown', async () => {
-  const { context, world } = await recordedCluster(SMALL)
+  const { context, world } = await fakeCluster(SMALL)
   await provisionNodes.run(context)
   await terminateInstances(context.aws.ec2, [...world.instances.keys()])
   await eventually(
@@ -37,7 +37,7 @@ test('all disks are deleted with their machine, also without a teardown', async 
 
 test('a volume-size below the image’s root disk is reported before anything is created, with all other errors', async () => {
   const types = { 'agent-instance-type': ['t4g.large'] }
-  const { context, calls } = await recordedCluster({ ...SMALL, ...types, 'volume-size': 20 })
+  const { context, calls } = await fakeCluster({ ...SMALL, ...types, 'volume-size': 20 })
   const error = await provisionError(context)
   expect(error).toFailWith('volume-too-small', WITH_DATA_DISKS, '25 GiB', /→ .*volume-size/)
   expect(error).toFailWith('image-architecture-mismatch', WITH_DATA_DISKS, /amd64.*arm64/)
@@ -45,7 +45,7 @@ test('a volume-size below the image’s root disk is reported before anything is
 })
 
 test('a plan includes the data disks in cost and quotas', async () => {
-  const { context } = await recordedCluster(SMALL)
+  const { context } = await fakeCluster(SMALL)
   const { resources, cost, quotas, calls } = await planCluster(context)
   const machines = resources.filter(({ kind }) => kind === 'instance')
   expect(machines.map(({ detail }) => detail)).toEqual(

@@ -6,7 +6,7 @@ import { afterEach } from '@jest/globals'
 import { faultSchema } from '../../../local-cloud/src/simulated-aws/fault-options.ts'
 import { authorityOf } from '../../../local-cloud/src/simulated-aws/services/authority.ts'
 import { createServices } from '../../../local-cloud/src/simulated-aws/services/create-services.ts'
-import { recordHypervisor } from '../../../local-cloud/src/simulated-aws/services/record-hypervisor.ts'
+import { fakeHypervisor } from '../../../local-cloud/src/simulated-aws/services/fake-hypervisor.ts'
 import { serveS3 } from '../../../local-cloud/src/simulated-aws/services/s3/serve-s3.ts'
 import { policySchema } from '../../../local-cloud/src/simulated-aws/world/policy.ts'
 import { createWorld } from '../../../local-cloud/src/simulated-aws/world/world.ts'
@@ -35,7 +35,7 @@ export async function openS3() {
   const clock = { now: () => Date.now() + time.ahead, sleep: () => systemClock.sleep(1) }
   const world = createWorld({ clock: { ...systemClock, now: clock.now }, speed: 200, signal: closed.signal })
   const directory = mkdtempSync(join(tmpdir(), 's3-'))
-  const hypervisor = recordHypervisor({ world, answer: () => ({ exitCode: 0, stdout: '' }) })
+  const hypervisor = fakeHypervisor({ world, answer: () => ({ exitCode: 0, stdout: '' }) })
   const handlers = createServices(world, hypervisor, { report: () => {} })
   const options = { authority: authorityOf(world) }
   const server = await startWireServer(handlers, options, (wire) => serveS3(world, wire, directory))

@@ -2,10 +2,10 @@ import { expect, test } from '@jest/globals'
 import { runPhases } from '../../../src/context/phase.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { selectedContextOf } from '../../../src/verify/checks/probes/selected-nodes.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 test('machines that other tools created: their roles and their load balancer are found', async () => {
-  const { context, scripts } = await recordedCluster({ servers: 1, agents: 1 })
+  const { context, scripts } = await fakeCluster({ servers: 1, agents: 1 })
   await runPhases([provisionNodes], context)
   const ours = await context.nodes()
   const ids = [...ours.servers, ...ours.agents].map(({ instanceId }) => instanceId)

@@ -16,7 +16,7 @@ const TOPOLOGIES: Readonly<Record<string, { options: string; own?: OwnMachine['r
 /** `cloud`, `protected cloud` … */
 export const CLUSTERS = Object.keys(TOPOLOGIES).flatMap((name) => [name, `protected ${name}`])
 
-/** Recorded machines answer every check as healthy ones do, so more checks would only take time. */
+/** Fake machines answer every check as healthy ones do, so more checks would only take time. */
 export const CHECKS = '--checks api'
 
 /** An account with the standing cluster `shop`, which has scheduled backups. */

@@ -107,7 +107,7 @@ const WORK: Readonly<Record<string, Missing>> = {
 export const CRASH =
   /\b(?:TypeError|ReferenceError|RangeError|ZodError|uncaught|undefined|NaN|Invalid Date)\b.*|\[object Object\]/
 
-/** Nothing fails on recorded machines, so what stops a command was there before, and it could have looked. */
+/** Nothing fails on fake machines, so what stops a command was there before, and it could have looked. */
 function* failedMidway(turn: Turn): Iterable<Violation> {
   const { operation, result, line, expired } = turn
   const isExplained =

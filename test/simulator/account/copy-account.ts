@@ -49,7 +49,7 @@ export async function resumeMachines(account: Account): Promise<void> {
     const { instanceId, address: privateIp, hostname } = machine
     if (hostname) await startOwnAgent(account, machine)
     else
-      await power.recorded.create({
+      await power.fake.create({
         instanceId,
         privateIp,
         metadata: () => metadataOf(world, instanceId),

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { authorityOf } from '../../../local-cloud/src/simulated-aws/services/authority.ts'
 import { createServices } from '../../../local-cloud/src/simulated-aws/services/create-services.ts'
-import type { Answer } from '../../../local-cloud/src/simulated-aws/services/recorded-agent.ts'
+import type { Answer } from '../../../local-cloud/src/simulated-aws/services/fake-agent.ts'
 import { answer as answerAws } from '../../../local-cloud/src/simulated-aws/wire/create-wire.ts'
 import { LostAnswer } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
 import type { Bucket } from '../../../local-cloud/src/simulated-aws/world/bucket.ts'
@@ -38,7 +38,7 @@ const SPEED = 100
 const outputOf = (answer: unknown) =>
   Buffer.isBuffer(answer) ? String(answer) : `${JSON.stringify(answer)}\n`
 
-/** An account in the local cloud, with recorded machines that have a state. */
+/** An account in the local cloud, with fake machines that have a state. */
 export function openAccount(clock: Clock, { hasTimers = true, ...options }: AccountOptions = {}) {
   const closed = new AbortController()
   const world = createWorld({ clock, speed: SPEED, signal: closed.signal, ...options })
@@ -51,7 +51,7 @@ export function openAccount(clock: Clock, { hasTimers = true, ...options }: Acco
     scripts[name] = (on) => ({ ...(allScripts[name]?.(on) as object), ...change(on) })
   }
   const sent: SentScript[] = []
-  /** Mistakes of the local cloud and of the recorded machines. */
+  /** Mistakes of the local cloud and of the fake machines. */
   const errors: unknown[] = []
 
   function readParameter(name: string): string {
@@ -107,7 +107,7 @@ export function openAccount(clock: Clock, { hasTimers = true, ...options }: Acco
       if (!machine?.isOn) throw scriptFailure('document process failed unexpectedly')
       sent.push({ name, instanceId, settings })
       const script = scripts[name]
-      if (!script) throw new Error(`recorded machines don’t know the script ${name}`)
+      if (!script) throw new Error(`fake machines don’t know the script ${name}`)
       const [unset] = unsetIn(text, settings)
       if (unset) throw scriptFailure(`${unset}: parameter null or not set`)
       const answer = script({
@@ -134,7 +134,7 @@ export function openAccount(clock: Clock, { hasTimers = true, ...options }: Acco
 
   const power = poweredMachines(world, fleet, runScript, hasTimers)
   const handlers = createServices(world, power.hypervisor, { report: (error) => errors.push(error) })
-  power.recorded.connect(handlers)
+  power.fake.connect(handlers)
   const authority = authorityOf(world)
 
   /** @param onCall gets each call to AWS once it has had its effect: `RunInstances`, or `SendCommand join-agent` */

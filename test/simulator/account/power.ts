@@ -1,6 +1,6 @@
 import type { Hypervisor, MachineSpec } from '../../../local-cloud/src/machines/hypervisor.ts'
-import { recordHypervisor } from '../../../local-cloud/src/simulated-aws/services/record-hypervisor.ts'
-import type { Answer } from '../../../local-cloud/src/simulated-aws/services/recorded-agent.ts'
+import type { Answer } from '../../../local-cloud/src/simulated-aws/services/fake-agent.ts'
+import { fakeHypervisor } from '../../../local-cloud/src/simulated-aws/services/fake-hypervisor.ts'
 import { recordPing } from '../../../local-cloud/src/simulated-aws/services/ssm/instance-information.ts'
 import type { World } from '../../../local-cloud/src/simulated-aws/world/world.ts'
 import { converge, datastoreOf } from '../nodes/kubernetes.ts'
@@ -45,9 +45,9 @@ function firstBoot(
   Object.assign(disk, { paused: undefined, enabled: true })
 }
 
-/** Recorded machines with a disk, and the timer that shuts them down. */
+/** Fake machines with a disk, and the timer that shuts them down. */
 export function poweredMachines(world: World, fleet: Fleet, answer: Answer, hasTimers: boolean) {
-  const recorded = recordHypervisor({ world, answer })
+  const fake = fakeHypervisor({ world, answer })
   let powerOff: (instanceId: string) => void = () => {}
   /** When their timers have shut machines down. */
   const expired = new Map<string, number>()
@@ -77,24 +77,24 @@ export function poweredMachines(world: World, fleet: Fleet, answer: Answer, hasT
   }
 
   const hypervisor: Hypervisor = {
-    ...recorded,
+    ...fake,
     async create(spec) {
       const subnet = world.network.subnets.get(world.instances.get(spec.instanceId)?.subnetId ?? '')
       firstBoot(fleet, spec, subnet?.vpcId ?? '')
-      await recorded.create(spec)
+      await fake.create(spec)
       turnOn(spec.instanceId)
     },
     async start(instanceId) {
-      await recorded.start(instanceId)
+      await fake.start(instanceId)
       turnOn(instanceId)
     },
     async stop(instanceId, options) {
       turnOff(instanceId)
-      await recorded.stop(instanceId, options)
+      await fake.stop(instanceId, options)
     },
     async destroy(instanceId) {
       delete fleet.machines[instanceId]
-      await recorded.destroy(instanceId)
+      await fake.destroy(instanceId)
     },
     async saveDisk(instanceId, imageId) {
       const machine = fleet.machines[instanceId]
@@ -118,5 +118,5 @@ export function poweredMachines(world: World, fleet: Fleet, answer: Answer, hasT
     for (const { instanceId, isOn } of Object.values(fleet.machines)) if (isOn) recordPing(world, instanceId)
     runTimers()
   }
-  return { hypervisor, recorded, expired, tick, shutDown }
+  return { hypervisor, fake, expired, tick, shutDown }
 }

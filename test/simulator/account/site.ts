@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { caller, register, serve } from '../../../local-cloud/src/simulated-aws/services/recorded-agent.ts'
+import { caller, register, serve } from '../../../local-cloud/src/simulated-aws/services/fake-agent.ts'
 import type { Call } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
 import { issueKey } from '../../../local-cloud/src/simulated-aws/world/issued-key.ts'
 import { converge } from '../nodes/kubernetes.ts'

@@ -2,11 +2,11 @@ import { expect, test } from '@jest/globals'
 import { runPhases } from '../../../src/context/phase.ts'
 import { clusterPhases } from '../../../src/phases/cluster.ts'
 import { waitForRecovery } from '../../../src/verify/drills/wait-for-recovery.ts'
+import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { failing } from '../../simulator/nodes/script.ts'
-import { recordedCluster } from '../../simulator/recorded-cluster.ts'
 
 test('while a server is no healthy target, no script runs on it, until the deadline asks for the cause', async () => {
-  const { context, scripts, ran, lines, world } = await recordedCluster({
+  const { context, scripts, ran, lines, world } = await fakeCluster({
     servers: 1,
     agents: 0,
     balancer: 'none',

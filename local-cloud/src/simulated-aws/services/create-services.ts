@@ -69,5 +69,5 @@ export function createServices(
   }
 }
 
-/** Recorded machines have no network. Firewall rules for thousands of them would only use up memory. */
+/** Fake machines have no network. Firewall rules for thousands of them would only use up memory. */
 const hasNetwork = (machines: Hypervisor) => !('hasNetwork' in machines) || machines.hasNetwork !== false

@@ -3,16 +3,16 @@ import { systemClock } from '../../../../src/runtime/clock.ts'
 import { skipWaits } from '../../../../test/simulator/skip-waits.ts'
 import type { Hypervisor } from '../../../src/machines/hypervisor.ts'
 import { createServices } from '../../../src/simulated-aws/services/create-services.ts'
-import { recordHypervisor } from '../../../src/simulated-aws/services/record-hypervisor.ts'
+import { fakeHypervisor } from '../../../src/simulated-aws/services/fake-hypervisor.ts'
 import { createWorld } from '../../../src/simulated-aws/world/world.ts'
 import { eventually, UBUNTU } from './start-cloud.ts'
 
-/** A cloud with recorded machines and some functions replaced by the test. */
+/** A cloud with fake machines and some functions replaced by the test. */
 function cloudWith(different: Partial<Hypervisor>) {
   skipWaits()
   const controller = new AbortController()
   const world = createWorld({ clock: systemClock, speed: 400, signal: controller.signal })
-  const records = recordHypervisor({ world, answer: () => ({ exitCode: 0, stdout: '' }) })
+  const records = fakeHypervisor({ world, answer: () => ({ exitCode: 0, stdout: '' }) })
   const troubles: unknown[] = []
   const report = (error: unknown) => void troubles.push(error)
   const handlers = createServices(world, { ...records, ...different }, { report })

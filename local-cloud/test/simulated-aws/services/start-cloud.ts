@@ -11,8 +11,8 @@ import type {
   Hypervisor,
 } from '../../../src/machines/hypervisor.ts'
 import { createServices } from '../../../src/simulated-aws/services/create-services.ts'
-import { recordHypervisor } from '../../../src/simulated-aws/services/record-hypervisor.ts'
-import type { Answer } from '../../../src/simulated-aws/services/recorded-agent.ts'
+import type { Answer } from '../../../src/simulated-aws/services/fake-agent.ts'
+import { fakeHypervisor } from '../../../src/simulated-aws/services/fake-hypervisor.ts'
 import { createSessionChannels } from '../../../src/simulated-aws/services/ssm/sessions/channels.ts'
 import type { ServiceName } from '../../../src/simulated-aws/wire/service.ts'
 import type { Policy } from '../../../src/simulated-aws/world/policy.ts'
@@ -48,8 +48,8 @@ interface Ether {
   silent: Set<string>
 }
 
-/** Recorded machines with a recorded network. */
-function inEther(machines: ReturnType<typeof recordHypervisor>, ether: Ether): Hypervisor {
+/** Fake machines with a recorded network. */
+function inEther(machines: ReturnType<typeof fakeHypervisor>, ether: Ether): Hypervisor {
   const { hasNetwork: _, connect: __, ...rest } = machines
   return {
     ...rest,
@@ -68,7 +68,7 @@ function inEther(machines: ReturnType<typeof recordHypervisor>, ether: Ether): H
   }
 }
 
-/** A cloud with recorded machines. `call` makes calls as the account's user, without HTTP. */
+/** A cloud with fake machines. `call` makes calls as the account's user, without HTTP. */
 export function startCloud({
   speed = 400,
   clock = systemClock,
@@ -89,7 +89,7 @@ export function startCloud({
     userPolicy,
     signal: controller.signal,
   })
-  const machines = recordHypervisor({ world, answer })
+  const machines = fakeHypervisor({ world, answer })
   const ether: Ether = {
     firewall: [],
     limits: [],

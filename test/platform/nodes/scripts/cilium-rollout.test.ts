@@ -4,7 +4,7 @@ import { ciliumValues, ciliumValuesHash } from '../../../../src/decisions/cilium
 import { clusterPhases } from '../../../../src/phases/cluster.ts'
 import { installCilium } from '../../../../src/phases/install-cilium.ts'
 import { ciliumRollout } from '../../../../src/platform/nodes/cilium-scripts.ts'
-import { recordedCluster } from '../../../simulator/recorded-cluster.ts'
+import { fakeCluster } from '../../../simulator/fake-cluster.ts'
 import { createServingMachine } from './serving-machine.ts'
 
 const options = { hubble: true, wireguard: true, servers: 3, agents: 3, ciliumValues: {} }
@@ -158,7 +158,7 @@ test('a rollout without workloads is not complete', () => {
 })
 
 test('the phase waits for the hash of its values, and reports that they are not applied yet', async () => {
-  const { context, amend, sent } = await recordedCluster({ servers: 1, agents: 1, timeout: 3 })
+  const { context, amend, sent } = await fakeCluster({ servers: 1, agents: 1, timeout: 3 })
   await runPhases(clusterPhases, context)
   amend('cilium-rollout', () => ({ done: false, applied: false, tail: 'Error: UPGRADE FAILED' }))
   await expect(installCilium.run(context)).rejects.toThrow(
@@ -170,7 +170,7 @@ test('the phase waits for the hash of its values, and reports that they are not 
 })
 
 test('the phase names what crashes during the wait', async () => {
-  const { context, amend, lines } = await recordedCluster({ servers: 1, agents: 1, timeout: 3 })
+  const { context, amend, lines } = await fakeCluster({ servers: 1, agents: 1, timeout: 3 })
   await runPhases(clusterPhases, context)
 
   const unready = [
@@ -185,7 +185,7 @@ test('the phase names what crashes during the wait', async () => {
 })
 
 test('the phase fails at once if the kernel has no WireGuard, and says what to set', async () => {
-  const { context, amend } = await recordedCluster({ servers: 1, agents: 1, timeout: 600 })
+  const { context, amend } = await fakeCluster({ servers: 1, agents: 1, timeout: 600 })
   await runPhases(clusterPhases, context)
   amend('cilium-rollout', () => ({ done: false, available: 0, unready: [`cilium-1 on x: ${fatal}`] }))
   const failure = await installCilium.run(context).then(
@@ -203,7 +203,7 @@ const NEW_KERNEL =
   'time=2026-09-16T14:03:10.898236619Z level=fatal msg="failed to probe helper" runDirectory=/var/run/cilium libDirectory=/var/lib/cilium BPFDirectory=/var/lib/cilium/bpf StateDirectory=/var/run/cilium/state error="detect support for FnSetRetval for program type CGroupSock: load program: invalid argument: 0: (85) call bpf_set_retval#187: R1 is not a scalar (2 line(s) omitted)" progType=CGroupSock helper=FnSetRetval'
 
 test('the phase fails at once if the kernel is too new for this Cilium', async () => {
-  const { context, scripts } = await recordedCluster({ servers: 1, agents: 1, timeout: 3 })
+  const { context, scripts } = await fakeCluster({ servers: 1, agents: 1, timeout: 3 })
   await runPhases(clusterPhases, context)
   const pods = [crashed(1, { message: NEW_KERNEL })]
   const seen = look(agentsAre({ ...daemons, numberAvailable: 0 }), operatorIs(), { pods })
@@ -231,7 +231,7 @@ test.each([
   [{ applied: false, apiError: 'timed out' }, '(the API does not answer: timed out)'],
   [{ applied: true, available: 4, updated: 4 }, '(its status still counts 4 nodes instead of 2)'],
 ])('the progress of %j is %s', async (status, text) => {
-  const { context, amend } = await recordedCluster({ servers: 1, agents: 1, timeout: 3 })
+  const { context, amend } = await fakeCluster({ servers: 1, agents: 1, timeout: 3 })
   await runPhases(clusterPhases, context)
   const seen = { done: false, desired: 2, updated: 0, available: 0, operators: 0, operatorsWanted: 2 }
   amend('cilium-rollout', () => ({ ...seen, ...status }))

@@ -1,7 +1,7 @@
 import { type Job, startJob } from './job.ts'
 
-/** A job that has logged in to the account of `startRecordedCloud`. */
-export const startRecordedJob = ({ endpoint, accessKeyId, secretAccessKey }, env = {}): Job =>
+/** A job that has logged in to the account of `startFakeCloud`. */
+export const startFakeJob = ({ endpoint, accessKeyId, secretAccessKey }, env = {}): Job =>
   startJob({
     AWS_ENDPOINT_URL: endpoint,
     AWS_REGION: 'eu-west-1',

@@ -12,7 +12,7 @@ import { whileAnswering } from './process/pending-work.ts'
 export type Watch = (world: World, handlers: Handlers) => Handlers
 
 /** An account in real time, for real processes. */
-export const startRecordedCloud = (watch?: Watch, options?: AccountOptions) =>
+export const startFakeCloud = (watch?: Watch, options?: AccountOptions) =>
   serveAccount(openAccount(systemClock, options), watch)
 
 /** Serves an account on a port of this machine. `calls` counts by operation. */

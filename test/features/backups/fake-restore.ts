@@ -1,4 +1,4 @@
-import type { recordedCluster } from '../../simulator/recorded-cluster.ts'
+import type { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { rke2Snapshot } from './made-snapshot.ts'
 import { createBucket } from './test-bucket.ts'
 
@@ -10,11 +10,7 @@ export const FOREIGN = {
 }
 
 /** A bucket in another region with a snapshot that RKE2 itself took, and machines that restore it. */
-export async function withSnapshot({
-  world,
-  scripts,
-  endpoint,
-}: Awaited<ReturnType<typeof recordedCluster>>) {
+export async function withSnapshot({ world, scripts, endpoint }: Awaited<ReturnType<typeof fakeCluster>>) {
   const bucket = await createBucket({ endpoint, ...world.userKey }, 'acme', 'us-west-2')
   await bucket.put(SNAPSHOT, rke2Snapshot('example'))
   for (const script of ['fetch-snapshot', 'adopt-restored', 'install-backup'])

@@ -4,21 +4,21 @@ import { combineOutput, truncateStream } from '../../machines/agent/truncate.ts'
 import { AwsFault, type Call, type Handler, type Handlers, type ServiceName } from '../wire/service.ts'
 import type { World } from '../world/world.ts'
 
-interface RecordedCommand {
+interface FakeCommand {
   instanceId: string
   /** The comment of SendCommand, by which `answer` can select a result. */
   comment: string
   commands: readonly string[]
 }
 
-interface RecordedAnswer {
+interface FakeAnswer {
   exitCode: number
   stdout: string
 }
 
-export type Answer = (command: RecordedCommand) => RecordedAnswer
+export type Answer = (command: FakeCommand) => FakeAnswer
 
-export interface RecordedAgent {
+export interface FakeAgent {
   call: (service: ServiceName, operation: string, input: object) => Promise<unknown>
   instanceId: string
   privateIp: string
@@ -40,7 +40,7 @@ export function caller(
   handlers: Handlers,
   { region, clock }: World,
   metadata: () => Record<string, string>,
-): RecordedAgent['call'] {
+): FakeAgent['call'] {
   let key: { id: string | undefined; until: number } | undefined
   const accessKeyId = () => {
     if (!key?.id || key.until <= clock.now())
@@ -70,7 +70,7 @@ function accessKeyOf(metadata: Record<string, string>): string | undefined {
   return roleSchema.parse(JSON.parse(metadata[path] ?? '')).AccessKeyId
 }
 
-export async function register({ call, instanceId, privateIp }: RecordedAgent): Promise<void> {
+export async function register({ call, instanceId, privateIp }: FakeAgent): Promise<void> {
   await call('ssm', 'UpdateInstanceInformation', {
     InstanceId: instanceId,
     AgentVersion: '3.3.0.0',
@@ -87,7 +87,7 @@ const RETRY_MS = 10_000
 
 /** Runs commands while the machine is on. An agent that has lost its rights tries again. */
 export async function serve(
-  machine: RecordedAgent,
+  machine: FakeAgent,
   isOn: () => boolean,
   answer: Answer,
   world: World,
@@ -99,12 +99,7 @@ export async function serve(
     })
 }
 
-async function poll(
-  machine: RecordedAgent,
-  isOn: () => boolean,
-  answer: Answer,
-  world: World,
-): Promise<void> {
+async function poll(machine: FakeAgent, isOn: () => boolean, answer: Answer, world: World): Promise<void> {
   while (isOn() && !world.signal.aborted) {
     const polled = await machine.call('ec2messages', 'GetMessages', {
       Destination: machine.instanceId,
@@ -119,7 +114,7 @@ async function poll(
 }
 
 async function reply(
-  { call, instanceId }: RecordedAgent,
+  { call, instanceId }: FakeAgent,
   MessageId: string,
   payload: string,
   answer: Answer,

@@ -12,8 +12,8 @@ import { systemClock } from '../../src/runtime/clock.ts'
 import { createLog, formatEntry, type Log } from '../../src/runtime/log.ts'
 import { joinSite, type OwnMachine, turnOffOwn, turnOnOwn } from './account/site.ts'
 import { type DirectCloud, sendDirectly } from './direct-calls.ts'
+import { serveAccount, type Watch } from './fake-cloud.ts'
 import { play } from './play.ts'
-import { serveAccount, type Watch } from './recorded-cloud.ts'
 import { skipWaits } from './skip-waits.ts'
 
 const opened: Awaited<ReturnType<typeof serveAccount>>[] = []
@@ -47,7 +47,7 @@ afterAll(() => {
 })
 
 /** A play with contexts for the cluster pr-42, for a test that calls phases itself. */
-export async function recordedCluster(settings: Record<string, unknown> = {}, watch?: Watch) {
+export async function fakeCluster(settings: Record<string, unknown> = {}, watch?: Watch) {
   // These tests move the clock of one run, not that of the machines.
   const { account, close, run } = await play({ time: skipWaits(), speed: 200, hasTimers: false })
   const cloud = await serveAccount({ ...account, close }, watch)

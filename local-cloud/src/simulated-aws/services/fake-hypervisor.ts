@@ -1,16 +1,16 @@
 import type { Hypervisor, MachineSpec } from '../../machines/hypervisor.ts'
 import type { Handlers } from '../wire/service.ts'
 import type { World } from '../world/world.ts'
-import { type Answer, caller, register, serve } from './recorded-agent.ts'
+import { type Answer, caller, register, serve } from './fake-agent.ts'
 
-export interface RecordHypervisor extends Hypervisor {
-  /** Recorded machines have no network. */
+export interface FakeHypervisor extends Hypervisor {
+  /** Fake machines have no network. */
   readonly hasNetwork: false
   /** Connects the machines to the services. Must be called before machines are created. */
   connect(handlers: Handlers): void
 }
 
-export interface RecordHypervisorOptions {
+export interface FakeHypervisorOptions {
   world: World
   answer: Answer
 }
@@ -19,7 +19,7 @@ export interface RecordHypervisorOptions {
  * A hypervisor for tests whose machines are only records, so that thousands are cheap. Each has an agent that registers, gets commands through
  * the real agent API, and replies immediately with the result of `answer`. All health checks succeed.
  */
-export function recordHypervisor({ world, answer }: RecordHypervisorOptions): RecordHypervisor {
+export function fakeHypervisor({ world, answer }: FakeHypervisorOptions): FakeHypervisor {
   let handlers: Handlers | undefined
   const running = new Set<string>()
   const specs = new Map<string, MachineSpec>()
