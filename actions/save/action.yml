@@ -28,7 +28,7 @@ inputs:
     required: false
     default: start
   ttl:
-    description: "Lifetime of the saved cluster. After expiry, sweep deletes it. The original cluster keeps its own ttl. If you leave it out, a longer one of the save that it replaces applies. Default: 7d."
+    description: "Lifetime of the saved cluster. After expiry, sweep deletes it. The original cluster keeps its own ttl. If you leave it out, and the save that it replaces had a longer ttl, that ttl applies. Default: 7d."
     required: false
 outputs:
   saved:

@@ -20,7 +20,7 @@ inputs:
     required: false
     default: fail
   timeout:
-    description: Timeout for the whole deletion. Most clusters take 3 minutes.
+    description: Timeout for the whole deletion.
     required: false
     default: 20m
   dry-run:

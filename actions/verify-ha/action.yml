@@ -52,7 +52,7 @@ inputs:
     required: false
     default: all
   profile:
-    description: "What checks: all includes. standard: everything except cis and connectivity-test. quick: also omits policies and conformance, which start pods. full: standard, every drill except lose-quorum, and cis if RKE2 uses that profile. Named checks and drills always run. Default: standard."
+    description: "What checks: all includes. standard: everything except cis and connectivity-test. quick: also omits policies and conformance, which start pods. full: standard, every drill that the number of servers allows except lose-quorum, and cis if rke2-config has profile: cis. Named checks and drills always run. Default: standard."
     required: false
   conformance:
     description: "Which conformance tests to run, in any profile. smoke: five (minutes). quick: all parallel tests (half an hour). certified: all, serially, as the CNCF requires (hours; evicts pods). Default: smoke, if the profile includes it."
