@@ -7,6 +7,7 @@ import { joinServers } from '../../src/phases/join-servers.ts'
 import { settledNodes } from '../../src/phases/nodes/await-ready.ts'
 import { awaitRunning } from '../../src/phases/provision/launch-machines.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
+import { start } from '../operations/running.ts'
 import { wrapHandlers } from '../simulator/account/wrap-handlers.ts'
 import { fakeCluster } from '../simulator/fake-cluster.ts'
 
@@ -140,4 +141,13 @@ test.each([
   const withCounts = contextOf({ servers: 3, agents: 3 })
   await expect(settledNodes(withCounts, ['server', 'agent'])).resolves.toEqual(await context.nodes())
   expect(lines.join('\n')).not.toContain('all machines:')
+})
+
+test('the trial of HTTPS health checks retries until AWS knows the new target group', async () => {
+  const { ok, before, fail } = await start()
+  let refusals = 0
+  before('elbv2', 'ModifyTargetGroup', () => refusals++)
+  fail('elbv2', 'DescribeTargetHealth', 'TargetGroupNotFound', () => refusals > 0 && refusals-- > 0)
+  expect((await ok('up shop --servers 1 --agents 0 --checks api')).calls).toContain('ModifyTargetGroup')
+  expect(refusals).toBe(0)
 })

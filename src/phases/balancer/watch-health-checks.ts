@@ -1,5 +1,6 @@
 import type { Context } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
+import { retryUntilVisible } from '../../context/retry-until-visible.ts'
 import type { TargetHealth } from '../../decisions/balancer/target-health.ts'
 import { TARGETS_HEALTHY_SECONDS } from '../../decisions/failures/expected-time.ts'
 import { isBalanced } from '../../decisions/network/port-matrix.ts'
@@ -33,8 +34,10 @@ const isFailing = ({ state, reason }: TargetHealth) =>
 
 const apiGroupsOf = (balancer: Balancer | undefined) => (balancer?.targetGroups ?? []).filter(isBalanced)
 
-const readTargets = async ({ aws }: Context, balancer: Balancer): Promise<TargetHealth[]> =>
-  (await Promise.all(apiGroupsOf(balancer).map((group) => targetHealth(aws.elb, group)))).flat()
+async function readTargets(context: Context, balancer: Balancer): Promise<TargetHealth[]> {
+  const read = () => Promise.all(apiGroupsOf(balancer).map((group) => targetHealth(context.aws.elb, group)))
+  return (await retryUntilVisible(context, 'the target groups', read)).flat()
+}
 
 /** Records a switch to HTTPS, because for a while the verdicts are still those of TCP. */
 export async function noteSwitch(context: Context, balancer: Balancer): Promise<void> {
