@@ -19,6 +19,7 @@ export const commonPermissions = distinct([
   ...permissions.filter(({ roles }) => roles.some(isCommon)),
   ...pinnedPermissions,
 ])
+const commonKeys = new Set(commonPermissions.map(keyOf))
 
 // A launch can switch on stop protection, for which IAM has no condition key. Only a stack gives the sweep an age limit, so sweep.json lacks this.
 const forAgeLimit = on(
@@ -46,7 +47,7 @@ export const mainPermissions = distinct([
   ...permissions.filter(({ roles }) => roles.some((role) => MAIN_ONLY.includes(role))),
   ...forAgeLimit,
   ...forOldBuckets,
-]).filter((row) => !commonPermissions.some((common) => keyOf(common) === keyOf(row)))
+]).filter((row) => !commonKeys.has(keyOf(row)))
 
 // IAM allows 6,144 characters. CloudFormation still fills in the name of a bucket.
 const POLICY_SIZE = 5700

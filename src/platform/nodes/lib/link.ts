@@ -14,9 +14,11 @@ function sourceOf(library: Readonly<Record<string, string>>, name: string): stri
 }
 
 /** The modules that a program needs, each after those that it imports. */
-const modulesOf = (source: string): string[] => [
-  ...new Set(importsOf(source).flatMap((name) => [...modulesOf(sourceOf(PYTHON_MODULES, name)), name])),
-]
+function modulesOf(source: string, found = new Set<string>()): Set<string> {
+  for (const name of importsOf(source))
+    if (!found.has(name)) modulesOf(sourceOf(PYTHON_MODULES, name), found).add(name)
+  return found
+}
 
 const LAZY_ANNOTATIONS = 'from __future__ import annotations'
 
@@ -45,7 +47,7 @@ def _load(name, source):
  * @throws Error if it imports a module that does not exist, which would be a bug
  */
 export function linkPython(source: string): string {
-  const modules = modulesOf(source)
+  const modules = [...modulesOf(source)]
   if (!modules.length && !source.includes(LAZY_ANNOTATIONS)) return source
   // A string of JSON is a string of Python too.
   return [
