@@ -53,10 +53,11 @@ const projects = [
   ],
   ['scripts', 'test/**/scripts/*.test.ts', onLinux],
   ['security', 'test/security/*.test.ts', onlyNode(shared)],
+  ['sequences', 'test/sequences/**/*.test.ts', onlyNode(shared)],
   ['linux', '**/*.linux.test.ts', onLinux],
   ['isolated', '**/*.isolated.test.ts', onlyNode(isolated)],
   ['dist', 'test/dist/*.test.ts', onlyNode(shared)],
-  ['flows', 'test/{compat,context,features,operations,phases,sequences}/**/*.test.ts', onlyNode(shared)],
+  ['flows', 'test/{compat,context,features,operations,phases}/**/*.test.ts', onlyNode(shared)],
   ['unit', '**/*.test.ts', onlyNode(shared)],
 ]
 

@@ -17,7 +17,7 @@ import { NAMES, PARTS, partsOf, roundsOf } from './stages.mjs'
 const AT_ONCE = 3
 
 const NEXT_STAGE = `Next, \`npm test -- slow\` adds clusters in sandboxes, the scripts of nodes, workflows, IAM policies,
-other linters, and whether dist/ is current. It needs Linux, root and downloads.`
+random sequences of commands, other linters, and whether dist/ is current. It needs Linux, root and downloads.`
 
 requireNode()
 const args = process.argv.slice(2).filter((word) => word !== '--check')

@@ -1,10 +1,10 @@
 import { afterEach, expect, test } from '@jest/globals'
-import { expectClearEnd } from '../operations/expect-clear-end.ts'
+import { expectClearEnd } from '../sequences/expect-clear-end.ts'
 import { aroundHandlers } from '../simulator/account/wrap-handlers.ts'
 import { startFakeCloud } from '../simulator/fake-cloud.ts'
 import { startFakeJob } from './fake-job.ts'
 
-// The committed bundles, as real processes with real signals. test/operations/failing-runs.test.ts has more
+// The committed bundles, as real processes with real signals. test/sequences/failing-runs.test.ts has more
 // cases, and `npm run bench -- kills` interrupts a simulated process at every call.
 
 const NAME = { 'cluster-name': 'shop', timeout: '5m' }

@@ -22,7 +22,7 @@ export default async function runTestFile(globalConfig, config, environment, _sa
   globalThis.jest = new ModuleMocker(globalThis)
   // Jest's formatter knows only the source maps of its own sandboxes.
   Error.prepareStackTrace = formatStack
-  Error.stackTraceLimit = 20
+  Error.stackTraceLimit = 10
   const worker = { global: globalThis, handleTestEvent: environment.handleTestEvent.bind(environment) }
   try {
     return await runWithCircus(globalConfig, config, worker, nodeRuntime(path), path, send)

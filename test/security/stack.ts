@@ -12,6 +12,7 @@ type Place = { account: string; region: string; partition?: string }
 export const keyOf = ({ account, region, partition = 'aws' }: Place) =>
   `arn:${partition}:kms:${region}:${account}:key/11111111-2222-3333-4444-555555555555`
 
+const SHOP_TEMPLATE = setupTemplate(SHOP)
 const NO_VALUE = Symbol('AWS::NoValue')
 
 /** The template that `setup acme/shop` of c687163b wrote. It has no budget. */
@@ -23,7 +24,7 @@ export function resolveStack(
   place: Place,
   parameters: Record<string, string> = {},
   repository = SHOP,
-  template = setupTemplate(repository),
+  template = repository === SHOP ? SHOP_TEMPLATE : setupTemplate(repository),
 ) {
   const { account, partition = 'aws' } = place
   const { Parameters, Resources, Conditions } = JSON.parse(template)

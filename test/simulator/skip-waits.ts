@@ -1,7 +1,7 @@
 import { afterEach } from '@jest/globals'
 import { forgetPendingWork } from './process/pending-work.ts'
 import { replaceMembers } from './process/replace-members.ts'
-import { virtualTimers } from './process/timers.ts'
+import { seededRandom, virtualTimers } from './process/timers.ts'
 import { type VirtualTime, virtualTime } from './virtual-time.ts'
 
 let current: { time: VirtualTime; stop(): void } | undefined
@@ -24,6 +24,7 @@ export function skipWaits(): VirtualTime {
     replaceMembers(globalThis, virtualTimers(time.after)),
     replaceMembers(Date, { now: time.now }),
     replaceMembers(performance, { now: () => time.now() - origin }),
+    replaceMembers(Math, { random: seededRandom() }),
     time.keepRunning(),
   ]
   current = { time, stop: () => stops.map((stop) => stop()) }

@@ -41,7 +41,8 @@ interface Job {
 }
 
 /** Runs a job whose first step creates two machines, including its post steps. */
-async function job({ settings, status = 'success', ended = true, work, undo, meanwhile }: Job) {
+async function job({ settings: own, status = 'success', ended = true, work, undo, meanwhile }: Job) {
+  const settings = { balancer: 'none', ...own }
   const room = await fakeCluster({ servers: 1, agents: 1, ...settings })
   const { kit, lines, summaries, state } = stepKit({ 'INPUT_JOB-STATUS': status })
   const phases = [provisionNodes, async (context) => work?.(context)]
@@ -87,7 +88,7 @@ const standing = ({ instances, loadBalancers, parameters, securityGroups, roles 
 const NOTHING = { machines: 0, others: [] }
 
 test.each<[string, Job, number]>([
-  ['teardown: always, after a success', { settings: { teardown: 'always' } }, 0],
+  ['teardown: always, after a success', { settings: { teardown: 'always', balancer: 'nlb' } }, 0],
   ['teardown: on-failure, after a success', { settings: { teardown: 'on-failure' } }, 2],
   [
     'teardown: on-failure, when a later step failed',
@@ -149,7 +150,7 @@ test.each([
   ['are free of charge', 'success', 'DeleteRole', 'free of charge'],
 ])('leftovers that %s are a warning if the job’s status is %s', async (_, status, call, words) => {
   const { end, lines } = await job({
-    settings: { teardown: 'always', balancer: 'none' },
+    settings: { teardown: 'always' },
     status,
     meanwhile: ({ failCall }) => failCall(call, denied),
   })
@@ -334,7 +335,7 @@ test.each([
   ['success', 230],
 ])('the cleanup of a job with the status %s waits for at most %d s', async (status, seconds) => {
   const { lines } = await job({
-    settings: { teardown: 'always', timeout: 230, balancer: 'none' },
+    settings: { teardown: 'always', timeout: 230 },
     status,
     meanwhile: ({ failCall }) =>
       failCall('DeleteSecurityGroup', () => new AwsFault('DependencyViolation', 'in use')),
@@ -346,7 +347,7 @@ test.each(['DescribeVolumes', 'DeleteLoadBalancer'])(
   'the job fails if %s is denied, because something may cost money',
   async (call) => {
     const { end, standing } = await job({
-      settings: { teardown: 'always' },
+      settings: { teardown: 'always', balancer: 'nlb' },
       meanwhile: ({ failCall }) => failCall(call, denied),
     })
     expect([end?.code, standing.machines]).toEqual(['resources-left', 0])

@@ -31,6 +31,7 @@ export interface Running extends Surroundings {
   readonly process: NodeJS.Process
   /** After its exit or a kill nothing that it begins has an effect. */
   hasEnded: boolean
+  random(): number
   /** Each error of a subclass that it has created. */
   readonly errors: Error[]
 }

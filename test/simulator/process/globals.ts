@@ -20,6 +20,7 @@ export const globals = {
   process: simulatedProcess,
   ...virtualTimers(schedule),
   performance: { now },
+  Math: Object.assign(Object.create(Math), { random: () => (current.running ?? Math).random() }),
   Date: new Proxy(Date, {
     construct: (real, args) => Reflect.construct(real, args.length ? args : [now()]),
     get: (real, name) => (name === 'now' ? now : real[name]),

@@ -1,6 +1,7 @@
 import { EventEmitter } from 'node:events'
 import { Readable } from 'node:stream'
 import { current, type Running, type Surroundings, suspended } from './current.ts'
+import { seededRandom } from './timers.ts'
 
 export interface Ended {
   /** Null after a kill. */
@@ -81,7 +82,14 @@ export function startProcess(main: () => Promise<void>, { args, env, terminal, .
     serve: (request) => around.serve(request).finally(() => resumed),
     shortCut: (...call) => around.shortCut(...call)?.finally(() => resumed),
   }
-  const running: Running = { ...around, ...gated, process: simulated as never, hasEnded: false, errors: [] }
+  const running: Running = {
+    ...around,
+    ...gated,
+    process: simulated as never,
+    hasEnded: false,
+    random: seededRandom(),
+    errors: [],
+  }
 
   async function run(): Promise<Ended> {
     current.running = running

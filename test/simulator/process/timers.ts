@@ -33,3 +33,12 @@ export function virtualTimers(schedule: Schedule) {
     AbortSignal: new Proxy(AbortSignal, { get: (real, name) => (name === 'timeout' ? timeout : real[name]) }),
   }
 }
+
+/** A `Math.random` that always gives the same numbers, for the pauses of the SDK's retries. It is Park and Miller's. */
+export function seededRandom(): () => number {
+  let state = 123_456_789
+  return () => {
+    state = (state * 48_271) % 2_147_483_647
+    return state / 2_147_483_647
+  }
+}

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { listExistingResources } from '../../local-cloud/src/simulated-aws/world/existing-resources.ts'
+import { start } from '../operations/running.ts'
 import { expectClearEnd } from './expect-clear-end.ts'
-import { start } from './running.ts'
 
 // More cases of test/e2e/failing-runs.test.ts, in virtual time, where a back-off costs nothing.
 
