@@ -26,7 +26,7 @@ export function ensureBalancerPrograms(log: (line: string) => void): string {
       },
     )
   }
-  const layer = join(cacheDirectory(), `balancer-${hostRelease()}`)
+  const layer = join(cacheDirectory(), `balancer-2-${hostRelease()}`)
   if (existsSync(layer)) return layer
   log('downloading nginx and keepalived (Debian packages, unpacked into the cache, not installed)')
   const scratch = mkdtempSync(`${layer}.part-`)
@@ -39,6 +39,9 @@ export function ensureBalancerPrograms(log: (line: string) => void): string {
       run('dpkg-deb', ['-x', join(archives, file), root])
     for (const name of LINKS_INTO_USR)
       if (existsSync(join(root, name))) run('cp', ['-a', join(root, name), join(root, 'usr')])
+    // Debian 13's keepalived does not start without its file of build options. prepare-host.sh adds this folder to /etc.
+    if (existsSync(join(root, 'etc/keepalived')))
+      run('cp', ['-a', '--parents', 'etc/keepalived', 'usr'], root)
     rmSync(join(root, 'usr/share'), { recursive: true, force: true })
     renameSync(join(root, 'usr'), layer)
   } finally {

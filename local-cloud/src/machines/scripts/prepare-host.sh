@@ -46,6 +46,7 @@ for name in rancher systemd cni kubernetes docker containers ssh cron.d cron.dai
   mkdir -p "$STORE/etc/$(dirname "$name")"
   mknod "$STORE/etc/$name" c 0 0
 done
+[ ! -d "$STORE/site/etc" ] || cp -R "$STORE/site/etc/." "$STORE/etc"
 
 # RKE2 loads br_netfilter, which Cilium doesn't need. It would send the traffic of all bridges of the host, such as those of virtual
 # machines, through the host's firewall.

@@ -30,6 +30,7 @@ test.each([
   ['use /lib', ['lib/a', 'usr/lib/b', 'usr/share/c'], ['lib', 'lib/a', 'lib/b']],
   ['use only /usr', ['usr/lib/b', 'usr/share/c'], ['lib', 'lib/b']],
   ['use /sbin, and have no documents', ['sbin/a'], ['sbin', 'sbin/a']],
+  ['have files in /etc', ['etc/keepalived/a', 'etc/init.d/b'], ['etc', 'etc/keepalived', 'etc/keepalived/a']],
   ['are all installed', [], []],
 ])('the layer over /usr if the packages %s', (_, packaged, expected) => {
   process.env['FILES'] = packaged.join(' ')
