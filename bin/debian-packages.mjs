@@ -11,12 +11,13 @@ function requireApt(name) {
   if (!has('apt-get')) throw new Error(`${name} is missing: install it, then run again`)
 }
 
-/** For a program that only stages with root use, so it does nothing for other users. */
-export function installIfRoot(command, name) {
-  if (process.getuid() !== 0 || has(command)) return
-  requireApt(name)
-  say(`installing ${name} with apt-get`)
-  const install = ['install', '-y', '--no-install-recommends', name]
+/** Installs the packages of the programs that are missing. It does nothing for other users than root. */
+export function installIfRoot(packagesByProgram) {
+  const names = Object.entries(packagesByProgram).flatMap(([program, name]) => (has(program) ? [] : name))
+  if (process.getuid() !== 0 || !names.length) return
+  requireApt(names.join(', '))
+  say(`installing ${names.join(', ')} with apt-get`)
+  const install = ['install', '-y', '--no-install-recommends', ...names]
   try {
     aptGet(install, { stdio: 'ignore' })
   } catch {

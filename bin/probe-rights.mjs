@@ -1,11 +1,9 @@
 import { spawnSync } from 'node:child_process'
 import { isatty } from 'node:tty'
+import { TEST_PROGRAMS } from './fetch-test-tools.mjs'
 import { has } from './set-up.mjs'
 
 // What this user can do on this machine, for plan-stages.mjs.
-
-/** The local cloud's set-up installs those that are missing, which takes root. */
-const SYSTEM_PROGRAMS = ['ip', 'nft', 'unshare', 'nsenter', 'bash', 'curl', 'openssl', 'python3', 'sysctl']
 
 const works = (program, ...args) => spawnSync(program, args, { stdio: 'ignore' }).status === 0
 
@@ -19,7 +17,7 @@ export function probeRights() {
     root,
     namespaces: root || userNamespaces,
     'user namespaces': userNamespaces,
-    'system packages': isRoot || SYSTEM_PROGRAMS.every(has),
+    'system packages': isRoot || Object.keys(TEST_PROGRAMS).every(has),
   }
 }
 

@@ -3,7 +3,7 @@ import { chmodSync, copyFileSync, existsSync, mkdirSync, mkdtempSync, renameSync
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { createOnce } from './create-once.mjs'
-import { installIfRoot, unpackPackage } from './debian-packages.mjs'
+import { unpackPackage } from './debian-packages.mjs'
 import { loadTypeScript } from './load-typescript.mjs'
 import { cache, has, mustRunEverything, say } from './set-up.mjs'
 
@@ -42,8 +42,6 @@ function unpack(name, paths) {
 function containerParts() {
   mkdirSync(target, { recursive: true })
   for (const [name, paths] of Object.entries(PACKAGES)) unpack(name, paths)
-  installIfRoot('mkfs.ext4', 'e2fsprogs')
-  installIfRoot('zstd', 'zstd')
 }
 
 /** tar needs it for conda-forge's packages. */

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { basename } from 'node:path'
-import { fetchTestTools, setUpLocalCloud } from './fetch-test-tools.mjs'
+import { fetchTestTools, installTestPrograms, setUpLocalCloud } from './fetch-test-tools.mjs'
 import { blockedOf, planStages } from './plan-stages.mjs'
 import { probeRights, probeSudo } from './probe-rights.mjs'
 import { forwardSignalsToJest, runJest } from './run-jest.mjs'
@@ -71,6 +71,7 @@ async function prepare(parts) {
     plan = planOrExit('refused')
   }
   // Before parts run side by side, because apt allows one installation at a time.
+  if (has['system packages']) installTestPrograms()
   const tools = has['system packages'] ? plan.run.map((name) => PARTS[name].tools) : []
   if (tools.includes('all')) fetchTestTools()
   else if (tools.includes('local cloud')) setUpLocalCloud()

@@ -27,7 +27,7 @@ if (!places.length || unknown.length || args.includes('--help')) {
 }
 ensurePackages()
 
-installIfRoot('zstd', 'zstd')
+installIfRoot({ zstd: 'zstd' })
 const [compare, releases] = await Promise.all(
   ['bin/build/upstream/main.ts', 'bin/build/upstream/open-release.ts'].map(loadTypeScript),
 )

@@ -19,7 +19,7 @@ const PACKAGES = {
 
 /** The folder with the image of the stage `vm`, built once for each version of its script. Needs root. */
 export function ensureVmImage() {
-  for (const [command, name] of Object.entries(PACKAGES)) installIfRoot(command, name)
+  installIfRoot(PACKAGES)
   const version = createHash('sha256').update(readFileSync(BUILD)).digest('hex').slice(0, 12)
   const disk = createOnce(join(cache, `vm-${version}`), 'disk.img', (draft) => {
     say('building a virtual machine from Debian’s packages (once, 1 GB in the cache)')

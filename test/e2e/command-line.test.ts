@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
 import { exitAt } from '../../bench/exits.ts'
+import { ensureKubernetesClients } from '../../local-cloud/src/host/tools/kubernetes-clients.ts'
 import { dist, FAST, startCloud } from './cloud.ts'
 
 // Tests the program as in another CI system or on a laptop: with credentials, and a command to run with the cluster.
@@ -27,7 +28,7 @@ const urls = () => Object.entries(cloud.urls).flatMap(([name, url]) => [`--${nam
 const existing = async () => (await fetch(`${cloud.endpoint}/_local-cloud/resources`)).json()
 
 test('up runs a command as soon as the nodes are ready, returns its exit code, and deletes the cluster after the verdict', async () => {
-  const command = ['sh', '-c', 'kubectl get nodes -o name && exit 7']
+  const command = ['sh', '-c', '"$0" get nodes -o name && exit 7', ensureKubernetesClients(() => {}).kubectl]
   const { exitCode, stdout, stderr } = await run(
     ...['up', 'pr-1', ...SMALL, ...urls(), '--create-vpc'],
     ...['--wait-for', 'nodes', '--teardown', 'always', '--', ...command],

@@ -1,8 +1,9 @@
 import { spawn } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { ensureAct, ensureNode24 } from '../../bin/tools.mjs'
+import { ensureKubernetesClients } from '../../local-cloud/src/host/tools/kubernetes-clients.ts'
 import { type Run, readRun } from './act-log.ts'
 
 export interface WorkflowRun {
@@ -96,6 +97,7 @@ function environment(scratch: string, programs?: string): Record<string, string>
       '/usr/bin',
       '/sbin',
       '/bin',
+      runnerPrograms(directory('runner')),
     ].join(':'),
     HOME: directory('home'),
     XDG_CACHE_HOME: directory('cache'),
@@ -116,5 +118,12 @@ function patientPrograms(directory: string): string {
     ]
     writeFileSync(join(directory, basename(program)), `${lines.join('\n')}\n`, { mode: 0o755 })
   }
+  return directory
+}
+
+/** GitHub's runners have kubectl and helm, and this machine may not. */
+function runnerPrograms(directory: string): string {
+  for (const [name, path] of Object.entries(ensureKubernetesClients(() => {})))
+    symlinkSync(path, join(directory, name))
   return directory
 }
