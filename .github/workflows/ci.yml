@@ -60,6 +60,24 @@ jobs:
             ~/.npm
           key: ${{ steps.tools.outputs.cache-primary-key }}
 
+  # `npm test` needs only Node, so it must pass without Linux too. The gate has Node 24, so this has the oldest one.
+  macos:
+    runs-on: macos-15
+    timeout-minutes: 20
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 20
+          package-manager-cache: false
+      - run: |
+          unset "${!GITHUB_@}" "${!RUNNER_@}"
+          npm test
+
   # The scripts for the host and for nodes, with Rust's coreutils, sudo-rs and a new Python.
   userland:
     runs-on: ubuntu-26.04
@@ -80,7 +98,7 @@ jobs:
           cache: false
       - run: |
           unset "${!GITHUB_@}" "${!RUNNER_@}"
-          bash .ci/run scripts machines e2e
+          bash .ci/run scripts linux machines e2e
 
   # Beside the gate, which may have no Docker: the image that a release pushes.
   image:
