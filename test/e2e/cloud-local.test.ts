@@ -6,7 +6,7 @@ import { dist } from './cloud.ts'
 import { type Job, startJob } from './job.ts'
 import { type LocalRunner, startLocalRunner } from './local-runner.ts'
 
-// `cloud: local` with the simulated RKE2. cloud-local-like-real.test.ts has what takes containers.
+// `cloud: local` with the simulated RKE2. cloud-local-real.test.ts has what takes containers.
 
 const { kubectl } = ensureTools(() => undefined)
 let runner: LocalRunner

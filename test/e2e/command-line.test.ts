@@ -1,4 +1,6 @@
 import { execFile } from 'node:child_process'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
 import { exitAt } from '../../bench/exits.ts'
@@ -15,6 +17,9 @@ beforeAll(async () => {
 })
 afterAll(() => cloud.stop())
 
+const cache = mkdtempSync(join(tmpdir(), 'kubectl-cache-'))
+afterAll(() => rmSync(cache, { recursive: true }))
+
 /** Runs the program as in a CI system other than GitHub. */
 const run = (...args) =>
   new Promise((resolve) => {
@@ -28,7 +33,13 @@ const urls = () => Object.entries(cloud.urls).flatMap(([name, url]) => [`--${nam
 const existing = async () => (await fetch(`${cloud.endpoint}/_local-cloud/resources`)).json()
 
 test('up runs a command as soon as the nodes are ready, returns its exit code, and deletes the cluster after the verdict', async () => {
-  const command = ['sh', '-c', '"$0" get nodes -o name && exit 7', ensureKubernetesClients(() => {}).kubectl]
+  const command = [
+    'sh',
+    '-c',
+    '"$0" --cache-dir "$1" get nodes -o name && exit 7',
+    ensureKubernetesClients(() => {}).kubectl,
+    cache,
+  ]
   const { exitCode, stdout, stderr } = await run(
     ...['up', 'pr-1', ...SMALL, ...urls(), '--create-vpc'],
     ...['--wait-for', 'nodes', '--teardown', 'always', '--', ...command],

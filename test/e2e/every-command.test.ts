@@ -38,7 +38,14 @@ afterAll(async () => {
 
 function environment() {
   const { PATH, HOME, XDG_CACHE_HOME } = process.env
-  const env = { PATH, HOME, XDG_CACHE_HOME, TMPDIR: directory, ...environmentOf(cloud.ready) }
+  const env = {
+    PATH,
+    HOME,
+    XDG_CACHE_HOME,
+    TMPDIR: directory,
+    KUBECACHEDIR: directory,
+    ...environmentOf(cloud.ready),
+  }
   return { ...env, AWS_EC2_METADATA_DISABLED: 'true' }
 }
 

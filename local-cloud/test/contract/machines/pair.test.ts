@@ -67,6 +67,8 @@ import http.server, ssl, threading
 class Api(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         self.send_response(200)
+        # Without it, a new curl takes the end of the connection for an error.
+        self.send_header("Content-Length", "0")
         self.end_headers()
 def serve(port, verify):
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
