@@ -6,10 +6,14 @@ import { allowUserNamespaces, bootMachine, hostState, launchCloud, PROMPT, typeP
 
 let guest: Guest
 let before: string
-beforeAll(async () => {
-  guest = await bootGuest()
-})
-afterAll(() => guest.stop())
+
+function useNewGuest() {
+  beforeAll(async () => {
+    guest = await bootGuest()
+  })
+  afterAll(() => guest.stop())
+}
+
 afterEach(() => guest.attempt('root', "pkill -f 'index.js [s]tart'; rm -rf /run/sudo/ts/*"))
 
 const CTRL_C = '\u0003'
@@ -18,6 +22,8 @@ const npmStart = (options: string) => `cd ${CLONE} && npm start --silent -- ${op
 const count = (text: string, part: string) => text.split(part).length - 1
 
 describe('a missing package', () => {
+  useNewGuest()
+
   test('without a terminal, the error has the command that installs it, and that command works', async () => {
     const { code, output } = await guest.attempt('laptop', npmStart('--servers 1'))
     expect(code).not.toBe(0)
@@ -28,6 +34,7 @@ describe('a missing package', () => {
 })
 
 describe('with all packages', () => {
+  useNewGuest()
   beforeAll(async () => {
     await guest.run('root', 'apt-get update -qq && apt-get install -qqy nftables')
     before = await hostState(guest)
