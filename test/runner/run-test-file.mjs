@@ -16,7 +16,7 @@ const { prepareStackTrace } = Error
 AsyncLocalStorage.prototype.run = (_, work, ...args) => work(...args)
 
 /** Jest's `testRunner`. */
-export default async function runTestFile(globalConfig, config, environment, _sandbox, path, send) {
+export default async function runTestFile(globalConfig, config, environment, _sandbox, path) {
   const restore = saveProcessState()
   // It has `fn`, `spyOn` and `replaceProperty`. Mocks of modules and fake timers need a file named *.isolated.test.ts.
   globalThis.jest = new ModuleMocker(globalThis)
@@ -25,7 +25,7 @@ export default async function runTestFile(globalConfig, config, environment, _sa
   Error.stackTraceLimit = 10
   const worker = { global: globalThis, handleTestEvent: environment.handleTestEvent.bind(environment) }
   try {
-    return await runWithCircus(globalConfig, config, worker, nodeRuntime(path), path, send)
+    return await runWithCircus(globalConfig, config, worker, nodeRuntime(path), path)
   } finally {
     globalThis.jest.restoreAllMocks()
     restore()

@@ -13,6 +13,7 @@ import {
   shapeOf,
   structureOf,
 } from '../../local-cloud/src/simulated-aws/wire/shapes.ts'
+import type { World } from '../../local-cloud/src/simulated-aws/world/world.ts'
 import { directHandler } from '../../local-cloud/test/simulated-aws/wire/direct-handler.ts'
 import { inputFaults, withoutUndefined } from '../platform/aws/model/input-faults.ts'
 
@@ -67,6 +68,7 @@ const changesOnTheWire = (value): boolean =>
   (value.length === 0 || 'getTime' in value || Object.values(value).some(changesOnTheWire))
 
 export interface DirectCloud {
+  readonly world: World
   readonly handlers: Handlers
   readonly authority: WireOptions['authority']
   /** Gets each direct call once it has had its effect. */
@@ -76,11 +78,9 @@ export interface DirectCloud {
 export const operationOf = (command: object): string => command.constructor.name.replace(/Command\d*$/, '')
 
 /** @returns undefined if the wire would change or refuse the call */
-async function toCall({ config }, command, { handlers, authority }: DirectCloud) {
+async function toCall({ config }, command, { handlers, authority, world }: DirectCloud) {
   const [service, operation] = [SERVICES[config.serviceId], operationOf(command)]
   if (!service || !handlers[service]?.[operation]) return undefined
-  // The program's middleware remembers what was created, to retry refusals.
-  if (/^Create(?!Tags)/.test(operation)) return undefined
   const { members } = structureOf(models[service], models[service].operations[operation]?.input)
   // The SDK fills in tokens.
   if ('ClientToken' in members || changesOnTheWire(command.input)) return undefined
@@ -89,6 +89,9 @@ async function toCall({ config }, command, { handlers, authority }: DirectCloud)
   const key = authority.keyOf(accessKeyId)
   if (!key || key.secretAccessKey !== secretAccessKey || (key.expiresAt ?? Infinity) <= authority.now())
     return undefined
+  // The program's middleware must see what is created: it retries while policies don't know the new tags.
+  const hasPolicy = world.userPolicy || world.sessions.has(accessKeyId)
+  if (hasPolicy && /^Create(?!Tags)/.test(operation)) return undefined
   const region = await config.region()
   return { service, operation, region, accessKeyId, sourceAddress: '127.0.0.1', requestId: randomUUID() }
 }

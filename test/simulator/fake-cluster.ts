@@ -33,7 +33,7 @@ async function send(this, command, options) {
   const { serviceId, isCustomEndpoint } = this.config
   if (!cloudOfClient.has(this) && !isCustomEndpoint) {
     const found = opened.find(({ endpoint }) => endpoint === process.env['AWS_ENDPOINT_URL'])
-    cloudOfClient.set(this, found && { handlers: found.served, authority: found.authority })
+    cloudOfClient.set(this, found && { ...found, handlers: found.served })
   }
   const hasOwnEndpoint = `AWS_ENDPOINT_URL_${serviceId.toUpperCase().replaceAll(' ', '_')}` in process.env
   const cloud = hasOwnEndpoint ? undefined : cloudOfClient.get(this)
@@ -78,7 +78,7 @@ export async function fakeCluster(settings: Record<string, unknown> = {}, watch?
     const { region: _, standIns: __, ...clients } = context.aws
     for (const client of Object.values(clients)) {
       Object.assign(client.config, { requestHandler: directHandler(served, { authority }) })
-      cloudOfClient.set(client, { handlers: served, authority })
+      cloudOfClient.set(client, { ...cloud, handlers: served })
     }
     return { context, requested: { chosen: read.chosen, names: keptNames } }
   }

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { basename, join, resolve } from 'node:path'
 
 export const root = join(import.meta.dirname, '..', '..')
 
@@ -30,6 +30,9 @@ export function copyOurs(directory: string): void {
       env: { ...process.env, GIT_INDEX_FILE: index },
       maxBuffer: 256 * 1024 * 1024,
     })
+  // With a copy of the real index, Git reads only the files that have changed.
+  const real = execFileSync('git', ['rev-parse', '--git-path', 'index'], { cwd: root, encoding: 'utf8' })
+  cpSync(resolve(root, real.trim()), index)
   git('add', '--all')
   const archive = git('archive', git('write-tree').toString().trim())
   execFileSync('tar', ['-x', '-C', directory], { input: archive })

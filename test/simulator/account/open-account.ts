@@ -140,6 +140,7 @@ export function openAccount(clock: Clock, { hasTimers = true, ...options }: Acco
   /** @param onCall gets each call to AWS once it has had its effect: `RunInstances`, or `SendCommand join-agent` */
   const observed = (onCall: (call: string) => void) =>
     ({
+      world,
       handlers,
       authority,
       onCall(operation, { DryRun, Comment }, error) {

@@ -1,5 +1,6 @@
 import { isBuiltin } from 'node:module'
 import { join } from 'node:path'
+import { serialize } from 'node:v8'
 import { runInThisContext } from 'node:vm'
 import { build, type Plugin } from 'esbuild'
 import { globals } from './globals.ts'
@@ -47,6 +48,16 @@ async function compile(contents: string, root: string, plugins: Plugin[] = []) {
   }
 }
 
+/** Hundreds of clusters have the same manifests, and writing them as YAML is slow. */
+function withCache(stringify) {
+  const texts = new Map<string, string>()
+  return (value, ...options) => {
+    const key = `${serialize(value).toString('latin1')} ${options} ${JSON.stringify(options)}`
+    if (!texts.has(key)) texts.set(key, stringify(value, ...options))
+    return texts.get(key)
+  }
+}
+
 /** Packages are loaded once for all processes, as they are most of a start. */
 async function load(root: string, entry: string): Promise<Program> {
   const used = new Set([SDK_CLIENT])
@@ -63,6 +74,8 @@ async function load(root: string, entry: string): Promise<Program> {
   const lines = [...used].map((name) => `'${name}': require('${name}')`)
   const packages = (await compile(`module.exports = {${lines}}`, root))(requireBuiltIn)
   addShortCut(packages[SDK_CLIENT].Client.prototype)
+  if (packages['yaml'])
+    packages['yaml'] = { ...packages['yaml'], stringify: withCache(packages['yaml'].stringify) }
   // An import copies a module's own exports, of which EC2's client has thousands, but not inherited ones.
   const require = (name: string) => (name in packages ? Object.create(packages[name]) : requireBuiltIn(name))
   const start = () => own(require) as Entries
