@@ -73,11 +73,11 @@ export const STAGES = {
   slow: [
     'build',
     'kubernetes',
-    'linters',
     'e2e',
+    'machines',
+    'linters',
     'workflows',
     'scripts',
-    'machines',
     'cluster',
     'sequences',
     'linux',
@@ -90,8 +90,8 @@ export const STAGES = {
 
 export const NAMES = [...Object.keys(STAGES), ...Object.keys(PARTS)]
 
-/** Other parts use what the first two build or download. Meanwhile the linters use the second core. */
-const FIRST = ['build', 'kubernetes', 'linters']
+/** The other parts use what these build or download. That includes the linters: knip reads dist/. */
+const FIRST = ['build', 'kubernetes']
 /** Beside other work on two cores, their clusters miss deadlines. */
 const ALONE = [...STAGES.clusters, ...STAGES.simulation, 'every-workflow', 'vm']
 

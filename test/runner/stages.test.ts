@@ -26,9 +26,9 @@ test('the gate runs every project of Jest but peers and vm', () => {
 })
 
 test('downloads come first, and large clusters run alone', () => {
-  expect(roundsOf(partsOf(['clusters', 'biome', 'types']))).toEqual([
+  expect(roundsOf(partsOf(['clusters', 'lint']))).toEqual([
     ['kubernetes'],
-    ['biome', 'types'],
+    ['biome', 'linters'],
     ['upstream'],
     ['light'],
   ])
