@@ -42,7 +42,7 @@ export async function playSeeds(
     steps.push(outcome.transcript.length)
     if (steps.length % 50 === 0) console.error(`${steps.length} of ${seeds.length}`)
     const rules = [...new Set(outcome.violations.map(([rule]) => rule))]
-    // The sample of `npm test` can't count on Git's history.
+    // The sample of `npm test -- sequences` can't count on Git's history.
     if (!rules.length && !sequenceOf(seed).steps.some((step) => 'pinned' in step))
       covered.set(seed, outcome.covered)
     const isNew = rules.find((rule) => !broken.has(rule))

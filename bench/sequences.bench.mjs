@@ -7,7 +7,7 @@ export const title =
   'random sequences of all commands, interrupted and with time passing: nothing is lost by accident'
 
 /**
- * `--seeds N` (1,000), `--sample` (those of `npm test`), `--first N` (the first seed), `--seed N,M` (only these, with all that its last command printed),
+ * `--seeds N` (1,000), `--sample` (those of `npm test -- sequences`), `--first N` (the first seed), `--seed N,M` (only these, with all that its last command printed),
  * `--no-shrink`, `--source DIRECTORY` (another checkout), `--record` (writes the fixtures of earlier releases).
  */
 export async function measure(args) {
