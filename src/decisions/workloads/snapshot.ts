@@ -16,6 +16,13 @@ const labels = z.record(line, line).default({})
 const named = { namespace: line, name: line, uid: line }
 const port = z.union([z.number(), line])
 
+const condition = z.object({ type: line, status: line, reason: line, message: line, since: z.number() })
+export type Condition = z.output<typeof condition>
+
+const end = z.object({ exitCode: z.number(), reason: line, message: line, at: z.number() })
+
+const namespace = z.object({ name: line, labels, createdAt: z.number() })
+
 const container = z.object({
   name: line,
   isInit: z.boolean(),
@@ -40,7 +47,7 @@ const container = z.object({
   message: line,
   restarts: z.number(),
   /** How it ended the last time. */
-  end: z.object({ exitCode: z.number(), reason: line, message: line, at: z.number() }).optional(),
+  end: end.optional(),
 })
 export type Container = z.output<typeof container>
 
@@ -59,6 +66,8 @@ const pod = z.object({
   message: line,
   hostNetwork: z.boolean(),
   claims: list(line),
+  /** Its scheduling gates, and the readiness gates that are not True. */
+  gates: list(line),
   containers: list(container),
   /** How many replicas are in the same state. `replicas` has the first hundred. */
   count: z.number(),
@@ -117,6 +126,73 @@ const rules = z
 const policy = z.object({ ...named, kind: line, selector, ingress: rules, egress: rules })
 export type Policy = z.output<typeof policy>
 
+const owner = z.object({
+  kind: line,
+  ...named,
+  /** Of its pods. */
+  labels,
+  wanted: z.number(),
+  lacksPods: z.boolean(),
+  isComplete: z.boolean(),
+  createdAt: z.number().default(0),
+  /** How many pods are available, and how many have the current template. Missing for a Job. */
+  rollout: z.object({ available: z.number(), updated: z.number() }).optional(),
+  /** RollingUpdate, Recreate or OnDelete. */
+  strategy: line.default(''),
+  /** A StatefulSet updates only the pods from this number on. */
+  partition: z.number().default(0),
+  /** Paused, or for a Job suspended. */
+  isPaused: z.boolean().default(false),
+  /** The CronJob of a Job. */
+  parent: line.default(''),
+  conditions: list(condition),
+})
+export type Owner = z.output<typeof owner>
+
+const ingress = z.object({
+  ...named,
+  className: line,
+  routes: list(z.object({ host: line, path: line, service: line, port })),
+})
+
+const claim = z.object({ ...named, phase: line, className: line, volume: line })
+
+/** An object of any kind, with what its status says. */
+const status = z.object({
+  kind: line,
+  ...named,
+  isCustom: z.boolean(),
+  /** The uid of its first owner. */
+  ownerUid: line,
+  createdAt: z.number(),
+  /** 0 unless it is being deleted. */
+  deletedAt: z.number(),
+  finalizers: list(line),
+  /** Also those that are nested, as for each parent of a route of the Gateway API. */
+  conditions: list(condition),
+  /** For kinds that have a word such as status.phase or status.state, and a text that explains it. */
+  phase: line,
+  message: line,
+  /** Whether no controller has seen its current spec: it lacks the status that its kind has, or observedGeneration is behind. */
+  isUnobserved: z.boolean(),
+})
+export type Status = z.output<typeof status>
+
+/** One revision of a Helm release. */
+const release = z.object({
+  ...named,
+  revision: z.number(),
+  status: line,
+  /** Helm's description, which has the error. */
+  message: line,
+  startedAt: z.number(),
+  /** When Helm last wrote it. */
+  changedAt: z.number(),
+  /** `phase` is empty for a hook that has not run. */
+  hooks: list(z.object({ kind: line, name: line, events: list(line), phase: line })),
+})
+export type Release = z.output<typeof release>
+
 /** A pod, or with `entities` something else that Cilium knows: world, host, remote-node, kube-apiserver. */
 const peer = z.object({ namespace: line, pod: line, ip: line, labels, entities: list(line) })
 
@@ -147,6 +223,36 @@ export type Event = z.output<typeof event>
 // Names of logs become paths on the runner.
 const fileName = z.string().regex(/^[a-z0-9][a-z0-9.-]{0,252}$/)
 
+const log = z.object({
+  namespace: fileName,
+  pod: fileName,
+  container: fileName,
+  previous: z.boolean(),
+  text,
+  cut: z.boolean(),
+  fault: line.optional(),
+})
+export type PodLog = z.output<typeof log>
+
+// When its deletion began.
+const gone = { goneAt: z.number() }
+
+/** What a server has recorded while the job ran. Deleted objects are as they were just before their deletion. */
+const history = z.object({
+  since: z.number(),
+  namespaces: list(namespace.extend(gone)),
+  pods: list(pod.extend(gone)),
+  owners: list(owner.extend(gone)),
+  services: list(service.extend(gone)),
+  ingresses: list(ingress.extend(gone)),
+  claims: list(claim.extend(gone)),
+  policies: list(policy.extend(gone)),
+  releases: list(release.extend(gone)),
+  /** Each time that a container failed, or ended and was restarted. */
+  ends: list(end.extend({ namespace: line, pod: line, container: line })),
+})
+export type History = z.output<typeof history>
+
 export const snapshotSchema = z.object({
   now: z.number(),
   nodes: list(
@@ -161,30 +267,16 @@ export const snapshotSchema = z.object({
       allocatable: labels,
     }),
   ),
-  namespaces: list(z.object({ name: line, labels, createdAt: z.number() })),
+  namespaces: list(namespace),
   pods: list(pod),
   /** What creates pods. ReplicaSets only if they lack some. */
-  owners: list(
-    z.object({
-      kind: line,
-      ...named,
-      /** Of its pods. */
-      labels,
-      wanted: z.number(),
-      lacksPods: z.boolean(),
-      isComplete: z.boolean(),
-    }),
-  ),
+  owners: list(owner),
   services: list(service),
-  ingresses: list(
-    z.object({
-      ...named,
-      className: line,
-      routes: list(z.object({ host: line, path: line, service: line, port })),
-    }),
-  ),
+  ingresses: list(ingress),
   ingressClasses: list(line),
-  claims: list(z.object({ ...named, phase: line, className: line, volume: line })),
+  claims: list(claim),
+  /** The volumes that are not bound. `claim` is the namespace and name in claimRef. */
+  freeVolumes: list(z.object({ name: line, phase: line, className: line, claim: line })),
   storageClasses: list(line),
   /** Volumes that only one node can mount. */
   pinnedVolumes: list(line),
@@ -195,6 +287,12 @@ export const snapshotSchema = z.object({
   events: list(event),
   /** The namespaces in which a release of Helm has failed, or is not finished. */
   failedReleases: list(line),
+  /** The last two revisions of each release, apart from those of RKE2 that are deployed. */
+  releases: list(release),
+  /** Objects of all kinds that have a status or a warning, or are being deleted. Nodes, pods and owners only in the last case. */
+  statuses: list(status),
+  /** Missing if nothing was recorded. Recorded events and logs are in `events` and `logs`. */
+  history: history.optional(),
   /** What happened when the server connected to the pods of Services. */
   connections: list(
     z.object({ ip: line, port: z.number(), result: z.enum(['open', 'refused', 'timeout', 'unknown']) }),
@@ -202,22 +300,11 @@ export const snapshotSchema = z.object({
   drops: list(drop),
   /** The lists above that are incomplete. */
   unread: list(z.object({ what: line, message: line })),
-  logs: list(
-    z.object({
-      namespace: fileName,
-      pod: fileName,
-      container: fileName,
-      previous: z.boolean(),
-      text,
-      cut: z.boolean(),
-      fault: line.optional(),
-    }),
-  ),
+  logs: list(log),
   omittedLogs: z.number().default(0),
 })
 /** The workloads of all namespaces, and the logs that the user has asked for. */
 export type Snapshot = z.output<typeof snapshotSchema>
-export type PodLog = Snapshot['logs'][number]
 
 /** Whether something that this list lacks does not exist. */
 export const isComplete = ({ unread }: Snapshot, ...lists: readonly (keyof Snapshot)[]): boolean =>
