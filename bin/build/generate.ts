@@ -82,7 +82,7 @@ writeCliEntry('dist/cli/index.js')
 // `npm start` of earlier releases.
 writeCliEntry('dist/local-cloud/show.js', "['local', ...process.argv.slice(2)]")
 // Separate programs that keep running after their action.
-for (const name of ['session', 'verification'])
+for (const name of ['heartbeat', 'session', 'verification'])
   write(`dist/${name}/index.js`, `import { ${name} } from '../index.js'\nawait ${name}()\n`)
 for (const [file, text] of Object.entries(iamPolicies())) write(file, text)
 writePart('policies/README.md', 'permissions', permissionTable())

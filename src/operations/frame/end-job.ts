@@ -25,6 +25,7 @@ import { closeApiAccess } from './api-access.ts'
 import { deleteWithJob, reportRunningCluster } from './delete-with-job.ts'
 import { explainFailure } from './explain-failure.ts'
 import { type JobRecord, readRecord } from './job-record.ts'
+import { stopHeartbeat, stopRecorders } from './recording.ts'
 
 /** At the end of the job: deletes the cluster if `teardown` says so, or reports what a cancel left, and releases the lease. @param undo rolls back the work of a cancelled step */
 export async function endJob(
@@ -44,6 +45,7 @@ export async function endJob(
   const job = { ended, status: jobStatus }
   const failure = await endVerification(job, kit)
   try {
+    await stopHeartbeat(record.clusterName, kit)
     if (!ended && record.heldLease) await undo?.(record)
     const failed = record.failed || failure !== undefined
     if (hasFailed({ ...job, failed })) await explainFailure(record, kit)
@@ -57,6 +59,7 @@ export async function endJob(
           `the lease on ${lease.cluster} could not be released, so other jobs find the cluster busy until the lease expires: ${firstLineOf(error)}`,
         ),
       )
+    await stopRecorders(record.clusterName, kit)
   }
   if (failure) throw failure
 }

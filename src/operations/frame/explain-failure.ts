@@ -8,6 +8,7 @@ import { OUTCOME } from '../../runtime/events.ts'
 import { logText, reportWorkloads, workloadSummary } from '../../verify/report/workload-report.ts'
 import type { JobRecord } from './job-record.ts'
 import { readScene } from './read-scene.ts'
+import { recordingOf } from './recording.ts'
 
 // Kept short, because the deletion of the cluster waits for this report.
 const MAX_SECONDS = 45
@@ -47,5 +48,6 @@ export async function explainFailure(record: JobRecord, kit: Kit): Promise<void>
 async function readCluster(record: JobRecord, logsOf: string[], kit: Kit): Promise<Scene | undefined> {
   const context = openContext(record, kit)
   const servers = (await context.nodes()).servers.filter(({ state }) => state === 'running')
-  return servers.length ? readScene(context, servers, { ...QUERY, logsOf }) : undefined
+  const recording = recordingOf(record.clusterName, kit)
+  return servers.length ? readScene(context, servers, { ...QUERY, logsOf, recording }) : undefined
 }

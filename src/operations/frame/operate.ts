@@ -23,6 +23,7 @@ import { verifyRun } from '../../verify/verify-run.ts'
 import type { JobRecord } from './job-record.ts'
 import { type Operation, type Plan, planOperation, type Work } from './operation.ts'
 import { setClusterOutputs } from './outputs.ts'
+import { prepareRecording, startRecording } from './recording.ts'
 import { withClusterLease } from './with-cluster-lease.ts'
 
 /**
@@ -57,7 +58,10 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
       const work = operation.work(planned, inputs, { ...kit, note })
       // Register the teardown after planning, so that a mistyped name can't delete another cluster.
       note({ heldLease: true, ...(await prepareTeardown(context, work, kit)) })
-      if (work.explainsFailure) note({ logsOf: spec.logsOf })
+      if (work.explainsFailure) {
+        note({ logsOf: spec.logsOf })
+        prepareRecording(opened, kit)
+      }
       const outputs =
         operation.reportsCluster === false ? async () => {} : () => setClusterOutputs(context, kit)
       await withExpiryExtended(context, () =>
@@ -69,6 +73,7 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
             (work.aroundChange ?? ((rest) => rest()))(() =>
               changeAndVerify(context, work, { kit, startedAt, outputs }),
             ),
+          async () => work.startsRecording && startRecording(context, kit),
           async () => work.onSuccess?.(context),
           ...(work.onFailure?.(context) ?? []),
         ]),

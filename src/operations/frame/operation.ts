@@ -53,6 +53,8 @@ export interface Work {
   readonly onFailure?: (context: Context) => readonly Step[]
   /** Whether the post step explains a failed job. Only the step that begins a cluster does, so that it happens once. */
   readonly explainsFailure?: boolean
+  /** Whether the cluster is ready for the job's next steps after it, so that servers record from then on. */
+  readonly startsRecording?: boolean
   readonly phases: Phases
   /** Runs at the same time as `phases`. */
   readonly duringPhases?: ((context: Context) => Promise<void>) | undefined

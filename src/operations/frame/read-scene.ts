@@ -27,7 +27,7 @@ export async function readScene(
       .then((images = []) => Object.assign(known, { loadedImages: images.map(({ name }) => name) })),
     readEntries(context).then((entries) => Object.assign(known, entries)),
   ])
-  const snapshot = await readWorkloads(runner, servers, { ...query, withTraffic: true }, signal)
+  const snapshot = await readWorkloads(runner, servers, { ...query, withTraffic: true }, signal, clock)
   const answered = new AbortController()
   await Promise.race([others, clock.sleep(GRACE_MS, answered.signal)]).finally(() => answered.abort())
   return { ...snapshot, ...known }

@@ -1,5 +1,6 @@
 import type { ClusterRef, Context } from '../../context/context.ts'
 import type { PodLog } from '../../decisions/workloads/snapshot.ts'
+import type { Recording } from '../../platform/github/job-recordings.ts'
 import type { CollectedFiles } from '../../platform/nodes/collect-files.ts'
 import type { Diagnosis } from '../../platform/nodes/diagnosis.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
@@ -24,10 +25,11 @@ export async function diagnosePods(
   context: Context<ClusterRef>,
   found: readonly Diagnosis[],
   logsOf: readonly string[],
+  recording: Recording | undefined,
 ): Promise<PodDiagnosis> {
   const servers = found.flatMap(({ machine, fault }) => (machine.role === 'server' && !fault ? machine : []))
   try {
-    const scene = await readScene(context, servers, { ...QUERY, logsOf })
+    const scene = await readScene(context, servers, { ...QUERY, logsOf, recording })
     const report = reportWorkloads(scene, logsOf)
     const files = report.logs.filter(({ fault }) => !fault).map((log) => [pathOf(log), log.text] as const)
     return {

@@ -86,6 +86,7 @@ export const singlePhase = (
           ...(name === 'install-cilium' && { stage: 'started', readyAt: clock.now() }),
         },
       }),
+    startsRecording: name === 'install-cilium',
     onFailure: holdOnFailure,
   }),
 })

@@ -57,6 +57,7 @@ export const up: Operation<Parsed<Verification>, UpPlan, CostOutput | 'kubeconfi
       ...(endsWithJob && !kit.isWholeJob && { onSuccess: (context) => reportReady(context, missing) }),
       onFailure: holdOnFailure,
       explainsFailure: true,
+      startsRecording: true,
       mayDelete: plan.mayDelete,
     }
   },

@@ -6,8 +6,9 @@ import { noteClusterFailure } from '../../platform/github/cluster-failure.ts'
 import { type Chain, updateJobCluster } from '../../platform/github/job-clusters.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import type { ReportOutput } from '../../verify/publish-report.ts'
-import type { VerifyInputs } from '../../verify/verify-inputs.ts'
+import { hasDrills, type VerifyInputs } from '../../verify/verify-inputs.ts'
 import { verifyRun } from '../../verify/verify-run.ts'
+import { startRecording } from '../frame/recording.ts'
 
 /**
  * Verifies the cluster that this job's steps have started, as `up` would: with start-up times, the comparison with a restored backup, and
@@ -24,6 +25,8 @@ export function endChain(
   return withExpiryExtended(context, () =>
     runSteps([
       () => verifyRun(context, { ...inputs, 'wait-for': 'verified', restored: chain.isRestored }, kit, chain),
+      // A server that a drill has powered off has lost its recorder.
+      async () => hasDrills(inputs) && startRecording(context, kit),
       // With a probe, it may be the application that has failed.
       { if: 'failure', run: async () => inputs.probe ?? noteClusterFailure(kit.env) },
       ...holdOnFailure(context),

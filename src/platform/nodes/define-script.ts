@@ -1,3 +1,4 @@
+import { deflateSync } from 'node:zlib'
 import * as z from 'zod'
 import { linkPython, linkShell, type Siblings } from './lib/link.ts'
 import type { Script } from './node-runner.ts'
@@ -31,6 +32,12 @@ export const pythonFunction = (name: string, ...programs: readonly string[]): st
 
 /** The body of a script that is one Python program, which answers with `node.answer`. */
 export const pythonProgram = (source: string): string => `${pythonFunction('program', source)}program`
+
+/** A Python program with its modules, for one that would otherwise be too long for Run Command. */
+export function compressPython(source: string): string {
+  const packed = deflateSync(linkPython(source)).toString('base64')
+  return `import base64, zlib\nexec(zlib.decompress(base64.b64decode('${packed}')))`
+}
 
 /** The last field of every answer, so that a truncated answer is never taken for a complete one. */
 export const end = z.literal(true)

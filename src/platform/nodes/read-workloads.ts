@@ -1,11 +1,13 @@
 import { randomUUID } from 'node:crypto'
 import { type Snapshot, snapshotSchema } from '../../decisions/workloads/snapshot.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
+import { type Clock, systemClock } from '../../runtime/clock.ts'
 import { UserError } from '../../runtime/errors.ts'
-import { defineScript, pythonFunction } from './define-script.ts'
+import { compressPython, defineScript, pythonFunction } from './define-script.ts'
 import { filePart, readFileParts } from './file-parts.ts'
 import type { NodeAddress, NodeRunner } from './node-runner.ts'
 import { unpack } from './node-text.ts'
+import { RECORDING_SERVERS } from './recorder-scripts.ts'
 import { USER_SECRET_PATTERNS } from './redact-secrets.ts'
 import program from './scripts/logs/read-workloads.py'
 import partOfFile from './scripts/shared/file-part.sh'
@@ -20,19 +22,21 @@ export interface WorkloadQuery {
   readonly maxPacked: number
   /** After this time the server starts no further request to the API. */
   readonly withinSeconds: number
-  /** Whether it also asks Hubble, and connects to the pods of Services. */
+  /** Whether it also reads statuses and releases, asks Hubble, and connects to the pods of Services. */
   readonly withTraffic: boolean
+  /** The job's recording. `since` is when the last of its servers began, in seconds since the epoch. */
+  readonly recording?: { readonly id: string; readonly since?: number | undefined } | undefined
 }
 
 /** The script for one part of the answer. Part 0 creates the file `id`. */
 export const workloadsScript = (
-  { logsOf, maxLines, maxPacked, withinSeconds, withTraffic }: WorkloadQuery,
+  { logsOf, maxLines, maxPacked, withinSeconds, withTraffic, recording }: WorkloadQuery,
   id: string,
   part: number,
 ) =>
   defineScript({
     name: 'read-workloads',
-    body: `${part ? '' : pythonFunction('pack_files', program)}${packFiles}\n${partOfFile}`,
+    body: `${part ? '' : pythonFunction('pack_files', compressPython(program))}${packFiles}\n${partOfFile}`,
     settings: {
       ID: id,
       PART: String(part),
@@ -41,16 +45,20 @@ export const workloadsScript = (
       MAX_PACKED: String(maxPacked),
       WITHIN: String(withinSeconds),
       TRAFFIC: withTraffic ? 'true' : '',
+      RECORDER: recording?.id ?? '',
       SECRETS: USER_SECRET_PATTERNS,
     },
     answer: filePart,
     timeoutSeconds: withinSeconds + 15,
   })
 
-const SERVERS_ASKED = 3
+const HISTORY_GRACE_MS = 8_000
+
+const startOf = ({ history }: Snapshot) => history?.since ?? Infinity
 
 /**
  * Asks several servers at once and takes the first answer, because a failed job may have left one of them broken.
+ * A server that was off has lost its history, so after such an answer the others get 8 more seconds.
  * @throws UserError with the first server's fault if none answers
  */
 export async function readWorkloads(
@@ -58,20 +66,28 @@ export async function readWorkloads(
   servers: readonly NodeAddress[],
   query: WorkloadQuery,
   signal: AbortSignal,
+  clock: Clock = systemClock,
 ): Promise<Snapshot> {
   const id = randomUUID()
   const answered = new AbortController()
-  const attempts = servers.slice(0, SERVERS_ASKED).map(async (server) => {
+  const answers: Snapshot[] = []
+  const attempts = servers.slice(0, RECORDING_SERVERS).map(async (server) => {
     const run = (part: number) =>
       runner.run(workloadsScript(query, id, part), [server], anySignal(signal, answered.signal))
     const [file] = await readFileParts(run, [server])
     if (!file || file.fault) throw new UserError(`${server.name}: ${file?.fault}`, { code: 'node-failed' })
     const { data } = snapshotSchema.safeParse(JSON.parse(unpack(file.packed, 128).toString()))
     if (!data) throw new UserError(`${server.name} returned unexpected output`, { code: 'node-failed' })
+    answers.push(data)
     return data
   })
   try {
-    return await Promise.any(attempts)
+    const first = await Promise.any(attempts)
+    const isWhole = (answer: Snapshot) => startOf(answer) <= (query.recording?.since ?? Infinity)
+    if (isWhole(first)) return first
+    const whole = Promise.any(attempts.map(async (attempt) => isWhole(await attempt) || Promise.reject()))
+    await Promise.race([whole, clock.sleep(HISTORY_GRACE_MS, answered.signal)]).catch(() => undefined)
+    return answers.reduce((best, answer) => (startOf(answer) < startOf(best) ? answer : best))
   } catch (error) {
     const [first] = (error as AggregateError).errors
     throw first ?? new UserError('no server responds', { code: 'no-running-server' })

@@ -241,6 +241,8 @@ export const checkScripts: Scripts = {
     return packedFile(`${lines.join('')}${now}\n`)
   },
   'node-logs': () => ({ packed: packed('') }),
+  'record-workloads': ({ now }) => ({ since: Math.floor(now / 1000), end: true }),
+  'stop-recorder': () => ({ end: true }),
   'read-workloads': withApi(() => packedFile(JSON.stringify({ now: 0 }))),
   // Of release 2db64cd4 and earlier.
   'find-pods': withApi(() =>

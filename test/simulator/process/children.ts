@@ -5,7 +5,7 @@ import { current } from './current.ts'
 
 const SESSION_PORT = 16_443
 
-/** `spawn` for the user's commands `true` and `false`, and for the process that holds a session to the API. */
+/** `spawn` for the user's commands `true` and `false`, and for the processes of a session and a heartbeat. */
 export function spawn(program: string, args: readonly string[]) {
   const { time, process: parent } = current.running
   const nothing = () => {}
@@ -16,6 +16,7 @@ export function spawn(program: string, args: readonly string[]) {
     disconnect: nothing,
   })
   const command = program === 'bash' ? args[1] : program
+  if (program === parent.execPath && args[0]?.includes('heartbeat')) return child
   if (program === parent.execPath && args[0]?.includes('session'))
     time.after(1, () => child.emit('message', { port: SESSION_PORT }))
   else if (command === 'true' || command === 'false')

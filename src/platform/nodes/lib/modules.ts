@@ -9,8 +9,10 @@ import containers from './containers.py'
 import database from './database.py'
 import editConfigShell from './edit-config.sh'
 import etcd from './etcd.py'
+import events from './events.py'
 import files from './files.py'
 import helm from './helm.py'
+import history from './history.py'
 import images from './images.py'
 import installShell from './install.sh'
 import instanceIdShell from './instance-id.sh'
@@ -20,6 +22,7 @@ import keepRoutesShell from './keep-routes.sh'
 import kube from './kube.py'
 import kubeShell from './kube.sh'
 import kubeletExitsShell from './kubelet-exits.sh'
+import logs from './logs.py'
 import names from './names.py'
 import node from './node.py'
 import objects from './objects.py'
@@ -32,10 +35,14 @@ import pods from './pods.py'
 import prepareMachineShell from './prepare-machine.sh'
 import presigned from './presigned.py'
 import pythonShell from './python.sh'
+import recorder from './recorder.py'
+import redaction from './redaction.py'
+import releases from './releases.py'
 import removal from './removal.py'
 import retryShell from './retry.sh'
 import snapshot from './snapshot.py'
 import startConfiguredShell from './start-configured.sh'
+import statuses from './statuses.py'
 import timerShell from './timer.sh'
 import traffic from './traffic.py'
 import tryKubectlShell from './try-kubectl.sh'
@@ -53,22 +60,29 @@ export const PYTHON_MODULES: Readonly<Record<string, string>> = {
   containers,
   database,
   etcd,
+  events,
   files,
   helm,
+  history,
   images,
   kube,
+  logs,
   names,
   node,
   objects,
   pages,
   pods,
   presigned,
+  recorder,
+  redaction,
+  releases,
   removal,
   snapshot,
+  statuses,
   traffic,
   tunnel,
-  web,
   wait,
+  web,
 }
 
 /** What a script may name in `source lib/….sh`. */

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import calendar
+import json
 import re
-import time
+from functools import partial
+from typing import Any, Callable, Iterable, NamedTuple
 
 from lib import kube
 
@@ -15,11 +17,48 @@ HOSTS = [
     r'(?:^|[\s="\',])([a-z][a-z0-9.-]*):\d{2,5}(?![\w.@])',
     r'(?:\b(?:nc|ncat|nslookup|getent hosts)(?: +-\w+(?: +\d+)?)*| -h| --host)[ =]+["\']?' + HOST,
 ]
+TIME = re.compile(r'([12]\d{3})-(0[1-9]|1[0-2])-(\d\d)[T ](\d\d):(\d\d):(\d\d)[.\d]*(?:([+-])(\d\d):(\d\d))?')
+# The kinds that create pods, with their groups.
+OWNERS = {
+    **dict.fromkeys(('Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet'), 'apps/v1'),
+    'Job': 'batch/v1',
+    'ReplicationController': '',
+}
+# What the reduction of an object raises if that has an unexpected shape.
+ODD_SHAPE = (LookupError, TypeError, AttributeError, ValueError)
 
 
-def seconds(stamp: str | None) -> int:
-    """Since the epoch; 0 without a time."""
-    return calendar.timegm(time.strptime(stamp[:19], '%Y-%m-%dT%H:%M:%S')) if stamp else 0
+def seconds(stamp: object) -> int:
+    """Since the epoch; 0 for anything but a time."""
+    found = TIME.match(stamp) if isinstance(stamp, str) else None
+    if not found:
+        return 0
+    *parts, sign, hours, minutes = found.groups('0')
+    return calendar.timegm(tuple(map(int, parts))) - int(sign + hours) * 3600 - int(sign + minutes) * 60
+
+
+def within(most: int, items: Iterable[kube.Object]) -> list[kube.Object]:
+    """The first items, up to so many bytes of JSON."""
+    kept = []
+    for item in items:
+        most -= len(json.dumps(item))
+        if most < 0:
+            break
+        kept.append(item)
+    return kept
+
+
+def target(item: kube.Object) -> tuple[str, ...]:
+    """What a reduced event or status is about. Not every event has a uid."""
+    return item['kind'], item['namespace'], item['name']
+
+
+def condition(found: kube.Object) -> kube.Object:
+    fields = {key: found.get(key) for key in ('type', 'status', 'reason', 'message')}
+    return {
+        **{key: str(value) if isinstance(value, (str, int)) else '' for key, value in fields.items()},
+        'since': seconds(found.get('lastTransitionTime') or found.get('lastUpdateTime')),
+    }
 
 
 def named(resource: kube.Object) -> kube.Object:
@@ -58,9 +97,24 @@ def _hosts(container: kube.Object) -> list[str]:
     return sorted(host for host in found if host.count('.') < 2 or '.svc' in host)[:10]
 
 
+def end(terminated: kube.Object | None) -> kube.Object | None:
+    return terminated and {
+        'exitCode': terminated.get('exitCode', 0),
+        'reason': terminated.get('reason', ''),
+        'message': terminated.get('message', ''),
+        'at': seconds(terminated.get('finishedAt')),
+    }
+
+
+def hide_messages(ends: Iterable[kube.Object | None]) -> None:
+    """A termination message may be the end of the application's log, which is only read on request."""
+    for ended in ends:
+        if ended and ended['reason'] != 'StartError':
+            ended['message'] = ''
+
+
 def _container(spec: kube.Object, status: kube.Object, is_init: bool) -> kube.Object:
     state, resources = status.get('state', {}), spec.get('resources', {})
-    end = state.get('terminated') or status.get('lastState', {}).get('terminated')
     return {
         'name': spec['name'],
         'isInit': is_init and spec.get('restartPolicy') != 'Always',
@@ -74,21 +128,24 @@ def _container(spec: kube.Object, status: kube.Object, is_init: bool) -> kube.Ob
         'reason': state.get('waiting', {}).get('reason', ''),
         'message': state.get('waiting', {}).get('message', ''),
         'restarts': status.get('restartCount', 0),
-        'end': end
-        and {
-            'exitCode': end.get('exitCode', 0),
-            'reason': end.get('reason', ''),
-            # Otherwise it may be the end of the application's log, which is only read on request.
-            'message': end.get('message', '') if end.get('reason') == 'StartError' else '',
-            'at': seconds(end.get('finishedAt')),
-        },
+        'end': end(state.get('terminated') or status.get('lastState', {}).get('terminated')),
     }
+
+
+def container_statuses(resource: kube.Object) -> list[kube.Object]:
+    status = resource.get('status', {})
+    return [*status.get('initContainerStatuses', []), *status.get('containerStatuses', [])]
+
+
+def is_calm(reduced: kube.Object) -> bool:
+    return bool(reduced['ready'] and not any(container['restarts'] for container in reduced['containers']))
 
 
 def pod(resource: kube.Object) -> kube.Object:
     metadata, spec, status = resource['metadata'], resource['spec'], resource.get('status', {})
-    listed = status.get('initContainerStatuses', []) + status.get('containerStatuses', [])
-    statuses = {one['name']: one for one in listed}
+    statuses = {container['name']: container for container in container_statuses(resource)}
+    readiness = [gate['conditionType'] for gate in spec.get('readinessGates', [])]
+    closed = [gate for gate in readiness if kube.condition(resource, gate).get('status') != 'True']
     scheduled = kube.condition(resource, 'PodScheduled')
     claims = [one.get('persistentVolumeClaim', {}).get('claimName') for one in spec.get('volumes', [])]
     return {
@@ -103,6 +160,7 @@ def pod(resource: kube.Object) -> kube.Object:
         'message': status.get('message') or scheduled.get('message', ''),
         'hostNetwork': bool(spec.get('hostNetwork')),
         'claims': [name for name in claims if name],
+        'gates': [gate['name'] for gate in spec.get('schedulingGates', [])] + closed,
         'containers': [
             _container(one, statuses.get(one['name'], {}), key == 'initContainers')
             for key in ('initContainers', 'containers')
@@ -122,6 +180,15 @@ def owner(kind: str, resource: kube.Object) -> kube.Object:
         'DaemonSet': (status.get('desiredNumberScheduled', 0), status.get('currentNumberScheduled', 0)),
         'Job': (0 if ends else spec.get('parallelism', 1), status.get('active', 0)),
     }.get(kind, (spec.get('replicas', 1), status.get('replicas', 0)))
+    rollout = {
+        'available': status.get('availableReplicas', status.get('numberAvailable', 0)),
+        # A ReplicaSet has only one template.
+        'updated': has
+        if kind.startswith('Replica')
+        else status.get('updatedReplicas', status.get('updatedNumberScheduled', 0)),
+    }
+    strategy = spec.get('strategy') or spec.get('updateStrategy') or {}
+    parents = resource['metadata'].get('ownerReferences') or []
     return {
         **named(resource),
         'kind': kind,
@@ -129,6 +196,13 @@ def owner(kind: str, resource: kube.Object) -> kube.Object:
         'wanted': wanted,
         'lacksPods': has < wanted,
         'isComplete': 'Complete' in ends,
+        'createdAt': seconds(resource['metadata'].get('creationTimestamp')),
+        'rollout': None if kind == 'Job' else rollout,
+        'strategy': strategy.get('type', ''),
+        'partition': strategy.get('rollingUpdate', {}).get('partition', 0),
+        'isPaused': bool(spec.get('paused') or spec.get('suspend')),
+        'parent': next((parent['name'] for parent in parents if parent['kind'] == 'CronJob'), ''),
+        'conditions': [condition(found) for found in status.get('conditions') or []],
     }
 
 
@@ -170,6 +244,18 @@ def claim(resource: kube.Object) -> kube.Object:
     spec, phase = resource['spec'], resource.get('status', {}).get('phase', 'Pending')
     volume, class_name = spec.get('volumeName', ''), spec.get('storageClassName', '')
     return {**named(resource), 'phase': phase, 'className': class_name, 'volume': volume}
+
+
+def free_volume(resource: kube.Object) -> list[kube.Object]:
+    spec, phase = resource['spec'], resource.get('status', {}).get('phase', 'Pending')
+    reference = spec.get('claimRef')
+    volume = {
+        'name': resource['metadata']['name'],
+        'phase': phase,
+        'className': spec.get('storageClassName', ''),
+        'claim': f'{reference.get("namespace", "")}/{reference.get("name", "")}' if reference else '',
+    }
+    return [] if phase == 'Bound' else [volume]
 
 
 def pinned_volume(resource: kube.Object) -> list[str]:
@@ -231,10 +317,11 @@ def cilium_policies(kind: str, resource: kube.Object) -> list[kube.Object]:
 
 
 def event(resource: kube.Object) -> kube.Object:
-    target, series = resource.get('involvedObject', {}), resource.get('series') or {}
+    involved, series = resource.get('involvedObject', {}), resource.get('series') or {}
     first = resource.get('firstTimestamp') or resource.get('eventTime')
+    first = first or resource.get('metadata', {}).get('creationTimestamp')
     return {
-        **{key: target.get(key, '') for key in ('kind', 'namespace', 'name', 'uid')},
+        **{key: involved.get(key, '') for key in ('kind', 'namespace', 'name', 'uid')},
         'isWarning': resource.get('type') == 'Warning',
         'reason': resource.get('reason', ''),
         'message': resource.get('message', ''),
@@ -242,3 +329,42 @@ def event(resource: kube.Object) -> kube.Object:
         'firstAt': seconds(first),
         'lastAt': seconds(series.get('lastObservedTime') or resource.get('lastTimestamp') or first),
     }
+
+
+class Source(NamedTuple):
+    """A list of the snapshot, and a kind that goes into it."""
+
+    name: str
+    kind: str
+    path: str
+    reduce: Callable[[kube.Object], Any]
+
+
+def _source(name: str, group: str, kind: str, reduce: Callable[[kube.Object], Any]) -> Source:
+    plural = re.sub('ys$', 'ies', re.sub('ss$', 'ses', kind.lower() + 's'))
+    return Source(name, kind, f'/apis/{group}/{plural}' if group else f'/api/v1/{plural}', reduce)
+
+
+SOURCES = [
+    _source('nodes', '', 'Node', node),
+    _source('namespaces', '', 'Namespace', namespace),
+    _source('services', '', 'Service', service),
+    _source('claims', '', 'PersistentVolumeClaim', claim),
+    _source('freeVolumes', '', 'PersistentVolume', free_volume),
+    _source('pinnedVolumes', '', 'PersistentVolume', pinned_volume),
+    _source('ingresses', 'networking.k8s.io/v1', 'Ingress', ingress),
+    _source('ingressClasses', 'networking.k8s.io/v1', 'IngressClass', lambda item: item['metadata']['name']),
+    _source('storageClasses', 'storage.k8s.io/v1', 'StorageClass', lambda item: item['metadata']['name']),
+    _source('policies', 'networking.k8s.io/v1', 'NetworkPolicy', network_policy),
+    *(_source('owners', group, kind, partial(owner, kind)) for kind, group in OWNERS.items()),
+    *(
+        _source(name, group, kind, partial(reduce, kind))
+        for name, group, kind, reduce in (
+            ('policies', 'cilium.io/v2', 'CiliumNetworkPolicy', cilium_policies),
+            ('policies', 'cilium.io/v2', 'CiliumClusterwideNetworkPolicy', cilium_policies),
+            ('webhooks', 'admissionregistration.k8s.io/v1', 'ValidatingWebhookConfiguration', webhooks),
+            ('webhooks', 'admissionregistration.k8s.io/v1', 'MutatingWebhookConfiguration', webhooks),
+            ('webhooks', 'apiregistration.k8s.io/v1', 'APIService', webhooks),
+        )
+    ),
+]

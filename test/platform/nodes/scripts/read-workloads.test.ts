@@ -1,23 +1,10 @@
 import { randomBytes } from 'node:crypto'
 import { expect, test } from '@jest/globals'
-import type { NodeRunner } from '../../../../src/platform/nodes/node-runner.ts'
-import { outcomeOf } from '../../../../src/platform/nodes/outcome.ts'
-import { readWorkloads, workloadsScript } from '../../../../src/platform/nodes/read-workloads.ts'
+import { workloadsScript } from '../../../../src/platform/nodes/read-workloads.ts'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
 import { logText, reportWorkloads, workloadSummary } from '../../../../src/verify/report/workload-report.ts'
-import { createMachine } from './machine.ts'
-
-const KUBECTL = `
-echo "$*" >>"$FAKE/calls"
-case "$*" in
-  */api/v1/pods*continue=next) cat "$FAKE/page-2" ;;
-  */api/v1/pods?limit=500) cat "$FAKE/page-1" ;;
-  */namespaces?limit=500) echo '{"items":[{"metadata":{"name":"shop"}},{"metadata":{"name":"empty"}}]}' ;;
-  *limit=500) echo '{"items":[]}' ;;
-  *' hubble observe '*) cat "$FAKE/flows" ;;
-  *' logs '*--previous) cat "$FAKE/previous" ;;
-  *' logs '*) cat "$FAKE/current" ;;
-esac`
+import { gather } from './api-machine.ts'
+import { createServingMachine } from './serving-machine.ts'
 
 const pod = (
   namespace: string,
@@ -46,29 +33,16 @@ const PODS = [
   pod('other', 'done', { state: { terminated: { exitCode: 0 } } }, { status: { phase: 'Succeeded' } }),
 ]
 
-/** The report of a server with these pods, on two pages. The first server never answers. */
+/** The report of a server with these pods. */
 async function collect(
   logsOf: string[],
   { pods = PODS, flows = [], current = 'listening\n', previous = 'no database\n' } = {},
 ) {
-  const machine = createMachine({ kubectl: KUBECTL })
-  machine.writeState('page-1', JSON.stringify({ metadata: { continue: 'next' }, items: pods.slice(0, 2) }))
-  machine.writeState('page-2', JSON.stringify({ metadata: {}, items: pods.slice(2) }))
-  machine.writeState('flows', flows.map((flow) => JSON.stringify({ flow })).join('\n'))
-  machine.writeState('current', current)
-  machine.writeState('previous', previous)
-  const runner: NodeRunner = {
-    async run(script, [node], signal) {
-      if (node.name === 'dead') return new Promise((_, reject) => signal.addEventListener('abort', reject))
-      const { code, stdout } = machine.run(script)
-      return [
-        outcomeOf(script, node, { status: code ? 'Failed' : 'Success', exitCode: code, output: stdout }),
-      ]
-    },
-  }
-  const servers = ['dead', 'c-server-2'].map((name) => ({ name, instanceId: name }))
-  const query = { logsOf, maxLines: 200, maxPacked: 30_000, withinSeconds: 300, withTraffic: true }
-  const snapshot = await readWorkloads(runner, servers, query, new AbortController().signal)
+  const namespaces = ['shop', 'empty'].map((name) => ({ metadata: { name } }))
+  const { snapshot, machine } = await gather(
+    { pods, namespaces },
+    { logsOf, flows, logs: { current, previous } },
+  )
   return {
     snapshot,
     report: reportWorkloads({ ...snapshot, loadedImages: [], exposed: [] }, logsOf),
@@ -85,7 +59,7 @@ test('names each owner once, what can’t start first, and reads no log unasked'
     /^StatefulSet shop\/db-0 crashes: .* code 3, after 3 restarts\n.*logs-of: shop/,
   )
   expect(report.problems).toHaveLength(2)
-  expect(machine.calls()).not.toContain(' logs ')
+  expect(machine.calls()).not.toContain('/log?')
 })
 
 test('of commands and variables, only host names leave the server', async () => {
@@ -170,10 +144,10 @@ test('the script and its modules fit into one command', () => {
 })
 
 test('says why the API does not answer', () => {
-  const machine = createMachine({ kubectl: 'echo "connection refused" >&2; exit 1' })
+  const machine = createServingMachine([], {})
   const query = { logsOf: [], maxLines: 200, maxPacked: 30_000, withinSeconds: 300, withTraffic: true }
   expect(machine.run(workloadsScript(query, 'id', 0))).toMatchObject({
     code: 1,
-    stdout: 'connection refused\n',
+    stdout: expect.stringMatching(/^the API server did not list the pods: .*Connection refused\n$/),
   })
 })

@@ -1,41 +1,14 @@
 import { expect, test } from '@jest/globals'
 import { lifetimeSettings } from '../../../../src/decisions/settings/lifetime.ts'
-import type { NodeRunner } from '../../../../src/platform/nodes/node-runner.ts'
-import { outcomeOf } from '../../../../src/platform/nodes/outcome.ts'
-import { readWorkloads } from '../../../../src/platform/nodes/read-workloads.ts'
 import { reportWorkloads, workloadSummary } from '../../../../src/verify/report/workload-report.ts'
-import { createMachine } from './machine.ts'
+import { aRevision, gather } from './api-machine.ts'
 
 // Messages are those in the source of Kubernetes 1.35.
 
-const KUBECTL = `
-[[ $* == *' logs '* ]] && { echo listening; exit; }
-[[ $* == *' secrets '* ]] && { echo shop; exit; }
-path=\${*: -1}; path=\${path%%[?]*}; file=$FAKE/api-\${path##*/}
-if [[ ! -e $file ]]; then echo '{"items":[]}'
-elif [[ -s $file ]]; then cat "$file"
-else echo 'connection refused' >&2; exit 1; fi`
-
 /** What is said about a cluster with these lists. null is one that can't be read. */
 async function explain(lists: Record<string, object[] | null>, logsOf: string[] = []) {
-  const machine = createMachine({ kubectl: KUBECTL })
-  for (const [name, items] of Object.entries(lists))
-    machine.writeState(`api-${name}`, items ? JSON.stringify({ items }) : '')
-  const runner: NodeRunner = {
-    async run(script, [node]) {
-      const { code, stdout } = machine.run(script)
-      return [
-        outcomeOf(script, node, { status: code ? 'Failed' : 'Success', exitCode: code, output: stdout }),
-      ]
-    },
-  }
-  const query = { logsOf, maxLines: 200, maxPacked: 30_000, withinSeconds: 300 }
-  const snapshot = await readWorkloads(
-    runner,
-    [{ name: 's', instanceId: 's' }],
-    query,
-    new AbortController().signal,
-  )
+  const { snapshot } = await gather({ secrets: [aRevision('failed')], ...lists }, { logsOf })
+  snapshot.unread = snapshot.unread.filter(({ what }) => what !== 'drops')
   const report = reportWorkloads({ ...snapshot, loadedImages: [], exposed: [] }, logsOf)
   return { report, headline: report.first.split('\n')[0], text: [report.first, ...report.lines].join('\n') }
 }
@@ -174,7 +147,7 @@ test('what could not be read is neither fine nor missing', async () => {
   expect(headline).toBe(
     'No cause was found in the cluster. Looked at: 1 Ingress, Hubble’s dropped connections.',
   )
-  expect(text).toMatch(/Not read.*: events \(connection refused\)\nNot read.*: ingress classes/)
+  expect(text).toMatch(/Not read.*: events \(.*connection refused\)\nNot read.*: ingress classes/)
   expect(text).not.toContain('no IngressClass')
 })
 

@@ -101,8 +101,8 @@ if [ -e "$drop_in" ]; then
   systemctl restart systemd-networkd || true
 fi
 if [ -e "$OWN_DATA/nm-cloud-setup" ]; then systemctl enable --now nm-cloud-setup.timer || true; fi
-# Packed logs, see pack-files.sh.
-rm -f /dev/shm/rke2-action-*.gz
+# Packed logs, see pack-files.sh, and the sockets of recorders, which end without them.
+rm -f /dev/shm/rke2-action-*.{gz,sock}
 # Written for `profile: cis`. The kernel keeps the settings until the next boot.
 rm -f /etc/sysctl.d/90-rke2-action-cis.conf
 if grep -q '^etcd:.*:etcd of RKE2:' /etc/passwd; then userdel etcd || true; fi

@@ -1,0 +1,31 @@
+import * as z from 'zod'
+import { compressPython, defineScript, end, pythonProgram } from './define-script.ts'
+import { USER_SECRET_PATTERNS } from './redact-secrets.ts'
+import program from './scripts/logs/record-workloads.py'
+import stop from './scripts/logs/stop-recorder.sh'
+
+/** So many servers record, each for itself, because a job may break or power off some. */
+export const RECORDING_SERVERS = 3
+
+/**
+ * Starts the recorder `id`, which ends after `seconds`. One that runs keeps its history, gets that time anew,
+ * and adds `logsOf` to its namespaces. `since` is when it began, in seconds since the epoch.
+ */
+export const recordScript = (id: string, logsOf: readonly string[], seconds: number) =>
+  defineScript({
+    name: 'record-workloads',
+    body: pythonProgram(compressPython(program)),
+    settings: {
+      RECORDER: id,
+      LOGS_OF: logsOf.join(' '),
+      LIFE: String(seconds),
+      SECRETS: USER_SECRET_PATTERNS,
+      // Otherwise glibc keeps freed memory, and does so for each thread (mallopt(3)).
+      MALLOC_ARENA_MAX: '1',
+      MALLOC_MMAP_THRESHOLD_: '131072',
+    },
+    answer: z.object({ since: z.number(), end }),
+  })
+
+export const stopRecorderScript = (id: string) =>
+  defineScript({ name: 'stop-recorder', body: stop, settings: { RECORDER: id }, answer: z.object({ end }) })
