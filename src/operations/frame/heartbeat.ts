@@ -17,6 +17,8 @@ import { mayBeRunning, processMark } from '../../runtime/process-mark.ts'
 const BEAT_SECONDS = 180
 /** Two beats may fail. */
 const LIFE_SECONDS = 600
+/** After so many in a row, the cluster or the credentials are gone. */
+const MAX_FAILURES = 5
 export const MAX_SECONDS = 86_400
 /** How long a step waits for the servers to start or stop recording. */
 export const WAIT_MS = 10_000
@@ -43,10 +45,11 @@ export async function renewRecorders(
 export async function keepRecording(context: Reach, recording: Recording, isAlive = () => true) {
   const { clock, signal } = context
   const until = clock.now() + MAX_SECONDS * 1000
-  while (clock.now() < until) {
+  for (let failures = 0; failures < MAX_FAILURES && clock.now() < until; ) {
     await clock.sleep(BEAT_SECONDS * 1000, signal)
     if (!isAlive()) return
-    await renewRecorders(context, recording, { waitMs: 60_000 }).catch(() => undefined)
+    const starts = await renewRecorders(context, recording, { waitMs: 60_000 }).catch(() => [])
+    failures = starts.length ? 0 : failures + 1
   }
 }
 

@@ -68,7 +68,8 @@ export async function readWorkloads(
   signal: AbortSignal,
   clock: Clock = systemClock,
 ): Promise<Snapshot> {
-  const id = randomUUID()
+  // stop-recorder.sh deletes the files that are named after its recording.
+  const id = `${query.recording?.id ?? 'workloads'}.${randomUUID()}`
   const answered = new AbortController()
   const answers: Snapshot[] = []
   const attempts = servers.slice(0, RECORDING_SERVERS).map(async (server) => {

@@ -7,6 +7,14 @@ import stop from './scripts/logs/stop-recorder.sh'
 /** So many servers record, each for itself, because a job may break or power off some. */
 export const RECORDING_SERVERS = 3
 
+let body: string | undefined
+
+/** The heartbeat sends it again and again. */
+function recorderBody(): string {
+  body ??= pythonProgram(compressPython(program))
+  return body
+}
+
 /**
  * Starts the recorder `id`, which ends after `seconds`. One that runs keeps its history, gets that time anew,
  * and adds `logsOf` to its namespaces. `since` is when it began, in seconds since the epoch.
@@ -14,7 +22,7 @@ export const RECORDING_SERVERS = 3
 export const recordScript = (id: string, logsOf: readonly string[], seconds: number) =>
   defineScript({
     name: 'record-workloads',
-    body: pythonProgram(compressPython(program)),
+    body: recorderBody(),
     settings: {
       RECORDER: id,
       LOGS_OF: logsOf.join(' '),

@@ -49,17 +49,19 @@ test.each(['record-workloads', 'stop-recorder'])('a failure of %s fails no job',
 })
 
 test.each([
-  ['until the runner is gone', 10, 3],
-  ['for at most a day', Infinity, 480],
-])('the heartbeat goes on after errors, %s', async (_, minutes, expected) => {
+  ['when the runner is gone', 10, 1, 3],
+  ['after a day, though every other beat fails', Infinity, 2, 480],
+  ['when no server answers any more', Infinity, Infinity, 5],
+])('the heartbeat ends %s', async (_, minutes, succeedsEvery, expected) => {
   let [now, beats] = [0, 0]
-  const clock = {
-    now: () => now,
-    sleep: async (ms: number) => {
-      now += ms
-    },
+  const sleep = async (ms: number) => {
+    now += ms
   }
-  const nodes = () => Promise.reject(new Error(`beat ${++beats} is throttled`))
-  await keepRecording({ clock, nodes }, { id: 'job', logsOf: [] }, () => now < minutes * 60_000)
+  const context = {
+    clock: { now: () => now, sleep },
+    nodes: async () => ({ servers: [{ state: 'running' }] }),
+    runner: { run: async () => [{ ok: ++beats % succeedsEvery === 0, answer: { since: 1 } }] },
+  }
+  await keepRecording(context, { id: 'job', logsOf: [] }, () => now < minutes * 60_000)
   expect(beats).toBe(expected)
 })
