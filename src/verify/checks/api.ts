@@ -45,6 +45,7 @@ export function evaluateApi(servers: readonly NodeAnswer<ServerProbe>[]): Verdic
   const broken = [...stopped, ...unready].map(({ node }) => node.name)
   return fail('api-not-ready', faults.join('; '), remedy, {
     evidence,
+    ...(!broken.length && servers.every(({ node }) => node.state === 'running') && { undecided: true }),
     // No deeper fault explains a stopped RKE2, whatever state the machine is in.
     on: stopped.length ? [] : [...broken, ...silent.map(({ name }) => name)],
     ...(stopped.length

@@ -57,7 +57,7 @@ function notCompared(all: readonly Offset[], evidence: readonly string[]): Verdi
     'clock-unknown',
     `could not compare the clock of ${groupRemarks(unknown.map(({ name }) => ({ name, what: '' })))[0]?.names}`,
     'Clocks are read through ports 2380 and 6443 on the servers. See the etcd, api and ports checks.',
-    { evidence, on: unknown.map(({ name }) => name) },
+    { evidence, on: unknown.map(({ name }) => name), undecided: true },
   )
 }
 

@@ -53,7 +53,7 @@ export function evaluateDisk(
       'no-metrics',
       `etcd reports no metrics on ${silent.map(({ node }) => node.name).join(', ')}`,
       'A running etcd serves its metrics at http://127.0.0.1:2381/metrics. See the etcd check.',
-      { evidence, on: silent.map(({ node }) => node.name) },
+      { evidence, on: silent.map(({ node }) => node.name), undecided: true },
     )
   const slow = measured.filter(({ ms, limitMs }) => ms > limitMs)
   const lines = slow.map(

@@ -55,7 +55,7 @@ export function evaluateEncryption(
       'encryption-unknown',
       `could not query Cilium on ${formatNames(unknown)}`,
       'Traffic on these nodes may or may not be encrypted. See the machines, api and cilium checks.',
-      { evidence, on: unknown },
+      { evidence, on: unknown, undecided: true },
     )
   // IPsec has no list of peers.
   const partial = requested.wireguard ? found.filter(({ peers }) => peers < nodes.length - 1) : []

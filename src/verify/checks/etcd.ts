@@ -2,7 +2,7 @@ import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { quorumOf } from '../../decisions/state/quorum.ts'
 import { formatNames, groupedEvidence } from '../../runtime/name-ranges.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
-import { allHealthy, majority } from './etcd/etcd-quorum.ts'
+import { allHealthy, majority, notAsked } from './etcd/etcd-quorum.ts'
 import {
   alarmsKnown,
   enoughVoters,
@@ -12,7 +12,14 @@ import {
   oneLeader,
   warnings,
 } from './etcd/etcd-rules.ts'
-import { describeView, isTimeout, type Member, statesOfVoters, type View } from './etcd/etcd-view.ts'
+import {
+  describeView,
+  isPartial,
+  isTimeout,
+  type Member,
+  statesOfVoters,
+  type View,
+} from './etcd/etcd-view.ts'
 import { answers, missingAnswers, type NodeAnswer } from './probes/query-nodes.ts'
 import type { ServerProbe } from './probes/server-script.ts'
 import { BRING_BACK, type Check, fail, pass, type Verdict } from './verdict/check.ts'
@@ -67,6 +74,8 @@ function withoutMembers(servers: readonly NodeAnswer<ServerProbe>[], views: read
       ...more,
       undecided: true,
     })
+  const running = views.filter(({ etcd }) => isPartial(etcd))
+  if (running.length) return notAsked(running.map(({ node }) => node.name))
   return fail(
     'etcd-down',
     'etcd does not respond on any server',

@@ -374,3 +374,22 @@ test('once the machines of a majority no longer exist, the remedy is a recovery'
     ),
   })
 })
+
+const REFUSED = '[Errno 111] Connection refused'
+const withoutHealthPort = () => ({ healthy: false, reason: REFUSED, errors: [`health: ${REFUSED}`] })
+
+test.each([
+  ['port 2381 of the only server', servers(1, withoutHealthPort)],
+  ['port 2381 of all servers', servers(3, withoutHealthPort)],
+  ['port 2381 of one server', servers(3, (_, index) => (index === 2 ? withoutHealthPort() : {}))],
+  ['the client port', servers(1, () => ({ status: null, members: null, errors: [`status: ${REFUSED}`] }))],
+])('an etcd that runs is not judged if %s refuses connections', (_, results) => {
+  const verdict = evaluateEtcd(results)
+  expect(verdict).toMatchObject({ status: 'fail', code: 'etcd-not-asked', undecided: true })
+  expect(JSON.stringify(verdict)).not.toMatch(/2380|no leader|unhealthy/)
+})
+
+test('a stopped server is a fault, even if the others could not be asked', () => {
+  const verdict = evaluateEtcd(off(servers(3, withoutHealthPort), 3))
+  expect(verdict).toMatchObject({ code: 'voters-unhealthy', remedy: 'Start pr-42-server-3.' })
+})

@@ -41,6 +41,10 @@ test.each(NAMES)('%s fails if it gets no answer', (name) => {
   expect(states.get(name).unsure).toMatchObject({ status: 'fail', remedy: expect.stringMatching(/./) })
 })
 
+test.each(['api', 'clock', 'disk', 'encryption', 'etcd'])('%s is undecided if it gets no answer', (name) => {
+  expect(states.get(name).unsure).toMatchObject({ undecided: true })
+})
+
 test('test/verify/checks/README.md is up to date (to update it, run this with UPDATE_TABLES=1)', () => {
   const rows = [...states].map(([name, { found, unsure }]) => {
     const verdicts = [healthy.get(name), found.get(name), unsure]

@@ -74,6 +74,7 @@ async function cutOff(context: CheckContext, longestWriteGap: number): Promise<V
       'not-measured',
       `could not measure: ${describeError(error)}`,
       `Run tailscale status on ${victim.name}.`,
+      { undecided: true },
     )
   }
 }

@@ -23,6 +23,8 @@ export function majority(all: readonly Voter[], servers: readonly string[]): Ver
       remedyForLoss(all),
       breaking,
     )
+  // Such a voter knows a leader, or is healthy. `allHealthy` reports it.
+  if (namesIn(all, 'unasked').length) return undefined
   const more = { ...breaking, on: all.map(({ name }) => name) }
   const silent = namesIn(all, 'silent')
   if (silent.length + lost.length === count)
@@ -57,18 +59,32 @@ function remedyForLoss(all: readonly Voter[]): string {
   ]).join(' ')
 }
 
+/** Has no `cause`, because a port that could not be read explains no other failure. */
+export const notAsked = (names: readonly string[]): Verdict =>
+  fail(
+    'etcd-not-asked',
+    `etcd runs on ${formatNames(names)}, but could not be asked for its state`,
+    'The evidence has the error. On that server, etcd must answer on 127.0.0.1, at port 2381 and at 2382 or 2379. Check etcd-arg and the machine’s firewall.',
+    { on: names, undecided: true },
+  )
+
 /** Fails unless every voter is healthy: with a bare majority the cluster works, but can't lose another one. */
 export function allHealthy(all: readonly Voter[]): Verdict | undefined {
   const healthy = namesIn(all, 'healthy')
   if (healthy.length === all.length) return undefined
   const silent = namesIn(all, 'silent')
   const bad = namesIn(all, 'unhealthy', 'down', 'stopped')
+  const unasked = namesIn(all, 'unasked')
+  if (unasked.length && !bad.length && !silent.length) return notAsked(unasked)
   const more = { on: [...bad, ...silent], cause: 'etcd' } as const
   const count = `${healthy.length} of ${all.length} voters healthy`
-  const late = silent.length ? [`no answer from ${formatNames(silent)}`] : []
+  const late = compact([
+    silent.length && `no answer from ${formatNames(silent)}`,
+    unasked.length && `${formatNames(unasked)} could not be asked`,
+  ])
   if (!bad.length)
     return fail('no-answer', [count, ...late].join('; '), BRING_BACK, { ...more, undecided: true })
-  const spare = healthy.length + silent.length - quorumOf(all.length).needed
+  const spare = healthy.length + silent.length + unasked.length - quorumOf(all.length).needed
   return fail(
     'voters-unhealthy',
     [

@@ -92,8 +92,9 @@ export function membership(
 /** All members name the same leader in the same term, and exactly one member leads. */
 export function oneLeader(views: readonly View[], members: readonly Member[]): Verdict | undefined {
   const statuses = views.flatMap(({ etcd }) => etcd.status ?? [])
+  if (!statuses.length) return undefined
   const leaders = distinct(statuses.map(({ leader }) => leader))
-  const leading = views.filter(({ etcd }) => etcd.isLeader)
+  const leading = views.filter(({ etcd }) => etcd.status && etcd.isLeader)
   const terms = distinct(statuses.map(({ term }) => term))
   const known = votersOf(members).some(({ id }) => id === leaders[0])
   // The leader may be the member that did not answer.
@@ -192,5 +193,6 @@ export function alarmsKnown(views: readonly View[]): Verdict | undefined {
     'alarms-unknown',
     `could not read etcd’s alarms: ${silent.map(why).join('; ')}`,
     `Run ${step('verify-ha')} again. If the error persists, read the etcd pod’s log on that server: /var/log/pods/kube-system_etcd-*.`,
+    { undecided: true },
   )
 }

@@ -18,7 +18,7 @@ export function describeView({ node, etcd }: View): string {
   if (!status) return `${node.name}: no answer (${etcd.errors[0] ?? etcd.reason})`
   const health = etcd.healthy
     ? 'healthy'
-    : `unhealthy (${etcd.reason || status.errors[0] || 'no reason given'})`
+    : `${isPartial(etcd) ? 'health unknown' : 'unhealthy'} (${etcd.reason || status.errors[0] || 'no reason given'})`
   const role = etcd.isLeader ? 'leader' : status.learner ? 'learner' : 'follower'
   return `${node.name}: ${health}, ${role}, member ${BigInt(status.memberId).toString(16)}, term ${status.term}, etcd ${status.version}`
 }
@@ -36,10 +36,11 @@ export const distinct = <T>(values: readonly T[]): T[] => [...new Set(values)]
  * - down: its machine runs, and its etcd does not
  * - stopped: its machine does not run
  * - silent: it did not answer in time, which says nothing about its state
+ * - unasked: it runs, but one of its ports could not be read, which says nothing about its health
  * - gone: its machine no longer exists
  * - unknown: its machine was not selected, or AWS does not list it
  */
-type VoterState = 'healthy' | 'unhealthy' | 'down' | 'stopped' | 'silent' | 'gone' | 'unknown'
+type VoterState = 'healthy' | 'unhealthy' | 'down' | 'stopped' | 'silent' | 'unasked' | 'gone' | 'unknown'
 
 export interface Voter {
   /** Name of its node. */
@@ -74,8 +75,16 @@ function stateOf(server: NodeAnswer<ServerProbe>): VoterState {
   if (healthy && status?.leader) return 'healthy'
   if (status?.leader === '') return 'unhealthy'
   if (isTimeout(reason) || (!status && errors.some(isTimeout))) return 'silent'
+  if (isPartial(server.answer.etcd)) return 'unasked'
   return status ? 'unhealthy' : 'down'
 }
+
+// Python's words for a connection that failed. Any other reason is etcd's own.
+const NO_CONNECTION = /\[Errno |closed connection/
+
+/** Health and status come from different ports. Whether one shows no fault, and the other gave no answer. */
+export const isPartial = ({ healthy, status, reason }: EtcdProbe): boolean =>
+  healthy ? !status : Boolean(status?.leader) && NO_CONNECTION.test(reason)
 
 /** Whether this is the message of a request that timed out. */
 export const isTimeout = (message: string): boolean => /timed? ?out|deadline exceeded/i.test(message)

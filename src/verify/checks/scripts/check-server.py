@@ -154,6 +154,7 @@ def report(read_snapshots: Callable[[float], object], read_encryption: Callable[
         if status and members and not os.environ.get('AT_ONCE'):
             peers = [member['peer'] for member in members if member['id'] != status['memberId']]
         clocks = zip(peers, pool.map(clock_of, peers))
+    names_itself = bool(status and status['leader'] == status['memberId'])
     node.answer(
         {
             'hostname': socket.gethostname(),
@@ -161,7 +162,7 @@ def report(read_snapshots: Callable[[float], object], read_encryption: Callable[
             'etcd': {
                 'healthy': not reason,
                 'reason': reason,
-                'isLeader': metric(metrics, 'etcd_server_is_leader') == 1,
+                'isLeader': metric(metrics, 'etcd_server_is_leader') == 1 if metrics else names_itself,
                 'quota': int(metric(metrics, 'etcd_server_quota_backend_bytes')),
                 'status': status,
                 'members': members,

@@ -27,8 +27,8 @@ touch ${SERVER}/db/reset-flag
 echo reset >>${DATABASE}
 if [ -e "$FAKE/tried" ]; then echo 'Managed etcd cluster membership has been reset'; else touch "$FAKE/tried"; fi`
 
-function createServer(fakes = {}, database: string | Buffer = 'data\n') {
-  const machine = createServingMachine('serve' in fakes ? [2381] : [], {
+function createServer(fakes = {}, database: string | Buffer = 'data\n', port = 2381) {
+  const machine = createServingMachine('serve' in fakes ? [port] : [], {
     systemctl: FAKE_SYSTEMCTL,
     rke2: RKE2,
     'rke2-killall.sh': '',
@@ -67,6 +67,12 @@ test.each([
 ])('RKE2 is not stopped with %s', (reason, fakes) => {
   const server = createServer(fakes)
   expect(server.run(copyData(survivor))).toMatchObject({ code: 1, stdout: expect.stringContaining(reason) })
+  expect(server.calls()).toBe('')
+})
+
+test('RKE2 is not stopped if port 2381 refuses connections, but etcd reads through a quorum', () => {
+  const server = createServer({ serve: 'echo 200 {}' }, 'data', 2379)
+  expect(server.run(copyData(survivor))).toMatchObject({ code: 1, stdout: expect.stringContaining('quorum') })
   expect(server.calls()).toBe('')
 })
 

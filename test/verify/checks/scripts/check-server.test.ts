@@ -2,6 +2,8 @@ import { mkdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs'
 import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from '@jest/globals'
+import { evaluateDisk } from '../../../../src/verify/checks/disk.ts'
+import { isPartial } from '../../../../src/verify/checks/etcd/etcd-view.ts'
 import { serverScript } from '../../../../src/verify/checks/probes/server-script.ts'
 import { createServingMachine } from '../../../platform/nodes/scripts/serving-machine.ts'
 import { withPythonSetUp } from '../../../platform/nodes/scripts/virtual-clock.ts'
@@ -61,7 +63,10 @@ function serveOf(
 }
 
 /** A server with a recorded member. Nothing listens where the recording has no answer. */
-function serverOf(name: string, { readyz = READY, alarms = {} as object | Answer, changes = {} } = {}) {
+function serverOf(
+  name: string,
+  { readyz = READY, alarms = {} as object | Answer, changes = {}, closed = 0 } = {},
+) {
   const recorded = recordings[name]
   if (!recorded) throw new Error(`no recording ${name}`)
   const ports = [
@@ -69,7 +74,10 @@ function serverOf(name: string, { readyz = READY, alarms = {} as object | Answer
     ...(readyz === REFUSED ? [] : [6443]),
   ]
   const serve = serveOf({ ...recorded, ...changes }, readyz, alarms)
-  const machine = createServingMachine(ports, { serve, systemctl: 'echo inactive; exit 3' })
+  const machine = createServingMachine(
+    ports.filter((port) => port !== closed),
+    { serve, systemctl: 'echo inactive; exit 3' },
+  )
   const look = (options = {}) => {
     const script = withPythonSetUp(serverScript(options), `import time; time.time = lambda: ${NOW}`)
     const { answer, stdout } = machine.run(script)
@@ -108,6 +116,13 @@ test('a server without a quorum', () => {
     status: { leader: '', errors: ['etcdserver: no leader'] },
   })
   expect(answer.api).toMatchObject({ ready: false, failed: ['etcd', 'etcd-readiness'], error: '' })
+})
+
+test('without port 2381 the leader is still known, and etcd and disk are undecided', () => {
+  const { answer } = serverOf('3up-m1', { closed: 2381 }).look()
+  expect([answer.etcd.isLeader, isPartial(answer.etcd)]).toEqual([true, true])
+  const servers = [{ node: { name: 's1' }, answer: { ...answer, disk: { freePercent: 50 } } }]
+  expect(evaluateDisk(servers, servers)).toMatchObject({ code: 'no-metrics', undecided: true })
 })
 
 test('a dead member and a dead API server', () => {
