@@ -137,7 +137,7 @@ async function awaitRollout(
 const NEVER = /WireGuard not supported by the Linux kernel|detect support for FnSetRetval/
 
 /** Pod states that are worth reporting during the wait. Other pods are only slow. */
-const CRASH = / crashed \(|ErrImage|ImagePullBackOff/
+const CRASH = / crashed \(| was killed |ErrImage|ImagePullBackOff/
 
 function progressOf(status: CiliumRollout | undefined, nodeCount: number): string {
   if (!status) return 'no answer'

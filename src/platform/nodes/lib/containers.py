@@ -50,6 +50,21 @@ def _keeps_crashing(container: dict[str, Any], names: tuple[str, ...] = STATIC_P
     )
 
 
+def _describe_kill(container: dict[str, Any]) -> str:
+    """Says so if the container did not end by itself; else empty. Without the API, its exit code decides."""
+    name = container['metadata']['name']
+    try:
+        end = json.loads(_crictl('inspect', container['id']))['status']
+    except (ValueError, KeyError):
+        return ''
+    if not pods.is_own_exit(end):
+        return f'{name} was killed (exit code {end.get("exitCode", 0)}), probably after a failed probe'
+    pod = {'metadata': {'uid': container.get('labels', {}).get('io.kubernetes.pod.uid')}}
+    # crictl prints local time, and events have UTC.
+    started = time.strftime('%Y-%m-%dT%H:%M:%SZ', time.gmtime(int(container['createdAt']) / 1e9))
+    return pods.probe_kill(pod, name, {**end, 'startedAt': started})
+
+
 def _describe_crash(container: dict[str, Any]) -> str:
     log = _crictl('logs', '--tail', str(pods.LOG_LINES), container['id'])
     panic = pods.panic_line(log)
@@ -82,7 +97,9 @@ def list_all() -> list[dict[str, Any]] | None:
 def find_crashes(containers: list[dict[str, Any]]) -> list[dict[str, object]]:
     """The part of the control plane that has crashed most often, as src/decisions/failures/crash-loop.ts describes it."""
     crashed = sorted((one for one in containers if _keeps_crashing(one, CONTROL_PLANE)), key=_runs)
-    for one in crashed[-1:]:
+    for one in reversed(crashed[-2:]):
+        if _describe_kill(one):
+            continue
         log = _crictl('logs', '--tail', str(pods.LOG_LINES), one['id'])
         reason = pods.crash_reason('\n'.join(map(_without_prefix, log.splitlines())))
         name = one['metadata']['name']
@@ -96,6 +113,6 @@ def find_obstacle(containers: list[dict[str, Any]]) -> str:
     """The container that keeps crashing with its last lines, or the sandbox that fails; empty if there is neither."""
     crashed = sorted(filter(_keeps_crashing, containers), key=_runs)
     if crashed:
-        return _describe_crash(crashed[-1])
+        return _describe_kill(crashed[-1]) or _describe_crash(crashed[-1])
     running = {one['metadata']['name'] for one in containers if one.get('state') == 'CONTAINER_RUNNING'}
     return next(filter(None, (_describe_sandbox(name) for name in STATIC_PODS if name not in running)), '')

@@ -47,23 +47,49 @@ def _previous_log(pod: kube.Object, container: str) -> str:
     return ''
 
 
+def _events(pod: kube.Object) -> list[kube.Object]:
+    """Empty if the API does not answer. A static pod's events have its config hash as the uid."""
+    metadata = pod['metadata']
+    uid = metadata.get('annotations', {}).get('kubernetes.io/config.hash') or metadata.get('uid')
+    path = f'/api/v1/namespaces/{_namespace(pod)}/events?fieldSelector=involvedObject.uid%3D{uid}'
+    with suppress(OSError):
+        return kube.items(path, 3)
+    return []
+
+
 def _last_warning(pod: kube.Object) -> str:
     """Only an event says why the kubelet can't create a pod's sandbox, or mount its volumes."""
-    selector = f'involvedObject.uid%3D{pod["metadata"].get("uid")}'
-    with suppress(OSError):
-        events = kube.items(f'/api/v1/namespaces/{_namespace(pod)}/events?fieldSelector={selector}', 5)
-        warnings = [event for event in events if event.get('type') == 'Warning']
-        if warnings:
-            last = max(warnings, key=lambda event: event.get('lastTimestamp') or '')
-            return str(last.get('message', ''))[:320]
+    warnings = [event for event in _events(pod) if event.get('type') == 'Warning']
+    warnings.sort(key=lambda event: event.get('lastTimestamp') or '')
+    return str(warnings[-1].get('message', ''))[:320] if warnings else ''
+
+
+def is_own_exit(end: kube.Object) -> bool:
+    """Whether a container's exit state shows a failure, and not just the kubelet's SIGTERM or SIGKILL."""
+    return end.get('exitCode', 0) not in (0, 137, 143) or end.get('reason') == 'OOMKilled'
+
+
+def probe_kill(pod: kube.Object, container: str, end: kube.Object) -> str:
+    """Says so if a failed probe has ended this run of a container; else empty.
+
+    A program may exit with any code at SIGTERM, so only an event tells (kubernetes, kuberuntime_manager.go).
+    """
+    for event in _events(pod) if end.get('startedAt') and end.get('reason') != 'OOMKilled' else []:
+        found = re.match(rf'Container {container} (failed \w+ probe)', event.get('message', ''))
+        if found and (event.get('lastTimestamp') or '') > end['startedAt']:
+            return f'{container} was killed after a {found[1]}'
     return ''
+
+
+def _end_of(status: kube.Object) -> kube.Object:
+    return status.get('state', {}).get('terminated') or status.get('lastState', {}).get('terminated') or {}
 
 
 def _crash(pod: kube.Object) -> tuple[str, kube.Object] | None:
     """The first container that failed, with its exit state. After a restart that is its last state."""
     status = pod.get('status', {})
     for one in status.get('initContainerStatuses', []) + status.get('containerStatuses', []):
-        end = one.get('state', {}).get('terminated') or one.get('lastState', {}).get('terminated') or {}
+        end = _end_of(one)
         if end.get('exitCode'):
             return one['name'], end
     return None
@@ -91,7 +117,11 @@ def trouble_of(pod: kube.Object) -> str:
 
 
 def _explain(pod: kube.Object, trouble: str) -> str:
-    """Adds what the pod's status lacks, with at most one request."""
+    """Adds what the pod's status lacks."""
+    for status in pod.get('status', {}).get('containerStatuses', []):
+        killed = '' if status.get('ready') else probe_kill(pod, status['name'], _end_of(status))
+        if killed:
+            return killed
     crash = _crash(pod)
     if crash and trouble.endswith(': '):
         return trouble + (last_words(_previous_log(pod, crash[0])) or 'no log output')
@@ -137,10 +167,9 @@ def crashes(pods: list[kube.Object]) -> list[kube.Object]:
     for pod in pods:
         status = pod.get('status', {})
         for one in status.get('initContainerStatuses', []) + status.get('containerStatuses', []):
-            end = one.get('state', {}).get('terminated') or one.get('lastState', {}).get('terminated') or {}
+            end = _end_of(one)
             # The kubelet's signals after a failed probe say nothing about the reason: the machine may be busy.
-            is_own = end.get('exitCode', 0) not in (0, 137, 143) or end.get('reason') == 'OOMKilled'
-            if is_own and not one.get('ready') and not pod['metadata'].get('deletionTimestamp'):
+            if is_own_exit(end) and not one.get('ready') and not pod['metadata'].get('deletionTimestamp'):
                 runs = one.get('restartCount', 0) + ('running' not in one['state'])
                 found.setdefault(_name_of(pod), (runs, pod, one, end))
     ready = {_name_of(pod) for pod in pods if kube.is_ready(pod)}
@@ -153,4 +182,5 @@ def crashes(pods: list[kube.Object]) -> list[kube.Object]:
             'isDown': name not in ready,
         }
         for name, (runs, pod, one, end) in sorted(found.items(), key=lambda pair: -pair[1][0])[:3]
+        if not probe_kill(pod, one['name'], end)
     ]

@@ -13,6 +13,7 @@ case "$*" in
 'logs --tail '*' etcd-2') printf '%s\\n' 'panic: freepages: failed' '' 'goroutine 1' bolt.Open db.go:9;;
 'logs --tail '*' kube-apiserver-3')
   printf '%s\\n' 'E1222 16:00:00.123456       1 run.go:72] "command failed" err="bad flag"' exiting exiting;;
+'inspect '*) cat "$FAKE/inspected";;
 *) exit 1;;
 esac`
 
@@ -23,6 +24,7 @@ const machine = (answers: Record<string, string>, journalctl = WRONG_TOKEN) => {
     systemctl: FAKE_SYSTEMCTL,
     serve: SERVE,
     crictl: FAKE_CRICTL,
+    kubectl: '[[ $* == *events*config-hash* ]] && cat "$FAKE/events"',
     journalctl,
   })
   mkdirSync(made.disk('/etc/rancher/rke2'))
@@ -101,6 +103,7 @@ test.each([
 const container = (name: string, attempt: number, secondsAgo: number, state = 'CONTAINER_EXITED') => ({
   id: `${name}-${attempt}`,
   metadata: { name, attempt },
+  labels: { 'io.kubernetes.pod.uid': 'config-hash' },
   state,
   createdAt: `${Date.now() - secondsAgo * 1000}000000`,
 })
@@ -119,6 +122,38 @@ test.each([
   const { run, writeState } = machine({ ...living, '6443/readyz': '500 failed' })
   writeState('containers', JSON.stringify({ containers }))
   expect(run(awaitServer({ withinSeconds: 0 })).answer).toMatchObject({ readyz: false, crash })
+})
+
+function afterExit(status: object, events: object[] = []) {
+  const { run, writeState } = machine({})
+  writeState('containers', JSON.stringify({ containers: [container('kube-apiserver', 3, 20)] }))
+  writeState('inspected', JSON.stringify({ status }))
+  writeState('events', JSON.stringify({ items: events }))
+  return run(awaitServer({ withinSeconds: 0 })).answer
+}
+
+const killedIn = (year: number) => ({
+  reason: 'Killing',
+  message: 'Container kube-apiserver failed liveness probe, will be restarted',
+  lastTimestamp: `${year}-01-01T00:00:00Z`,
+})
+
+test.each([
+  [0, []],
+  [137, []],
+  [2, [killedIn(2999)]],
+])('a container that the kubelet ended with code %i has not crashed', (exitCode, events) => {
+  expect(afterExit({ exitCode }, events)).toMatchObject({
+    crash: expect.stringMatching(/^kube-apiserver was killed.* probe/),
+    crashes: [],
+  })
+})
+
+test.each([
+  ['ran out of memory', { exitCode: 137, reason: 'OOMKilled' }],
+  ['failed a probe only in an earlier run', { exitCode: 1 }],
+])('a container that %s has crashed', (_, status) => {
+  expect(afterExit(status, [killedIn(2020)]).crashes).toMatchObject([{ name: 'kube-apiserver' }])
 })
 
 test('the error of a kubelet that exits stays first, also beside a container that crashes', () => {

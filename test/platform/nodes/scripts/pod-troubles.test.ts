@@ -10,7 +10,7 @@ const script = defineScript({
   answer: z.unknown(),
 })
 
-function troublesOf(status: object, { log = '', events = [] as object[] }) {
+function troublesOf(status: object, { log = '', events = [] as object[], metadata = {} }) {
   const { run, writeState } = createMachine({
     kubectl: `case "$*" in
 */pods) cat "$FAKE/pods" ;;
@@ -18,7 +18,7 @@ function troublesOf(status: object, { log = '', events = [] as object[] }) {
 *--previous*) tail -n "$(grep -oP -- '--tail=\\K\\d+' <<<"$*")" "$FAKE/log" ;;
 esac`,
   })
-  const pod = { metadata: { name: 'web', uid: 'u-1' }, spec: { nodeName: 'n1' }, status }
+  const pod = { metadata: { name: 'web', uid: 'u-1', ...metadata }, spec: { nodeName: 'n1' }, status }
   writeState('pods', JSON.stringify({ items: [pod] }))
   writeState('events', JSON.stringify({ items: events }))
   writeState('log', log)
@@ -55,4 +55,15 @@ test('a pod without a sandbox is named with its last warning', () => {
     'web on n1: ContainerCreating: Failed to create pod sandbox: exit status 127',
   )
   expect(troublesOf(status, {})).toBe('web on n1: ContainerCreating')
+})
+
+test.each([0, 2, 137])('a static pod that ended with %i after a failed probe has not crashed', (exitCode) => {
+  const terminated = { exitCode, startedAt: '2026-01-01T00:00:00Z' }
+  const status = { containerStatuses: [{ name: 'main', lastState: { terminated } }] }
+  const message = 'Container main failed liveness probe, will be restarted'
+  const events = [{ reason: 'Killing', lastTimestamp: '2026-01-01T00:01:30Z', message }]
+  const metadata = { uid: 'mirror', annotations: { 'kubernetes.io/config.hash': 'u-1' } }
+  expect(troublesOf(status, { events, metadata })).toBe(
+    'web on n1: main was killed after a failed liveness probe',
+  )
 })
