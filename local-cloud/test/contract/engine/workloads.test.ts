@@ -126,7 +126,6 @@ test('a node is drained as far as a PodDisruptionBudget allows', async () => {
     apiVersion: 'policy/v1',
     kind: 'Eviction',
     metadata: { name },
-    deleteOptions: {},
   })
   const path = `/api/v1/namespaces/default/pods/${name}/eviction`
   const { stderr } = await cluster.tryKubectl(['create', '--raw', path, '-f', '-'], { input })

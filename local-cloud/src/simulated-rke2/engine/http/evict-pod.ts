@@ -85,7 +85,7 @@ export async function evictPod({
   response,
 }: ResourceCall): Promise<void> {
   const { deleteOptions } = z
-    .looseObject({ deleteOptions: z.unknown() })
+    .looseObject({ deleteOptions: z.unknown().optional() })
     .parse((await readEviction(request)) ?? {})
   const options = asDeleteOptions(deleteOptions, query)
   const ref = { resource, namespace: info.namespace, name: info.name ?? '' }

@@ -123,7 +123,8 @@ const specOf = ({ given, name }: Parsed<{ name: string }>) =>
 /** The options as the user typed them. After `npm start` they don't follow the word `local`. */
 const typedOptions = () => process.argv.slice(process.argv[2] === 'local' ? 3 : 2)
 
-const cloudFlags = async (
+/** The command line of the local cloud. */
+export const cloudFlags = async (
   call: Call,
   options: Parsed<Stage['options']>,
   internet: boolean,
@@ -136,7 +137,7 @@ const cloudFlags = async (
     'real-cluster': typedCommand(REAL_CLUSTER),
     'root-hint': asRootHint(typedCommand(shellWords(['local', ...typedOptions()]))),
     // Nobody works with a cluster that is deleted at once, so AWS's simulated waits can be shorter.
-    speed: options.keep ? undefined : 60,
+    speed: values['speed'] ?? (options.keep ? undefined : 60),
     internet,
     kubectl: options.keep,
     state: needsDisk(call) ? DISK_BASE : undefined,
