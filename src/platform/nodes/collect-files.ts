@@ -13,7 +13,6 @@ import packCluster from './scripts/logs/pack-cluster.py'
 import packFilesPython from './scripts/logs/pack-files.py'
 import packNode from './scripts/logs/pack-node.py'
 import redactPython from './scripts/logs/redact-secrets.py'
-import partOfFile from './scripts/shared/file-part.sh'
 import packFiles from './scripts/shared/pack-files.sh'
 
 /** Whole logs and state, without secrets. */
@@ -71,7 +70,7 @@ const packScript = (name: string, program: string, id: string, part: number) => 
   const pack = part === 0 ? pythonFunction('pack_files', redactPython, packFilesPython, program) : ''
   return defineScript({
     name,
-    body: `${pack}${packFiles}\n${partOfFile}`,
+    body: `${pack}${packFiles}`,
     settings: { ID: id, PART: String(part), ...(part === 0 && { SECRETS: SECRET_PATTERNS }) },
     answer: filePart,
     timeoutSeconds: part === 0 ? 150 : 30,

@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { describeError } from '../../runtime/errors.ts'
 import { printableText } from '../../runtime/printable-text.ts'
-import { pythonFunction } from './define-script.ts'
+import { defineScript, pythonFunction } from './define-script.ts'
 import type { NodeAddress, NodeRunner, Outcome, Script } from './node-runner.ts'
 import { unpack } from './node-text.ts'
 import { redactSecrets, SECRET_PATTERNS } from './redact-secrets.ts'
@@ -27,12 +27,13 @@ const packed = z.object({
 
 const script = (): Script<z.output<typeof packed>> => {
   const { body, settings, ...rest } = nodeLogs()
-  return {
+  return defineScript({
     ...rest,
     settings: { ...settings, SECRETS: SECRET_PATTERNS },
-    body: `${pythonFunction('redact_sections', redactPython, redactSections)}collect() {\n${body}\n}\n${packLogs}`,
+    body: `${pythonFunction('redact_sections', redactPython, redactSections)}${packLogs}`,
+    siblings: { 'node-logs': body },
     answer: packed,
-  }
+  })
 }
 
 /** Collects logs and state from every node. A node that can't be reached is a result, never an exception. */

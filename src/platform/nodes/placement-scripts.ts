@@ -3,14 +3,13 @@ import { defineScript, pythonFunction, pythonProgram } from './define-script.ts'
 import { filePart } from './file-parts.ts'
 import inspectVolumesProgram from './scripts/kubernetes/inspect-volumes.py'
 import readPlacementProgram from './scripts/kubernetes/read-placement.py'
-import partOfFile from './scripts/shared/file-part.sh'
 import packFiles from './scripts/shared/pack-files.sh'
 
 /** One part of a packed `Placement`. Part 0 reads it from the API. Runs on a server. */
 export const placementPart = ({ id, part, withPods }: { id: string; part: number; withPods: boolean }) =>
   defineScript({
     name: 'read-placement',
-    body: `${part === 0 ? pythonFunction('pack_files', readPlacementProgram) : ''}${packFiles}\n${partOfFile}`,
+    body: `${part === 0 ? pythonFunction('pack_files', readPlacementProgram) : ''}${packFiles}`,
     settings: { ID: id, PART: String(part), WITH_PODS: String(withPods) },
     answer: filePart,
     keepsProbes: true,

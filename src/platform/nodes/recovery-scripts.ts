@@ -25,7 +25,8 @@ export type RecoveryScript<Answer = object> = Script<Answer | z.output<typeof bu
 const script = (name: string, body: string, settings: Record<string, string> = {}): RecoveryScript =>
   defineScript({
     name,
-    body: `${pythonFunction('ask_etcd', askEtcd)}${recovery}\n${body}`,
+    body: `${pythonFunction('ask_etcd', askEtcd)}${body}`,
+    siblings: { recovery },
     settings,
     answer: busy.or(z.object({})),
     timeoutSeconds: 1200,
@@ -56,4 +57,5 @@ export const resetMembers = (server: Copied, lost: readonly string[]) =>
 export const dropData = (server: Copied) => script('drop-data', dropDataBody, { COPY: copyOf(server) })
 
 /** Notes that the Nodes of the lost servers are deleted. */
-export const forgetLost = () => script('forget-lost', `rm -f "$GIVEN_UP" "$RESETTING"\nanswer '{}'`)
+export const forgetLost = () =>
+  script('forget-lost', `source ./recovery.sh\nrm -f "$GIVEN_UP" "$RESETTING"\nanswer '{}'`)

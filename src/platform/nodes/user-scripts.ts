@@ -9,7 +9,6 @@ import execProgram from './scripts/exec/exec.py'
 import execBody from './scripts/exec/exec.sh'
 import nodeSetupProgram from './scripts/exec/node-setup.py'
 import nodeSetupBody from './scripts/exec/node-setup.sh'
-import filePartBody from './scripts/shared/file-part.sh'
 
 /** What lib/command.py runs. */
 export interface CommandRequest {
@@ -56,7 +55,7 @@ const USER_COMMAND = pythonFunction('user_command', execProgram)
 export const execCommand = (request: CommandRequest, part: number) =>
   defineScript({
     name: 'exec',
-    body: `${part ? '' : USER_COMMAND}${execBody}\n${filePartBody}`,
+    body: `${part ? '' : USER_COMMAND}${execBody}`,
     answer: filePart,
     settings: { COMMAND_ID: request.id, PART: String(part), ...(part ? {} : { REQUEST: encode(request) }) },
     timeoutSeconds: 2 * WAIT_SECONDS,

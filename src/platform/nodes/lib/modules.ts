@@ -10,6 +10,7 @@ import database from './database.py'
 import editConfigShell from './edit-config.sh'
 import etcd from './etcd.py'
 import events from './events.py'
+import filePartShell from './file-part.sh'
 import files from './files.py'
 import helm from './helm.py'
 import history from './history.py'
@@ -92,6 +93,7 @@ export const SHELL_LIBRARIES: Readonly<Record<string, string>> = {
   'check-image': checkImageShell,
   'containerd-alone': containerdAloneShell,
   'edit-config': editConfigShell,
+  'file-part': filePartShell,
   install: installShell,
   'instance-id': instanceIdShell,
   'is-imported': isImportedShell,

@@ -3,7 +3,6 @@ import { crashList } from '../../../decisions/failures/crash-loop.ts'
 import { defineScript, end, pythonFunction } from '../../../platform/nodes/define-script.ts'
 import { filePart } from '../../../platform/nodes/file-parts.ts'
 import type { Script } from '../../../platform/nodes/node-runner.ts'
-import partOfFile from '../../../platform/nodes/scripts/shared/file-part.sh'
 import readFile from './scripts/check-tests-file.sh'
 import pollBody from './scripts/check-tests-poll.sh'
 import reportProgress from './scripts/check-tests-progress.py'
@@ -57,7 +56,8 @@ const script = <Answer>(
 ): Script<Answer> =>
   defineScript({
     name: `check-${suite.name}-${name}`,
-    body: `${functions}\n${suite.readLog ? pythonFunction('read_log', suite.readLog) : ''}${body}`,
+    body: `${suite.readLog ? pythonFunction('read_log', suite.readLog) : ''}${body}`,
+    siblings: { 'check-tests-run': functions, 'check-tests-poll': poll },
     settings: {
       NAMESPACE: namespace,
       POD: suite.name,
@@ -86,7 +86,7 @@ export const startScript = (
   script(
     run,
     'start',
-    `${start}\n${poll}`,
+    start,
     {
       ...waiting(run, withinSeconds),
       MANIFEST: documentsOf(manifest),
@@ -106,7 +106,7 @@ export const fileScript = (run: TestRun, file: string, part: number) =>
   script(
     run,
     'file',
-    `${readFile}\n${partOfFile}`,
+    readFile,
     { FILE: file, LOG: file === run.suite.logFile || !run.lasting ? 'true' : '', PART: String(part) },
     filePart,
     120,

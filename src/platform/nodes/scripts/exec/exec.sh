@@ -1,8 +1,9 @@
 # shellcheck shell=bash
-# Prepares `file-part.sh`, which returns the result of a command. The answer has no parts while the command runs.
+# Returns a part of the result of a command. The answer has no parts while the command runs.
 packed=$OWN_DATA/exec/${COMMAND_ID:?}/result.json.gz
 if ((${PART:?} == 0)); then user_command run; fi
 if [ ! -e "$packed" ] && ((PART == 0)); then
   answer '{"parts":0,"part":"","end":true}'
   exit
 fi
+source lib/file-part.sh

@@ -1,6 +1,9 @@
-# shellcheck shell=bash
-# Included after the function `collect`, which writes text to file descriptor 3. Run Command keeps 24,000 characters of an answer. Compressed
+# shellcheck shell=bash source-path=SCRIPTDIR
+# Packs what node-logs.sh writes. Run Command keeps 24,000 characters of an answer. Compressed
 # logs have a tenth of their size. If they are still too long, the oldest lines are dropped.
+collect() {
+source ./node-logs.sh
+}
 # The file is in memory, as the disk may be full.
 logs=$(mktemp -p /dev/shm)
 collect 3>"$logs" || true

@@ -1,6 +1,7 @@
-# shellcheck shell=bash
+# shellcheck shell=bash source-path=SCRIPTDIR
 # Stops RKE2, and copies the data of etcd to COPY, with the token, the keys and the configuration. A snapshot would need a quorum. The directory
 # gets its name when it is complete, and is never changed again.
+source ./recovery.sh
 : "${COPY:?}"
 if has_quorum; then fail 'etcd has a quorum again, so RKE2 was not stopped here'; fi
 rm -rf "$COPY.part"

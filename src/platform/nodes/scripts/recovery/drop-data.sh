@@ -1,5 +1,6 @@
-# shellcheck shell=bash
+# shellcheck shell=bash source-path=SCRIPTDIR
 # Deletes the data of a former member of etcd, so that its server can join again. Its snapshots stay.
+source ./recovery.sh
 : "${COPY:?}"
 [ -d "$COPY" ] || fail "there is no copy of the data in $COPY"
 if [ -d "$ETCD_DATA" ] && ! has_quorum; then

@@ -1,5 +1,6 @@
-# shellcheck shell=bash
+# shellcheck shell=bash source-path=SCRIPTDIR
 # Answers with what this server has of etcd. Changes nothing.
+source ./recovery.sh
 healthy=false
 if has_quorum; then healthy=true; fi
 listed=$(ask_etcd members)

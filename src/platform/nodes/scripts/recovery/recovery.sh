@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Included before the scripts of a recovery. Needs ask-etcd.py as `ask_etcd`.
+# Takes the lock of a recovery, and has what its scripts share. Needs ask-etcd.py as `ask_etcd`.
 source lib/ownership.sh
 refuse_other_rke2
 export ETCD_DATA=$RKE2_DATA/server/db/etcd

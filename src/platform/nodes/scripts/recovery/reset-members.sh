@@ -1,5 +1,6 @@
-# shellcheck shell=bash
+# shellcheck shell=bash source-path=SCRIPTDIR
 # Makes this server the only member of etcd, with the data that it has, and starts it. copy-data.sh has stopped it: if it runs, this is done already.
+source ./recovery.sh
 source lib/unit.sh
 : "${COPY:?}" "${LOST?}"
 [ -d "$COPY" ] || fail "there is no copy of the data in $COPY"

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Packs files for `file-part.sh`, in memory, as the disk may be full.
+# Packs files with `pack_files`, and answers with one part. They are in memory, as the disk may be full.
 source lib/kube.sh
 : "${ID:?}" "${PART:?}"
 packed=/dev/shm/rke2-action-$ID.gz
@@ -7,3 +7,4 @@ if ((PART == 0)); then
   find /dev/shm -maxdepth 1 -name 'rke2-action-*.gz' -mmin +60 -delete
   pack_files "$packed"
 fi
+source lib/file-part.sh

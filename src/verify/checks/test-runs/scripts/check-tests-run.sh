@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Included before the other scripts of a test run: functions that they share.
+# Functions that the scripts of a test run share.
 : "${NAMESPACE:?}" "${POD:?}" "${ALSO=}" "${INTERRUPT=}"
 source lib/kube.sh
 tls=$RKE2_DATA/server/tls

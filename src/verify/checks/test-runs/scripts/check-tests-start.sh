@@ -1,6 +1,7 @@
-# shellcheck shell=bash disable=SC2154 # as_admin and server come from check-tests-run.sh
-# Included before check-tests-poll.sh: creates a test run, or deletes the leftovers of an earlier one. If IMAGE is set, an
+# shellcheck shell=bash source-path=SCRIPTDIR
+# Creates a test run and waits for it, or deletes the leftovers of an earlier one. If IMAGE is set, an
 # earlier run with that image continues. After LONGEST seconds this server deletes the run, if nobody else has.
+source ./check-tests-run.sh
 : "${MANIFEST:?}" "${IMAGE=}" "${LONGEST:?}"
 
 create() { kube create --validate=false -f - <<<"$MANIFEST" 2>&1; }
@@ -55,3 +56,4 @@ elif ! output=$(create); then
 else
   delete_later
 fi
+source ./check-tests-poll.sh

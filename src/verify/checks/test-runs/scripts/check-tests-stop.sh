@@ -1,6 +1,6 @@
-# shellcheck shell=bash
+# shellcheck shell=bash source-path=SCRIPTDIR
 # Deletes a test run, without waiting for the end of the deletion.
-# Needs check-tests-run.sh.
+source ./check-tests-run.sh
 
 rm -f "$OWN_DATA/$NAMESPACE"-*.gz
 [[ ! $INTERRUPT ]] || interrupt_tests
