@@ -3,11 +3,16 @@ import { ensureGithubDescription } from './github-description.mjs'
 import { addSystemFoldersToPath, run } from './set-up.mjs'
 import { ensureAct, ensureNode24 } from './tools.mjs'
 
-/** What tests and the local cloud start, and a minimal Debian lacks: the package of each program. */
+/** What the local cloud starts: the Debian package of each program. */
+export const CLOUD_PROGRAMS = {
+  ...{ bash: 'bash', curl: 'curl', openssl: 'openssl', python3: 'python3' },
+  ...{ ip: 'iproute2', nft: 'nftables', nsenter: 'util-linux', sysctl: 'procps' },
+}
+
+/** The same, with what tests start. */
 export const TEST_PROGRAMS = {
-  ...{ bzip2: 'bzip2', lz4: 'lz4', xz: 'xz-utils', zstd: 'zstd' },
-  ...{ curl: 'curl', git: 'git', jq: 'jq', openssl: 'openssl', python3: 'python3' },
-  ...{ ip: 'iproute2', nft: 'nftables', sysctl: 'procps' },
+  ...CLOUD_PROGRAMS,
+  ...{ bzip2: 'bzip2', git: 'git', jq: 'jq', lz4: 'lz4', xz: 'xz-utils', zstd: 'zstd' },
 }
 
 export function installTestPrograms() {

@@ -1,7 +1,7 @@
 // Decides whether the test stages run as this user, run under sudo, or are left out.
 
 /**
- * @typedef {'root' | 'namespaces' | 'user namespaces' | 'system packages'} Need
+ * @typedef {'root' | 'namespaces' | 'user namespaces' | 'cloud packages' | 'system packages'} Need
  * @typedef {object} Stage
  * @property {string} name
  * @property {Need[]} [needs] without one of these, none of it runs
@@ -27,6 +27,7 @@ const LACKS = {
   root: 'no root rights',
   namespaces: 'no user namespaces',
   'user namespaces': 'no user namespaces',
+  'cloud packages': 'missing system packages',
   'system packages': 'missing system packages',
 }
 
@@ -40,7 +41,7 @@ const list = (words) => [...new Set(words)].join(', ')
 export const blockedOf = (stages, has) =>
   stages.flatMap((stage) => {
     const lacks = (stage.needs ?? []).filter((need) => !has[need])
-    return lacks.length ? [{ what: stage.name, lacks, stage }] : []
+    return lacks.length ? [{ lacks, stage }] : []
   })
 
 /**
@@ -55,7 +56,7 @@ export function planStages(stages, { has, sudo, everything = false }) {
   const blocked = blockedOf(stages, has)
   const run = stages.filter((one) => !blocked.some(({ stage }) => stage === one)).map(({ name }) => name)
   if (!blocked.length) return { run }
-  const names = (some) => list(some.map(({ what }) => what))
+  const names = (some) => list(some.map(({ stage }) => stage.name))
   const lacks = (some) => list(some.flatMap((one) => one.lacks).map((need) => LACKS[need]))
   if (sudo === 'ready' || sudo === 'asks')
     return { sudo: `The tests run as root, with sudo, for: ${names(blocked)} (${lacks(blocked)}).` }

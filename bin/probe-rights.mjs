@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { isatty } from 'node:tty'
-import { TEST_PROGRAMS } from './fetch-test-tools.mjs'
+import { CLOUD_PROGRAMS, TEST_PROGRAMS } from './fetch-test-tools.mjs'
 import { has } from './set-up.mjs'
 
 // What this user can do on this machine, for plan-stages.mjs.
@@ -17,6 +17,7 @@ export function probeRights() {
     root,
     namespaces: root || userNamespaces,
     'user namespaces': userNamespaces,
+    'cloud packages': isRoot || Object.keys(CLOUD_PROGRAMS).every(has),
     'system packages': isRoot || Object.keys(TEST_PROGRAMS).every(has),
   }
 }

@@ -40,7 +40,7 @@ export const PARTS = {
   sequences: { projects: ['sequences'] },
   linux: { projects: ['linux'], needs: ['user namespaces', 'system packages'] },
   scripts: { projects: ['scripts'], needs: ['user namespaces', 'system packages'] },
-  cluster: { projects: ['cluster'], needs: ['namespaces', 'system packages'], tools: 'local cloud' },
+  cluster: { projects: ['cluster'], needs: ['namespaces', 'cloud packages'], tools: 'local cloud' },
   e2e: { ...AS_ROOT, projects: ['e2e'], without: `${COLUMNS}(upstream|light)` },
   workflows: { ...AS_ROOT, projects: ['workflows'], without: EVERY_WORKFLOW },
   machines: {

@@ -71,11 +71,17 @@ async function prepare(parts) {
     plan = planOrExit('refused')
   }
   // Before parts run side by side, because apt allows one installation at a time.
-  if (has['system packages']) installTestPrograms()
-  const tools = has['system packages'] ? plan.run.map((name) => PARTS[name].tools) : []
-  if (tools.includes('all')) fetchTestTools()
-  else if (tools.includes('local cloud')) setUpLocalCloud()
+  installFor(
+    plan.run.map((name) => PARTS[name]),
+    has,
+  )
   return plan
+}
+
+function installFor(parts, has) {
+  if (has['system packages'] && parts.some(({ tools }) => tools === 'all')) return fetchTestTools()
+  if (parts.some(({ needs }) => needs?.includes('system packages'))) installTestPrograms()
+  if (parts.some(({ tools }) => tools === 'local cloud')) setUpLocalCloud()
 }
 
 async function runPart(name) {

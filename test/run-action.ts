@@ -3,8 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { parse } from 'yaml'
-
-const hasSetpriv = () => process.env['PATH']?.split(':').some((folder) => existsSync(join(folder, 'setpriv')))
+import { onPath } from '../local-cloud/src/host/tools/on-path.ts'
 
 export interface ActionRun {
   exitCode: number
@@ -40,7 +39,7 @@ export function startAction({ file, inputs, env, directory, enter = [], signal, 
     value,
   ])
   // Kills the action with this process. It would otherwise keep retrying an API that no longer exists.
-  const killer = hasSetpriv() ? ['setpriv', '--pdeathsig', 'KILL'] : []
+  const killer = onPath('setpriv') ? ['setpriv', '--pdeathsig', 'KILL'] : []
   const [program = '', ...args] = [...enter, ...killer, process.execPath, file]
   const child = spawn(program, args, {
     // In its own process group, so that Ctrl-C only reaches this process, which then cleans up.

@@ -1,4 +1,5 @@
 import { test } from '@jest/globals'
+import { step } from '../local-cloud/test/contract/step.ts'
 
 // Each step has its own timeout, so that the error can name it. This is the longest that a timer allows.
 const NO_TIMEOUT = 2 ** 31 - 1
@@ -11,10 +12,7 @@ const NO_TIMEOUT = 2 ** 31 - 1
 export function story(title: string, stepTimeout = 300_000) {
   const steps: { name: string; body: () => unknown }[] = []
   const runSteps = async () => {
-    for (const { name, body } of steps)
-      await withTimeout(body, stepTimeout).catch((error) => {
-        throw new Error(`in the step "${name}":\n${error?.stack ?? error}`)
-      })
+    for (const { name, body } of steps) await step(name, () => withTimeout(body, stepTimeout))
   }
   test(title, runSteps, NO_TIMEOUT)
   return (name: string, body: () => unknown): void => void steps.push({ name, body })

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals'
 import { ensureTools } from '../../local-cloud/src/host/tools/ensure-tools.ts'
+import { story } from '../story.ts'
 import { dist } from './cloud.ts'
 import { type Job, startJob } from './job.ts'
 import { type LocalRunner, startLocalRunner } from './local-runner.ts'
@@ -28,11 +29,15 @@ afterAll(() => runner.stop())
 
 const command = (...args: string[]) => job.run(process.execPath, join(dist, 'cli/index.js'), ...args)
 
-test('a job gets one server, uses and upgrades it, and its own AWS account is left alone', async () => {
+const step = story('a job gets one server and uses it, and its own AWS account is left alone')
+let up: Awaited<ReturnType<Job['uses']>>
+let cluster: { name: string; servers: { address: string }[] }
+
+step('the cluster has one server, and its ports are on loopback', async () => {
   job = startJob(runner.env, runner.enter)
-  const up = await job.uses('cluster', { ...inputs, expose: '80, 8443:443, 8000', checks: 'nodes' })
+  up = await job.uses('cluster', { ...inputs, expose: '80, 8443:443, 8000', checks: 'nodes' })
   expect(up).toMatchObject({ exitCode: 0, outputs: { verdict: 'pass' } })
-  const cluster = JSON.parse(up.outputs['cluster'] ?? '')
+  cluster = JSON.parse(up.outputs['cluster'] ?? '')
   expect(cluster).toMatchObject({
     servers: [{}],
     agents: [],
@@ -45,27 +50,49 @@ test('a job gets one server, uses and upgrades it, and its own AWS account is le
       8000: expect.stringMatching(/^127\.0\.0\.1:\d{5}$/),
     },
   })
+})
+
+step('kubectl works, and only KUBECONFIG is exported', async () => {
   expect(job.env).toEqual({ ...runner.env, KUBECONFIG: up.outputs['kubeconfig-path'] })
   expect(await job.run(kubectl, 'get', 'nodes')).toMatch(/-server-1 +Ready/)
+})
+
+step('the log is short, names the ports, and says nothing of AWS', () => {
   expect(up.log).not.toMatch(/USD|session|AWS|EC2|t3\.|eu-west|s3:/)
   expect(up.log).toContain('localhost:8000 is in use')
   expect(up.log.split('\n').length).toBeLessThanOrEqual(25)
   expect(up.log).toMatch(/ is ready: .*port 80 at 127\.0\.0\.1:80,.*$/)
+})
+
+step('the runner listens only on loopback, and reaches the server', async () => {
   expect(await runner.run("ss -Hltn | grep -vc ' 127\\.' || true")).toBe('0')
   expect(await runner.run(`curl -sk --noproxy '*' https://${cluster.servers[0].address}:9345/ping`)).toBe(
     'pong',
   )
+})
 
+step('commands find the cluster, and pass on the job’s credentials', async () => {
   expect(await command('list')).toContain(cluster.name)
   expect(await command('kubeconfig', '--', 'printenv', 'AWS_ACCESS_KEY_ID')).toContain('AKIAOFTHEJOB')
+})
+
+step('a step for AWS is refused', async () => {
   expect((await job.uses('cluster', { cloud: 'aws' })).log).toContain('Use a separate job for each cloud')
+})
+
+step('an upgrade to a release that the mirror lacks is refused', async () => {
   expect((await job.uses('upgrade', { 'rke2-version': 'v1.35.99+rke2r1' })).log).toContain(
     `is not in ${runner.mirror}`,
   )
+})
+
+step('an upgrade to the next release is planned', async () => {
   const next = runner.versions[1] ?? ''
   const upgrade = await job.uses('upgrade', { 'rke2-version': next, 'dry-run': 'true' })
   expect(upgrade).toMatchObject({ exitCode: 0, outputs: { steps: expect.stringContaining(next) } })
+})
 
+step('the post steps leave nothing', async () => {
   const posts = await job.post('success')
   expect(posts.map(({ exitCode }) => exitCode)).toEqual([0, 0, 0, 0])
   expect(posts.at(-1)?.log).toMatch(/The local cloud left no processes, .* or firewall rules on this runner/)

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals'
 import * as z from 'zod'
 import type { ActionDefinition, Kit } from '../../src/runtime/define-action.ts'
+import { undoMainAfterEach } from './undo-main.ts'
 
 const failures: string[] = []
 const commands: string[] = []
@@ -36,19 +37,9 @@ const before = process.env['GITHUB_STATE']
 beforeEach(() => {
   process.env['GITHUB_STATE'] = 'a file'
 })
-const emitters = [
-  [process, 'SIGINT'],
-  [process, 'SIGTERM'],
-  [process.stdout, 'error'],
-  [process.stderr, 'error'],
-] as const
-const listeners = emitters.flatMap(([emitter, event]) => emitter.listeners(event))
+undoMainAfterEach()
 afterEach(() => {
-  // `main` expects a process of its own.
-  for (const [emitter, event] of emitters)
-    for (const one of emitter.listeners(event)) if (!listeners.includes(one)) emitter.off(event, one)
   if (before === undefined) delete process.env['GITHUB_STATE']
-  process.exitCode = 0
   failures.length = 0
   state.clear()
 })

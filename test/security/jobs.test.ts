@@ -1,4 +1,4 @@
-import { beforeAll, describe, expect, test } from '@jest/globals'
+import { afterEach, beforeAll, describe, expect, test } from '@jest/globals'
 import { authorize, authorizeAction } from '../../local-cloud/src/simulated-aws/services/authorize.ts'
 import { mayUseEbsKey } from '../../local-cloud/src/simulated-aws/services/ec2/ebs-key.ts'
 import { AwsFault } from '../../local-cloud/src/simulated-aws/wire/service.ts'
@@ -71,6 +71,11 @@ beforeAll(async () => {
       's3:List*',
     ),
   ])
+})
+
+afterEach(async () => {
+  world.ebsKeys.clear()
+  await update()
 })
 
 type Request = () => [action: string, input: object | string, more?: { region?: string; keys?: object }]
@@ -393,7 +398,6 @@ test('both jobs, and the roles that they create, may use the account’s own key
   expect(refused).toEqual(['colleague'])
 })
 
-// Last, because it changes the stack.
 test('each parameter of the stack moves its limit', async () => {
   const [subnet] = world.network.subnets.values()
   const wider = {

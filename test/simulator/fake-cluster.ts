@@ -10,10 +10,10 @@ import { prepareRestore } from '../../src/features/backups/phases/prepare-restor
 import { reportChanges } from '../../src/operations/frame/operation.ts'
 import { systemClock } from '../../src/runtime/clock.ts'
 import { createLog, formatEntry, type Log } from '../../src/runtime/log.ts'
+import { openAccount } from './account/open-account.ts'
 import { joinSite, type OwnMachine, turnOffOwn, turnOnOwn } from './account/site.ts'
 import { type DirectCloud, sendDirectly } from './direct-calls.ts'
 import { serveAccount, type Watch } from './fake-cloud.ts'
-import { play } from './play.ts'
 import { skipWaits } from './skip-waits.ts'
 
 const opened: Awaited<ReturnType<typeof serveAccount>>[] = []
@@ -46,11 +46,13 @@ afterAll(() => {
   process.env = before
 })
 
-/** A play with contexts for the cluster pr-42, for a test that calls phases itself. */
+/** An account with contexts for the cluster pr-42, for a test that calls phases itself. */
 export async function fakeCluster(settings: Record<string, unknown> = {}, watch?: Watch) {
+  const { now, sleep } = skipWaits()
+  // Nothing fires after the test, so the account's waits need no signal.
+  const clock = { now, sleep: (milliseconds: number) => sleep(milliseconds) }
   // These tests move the clock of one run, not that of the machines.
-  const { account, close, run } = await play({ time: skipWaits(), speed: 200, hasTimers: false })
-  const cloud = await serveAccount({ ...account, close }, watch)
+  const cloud = await serveAccount(openAccount(clock, { speed: 200, hasTimers: false }), watch)
   const { world, fleet, served, authority } = cloud
   opened.push(cloud)
   Object.defineProperty(Client.prototype, 'send', { ...original, get: () => send })
@@ -97,7 +99,7 @@ export async function fakeCluster(settings: Record<string, unknown> = {}, watch?
   }
   return {
     ...cloud,
-    ...{ run, lines, context: contextOf(), contextOf, nextRun, restoreRun },
+    ...{ lines, context: contextOf(), contextOf, nextRun, restoreRun },
     /** The scripts that have run, in their order: `join-server i-…`. */
     ran: (names = /./) =>
       cloud.sent.flatMap(({ name, instanceId }) => (names.test(name) ? `${name} ${instanceId}` : [])),

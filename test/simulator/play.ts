@@ -14,7 +14,7 @@ import { forgetPendingWork } from './process/pending-work.ts'
 import { type RunProcess, runJob } from './process/run-job.ts'
 import { type Ended, type Signal, type Start, startProcess } from './process/start-process.ts'
 import { withFiles } from './user-files.ts'
-import { type VirtualTime, virtualTime } from './virtual-time.ts'
+import { virtualTime } from './virtual-time.ts'
 
 export interface Interrupt {
   /** A function runs while the command is suspended. */
@@ -85,37 +85,27 @@ function outputsOf(text: string): Record<string, string> {
   return result ? JSON.parse(result).outputs : {}
 }
 
-interface PlayOptions extends Pick<Start, 'terminal'>, AccountOptions {
+interface PlayOptions extends Pick<Start, 'terminal'>, Omit<AccountOptions, 'hasTimers'> {
   readonly program?: Program | undefined
   /** The name of a recorded account in test/fixtures/releases. Otherwise the account is empty. */
   readonly from?: string | undefined
   /** Whether calls that change something are signed, serialized and parsed. */
   readonly sendsChanges?: boolean
-  /** The test's own time, if the test calls the program's code itself. */
-  readonly time?: VirtualTime
 }
 
 /** An account, and a user who types commands, in this process and in virtual time. It ends the play before it. */
-export async function play({
-  program,
-  from,
-  terminal,
-  sendsChanges,
-  time: ownTime,
-  ...options
-}: PlayOptions = {}) {
-  // Such a test may use several accounts at once, and ends them itself.
-  if (!ownTime) last?.close()
+export async function play({ program, from, terminal, sendsChanges, ...options }: PlayOptions = {}) {
+  last?.close()
   forgetPendingWork()
-  const time = ownTime ?? virtualTime(START)
+  const time = virtualTime(START)
   // Nothing fires after a play's end, so its waits need no signal.
   const account = openAccount({ now: time.now, sleep: (milliseconds) => time.sleep(milliseconds) }, options)
-  if (!ownTime) account.world.buckets.set(BUCKET, account.bucket)
+  account.world.buckets.set(BUCKET, account.bucket)
   const tick = () => {
     account.power.tick()
     time.after(1000, tick)
   }
-  if (options.hasTimers !== false) tick()
+  tick()
   const directory = mkdtempSync(join(tmpdir(), 'sequence-'))
   let runId = 1000
   let isOneRun = false
@@ -244,7 +234,7 @@ export async function play({
     account.close()
     rmSync(directory, { recursive: true, force: true })
   }
-  if (!ownTime) last = { close }
+  last = { close }
 
   return {
     ...{ run, wait, lose, shutDown, turnOn, joinOwn, close, account, time, directory, world: account.world },

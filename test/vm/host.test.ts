@@ -6,11 +6,12 @@ import { bootMachine, buildImage, hostState, launchCloud } from './programs.ts'
 
 let guest: Guest
 let before: string
-beforeAll(async () => {
+async function bootHost() {
   guest = await bootGuest()
   await guest.run('root', 'apt-get update -qq && apt-get install -qqy nftables')
   await buildImage(guest, 'runner')
-})
+}
+beforeAll(bootHost)
 afterAll(() => guest.stop())
 beforeEach(async () => {
   // As after a boot. Only modules that are first loaded during a run are in danger.
@@ -49,8 +50,10 @@ const ASK_INTERNET = `curl -s -m 10 --retry 5 --retry-all-errors -o /dev/null -w
 const containerAsksInternet = async () =>
   (await guest.attempt('runner', `docker exec shop /busybox wget -T 10 -O - ${INTERNET}/none`)).output
 
-// First, because a container turns on every controller.
 test('a cgroup’s limit and a sysctl that somebody sets during the run stay', async () => {
+  // A container of another test would have turned on every controller.
+  await guest.stop()
+  await bootHost()
   const inotify = 'fs.inotify.max_user_instances'
   await guest.run('root', 'echo -hugetlb >/sys/fs/cgroup/cgroup.subtree_control')
   const { stop } = await startCloud()

@@ -44,7 +44,7 @@ function runJob(
     unreadable = '',
   } = {},
 ) {
-  writeFileSync(called, '')
+  for (const file of [called, join(directory, 'output')]) writeFileSync(file, '')
   writeFileSync(join(directory, 'package.json'), JSON.stringify({ version }))
   // What `npm pack` makes is there already.
   const scripts =

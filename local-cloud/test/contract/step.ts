@@ -2,7 +2,7 @@
 export async function step(name: string, run: () => unknown): Promise<void> {
   try {
     await run()
-  } catch (cause) {
-    throw new Error(`in the step "${name}"`, { cause })
+  } catch (error) {
+    throw new Error(`in the step "${name}":\n${error?.stack ?? error}`, { cause: error?.cause })
   }
 }

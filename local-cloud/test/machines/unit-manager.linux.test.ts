@@ -12,7 +12,7 @@ const home = mkdtempSync(join(tmpdir(), 'units-'))
 afterAll(() => rmSync(home, { recursive: true }))
 
 /** A manager of these units, whose commands run on this machine. */
-const managerOf = (units: Readonly<Record<string, string>>) =>
+const managerOf = (units: Readonly<Record<string, string>>, events: string[] = []) =>
   createUnitManager(
     {
       find: async (name) => (units[name] ? { path: name, text: units[name] } : undefined),
@@ -21,8 +21,11 @@ const managerOf = (units: Readonly<Record<string, string>>) =>
     {
       notifySocket: async () => '',
       findProcess: () => undefined,
-      launch: ({ argv: [program = '', ...args] }) =>
-        spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'] }),
+      launch: ({ argv: [program = '', ...args] }) => {
+        events.push(`${args} starts`)
+        const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'] })
+        return child.on('exit', () => events.push(`${args} ends`))
+      },
       readFile: async () => undefined,
       journal: createJournal(Date.now),
       speed: 1,
@@ -51,12 +54,16 @@ test('at shutdown ExecStop= of units that have ended runs too, in the order of B
 })
 
 test('at a boot, user data runs after the other units have started', async () => {
-  const manager = managerOf({
-    'cloud-final.service': userDataUnit.replace(/ExecStart=.*/, `ExecStart=/bin/test -e ${home}/agent`),
-    'agent.service': `[Service]\nType=oneshot\nExecStart=/bin/sh -c "sleep 0.2; touch ${home}/agent"`,
-  })
+  const events: string[] = []
+  const manager = managerOf(
+    {
+      'cloud-final.service': userDataUnit.replace(/ExecStart=.*/, 'ExecStart=/bin/true user-data'),
+      'agent.service': '[Service]\nType=oneshot\nExecStart=/bin/true agent',
+    },
+    events,
+  )
   await manager.startEnabled()
   const state = () => manager.loaded()[0]?.service.state().active
   while (state() !== 'active' && state() !== 'failed') await new Promise((resolve) => setTimeout(resolve, 20))
-  expect(state()).toBe('active')
+  expect(events).toEqual(['agent starts', 'agent ends', 'user-data starts', 'user-data ends'])
 })

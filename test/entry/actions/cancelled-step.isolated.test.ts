@@ -1,8 +1,9 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, afterEach, expect, jest, test } from '@jest/globals'
+import { afterAll, expect, jest, test } from '@jest/globals'
 import type { Kit } from '../../../src/runtime/define-action.ts'
+import { undoMainAfterEach } from '../../runtime/undo-main.ts'
 
 const errors: string[] = []
 const ignore = () => {}
@@ -22,19 +23,7 @@ jest.spyOn(process, 'exit').mockImplementation(() => undefined as never)
 const root = mkdtempSync(join(tmpdir(), 'cancelled-step-'))
 afterAll(() => rmSync(root, { recursive: true }))
 
-const emitters = [
-  [process, 'SIGINT'],
-  [process, 'SIGTERM'],
-  [process.stdout, 'error'],
-  [process.stderr, 'error'],
-] as const
-const listeners = emitters.flatMap(([emitter, event]) => emitter.listeners(event))
-afterEach(() => {
-  // `main` expects a process of its own.
-  for (const [emitter, event] of emitters)
-    for (const one of emitter.listeners(event)) if (!listeners.includes(one)) emitter.off(event, one)
-  process.exitCode = 0
-})
+undoMainAfterEach()
 
 const newJob = () => ({
   GITHUB_RUN_ID: '7',

@@ -15,6 +15,7 @@ import { awsClients } from '../../../src/platform/aws/clients.ts'
 import { ensureClusterBucket } from '../../../src/platform/aws/cluster-bucket.ts'
 import { systemClock } from '../../../src/runtime/clock.ts'
 import { silentLog } from '../../../src/runtime/log.ts'
+import { hurriedClock } from '../../simulator/virtual-time.ts'
 
 export const TAGS = { 'rke2-action:cluster': 'shop', team: 'a & b' }
 export const BUCKET = 'rke2-shop-123456789012-eu-west-1-an'
@@ -32,8 +33,10 @@ const allowing = (...Action: string[]) =>
 export async function openS3() {
   const closed = new AbortController()
   const time = { ahead: 0 }
-  const clock = { now: () => Date.now() + time.ahead, sleep: () => systemClock.sleep(1) }
-  const world = createWorld({ clock: { ...systemClock, now: clock.now }, speed: 200, signal: closed.signal })
+  const clock = hurriedClock(Date.now())
+  // S3 compares this with the date of signatures, which is the real one.
+  const now = () => Date.now() + time.ahead
+  const world = createWorld({ clock: { ...systemClock, now }, speed: 200, signal: closed.signal })
   const directory = mkdtempSync(join(tmpdir(), 's3-'))
   const hypervisor = fakeHypervisor({ world, answer: () => ({ exitCode: 0, stdout: '' }) })
   const handlers = createServices(world, hypervisor, { report: () => {} })

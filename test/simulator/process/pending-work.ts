@@ -1,4 +1,7 @@
+import { subscribe } from 'node:diagnostics_channel'
 import { Agent, type ClientRequest } from 'node:http'
+import type { Socket } from 'node:net'
+import { setImmediate } from 'node:timers'
 import zlib from 'node:zlib'
 
 // What takes real time in this process. Virtual time stands still meanwhile, so the machine's speed changes no result.
@@ -27,6 +30,29 @@ compressor._transform = function countChunk(chunk, encoding, done) {
 /** A stream that nobody reads has stopped working. */
 const isCompressing = (stream: zlib.Gzip) => !stream.destroyed && !stream.readableLength
 
+const sockets = new Set<Socket>()
+for (const channel of ['net.client.socket', 'net.server.socket'])
+  subscribe(channel, ({ socket }) => {
+    // The kernel would hold small writes back for some real milliseconds.
+    sockets.add(socket.setNoDelay().once('close', () => sockets.delete(socket)))
+  })
+
+let lastTraffic = ''
+let arriving = 0
+
+/** What is sent through loopback is read at the event loop's next poll, so a quiet turn shows that it has arrived. */
+function hasTraffic(): boolean {
+  const traffic = [...sockets]
+    .map((socket) => [socket.bytesRead, socket.bytesWritten, socket.readyState])
+    .join()
+  if (traffic !== lastTraffic) {
+    lastTraffic = traffic
+    arriving++
+    setImmediate(() => setImmediate(() => arriving--))
+  }
+  return arriving > 0
+}
+
 let answering = 0
 
 /** Runs a server's handler of a request. The handler may sleep, so meanwhile its request doesn't hold the time. */
@@ -42,11 +68,13 @@ export async function whileAnswering(work: () => unknown): Promise<unknown> {
 /** For the start of a test: what earlier ones have left open does not count. */
 export function forgetPendingWork(): void {
   requests.clear()
+  sockets.clear()
   compressing.clear()
   answering = 0
 }
 
 export const hasPendingWork = (): boolean =>
   requests.size > answering ||
+  hasTraffic() ||
   [...compressing].some(isCompressing) ||
   process.getActiveResourcesInfo().some((name) => BUSY.test(name))

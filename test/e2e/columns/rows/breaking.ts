@@ -86,8 +86,6 @@ export const BREAKING: readonly Row[] = [
   }),
   fault('UDP 8472 closed by the security group', async (cloud) => {
     const open = await closePort(cloud, CLUSTER, 8472)
-    // Flows that the firewall tracks already live on, as on AWS, until they were idle for a while.
-    await onNode(cloud, FIRST, 'sleep 1')
     return whileBroken(open, async () =>
       seenIn(await verify(cloud, 'connectivity'), 'fail', /Open UDP 8472 \(VXLAN\)/),
     )

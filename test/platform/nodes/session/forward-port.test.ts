@@ -7,7 +7,6 @@ import { createSessionPool } from '../../../../src/platform/nodes/session/sessio
 import type { Tunnel } from '../../../../src/platform/nodes/session/tunnel.ts'
 import { createLog, formatEntry } from '../../../../src/runtime/log.ts'
 import { skipWaits } from '../../../simulator/skip-waits.ts'
-import { waitForLoopback } from '../../../wait-for-loopback.ts'
 
 const closing: (() => void)[] = []
 afterEach(() => {
@@ -62,7 +61,6 @@ function tunnelTo(target: Machine): Tunnel {
 
 async function forwarded(...targets: Machine[]) {
   skipWaits()
-  await waitForLoopback()
   const time = { now: 1e6 }
   const lines: string[] = []
   const log = createLog({ write: (entry) => lines.push(formatEntry(entry)), mask: () => {} }, Date.now)

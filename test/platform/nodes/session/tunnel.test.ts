@@ -6,7 +6,6 @@ import { afterEach, beforeEach, expect, test } from '@jest/globals'
 import { openTunnel, type Tunnel } from '../../../../src/platform/nodes/session/tunnel.ts'
 import { silentLog } from '../../../../src/runtime/log.ts'
 import { skipWaits } from '../../../simulator/skip-waits.ts'
-import { waitForLoopback } from '../../../wait-for-loopback.ts'
 import { type StandIn, startStandIn } from './stand-in.ts'
 
 const portOf = (server: Server) => (server.address() as AddressInfo).port
@@ -26,7 +25,6 @@ async function openTo(instanceId = 'i-1') {
 
 beforeEach(async () => {
   skipWaits()
-  await waitForLoopback()
   echo = createServer((socket) => socket.on('error', () => {}).pipe(socket))
   await once(echo.listen(0, '127.0.0.1'), 'listening')
   remotePort = portOf(echo)

@@ -112,7 +112,8 @@ test('a session connects to the machine’s loopback, and gets no response once 
   )
   await status('notconnected')
   client.frame(0, 5)
-  const silence = new Promise((resolve) => setTimeout(resolve, 300, 'silent'))
+  // The same process answers this later request, so it has had the frame by then.
+  const silence = status('notconnected').then(() => 'silent')
   expect(await Promise.race([cut, client.end, silence])).toBe('silent')
   client.leave()
 })

@@ -16,7 +16,6 @@ import {
 } from '@aws-sdk/client-ssm'
 import { afterEach } from '@jest/globals'
 import { WebSocket } from 'ws'
-import { waitForLoopback } from '../../../../../test/wait-for-loopback.ts'
 import type { Identity } from '../../../../src/machines/agent/identity.ts'
 import { serveSessions } from '../../../../src/machines/agent/session/sessions.ts'
 import { authorityOf } from '../../../../src/simulated-aws/services/authority.ts'
@@ -36,7 +35,6 @@ const MANAGED_NODES = 'arn:aws:iam::aws:policy/AmazonSSMManagedInstanceCore'
 /** A cloud with an HTTP server and one machine whose agent serves sessions, all in this process. */
 export async function startSessionCloud(options: StartOptions = {}) {
   const cloud = startCloud(options)
-  await waitForLoopback()
   const { world, overHttp: handlers, channels, call } = cloud
   const authority = authorityOf(world)
   const gateway = createSessionGateway({ handlers, authority, region: world.region, channels })
