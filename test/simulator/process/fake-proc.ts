@@ -10,7 +10,7 @@ export function fakeProc(isRunning: (pid: number) => boolean) {
     if (path === '/etc/os-release') return 'NAME="Ubuntu"\nVERSION_ID="24.04"\n'
     const [, pid] = /^\/proc\/(\d+)\/stat$/.exec(path) ?? []
     // Field 22 is the start time.
-    if (pid && isRunning(Number(pid))) return `${pid} (node) R${' 1'.repeat(19)}`
+    if (Number(pid) > 0 && isRunning(Number(pid))) return `${pid} (node) R${' 1'.repeat(19)}`
     throw Object.assign(new Error(`ENOENT: ${path}`), { code: 'ENOENT' })
   }
   const withProc =
