@@ -37,14 +37,15 @@ for (const channel of ['net.client.socket', 'net.server.socket'])
     sockets.add(socket.setNoDelay().once('close', () => sockets.delete(socket)))
   })
 
-let lastTraffic = ''
+let lastTraffic = 0
 let arriving = 0
 
 /** What is sent through loopback is read at the event loop's next poll, so a quiet turn shows that it has arrived. */
 function hasTraffic(): boolean {
-  const traffic = [...sockets]
-    .map((socket) => [socket.bytesRead, socket.bytesWritten, socket.readyState])
-    .join()
+  if (arriving) return true
+  let traffic = sockets.size
+  for (const socket of sockets)
+    traffic += socket.bytesRead + (socket.bytesWritten ?? 0) + Number(socket.writableEnded)
   if (traffic !== lastTraffic) {
     lastTraffic = traffic
     arriving++
