@@ -1,6 +1,7 @@
 import { openContext } from '../../context/open-context.ts'
 import type { Scene } from '../../decisions/workloads/problem.ts'
 import { noteClusterFailure } from '../../platform/github/cluster-failure.ts'
+import { recordingOf } from '../../platform/github/job-recordings.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { firstLineOf, UserError } from '../../runtime/errors.ts'
@@ -8,7 +9,6 @@ import { OUTCOME } from '../../runtime/events.ts'
 import { logText, reportWorkloads, workloadSummary } from '../../verify/report/workload-report.ts'
 import type { JobRecord } from './job-record.ts'
 import { readScene } from './read-scene.ts'
-import { recordingOf } from './recording.ts'
 
 // Kept short, because the deletion of the cluster waits for this report.
 const MAX_SECONDS = 45

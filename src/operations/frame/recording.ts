@@ -5,8 +5,9 @@ import { currentCloud } from '../../platform/aws/cloud.ts'
 import {
   findRecording,
   RECORDING,
+  RECORDING_STATE,
   type Recording,
-  recordingSchema,
+  recordingOf,
   shareRecording,
 } from '../../platform/github/job-recordings.ts'
 import { stopRecorderScript } from '../../platform/nodes/recorder-scripts.ts'
@@ -21,21 +22,11 @@ import {
   WAIT_MS,
 } from './heartbeat.ts'
 
-/** Only the step whose post step ends the recording has this state. */
-const STATE_KEY = 'recording'
-
 /** The heartbeats of commands, which need no process of their own, by the ids of their recordings. */
 const heartbeats = new Map<string, AbortController>()
 
-/** Undefined if no step of the job explains a failure on this cluster. */
-export function recordingOf(cluster: string, { env, state, isWholeJob }: Kit): Recording | undefined {
-  const saved = state.get(STATE_KEY)
-  const own = saved ? recordingSchema.parse(JSON.parse(saved)) : undefined
-  return (isWholeJob ? own : undefined) ?? findRecording(env, cluster) ?? own
-}
-
-function save(recording: Recording, kit: Kit, isOwner = Boolean(kit.state.get(STATE_KEY))): void {
-  if (isOwner) kit.state.save(STATE_KEY, JSON.stringify(recording))
+function save(recording: Recording, kit: Kit, isOwner = Boolean(kit.state.get(RECORDING_STATE))): void {
+  if (isOwner) kit.state.save(RECORDING_STATE, JSON.stringify(recording))
   if (kit.isWholeJob) kit.exportVariable(RECORDING, JSON.stringify(recording))
   else shareRecording(kit.env, recording)
 }
@@ -55,7 +46,7 @@ const endsWithCloud = ({ isWholeJob }: Kit) => currentCloud().endsWithJob && !is
 /** Lets the servers record, if the job has a recording. Those that do already go on. Never throws. */
 export async function startRecording(context: Context, kit: Kit): Promise<void> {
   const recording = recordingOf(context.spec.clusterName, kit)
-  if (!recording || (kit.isWholeJob && !kit.state.get(STATE_KEY))) return
+  if (!recording || (kit.isWholeJob && !kit.state.get(RECORDING_STATE))) return
   const life = endsWithCloud(kit) ? { seconds: MAX_SECONDS } : {}
   const starts = await renewRecorders(context, recording, life).catch(() => [])
   if (starts.length) recording.since ??= Math.max(...starts)
@@ -70,7 +61,7 @@ export async function startRecording(context: Context, kit: Kit): Promise<void> 
 }
 
 const ownRecording = (cluster: string, kit: Kit) =>
-  kit.state.get(STATE_KEY) && !endsWithCloud(kit) ? recordingOf(cluster, kit) : undefined
+  kit.state.get(RECORDING_STATE) && !endsWithCloud(kit) ? recordingOf(cluster, kit) : undefined
 
 /** In the post step. The recorders then live for at least another seven minutes. */
 export async function stopHeartbeat(cluster: string, kit: Kit): Promise<void> {

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import type { Kit } from '../../runtime/define-action.ts'
 import { parseJson } from '../../runtime/parse-json.ts'
 import { type Env, readJobFile, writeJobFile } from './job-files.ts'
 
@@ -24,6 +25,16 @@ const fileOf = (cluster: string) => `recording.${cluster}.json`
 export function findRecording(env: Env, cluster: string): Recording | undefined {
   const { data } = recordingSchema.safeParse(parseJson(env[RECORDING] ?? 'null'))
   return data?.clusterName === cluster ? data : readJobFile(env, fileOf(cluster), recordingSchema)
+}
+
+/** Only the step whose post step ends the recording has this state. */
+export const RECORDING_STATE = 'recording'
+
+/** Undefined if no step of the job explains a failure on this cluster. */
+export function recordingOf(cluster: string, { env, state, isWholeJob }: Kit): Recording | undefined {
+  const saved = state.get(RECORDING_STATE)
+  const own = saved ? recordingSchema.parse(JSON.parse(saved)) : undefined
+  return (isWholeJob ? own : undefined) ?? findRecording(env, cluster) ?? own
 }
 
 /** Tells the later steps of the job. Never throws. */
