@@ -1,4 +1,6 @@
 import { settingOf } from '../../runtime/next-step.ts'
+import { errorsIn, logsOf } from './log-errors.ts'
+import { isAboutNetwork } from './logged-addresses.ts'
 import {
   isIngressController,
   nodesOf,
@@ -10,6 +12,7 @@ import {
   titleOf,
 } from './look-up.ts'
 import { type Connection, evaluatePolicies, isOfRke2, isolating, OWN_NAMESPACE } from './network-policies.ts'
+import { isHarmed } from './pod-problems.ts'
 import { listNames, type Problem, type Scene } from './problem.ts'
 import type { Route } from './routes.ts'
 import { type Drop, isComplete, type Pod, type Policy } from './snapshot.ts'
@@ -24,6 +27,8 @@ interface Blocked {
   /** Whether a rule denies it. Otherwise no rule allows it. */
   readonly isDenied?: boolean
   readonly route?: Route
+  /** Policies are there to drop connections, so a drop alone is only a suspect. */
+  readonly isHarmful: boolean
 }
 
 const [API, DNS, NODE, WORLD] = ['the API server', 'the cluster’s DNS', 'a node', 'outside the cluster']
@@ -67,7 +72,16 @@ function blockedRoute(scene: Scene, route: Route): Blocked[] {
   }
   if (evaluatePolicies(scene, connection) !== 'denied') return []
   const from = typeof client === 'string' ? { api: API, world: WORLD }[client] : 'the ingress controller'
-  return [{ connection, pod: ownerOf(pod), peer: from, policies: isolating(scene, pod, 'ingress'), route }]
+  return [
+    {
+      connection,
+      pod: ownerOf(pod),
+      peer: from,
+      policies: isolating(scene, pod, 'ingress'),
+      route,
+      isHarmful: true,
+    },
+  ]
 }
 
 const findPod = ({ pods }: Scene, { namespace, pod: name }: Drop['from']) =>
@@ -99,9 +113,17 @@ function dropped(scene: Scene, drop: Drop): Blocked[] {
   )
     return []
   const name = found ? ownerOf(found) : `the deleted pod ${pod.namespace}/${pod.pod}`
-  return [
-    { connection, pod: name, peer: describePeer(scene, peer, port), policies, isDenied: deniedBy.length > 0 },
-  ]
+  const other = describePeer(scene, peer, port)
+  const isHarmful = suffers(scene, findPod(scene, from), other)
+  return [{ connection, pod: name, peer: other, policies, isDenied: deniedBy.length > 0, isHarmful }]
+}
+
+/** Whether the client fails, and its log gives no other reason. Nobody means to keep a program from DNS. */
+function suffers(scene: Scene, client: Pod | undefined, peer: string): boolean {
+  if (!client) return false
+  if (peer === DNS && client.ready) return true
+  const errors = errorsIn(logsOf(scene, client))
+  return isHarmed(scene, client) && (!errors.length || errors.slice(-2).some(isAboutNetwork))
 }
 
 function describePeer(scene: Scene, peer: Drop['from'], port: number): string {
@@ -129,11 +151,13 @@ function toProblem(all: readonly Blocked[]): Problem[] {
   const lines = [...new Set(blocked.map(describeConnection))]
   return [
     {
-      kind: !policies.length
-        ? 'deleted'
-        : blocked.some(({ route }) => route?.client === 'api')
-          ? 'webhook'
-          : 'blocked',
+      kind: blocked.some(({ route }) => route?.client === 'api') ? 'webhook' : 'blocked',
+      standing: blocked.some(({ isHarmful }) => isHarmful)
+        ? 'cause'
+        : policies.length
+          ? 'suspect'
+          : 'earlier',
+      about: blocked.flatMap((one) => one.policies),
       title: `${listNames(policies) || 'A network policy that no longer exists'} ${policies.length > 1 ? 'block' : policies.length ? 'blocks' : 'blocked'} connections ${way}`,
       details: [
         ...lines.slice(0, MAX_LINES),

@@ -1,10 +1,10 @@
-import { settingOf } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { imageAdvice } from './image-advice.ts'
+import { errorsIn, logsOf, quote, quoteLogs } from './log-errors.ts'
 import { eventsOf, isActive, ownerOf, titleOf } from './look-up.ts'
 import { messageAdvice } from './message-advice.ts'
 import { isolating } from './network-policies.ts'
-import { listNames, type Scene, shortenMessage } from './problem.ts'
+import { listNames, type Scene, type Standing, shortenMessage } from './problem.ts'
 import { schedulingAdvice, schedulingReasons } from './scheduling-advice.ts'
 import { type Container, type Event, isComplete, type Pod } from './snapshot.ts'
 
@@ -15,26 +15,38 @@ export interface Trouble {
   /** Follows the name of its owner. */
   readonly what: string
   readonly details: readonly string[]
+  /** For a container that runs again. */
+  readonly standing?: Standing
 }
 
-// Beyond its grace period.
-const STUCK_SECONDS = 30
-// Between two crashes, a container without a readiness probe counts as ready.
-const LOOP = { restarts: 3, seconds: 60 }
+type End = NonNullable<Container['end']>
+
+const RECENT_SECONDS = 60
+// A program that exits sooner has failed to start, for example because its database wasn't up yet.
+const START_SECONDS = 5
 
 /** Undefined if the pod works, has done its work, or is on its way out. */
 export function explainPod(scene: Scene, pod: Pod): Trouble | undefined {
-  if (pod.deletedAt)
-    return scene.now - pod.deletedAt > STUCK_SECONDS
-      ? { state: 'starting', what: 'is stuck in Terminating', details: [] }
-      : undefined
-  if (pod.phase === 'Succeeded') return undefined
+  if (pod.deletedAt || pod.phase === 'Succeeded') return undefined
   if (pod.reason === 'Unschedulable') return unschedulable(scene, pod)
+  if (pod.reason === 'SchedulingGated') return gated('scheduling', pod)
   if (pod.reason) return cannotStart(`does not run (${pod.reason})`, pod.message)
   const troubles = pod.containers.flatMap((one) => explainContainer(scene, pod, one) ?? [])
-  const definite = troubles.find(({ state }) => state !== 'waits') ?? troubles[0]
-  return definite ?? (pod.ready ? undefined : notStarted(eventsOf(scene, pod)))
+  const current = troubles.filter(({ standing }) => standing !== 'earlier')
+  const definite = current.find(({ state }) => state !== 'waits') ?? current[0]
+  if (definite || pod.ready) return definite ?? troubles[0]
+  if (pod.gates.length && pod.containers.every(({ ready }) => ready)) return gated('readiness', pod)
+  // A Job's pod is not ready once one of its containers is done.
+  const isFinishing = pod.containers.some(({ isInit, state }) => !isInit && state === 'terminated')
+  return isFinishing && pod.owner.kind === 'Job' ? undefined : notStarted(scene, pod)
 }
+
+const gated = (kind: string, { gates }: Pod) =>
+  cannotStart(
+    `waits for the ${kind} gate ${listNames(gates)}`,
+    '',
+    'Install the controller that opens it, or remove the gate.',
+  )
 
 const cannotStart = (what: string, message: string, next = messageAdvice(message)): Trouble => ({
   state: 'cannot-start',
@@ -42,7 +54,7 @@ const cannotStart = (what: string, message: string, next = messageAdvice(message
   details: [shortenMessage(message), next],
 })
 
-function unschedulable({ nodes, pods }: Scene, pod: Pod): Trouble {
+function unschedulable({ nodes, pods, claims }: Scene, pod: Pod): Trouble {
   const { message, containers } = pod
   const replicas = pods.reduce(
     (sum, other) => sum + (isActive(other) && ownerOf(other) === ownerOf(pod) ? other.count : 0),
@@ -51,24 +63,41 @@ function unschedulable({ nodes, pods }: Scene, pod: Pod): Trouble {
   const requests = containers.flatMap(({ name, requests: all }) =>
     Object.entries(all).map(([resource, amount]) => `${name} requests ${resource}=${amount}`),
   )
+  const existing = listNames(
+    claims.flatMap(({ namespace, name }) => (namespace === pod.namespace ? name : [])),
+  )
   return {
     state: 'cannot-start',
     what: 'fits no node',
     details: [
       schedulingReasons(message),
       message.includes('Insufficient') ? requests.join(', ') : '',
+      existing && /claim "[^"]*" not found/.test(message) ? `Claims in ${pod.namespace}: ${existing}.` : '',
       ...schedulingAdvice(message, { nodes, replicas }),
     ],
   }
 }
 
 /** Only an event says why the kubelet can't create a pod's sandbox, or mount its volumes. */
-function notStarted(events: readonly Event[]): Trouble {
+function notStarted(scene: Scene, pod: Pod): Trouble {
+  const events = pod.phase === 'Pending' ? eventsOf(scene, pod) : []
   const warning = events.find(({ isWarning, reason }) => isWarning && reason !== 'FailedScheduling')
   if (warning) return cannotStart(`can’t start (${warning.reason})`, warning.message)
+  if (!pod.replicas[0]?.node && !pod.claims.length && scene.now - pod.createdAt > START_SECONDS)
+    return cannotStart('has not been seen by a scheduler', '', 'Check its schedulerName.')
   const next = 'Wait for it before the tests, with helm --wait or kubectl rollout status.'
-  return { state: 'starting', what: 'is still starting', details: [next] }
+  const probes =
+    'Its containers run, and no probe has failed. Compare initialDelaySeconds with the job’s timeout.'
+  const details =
+    pod.phase === 'Running' ? [probes, ...quoteLogs(scene, pod)] : [events[0]?.message ?? '', next]
+  return { state: 'starting', what: 'is still starting', details }
 }
+
+/** A container may fail because of what another one of its pod has failed to do. */
+const quoteSidecars = (scene: Scene, pod: Pod, failing: string): string[] =>
+  pod.containers.flatMap(({ name }) =>
+    name === failing ? [] : quote(`From the log of ${name}:`, errorsIn(logsOf(scene, pod, name))),
+  )
 
 function explainContainer(scene: Scene, pod: Pod, container: Container): Trouble | undefined {
   const { name, image, reason, message, state, ready, isInit } = container
@@ -77,41 +106,73 @@ function explainContainer(scene: Scene, pod: Pod, container: Container): Trouble
   if (/^(ErrImage|ImagePull)/.test(reason))
     return cannotStart(
       `can’t pull the image ${image}`,
-      pullError(message),
+      pullError(
+        events.find((event) => event.message.startsWith(`Failed to pull image "${image}"`))?.message ??
+          message,
+      ),
       imageAdvice(image, scene.loadedImages),
     )
   if (/^CreateContainer/.test(reason)) return cannotStart(`can’t create the container ${name}`, message)
   const crash = explainEnd(scene, pod, container)
+  if (crash && !ready && crash.standing === 'earlier')
+    return explainContainer(scene, pod, { ...container, end: undefined })
   if (crash || ready || state !== 'running') return crash
   if (isInit)
     return {
       state: 'waits',
       what: `waits in the init container ${name}`,
-      details: [lastWords(scene, pod, name)],
+      details: quoteLogs(scene, pod, name),
     }
   const probe = events.find((event) => event.reason === 'Unhealthy')
   if (!probe) return undefined
-  const details = [shortenMessage(probe.message), lastWords(scene, pod, name)]
+  const details = [
+    shortenMessage(probe.message),
+    ...quoteLogs(scene, pod, name),
+    ...quoteSidecars(scene, pod, name),
+  ]
   return { state: 'waits', what: `is not ready: a probe of the container ${name} fails`, details }
 }
 
 /** containerd wraps the registry's answer in several errors that each repeat the image's name. */
-export const pullError = (message: string): string =>
-  message.replace(/^.*failed to resolve \w+ "[^"]*": /, '')
+const pullError = (message: string): string => message.replace(/^.*failed to resolve \w+ "[^"]*": /, '')
 
 function explainEnd(scene: Scene, pod: Pod, container: Container): Trouble | undefined {
-  const { name, end, restarts, memoryLimit, ready, isInit, state } = container
+  const { name, end, restarts, memoryLimit, isInit, state } = container
   if (!end || (isInit && state === 'terminated' && !end.exitCode)) return undefined
-  if (end.reason === 'OOMKilled') return outOfMemory(name, memoryLimit)
-  if (ready && (restarts < LOOP.restarts || scene.now - end.at > LOOP.seconds)) return undefined
-  if (end.reason === 'StartError') return cannotStart(`can’t start the container ${name}`, end.message)
-  const words = lastWords(scene, pod, name)
+  const standing = state === 'running' ? judgeRestart(scene, container, end) : 'cause'
+  const words = [...quoteLogs(scene, pod, name), ...quoteSidecars(scene, pod, name)]
+  if (end.reason === 'OOMKilled') return { ...outOfMemory(name, memoryLimit, words), standing }
+  if (end.reason === 'StartError')
+    return { ...cannotStart(`can’t start the container ${name}`, end.message), standing }
   const killed = explainKill(eventsOf(scene, pod), name)
-  if (killed) return { ...killed, details: [...killed.details, words] }
+  if (killed) return { ...killed, details: [...killed.details, ...words], standing }
   // Other containers of a Job's pod may have done their work. A node's restart ends all containers with Unknown.
-  if ((!end.exitCode && !restarts) || (end.reason === 'Unknown' && state === 'running')) return undefined
-  const crash = crashed(container, end.exitCode, words)
+  const isDone = !end.exitCode && (!restarts || pod.owner.kind === 'Job')
+  if (isDone || (end.reason === 'Unknown' && state === 'running')) return undefined
+  const crash = crashed(container, end, standing, words)
   return { ...crash, details: [...crash.details, suspectPolicies(scene, pod)] }
+}
+
+const crashed = ({ name, restarts }: Container, end: End, standing: Standing, words: string[]): Trouble => ({
+  state: 'crashes',
+  standing,
+  what: `${standing === 'cause' ? 'crashes' : 'crashed'}: the container ${name} exited with code ${end.exitCode}${restarts ? `, after ${pluralize(restarts, 'restart')}` : ''}`,
+  details: [
+    ...quote('Its termination message:', end.message ? [shortenMessage(end.message)] : []),
+    ...words,
+    end.exitCode ? messageAdvice(words.join('\n')) : 'Kubernetes restarts a program that ends. Keep it in the foreground.',
+  ],
+})
+
+/** A container can be ready between two crashes. It has recovered once it has clearly outlived its last run. */
+function judgeRestart({ now }: Scene, container: Container, end: End): Standing {
+  const { ready, restarts, startedAt } = container
+  const lasted = end.startedAt ? end.at - end.startedAt : 0
+  const isRecent = now - end.at <= RECENT_SECONDS
+  if (end.reason === 'OOMKilled' && isRecent) return 'cause'
+  const hasOutlived = now - startedAt > 2 * lasted + START_SECONDS
+  if (hasOutlived) return ready && isRecent && lasted > START_SECONDS ? 'suspect' : 'earlier'
+  return !ready || (restarts > 1 && lasted > START_SECONDS) ? 'cause' : 'suspect'
 }
 
 /** Only Hubble knows whether they are to blame. */
@@ -121,28 +182,21 @@ function suspectPolicies(scene: Scene, pod: Pod): string {
   return names && `Its connections are restricted by ${names}. Hubble could not be asked what was dropped.`
 }
 
-const outOfMemory = (name: string, limit: string) =>
-  cannotStart(
-    `ran out of memory: the container ${name} was OOMKilled`,
-    '',
-    limit ? `Raise resources.limits.memory, which is ${limit}.` : 'It has no limit, so the node was full.',
-  )
-
-const crashed = ({ name, restarts }: Container, exitCode: number, words: string): Trouble => ({
-  state: 'crashes',
-  what: `crashes: the container ${name} exited with code ${exitCode}${restarts ? `, after ${pluralize(restarts, 'restart')}` : ''}`,
+const outOfMemory = (name: string, limit: string, words: readonly string[]): Trouble => ({
+  state: 'cannot-start',
+  what: `ran out of memory: the container ${name} was OOMKilled`,
   details: [
-    words,
-    exitCode ? messageAdvice(words) : 'Kubernetes restarts a program that ends. Keep it in the foreground.',
+    ...words,
+    limit ? `Raise resources.limits.memory, which is ${limit}.` : 'It has no limit, so the node was full.',
   ],
 })
 
 /** The kubelet says "Container app failed liveness probe, will be restarted". */
-export function explainKill(events: readonly Event[], container?: string): Trouble | undefined {
+function explainKill(events: readonly Event[], container: string): Trouble | undefined {
   const [, name, kind = ''] =
     events
       .map(({ message }) => /^Container (\S+) failed (liveness|startup) probe/.exec(message))
-      .find((found) => found && (container ?? found[1]) === found[1]) ?? []
+      .find((found) => found?.[1] === container) ?? []
   if (!name) return undefined
   const probe = events.find(({ message }) => message.toLowerCase().startsWith(`${kind} probe`))
   const slow = kind === 'liveness' ? 'add a startupProbe' : 'raise its failureThreshold'
@@ -154,19 +208,4 @@ export function explainKill(events: readonly Event[], container?: string): Troub
       `Check the probe’s port and path. If the program starts slowly, ${slow}.`,
     ],
   }
-}
-
-/** The last line of the log, if the user has asked for it. Logs may contain secrets. */
-function lastWords({ logs }: Scene, pod: Pod, container: string): string {
-  const own = logs.filter(
-    (log) => log.namespace === pod.namespace && log.pod === pod.name && log.container === container,
-  )
-  if (!own.length) return `For its log, set ${settingOf('logs-of', pod.namespace)}.`
-  const lines =
-    own.map(({ text }) => text.split('\n').filter((line) => line.trim())).find((some) => some.length) ?? []
-  // A stack trace follows the line that says what happened.
-  const last =
-    lines.findLast((line) => /^(panic|fatal error): /.test(line)) ??
-    lines.findLast((line) => /^\S/.test(line))
-  return last ? `Its log ends with: ${shortenMessage(last)}` : ''
 }

@@ -23,6 +23,8 @@ export function exposedProblems(scene: Scene): Problem[] {
     const hint = elsewhere[0] ?? serviceAdvice(scene, port)
     return {
       kind: hint ? 'route' : 'exposed',
+      standing: hint ? 'cause' : 'suspect',
+      about: [],
       title: `The exposed port ${port} leads nowhere: nothing listens on it on ${listNames(nodes)}`,
       details: [
         hint ||

@@ -1,14 +1,46 @@
 import { blockedProblems } from './blocked-problems.ts'
-import { deletedProblems } from './deleted-problems.ts'
+import { claimProblems } from './claim-problems.ts'
 import { exposedProblems } from './exposed-problems.ts'
-import { addressProblems, claimProblems, nodeProblems, refusalProblems } from './object-problems.ts'
+import { logProblems } from './log-problems.ts'
+import { withLoggedHosts } from './logged-addresses.ts'
+import { titleOf } from './look-up.ts'
+import { addressProblems, nodeProblems, refusalProblems } from './object-problems.ts'
 import { podProblems } from './pod-problems.ts'
-import { ORDER, type Problem, type Scene } from './problem.ts'
+import { type Problem, type Scene, sortProblems, weaker } from './problem.ts'
+import { withReleases } from './release-problems.ts'
+import { rewind } from './rewind.ts'
+import { rolloutProblems } from './rollout-problems.ts'
 import { routeProblems } from './route-problems.ts'
 import { routesOf } from './routes.ts'
+import { statusProblems } from './status-problems.ts'
+import { withWarnings } from './warning-problems.ts'
 
-/** Everything that keeps applications from working: causes before their symptoms, and each once. */
+/** Everything that is or was wrong: causes, then suspects, then trouble that has passed, and each once. */
 export function findProblems(scene: Scene): Problem[] {
+  const present = explain(scene)
+  const past = explainDeleted(scene, present)
+  // What a release has waited for says more than the release.
+  const all = sortProblems([
+    ...present.filter((problem) => problem.kind !== 'release' || !isExplained(problem, past)),
+    ...past,
+  ])
+  const hasCause = all.some(({ standing, kind }) => standing === 'cause' && kind !== 'release')
+  const titles = new Set<string>()
+  return all
+    .filter(({ kind, title }) => !(hasCause && kind === 'logged') && !titles.has(title) && titles.add(title))
+    .map((problem) => ({ ...problem, details: problem.details.filter(Boolean) }))
+}
+
+/** What objects state is kept in their own words, unless a rule explains it. */
+function explain(given: Scene): Problem[] {
+  const scene = withLoggedHosts(given)
+  const stated = [...statusProblems(scene), ...rolloutProblems(scene)]
+  const explained = applyRules(scene)
+  const unexplained = stated.filter((problem) => !isExplained(problem, explained))
+  return [...withReleases(scene, withWarnings(scene, [...explained, ...unexplained])), ...logProblems(scene)]
+}
+
+function applyRules(scene: Scene): Problem[] {
   const routes = routesOf(scene)
   return [
     ...nodeProblems(scene),
@@ -18,10 +50,28 @@ export function findProblems(scene: Scene): Problem[] {
     ...blockedProblems(scene, routes),
     ...routeProblems(scene, routes),
     ...addressProblems(scene),
-    ...deletedProblems(scene),
     ...exposedProblems(scene),
   ]
-    .filter(({ title }, at, all) => all.findIndex((other) => other.title === title) === at)
-    .toSorted((one, other) => ORDER.indexOf(one.kind) - ORDER.indexOf(other.kind))
-    .map((problem) => ({ ...problem, details: problem.details.filter(Boolean) }))
+}
+
+const isExplained = ({ about: [subject], standing }: Problem, others: readonly Problem[]): boolean =>
+  others.some(
+    (other) =>
+      weaker(standing, other.standing) === standing &&
+      other.about.some((object) => subject && titleOf(object) === titleOf(subject)),
+  )
+
+function explainDeleted(scene: Scene, present: readonly Problem[]): Problem[] {
+  const known = new Set(present.map(({ standing, title }) => `${standing} ${title}`))
+  return rewind(scene).flatMap(({ namespace, scene: past, standing, note }) =>
+    explain(past)
+      .filter((problem) => problem.about[0]?.namespace === namespace)
+      .filter((problem) => !known.has(`${problem.standing} ${problem.title}`))
+      .filter((problem) => problem.standing === 'cause' || standing !== 'earlier')
+      .map((problem) => ({
+        ...problem,
+        standing: weaker(problem.standing, standing),
+        details: [...problem.details, note],
+      })),
+  )
 }

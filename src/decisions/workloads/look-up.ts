@@ -1,4 +1,5 @@
-import type { Event, Pod, Selector, Service, ServicePort, Snapshot } from './snapshot.ts'
+import type { Subject } from './problem.ts'
+import type { Event, Owner, Pod, Selector, Service, ServicePort, Snapshot } from './snapshot.ts'
 
 type Labels = Readonly<Record<string, string>>
 
@@ -9,12 +10,32 @@ export const pathOf = ({ namespace, name }: { namespace: string; name: string })
   namespace ? `${namespace}/${name}` : name
 
 /** `NetworkPolicy shop/deny` */
-export const titleOf = (object: { kind: string; namespace: string; name: string }): string =>
-  `${object.kind} ${pathOf(object)}`
+export const titleOf = (object: Subject): string => `${object.kind} ${pathOf(object)}`
 
 /** `Deployment shop/web` */
 export const ownerOf = ({ namespace, owner }: Pick<Pod, 'namespace' | 'owner'>): string =>
   `${owner.kind} ${namespace}/${owner.name}`
+
+/** Problems are reported for a pod's owner. */
+export const subjectOf = ({ namespace, owner }: Pod): Subject => ({ ...owner, namespace })
+
+export const findOwner = ({ owners }: Snapshot, { namespace, owner }: Pod): Owner | undefined =>
+  owners.find((own) => own.namespace === namespace && own.kind === owner.kind && own.name === owner.name)
+
+/** Whether a later Job of the same CronJob has succeeded. */
+export const isSuperseded = ({ owners }: Snapshot, { namespace, parent, createdAt }: Owner): boolean =>
+  parent !== '' &&
+  owners.some(
+    (job) =>
+      job.namespace === namespace && job.parent === parent && job.isComplete && job.createdAt > createdAt,
+  )
+
+/** Whether it came with the cluster. Users install into kube-system too. */
+export const isPartOfRke2 = ({ namespace, name }: Omit<Subject, 'kind'>): boolean =>
+  namespace === SYSTEM &&
+  /^(helm-install-)?(rke2-|hubble-|cilium|etcd-|kube-(apiserver|controller|scheduler|proxy)|cloud-controller-|local-path-)/.test(
+    name,
+  )
 
 /** Evaluates a label selector. Cilium's policies may put the label's source before a key. */
 export function matches({ matchLabels, matchExpressions }: Selector, labels: Labels): boolean {
@@ -53,7 +74,10 @@ export function serviceNamed(
   // A StatefulSet's pod is POD.SERVICE.NAMESPACE.svc.
   const parts = host.includes('.svc') ? host.split('.svc')[0]?.split('.').slice(-2) : host.split('.')
   const [name = '', namespace = from, more] = parts ?? []
-  const isInCluster = !more && name !== 'localhost' && namespaces.some((one) => one.name === namespace)
+  const isInCluster =
+    !more &&
+    name !== 'localhost' &&
+    (host.includes('.svc') || namespaces.some((one) => one.name === namespace))
   return isInCluster ? { name, namespace } : undefined
 }
 

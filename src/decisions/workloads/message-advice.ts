@@ -4,16 +4,17 @@ import { advice } from '../../runtime/advice.ts'
 const ADVICE: readonly (readonly [RegExp, string | (() => string)])[] = [
   [/will run as root|non-numeric user/, 'Set securityContext.runAsUser, or a numeric USER in the image.'],
   [/couldn't find key|non-existent (config|secret) key/, 'Correct the key, or add it.'],
-  [
-    /(secret|configmap) "[^"]*" not found/,
-    'Create it, or correct its name. A pre-install hook of Helm runs before the chart’s own objects exist.',
-  ],
+  [/(secret|configmap) "[^"]*" not found/, 'Create it, or correct its name.'],
   [/executable file not found|exec: .*no such file/, 'Correct command, or add the program to the image.'],
   [/exec format error/, 'Build the image for the architecture of the nodes.'],
   [/read-only file system/i, 'Mount an emptyDir there, or turn off readOnlyRootFilesystem.'],
   [
     /hostPath type check failed/,
     'The nodes don’t have that path. RKE2’s containerd listens on /run/k3s/containerd/containerd.sock.',
+  ],
+  [
+    /is forbidden: User \\?"system:serviceaccount/,
+    'Grant this to its ServiceAccount, with a role and a binding.',
   ],
   [/forbidden sysctl/, 'Allow it with kubelet-arg: [allowed-unsafe-sysctls=NAME] in rke2-config.'],
   [

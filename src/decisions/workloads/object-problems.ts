@@ -1,15 +1,17 @@
 import { advice } from '../../runtime/advice.ts'
 import { settingOf } from '../../runtime/next-step.ts'
-import { eventsOf, ownerOf, pathOf } from './look-up.ts'
-import { listNames, type Problem, type Scene, shortenMessage } from './problem.ts'
+import { eventsOf, pathOf } from './look-up.ts'
+import { listNames, type Problem, type Scene, type Standing, shortenMessage } from './problem.ts'
 import { refusalLines, refusalOf } from './refusals.ts'
-import { isComplete, type Service } from './snapshot.ts'
+import type { Event, Service } from './snapshot.ts'
 
 export const nodeProblems = ({ nodes }: Scene): Problem[] =>
   nodes
     .filter(({ faults }) => faults.length)
     .map(({ name, faults, message }) => ({
       kind: 'node',
+      standing: 'cause',
+      about: [{ kind: 'Node', namespace: '', name }],
       title: `Node ${name} is unhealthy (${faults.join(', ')})`,
       details: [message],
     }))
@@ -20,66 +22,39 @@ export function refusalProblems(scene: Scene): Problem[] {
     scene.events.toReversed().flatMap((one) => (one.reason === 'FailedCreate' ? [[one.uid, one]] : [])),
   )
   return [...last.values()].toReversed().flatMap((event): Problem[] => {
-    const createdAt = eventsOf(scene, event).find(({ reason }) => reason === 'SuccessfulCreate')?.lastAt ?? -1
-    // A quota admits one replica and refuses the next within the same second.
-    const isRefused =
-      createdAt <= event.lastAt && scene.owners.some(({ uid, lacksPods }) => uid === event.uid && lacksPods)
-    const isOvercome = !isRefused && createdAt >= event.lastAt
-    const { rule, next = '', mayPass } = refusalOf(event.message)
-    if (isOvercome && mayPass) return []
+    const standing = judgeRefusal(scene, event)
+    if (!standing) return []
+    const { rule, next = '' } = refusalOf(event.message)
+    const deployment = { ...event, kind: 'Deployment', name: event.name.replace(/-[^-]+$/, '') }
     return [
       {
-        kind: isRefused ? (rule === 'webhook failed' ? 'symptom' : 'refused') : 'deleted',
-        title: `${event.kind} ${pathOf(event)} ${isRefused ? 'can’t create pods' : 'could not create pods earlier'} (${rule})`,
-        details: [
-          ...refusalLines(event.message),
-          next,
-          isOvercome ? 'It has created a pod since, perhaps after a rollback.' : '',
-        ],
+        kind: rule === 'webhook failed' ? 'symptom' : 'refused',
+        standing,
+        about: event.kind === 'ReplicaSet' ? [event, deployment] : [event],
+        title: `${event.kind} ${pathOf(event)} ${standing === 'cause' ? 'can’t' : 'could not'} create pods (${rule})`,
+        details: [...refusalLines(event.message), next],
       },
     ]
   })
+}
+
+function judgeRefusal(scene: Scene, event: Event): Standing | undefined {
+  // A namespace that is being deleted refuses every pod, and a CronJob creates none.
+  if (event.kind === 'CronJob' || /being terminated/.test(event.message)) return undefined
+  const createdAt = eventsOf(scene, event).find(({ reason }) => reason === 'SuccessfulCreate')?.lastAt ?? -1
+  const lacksPods = scene.owners.some((owner) => owner.uid === event.uid && owner.lacksPods)
+  // A quota admits one replica and refuses the next within the same second.
+  if (createdAt <= event.lastAt && lacksPods) return 'cause'
+  if (createdAt >= event.lastAt) return refusalOf(event.message).mayPass ? undefined : 'earlier'
+  if (!scene.history) return 'suspect'
+  // A deleted owner is explained as it was.
+  return scene.history.owners.some(({ uid }) => uid === event.uid) ? undefined : 'earlier'
 }
 
 export const chooseClass = (field: string, classes: readonly string[], provider: string): string =>
   classes.length
     ? `Set ${field} to a class that exists: ${listNames(classes)}.`
     : `The cluster has no class at all. Install ${provider}.`
-
-/** Claims that are not bound, with the pods that wait for them. */
-export const claimProblems = (scene: Scene): Problem[] =>
-  scene.claims.flatMap((claim): Problem[] => {
-    const { phase, className, namespace, name } = claim
-    if (phase === 'Bound') return []
-    const title = `PersistentVolumeClaim ${pathOf(claim)} is ${phase}`
-    const users = scene.pods
-      .filter((pod) => pod.namespace === namespace && pod.claims.includes(name))
-      .map(ownerOf)
-    const problem = (why: string, ...details: string[]): Problem[] => [
-      {
-        kind: users.length ? 'cannot-start' : 'symptom',
-        title: `${title}${why && ` (${why})`}`,
-        details: [...details, users.length ? `Waiting for it: ${listNames(users)}.` : ''],
-      },
-    ]
-    if (isComplete(scene, 'storageClasses') && !scene.storageClasses.includes(className))
-      return problem(
-        `no StorageClass ${className || 'is set'}`,
-        chooseClass('spec.storageClassName', scene.storageClasses, 'a storage provisioner'),
-      )
-    const { message } = eventsOf(scene, claim).find(({ isWarning }) => isWarning) ?? {}
-    if (message)
-      return problem(
-        '',
-        shortenMessage(message),
-        /ReadWriteOnce|access mode/i.test(message)
-          ? 'Set accessModes: [ReadWriteOnce]. Pods on one node can share such a volume.'
-          : '',
-      )
-    return users.length || !scene.failedReleases.includes(namespace)
-      ? []
-      : problem('no pod mounts it', 'It is bound only when a pod mounts it, and helm --wait waits for that.')
-  })
 
 /** Services of type LoadBalancer without an address. */
 export const addressProblems = (scene: Scene): Problem[] =>
@@ -89,6 +64,8 @@ export const addressProblems = (scene: Scene): Problem[] =>
       const warning = eventsOf(scene, service).find(({ isWarning }) => isWarning)
       return {
         kind: 'route',
+        standing: 'cause',
+        about: [{ ...service, kind: 'Service' }],
         title: `Service ${pathOf(service)} has no external address`,
         // A controller that has picked up the Service says more than we know.
         details: [warning ? shortenMessage(warning.message) : addressAdvice(service)],

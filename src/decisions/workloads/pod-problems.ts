@@ -1,21 +1,29 @@
+import { explainClaim } from './claim-problems.ts'
 import { explainPod, type Trouble } from './explain-pod.ts'
+import { quotePeers } from './log-problems.ts'
+import { describeWrongAddress } from './logged-addresses.ts'
 import {
+  findOwner,
   findService,
   isIngressController,
+  isPartOfRke2,
+  isSuperseded,
   nodesOf,
   ownerOf,
-  pathOf,
   podsOf,
   SYSTEM,
   selects,
-  serviceNamed,
   servicesUsedBy,
+  subjectOf,
 } from './look-up.ts'
-import { listNames, type Problem, type Scene } from './problem.ts'
-import { isComplete, type Pod } from './snapshot.ts'
+import { listNames, type Problem, type Scene, type Standing, weaker } from './problem.ts'
+import { findFailedRelease } from './releases.ts'
+import { describeDeadlock } from './rollout-problems.ts'
+import type { Pod } from './snapshot.ts'
 
 interface Troubled extends Trouble {
   readonly pod: Pod
+  readonly standing: Standing
   /** The owners of the pods that it needs, and that are not ready. */
   readonly needs: readonly string[]
 }
@@ -24,11 +32,20 @@ interface Troubled extends Trouble {
 export function podProblems(scene: Scene): Problem[] {
   const troubled = scene.pods.flatMap((pod): Troubled[] => {
     const trouble = isExplainedElsewhere(scene, pod) ? undefined : explainPod(scene, pod)
-    return trouble ? [{ ...trouble, pod, needs: unreadyNeeds(scene, pod, trouble) }] : []
+    if (!trouble) return []
+    return [
+      {
+        ...trouble,
+        pod,
+        standing: standingOf(scene, pod, trouble),
+        needs: unreadyNeeds(scene, pod, trouble),
+      },
+    ]
   })
   const states: readonly Trouble['state'][] = ['cannot-start', 'crashes', 'waits', 'starting']
   const worst = troubled
     .toSorted((one, other) => states.indexOf(one.state) - states.indexOf(other.state))
+    .toSorted((first, second) => Number(first.standing !== 'cause') - Number(second.standing !== 'cause'))
     .filter(({ pod }, at, all) => all.findIndex((one) => ownerOf(one.pod) === ownerOf(pod)) === at)
   const roots = worst.filter(({ needs }) => !needs.length).map(({ pod }) => ownerOf(pod))
   const waiting = worst.filter(
@@ -39,25 +56,27 @@ export function podProblems(scene: Scene): Problem[] {
     .map((one) => {
       const owner = ownerOf(one.pod)
       const same = troubled.flatMap(({ pod }) => (ownerOf(pod) === owner ? pod : []))
-      const waiters = waiting.flatMap(({ pod, needs }) => (needs.includes(owner) ? ownerOf(pod) : []))
+      const waiters = waiting.flatMap(({ pod, needs }) => (needs.includes(owner) ? pod : []))
       return toProblem(scene, one, same, waiters)
     })
 }
 
 /** A Job may succeed at a later attempt. A claim or a node that is at fault has its own problem. */
-function isExplainedElsewhere({ owners, claims, nodes, events, storageClasses }: Scene, pod: Pod): boolean {
+function isExplainedElsewhere(scene: Scene, pod: Pod): boolean {
+  const { claims, nodes, history } = scene
   const { namespace, owner } = pod
   const lost = nodes.flatMap(({ name, faults }) => (faults.includes('NotReady') ? name : []))
-  const isStuck = ({ uid, className }: Scene['claims'][number]) =>
-    !storageClasses.includes(className) || events.some((event) => event.uid === uid && event.isWarning)
+  // RKE2's own pods restart while a cluster comes up.
+  const isFromStart =
+    pod.ready &&
+    isPartOfRke2(subjectOf(pod)) &&
+    pod.containers.every(({ end }) => !end || end.at < (history?.since ?? scene.now - 60))
   return (
-    owners.some(
-      (one) => one.isComplete && ownerOf({ namespace: one.namespace, owner: one }) === ownerOf(pod),
-    ) ||
+    isFromStart ||
+    findOwner(scene, pod)?.isComplete ||
     (owner.kind !== 'Job' && pod.replicas.every(({ node }) => lost.includes(node))) ||
     claims.some(
-      (one) =>
-        one.namespace === namespace && pod.claims.includes(one.name) && one.phase !== 'Bound' && isStuck(one),
+      (one) => one.namespace === namespace && pod.claims.includes(one.name) && explainClaim(scene, one),
     )
   )
 }
@@ -70,23 +89,28 @@ const unreadyNeeds = (scene: Scene, pod: Pod, { state }: Trouble): string[] =>
         return behind.some(({ ready }) => ready) ? [] : behind.map(ownerOf)
       })
 
-function toProblem(scene: Scene, one: Troubled, same: readonly Pod[], waiters: readonly string[]): Problem {
+function toProblem(scene: Scene, one: Troubled, same: readonly Pod[], waiters: readonly Pod[]): Problem {
   const { pod, what, details, needs, state } = one
-  const missing = state === 'crashes' || state === 'waits' ? missingService(scene, pod) : ''
+  const missing = state === 'crashes' || state === 'waits' ? describeWrongAddress(scene, pod) : ''
   const hooks = scene.webhooks.filter(({ namespace, service }) => {
     const found = findService(scene, namespace, service)
     return found && selects(found, pod) && !podsOf(scene, found).some(({ ready }) => ready)
   })
   const count = same.reduce((sum, { count: some }) => sum + some, 0)
   const [node] = nodesOf([pod])
-  const needed = [...waiters, ...hooks.map(({ kind, name }) => `${kind} ${name}`)]
+  const needed = [...waiters.map(ownerOf), ...hooks.map(({ kind, name }) => `${kind} ${name}`)]
+  const kind = hooks.length && pod.namespace !== SYSTEM ? 'webhook' : kindOf(one, missing !== '')
   return {
-    kind: hooks.length && pod.namespace !== SYSTEM ? 'webhook' : kindOf(one, missing !== ''),
+    kind,
+    standing: weaker(one.standing, kind === 'minor' ? 'suspect' : 'cause'),
+    about: [...[pod, ...waiters].map(subjectOf), ...hooks.map((hook) => ({ ...hook, namespace: '' }))],
     title: `${ownerOf(pod)} ${what}`,
     details: [
       missing,
       needs.length ? `It uses ${listNames(needs)}, which is not ready.` : '',
       ...details,
+      ...(state === 'cannot-start' ? [] : quotePeers(scene, pod)),
+      describeDeadlock(scene, pod),
       needed.length ? `Waiting for it: ${listNames(needed)}.` : '',
       pod.owner.kind === 'Pod'
         ? ''
@@ -97,30 +121,27 @@ function toProblem(scene: Scene, one: Troubled, same: readonly Pod[], waiters: r
 
 function kindOf({ pod, state, needs }: Troubled, lacksService: boolean): Problem['kind'] {
   const isVital = /^(cilium|rke2-coredns-rke2-coredns)$/.test(pod.owner.name) || isIngressController(pod)
-  if (pod.namespace === SYSTEM && isVital && state !== 'starting') return 'system'
-  if (pod.namespace === SYSTEM && /^(helm-install-)?(rke2-|hubble-)/.test(pod.owner.name)) return 'minor'
-  if (state === 'cannot-start') return state
+  if (isPartOfRke2(subjectOf(pod))) return isVital && state !== 'starting' && !pod.ready ? 'system' : 'minor'
+  if (state === 'cannot-start' && !pod.ready) return state
   if (lacksService) return 'route'
-  return needs.length || state === 'starting' ? 'symptom' : 'failing'
+  // A pod without an owner is usually a test.
+  const isTest = pod.owner.kind === 'Pod' && pod.phase === 'Failed'
+  return needs.length || isTest || state === 'starting' ? 'symptom' : 'failing'
 }
 
-/** Says which Service the pod names that does not exist. Empty if there is none. */
-function missingService(scene: Scene, { namespace: from, containers }: Pod): string {
-  const [missing] = containers
-    .flatMap(({ hosts, ready, state }) =>
-      ready || (state === 'waiting' && containers.some(({ isInit }) => isInit)) ? [] : hosts,
-    )
-    .flatMap((host) => serviceNamed(scene, host, from) ?? [])
-    .filter(({ namespace, name }) => !findService(scene, namespace, name))
-  if (!missing || !isComplete(scene, 'services')) return ''
-  const name = missing.namespace === from ? missing.name : pathOf(missing)
-  return `Its command or a variable names the Service ${name}, which does not exist. ${describeServices(scene, missing.namespace)}`
+function standingOf(scene: Scene, pod: Pod, { state, standing = 'cause' }: Trouble): Standing {
+  const owner = findOwner(scene, pod)
+  if (owner && isSuperseded(scene, owner)) return 'earlier'
+  // An evicted pod stays beside its replacement.
+  if (pod.phase === 'Failed' && owner?.rollout && owner.rollout.available >= owner.wanted)
+    return pod.count > 1 ? 'suspect' : 'earlier'
+  const mayBeNormal =
+    state === 'starting' || (pod.owner.kind === 'Pod' && pod.phase === 'Failed' && state === 'crashes')
+  return mayBeNormal && !findFailedRelease(scene, pod.namespace) ? 'suspect' : standing
 }
 
-/** Lists the Services of a namespace, for a name that is not among them. */
-export function describeServices({ services }: Scene, namespace: string): string {
-  const names = services.flatMap((one) => (one.namespace === namespace ? one.name : []))
-  return names.length
-    ? `Services in ${namespace}: ${listNames(names)}.`
-    : `There is no Service in ${namespace}.`
+/** Whether the pod is failing now, and not on purpose as far as one can tell. */
+export function isHarmed(scene: Scene, pod: Pod): boolean {
+  const trouble = isExplainedElsewhere(scene, pod) ? undefined : explainPod(scene, pod)
+  return trouble !== undefined && standingOf(scene, pod, trouble) === 'cause'
 }

@@ -1,7 +1,7 @@
 import type { Snapshot } from './snapshot.ts'
 
 /** Kinds of problems, each before those that it can cause. */
-export const ORDER = [
+const ORDER = [
   'node',
   'system',
   'webhook',
@@ -10,20 +10,47 @@ export const ORDER = [
   'blocked',
   'route',
   'failing',
-  'deleted',
+  'status',
+  'logged',
   'symptom',
+  'release',
   'exposed',
   'minor',
 ] as const
 
-/** Something that keeps an application from working. */
+const STANDINGS = ['cause', 'suspect', 'earlier'] as const
+
+/** A cause does harm now. A suspect also occurs beside healthy applications. Earlier trouble has passed. */
+export type Standing = (typeof STANDINGS)[number]
+
+export const weaker = (first: Standing, second: Standing): Standing =>
+  STANDINGS.indexOf(first) > STANDINGS.indexOf(second) ? first : second
+
+export interface Subject {
+  readonly kind: string
+  readonly namespace: string
+  readonly name: string
+}
+
+/** Something that may keep an application from working. */
 export interface Problem {
   readonly kind: (typeof ORDER)[number]
+  readonly standing: Standing
+  /** The object at fault, and then those whose trouble this explains. */
+  readonly about: readonly Subject[]
   /** Names the object and what is wrong with it, in one line. */
   readonly title: string
   /** The evidence, and then what to change. Empty lines are left out. */
   readonly details: readonly string[]
 }
+
+/** The likeliest cause first. */
+export const sortProblems = (problems: readonly Problem[]): Problem[] =>
+  problems.toSorted(
+    (first, second) =>
+      STANDINGS.indexOf(first.standing) - STANDINGS.indexOf(second.standing) ||
+      ORDER.indexOf(first.kind) - ORDER.indexOf(second.kind),
+  )
 
 /** The cluster's workloads, and what only the runner knows about the cluster. */
 export interface Scene extends Snapshot {
@@ -33,6 +60,8 @@ export interface Scene extends Snapshot {
   readonly exposed: readonly { port: number; nodes: readonly string[]; isHealthy: boolean }[]
   /** The node through which the runner reaches external addresses of Services, with `cloud: local`. */
   readonly entryNode?: string | undefined
+  /** The namespaces whose logs were asked for. */
+  readonly logsOf?: readonly string[]
 }
 
 /** Shortens a message in the middle, because the cause comes last. */

@@ -50,7 +50,7 @@ const REFUSALS: readonly (Refusal & { readonly sign: RegExp })[] = [
   {
     sign: /error looking up service account/,
     rule: 'no ServiceAccount',
-    next: 'Create it, or change serviceAccountName. A pre-install hook of Helm runs before the chart’s own ServiceAccount exists.',
+    next: 'Create it, or change serviceAccountName.',
     mayPass: true,
   },
   {

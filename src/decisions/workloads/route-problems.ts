@@ -1,9 +1,20 @@
 import { advice } from '../../runtime/advice.ts'
-import { isActive, nodesOf, ownerOf, pathOf, podsOf, portsOf, SYSTEM, selects, targetOf } from './look-up.ts'
+import { suggestService } from './logged-addresses.ts'
+import {
+  isActive,
+  nodesOf,
+  ownerOf,
+  pathOf,
+  podsOf,
+  portsOf,
+  SYSTEM,
+  selects,
+  servicesUsedBy,
+  targetOf,
+} from './look-up.ts'
 import { chooseClass } from './object-problems.ts'
-import { describeServices } from './pod-problems.ts'
 import { listNames, type Problem, type Scene } from './problem.ts'
-import { isInUse, type Route } from './routes.ts'
+import { hasFailingClient, isInUse, type Route } from './routes.ts'
 import { isComplete, type Pod, type Service, type ServicePort } from './snapshot.ts'
 
 /** Follows each Ingress, webhook and Service to a ready pod, and names where the way ends. Pods that are not ready have their own problems. */
@@ -11,13 +22,19 @@ export function routeProblems(scene: Scene, routes: readonly Route[]): Problem[]
   return [
     ...classProblems(scene),
     ...(isComplete(scene, 'services') ? routes.flatMap((route) => missingBackend(scene, route)) : []),
-    ...scene.services.flatMap((service) => {
+    ...scene.services.flatMap((service): Problem | [] => {
       const own = routes.filter((route) => route.service === service)
       const problem = explainService(scene, service, own, isInUse(scene, routes, service))
       if (!problem) return []
+      const isIdle =
+        problem.mayBeMeant &&
+        !own.length &&
+        !scene.pods.some((pod) => servicesUsedBy(scene, pod).includes(service))
       const users = own.length ? `It is the target of ${listNames(own.map(({ from }) => from))}.` : ''
       return {
-        kind: own.some(({ client }) => client === 'api') ? ('webhook' as const) : ('route' as const),
+        kind: own.some(({ client }) => client === 'api') ? 'webhook' : isIdle ? 'minor' : 'route',
+        standing: problem.mayBeMeant ? 'suspect' : 'cause',
+        about: [{ ...service, kind: 'Service' }],
         title: `Service ${pathOf(service)} ${problem.what}`,
         details: [...problem.details, users],
       }
@@ -34,6 +51,8 @@ const classProblems = (scene: Scene): Problem[] =>
     .filter(() => isComplete(scene, 'ingressClasses'))
     .map((ingress) => ({
       kind: 'route',
+      standing: 'cause',
+      about: [{ ...ingress, kind: 'Ingress' }],
       title: `Ingress ${pathOf(ingress)} has no controller (no IngressClass ${ingress.className || 'exists'})`,
       details: [chooseClass('spec.ingressClassName', scene.ingressClasses, 'an ingress controller')],
     }))
@@ -43,23 +62,24 @@ function missingBackend(
   { from, client, namespace, name, wantedPort, service, port }: Route,
 ): Problem[] {
   if (port || service?.type === 'ExternalName') return []
-  const kind = client === 'api' ? 'webhook' : 'route'
+  const about = [{ kind: 'Service', namespace, name }]
+  const rank = { kind: client === 'api' ? 'webhook' : 'route', standing: 'cause', about } as const
   const path = `the Service ${namespace}/${name}`
   if (!service) {
     const next =
       client === 'api' ? 'Correct the name. If an uninstalled chart has left it behind, delete it.' : ''
     return [
       {
-        kind,
+        ...rank,
         title: `${from} leads to ${path}, which does not exist`,
-        details: [describeServices(scene, namespace), next],
+        details: [suggestService(scene, { namespace, name }), next],
       },
     ]
   }
   const ports = service.ports.map((one) => `${one.port}${one.name ? ` (${one.name})` : ''}`)
   return [
     {
-      kind,
+      ...rank,
       title: `${from} leads to port ${wantedPort} of ${path}, which has no such port`,
       details: [`Use a port of the Service, not of the container: ${listNames(ports)}.`],
     },
@@ -69,6 +89,8 @@ function missingBackend(
 interface Fault {
   readonly what: string
   readonly details: readonly string[]
+  /** Charts have many Services and ports for parts that are turned off. */
+  readonly mayBeMeant?: boolean
 }
 
 function explainService(
@@ -84,14 +106,42 @@ function explainService(
   const ready = pods.filter((pod) => pod.ready)
   const [first] = ready
   if (!first) return undefined
-  const faults = new Map(service.ports.map((port) => [port, explainPort(scene, port, ready)]))
+  const faults = new Map(
+    service.ports.map((port) => [port, explainPort(scene, port, ready, hasFailingClient(scene, service))]),
+  )
   const routed = routes.map(({ port }) => port && faults.get(port)).find(Boolean)
   // A pod that answers on another port has only a part turned off.
   const isSilent = !scene.connections.some(
     ({ ip, result }) => result === 'open' && ip === first.replicas[0]?.ip,
   )
   const isDead = [...faults.values()].every(Boolean) && (isUsed || isSilent)
-  return routed ?? (isDead ? [...faults.values()][0] : undefined) ?? missesEntry(scene, service, ready)
+  const fault = [...faults.values()].find(Boolean)
+  return (
+    routed ??
+    (isDead ? fault : undefined) ??
+    missesEntry(scene, service, ready) ??
+    selectsStrangers(service, ready) ??
+    (fault && { ...fault, mayBeMeant: true })
+  )
+}
+
+/** Requests, and kubectl port-forward, go to any pod that the selector matches. A canary does that on purpose. */
+function selectsStrangers({ ports, selector }: Service, pods: readonly Pod[]): Fault | undefined {
+  const owners = new Set(pods.map(ownerOf))
+  if (owners.size < 2) return undefined
+  const lacking = ports.flatMap((port) =>
+    pods
+      .filter((pod) => !portsOf(pod).some(({ containerPort }) => containerPort === targetOf(port, pod)))
+      .map((pod) => `${ownerOf(pod)} declares no port ${port.targetPort}.`),
+  )
+  return {
+    what: `selects pods of several owners: ${listNames([...owners])}`,
+    details: [
+      ...new Set(lacking),
+      `If only one is meant, add a label to its selector ${formatLabels(selector)}.`,
+    ],
+    mayBeMeant: true,
+  }
 }
 
 const formatLabels = (labels: Readonly<Record<string, string>>) =>
@@ -105,16 +155,26 @@ function withoutPods(scene: Scene, service: Service, isUsed: boolean): Fault | u
   const owner = scene.owners.find((one) => selects(service, one))
   // An owner that wants pods and has none has its own problem.
   if (owner)
-    return isUsed && !owner.wanted
-      ? { what: `has no pods, because ${owner.kind} ${pathOf(owner)} has 0 replicas`, details: [] }
+    return !owner.wanted
+      ? {
+          what: `has no pods, because ${owner.kind} ${pathOf(owner)} has 0 replicas`,
+          details: [],
+          mayBeMeant: !isUsed,
+        }
       : undefined
   const neighbors = scene.pods.filter((pod) => pod.namespace === service.namespace && isActive(pod))
   const unselected = neighbors.filter(
     (pod) => portsOf(pod).length && !scene.services.some((one) => selects(one, pod)),
   )
-  if (!isUsed && !unselected.length) return undefined
   const candidates = (unselected.length ? unselected : neighbors).slice(0, 3)
+  // The pod's port shows that the Service was written for it.
+  const hasTarget = unselected.some((pod) =>
+    service.ports.some((port) =>
+      portsOf(pod).some(({ containerPort }) => containerPort === targetOf(port, pod)),
+    ),
+  )
   return {
+    mayBeMeant: !isUsed && !hasTarget,
     what: `selects no pod: its selector is ${formatLabels(service.selector)}`,
     details: [
       ...new Set(
@@ -125,7 +185,12 @@ function withoutPods(scene: Scene, service: Service, isUsed: boolean): Fault | u
   }
 }
 
-function explainPort({ connections }: Scene, port: ServicePort, pods: readonly Pod[]): Fault | undefined {
+function explainPort(
+  { connections }: Scene,
+  port: ServicePort,
+  pods: readonly Pod[],
+  isFailing: boolean,
+): Fault | undefined {
   const pod = pods.find((one) => targetOf(port, one) !== undefined)
   const declared = pods.flatMap(portsOf)
   const names = listNames(
@@ -136,8 +201,21 @@ function explainPort({ connections }: Scene, port: ServicePort, pods: readonly P
     return { what: `leads to a port named ${port.targetPort}, which its pods don’t have`, details: [choose] }
   const target = targetOf(port, pod)
   const tried = connections.find(({ ip, port: number }) => ip === pod.replicas[0]?.ip && number === target)
-  if (port.protocol !== 'TCP' || tried?.result !== 'refused') return undefined
   const isDeclared = declared.some(({ containerPort }) => containerPort === target)
+  // Nobody could try a pod that has been deleted.
+  if (!tried && declared.length && !isDeclared)
+    return {
+      what: `leads to port ${target}, which ${ownerOf(pod)} does not declare`,
+      details: [choose],
+      mayBeMeant: !isFailing,
+    }
+  if (isDeclared && !declared.some((own) => own.containerPort === target && own.protocol === port.protocol))
+    return {
+      what: `leads to ${port.protocol} ${target}, which ${ownerOf(pod)} declares with another protocol`,
+      details: [],
+      mayBeMeant: true,
+    }
+  if (port.protocol !== 'TCP' || tried?.result !== 'refused') return undefined
   const listen = `Make the program listen on 0.0.0.0:${target}: 127.0.0.1 can’t be reached from outside the pod. If it is still starting, give it a readinessProbe.`
   return {
     what: `leads to port ${target} of ${ownerOf(pod)}, which refuses connections`,

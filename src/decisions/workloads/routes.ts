@@ -54,8 +54,9 @@ export function routesOf(scene: Scene): Route[] {
 /** Whether anything shows that the Service is meant to answer. Charts have many that are not, such as those for metrics that are off. */
 export const isInUse = (scene: Scene, routes: readonly Route[], service: Service): boolean =>
   routes.some((route) => route.service === service) ||
-  (service.namespace !== SYSTEM &&
-    (service.type !== 'ClusterIP' ||
-      scene.pods.some(
-        (pod) => !pod.ready && pod.phase !== 'Succeeded' && servicesUsedBy(scene, pod).includes(service),
-      )))
+  (service.namespace !== SYSTEM && (service.type !== 'ClusterIP' || hasFailingClient(scene, service)))
+
+export const hasFailingClient = (scene: Scene, service: Service): boolean =>
+  scene.pods.some(
+    (pod) => !pod.ready && pod.phase !== 'Succeeded' && servicesUsedBy(scene, pod).includes(service),
+  )

@@ -64,11 +64,7 @@ const ADVICE: readonly (readonly [RegExp, (shortage: Shortage) => string])[] = [
     /volume node affinity|PersistentVolume's node affinity|no available volume zone/,
     () => 'Its volume is on a node, or in a zone, where the pod can’t run.',
   ],
-  [
-    /persistentvolumeclaim "[^"]*" not found/,
-    () =>
-      'Create the claim, or correct claimName. A pre-install hook of Helm runs before the chart’s claims exist.',
-  ],
+  [/persistentvolumeclaim "[^"]*" not found/, () => 'Create the claim, or correct claimName.'],
   [/unbound immediate|persistent volumes to bind/, () => 'Check storageClassName of its claims.'],
   [/ReadWriteOncePod/, () => 'Only one pod can use a claim with ReadWriteOncePod.'],
   [/max volume count/, (shortage) => `Use fewer volumes, or ${moreNodes(shortage)}.`],
@@ -79,7 +75,7 @@ const ADVICE: readonly (readonly [RegExp, (shortage: Shortage) => string])[] = [
 
 /** The scheduler's reasons, without what it says about preemption. */
 export const schedulingReasons = (message: string): string =>
-  message.replace(/(\.? no new claims to deallocate,)? preemption:.*/, '')
+  message.replace(/(\.? no new claims to deallocate,)? preemption:.*/, '').replace(/\. not found$/, '')
 
 /** What to change for a pod that fits no node: a line for each reason in the scheduler's message. */
 export function schedulingAdvice(message: string, shortage: Shortage): string[] {

@@ -47,7 +47,9 @@ const container = z.object({
   message: line,
   restarts: z.number(),
   /** How it ended the last time. */
-  end: end.optional(),
+  end: end.extend({ startedAt: z.number().default(0) }).optional(),
+  /** 0 unless it runs. */
+  startedAt: z.number().default(0),
 })
 export type Container = z.output<typeof container>
 
@@ -61,6 +63,8 @@ const pod = z.object({
   deletedAt: z.number(),
   phase: line,
   ready: z.boolean(),
+  /** When `ready` last changed. */
+  readyAt: z.number().default(0),
   /** Why it is not scheduled, or why the kubelet has ended or refused it. */
   reason: line,
   message: line,
@@ -285,8 +289,6 @@ export const snapshotSchema = z.object({
   webhooks: list(z.object({ kind: line, name: line, namespace: line, service: line, port: z.number() })),
   /** The last event of each kind for objects that had a warning, the newest first. */
   events: list(event),
-  /** The namespaces in which a release of Helm has failed, or is not finished. */
-  failedReleases: list(line),
   /** The last two revisions of each release, apart from those of RKE2 that are deployed. */
   releases: list(release),
   /** Objects of all kinds that have a status or a warning, or are being deleted. Nodes, pods and owners only in the last case. */

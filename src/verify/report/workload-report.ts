@@ -1,44 +1,65 @@
 import { findProblems } from '../../decisions/workloads/find-problems.ts'
+import { askForLogs } from '../../decisions/workloads/log-errors.ts'
 import type { Problem, Scene } from '../../decisions/workloads/problem.ts'
 import type { PodLog } from '../../decisions/workloads/snapshot.ts'
-import { settingOf } from '../../runtime/next-step.ts'
+import { timelineOf } from '../../decisions/workloads/timeline.ts'
 import { isOrAre, pluralize } from '../../runtime/pluralize.ts'
 
 const MAX_PROBLEMS = 20
+const LABELS = { cause: '', suspect: 'Suspect: ', earlier: 'Earlier: ' }
 
 export interface WorkloadReport {
   readonly problems: readonly Problem[]
-  /** The likeliest cause with its details, or what was looked at. */
+  /** Whether `first` is a cause. Only a cause becomes the job's annotation. */
+  readonly hasCause: boolean
+  /** The first problem with its details, or what was looked at. */
   readonly first: string
   /** The other problems, and what could not be read. */
   readonly lines: readonly string[]
+  readonly timeline: readonly string[]
   readonly logs: readonly PodLog[]
 }
 
 /** Says why applications don't work, the likeliest cause first. @param logsOf the namespaces whose logs were asked for */
 export function reportWorkloads(scene: Scene, logsOf: readonly string[]): WorkloadReport {
-  const problems = findProblems(scene)
-  const [first = describeSearch(scene), ...others] = problems
+  const problems = findProblems({ ...scene, logsOf })
+  const hasCause = problems[0]?.standing === 'cause'
+  const [first = `No cause was found in the cluster. ${describeSearch(scene)}`, ...others] = problems
     .slice(0, MAX_PROBLEMS)
-    .map(({ title, details }) => [title, ...details].join('\n  '))
+    .map(({ standing, title, details }) => [`${LABELS[standing]}${title}`, ...details].join('\n  '))
   const unlisted = problems.length - MAX_PROBLEMS
-  const example = scene.pods.find(({ namespace }) => namespace !== 'kube-system')?.namespace
+  const example = [...scene.pods, ...(scene.history?.pods ?? [])].find(
+    ({ namespace }) => namespace !== 'kube-system',
+  )?.namespace
   const lines = [
     ...others,
     unlisted > 0 ? `${pluralize(unlisted, 'more problem')} ${isOrAre(unlisted)} not listed.` : '',
+    problems.length && !hasCause ? `This may not be why the job failed. ${describeSearch(scene)}` : '',
     ...scene.unread.map(({ what, message }) => `Not read, or only in part: ${nameOfList(what)} (${message})`),
     ...missingLogs(scene, logsOf),
-    example && !problems.length && !logsOf.length
-      ? `For the logs of your pods, name their namespaces: ${settingOf('logs-of', example)}`
+    example && !hasCause && !logsOf.length
+      ? `For the logs of your pods, name their namespaces: ${askForLogs(scene, example)}`
       : '',
   ]
-  return { problems, first, lines: lines.filter(Boolean), logs: scene.logs }
+  return {
+    problems,
+    hasCause,
+    first,
+    lines: lines.filter(Boolean),
+    timeline: timelineOf(scene),
+    logs: scene.logs,
+  }
 }
 
+const LIST_NAMES = new Map([
+  ['drops', 'Hubble’s dropped connections'],
+  ['statuses', 'the status of other objects'],
+  ['releases', 'Helm releases'],
+  ['history', 'what was deleted during the job'],
+])
+
 const nameOfList = (what: string) =>
-  what === 'drops'
-    ? 'Hubble’s dropped connections'
-    : what.replace(/[A-Z]/, (letter) => ` ${letter.toLowerCase()}`)
+  LIST_NAMES.get(what) ?? what.replace(/[A-Z]/, (letter) => ` ${letter.toLowerCase()}`)
 
 function describeSearch({
   nodes,
@@ -50,6 +71,7 @@ function describeSearch({
   exposed,
   policies,
   unread,
+  history,
 }: Scene): string {
   const counts = [
     [nodes.length, 'node'],
@@ -63,9 +85,12 @@ function describeSearch({
   ] as const
   const seen = [
     ...counts.flatMap(([count, noun, plural]) => (count ? pluralize(count, noun, plural) : [])),
-    ...['events', 'drops'].filter((name) => !unread.some(({ what }) => what === name)).map(nameOfList),
+    ...['statuses', 'releases', 'events', 'drops']
+      .filter((name) => !unread.some(({ what }) => what === name))
+      .map(nameOfList),
+    ...(history ? [nameOfList('history')] : []),
   ]
-  return `No cause was found in the cluster. Looked at: ${seen.join(', ')}.`
+  return `Looked at: ${seen.join(', ')}.`
 }
 
 function missingLogs(
@@ -116,5 +141,8 @@ export function workloadSummary(cluster: string, report: WorkloadReport): string
   const pods = codeBlock([report.first, ...report.lines].join('\n'))
   const logs = codeBlock(report.logs.map((log) => logText(shorten(log))).join('\n\n'))
   const details = report.logs.length ? `\n<details><summary>Logs</summary>\n\n${logs}\n\n</details>\n` : ''
-  return `### Pods of ${cluster}\n\n${pods}\n${details}`
+  const timeline = report.timeline.length
+    ? `\nWhat happened (UTC):\n\n${codeBlock(report.timeline.join('\n'))}\n`
+    : ''
+  return `### Pods of ${cluster}\n\n${pods}\n${timeline}${details}`
 }

@@ -1,0 +1,96 @@
+import { settingOf } from '../../runtime/next-step.ts'
+import { type Scene, shortenMessage } from './problem.ts'
+import type { Pod, PodLog } from './snapshot.ts'
+
+const MAX_ERRORS = 4
+const LAST_LINES = 3
+const MAX_LINE = 2_000
+
+// A level in words, klog's E0102, an exception's name, or the status of an access log.
+const SEVERE =
+  /\b(error|err|fatal|panic|crit(ical)?|emerg|severe|exception)\b|^[EF]\d{4} |[a-z](error|exception)\b|" 5\d\d /i
+const FAILURE =
+  /\b(fail(ed|ure|s)?|refused|denied|forbidden|unauthorized|rejected|cannot|can't|could ?n[o']t|unable|invalid|unknown|expired|missing|timed out|unreachable|no such|no space|not (found|permitted|allowed|set)|bad address|read-only file)\b/i
+const HARMLESS = /\b(0|no|without) (errors?|fail\w+)|\b(err(ors?)?|failed)"?[=:] ?(0\b|null|<?nil|false|"")/gi
+const ROUTINE = /^.{0,50}\b(info|debug|trace|notice)\b|^I\d{4} /i
+const STACK_FRAME = /^\s+(at |File |raise |throw |\.\.\. |\/)|^(Traceback|goroutine) /
+const RECOVERY = /(?<!not )\b(connected|established|recovered|listening|ready to|started|succeeded)\b/i
+
+function isError(line: string): boolean {
+  const text = line.replace(HARMLESS, '')
+  return !STACK_FRAME.test(line) && (SEVERE.test(text) || (FAILURE.test(text) && !ROUTINE.test(text)))
+}
+
+/** Lines that differ only in times, counters and ids say the same. */
+const shapeOf = (line: string) => line.replace(/\b[\da-f-]{8,}\b|\d+/g, '0')
+
+/** Each kind of line once, where it stood last, with how often it was there. */
+function distinct(lines: readonly string[]): string[] {
+  const kinds = new Map<string, { line: string; count: number }>()
+  for (const line of lines) {
+    const shape = shapeOf(line)
+    const count = (kinds.get(shape)?.count ?? 0) + 1
+    kinds.delete(shape)
+    kinds.set(shape, { line, count })
+  }
+  return [...kinds.values()].map(
+    ({ line, count }) => `${shortenMessage(line.trim())}${count > 1 ? ` (${count} times)` : ''}`,
+  )
+}
+
+const linesOf = (logs: readonly PodLog[]): string[] =>
+  logs
+    .toSorted((first, second) => Number(second.previous) - Number(first.previous))
+    .flatMap(({ text }) => text.split('\n'))
+    .flatMap((line) => (line.trim() ? line.slice(0, MAX_LINE) : []))
+
+/** The logs of a pod and its replicas, or of one of their containers. */
+export const logsOf = ({ logs }: Scene, pod: Pod, container?: string): PodLog[] =>
+  logs.filter(
+    (log) =>
+      log.namespace === pod.namespace &&
+      pod.replicas.some(({ name }) => name === log.pod) &&
+      (container ?? log.container) === log.container,
+  )
+
+/** The last distinct errors. Of many, the first is kept too, because the others often follow from it. */
+export function errorsIn(logs: readonly PodLog[]): string[] {
+  const errors = distinct(linesOf(logs).filter(isError))
+  return errors.filter((_, index) => !index || index >= errors.length - MAX_ERRORS)
+}
+
+/** The errors of a pod that works, unless its log goes on to say that they are over. */
+export function lastingErrors(scene: Scene, pod: Pod): string[] {
+  const isOver = (log: PodLog) => {
+    const lines = linesOf([log])
+    const end = lines.findLastIndex(isError) + 1
+    const before = new Set(lines.slice(0, end).map(shapeOf))
+    return lines.slice(end).some((line) => RECOVERY.test(line) && !before.has(shapeOf(line)))
+  }
+  return errorsIn(logsOf(scene, pod).filter((log) => !log.previous && !isOver(log)))
+}
+
+/** The prefix keeps a line from being taken for ours, or for a command to the runner. */
+export const quote = (heading: string, lines: readonly string[]): string[] =>
+  lines.length ? [heading, ...lines.map((line) => `| ${line}`)] : []
+
+/** Says which value of `logs-of` covers a namespace. One that a test tool deletes has a new name each time. */
+export function askForLogs({ history }: Scene, namespace: string): string {
+  const isTemporary = history?.namespaces.some(({ name }) => name === namespace)
+  return settingOf('logs-of', isTemporary ? "'*'" : namespace)
+}
+
+/** What a person would pick from the logs of a failing pod: its errors, and how it ends. */
+export function quoteLogs(scene: Scene, pod: Pod, container?: string): string[] {
+  const logs = logsOf(scene, pod, container)
+  const isAsked = scene.logsOf?.some((name) => name === '*' || name === pod.namespace)
+  if (!logs.length) return isAsked ? [] : [`For its log, set ${askForLogs(scene, pod.namespace)}.`]
+  const errors = errorsIn(logs)
+  const lines = distinct(linesOf(logs).filter((line) => !STACK_FRAME.test(line)))
+  // A program may explain itself without any of the usual words.
+  const last = lines.slice(-LAST_LINES)
+  return quote(
+    container && pod.containers.length > 1 ? `From the log of ${container}:` : 'From its log:',
+    lines.filter((line) => errors.includes(line) || last.includes(line)),
+  )
+}

@@ -1,0 +1,74 @@
+import { errorsIn, logsOf } from './log-errors.ts'
+import { findService, pathOf, serviceNamed } from './look-up.ts'
+import { listNames, type Scene } from './problem.ts'
+import { isComplete, type Pod } from './snapshot.ts'
+
+/** Whether a line of a log is about reaching another program. */
+export const isAboutNetwork = (line: string): boolean =>
+  /conn|time.?out|timed out|deadline|reach|resolv|address|lookup|dial|unavailable|wait|host|dns|notfound|upstream|:\/\//i.test(
+    line,
+  )
+
+const HOST = '([a-z][a-z0-9-]*(?:\\.[a-z0-9-]+)*)'
+// In a URL, before a port, with the cluster's domain, and in the errors of common resolvers.
+const ADDRESSES = [
+  `://(?:[^\\s/]*@)?${HOST}(?::(\\d+))?(?=[/\\s"',]|: |$)`,
+  `(?:^|[\\s="'(])(?!(?:status|code|line|port|pid|errno|error):)${HOST}:(\\d{2,5})\\b`,
+  '(?:^|[^\\w.-])((?:[a-z0-9-]+\\.){2,3}svc)\\b',
+  `(?:bad address '|: lookup |ENOTFOUND |UnknownHostException: |resolve host: |host name "|in upstream ")${HOST}`,
+].map((pattern) => new RegExp(pattern, 'g'))
+
+const addressesIn = (errors: readonly string[]) =>
+  errors
+    .filter(isAboutNetwork)
+    .flatMap((line) => ADDRESSES.flatMap((pattern) => [...line.matchAll(pattern)]))
+    .map(([, host = '', port]) => ({ host, port: Number(port) }))
+
+/** Adds the hosts that containers name in their errors, wherever those were configured. */
+export const withLoggedHosts = (scene: Scene): Scene => ({
+  ...scene,
+  pods: scene.pods.map((pod) => ({
+    ...pod,
+    containers: pod.containers.map((container) => {
+      const logged = addressesIn(errorsIn(logsOf(scene, pod, container.name)))
+      return { ...container, hosts: [...logged.map(({ host }) => host), ...container.hosts] }
+    }),
+  })),
+})
+
+/** Says which Service, or port of one, a pod names that does not exist. Empty if there is none. */
+export function describeWrongAddress(scene: Scene, pod: Pod): string {
+  if (!isComplete(scene, 'services')) return ''
+  const errors = errorsIn(logsOf(scene, pod))
+  const hasInit = pod.containers.some(({ isInit, ready }) => isInit && !ready)
+  // A program that has said what else is wrong may never have used these.
+  const configured = pod.containers
+    .filter(() => !errors.length || errors.some(isAboutNetwork))
+    .flatMap(({ hosts, ready, isInit }) => (ready || (hasInit && !isInit) ? [] : hosts))
+  const logged = addressesIn(errors)
+  const where = logged.length ? 'Its log' : 'Its command or a variable'
+  for (const { host, port } of logged.length ? logged : configured.map((host) => ({ host, port: 0 }))) {
+    const named = serviceNamed(scene, host, pod.namespace)
+    if (!named) continue
+    const service = findService(scene, named.namespace, named.name)
+    const name = named.namespace === pod.namespace ? named.name : pathOf(named)
+    if (!service)
+      return `${where} names the Service ${name}, which does not exist. ${suggestService(scene, named)}`
+    const ports = service.ports.map((own) => own.port)
+    if (port && /\d/.test(service.clusterIp) && !ports.includes(port))
+      return `${where} names port ${port} of the Service ${name}, which has only ${listNames(ports)}.`
+  }
+  return ''
+}
+
+/** Says which Services exist, for a name that is not among them. */
+export function suggestService({ services }: Scene, wanted: { namespace: string; name: string }): string {
+  if (/^(kube-dns|coredns)$/.test(wanted.name))
+    return 'On RKE2, the Service of DNS is rke2-coredns-rke2-coredns in kube-system.'
+  const names = services.flatMap(({ namespace, name }) => (namespace === wanted.namespace ? name : []))
+  const elsewhere = services.filter(({ name }) => name === wanted.name).map(pathOf)
+  const here = names.length
+    ? `Services in ${wanted.namespace}: ${listNames(names)}.`
+    : `There is no Service in ${wanted.namespace}.`
+  return elsewhere.length ? `${here} In other namespaces: ${listNames(elsewhere)}.` : here
+}

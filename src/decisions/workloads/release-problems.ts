@@ -1,0 +1,63 @@
+import { isPartOfRke2, titleOf } from './look-up.ts'
+import { listNames, type Problem, type Scene, shortenMessage, sortProblems } from './problem.ts'
+import { hasFailed, lastRevisions } from './releases.ts'
+import type { Release } from './snapshot.ts'
+
+// With these errors Helm has only waited for an object, which knows more.
+const WAITED = /deadline|timed out|not ready|(job|pod) \S* ?failed|context canceled/i
+
+/** Adds Helm's failed releases: to the problem that Helm has waited for, or as a problem of their own. */
+export function withReleases(scene: Scene, problems: readonly Problem[]): Problem[] {
+  let all = [...problems]
+  const last = lastRevisions(scene.releases)
+  for (const release of scene.releases.filter(hasFailed)) {
+    const own = toProblem(release, last.includes(release))
+    const awaited = sortProblems(all).find(
+      ({ standing, about: [subject] }) =>
+        standing === 'cause' && subject?.namespace === release.namespace && subject.kind !== 'Helm release',
+    )
+    if (own.kind === 'refused' || own.standing !== 'cause' || !awaited) all.push(own)
+    else {
+      const details = [...awaited.details, `${own.title}.`, describeHookOrder(release, awaited)]
+      all = all.with(all.indexOf(awaited), { ...awaited, details, about: [...awaited.about, ...own.about] })
+    }
+  }
+  return all
+}
+
+const listHooks = (hooks: Release['hooks']) => listNames(hooks.map(({ kind, name }) => `${kind} ${name}`))
+
+/** Helm runs pre-install hooks, creates the chart's objects, waits, and runs the rest (pkg/action/install.go). */
+function describeHookOrder({ revision, hooks, status }: Release, { kind, details }: Problem): string {
+  const step = revision === 1 ? 'install' : 'upgrade'
+  const lacksObject = details.some((line) => /not found|does not exist/.test(line))
+  const failed = hooks.find(({ phase }) => phase === 'Failed' || phase === 'Running')
+  if (lacksObject && failed?.events.includes(`pre-${step}`))
+    return `A pre-${step} hook runs before Helm creates the chart’s other objects.`
+  const late = hooks.filter(({ events, phase }) => events.includes(`post-${step}`) && !phase)
+  if (failed || !late.length || status === 'deployed' || !(lacksObject || kind === 'failing')) return ''
+  return `Its post-${step} hook ${listHooks(late)} never ran: with --wait, Helm starts it only once all pods are ready. If a pod needs its work, make it an ordinary object of the chart.`
+}
+
+function toProblem(release: Release, isLast: boolean): Problem {
+  const { namespace, name, revision, status, message, hooks } = release
+  const subject = { kind: 'Helm release', namespace, name }
+  const stopped = listHooks(hooks.filter(({ phase }) => phase === 'Failed' || phase === 'Running'))
+  const isPending = /^(pending-|uninstalling)/.test(status)
+  const isRefused = status === 'failed' && !WAITED.test(message)
+  const what = isPending ? `is still ${status}` : `failed${revision > 1 ? ` in revision ${revision}` : ''}`
+  const isTimeout = status === 'failed' && !isRefused && !stopped && isLast
+  return {
+    kind: isRefused ? 'refused' : 'release',
+    standing: isLast ? (isPartOfRke2(release) ? 'suspect' : 'cause') : 'earlier',
+    about: [subject],
+    title: `${titleOf(subject)} ${what}${stopped && `, at its ${status === 'deployed' ? 'test' : 'hook'} ${stopped}`}`,
+    details: [
+      status === 'failed' ? shortenMessage(message) : '',
+      isPending
+        ? 'Helm is still running, or was interrupted. In this state it refuses to upgrade the release.'
+        : '',
+      isTimeout ? 'Nothing in its namespace is failing now, so --timeout may be too short.' : '',
+    ],
+  }
+}

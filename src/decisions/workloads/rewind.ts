@@ -1,0 +1,102 @@
+import { isActive, ownerOf, SYSTEM } from './look-up.ts'
+import type { Scene, Standing } from './problem.ts'
+import { findFailedRelease, hasFailed } from './releases.ts'
+import type { History, Release } from './snapshot.ts'
+
+/** The cluster before objects of one namespace were deleted. */
+export interface Rewound {
+  readonly namespace: string
+  readonly scene: Scene
+  /** The most that a problem of that time can be now. */
+  readonly standing: Standing
+  /** What has happened since. */
+  readonly note: string
+}
+
+const MAX_NAMESPACES = 10
+// Pods that go within this time belong to one cleanup.
+const CLEANUP_SECONDS = 5
+
+/**
+ * Puts back what `ct`, `helm --atomic`, a hook's delete policy or a test's cleanup has deleted, so that the same
+ * rules can explain it. Namespaces with a failed release come first, and then the most recent.
+ */
+export function rewind(scene: Scene): Rewound[] {
+  const { history } = scene
+  if (!history) return []
+  const deleted = newestFirst([...history.pods, ...history.owners])
+  const names = [...newestFirst(history.releases.filter(hasFailed)), ...deleted].map(
+    ({ namespace }) => namespace,
+  )
+  return [...new Set(names)]
+    .filter((namespace) => namespace !== SYSTEM)
+    .slice(0, MAX_NAMESPACES)
+    .map((namespace) => rewindNamespace(scene, history, namespace))
+}
+
+const newestFirst = <Gone extends { goneAt: number }>(objects: readonly Gone[]): Gone[] =>
+  objects.toSorted((first, second) => second.goneAt - first.goneAt)
+
+function rewindNamespace(present: Scene, history: History, namespace: string): Rewound {
+  const own = <Item extends { namespace: string }>(items: readonly Item[]) =>
+    items.filter((item) => item.namespace === namespace)
+  const restore = <Item extends { namespace: string; name: string; kind?: string }>(
+    live: readonly Item[],
+    gone: readonly (Item & { goneAt: number })[],
+  ): Item[] => {
+    const keys = new Set(own(live).map(({ kind, name }) => `${kind} ${name}`))
+    const isFree = ({ kind, name }: Item) => !keys.has(`${kind} ${name}`) && keys.add(`${kind} ${name}`)
+    return [...live, ...newestFirst(own(gone)).filter(isFree)]
+  }
+  const failures = own<Release>([...present.releases, ...history.releases]).filter(hasFailed)
+  const pods = choosePods(present, newestFirst(own(history.pods)), failures)
+  const times = [...own(history.pods), ...own(history.owners), ...own(history.releases)].map(
+    ({ goneAt }) => goneAt,
+  )
+  const uninstalled = own(history.releases).toSorted((first, second) => second.startedAt - first.startedAt)
+  const scene: Scene = {
+    ...present,
+    now: Math.max(...times),
+    namespaces: [...present.namespaces, ...history.namespaces.filter(({ name }) => name === namespace)],
+    pods: [...pods, ...present.pods.filter((pod) => !pod.deletedAt)],
+    owners: restore(present.owners, history.owners),
+    services: restore(present.services, history.services),
+    ingresses: restore(present.ingresses, history.ingresses),
+    claims: restore(present.claims, history.claims),
+    policies: restore(present.policies, history.policies),
+    // Helm deletes the revisions of a release in any order.
+    releases: restore<Release>(
+      present.releases,
+      uninstalled.map((release) => ({ ...release, goneAt: 0 })),
+    ),
+    // Another pod may have one of the addresses by now.
+    connections: present.connections.filter(({ ip }) => !pods.some(({ replicas }) => replicas[0]?.ip === ip)),
+  }
+  return { namespace, scene, ...judge(present, scene, namespace, failures.length > 0) }
+}
+
+/** The last pods of each owner. Pods that have successors speak only if Helm gave up on them. */
+const choosePods = (present: Scene, deleted: History['pods'], failures: readonly Release[]) =>
+  deleted.filter((pod) => {
+    const isSibling = (other: Scene['pods'][number]) => ownerOf(other) === ownerOf(pod)
+    const successors = present.pods.filter((other) => isSibling(other) && !other.deletedAt)
+    const wasAwaited = failures.some(
+      ({ changedAt }) => pod.createdAt <= changedAt && changedAt <= pod.goneAt + CLEANUP_SECONDS,
+    )
+    if (successors.length) return wasAwaited && !pod.ready && successors.every(({ ready }) => ready)
+    return wasAwaited || pod.goneAt >= (deleted.find(isSibling)?.goneAt ?? 0) - CLEANUP_SECONDS
+  })
+
+function judge(present: Scene, past: Scene, namespace: string, hadFailure: boolean) {
+  const note = 'It has been deleted since.'
+  if (findFailedRelease(past, namespace)) return { standing: 'cause', note } as const
+  // Helm records a rollback by --atomic exactly like one that a test has asked for.
+  if (hadFailure)
+    return {
+      standing: 'earlier',
+      note: 'The release was rolled back or repaired since. If the job failed at helm upgrade --atomic, this is why.',
+    } as const
+  const others = present.pods.filter((pod) => pod.namespace !== SYSTEM && isActive(pod))
+  if (others.some(({ createdAt }) => createdAt >= past.now)) return { standing: 'earlier', note } as const
+  return { standing: others.some((pod) => pod.namespace === namespace) ? 'suspect' : 'cause', note } as const
+}
