@@ -8,7 +8,7 @@ name: pr-status-check
 on: [pull_request, merge_group]
 
 env:
-  CONFIG: .github/cluster.yaml # your cluster's settings, if this file exists
+  CONFIG: .github/cluster.yaml # your cluster's settings, if this file exists. With RUN, add logs-of: NAMESPACE there
   RUN: '' # your command, which gets KUBECONFIG, such as: helm install shop ./chart --wait && helm test shop
 
 permissions: {}

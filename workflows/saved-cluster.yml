@@ -92,6 +92,7 @@ jobs:
           wait-for: nodes
           teardown: always
           ttl: 2h
+          logs-of: default # printed if the job fails; everyone who can read the run can read them
       - name: Install the changes of the pull request, and run your tests
         run: echo "helm upgrade app ./chart --wait && npm test"
 

@@ -25,6 +25,7 @@ jobs:
           cloud: local
           servers: 3
           images: shop:pr
+          logs-of: shop # printed if the job fails; everyone who can read the run can read them
       - run: helm install shop ./chart --namespace shop --create-namespace --set image.repository=shop,image.tag=pr,replicaCount=3 --wait
       - uses: org/rke2-action/actions/verify-ha@v1
         with:

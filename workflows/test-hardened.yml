@@ -24,5 +24,6 @@ jobs:
         with:
           cloud: local
           images: shop:pr
+          logs-of: shop # printed if the job fails; everyone who can read the run can read them
           rke2-config: 'profile: cis'
       - run: helm install shop ./chart --namespace shop --create-namespace --set image.repository=shop,image.tag=pr --wait --timeout 2m

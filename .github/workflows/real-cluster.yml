@@ -53,7 +53,7 @@ jobs:
 
       - run: docker build -t shop:pr .
       - uses: $/actions/cluster
-        with: { cloud: local, images: 'shop:pr' }
+        with: { cloud: local, images: 'shop:pr', logs-of: default }
       - run: helm install shop ./chart --wait && npm test
 
       - run: ../check-start.sh
@@ -79,7 +79,7 @@ jobs:
       - run: docker build -t shop:pr .
 
       - uses: $/actions/cluster
-        with: { cloud: local, images: 'shop:pr', rke2-config: 'profile: cis' }
+        with: { cloud: local, images: 'shop:pr', logs-of: shop, rke2-config: 'profile: cis' }
       - run: helm install shop ./chart --namespace shop --create-namespace --wait --timeout 2m
 
       - run: kubectl exec --namespace shop deployment/shop -- wget -qO- http://shop/health
@@ -104,7 +104,7 @@ jobs:
       - run: docker build -t shop:pr .
 
       - uses: $/actions/cluster
-        with: { cloud: local, images: 'shop:pr', servers: 3 }
+        with: { cloud: local, images: 'shop:pr', logs-of: default, servers: 3 }
       - run: helm install shop ./chart --set replicaCount=3 --wait
       - uses: $/actions/verify-ha
         with: { drills: lose-one-server, probe: 'http://shop.default/health' }
