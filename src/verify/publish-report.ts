@@ -1,5 +1,6 @@
 import { stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
+import { noteVerdict } from '../platform/github/failed-verdict.ts'
 import type { Kit } from '../runtime/define-action.ts'
 import { UserError } from '../runtime/errors.ts'
 import { compare } from './report/changes.ts'
@@ -26,12 +27,13 @@ type ReportKit = Pick<Kit<ReportOutput>, 'log' | 'output' | 'summary' | 'tempDir
  */
 export async function publishReport(
   found: Report,
-  kit: ReportKit,
+  kit: ReportKit & Pick<Kit, 'env'>,
   paths: ReportPaths = {},
   errorOf = failedVerdict,
 ): Promise<void> {
   const report = compare(found, paths['compare-with'])
   kit.output('verdict', report.verdict)
+  noteVerdict(kit.env, report.cluster, describeFailures(report))
   const { path, fault, faults } = await publishFiles(report, kit, paths)
   // The report may have gone to /dev/stdout, which can't be read again.
   const isFile = !fault && (await stat(path)).isFile()

@@ -24,9 +24,9 @@ import { drillsOf, selectDrills } from './drills/all-drills.ts'
 import type { Drill } from './drills/drill.ts'
 import { evaluateApplication, withStartingPods } from './drills/evaluate-application.ts'
 import { evaluateTraffic } from './drills/evaluate-traffic.ts'
-import { awaitApplication } from './drills/find-application.ts'
+import { observeApplication } from './drills/find-application.ts'
 import { awaitOtherDrill, healKilledDrill } from './drills/other-drill.ts'
-import { START_SECONDS } from './drills/probe-application.ts'
+import { failIfUnanswered } from './drills/run-safely.ts'
 import { withStandIns } from './mark-stand-ins.ts'
 import { type Finding, NOT_CHOSEN, type Report, verdictOf } from './report/report.ts'
 import { trafficCsv } from './report/traffic.ts'
@@ -150,14 +150,13 @@ async function runDrill(
       // A drill chooses its machines by the state of the cluster, which another run's drill would distort.
       await awaitOtherDrill(context)
       const probing = { ...context, probe: traffic?.probe, longestProbeGap: traffic?.limits.probeGap }
-      application = await awaitApplication(probing, START_SECONDS)
+      application = await observeApplication(probing)
       return await drill.run({ ...probing, application }, longestWriteGap)
     } catch (error) {
       context.signal.throwIfAborted()
-      return fail(
-        'could-not-run',
-        `could not run: ${firstLineOf(error)}`,
-        hintOf(error) ?? 'Read the log above.',
+      return (
+        failIfUnanswered(error) ??
+        fail('could-not-run', `could not run: ${firstLineOf(error)}`, hintOf(error) ?? 'Read the log above.')
       )
     }
   }
@@ -221,6 +220,7 @@ function toFinding(
     seconds,
     ...(unreached && { unreached: unreached.map((one) => ({ ...one, why: redactSecrets(one.why) })) }),
     ...(verdict.application && { application: verdict.application }),
+    ...(verdict.parts && { parts: verdict.parts, notTested: verdict.notTested }),
     ...(requests && { requests }),
     ...(events && { events: events.map((event) => ({ ...event, what: redactSecrets(event.what) })) }),
   }

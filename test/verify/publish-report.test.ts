@@ -2,6 +2,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from '@jest/globals'
+import { readFailedVerdict } from '../../src/platform/github/failed-verdict.ts'
 import { silentLog } from '../../src/runtime/log.ts'
 import { publishReport } from '../../src/verify/publish-report.ts'
 import { type Report, reportSchema } from '../../src/verify/report/report.ts'
@@ -42,6 +43,7 @@ function publishing() {
   const outputs: Record<string, string> = {}
   const summaries: string[] = []
   const kit = {
+    env: { GITHUB_RUN_ID: '1', RUNNER_TEMP: directory },
     log: silentLog,
     tempDirectory: directory,
     output: (name: string, value: string) => {
@@ -107,4 +109,19 @@ test('the command line hides findings in the log only if it can print them from 
   for (const path of [join(directory, 'a.json'), '/dev/null'])
     await publishReport(report('pass'), { ...kit, log }, { 'report-path': path })
   expect(events.filter((event) => event !== undefined)).toHaveLength(1)
+})
+
+test('the post step of the same job and cluster can read what has failed', async () => {
+  const { kit } = publishing()
+  await expect(publishReport(report('fail'), kit)).rejects.toFailWith('verification-failed')
+  expect(readFailedVerdict(kit.env, 'pr-42')).toBe('etcd: quorum lost')
+  expect(readFailedVerdict(kit.env, 'pr-43')).toBeUndefined()
+  expect(readFailedVerdict({ ...kit.env, GITHUB_RUN_ID: '2' }, 'pr-42')).toBeUndefined()
+})
+
+test('a later pass leaves no failure for the post step', async () => {
+  const { kit } = publishing()
+  await expect(publishReport(report('fail'), kit)).rejects.toFailWith('verification-failed')
+  await publishReport(report('pass'), kit)
+  expect(readFailedVerdict(kit.env, 'pr-42')).toBeUndefined()
 })

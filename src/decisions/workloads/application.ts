@@ -1,12 +1,14 @@
+import { type Dependency, dependenciesOf, isObserved, type Links, NO_LINKS } from './dependencies.ts'
 import {
   findService,
   isActive,
   isIngressController,
+  nodesOf,
   ownerOf,
   podsOf,
   portsOf,
+  SYSTEM,
   serviceNamed,
-  servicesUsedBy,
   titleOf,
 } from './look-up.ts'
 import { evaluatePolicies, isOfRke2, isolating, OWN_NAMESPACE } from './network-policies.ts'
@@ -17,8 +19,12 @@ import type { Pod, Service, Snapshot } from './snapshot.ts'
 export interface Part {
   /** `Deployment shop/web` */
   readonly owner: string
-  /** Whether it gets the requests. Otherwise a part that does names its Service. */
-  readonly isFront: boolean
+  /** Whether it gets the probe's requests, connections lead to it, or only a name in a configuration. */
+  readonly foundBy: 'probe' | 'connection' | 'configuration'
+  /** The node of all its pods, unless another owner behind the same Service stands in for it elsewhere. */
+  readonly onlyNode: string | undefined
+  /** The nodes of the pods that are in use, such as a database's primary. */
+  readonly usedNodes: readonly string[]
   /** Those that are ready. */
   readonly pods: readonly { name: string; node: string }[]
   /** The claim that ties its only pod to a node. */
@@ -28,6 +34,13 @@ export interface Part {
 /** What is behind a URL. */
 export interface Application {
   readonly parts: readonly Part[]
+  /** Those of its parts. */
+  readonly namespaces: readonly string[]
+  /** Other workloads that run on one node: those in its namespaces, and those that a part only names. */
+  readonly others: readonly { owner: string; node: string; isNamed: boolean }[]
+  /** The parts whose connections are unknown, so that only their configuration says what they use. */
+  readonly unobserved: readonly string[]
+  readonly links: Links
   /** Whether all its pods are ready. */
   readonly isReady: boolean
   /** Which policies keep nodes from reaching it, and what to change. Empty if none does. */
@@ -45,32 +58,84 @@ export interface Address {
 
 const isAddress = (host: string) => /^[\d.]+$/.test(host)
 
-/** Follows a URL through an Ingress, a NodePort or a Service to its pods. Undefined if it leads to none that is known. */
-export function findApplication(snapshot: Snapshot, address: Address): Application | undefined {
+/**
+ * Follows a URL through an Ingress, a NodePort or a Service to its pods, and on to what these use.
+ * @returns undefined if it leads to no pod that is known
+ */
+export function findApplication(
+  snapshot: Snapshot,
+  address: Address,
+  links = NO_LINKS,
+): Application | undefined {
   const direct = directService(snapshot, address)
   const service = direct ?? routedService(snapshot, address)
   const front = service ? podsOf(snapshot, service) : podsWithHostPort(snapshot, address)
   if (!front.length) return undefined
-  const all = new Set(front)
-  for (const pod of all)
-    for (const used of servicesUsedBy(snapshot, pod))
-      for (const other of podsOf(snapshot, used)) all.add(other)
-  const parts = [...new Set([...all].map(ownerOf))].map((owner): Part => {
-    const ready = [...all].filter((pod) => ownerOf(pod) === owner && pod.ready)
-    const pods = ready.flatMap(({ replicas }) => replicas.map(({ name, node }) => ({ name, node })))
-    const isFront = front.some((pod) => ownerOf(pod) === owner)
+  const usedBy = (pod: Pod) => dependenciesOf(snapshot, links, pod)
+  const seen = followAll(front, (pod) => usedBy(pod).filter(({ isSeen }) => isSeen))
+  const used = followAll(front, (pod) =>
+    usedBy(pod).filter(({ isSeen }) => isSeen || !isObserved(links, pod)),
+  )
+  const owners = ownersIn(used)
+  const all = owners.flatMap((owner) => podsOwnedBy(snapshot, owner))
+  const parts = owners.map((owner): Part => {
+    const ready = podsOwnedBy(snapshot, owner).filter((pod) => pod.ready)
+    const ways = used.filter((way) => ownersIn([way]).includes(owner))
+    const evidence = ownersIn(seen).includes(owner) ? 'connection' : 'configuration'
     return {
       owner,
-      isFront,
-      pods,
+      foundBy: front.some((pod) => ownerOf(pod) === owner) ? 'probe' : evidence,
+      onlyNode: ways.some(({ pods }) => onlyNodeOf(pods)) ? onlyNodeOf(ready) : undefined,
+      usedNodes: ways.flatMap(({ node, pods }) => node ?? nodesOf(pods)),
+      pods: ready.flatMap(({ replicas }) => replicas.map(({ name, node }) => ({ name, node }))),
       pinnedClaim: ready.length === 1 ? pinnedClaimOf(snapshot, ready) : undefined,
     }
   })
   return {
     parts,
-    isReady: [...all].every(({ ready }) => ready),
+    namespaces: [...new Set(all.map(({ namespace }) => namespace))],
+    others: othersOf(snapshot, all, ownersIn(all.flatMap(usedBy))),
+    unobserved: ownersIn([{ pods: all.filter((pod) => !isObserved(links, pod)) }]),
+    links,
+    isReady: all.every(({ ready }) => ready),
     blocked: direct ? describeBlock(snapshot, front) : '',
   }
+}
+
+/** The front, what it uses, what that uses, and so on. */
+function followAll(front: readonly Pod[], usedBy: (pod: Pod) => Dependency[]): Dependency[] {
+  const found: Dependency[] = [{ pods: front, isSeen: true }]
+  const reached = new Set(front)
+  for (const pod of reached)
+    for (const dependency of usedBy(pod)) {
+      found.push(dependency)
+      for (const next of dependency.pods) reached.add(next)
+    }
+  return found
+}
+
+const ownersIn = (groups: readonly Pick<Dependency, 'pods'>[]) => [
+  ...new Set(groups.flatMap(({ pods }) => pods.map(ownerOf))),
+]
+
+const podsOwnedBy = ({ pods }: Snapshot, owner: string) =>
+  pods.filter((pod) => isActive(pod) && ownerOf(pod) === owner)
+
+function onlyNodeOf(pods: readonly Pod[]): string | undefined {
+  const [node, second] = nodesOf(pods.filter(({ ready }) => ready))
+  return second ? undefined : node
+}
+
+function othersOf(snapshot: Snapshot, own: readonly Pod[], named: readonly string[]): Application['others'] {
+  const isBeside = ({ namespace }: Pod) =>
+    namespace !== SYSTEM && own.some((pod) => pod.namespace === namespace)
+  const pods = snapshot.pods
+    .filter((pod) => isActive(pod) && pod.owner.kind !== 'Job' && !own.includes(pod))
+    .filter((pod) => isBeside(pod) || named.includes(ownerOf(pod)))
+  return ownersIn([{ pods }]).flatMap((owner) => {
+    const node = onlyNodeOf(podsOwnedBy(snapshot, owner))
+    return node ? { owner, node, isNamed: named.includes(owner) } : []
+  })
 }
 
 function directService(
@@ -133,50 +198,67 @@ function describeBlock(snapshot: Snapshot, [pod]: readonly Pod[]): string {
 export const podsOn = ({ pods }: Part, nodes: readonly string[]) =>
   pods.filter(({ node }) => nodes.includes(node))
 
-/**
- * The candidate whose loss tests the application most: one that has a pod behind the URL, then one that takes a whole part with it, then the
- * one with the most pods. Of equal ones the first wins.
- */
+/** The candidate whose loss tests the application most. Of equal ones the first wins. */
 export function chooseVictim<Candidate>(
   application: Application | undefined,
   candidates: readonly Candidate[],
-  nodesOf: (candidate: Candidate) => readonly string[],
+  namesOf: (candidate: Candidate) => readonly string[],
 ): Candidate | undefined {
-  const scoreOf = (candidate: Candidate) => {
-    const hit = (application?.parts ?? []).filter((part) => podsOn(part, nodesOf(candidate)).length)
-    const counts = hit.map((part) => ({ ...part, lost: podsOn(part, nodesOf(candidate)).length }))
-    return (
-      1e6 * Number(hit.some(({ isFront }) => isFront)) +
-      1e3 * counts.filter(({ lost, pods }) => lost === pods.length).length +
-      counts.reduce((sum, { lost }) => sum + lost, 0)
-    )
-  }
-  return candidates.toSorted((one, other) => scoreOf(other) - scoreOf(one))[0]
+  const ranked = candidates.map((candidate) => ({
+    candidate,
+    harm: application ? harmOf(application, namesOf(candidate)) : [],
+  }))
+  return ranked.toSorted((a, b) => b.harm.map((count, at) => count - (a.harm[at] ?? 0)).find(Boolean) ?? 0)[0]
+    ?.candidate
+}
+
+/** Counts what the loss of these nodes takes away, beginning with what is most likely to stop requests. */
+function harmOf({ parts, others }: Application, nodes: readonly string[]): number[] {
+  const hit = parts.filter((part) => podsOn(part, nodes).length)
+  const whole = hit.filter(
+    (part) => part.onlyNode || (part.pods.length > 1 && podsOn(part, nodes).length === part.pods.length),
+  )
+  const certain = whole.filter(({ foundBy }) => foundBy !== 'configuration')
+  return [
+    certain.filter(({ foundBy }) => foundBy === 'probe'),
+    certain.filter(({ pinnedClaim }) => pinnedClaim),
+    certain,
+    whole.filter(({ pinnedClaim }) => pinnedClaim),
+    whole,
+    hit.filter(({ foundBy }) => foundBy === 'probe'),
+    hit.filter(({ usedNodes }) => usedNodes.every((node) => nodes.includes(node))),
+    others.filter(({ node, isNamed }) => isNamed && nodes.includes(node)),
+    hit.flatMap((part) => podsOn(part, nodes)),
+  ].map(({ length }) => length)
 }
 
 /** A reason why the loss of one node takes a part down, and what to change. */
 export interface WeakPoint {
   readonly node: string
+  /** Whether only a configuration says that the application uses the part. */
+  readonly isGuess: boolean
   readonly what: string
   readonly remedy: string
 }
 
 const SPREAD = 'spread them with topologySpreadConstraints on kubernetes.io/hostname'
 
-/** The single points of failure behind the URL. Several owners behind one Service stand in for each other. */
+const ROLES = {
+  probe: '',
+  connection: ', which the application uses,',
+  configuration: ', which the application’s configuration names,',
+}
+
+/** The single points of failure behind the URL. */
 export function weakPointsOf({ parts }: Application): WeakPoint[] {
-  const frontNodes = new Set(
-    parts.flatMap(({ isFront, pods }) => (isFront ? pods.map(({ node }) => node) : [])),
-  )
-  return parts.flatMap(({ owner, isFront, pods, pinnedClaim }) => {
-    const node = pods[0]?.node
-    if (!node || pods.some((pod) => pod.node !== node) || (isFront && frontNodes.size > 1)) return []
-    const who = isFront ? owner : `${owner}, which the application uses,`
+  return parts.flatMap(({ owner, foundBy, onlyNode: node, pods, pinnedClaim }) => {
+    if (!node) return []
     const has = pods.length === 1 ? 'one replica,' : `all ${pods.length} replicas`
     const volume = pinnedClaim ? `, and its volume ${pinnedClaim} is bound to that node` : ''
     const remedy = pinnedClaim
       ? `Replicate the data of ${owner}: each replica needs a volume of its own, or storage that several nodes can mount.`
       : `Give ${owner} replicas on several nodes, and ${SPREAD}.`
-    return { node, what: `${who} has ${has} on ${node}${volume}`, remedy }
+    const what = `${owner}${ROLES[foundBy]} has ${has} on ${node}${volume}`
+    return { node, isGuess: foundBy === 'configuration', what, remedy }
   })
 }

@@ -27,52 +27,99 @@ export function evaluateApplication(verdict: Verdict, { application, servers }: 
   const { absence } = traffic
   const outage = outageOf(traffic, absence)
   const weak = application ? weakPointsOf(application) : []
-  const lost = (application?.parts ?? []).flatMap((part) => {
-    const pods = podsOn(part, absence.nodes)
-    return pods.length
-      ? `${pods.length} of ${pluralize(part.pods.length, 'pod')} of ${part.owner} (${listNames(pods.map(({ name }) => name))})`
-      : []
-  })
-  const story = [...(lost.length ? [`Lost: ${lost.join(', ')}`] : []), outage.text].join('. ')
+  const story = [describeHits(application, absence.nodes), outage.text].filter(Boolean).join('. ')
   const all: Verdict = {
     ...verdict,
-    evidence: [...weak.map(({ what }) => `single point of failure: ${what}`), ...(verdict.evidence ?? [])],
+    ...(application && listParts(application, absence.nodes)),
+    evidence: [
+      ...weak.map(({ what }) => `single point of failure: ${what}`),
+      ...describeUnread(application),
+      ...(verdict.evidence ?? []),
+    ],
     figures: [...(verdict.figures ?? []), { name: 'probes failed for', value: outage.seconds, unit: 's' }],
   }
   // What the application did in a cluster that failed says little about it.
   if (verdict.status === 'fail' && !verdict.application) return all
   const causes = weak.filter(({ node }) => absence.nodes.includes(node))
-  if (verdict.status === 'fail' || (!outage.hasEnded && (absence.isNoticed || causes.length)))
-    return { ...all, ...blame(verdict, causes, { story, ...outage }), application: 'failed' }
-  if (!lost.length) {
+  const isCertain = absence.isNoticed || causes.some(({ isGuess }) => !isGuess)
+  if (verdict.status === 'fail' || (!outage.hasEnded && isCertain)) {
+    const suspects = (all.notTested ?? []).flatMap(({ name, node }) =>
+      absence.nodes.includes(node) ? name : [],
+    )
+    return { ...all, ...blame(verdict, causes, suspects, { story, ...outage }), application: 'failed' }
+  }
+  if (!application?.parts.some((part) => podsOn(part, absence.nodes).length)) {
     const [what, remedy] = describeMiss(application, absence, servers)
     return { ...all, ...warn('no-pod-hit', `${what}. ${verdict.detail}`, remedy), application: 'untested' }
   }
-  return withWeakPoints(
+  const detail = [verdict.detail, story, ...describeLimits(application)].join('. ')
+  return withWarning(
     outage.hasEnded
-      ? { ...all, detail: `${verdict.detail}. ${story}`, application: 'survived' }
-      : { ...all, detail: `${verdict.detail}. ${story}. ${NOT_NOTICED}` },
-    weak,
+      ? { ...all, detail, application: 'survived' }
+      : { ...all, detail: `${detail}. ${NOT_NOTICED}` },
+    application,
   )
 }
 
-function withWeakPoints(verdict: Verdict, weak: readonly WeakPoint[]): Verdict {
-  if (!weak.length) return verdict
-  const detail = `${verdict.detail}. But ${weak.map(({ what }) => what).join('; ')}`
-  return {
-    ...verdict,
-    ...warn('single-point-of-failure', detail, weak.map(({ remedy }) => remedy).join(' ')),
-  }
+const listParts = ({ parts, others }: Application, nodes: readonly string[]) => ({
+  parts: parts.map(({ owner, foundBy, onlyNode, pods }) => ({
+    name: owner,
+    foundBy,
+    singleNode: onlyNode !== undefined,
+    pods: pods.map((pod) => ({ ...pod, lost: nodes.includes(pod.node) })),
+  })),
+  notTested: others.map(({ owner, node }) => ({ name: owner, node })),
+})
+
+function describeHits(application: Application | undefined, nodes: readonly string[]): string {
+  const parts = (application?.parts ?? []).map((part) => ({ ...part, count: podsOn(part, nodes).length }))
+  const lost = parts.flatMap(({ owner, pods, count }) =>
+    count ? `${count} of ${pluralize(pods.length, 'pod')} of ${owner}` : [],
+  )
+  const spared = parts.flatMap(({ owner, count }) => (count ? [] : owner))
+  return [...sentenceOf('Lost', lost.join(', ')), ...sentenceOf('Not hit', spared.join(', '))].join('. ')
 }
 
+const describeUnread = (application: Application | undefined) =>
+  (application?.links.nodes ?? []).flatMap(({ name, fault }) =>
+    fault ? `the connections on ${name} could not be read: ${fault}` : [],
+  )
+
+const sentenceOf = (label: string, list: string) => (list ? [`${label}: ${list}`] : [])
+
+const describeLimits = ({ others, unobserved, links }: Application) => [
+  ...sentenceOf('On one node, and not tested', listNames(others.map(({ owner }) => owner))),
+  ...sentenceOf(
+    'Followed by configuration, as connections were not all seen',
+    links.fault ? '' : listNames(unobserved),
+  ),
+]
+
+function withWarning(verdict: Verdict, application: Application): Verdict {
+  const weak = weakPointsOf(application)
+  const { fault } = application.links
+  const unknown = {
+    what: `it may have more parts, which could not be read: ${fault}`,
+    remedy: 'Run the drill again.',
+  }
+  const doubts = fault ? [...weak, unknown] : weak
+  if (!doubts.length) return verdict
+  const detail = `${verdict.detail}. But ${doubts.map(({ what }) => what).join('; ')}`
+  const code = weak.length ? 'single-point-of-failure' : 'parts-unknown'
+  return { ...verdict, ...warn(code, detail, doubts.map(({ remedy }) => remedy).join(' ')) }
+}
+
+/** @param suspects workloads that were lost entirely, and are not known to be parts */
 function blame(
   verdict: Verdict,
   causes: readonly WeakPoint[],
+  suspects: readonly string[],
   { story, hasEnded }: { story: string; hasEnded: boolean },
 ): Verdict {
   const cause = causes.map(({ what }) => what).join('; ') || 'requests to your application failed'
   const limit = verdict.status === 'fail' ? ` (${verdict.detail})` : ''
-  const remedy = causes.map((one) => one.remedy).join(' ') || (hasEnded ? UNTIL_NOTICED : NO_WEAK_POINT)
+  const search = `Check what else the application needs from that machine, such as ${listNames(suspects) || 'a database'}. The request log has the error of each request.`
+  const remedy = causes.map((one) => one.remedy).join(' ') || (hasEnded ? UNTIL_NOTICED : search)
   return fail('application-failed', `${cause}. ${story}${limit}`, remedy)
 }
 
@@ -80,8 +127,6 @@ const NOT_NOTICED =
   'In this drill Services went on using the lost pods, so it does not show whether the application serves without them'
 const UNTIL_NOTICED =
   'A Service uses the pods of a lost node until Kubernetes notices, which takes about a minute. More replicas on other nodes lower the share of failed requests; clients must retry the rest. Otherwise raise the limit.'
-const NO_WEAK_POINT =
-  'Check what else the application needs from that machine, such as a database. The request log has the error of each request.'
 
 function describeMiss(
   application: Application | undefined,
@@ -93,8 +138,8 @@ function describeMiss(
       'it is unknown whether a pod of your application was hit',
       'Set probe to the URL of a Service, http://NAME.NAMESPACE/PATH, or to a host of an Ingress.',
     ]
-  const running = application.parts.flatMap(({ isFront, pods }) =>
-    isFront ? pods.map(({ node }) => node) : [],
+  const running = application.parts.flatMap(({ foundBy, pods }) =>
+    foundBy === 'probe' ? pods.map(({ node }) => node) : [],
   )
   const what = `no pod of your application was hit: it runs on ${listNames(running)}, not on ${listNames(nodes)}`
   return running.some((node) => servers.includes(node))

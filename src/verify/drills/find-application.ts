@@ -1,52 +1,104 @@
-import { type Address, type Application, findApplication } from '../../decisions/workloads/application.ts'
-import { currentCloud } from '../../platform/aws/cloud.ts'
+import * as z from 'zod'
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { type Application, findApplication } from '../../decisions/workloads/application.ts'
+import { isActive, SYSTEM } from '../../decisions/workloads/look-up.ts'
+import { listNames } from '../../decisions/workloads/problem.ts'
+import type { Snapshot } from '../../decisions/workloads/snapshot.ts'
+import { defineScript, pythonProgram } from '../../platform/nodes/define-script.ts'
+import { readLinks } from '../../platform/nodes/read-links.ts'
 import { readWorkloads } from '../../platform/nodes/read-workloads.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
 import { DETAIL } from '../../runtime/events.ts'
 import { type Probe, waitFor } from '../../runtime/wait-for.ts'
 import type { CheckContext } from '../checks/probes/check-context.ts'
+import { answers, queryNodes } from '../checks/probes/query-nodes.ts'
+import { awaitOtherDrill } from './other-drill.ts'
+import { addressOf } from './probe-address.ts'
+import { START_SECONDS, startProbes } from './probe-application.ts'
+import { keepRequests } from './probe-scripts.ts'
+import awaitParts from './scripts/await-parts.py'
 
 const QUERY = { logsOf: [], maxLines: 0, maxPacked: 0, withinSeconds: 30, withTraffic: false }
 
-/** Where nodes connect for a URL. With `cloud: local`, a port of `expose` on the runner's loopback stands for the load balancer's. */
-export async function addressOf(context: CheckContext, probe: string): Promise<Address & { host: string }> {
-  const url = new URL(probe)
-  const port = Number(url.port || (url.protocol === 'https:' ? 443 : 80))
-  const { dnsName: host = '' } = (await context.balancer()) ?? {}
-  const isLoopback = host && ['localhost', '127.0.0.1'].includes(url.hostname)
-  const relays = (isLoopback && (await currentCloud().findRelays?.(host))) || {}
-  const [mapped] = Object.entries(relays).find(([, relay]) => relay.endsWith(`:${port}`)) ?? []
-  return mapped
-    ? { url, host, port: Number(mapped), isBalancer: true }
-    : { url, host: url.hostname, port, isBalancer: url.hostname === host.toLowerCase() }
-}
-
 /**
- * Finds the pods behind `probe`, and waits until they are ready. At the deadline it returns them as they are.
- * @returns undefined if they are unknown
+ * Finds the pods behind `probe`, requests it, and follows the connections that they have meanwhile.
+ * @returns undefined if the pods are unknown
+ * @throws UserError if the application does not answer, or another run has begun a drill
  */
-export async function awaitApplication(
-  context: CheckContext,
-  withinSeconds: number,
-): Promise<Application | undefined> {
+export async function observeApplication(context: CheckContext): Promise<Application | undefined> {
   const { probe, runner, signal, log } = context
   if (!probe) return undefined
   const address = await addressOf(context, probe)
   const servers = (await context.nodes()).servers.filter(({ state }) => state === 'running').slice(0, 1)
-  return waitFor({
+  const first = await awaitReady(context, servers, (snapshot) => findApplication(snapshot, address))
+  const front = first && findApplication(first, address)
+  if (!front) return undefined
+  // A node has one probe, so this one would end that of a drill which has begun during the wait.
+  await awaitOtherDrill(context)
+  await startProbes({ ...context, application: front }, probe, servers, true)
+  const links = await readLinks(runner, servers, { namespaces: front.namespaces, withinSeconds: 30 }, signal)
+  await queryNodes(context, keepRequests('probe', 0), servers)
+  signal.throwIfAborted()
+  const find = (snapshot: Snapshot) => findApplication(snapshot, address, links)
+  // A pod that was still starting may be a part, and may have had no address yet.
+  const isStale = first.pods.some((pod) => pod.namespace !== SYSTEM && isActive(pod) && !pod.ready)
+  const application = find((isStale && (await awaitReady(context, servers, find))) || first)
+  if (application) log.info(`your application: ${application.parts.map(({ owner }) => owner).join(', ')}`)
+  return application
+}
+
+/** The workloads once the application's pods are ready, or at the deadline. Undefined after an error. */
+const awaitReady = (
+  context: CheckContext,
+  servers: readonly ClusterNode[],
+  find: (snapshot: Snapshot) => Application | undefined,
+) =>
+  waitFor({
     ...context,
-    what: `the pods behind ${probe}`,
-    withinSeconds,
+    what: `the pods behind ${context.probe}`,
+    withinSeconds: START_SECONDS,
     next: '',
-    probe: async (secondsLeft): Promise<Probe<Application | undefined>> => {
+    probe: async (secondsLeft): Promise<Probe<Snapshot | undefined>> => {
       try {
-        const found = findApplication(await readWorkloads(runner, servers, QUERY, signal), address)
-        return found && !found.isReady && secondsLeft ? { notYet: 'not all are ready' } : { done: found }
+        const snapshot = await readWorkloads(context.runner, servers, QUERY, context.signal)
+        return find(snapshot)?.isReady === false && secondsLeft
+          ? { notYet: 'not all are ready' }
+          : { done: snapshot }
       } catch (error) {
-        signal.throwIfAborted()
-        log.info(`the pods could not be listed: ${firstLineOf(error)}`, DETAIL)
+        context.signal.throwIfAborted()
+        context.log.info(`the pods could not be listed: ${firstLineOf(error)}`, DETAIL)
         return { done: undefined }
       }
+    },
+  })
+
+/** Waits on a server until each owner has so many ready pods. Answers with some that don't. */
+export const partsScript = (counts: Record<string, number>, withinSeconds: number) =>
+  defineScript({
+    name: 'await-parts',
+    body: pythonProgram(awaitParts),
+    settings: { PARTS: JSON.stringify(counts), WITHIN: String(withinSeconds) },
+    answer: z.object({ missing: z.array(z.string()) }),
+  })
+
+/** Waits until each part has as many ready pods as before the drill. The deadline is no error. */
+export async function awaitApplication(
+  context: CheckContext,
+  server: ClusterNode,
+  withinSeconds: number,
+): Promise<void> {
+  if (!context.application) return
+  const counts = Object.fromEntries(context.application.parts.map(({ owner, pods }) => [owner, pods.length]))
+  await waitFor({
+    ...context,
+    what: 'the pods of your application',
+    withinSeconds,
+    next: '',
+    probe: async (secondsLeft): Promise<Probe<true>> => {
+      const script = partsScript(counts, Math.min(15, Math.ceil(secondsLeft)))
+      const [result] = answers(await queryNodes(context, script, [server]))
+      const missing = result ? listNames(result.answer.missing) : 'no answer'
+      return missing && secondsLeft ? { notYet: missing } : { done: true }
     },
   })
 }

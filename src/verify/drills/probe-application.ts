@@ -4,7 +4,7 @@ import { groupedEvidence } from '../../runtime/name-ranges.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
 import type { CheckContext } from '../checks/probes/check-context.ts'
 import { missingAnswers, queryAnyNode, queryNodes } from '../checks/probes/query-nodes.ts'
-import { addressOf } from './find-application.ts'
+import { addressOf } from './probe-address.ts'
 import { serviceAddress, startProbe } from './probe-scripts.ts'
 
 // The step before may have deployed the application just now.

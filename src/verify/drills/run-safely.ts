@@ -32,11 +32,8 @@ export async function runSafely(context: CheckContext, writer: ClusterNode, step
     })
   } catch (error) {
     context.signal.throwIfAborted()
-    if (error instanceof UserError && error.code === 'probe-unanswered')
-      return {
-        ...fail('not-started', `not started: ${error.message}`, error.hint ?? ''),
-        application: 'failed',
-      }
+    const unanswered = failIfUnanswered(error)
+    if (unanswered) return unanswered
     reason = describeError(error)
   }
   if (isStarted) return { ...steps.judge(reason), ...timeline }
@@ -46,6 +43,12 @@ export async function runSafely(context: CheckContext, writer: ClusterNode, step
     'Nothing was broken. Fix the error and run the drill again.',
   )
 }
+
+/** Blames the application if the error says that it fails before anything is broken. */
+export const failIfUnanswered = (error: unknown): Verdict | undefined =>
+  error instanceof UserError && error.code === 'probe-unanswered'
+    ? fail('not-started', `not started: ${error.message}`, error.hint ?? '', { application: 'failed' })
+    : undefined
 
 /** Every drill that stops etcd members begins with a snapshot, on a server that stays up. @throws UserError if it can't be saved */
 async function saveSnapshot(context: CheckContext, server: ClusterNode): Promise<void> {

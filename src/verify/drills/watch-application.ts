@@ -68,7 +68,7 @@ export async function findStarting(
 /** A node is Ready before its pods are. Requests may fail again while they return, so the probes go on until then. */
 export async function waitForPods(context: CheckContext, server: ClusterNode): Promise<void> {
   await Promise.all([
-    awaitApplication(context, RETURN_SECONDS),
+    awaitApplication(context, server, RETURN_SECONDS),
     findStarting(context, server, RETURN_SECONDS),
   ])
 }

@@ -1,3 +1,4 @@
+import { listNames } from '../../decisions/workloads/problem.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { type Finding, ISOLATED, NOT_CHOSEN, type Report } from './report.ts'
 import { simulationPrefix } from './simulation.ts'
@@ -45,8 +46,22 @@ function withApplication(report: Report): string {
   const others = report.findings.filter(({ name }) => !failed.includes(name))
   if (others.some(({ status }) => status === 'fail')) return healthOf(report)
   if (failed.length) return `${PASSED_CHECKS}your application failed: ${failed.join(', ')}`
-  if (survived.length) return `${healthOf(report)}, and your application survived ${survived.join(', ')}`
-  return `${healthOf(report)}${untested.length ? ', but no drill is known to have hit your application' : ''}`
+  if (survived.length)
+    return `${healthOf(report)}, and your application survived ${survived.join(', ')}${describeSpared(report)}`
+  return `${healthOf(report)}${untested.length ? ', but no drill is known to have hit your application' : describeSpared(report)}`
+}
+
+/** Names the parts on a single node that no drill has hit, or else those behind the URL if none was hit. */
+function describeSpared({ findings }: Report): string {
+  const parts = findings.flatMap((finding) => finding.parts ?? [])
+  const hit = parts.filter(({ pods }) => pods.some(({ lost }) => lost))
+  const spared = parts.filter((part) => !hit.some(({ name }) => name === part.name))
+  const single = [...new Set(spared.flatMap(({ name, singleNode }) => (singleNode ? name : [])))]
+  if (single.length)
+    return `, but ${listNames(single)} ${single.length > 1 ? 'each run on one node and were' : 'runs on one node and was'} not hit`
+  const frontOf = (some: typeof parts) =>
+    listNames(some.flatMap(({ name, foundBy }) => (foundBy === 'probe' ? name : [])))
+  return hit.length && !frontOf(hit) ? `, but ${frontOf(spared)} lost no pod` : ''
 }
 
 const PASSED_CHECKS = 'passed its checks, but '
@@ -119,7 +134,7 @@ export function describeScope(report: Report): string {
   const health = upgrade && verdict === 'pass' ? `The cluster ${healthOf(report)}. ` : ''
   const isMixed = upgrade && upgrade.from !== upgrade.to && upgrade.done < upgrade.nodes
   const versions = isMixed ? `between ${upgrade.from} and ${upgrade.to}` : rke2Version
-  return `${health}${sizeOf(topology)}, RKE2 ${versions}, ${region}; checked in ${seconds.toFixed(0)} s.`
+  return `${health}${sizeOf(topology)}, RKE2 ${versions}${region && `, ${region}`}; checked in ${seconds.toFixed(0)} s.`
 }
 
 /** `3.4 s`, `25 ms`, `120`, `3 of 200 (1.5 %)`. */

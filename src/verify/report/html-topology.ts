@@ -34,7 +34,7 @@ function machinesHtml(machines: readonly Machine[]) {
 }
 
 const machineHtml = ({ name, role, instanceId, instanceType, address }: Machine) =>
-  html`<li class="${role}">${name}<small>${address} ${instanceType}<br>${instanceId}</small></li>`
+  html`<li class="${role}">${name}<small>${address} ${instanceType}${instanceId && html`<br>${instanceId}`}</small></li>`
 
 // A larger table fits on no screen: then a row is all servers, or all agents, of a zone.
 const MAX_NODES = 24

@@ -1,3 +1,14 @@
+import {
+  applicationResults,
+  applicationTitle,
+  clusterResults,
+  describeLoss,
+  describeUntested,
+  FOUND_BY,
+  otherProblems,
+  type Part,
+  placesOf,
+} from './application.ts'
 import { changesTitle, describeChanges, formatTime } from './changes.ts'
 import {
   byStatus,
@@ -30,10 +41,9 @@ export function reportHtml(given: Report): string {
   const { verdict, findings, startedAt, startup, changes } = report
   const headline = headlineOf(report)
   const simulation = describeSimulation(report)
-  const problems = findings.filter(({ status }) => status === 'fail' || status === 'warn')
-  const drills = findings.filter(
-    ({ kind, figures, requests }) => kind === 'drill' && (figures.length || requests),
-  )
+  const probed = applicationResults(report)
+  const problems = otherProblems(report)
+  const drills = clusterResults(report)
   return html`<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
@@ -47,6 +57,7 @@ export function reportHtml(given: Report): string {
 ${simulation && html`<p><b>${simulation}</b></p>`}
 <p>${countsOf(findings)}</p>
 </header>
+${probed.map(applicationHtml)}
 ${problems.length > 0 && [html`<h2>What to do</h2>`, problems.toSorted(byStatus).map(problem)]}
 ${changes && html`<h2>${changesTitle(changes)}</h2><ul>${describeChanges(changes, report).map((line) => html`<li>${line}`)}</ul>`}
 <h2>Topology</h2>
@@ -105,15 +116,35 @@ function timeBar({ startedAfter, seconds }: Finding, total: number): Markup {
 type Requests = NonNullable<Finding['requests']>[number]
 type Events = NonNullable<Finding['events']>
 
-/** The measurements of a drill, with a chart of the requests during it. */
-const drillHtml = ({ name, status, claim, figures, requests = [], events = [], simulated }: Finding) => html`
-<div class="card ${status}">
-<h3><b class="mark">${MARKS[status]}</b> ${name}${simulationMark({ simulated })}</h3>
-<p class="dim">${claim}</p>
-<dl>${figures.map(figureHtml)}</dl>
-${requests.map((some) => curve(some, events))}
-${events.length > 0 && html`<ol>${events.map(eventHtml)}</ol>`}
+const applicationHtml = (finding: Finding) => html`
+<h2>${applicationTitle(finding)}${simulationMark(finding)}</h2>
+<div class="card problem ${finding.status}">
+<p>${mark(finding.status)} ${short(finding.detail, MAX_DETAIL)}</p>
+${finding.remedy && html`<p><b>What to do:</b> ${short(finding.remedy, MAX_DETAIL)}</p>`}
+${finding.parts?.map(partHtml)}
+<p class="dim">${short(describeUntested(finding), MAX_DETAIL)}</p>
+${measurementsHtml(finding)}
 </div>`
+
+const partHtml = (part: Part) => html`
+<div class="part"><p><b>${part.name}</b><br><small>${FOUND_BY[part.foundBy]}; ${describeLoss(part)}</small></p>
+${placesOf(part).map(({ text, isLost }) => html`<span class="agent${isLost && ' lost'}">${text}</span>`)}</div>`
+
+const drillHtml = (finding: Finding) => html`
+<div class="card ${finding.status}">
+<h3><b class="mark">${MARKS[finding.status]}</b> ${finding.name}${simulationMark(finding)}</h3>
+<p class="dim">${finding.claim}</p>
+${measurementsHtml(finding)}
+</div>`
+
+/** The figures of a drill, with charts of the requests during it. */
+const measurementsHtml = ({
+  figures,
+  requests = [],
+  events = [],
+}: Finding) => html`<dl>${figures.map(figureHtml)}</dl>
+${requests.map((some) => curve(some, events))}
+${events.length > 0 && html`<ol>${events.map(eventHtml)}</ol>`}`
 
 const eventHtml = ({ after, what, seconds }: Events[number]): Markup =>
   html`<li>${after.toFixed(1)} s: ${what}${seconds !== undefined && `, for ${seconds.toFixed(1)} s`}`

@@ -1,4 +1,14 @@
 import { plain, table } from '../../runtime/markdown-table.ts'
+import {
+  applicationResults,
+  applicationTitle,
+  clusterResults,
+  describeLoss,
+  describeUntested,
+  FOUND_BY,
+  listPlaces,
+  otherProblems,
+} from './application.ts'
 import { changesTitle, describeChanges } from './changes.ts'
 import {
   byStatus,
@@ -18,14 +28,17 @@ const MARKS = { pass: '✅', warn: '⚠️', fail: '❌', skip: '➖' } as const
 /** The job summary. Output of nodes must not end a cell or become markup. */
 export function reportMarkdown(given: Report): string {
   const report = forDisplay(given)
+  const probed = applicationResults(report)
   return [
     headline(report),
+    ...probed.flatMap(applicationSection),
+    ...(probed.length ? ['### Checks'] : []),
     findingsTable(report.findings),
     ...changesList(report),
-    ...report.findings.filter(({ status }) => status === 'fail' || status === 'warn').map(problem),
-    ...report.findings
-      .filter(({ kind, figures }) => kind === 'drill' && figures.length)
-      .map((finding) => drillFigures(figuresTitle(finding), finding)),
+    ...otherProblems(report).map(problem),
+    ...clusterResults(report)
+      .filter(({ figures }) => figures.length)
+      .map((finding) => `### ${figuresTitle(finding)}\n\n${figuresTable(finding)}`),
     topologyTable(report),
     ...(report.startup ? [startupTable(report.startup)] : []),
     evidence(report.findings),
@@ -37,6 +50,21 @@ const headline = (report: Report) =>
     `## ${report.verdict === 'pass' ? '✅' : '❌'} ${simulationPrefix(report)}\`${report.cluster}\` ${plain(conclusionOf(report))}`,
     ...[describeScope(report), describeSimulation(report)].flatMap((line) => (line ? plain(line) : [])),
   ].join('\n\n')
+
+function applicationSection(finding: Finding): string[] {
+  const { status, detail, remedy, parts = [] } = finding
+  const rows = parts
+    .slice(0, MAX_ROWS)
+    .map((part) => [plain(part.name), FOUND_BY[part.foundBy], plain(listPlaces(part)), describeLoss(part)])
+  return [
+    `### ${MARKS[status]} ${applicationTitle(finding)}${simulationMark(finding)}`,
+    plainDetail(detail),
+    remedy ? `**What to do:** ${plainDetail(remedy)}` : '',
+    rows.length ? table(['part', 'why', 'nodes', 'result'], rows) : '',
+    plainDetail(describeUntested(finding)),
+    figuresTable(finding),
+  ].filter(Boolean)
+}
 
 const findingsTable = (findings: readonly Finding[]) =>
   table(
@@ -67,25 +95,22 @@ const problem = ({ status, name, claim, detail, remedy, simulated }: Finding) =>
     `Expected: ${plain(claim)}  \nFound: ${plainDetail(detail)}  \n**What to do:** ${plainDetail(remedy ?? '')}`,
   ].join('\n\n')
 
-const drillFigures = (title: string, { figures }: Finding) =>
-  [
-    `### ${title}`,
-    figures.some(({ expected }) => expected)
-      ? table(
-          ['measured', { right: '' }, 'expected', 'guides say', 'because'],
-          figures.map((figure) => [
-            plain(figure.name),
-            formatFigure(figure),
-            figure.expected ?? '',
-            figure.guides ?? '',
-            figure.source ?? '',
-          ]),
-        )
-      : table(
-          ['measured', { right: '' }],
-          figures.map((figure) => [plain(figure.name), formatFigure(figure)]),
-        ),
-  ].join('\n\n')
+const figuresTable = ({ figures }: Finding) =>
+  figures.some(({ expected }) => expected)
+    ? table(
+        ['measured', { right: '' }, 'expected', 'guides say', 'because'],
+        figures.map((figure) => [
+          plain(figure.name),
+          formatFigure(figure),
+          figure.expected ?? '',
+          figure.guides ?? '',
+          figure.source ?? '',
+        ]),
+      )
+    : table(
+        ['measured', { right: '' }],
+        figures.map((figure) => [plain(figure.name), formatFigure(figure)]),
+      )
 
 // Longer tables are cut.
 const MAX_ROWS = 60
@@ -98,11 +123,13 @@ function topologyTable({ topology }: Report): string {
       role,
       zone,
       instanceType,
-      `\`${instanceId}\``,
+      instanceId && `\`${instanceId}\``,
       plain(address),
     ])
   const more = topology.length > MAX_ROWS ? `\n\n… and ${topology.length - MAX_ROWS} more.` : ''
-  return `### Topology\n\n${table(['node', 'role', 'zone', 'type', 'instance', 'address'], rows)}${more}`
+  const filled = (cells: string[]) => cells.filter((_, at) => !rows.length || rows.some((row) => row[at]))
+  const head = filled(['node', 'role', 'zone', 'type', 'instance', 'address'])
+  return `### Topology\n\n${table(head, rows.map(filled))}${more}`
 }
 
 /** The seconds after which each node had finished each step. */

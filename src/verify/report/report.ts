@@ -41,6 +41,26 @@ const event = z.object({
   seconds: z.number().optional().describe('Duration, such as of a restart.'),
 })
 
+const workload = z.string().describe('Such as `Deployment shop/web`.')
+const node = z.string().describe('Its node.')
+
+const part = z.object({
+  name: workload,
+  foundBy: z
+    .enum(['probe', 'connection', 'configuration'])
+    .describe('It gets the requests, another part connects to it, or another part only names it.'),
+  singleNode: z.boolean().describe('The loss of one node takes it down.'),
+  pods: z
+    .array(
+      z.object({
+        name: z.string().describe('Name of the pod.'),
+        node,
+        lost: z.boolean().describe('The drill took its node away.'),
+      }),
+    )
+    .describe('Its ready pods before the drill.'),
+})
+
 const finding = z.object({
   kind: z.enum(['check', 'drill']).describe('A check observes; a drill causes a failure and repairs it.'),
   name: z.string().describe('Name of the check or drill.'),
@@ -70,6 +90,11 @@ const finding = z.object({
     .enum(['survived', 'failed', 'untested'])
     .optional()
     .describe('For a drill with `probe`. With `failed`, the cluster is not at fault.'),
+  parts: z.array(part).optional().describe('The workloads behind `probe`.'),
+  notTested: z
+    .array(z.object({ name: workload, node }))
+    .optional()
+    .describe('Workloads beside them that run on one node, and that they were not seen to use.'),
   change: z.boolean().optional().describe('Measured during `upgrade` or `scale`.'),
   events: z.array(event).optional().describe('What happened during a drill.'),
 })

@@ -10,16 +10,49 @@ export const simulationPrefix = ({ simulated }: Pick<Report, 'simulated'>): stri
 export const simulationMark = ({ simulated }: Pick<Finding, 'simulated'>): string =>
   simulated?.length ? ' (simulated)' : ''
 
-/** The report as its views show it: below a real RKE2, only the local cloud's own Cilium marks a result. */
-export const forDisplay = (report: Report): Report =>
-  simulationPrefix(report)
-    ? report
-    : {
-        ...report,
-        findings: report.findings.map(({ simulated, ...finding }) =>
-          simulated?.includes('Cilium') ? { ...finding, simulated } : finding,
-        ),
-      }
+/**
+ * The report as its views show it. Below a real RKE2 they leave out what the simulated AWS made up, and only
+ * the local cloud's own Cilium marks a result.
+ */
+export function forDisplay(report: Report): Report {
+  if (!report.simulated?.length || simulationPrefix(report)) return report
+  const { findings, topology, startup, changes } = report
+  // The result of that drill names a zone.
+  const hasZones = findings.some(({ name }) => name === 'lose-zone')
+  return {
+    ...report,
+    region: '',
+    topology: topology.map((node) => ({
+      ...node,
+      zone: hasZones ? node.zone : '',
+      instanceId: '',
+      instanceType: '',
+    })),
+    findings: findings.map(withoutAws),
+    ...(startup && {
+      startup: {
+        ...startup,
+        balanced: undefined,
+        nodes: startup.nodes.map(({ launched: _, ...node }) => node),
+      },
+    }),
+    ...(changes && { changes: { ...changes, outages: changes.outages.filter(isMeasured) } }),
+  }
+}
+
+/** The local cloud's load balancer has health checks at a pace of its own. */
+const isMeasured = ({ name }: { name: string }) =>
+  !['target removed after', 'load balancer recovered after'].includes(name)
+
+function withoutAws({ simulated, ...finding }: Finding): Finding {
+  if (finding.name === 'zones' && finding.status === 'pass')
+    return { ...finding, status: 'skip', detail: 'all machines share one host', evidence: [] }
+  const figures = finding.figures.filter(isMeasured).map((figure) => {
+    const { expected: _, source: _source, ...bare } = figure
+    return figure.name.includes('load balancer') ? bare : figure
+  })
+  return { ...finding, figures, ...(simulated?.includes('Cilium') && { simulated }) }
+}
 
 /** Whether RKE2 and Cilium are real, on the local cloud's machines. */
 export const isOnSandboxes = ({ simulated = [] }: Pick<Report, 'simulated'>): boolean =>

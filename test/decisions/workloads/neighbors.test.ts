@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { findApplication, weakPointsOf } from '../../../src/decisions/workloads/application.ts'
+import { findApplication } from '../../../src/decisions/workloads/application.ts'
 import { schedulingAdvice } from '../../../src/decisions/workloads/scheduling-advice.ts'
 import { aScene, podOf, reportOn } from './a-scene.ts'
 
@@ -114,25 +114,6 @@ test('a probe is followed by the name or address of its Service, or through an I
   ]
   for (const application of found) expect(application.parts).toMatchObject([{ owner: 'Deployment shop/web' }])
   expect(behind(scene, 'http://www.example.com/')).toBeUndefined()
-})
-
-test('a database behind the application, with a volume on one node, is a single point of failure', () => {
-  const scene = aScene('crashes-until-database-is-up')
-  const { claims, pinnedVolumes } = aScene('job-succeeds-on-retry')
-  podOf(scene, 'db').claims = ['data']
-  podOf(scene, 'web').replicas.push({ name: 'web-2', node: 'other', ip: '' })
-  scene.services.push({
-    ...scene.services.find(({ name }) => name === 'db'),
-    name: 'web',
-    selector: { app: 'web' },
-  })
-  expect(weakPointsOf(behind({ ...scene, claims, pinnedVolumes }, 'http://web.shop/'))).toMatchObject([
-    {
-      what: expect.stringMatching(
-        /^Deployment shop\/db, which the application uses, has one replica, .* volume data is bound/,
-      ),
-    },
-  ])
 })
 
 test('a probe that RKE2’s policy keeps out is told to use another namespace', () => {

@@ -241,6 +241,10 @@ export const checkScripts: Scripts = {
     return packedFile(`${lines.join('')}${now}\n`)
   },
   'node-logs': () => ({ packed: packed('') }),
+  'read-links': withApi(() =>
+    packedFile(JSON.stringify({ connections: [], mentions: [], nodes: [], fault: '' })),
+  ),
+  'await-parts': withApi(() => ({ missing: [] })),
   'read-workloads': withApi(() => packedFile(JSON.stringify({ now: 0 }))),
   // Of release 2db64cd4 and earlier.
   'find-pods': withApi(() =>

@@ -8,7 +8,8 @@ import { etcd } from '../../../src/verify/checks/etcd.ts'
 import { headlineOf } from '../../../src/verify/report/conclusion.ts'
 import { verifyWith } from '../../../src/verify/verify-cluster.ts'
 import { verifyOptions } from '../../../src/verify/verify-inputs.ts'
-import { aScene, podOf } from '../../decisions/workloads/a-scene.ts'
+import { podOf } from '../../decisions/workloads/a-scene.ts'
+import { aShop, type Shop } from '../../decisions/workloads/a-shop.ts'
 import { packedFile } from '../../simulator/nodes/script.ts'
 import { aCluster } from '../checks/a-cluster.ts'
 import { healthy } from '../checks/a-context.ts'
@@ -22,10 +23,12 @@ const { servers, agents } = aCluster(3, 3)
 const NO_QUORUM = { 'drill-view': () => ({ kubectl: 'refused', containers: 9, end: true }) }
 
 /** Runs a drill on a cluster whose Deployment shop/web has a pod on each of these nodes. Its Service uses lost pods for 50 s. */
-async function drill(nodes: string[], inputs = {}, answers = {}) {
-  const scene = aScene('with-ingress')
-  const replicas = nodes.map((node, at) => ({ name: `web-${at}`, node: `pr-42-${node}`, ip: '' }))
-  Object.assign(podOf(scene, 'web'), { replicas })
+async function drill(nodes: string[], inputs = {}, answers = {}, arrange?: (shop: Shop) => unknown) {
+  const shop = aShop(nodes.map((node) => `pr-42-${node}`))
+  arrange?.(shop)
+  const { scene, links } = shop
+  const { replicas } = shop.web.pod
+  const database = podOf(scene, 'db')?.replicas[0].node
   const seen = {
     leader: servers[0],
     lost: [] as string[],
@@ -35,6 +38,7 @@ async function drill(nodes: string[], inputs = {}, answers = {}) {
   }
   const failsAt = (time: number, request: number) => {
     const isAway = time >= seen.cutAt && time < seen.backAt
+    if (isAway && seen.lost.includes(database)) return true
     const usable = replicas.filter(({ node }) => time < seen.cutAt + NOTICE_MS || !seen.lost.includes(node))
     return isAway && (!usable.length || seen.lost.includes(usable[request % usable.length].node))
   }
@@ -45,6 +49,8 @@ async function drill(nodes: string[], inputs = {}, answers = {}) {
     }))
   const own = {
     'read-workloads': () => packedFile(JSON.stringify(scene)),
+    'read-links': () => packedFile(JSON.stringify(links)),
+    'await-parts': () => ({ missing: [] }),
     'service-address': () => ({ address: '10.43.0.20', end: true }),
     'probe-start': () => ({ end: true }),
     'probe-recent': () => ({
@@ -112,7 +118,7 @@ test('one replica fails, wherever it runs: its server becomes the leader first, 
   expect([lost, leader.name]).toEqual([['pr-42-server-3'], 'pr-42-server-3'])
   expect(finding).toMatchObject({ status: 'fail', application: 'failed' })
   expect(finding.detail).toMatch(
-    /^Deployment shop\/web has one replica, on pr-42-server-3\. Lost: 1 of 1 pod .*web-0.* kept failing/,
+    /^Deployment shop\/web has one replica, on pr-42-server-3\. Lost: 1 of 1 pod .* kept failing/,
   )
   expect(headline).toBe('pr-42 passed its checks, but your application failed: lose-one-server')
 })
@@ -132,6 +138,72 @@ test('spread replicas pass, after the server was away until they served without 
   expect(headline).toMatch(/, and your application survived lose-one-server$/)
   expect(awaySeconds).toBeGreaterThanOrEqual(60)
   expect(scripts).not.toContain('hand-over-leadership')
+})
+
+const SPREAD = ['server-1', 'server-2', 'server-3']
+
+test('a single database that only connections lead to is hit, and named', async () => {
+  const { finding, scripts } = await drill(SPREAD, {}, {}, ({ web, add, connect }) =>
+    connect(web, add('data/db', ['pr-42-server-3'])),
+  )
+  expect(finding).toMatchObject({ status: 'fail', application: 'failed' })
+  expect(finding.detail).toMatch(/^Deployment data\/db, which the application uses, has one replica/)
+  expect(finding.parts[1]).toEqual({
+    name: 'Deployment data/db',
+    foundBy: 'connection',
+    singleNode: true,
+    pods: [{ name: 'db-0', node: 'pr-42-server-3', lost: true }],
+  })
+  expect(scripts.indexOf('probe-start')).toBeLessThan(scripts.indexOf('read-links'))
+})
+
+test('a part on one node that was not hit is in the headline', async () => {
+  const { finding, headline } = await drill(SPREAD, {}, {}, ({ web, add, connect }) =>
+    connect(web, add('shop/db', ['pr-42-agent-1'])),
+  )
+  expect(finding).toMatchObject({
+    status: 'warn',
+    detail: expect.stringContaining('Not hit: Deployment shop/db'),
+  })
+  expect(headline).toMatch(
+    /survived lose-one-server, but Deployment shop\/db runs on one node and was not hit$/,
+  )
+})
+
+test('the headline says if only a part behind the web pods was hit', async () => {
+  const { headline } = await drill(['agent-1', 'agent-2'], {}, {}, ({ web, add, connect }) =>
+    connect(web, add('shop/cache', ['pr-42-server-2'])),
+  )
+  expect(headline).toMatch(/, but Deployment shop\/web lost no pod$/)
+})
+
+test('another workload on one node is listed as not tested, without a warning', async () => {
+  const { finding } = await drill(SPREAD, {}, {}, ({ add }) => add('shop/mail', ['pr-42-server-2']))
+  expect(finding).toMatchObject({ status: 'pass', notTested: [{ name: 'Deployment shop/mail' }] })
+  expect(finding.detail).toMatch(/not tested: Deployment shop\/mail$/)
+})
+
+test('a failure without a known cause names the other workloads of the lost node', async () => {
+  const { finding } = await drill(SPREAD, {}, {}, ({ add }) => add('shop/db', ['pr-42-server-1']))
+  expect(finding.remedy).toContain('such as Deployment shop/db')
+})
+
+test('a part that is only named does not fail a drill in which requests fail anyway', async () => {
+  const { finding } = await drill(
+    SPREAD,
+    { drills: 'lose-quorum' },
+    NO_QUORUM,
+    ({ web, add, mention, links }) => {
+      mention(web, add('shop/mail', ['pr-42-server-1']))
+      links.nodes = []
+    },
+  )
+  expect(finding).toMatchObject({ status: 'warn', parts: [{}, { pods: [{ lost: true }] }] })
+})
+
+test('if the links can’t be read, the drill runs and warns', async () => {
+  const { finding } = await drill(SPREAD, {}, { 'read-links': () => new Error('the API failed: 503') })
+  expect(finding).toMatchObject({ status: 'warn', detail: expect.stringContaining('may have more parts') })
 })
 
 test('a longer limit keeps the server off for that long, so that pods can move', async () => {

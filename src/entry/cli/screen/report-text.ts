@@ -1,5 +1,14 @@
 import { styleText } from 'node:util'
 import { pluralize } from '../../../runtime/pluralize.ts'
+import {
+  applicationResults,
+  applicationTitle,
+  clusterResults,
+  describeLoss,
+  describeUntested,
+  FOUND_BY,
+  listPlaces,
+} from '../../../verify/report/application.ts'
 import { changesTitle, describeChanges } from '../../../verify/report/changes.ts'
 import {
   describeExpected,
@@ -22,18 +31,32 @@ const MARKS = {
 /** The report as text for a terminal that is `width` columns wide. */
 export function reportText(given: Report, width: number): string {
   const report = forDisplay(given)
-  const measured = report.findings.filter(({ kind, figures }) => kind === 'drill' && figures.length)
+  const measured = clusterResults(report).filter(({ figures }) => figures.length)
   const title = wrap(headlineOf(report), width - 4)
   const scope = [describeScope(report), describeSimulation(report)].flatMap((line) =>
     line ? wrap(line, width - 4) : [],
   )
   return [
     `  ${MARKS[report.verdict]} ${title.map((line) => styleText('bold', line)).join('\n    ')}\n    ${scope.join('\n    ')}`,
+    ...applicationResults(report).map((finding) => applicationLines(finding, width)),
     findingLines(report.findings, width),
     ...measured.map((finding) => drillLines(finding, width)),
     ...changeLines(report, width),
     topologyLines(report),
   ].join('\n\n')
+}
+
+function applicationLines(finding: Finding, width: number): string {
+  const parts = (finding.parts ?? []).map(
+    (part) => `${part.name} (${FOUND_BY[part.foundBy]}) ${describeLoss(part)}: ${listPlaces(part)}`,
+  )
+  return [
+    `  ${styleText('bold', applicationTitle(finding))}`,
+    ...[...parts, describeUntested(finding)]
+      .filter(Boolean)
+      .map((line) => `    ${wrap(line, width - 6).join('\n      ')}`),
+    alignColumns(finding.figures.map((figure) => [figure.name, formatFigure(figure)])),
+  ].join('\n')
 }
 
 function findingLines(findings: readonly Finding[], width: number): string {

@@ -7,6 +7,7 @@ import command from './command.py'
 import containerdAloneShell from './containerd-alone.sh'
 import containers from './containers.py'
 import database from './database.py'
+import dependencies from './dependencies.py'
 import editConfigShell from './edit-config.sh'
 import etcd from './etcd.py'
 import files from './files.py'
@@ -52,6 +53,7 @@ export const PYTHON_MODULES: Readonly<Record<string, string>> = {
   command,
   containers,
   database,
+  dependencies,
   etcd,
   files,
   helm,

@@ -28,7 +28,10 @@ export interface Check {
 /** A measured number, for reports. */
 export type Figure = Readonly<Finding['figures'][number]>
 
-interface Details extends Partial<Pick<Finding, 'unreached' | 'requests' | 'events' | 'application'>> {
+interface Details
+  extends Partial<
+    Pick<Finding, 'unreached' | 'requests' | 'events' | 'application' | 'parts' | 'notTested'>
+  > {
   /** What was found, in one sentence. */
   readonly detail: string
   /** The facts behind it, one per line. */

@@ -1,0 +1,46 @@
+import { randomUUID } from 'node:crypto'
+import { type Links, linksSchema, NO_LINKS } from '../../decisions/workloads/dependencies.ts'
+import { firstLineOf } from '../../runtime/errors.ts'
+import { defineScript, pythonFunction } from './define-script.ts'
+import { filePart, readFileParts } from './file-parts.ts'
+import type { NodeAddress, NodeRunner } from './node-runner.ts'
+import { unpack } from './node-text.ts'
+import program from './scripts/kubernetes/read-links.py'
+import partOfFile from './scripts/shared/file-part.sh'
+import packFiles from './scripts/shared/pack-files.sh'
+
+interface LinkQuery {
+  /** Where the search begins. Empty stands for all but kube-system. */
+  readonly namespaces: readonly string[]
+  /** After this time the server answers with what it has. */
+  readonly withinSeconds: number
+}
+
+/** Asks the first of these servers what pods use. Never throws: an error is the result's `fault`. */
+export async function readLinks(
+  runner: NodeRunner,
+  servers: readonly NodeAddress[],
+  { namespaces, withinSeconds }: LinkQuery,
+  signal: AbortSignal,
+): Promise<Links> {
+  const settings = { ID: randomUUID(), NAMESPACES: namespaces.join(' '), WITHIN: String(withinSeconds) }
+  const scriptOf = (part: number) =>
+    defineScript({
+      name: 'read-links',
+      body: `${part ? '' : pythonFunction('pack_files', program)}${packFiles}\n${partOfFile}`,
+      settings: { ...settings, PART: String(part) },
+      answer: filePart,
+      timeoutSeconds: withinSeconds + 15,
+    })
+  try {
+    const [file] = await readFileParts(
+      (part, nodes) => runner.run(scriptOf(part), nodes, signal),
+      servers.slice(0, 1),
+    )
+    if (!file || file.fault) return { ...NO_LINKS, fault: file?.fault ?? 'no server is running' }
+    const { data } = linksSchema.safeParse(JSON.parse(unpack(file.packed, 4).toString()))
+    return data ?? { ...NO_LINKS, fault: `${file.node.name} returned unexpected output` }
+  } catch (error) {
+    return { ...NO_LINKS, fault: firstLineOf(error) }
+  }
+}

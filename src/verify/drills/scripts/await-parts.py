@@ -1,0 +1,29 @@
+"""Waits up to WITHIN seconds until each owner in PARTS has as many ready pods as it says."""
+
+from __future__ import annotations
+
+import json
+import time
+from collections import Counter
+
+from lib import kube, node, web
+
+PARTS: dict[str, int] = json.loads(node.setting('PARTS'))
+
+
+def find_missing() -> list[str]:
+    ready = Counter(
+        '{kind} {0}/{name}'.format(namespace, **kube.owner_of(pod))
+        for namespace in {owner.split()[1].split('/')[0] for owner in PARTS}
+        for pod in web.fetch_api(f'/api/v1/namespaces/{namespace}/pods', 5).json().get('items') or []
+        if kube.is_ready(pod) and 'deletionTimestamp' not in pod['metadata']
+    )
+    return [owner for owner, count in PARTS.items() if ready[owner] < count]
+
+
+deadline = time.monotonic() + int(node.setting('WITHIN'))
+missing = find_missing()
+while missing and time.monotonic() < deadline:
+    time.sleep(2)
+    missing = find_missing()
+node.answer({'missing': missing[:5]})

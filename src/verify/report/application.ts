@@ -1,0 +1,74 @@
+import { pluralize } from '../../runtime/pluralize.ts'
+import type { Finding, Report } from './report.ts'
+
+export type Part = NonNullable<Finding['parts']>[number]
+
+const isOfProbe = ({ name }: Finding['figures'][number]) => name.includes('probe')
+
+function narrow(finding: Finding, toApplication: boolean): Finding {
+  const requests = finding.requests?.filter(({ what }) => what.includes('application') === toApplication)
+  const figures = finding.figures.filter((figure) => isOfProbe(figure) === toApplication)
+  return { ...finding, figures, ...(requests && { requests }) }
+}
+
+/** The drills and changes that had a probe, with only the application's figures and requests. */
+export const applicationResults = ({ findings }: Report): Finding[] =>
+  findings
+    .filter(({ kind, figures }) => kind === 'drill' && figures.some(isOfProbe))
+    .map((finding) => narrow(finding, true))
+
+/** The drills and changes that measured the cluster, without the application's figures and requests. */
+export const clusterResults = ({ findings }: Report): Finding[] =>
+  findings
+    .map((finding) => narrow(finding, false))
+    .filter(({ kind, figures, requests }) => kind === 'drill' && (figures.length || requests?.length))
+
+export const applicationTitle = ({ name }: Finding): string => `Your application during ${name}`
+
+export const FOUND_BY = {
+  probe: 'gets the requests',
+  connection: 'seen in connections',
+  configuration: 'named in configuration',
+} as const
+
+/** `lost 1 of 3 pods` */
+export function describeLoss({ pods }: Part): string {
+  const lost = pods.filter((pod) => pod.lost).length
+  if (!lost) return pods.length ? 'not hit' : 'had no ready pod'
+  return pods.length === 1 ? 'lost its only pod' : `lost ${lost} of ${pods.length} pods`
+}
+
+const MAX_NODES = 8
+
+/** Where a part runs, the lost nodes first: `server-1 (2 pods, lost)`. */
+export function placesOf({ pods }: Part): { text: string; isLost: boolean }[] {
+  const nodes = new Map(
+    pods.toSorted((a, b) => Number(b.lost) - Number(a.lost)).map(({ node, lost }) => [node, lost]),
+  )
+  const places = [...nodes].slice(0, MAX_NODES).map(([node, isLost]) => {
+    const count = pods.filter((pod) => pod.node === node).length
+    const notes = [count > 1 && `${count} pods`, isLost && 'lost'].filter(Boolean).join(', ')
+    return { text: notes ? `${node} (${notes})` : node, isLost }
+  })
+  const more = nodes.size - places.length
+  return more ? [...places, { text: pluralize(more, 'more node'), isLost: false }] : places
+}
+
+export const listPlaces = (part: Part): string =>
+  placesOf(part)
+    .map(({ text }) => text)
+    .join(', ')
+
+/** Empty if there is no such workload. */
+export const describeUntested = ({ notTested = [] }: Finding): string =>
+  notTested.length
+    ? `Not tested: ${notTested.map(({ name, node }) => `${name} on ${node}`).join(', ')}. Each runs on one node, and the application was not seen to use it.`
+    : ''
+
+/** The failures and warnings that the application's section does not already show. */
+export const otherProblems = (report: Report): Finding[] =>
+  report.findings.filter(
+    ({ name, status }) =>
+      (status === 'fail' || status === 'warn') &&
+      !applicationResults(report).some((shown) => shown.name === name),
+  )
