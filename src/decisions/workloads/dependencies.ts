@@ -11,7 +11,7 @@ const list = <Shape extends z.ZodRawShape>(shape: Shape) => z.array(z.object(sha
 
 /** What lib/dependencies.py reads on a server. An owner is written as `Deployment shop/web`. */
 export const linksSchema = z.object({
-  /** What its pods have opened. Cilium has replaced a Service's address by a pod's, unless kube-proxy runs. */
+  /** What its pods have opened. The address is a pod's, or with kube-proxy a Service's. */
   connections: list({ owner: line, ip: line, port: z.number() }),
   /** The Services, as `shop/db`, that its commands, variables, ConfigMaps and Secrets name. */
   mentions: list({ owner: line, service: line }),

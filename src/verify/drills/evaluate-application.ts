@@ -52,13 +52,13 @@ export function evaluateApplication(verdict: Verdict, { application, servers }: 
     const [what, remedy] = describeMiss(application, absence, servers)
     return { ...all, ...warn('no-pod-hit', `${what}. ${verdict.detail}`, remedy), application: 'untested' }
   }
-  const detail = [verdict.detail, story, ...describeLimits(application)].join('. ')
-  return withWarning(
+  const result = withWarning(
     outage.hasEnded
-      ? { ...all, detail, application: 'survived' }
-      : { ...all, detail: `${detail}. ${NOT_NOTICED}` },
+      ? { ...all, detail: story, application: 'survived' }
+      : { ...all, detail: `${story}. ${NOT_NOTICED}` },
     application,
   )
+  return { ...result, detail: [result.detail, ...describeLimits(application), verdict.detail].join('. ') }
 }
 
 const listParts = ({ parts, others }: Application, nodes: readonly string[]) => ({
@@ -118,11 +118,13 @@ function blame(
 ): Verdict {
   const cause = causes.map(({ what }) => what).join('; ') || 'requests to your application failed'
   const limit = verdict.status === 'fail' ? ` (${verdict.detail})` : ''
-  const search = `Check what else the application needs from that machine, such as ${listNames(suspects) || 'a database'}. The request log has the error of each request.`
+  const example = listNames(suspects) || 'a database'
+  const search = `Check what else the application needs from that machine, such as ${example}. ${SEE_LOG}`
   const remedy = causes.map((one) => one.remedy).join(' ') || (hasEnded ? UNTIL_NOTICED : search)
   return fail('application-failed', `${cause}. ${story}${limit}`, remedy)
 }
 
+const SEE_LOG = 'The request log has the error of each request.'
 const NOT_NOTICED =
   'In this drill Services went on using the lost pods, so it does not show whether the application serves without them'
 const UNTIL_NOTICED =

@@ -3,24 +3,27 @@ import type { Finding, Report } from './report.ts'
 
 export type Part = NonNullable<Finding['parts']>[number]
 
-const isOfProbe = ({ name }: Finding['figures'][number]) => name.includes('probe')
+// Other figures end with the name of a node, which may contain any word.
+const isOfProbe = ({ name }: Finding['figures'][number]) => /(^| )probes?( |$)/.test(name)
+
+/** A failure of the cluster must not appear under the application's heading. */
+const isAboutApplication = ({ kind, status, application, figures }: Finding) =>
+  kind === 'drill' && figures.some(isOfProbe) && (status !== 'fail' || application === 'failed')
 
 function narrow(finding: Finding, toApplication: boolean): Finding {
-  const requests = finding.requests?.filter(({ what }) => what.includes('application') === toApplication)
+  const requests = finding.requests?.filter(({ what }) => what.includes('the application') === toApplication)
   const figures = finding.figures.filter((figure) => isOfProbe(figure) === toApplication)
   return { ...finding, figures, ...(requests && { requests }) }
 }
 
 /** The drills and changes that had a probe, with only the application's figures and requests. */
 export const applicationResults = ({ findings }: Report): Finding[] =>
-  findings
-    .filter(({ kind, figures }) => kind === 'drill' && figures.some(isOfProbe))
-    .map((finding) => narrow(finding, true))
+  findings.filter(isAboutApplication).map((finding) => narrow(finding, true))
 
-/** The drills and changes that measured the cluster, without the application's figures and requests. */
+/** The drills and changes with their remaining figures and requests. */
 export const clusterResults = ({ findings }: Report): Finding[] =>
   findings
-    .map((finding) => narrow(finding, false))
+    .map((finding) => (isAboutApplication(finding) ? narrow(finding, false) : finding))
     .filter(({ kind, figures, requests }) => kind === 'drill' && (figures.length || requests?.length))
 
 export const applicationTitle = ({ name }: Finding): string => `Your application during ${name}`
@@ -60,15 +63,11 @@ export const listPlaces = (part: Part): string =>
     .join(', ')
 
 /** Empty if there is no such workload. */
-export const describeUntested = ({ notTested = [] }: Finding): string =>
-  notTested.length
-    ? `Not tested: ${notTested.map(({ name, node }) => `${name} on ${node}`).join(', ')}. Each runs on one node, and the application was not seen to use it.`
-    : ''
+export function describeUntested({ notTested = [] }: Finding): string {
+  const list = notTested.map(({ name, node }) => `${name} (only on ${node})`).join(', ')
+  return list && `Not tested: ${list}. No connection from the application was seen.`
+}
 
 /** The failures and warnings that the application's section does not already show. */
-export const otherProblems = (report: Report): Finding[] =>
-  report.findings.filter(
-    ({ name, status }) =>
-      (status === 'fail' || status === 'warn') &&
-      !applicationResults(report).some((shown) => shown.name === name),
-  )
+export const otherProblems = ({ findings }: Report): Finding[] =>
+  findings.filter((finding) => ['fail', 'warn'].includes(finding.status) && !isAboutApplication(finding))

@@ -46,9 +46,10 @@ function withApplication(report: Report): string {
   const others = report.findings.filter(({ name }) => !failed.includes(name))
   if (others.some(({ status }) => status === 'fail')) return healthOf(report)
   if (failed.length) return `${PASSED_CHECKS}your application failed: ${failed.join(', ')}`
+  const spared = describeSpared(report)
   if (survived.length)
-    return `${healthOf(report)}, and your application survived ${survived.join(', ')}${describeSpared(report)}`
-  return `${healthOf(report)}${untested.length ? ', but no drill is known to have hit your application' : describeSpared(report)}`
+    return `${healthOf(report)}, and your application survived ${survived.join(', ')}${spared}`
+  return `${healthOf(report)}${untested.length ? ', but no drill is known to have hit your application' : spared}`
 }
 
 /** Names the parts on a single node that no drill has hit, or else those behind the URL if none was hit. */
@@ -57,8 +58,8 @@ function describeSpared({ findings }: Report): string {
   const hit = parts.filter(({ pods }) => pods.some(({ lost }) => lost))
   const spared = parts.filter((part) => !hit.some(({ name }) => name === part.name))
   const single = [...new Set(spared.flatMap(({ name, singleNode }) => (singleNode ? name : [])))]
-  if (single.length)
-    return `, but ${listNames(single)} ${single.length > 1 ? 'each run on one node and were' : 'runs on one node and was'} not hit`
+  const verbs = single.length > 1 ? 'each run on one node and were' : 'runs on one node and was'
+  if (single.length) return `, but ${listNames(single)} ${verbs} not hit`
   const frontOf = (some: typeof parts) =>
     listNames(some.flatMap(({ name, foundBy }) => (foundBy === 'probe' ? name : [])))
   return hit.length && !frontOf(hit) ? `, but ${frontOf(spared)} lost no pod` : ''

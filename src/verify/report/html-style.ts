@@ -15,10 +15,11 @@ b.mark{color:var(--c);display:inline-block;min-width:1em}
 .problem{border-left:4px solid var(--c)}
 .grid{display:grid;gap:.6rem;grid-template-columns:repeat(auto-fit,minmax(min(13rem,100%),1fr))}
 .grid>*{margin:0}
+.grid ul{display:grid;gap:0 .5rem;grid-template-columns:repeat(auto-fill,minmax(min(15rem,100%),1fr))}
 .server,.agent{border:1px solid var(--line);border-radius:4px;padding:.2rem .5rem;margin:.3rem 0;background:light-dark(#fff,#0d1117)}
 .server{border-left:4px solid light-dark(#0969da,#4493f8)}
-.part{display:flex;flex-wrap:wrap;align-items:center;gap:0 .5rem;border-top:1px solid var(--line);margin-top:.4rem}.part p{width:20rem}
-.lost{color:var(--fail);border:1px dashed}
+.part{display:flex;flex-wrap:wrap;align-items:center;gap:0 .5rem;border-top:1px solid var(--line)}
+.part p{width:20rem}.lost{color:var(--fail);border:1px dashed}
 li small{display:block}
 summary{cursor:pointer}summary:hover b{text-decoration:underline}:focus-visible{outline:3px solid light-dark(#0969da,#4493f8);outline-offset:1px}
 .check{margin:.25rem 0}.check summary{display:grid;grid-template-columns:1.3em 9rem 1fr 8rem 3.5rem 1em;gap:0 .4rem;align-items:baseline}

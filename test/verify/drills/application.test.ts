@@ -133,7 +133,7 @@ test('spread replicas pass, after the server was away until they served without 
   const { finding, headline, awaySeconds, scripts } = await drill(['server-1', 'server-2', 'server-3'])
   expect(finding).toMatchObject({ status: 'pass', application: 'survived' })
   expect(finding.detail).toMatch(
-    /Lost: 1 of 3 pods .*Requests failed for 50 s, and all succeeded again while pr-42-server-1 was still away$/,
+    /Lost: 1 of 3 pods .*Requests failed for 50 s, and all succeeded again while pr-42-server-1 was still away\. /,
   )
   expect(headline).toMatch(/, and your application survived lose-one-server$/)
   expect(awaySeconds).toBeGreaterThanOrEqual(60)
@@ -180,7 +180,7 @@ test('the headline says if only a part behind the web pods was hit', async () =>
 test('another workload on one node is listed as not tested, without a warning', async () => {
   const { finding } = await drill(SPREAD, {}, {}, ({ add }) => add('shop/mail', ['pr-42-server-2']))
   expect(finding).toMatchObject({ status: 'pass', notTested: [{ name: 'Deployment shop/mail' }] })
-  expect(finding.detail).toMatch(/not tested: Deployment shop\/mail$/)
+  expect(finding.detail).toMatch(/not tested: Deployment shop\/mail\. /)
 })
 
 test('a failure without a known cause names the other workloads of the lost node', async () => {

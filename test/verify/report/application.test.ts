@@ -55,3 +55,10 @@ test('the headline does not name a part that another drill has hit', () => {
     /survived lose-leader, lose-agent$/,
   )
 })
+
+test('a failure of the cluster is not shown as one of the application', () => {
+  const failed = { ...drill('lose-leader', true), status: 'fail' as const, application: undefined }
+  const summary = reportMarkdown(reportWith(failed))
+  expect(summary).not.toContain('Your application')
+  expect(summary).toContain('probes answered')
+})
