@@ -14,6 +14,8 @@ export interface Wait<T> {
   probe: (secondsLeft: number) => Promise<Probe<T>>
   /** Creates the error at the deadline; default is one with `what`, `missing` and `next`. */
   timeoutError?: (missing: string) => Error
+  /** The first pause between two probes; default 0.2 s. */
+  firstPauseMs?: number
   /** The longest pause between two probes; default 5 s. */
   maxPauseMs?: number
   clock: Clock
@@ -41,13 +43,14 @@ export async function waitFor<T>({
       code: 'timeout',
       hint: next,
     }),
+  firstPauseMs = FIRST_PAUSE_MS,
   maxPauseMs = MAX_PAUSE_MS,
   clock,
   log,
   signal,
 }: Wait<T>): Promise<T> {
   const deadline = clock.now() + withinSeconds * 1000
-  for (let pause = FIRST_PAUSE_MS; ; pause = Math.min(pause * GROWTH, maxPauseMs)) {
+  for (let pause = firstPauseMs; ; pause = Math.min(pause * GROWTH, maxPauseMs)) {
     signal?.throwIfAborted()
     const secondsLeft = Math.max(0, deadline - clock.now()) / 1000
     const result = await probe(secondsLeft)

@@ -1,5 +1,4 @@
 import { findEntryAddress, findRelays } from '../../features/local/platform/local-cloud-api.ts'
-import { FIRST_PAUSE_MS } from '../../runtime/wait-for.ts'
 import { type Account, currentAccount } from './account.ts'
 
 /** Where clusters run: in AWS, or in a local cloud that runs workloads. One that stands in for AWS in a test counts as AWS. */
@@ -37,7 +36,7 @@ const aws: Cloud = {
 const localCloud = ({ region, endsWithJob }: NonNullable<Account['local']>, endpoint?: string): Cloud => ({
   region,
   architecture: process.arch === 'x64' ? 'amd64' : process.arch,
-  maxPauseMs: 2 * FIRST_PAUSE_MS,
+  maxPauseMs: 1_000,
   isOnThisMachine: true,
   hasPrices: false,
   hasSeparateHosts: false,

@@ -3,7 +3,7 @@ import { UserError } from '../../runtime/errors.ts'
 import { groupedEvidence } from '../../runtime/name-ranges.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
 import type { CheckContext } from '../checks/probes/check-context.ts'
-import { missingAnswers, queryAnyNode, queryNodes } from '../checks/probes/query-nodes.ts'
+import { answers, missingAnswers, queryAnyNode, queryNodes } from '../checks/probes/query-nodes.ts'
 import { addressOf } from './probe-address.ts'
 import { serviceAddress, startProbe } from './probe-scripts.ts'
 
@@ -51,7 +51,11 @@ export async function startProbes(
     probe: async () => {
       const address = { host: (await findService(context, host, probers.slice(0, 1))) || host, port }
       const script = startProbe(url, address, isStrict ? BASELINE_REQUESTS : 1)
-      const failed = missingAnswers(await queryNodes(context, script, probers))
+      const results = await queryNodes(context, script, probers)
+      const failed = [
+        ...answers(results).map(({ node, answer }) => ({ name: node.name, what: answer.failure })),
+        ...missingAnswers(results),
+      ].filter(({ what }) => what)
       return failed.length ? { notYet: groupedEvidence(failed).join('; ') } : { done: undefined }
     },
     timeoutError: (missing) =>
@@ -66,7 +70,7 @@ export async function startProbes(
       ),
   })
   context.log.info(
-    `requesting ${url} ten times a second from ${probers.map(({ name }) => name).join(' and ')}`,
+    `requesting ${url} five to ten times a second from ${probers.map(({ name }) => name).join(' and ')}`,
   )
 }
 

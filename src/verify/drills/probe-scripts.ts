@@ -7,7 +7,7 @@ import watchServer from './scripts/drill-watch.py'
 import recent from './scripts/probe-recent.sh'
 import sendProbes from './scripts/probe-requests.py'
 import start from './scripts/probe-start.sh'
-import countReady from './scripts/ready-nodes.sh'
+import countReady from './scripts/ready-nodes.py'
 import keep from './scripts/request-keep.sh'
 import packLog from './scripts/request-log.sh'
 import findAddress from './scripts/service-address.sh'
@@ -25,12 +25,8 @@ export const serviceAddress = (service: { name: string; namespace: string }) =>
     timeoutSeconds: 40,
   })
 
-/** Starts to request a URL at this address. Fails with the reason if one of the `first` requests fails. */
-export const startProbe = (
-  url: string,
-  { host, port }: { host: string; port: number },
-  first: number,
-): Script<unknown> =>
+/** Starts to request a URL at this address. Answers with the reason if one of the `first` requests fails. */
+export const startProbe = (url: string, { host, port }: { host: string; port: number }, first: number) =>
   defineScript({
     name: 'probe-start',
     body: `${pythonFunction('send_probes', sendProbes)}${start}`,
@@ -41,7 +37,7 @@ export const startProbe = (
       FIRST: String(first),
       KEEP: String(KEEP_SECONDS),
     },
-    answer: done,
+    answer: z.object({ failure: z.string().default(''), end }),
     timeoutSeconds: 40,
   })
 
@@ -54,14 +50,13 @@ export const recentProbes = () =>
     timeoutSeconds: 30,
   })
 
-/** How many of these nodes are Ready. Runs on a server. */
-export const readyNodes = (names: readonly string[]) =>
+/** How many of these nodes are Ready. Waits on a server for up to 20 s until they are `wanted`. */
+export const readyNodes = (names: readonly string[], wanted = 0) =>
   defineScript({
     name: 'ready-nodes',
-    body: countReady,
-    settings: { NODES: names.join(' ') },
+    body: pythonProgram(countReady),
+    settings: { NODES: names.join(' '), WANTED: String(wanted), WITHIN: '20' },
     answer: z.object({ ready: z.number(), end }),
-    timeoutSeconds: 30,
   })
 
 /** Starts to request the API and etcd of this server. Fails with the reason if one of them does not answer now. */

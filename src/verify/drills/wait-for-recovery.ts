@@ -1,5 +1,6 @@
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { quorumOf } from '../../decisions/state/quorum.ts'
+import { awaitServer } from '../../platform/nodes/scripts.ts'
 import { onAws } from '../../runtime/advice.ts'
 import { allOf } from '../../runtime/all-of.ts'
 import { firstLineOf, UserError } from '../../runtime/errors.ts'
@@ -15,6 +16,7 @@ import { answers, type NodeAnswer, queryAnyNode, queryNodes } from '../checks/pr
 import { type ServerProbe, serverScript } from '../checks/probes/server-script.ts'
 import type { Check } from '../checks/verdict/check.ts'
 import { runCheck } from '../checks/verdict/run-checks.ts'
+import { readyNodes } from './probe-scripts.ts'
 import type { Writing } from './while-writing.ts'
 import type { Writes } from './writer-scripts.ts'
 
@@ -28,6 +30,9 @@ const BALANCER_SECONDS = 180
 const CONNECTIONS = 12
 // After a power loss RKE2 was measured to need 92 to 132 s, and EC2 needs some minutes more.
 const RESTORE_SECONDS = 600
+const NODE_WAIT_SECONDS = 20
+// Each costs a request a second. The next round finds the others.
+const MAX_AWAITED = 5
 
 /** Waits until EC2 reports the machines as stopped. */
 export const waitForPowerOff = (context: CheckContext, victims: readonly ClusterNode[]) =>
@@ -172,22 +177,45 @@ export async function restorePower(context: CheckContext, victims: readonly Clus
 /** Waits until all checks that the drill affects pass in the same round. @returns how many seconds it took */
 export async function waitForRecovery(context: CheckContext): Promise<number> {
   const since = context.clock.now()
+  let failedRound: Facts | undefined
   await waitFor({
     ...context,
+    firstPauseMs: 1_000,
     what: 'recovery of the cluster',
     withinSeconds: RESTORE_SECONDS,
     next: 'Read journalctl -u rke2-server on the server that was stopped.',
     probe: async (secondsLeft): Promise<Probe<true>> => {
+      if (failedRound && secondsLeft > NODE_WAIT_SECONDS) await waitOnNodes(failedRound)
       const facts = gatherFacts(context, { atOnce: true })
       // The cheapest checks come first, because scripts put load on a server that is starting. At the deadline, the checks name the cause.
+      const target = secondsLeft ? await unhealthyTarget(facts) : undefined
+      failedRound = target ? undefined : facts
       const notYet =
-        (secondsLeft ? await unhealthyTarget(facts) : undefined) ??
-        (await firstFailure([etcd, api], facts)) ??
-        (await firstFailure([nodes, balancer], facts))
+        target ?? (await firstFailure([etcd, api], facts)) ?? (await firstFailure([nodes, balancer], facts))
       return notYet === undefined ? { done: true } : { notYet }
     },
   })
   return (context.clock.now() - since) / 1000
+}
+
+/** Waits on the servers for what a round has found missing, which costs them far less than more rounds. */
+async function waitOnNodes(round: Facts): Promise<void> {
+  const { context } = round
+  // A round has reported these errors already.
+  const results = await round.servers().catch(() => [])
+  const servers = answers(results)
+  if (!servers.length || servers.length < results.length) return
+  const starting = servers.flatMap(({ node, answer }) =>
+    answer.etcd.healthy && answer.api.ready ? [] : node,
+  )
+  if (starting.length) {
+    await queryNodes(context, awaitServer({ withinSeconds: NODE_WAIT_SECONDS }), starting)
+    return
+  }
+  const groups = (await round.cluster().catch(() => undefined))?.nodes ?? []
+  const names = groups.flatMap((group) => (group.ready === 'True' ? [] : group.names)).slice(0, MAX_AWAITED)
+  const [first] = servers
+  if (first && names.length) await queryNodes(context, readyNodes(names, names.length), [first.node])
 }
 
 async function firstFailure(checks: readonly Check[], facts: Facts): Promise<string | undefined> {

@@ -24,7 +24,7 @@ const writes = z.object({
   sinceLastMs: z.number(),
   now: z.number(),
   reads: requests,
-  /** Reads through the load balancer, ten a second. None if there is no load balancer. */
+  /** Reads through the load balancer, five to ten a second. None if there is no load balancer. */
   balancer: requests,
   /** From the last write that the old leader of etcd accepted until there was a new one; null if the leader has not changed. */
   electionMs: z.number().nullable(),
@@ -40,7 +40,6 @@ export const KEEP_SECONDS = 40
 const STALE_SECONDS = 20
 // An API server without etcd keeps a request open much longer than this.
 const REQUEST_TIMEOUT_SECONDS = 3
-const PAUSE_SECONDS = 0.1
 
 /** The load balancer may forward a request to a stopped machine. The next attempt must not wait for it. */
 const THROUGH_BALANCER_SECONDS = 0.7
@@ -83,7 +82,6 @@ export const startWriter = ({ run, holder: by, address, balancer }: WriterOption
       BALANCER: balancer?.dnsName ?? '',
       ADDRESSES: balancer?.addresses.join(' ') ?? '',
       REQUEST_TIMEOUT: String(address ? THROUGH_BALANCER_SECONDS : REQUEST_TIMEOUT_SECONDS),
-      PAUSE: String(PAUSE_SECONDS),
     },
     answer: z.object({ state: z.enum(['started', 'running', 'busy']), end }),
     timeoutSeconds: 60,

@@ -230,6 +230,13 @@ export const checkScripts: Scripts = {
     ...{ sinceLastMs: 10, now, electionMs: null, leases: [], end: true },
   }),
   'drill-watch': withApi(() => ({ end: true })),
+  'ready-nodes': withApi((datastore, { fleet, settings }) => {
+    const names = settings['NODES']?.split(' ') ?? []
+    return {
+      ready: readyNodesOf(fleet, datastore).filter((node) => names.includes(nodeName(node))).length,
+      end: true,
+    }
+  }),
   'request-keep': () => ({ end: true }),
   'find-versions': withApi(({ nodes }) => ({
     versions: [...new Set(Object.values(nodes).map(({ version }) => version))],

@@ -24,7 +24,7 @@ test('a node requests a Service at its address, logs each result, and leaves not
   const start = () =>
     runScript(startProbe(`http://${place}`, { host: '127.0.0.1', port: server.address().port }, 2), {}, home)
   try {
-    await expect(start()).rejects.toThrow(/^1 of 2 requests failed: status 404/)
+    expect((await start()).answer.failure).toBe('1 of 2 requests failed: status 404')
     await start()
     while (seen.length < 10) await once(server, 'request')
     const { part } = (await runScript(requestLog('probe', 0), {}, home)).answer

@@ -21,3 +21,25 @@ test('while a server is no healthy target, no script runs on it, until the deadl
   expect(lines.join('\n')).toContain('balancer: pr-42-server-1 is not a healthy target')
   expect(ran(/check-server/)).toHaveLength(1)
 })
+
+test('a server that is starting is waited for on that server, not by more rounds of checks', async () => {
+  const awaited: string[] = []
+  const context = aContext((script, node) => {
+    const answer = healthy(script, node)
+    if (script.name === 'await-server') awaited.push(node.name)
+    const isStarting = script.name === 'check-server' && node.name === 'pr-42-server-2' && !awaited.length
+    return isStarting ? { ...answer, api: { ...answer.api, ready: false } } : answer
+  })
+  await waitForRecovery(context)
+  expect(awaited).toEqual(['pr-42-server-2'])
+})
+
+test('nodes that are not Ready are waited for on a server', async () => {
+  const context = aContext((script, node) => {
+    const answer = healthy(script, node)
+    if (script.name !== 'check-cluster' || context.scripts.includes('ready-nodes')) return answer
+    return { ...answer, nodes: answer.nodes.map((group) => ({ ...group, ready: 'Unknown' })) }
+  })
+  await waitForRecovery(context)
+  expect(context.scripts.filter((name) => name === 'check-cluster')).toHaveLength(2)
+})

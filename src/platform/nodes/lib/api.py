@@ -24,6 +24,8 @@ class Route(NamedTuple):
     seconds: float
     # The name in its certificate, if that is not the address.
     name: str = ''
+    # Whether each request has a connection of its own, for which a load balancer chooses a server.
+    is_new_client: bool = False
 
 
 def admin_identity() -> ssl.SSLContext:
@@ -40,15 +42,19 @@ class Result(NamedTuple):
 
 
 def send(identity: ssl.SSLContext, route: Route, method: str, path: str, body: object = None) -> Result:
-    """Each request has a connection of its own, as those of new clients have."""
+    """Never retries and never raises. Only a connection that has just succeeded is used again."""
     started = time.monotonic()
     name = route.name or route.address
-    connection = HTTPConnection(name, PORT)
+    connection = web.take_connection(route, route.seconds) or HTTPConnection(name, PORT)
+    is_kept = False
     stage = 'connect'
     try:
-        connection.sock = socket.create_connection((route.address, PORT), route.seconds)
-        stage = 'handshake'
-        connection.sock = identity.wrap_socket(connection.sock, server_hostname=name)
+        if not connection.sock:
+            connection.sock = socket.create_connection((route.address, PORT), route.seconds)
+            # Otherwise the body waits until the server has acknowledged the headers.
+            connection.sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            stage = 'handshake'
+            connection.sock = identity.wrap_socket(connection.sock, server_hostname=name)
         stage = 'response'
         if body is None:
             connection.request(method, path)
@@ -63,11 +69,15 @@ def send(identity: ssl.SSLContext, route: Route, method: str, path: str, body: o
             return Result({} if is_missing else None, f'status {response.status}: {message}')
         if time.monotonic() - started >= route.seconds:
             return Result(None, 'answered too late')
+        is_kept = not route.is_new_client
         return Result(json.loads(text))
     except (OSError, ValueError, HTTPException) as error:
         return Result(None, f'{stage}: {error}')
     finally:
-        connection.close()
+        if is_kept:
+            web.keep_connection(route, connection)
+        else:
+            connection.close()
 
 
 def request(identity: ssl.SSLContext, route: Route, method: str, path: str) -> Found:

@@ -5,12 +5,20 @@ from __future__ import annotations
 import os
 import threading
 import time
+from functools import partial
 from pathlib import Path
 from typing import Callable
 
 from lib import node
 
 Action = Callable[[], object]
+
+# A gap is measured from the last success before it to the first one after it, so its error is below the sum
+# of these pauses.
+CALM_SECONDS = 0.2
+ALERT_SECONDS = 0.1
+# For so long after a failure, more are likely.
+AFTERMATH_SECONDS = 5
 
 
 class Log:
@@ -63,17 +71,41 @@ def at_rate(seconds: float, action: Action) -> None:
     def loop() -> None:
         while True:
             _start(action)
-            time.sleep(seconds - time.monotonic() % seconds)
+            time.sleep(seconds)
 
     _start(loop)
 
 
-def with_pauses(seconds: float, action: Action) -> None:
-    """Runs the action again and again, with a pause after each time."""
+def sample(request: Callable[[bool], bool]) -> None:
+    """Starts five requests a second, and ten while one is overdue or has failed lately.
+
+    `request` is told whether one has failed lately, and returns whether it has succeeded.
+    """
+    pending: list[None] = []
+    alert_until = 0.0
+
+    def send(has_failed: bool) -> None:
+        nonlocal alert_until
+        if not request(has_failed):
+            alert_until = time.monotonic() + AFTERMATH_SECONDS
+        pending.pop()
 
     def loop() -> None:
         while True:
-            action()
-            time.sleep(seconds)
+            has_failed = time.monotonic() < alert_until
+            pause = ALERT_SECONDS if has_failed or pending else CALM_SECONDS
+            pending.append(None)
+            _start(partial(send, has_failed))
+            time.sleep(pause)
+
+    _start(loop)
+
+
+def with_pauses(action: Action, calm: float = CALM_SECONDS, alert: float = ALERT_SECONDS) -> None:
+    """Runs the action again and again. It pauses for `calm` seconds after a true result, else for `alert`."""
+
+    def loop() -> None:
+        while True:
+            time.sleep(calm if action() else alert)
 
     _start(loop)

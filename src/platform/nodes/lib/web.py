@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import select
 import ssl
 from collections.abc import Mapping
 from http.client import HTTPConnection, HTTPException, HTTPSConnection
@@ -61,6 +62,29 @@ def connect(host: str, port: int, identity: Identity | None, seconds: float) -> 
     return connection
 
 
+# Open connections that no request uses now. A TLS handshake costs both sides much more than a request.
+_idle: dict[object, list[HTTPConnection]] = {}
+
+
+def take_connection(key: object, seconds: float) -> HTTPConnection | None:
+    """One that was kept under this key, unless the server has closed it since."""
+    while True:
+        try:
+            connection = _idle[key].pop()
+        except LookupError:
+            return None
+        if not select.select([connection.sock], [], [], 0)[0]:
+            connection.sock.settimeout(seconds)
+            return connection
+        connection.close()
+
+
+def keep_connection(key: object, connection: HTTPConnection) -> None:
+    """Its last response must have been read to the end."""
+    if connection.sock:
+        _idle.setdefault(key, []).append(connection)
+
+
 def fetch(
     port: int,
     path: str,
@@ -72,16 +96,18 @@ def fetch(
     method: str = 'POST',
 ) -> Response:
     """Sends a GET to this machine, or `method` if there is a body. `seconds` limits each silence. Never raises."""
+    connection = take_connection((port, identity), seconds)
     try:
-        connection = connect('127.0.0.1', port, identity, seconds)
-        try:
-            connection.request('GET' if body is None else method, path, body, dict(headers or {}))
-            response = connection.getresponse()
-            return Response(response.status, response.read().decode(errors='replace'))
-        finally:
-            connection.close()
+        connection = connection or connect('127.0.0.1', port, identity, seconds)
+        connection.request('GET' if body is None else method, path, body, dict(headers or {}))
+        response = connection.getresponse()
+        text = response.read().decode(errors='replace')
     except (OSError, HTTPException) as error:
+        if connection:
+            connection.close()
         return Response(0, error=error)
+    keep_connection((port, identity), connection)
+    return Response(response.status, text)
 
 
 def fetch_api(path: str, seconds: float, accept: str = 'application/json, */*') -> Response:

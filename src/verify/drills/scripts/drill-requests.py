@@ -6,7 +6,6 @@ import calendar
 import itertools
 import threading
 import time
-from collections.abc import Callable
 from functools import partial
 from typing import Any
 
@@ -16,9 +15,15 @@ NAME = node.setting('CONFIG_MAP')
 CONFIG_MAPS = '/api/v1/namespaces/kube-system/configmaps'
 CONFIG_MAP = f'{CONFIG_MAPS}/{NAME}'
 LEASES = '/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/'
-DIRECT = api.Route(node.setting('ADDRESS'), float(node.setting('REQUEST_TIMEOUT')))
+ADDRESS = node.setting('ADDRESS')
+# Any other address is that of a load balancer under test.
+DIRECT = api.Route(ADDRESS, float(node.setting('REQUEST_TIMEOUT')), is_new_client=ADDRESS != '127.0.0.1')
 BALANCER = node.setting('BALANCER')
 BALANCER_SECONDS = 3
+# While all is well, one in so many reads through the load balancer is that of a new client.
+READS_PER_CLIENT = 5
+# Without an accepted write for so long, this server's API counts as stalled.
+STALLED_SECONDS = 0.5
 # The ConfigMap keeps only so many numbers, as etcd stores all of it again for each write.
 KEPT = 50
 # More than the writes that a change starts in BALANCER_SECONDS. A prime, so that each writer gets every address in turn.
@@ -28,6 +33,10 @@ log = background.Log('drill')
 identity = api.admin_identity()
 request = partial(api.request, identity)
 numbers = itertools.count(1)
+# Those of the load balancer, or without one those of the servers.
+addresses = node.setting('ADDRESSES').split() or [BALANCER]
+turns = itertools.cycle(addresses)
+reads = itertools.count()
 
 
 class Writer:
@@ -41,8 +50,13 @@ class Writer:
         # The numbers to delete from it, and the highest that ever was among these.
         self.spent: list[int] = []
         self.floor = 0
+        self.direct_at = time.monotonic()
 
-    def write(self, route: api.Route) -> None:
+    def is_stalled(self) -> bool:
+        return time.monotonic() - self.direct_at > STALLED_SECONDS
+
+    def write(self, route: api.Route) -> bool:
+        """Whether it was accepted."""
         with self.lock:
             number, expected = next(numbers), set(self.kept)
             data = {'at': str(round(time.time())), str(number): '', **{str(one): None for one in self.spent}}
@@ -50,7 +64,9 @@ class Writer:
         answer, cause = api.send(identity, route, 'PATCH', self.path, {'data': data})
         log.note_request('write', bool(answer), started, number, 'to', route.address, *cause[:200].split())
         if answer is None:
-            return
+            return False
+        if route == DIRECT:
+            self.direct_at = time.monotonic()
         present = {int(key) for key in answer.get('data', {}) if key.isdigit()}
         with self.lock:
             for lost in sorted((expected & self.kept) - present):
@@ -61,17 +77,24 @@ class Writer:
             self.spent = sorted(present)[:-KEPT]
             self.floor = max([self.floor, *self.spent])
             self.kept = {one for one in self.kept if one > self.floor}
+        return bool(answer)
 
 
-def read(kind: str, route: api.Route) -> None:
+def read(kind: str, route: api.Route) -> bool:
     started = time.monotonic()
-    log.note_request(kind, bool(request(route, 'GET', CONFIG_MAP)), started)
+    succeeded = bool(request(route, 'GET', CONFIG_MAP))
+    log.note_request(kind, succeeded, started)
+    return succeeded
 
 
-def through_balancer(period: float, action: Callable[[api.Route], None]) -> None:
-    """Takes turns between its addresses, or without a load balancer between those of the servers."""
-    addresses = itertools.cycle(node.setting('ADDRESSES').split() or [BALANCER])
-    background.at_rate(period, lambda: action(api.Route(next(addresses), BALANCER_SECONDS, BALANCER)))
+def new_client() -> api.Route:
+    return api.Route(next(turns), BALANCER_SECONDS, BALANCER, is_new_client=True)
+
+
+def read_through_balancer(has_failed: bool) -> bool:
+    """An open connection shows when a gap begins. Only new ones show whether a lost server is still used."""
+    is_new = has_failed or next(reads) % READS_PER_CLIENT == 0
+    return read('balancer', new_client() if is_new else api.Route(addresses[0], BALANCER_SECONDS, BALANCER))
 
 
 def parse_time(stamp: str) -> float:
@@ -83,26 +106,34 @@ def parse_time(stamp: str) -> float:
 seen: dict[str, Any] = {}
 
 
-def watch_lease(name: str) -> None:
-    """Notes a new holder, and for how many ms the lease had not been renewed when it took over."""
+def watch_lease(name: str) -> bool:
+    """Notes a new holder, and for how many ms the lease had not been renewed when it took over.
+
+    Returns whether the lease could be read.
+    """
     spec = (request(DIRECT, 'GET', LEASES + name) or {}).get('spec', {})
     if not spec.get('holderIdentity') or not spec.get('renewTime'):
-        return
+        return False
     before, seen[name] = seen.get(name), spec
     if before and before['holderIdentity'] != spec['holderIdentity']:
         idle = parse_time(spec.get('acquireTime') or spec['renewTime']) - parse_time(before['renewTime'])
         log.note('lease', name, max(0, round(idle * 1000)))
+    return True
 
 
-def watch_leader() -> None:
-    """Notes when this server's member of etcd knows of no leader any more, and when of a new one."""
+def watch_leader(writer: Writer) -> bool:
+    """Notes when this server's member of etcd knows of no leader any more, and when of a new one.
+
+    Returns whether all is calm. Writes stall for seconds before an election begins.
+    """
     try:
         leader = etcd.call('maintenance/status', seconds=DIRECT.seconds).get('leader', '-')
     except (OSError, ValueError):
-        return
+        return False
     if leader != seen.get('leader'):
         log.note('leader', leader)
         seen['leader'] = leader
+    return leader != '-' and not writer.is_stalled()
 
 
 def fetch_uid() -> object:
@@ -111,16 +142,16 @@ def fetch_uid() -> object:
 
 
 def watch_drill(writer: Writer) -> None:
-    pause = float(node.setting('PAUSE'))
-    background.with_pauses(pause, partial(writer.write, DIRECT))
-    background.with_pauses(pause, partial(read, 'read', DIRECT))
-    background.with_pauses(0.2, watch_leader)
+    background.with_pauses(partial(writer.write, DIRECT))
+    background.with_pauses(partial(read, 'read', DIRECT))
+    background.with_pauses(partial(watch_leader, writer), calm=1, alert=0.2)
     for lease in node.setting('LEASES').split():
-        background.with_pauses(1, partial(watch_lease, lease))
+        # A lease has its own times, and shows a lost holder's last renewal for 15 s or more.
+        background.with_pauses(partial(watch_lease, lease), calm=3, alert=1)
     if BALANCER:
-        through_balancer(0.1, partial(read, 'balancer'))
+        background.sample(read_through_balancer)
         # One server whose API hangs is no outage: a write counts if any of them accepts it.
-        through_balancer(0.5, writer.write)
+        background.at_rate(0.3, lambda: writer.is_stalled() and writer.write(new_client()))
 
 
 def create_writers(owner: object) -> list[Writer]:
@@ -148,7 +179,8 @@ def main() -> None:
     # A change may take hours, and restarts this server too.
     if node.setting('CHANGE'):
         writers = itertools.cycle(create_writers(own))
-        through_balancer(0.2, lambda route: next(writers).write(route))
+        # Of new clients, because only these show whether the load balancer avoids a server that restarts.
+        background.at_rate(0.2, lambda: next(writers).write(new_client()))
     else:
         watch_drill(Writer())
     log.wait_until_over()

@@ -2,7 +2,7 @@
 # Starts to write to the API, and to read from it, all the time: at ADDRESS, and through BALANCER if there is one. It ends by itself KEEP seconds
 # after the run last read its results. Its ConfigMap shows other runs that a drill is running: it is younger than STALE seconds.
 source lib/kube.sh
-: "${RUN:?}" "${KEEP:?}" "${STALE:?}" "${CONFIG_MAP:?}" "${REQUEST_TIMEOUT:?}" "${PAUSE:?}" "${ADDRESS:?}" "${BALANCER?}" "${ADDRESSES?}" "${LEASES:?}" "${HOLDER:?}" "${CHANGE?}"
+: "${RUN:?}" "${KEEP:?}" "${STALE:?}" "${CONFIG_MAP:?}" "${REQUEST_TIMEOUT:?}" "${ADDRESS:?}" "${BALANCER?}" "${ADDRESSES?}" "${LEASES:?}" "${HOLDER:?}" "${CHANGE?}"
 
 DIR=$OWN_DATA/drill
 if [[ -s $DIR/pid && $(<"$DIR/run") == "$RUN" ]] && kill -0 "$(<"$DIR/pid")" 2>/dev/null; then

@@ -3,6 +3,7 @@ import { expect, test } from '@jest/globals'
 import { defineScript, pythonProgram } from '../../../../src/platform/nodes/define-script.ts'
 import presetCharts from '../../../../src/platform/nodes/scripts/rke2/preset-charts.py'
 import { awaitSystem, servicePool } from '../../../../src/platform/nodes/system-scripts.ts'
+import { readyNodes } from '../../../../src/verify/drills/probe-scripts.ts'
 import { releaseTable } from './helm-releases.ts'
 import { createServingMachine } from './serving-machine.ts'
 
@@ -209,4 +210,13 @@ test.each([
 test('a healthy start lists the releases seldom, and reads no log', () => {
   const { calls } = withReleases('1 rke2-traefik pending-install', { withinSeconds: 2 }, { succeeded: 0 })
   expect(calls().match(/^(secrets|log)$/gm)).toEqual(['secrets'])
+})
+
+test('a server waits without kubectl until a node is no longer Ready', () => {
+  const { run } = createServingMachine([6443], {
+    serve: `if mkdir "$FAKE/asked"; then status=True; else status=Unknown; fi
+printf '200 {"status":{"conditions":[{"type":"Ready","status":"%s"}]}}' $status`,
+    kubectl: 'exit 1',
+  })
+  expect(run(readyNodes(['a'])).answer).toMatchObject({ ready: 0 })
 })

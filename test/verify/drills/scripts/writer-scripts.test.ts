@@ -1,4 +1,5 @@
 import { execFileSync, spawn } from 'node:child_process'
+import { once } from 'node:events'
 import {
   copyFileSync,
   existsSync,
@@ -8,25 +9,29 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs'
-import { createServer, type RequestListener, type Server } from 'node:https'
+import { createServer, type Server } from 'node:https'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 import { afterEach, beforeEach, expect, test } from '@jest/globals'
-import { keepRequests, startWatch } from '../../../../src/verify/drills/probe-scripts.ts'
+import { startWatch } from '../../../../src/verify/drills/probe-scripts.ts'
 import {
   findDrill,
   readWrites,
   startWriter,
   stopWriter,
 } from '../../../../src/verify/drills/writer-scripts.ts'
+import { withPythonSetUp } from '../../../platform/nodes/scripts/virtual-clock.ts'
 import { runScript } from '../../checks/run-script.ts'
+import virtualThreads from './virtual-threads.py'
 
 let home: string
+const servers: Server[] = []
 beforeEach(() => {
   home = mkdtempSync(join(tmpdir(), 'drill-'))
 })
 afterEach(() => {
+  for (const server of servers.splice(0)) server.close().closeAllConnections()
   rmSync(home, { recursive: true, force: true })
 })
 
@@ -98,8 +103,46 @@ function createCredentials() {
   return { cert: readFileSync(cert), key: readFileSync(key), ca: readFileSync(cert), requestCert: true }
 }
 
-const listen = (server: Server, port: number, address: string) =>
-  new Promise<void>((resolve) => server.listen(port, address, resolve))
+const BALANCER = '127.0.0.78'
+const balancer = { dnsName: 'balancer.example', addresses: [BALANCER] }
+const PLACES = { api: [6443, '127.0.0.1'], etcd: [2382, '127.0.0.1'], balancer: [6443, BALANCER] }
+
+interface Call {
+  place: string
+  method: string
+  url: string
+  /** Virtual time. */
+  seconds: number
+  body: { data?: Record<string, string | null>; metadata?: object }
+}
+
+/** An API, its etcd and a load balancer. @param fault a status, a body or `hangs` instead of the usual answer */
+async function serve(fault: (call: Call) => unknown = () => undefined) {
+  const credentials = createCredentials()
+  const calls: Call[] = []
+  const connections = { api: 0, etcd: 0, balancer: 0 }
+  const maps: Record<string, Record<string, string>> = {}
+  const apply = ({ url, body }: Call) => {
+    const entries = Object.entries({ ...maps[url], ...body.data })
+    maps[url] = Object.fromEntries(entries.filter(([, value]) => value !== null))
+    return { metadata: { uid: 'own' }, data: maps[url], leader: '7' }
+  }
+  for (const [place, address] of Object.entries(PLACES)) {
+    const server = createServer({ ...credentials, keepAliveTimeout: 0 }, async (request, response) => {
+      const { method, url, headers } = request
+      const body = Number(headers['content-length']) ? await json(request) : {}
+      const call = { place, method, url, body, seconds: Number(headers['x-seconds']) }
+      calls.push(call)
+      const answer = fault(call) || apply(call)
+      if (answer === 'hangs') response.setHeader('X-Hangs', 'yes')
+      if (typeof answer === 'number') response.writeHead(answer).end('{"message":"leader\\nchanged"}')
+      else response.end(JSON.stringify(answer))
+    })
+    servers.push(server.on('connection', () => connections[place]++))
+    await once(server.listen(...address), 'listening')
+  }
+  return { calls, connections, maps }
+}
 
 /** One ConfigMap, which can be created once. */
 const kubectl = () => `map=${home}/map
@@ -116,175 +159,110 @@ esac`
 const holder = { by: 'https://github.example/acme/shop/actions/runs/7', process: 'b/1/2/3' }
 const find = async () => (await runScript(findDrill(), {}, home)).answer
 
-const PATIENCE_MS = 60_000
-
-/** On a busy machine the usual timeouts would let no request through. */
-const patient = (script) => ({ ...script, settings: { ...script.settings, REQUEST_TIMEOUT: '20' } })
-
-/** The first correct answer, or the last one within {@link PATIENCE_MS}. */
-async function eventually<T>(ask: () => Promise<T>, isRight: (answer: T) => boolean): Promise<T> {
-  const deadline = Date.now() + PATIENCE_MS
-  for (;;) {
-    const answer = await ask()
-    if (isRight(answer) || Date.now() > deadline) return answer
-    await new Promise((resolve) => setTimeout(resolve, 50))
-  }
+/** Runs a script to its end, which comes after about so many virtual seconds. @returns its log */
+async function runFor(seconds: number, script, source = 'drill') {
+  const settings = { ...script.settings, KEEP: String(seconds) }
+  const date = Math.floor(Date.now() / 1000)
+  const setUp = `${virtualThreads}\nepoch = ${date}`
+  const programs = { kubectl: kubectl(), date: `echo ${date}` }
+  await runScript(withPythonSetUp({ ...script, settings }, setUp), programs, home)
+  return readFileSync(join(home, 'own', source, 'requests'), 'utf8')
 }
 
-test('a drill writes and reads with the admin’s certificate until it is stopped, and blocks other drills', async () => {
-  const credentials = createCredentials()
-  let isUp = true
-  const requests = new Set<string>()
-  const answer: RequestListener = ({ method, url = '' }, response) => {
-    requests.add(`${method} ${url.split('/').slice(-2).join('/')}`)
-    response.writeHead(isUp ? 200 : 500).end('{"leader":"7"}')
+const drill = startWriter({ run: 'one', holder, balancer })
+const upgrade = startWriter({ run: 'one', holder: { ...holder, change: 'upgrade' }, balancer })
+const numberOf = ({ body }: Call) => Number(Object.keys(body.data ?? {}).find((key) => body.data[key] === ''))
+
+test('a drill blocks other drills until its own run stops it', async () => {
+  createCredentials()
+  const start = async (run: string) => {
+    const script = startWriter({ run, holder, address: BALANCER })
+    const settings = { ...script.settings, KEEP: '600', STALE: '600' }
+    return (await runScript({ ...script, settings }, { kubectl: kubectl() }, home)).answer.state
   }
-  const api = createServer(credentials, answer)
-  const etcd = createServer(credentials, answer)
-  await Promise.all([listen(api, 6443, '127.0.0.78'), listen(etcd, 2382, '127.0.0.1')])
-  const balancer = { dnsName: 'balancer.example', addresses: ['127.0.0.78'] }
-  const start = async (run: string) =>
-    (
-      await runScript(
-        patient(startWriter({ run, holder, address: '127.0.0.78', balancer })),
-        { kubectl: kubectl() },
-        home,
-      )
-    ).answer.state
   try {
-    expect(await start('one')).toBe('started')
-    expect(await start('one')).toBe('running')
-    expect(await start('two')).toBe('busy')
-    const well = await eventually(
-      () => summaryOf(0),
-      ({ accepted, reads, balancer: through }) => accepted > 1 && reads.accepted > 1 && through.accepted > 1,
-    )
-    expect(well.running).toBe(true)
-    for (const { accepted } of [well, well.reads, well.balancer]) expect(accepted).toBeGreaterThan(1)
-    expect([...requests]).toEqual(
-      expect.arrayContaining([
-        'PATCH configmaps/rke2-action-drill',
-        'GET configmaps/rke2-action-drill',
-        'GET leases/kube-scheduler',
-        'POST maintenance/status',
-      ]),
-    )
-    const found = await find()
-    expect(found).toMatchObject({ run: 'one', holder, stopped: false })
-    expect(found.until).toBeGreaterThan(found.now)
-    isUp = false
-    const badly = await eventually(
-      () => summaryOf(0),
-      ({ refused }) => refused > well.refused + 1,
-    )
-    expect(badly.running).toBe(true)
-    expect(badly.refused).toBeGreaterThan(well.refused + 1)
+    expect([await start('one'), await start('one'), await start('two')]).toEqual([
+      'started',
+      'running',
+      'busy',
+    ])
+    expect(await find()).toMatchObject({ run: 'one', holder, stopped: false })
     await runScript(stopWriter('two', 0), {}, home)
     expect(await summaryOf(0)).toMatchObject({ running: true })
-    await runScript(stopWriter('one', 40), {}, home)
+    await runScript(stopWriter('one', 600), {}, home)
     expect(existsSync(join(home, 'map'))).toBe(false)
     // The same run may start its next drill.
     expect(await find()).toMatchObject({ run: 'one', holder, stopped: true })
-    expect(
-      await eventually(
-        () => summaryOf(0),
-        ({ running }) => !running,
-      ),
-    ).toMatchObject({ running: false })
-    await runScript(stopWriter('one', 0), {}, home)
-    expect(await find()).toMatchObject({ run: '' })
+    expect(await summaryOf(0)).toMatchObject({ running: false })
   } finally {
     await runScript(stopWriter('one', 0), {}, home)
-    for (const server of [api, etcd]) server.close()
   }
+  expect(await find()).toMatchObject({ run: '' })
+})
+
+test('while all is well, a drill opens one connection a second', async () => {
+  const { calls, connections } = await serve()
+  await runFor(9, drill)
+  expect(connections).toEqual({ api: 1, etcd: 1, balancer: 1 + 10 })
+  expect(calls.filter(({ method }) => method === 'PATCH')).toHaveLength(50)
+  expect(calls.some(({ url }) => url.endsWith('leases/kube-scheduler'))).toBe(true)
+})
+
+test.each([
+  [1.01, 2.99],
+  [1.19, 3.01],
+  [1.1, 1.45],
+])('an outage from %f to %f s is measured to within 0.3 s', async (from, until) => {
+  await serve(({ seconds }) => seconds > from && seconds < until && 500)
+  await runFor(3, drill)
+  const writes = await summaryOf(0)
+  for (const { longestGapMs } of [writes, writes.reads, writes.balancer]) {
+    expect(longestGapMs).toBeGreaterThanOrEqual((until - from) * 1000)
+    expect(longestGapMs).toBeLessThanOrEqual((until - from + 0.3) * 1000)
+  }
+})
+
+test('an election is measured to within 0.3 s', async () => {
+  await serve(({ place, seconds }) => {
+    if (place === 'etcd') return seconds > 5.1 ? { leader: '8' } : seconds > 4 && {}
+    return seconds > 1.1 && seconds <= 5.1 && 'hangs'
+  })
+  await runFor(6, drill)
+  expect(Math.abs((await summaryOf(0)).electionMs - 4_000)).toBeLessThanOrEqual(300)
+})
+
+test('after a failure, each read through the load balancer is that of a new client', async () => {
+  const { calls, connections } = await serve(({ place, seconds }) => place === 'balancer' && !seconds && 500)
+  await runFor(2, drill)
+  expect(calls.filter(({ place }) => place === 'balancer')).toHaveLength(connections.balancer)
 })
 
 test('a server whose own API hangs is no outage while the load balancer passes writes on', async () => {
-  const credentials = createCredentials()
-  // At the address of the writer's own server, nobody answers.
-  const api = createServer(credentials, (_, response) => response.end('{"data":{}}'))
-  await listen(api, 6443, '127.0.0.78')
-  const balancer = { dnsName: 'balancer.example', addresses: ['127.0.0.78'] }
-  const script = startWriter({ run: 'one', holder, address: '127.0.0.79', balancer })
-  try {
-    await runScript(script, { kubectl: kubectl() }, home)
-    const writes = await eventually(
-      () => summaryOf(0),
-      ({ accepted, refused }) => accepted > 3 && refused > 3,
-    )
-    expect(writes.accepted).toBeGreaterThan(3)
-    expect(writes.refused).toBeGreaterThan(3)
-  } finally {
-    await runScript(stopWriter('one', 0), {}, home)
-    api.close()
-  }
+  await serve(({ place, seconds }) => place === 'api' && seconds > 1 && 'hangs')
+  await runFor(4, drill)
+  const writes = await summaryOf(0)
+  expect(writes.refused).toBeGreaterThan(0)
+  expect(writes.accepted).toBeGreaterThan(15)
+  expect(writes.longestGapMs).toBeLessThan(1_000)
 })
 
 test('of numbered writes, only the one that was accepted and then forgotten is lost', async () => {
-  // As after many writes.
-  const data = new Map(Array.from({ length: 60 }, (_, at) => [String(at + 1), '']))
-  const api = createServer(createCredentials(), async (request, response) => {
-    const patch = request.method === 'PATCH' ? (await json(request)).data : {}
-    if ('62' in patch) return response.writeHead(500).end()
-    for (const [key, value] of Object.entries(patch)) value === null ? data.delete(key) : data.set(key, value)
-    response.end(JSON.stringify({ data: Object.fromEntries(data) }))
-    data.delete('63')
+  const { maps } = await serve((call) => {
+    delete maps[call.url]?.['63']
+    return numberOf(call) === 62 && 500
   })
-  await listen(api, 6443, '127.0.0.78')
-  const balancer = { dnsName: '', addresses: ['127.0.0.78'] }
-  const script = startWriter({
-    run: 'one',
-    holder: { ...holder, change: 'upgrade' },
-    address: '127.0.0.78',
-    balancer,
-  })
-  const body = script.body
-    .replace('count(1)', 'count(61)')
-    .replace('BALANCER_SECONDS = 3', 'BALANCER_SECONDS = 60')
-  try {
-    await runScript({ ...patient(script), body }, { kubectl: kubectl() }, home)
-    const log = await eventually(
-      async () => readFileSync(join(home, 'own/drill/requests'), 'utf8'),
-      (text) => text.includes(' 68 to ') && text.includes('lost'),
-    )
-    expect(log.match(/write lost.*/g)).toEqual(['write lost 0 63'])
-    expect(data.has('1')).toBe(false)
-  } finally {
-    await runScript(stopWriter('one', 0), { kubectl: kubectl() }, home)
-    api.close()
-  }
+  const log = await runFor(14, startWriter({ run: 'one', holder }))
+  expect(log.match(/write lost.*/g)).toEqual(['write lost 0 63'])
+  expect(Object.values(maps).filter((data) => '1' in data)).toEqual([])
 })
 
-test('a writer that nobody stops, as after a cancel, deletes its ConfigMap, but not that of another drill', async () => {
-  const credentials = createCredentials()
-  const requests: string[] = []
-  let uids = ['own']
-  const api = createServer(credentials, ({ method = '' }, response) => {
-    requests.push(method)
-    const uid = method === 'GET' && uids.length > 1 ? uids.shift() : uids[0]
-    response.end(JSON.stringify({ metadata: { uid } }))
-  })
-  await listen(api, 6443, '127.0.0.78')
-  const { settings, ...script } = patient(startWriter({ run: 'one', holder, address: '127.0.0.78' }))
-  const run = async () => {
-    // It is over at once.
-    await runScript({ ...script, settings: { ...settings, KEEP: '-1' } }, { kubectl: kubectl() }, home)
-    const pid = readFileSync(join(home, 'own/drill/pid'), 'utf8')
-    await eventually(
-      // A zombie has no directory, and the host's init may be slow to reap it.
-      async () => existsSync(`/proc/${pid}/cwd`),
-      (isRunning) => !isRunning,
-    )
-    for (const name of ['map', 'own/drill']) rmSync(join(home, name), { recursive: true })
-    return requests.splice(0).includes('DELETE')
-  }
-  try {
-    expect(await run()).toBe(true)
-    uids = ['own', 'other']
-    expect(await run()).toBe(false)
-  } finally {
-    api.close()
-  }
+test.each([
+  ['deletes its own ConfigMap', 'own', true],
+  ['leaves the ConfigMap of another drill', 'other', false],
+])('a writer that nobody stops, as after a cancel, %s', async (_, uid, deletes) => {
+  const { calls } = await serve(({ seconds }) => seconds && { metadata: { uid } })
+  await runFor(1, drill)
+  expect(calls.some(({ method }) => method === 'DELETE')).toBe(deletes)
 })
 
 test('the writer of a killed run is replaced', async () => {
@@ -317,69 +295,34 @@ test('a program that has got the number of an old writer is not ended', async ()
   }
 })
 
-test('a server logs when its own API hangs and when its etcd refuses, and is not watched if they fail at the start', async () => {
-  const credentials = createCredentials()
-  const state = { hangs: false, status: 503 }
-  const api = createServer(credentials, (_, response) => state.hangs || response.end('{"kind":"Namespace"}'))
-  const etcd = createServer(credentials, (_, response) => response.writeHead(state.status).end('{}'))
-  await Promise.all([listen(api, 6443, '127.0.0.1'), listen(etcd, 2382, '127.0.0.1')])
-  const logged = (line: string) =>
-    eventually(
-      async () => readFileSync(join(home, 'own/watch/requests'), 'utf8'),
-      (text) => text.includes(line),
-    )
-  try {
-    await expect(runScript(startWatch(), {}, home)).rejects.toThrow(/^its etcd does not answer/)
-    state.status = 200
-    await runScript(startWatch(), {}, home)
-    expect(await logged('api ok')).toMatch(/etcd ok \d+\n\d+ api ok/)
-    state.hangs = true
-    expect(await logged('api no')).toMatch(/api no \d{4}/)
-    state.status = 503
-    expect(await logged('etcd no')).toContain('etcd no')
-  } finally {
-    await runScript(keepRequests('watch', 0), {}, home)
-    api.closeAllConnections()
-    for (const server of [api, etcd]) server.close()
-  }
-  expect(existsSync(join(home, 'own/watch'))).toBe(false)
+test('a server is not watched if its etcd fails at the start', async () => {
+  await serve(({ place }) => place === 'etcd' && 503)
+  await expect(runFor(1, startWatch(), 'watch')).rejects.toThrow(/^its etcd does not answer/)
 })
 
-test('writes of a change that overlap go to different ConfigMaps, and a failed one has its cause', async () => {
-  const patched = new Map<number, string>()
-  const owners = new Set<string>()
-  const api = createServer(createCredentials(), async (request, response) => {
-    const body = request.method === 'GET' ? {} : await json(request)
-    if (request.method === 'POST') owners.add(body.metadata.ownerReferences[0].uid)
-    if (request.method !== 'PATCH')
-      return response.writeHead(request.method === 'POST' ? 201 : 200).end('{"metadata":{"uid":"own"}}')
-    patched.set(Number(Object.keys(body.data)[0]), request.url)
-    if ('2' in body.data) response.writeHead(500).end('{"message":"etcdserver:\\nleader changed"}')
-    else if (!('3' in body.data)) response.end(JSON.stringify(body))
-  })
-  await listen(api, 6443, '127.0.0.78')
-  const balancer = { dnsName: '', addresses: ['127.0.0.78'] }
-  const script = startWriter({
-    run: 'one',
-    holder: { ...holder, change: 'upgrade' },
-    address: '127.0.0.78',
-    balancer,
-  })
-  try {
-    await runScript(patient(script), { kubectl: kubectl() }, home)
-    const log = await eventually(
-      async () => readFileSync(join(home, 'own/drill/requests'), 'utf8'),
-      (text) => text.includes(' 3 to ') && text.includes(' 20 to '),
-    )
-    const first = [...patched].filter(([number]) => number <= 15).map(([, url]) => url)
-    expect(new Set(first).size).toBe(first.length)
-    expect([...owners]).toEqual(['own'])
-    expect(log).toContain(' 2 to 127.0.0.78 status 500: etcdserver: leader changed\n')
-    expect(log).toMatch(/ 3 to 127.0.0.78 response: .*timed out/)
-    // This API forgets every write.
-    expect(log).toContain('write lost 0 1\n')
-  } finally {
-    await runScript(stopWriter('one', 0), { kubectl: kubectl() }, home)
-    api.close()
-  }
+test('a server logs when its own API hangs and when its etcd refuses', async () => {
+  await serve(({ place, seconds }) => seconds > 1 && (place === 'api' ? 'hangs' : 503))
+  expect(await runFor(5, startWatch(), 'watch')).toMatch(/etcd ok.*api ok.*etcd no.*api no 3000/s)
+})
+
+test('a server watches itself over open connections', async () => {
+  const { connections } = await serve()
+  await runFor(5, startWatch(), 'watch')
+  expect(connections).toMatchObject({ api: 1, etcd: 1 })
+})
+
+test('writes of a change that may overlap go to different ConfigMaps, which the first one owns', async () => {
+  const { calls } = await serve()
+  await runFor(2, upgrade)
+  expect(new Set(calls.filter(numberOf).map(({ url }) => url)).size).toBe(15)
+  const created = calls.filter(({ method }) => method === 'POST')
+  expect(new Set(created.map(({ body }) => body.metadata.ownerReferences[0].uid))).toEqual(new Set(['own']))
+})
+
+test('the log of a change says what became of each write that went wrong', async () => {
+  await serve((call) => ({ 1: call.body, 2: 500, 3: 'hangs' })[numberOf(call)])
+  const log = await runFor(4, upgrade)
+  expect(log).toContain('write lost 0 1\n')
+  expect(log).toContain(' 2 to 127.0.0.78 status 500: leader changed\n')
+  expect(log).toContain(' 3 to 127.0.0.78 response: timed out\n')
 })

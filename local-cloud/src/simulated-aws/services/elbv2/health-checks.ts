@@ -16,6 +16,10 @@ import { targetContext } from './target-context.ts'
 /** Minimum interval at any speed, for busy two-core machines. */
 const SHORTEST_INTERVAL_MS = 500
 const SHORTEST_TIMEOUT_MS = 500
+/** A target that has passed so many checks in a row is checked only at this interval, which saves CPU. */
+const STEADY = { checks: 20, intervalMs: 2_000 }
+
+const isSteady = ({ check: { streak } }: Target) => streak.passed && streak.length >= STEADY.checks
 
 /** Checks all targets of a group at each interval, as long as the group exists. A silent target does not delay the checks of the others. */
 export function startHealthChecks(cloud: Cloud, groupArn: string): void {
@@ -30,18 +34,25 @@ export function startHealthChecks(cloud: Cloud, groupArn: string): void {
     await cloud.syncNetwork()
   }
   inBackground(cloud, async () => {
-    for (;;) {
+    for (let round = 0; ; round++) {
       const group = world.targetGroups.get(groupArn)
       if (!group) return
-      for (const [key, target] of [...group.targets].filter(([key]) => !waiting.has(key))) {
+      const interval = Math.max(
+        (group.healthCheck.intervalSeconds * 1000) / world.speed,
+        SHORTEST_INTERVAL_MS,
+      )
+      const isFullRound = round % Math.ceil(STEADY.intervalMs / interval) === 0
+      const due = [...group.targets].filter(
+        ([key, target]) => !waiting.has(key) && (isFullRound || !isSteady(target)),
+      )
+      for (const [key, target] of due) {
         waiting.add(key)
         inBackground(cloud, async () => {
           await check(cloud, group, key, target).finally(() => waiting.delete(key))
           await apply()
         })
       }
-      const interval = (group.healthCheck.intervalSeconds * 1000) / world.speed
-      await world.clock.sleep(Math.max(interval, SHORTEST_INTERVAL_MS), world.signal)
+      await world.clock.sleep(interval, world.signal)
     }
   })
 }

@@ -11,7 +11,7 @@ import time
 from contextlib import suppress
 from typing import NamedTuple
 
-from lib import kube, node
+from lib import kube, node, wait
 
 NAME = node.setting('NODE')
 PAUSE_SECONDS = 1
@@ -51,7 +51,7 @@ def tolerates_cordon(pod: kube.Object) -> bool:
 def list_pods() -> list[kube.Object]:
     return [
         pod
-        for pod in kube.items(f'/api/v1/pods?fieldSelector=spec.nodeName%3D{NAME}')
+        for pod in wait.items(f'/api/v1/pods?fieldSelector=spec.nodeName%3D{NAME}')
         if controller_of(pod).get('kind') != 'DaemonSet'
         and 'kubernetes.io/config.mirror' not in (pod['metadata'].get('annotations') or {})
     ]
@@ -77,7 +77,7 @@ def is_last_ready(pod: kube.Object) -> bool:
     """Whether its controller has other pods, none of which is ready."""
     others = [
         one
-        for one in kube.items(f'/api/v1/namespaces/{pod["metadata"]["namespace"]}/pods')
+        for one in wait.items(f'/api/v1/namespaces/{pod["metadata"]["namespace"]}/pods')
         if controller_of(one).get('uid') == controller_of(pod)['uid'] and name_of(one) != name_of(pod)
     ]
     return bool(others) and not any(kube.is_ready(one) and not is_terminating(one) for one in others)
@@ -113,7 +113,7 @@ def evict(pod: kube.Object, progress: Progress) -> str:
 
 def fetch_node() -> kube.Object | None:
     try:
-        return kube.get(f'/api/v1/nodes/{NAME}')
+        return wait.get(f'/api/v1/nodes/{NAME}')
     except kube.KubeError as error:
         if error.reason == 'NotFound':
             return None

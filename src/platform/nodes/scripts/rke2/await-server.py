@@ -76,7 +76,8 @@ def main() -> None:
     name, deadline = read_name(), time.monotonic() + int(node.setting('WITHIN'))
     first = last = probe(name)
     while not last.is_up() and time.monotonic() < deadline and last.restarts - first.restarts < 2:
-        time.sleep(0.5)
+        # A probe starts a process, and the API needs many seconds after etcd.
+        time.sleep(0.5 if last.readyz else 1 if last.etcd else 2)
         last = probe(name)
     found = None if last.is_up() else containers.list_all()
     crash = '' if last.readyz or found is None else containers.find_obstacle(found)
