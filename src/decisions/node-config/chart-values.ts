@@ -20,8 +20,22 @@ const VALUES = {
   'rke2-traefik': probe(5),
 }
 
-/** Each of Cilium's init containers takes a second. This one only keeps systemd-sysctl away from Cilium's interfaces, and a sandbox has none. */
-const IN_SANDBOXES = { ...VALUES, 'rke2-cilium': { ...VALUES['rke2-cilium'], sysctlfix: { enabled: false } } }
+/** Without a request, a pod gets almost no CPU while the nodes of one machine fill its cores. */
+const request = (cpu: string) => ({ resources: { requests: { cpu } } })
+
+const IN_SANDBOXES = {
+  ...VALUES,
+  'rke2-cilium': {
+    ...VALUES['rke2-cilium'],
+    // Each init container takes a second. This one only keeps systemd-sysctl away from Cilium's interfaces,
+    // and a sandbox has none.
+    sysctlfix: { enabled: false },
+    operator: request('25m'),
+    hubble: { relay: { ...VALUES['rke2-cilium'].hubble.relay, ...request('10m') } },
+  },
+  'rke2-traefik': { ...VALUES['rke2-traefik'], ...request('100m') },
+  'rke2-snapshot-controller': { controller: request('10m') },
+}
 
 /** Values for the charts that RKE2 installs in a new cluster, by their names. The user's HelmChartConfigs take precedence. */
 export function chartValues(
@@ -30,9 +44,13 @@ export function chartValues(
   { inSandboxes = false } = {},
 ): Record<string, object> {
   const disabled = String(servers['disable']).split(/\s*,\s*/)
-  const installed = ['cilium', 'coredns', 'metrics-server', ...ingressControllers(servers, version)].map(
-    (name) => `rke2-${name}`,
-  )
+  const installed = [
+    'cilium',
+    'coredns',
+    'metrics-server',
+    'snapshot-controller',
+    ...ingressControllers(servers, version),
+  ].map((name) => `rke2-${name}`)
   return Object.fromEntries(
     Object.entries(inSandboxes ? IN_SANDBOXES : VALUES).filter(
       ([name]) => installed.includes(name) && !disabled.includes(name),

@@ -15,3 +15,10 @@ test('only sandboxes do without Cilium’s protection from systemd-sysctl', () =
   expect(ciliumWith(true)).toMatchObject({ sysctlfix: { enabled: false } })
   expect(ciliumWith(false)).not.toHaveProperty('sysctlfix')
 })
+
+test('only in sandboxes does Traefik request CPU', () => {
+  const traefikWith = (inSandboxes: boolean) =>
+    chartValues({}, 'v1.36.6+rke2r1', { inSandboxes })['rke2-traefik']
+  expect(traefikWith(true)).toHaveProperty('resources.requests.cpu')
+  expect(traefikWith(false)).not.toHaveProperty('resources')
+})
