@@ -34,6 +34,11 @@ const IN_SANDBOXES = {
     hubble: { relay: { ...VALUES['rke2-cilium'].hubble.relay, ...request('10m') } },
   },
   'rke2-traefik': { ...VALUES['rke2-traefik'], ...request('100m') },
+  // On full cores it needs longer to start than the three probes that its chart allows.
+  'rke2-metrics-server': {
+    ...VALUES['rke2-metrics-server'],
+    livenessProbe: { initialDelaySeconds: 90, timeoutSeconds: 5 },
+  },
   'rke2-snapshot-controller': { controller: request('10m') },
 }
 
