@@ -24,6 +24,17 @@ const REQUESTS =
   'RKE2_CONTROL_PLANE_RESOURCE_REQUESTS=kube-apiserver-cpu=150m,etcd-cpu=100m,kube-controller-manager-cpu=50m,kube-scheduler-cpu=25m,cloud-controller-manager-cpu=25m\n'
 
 /**
+ * Each probe of an API server starts runc and kubectl, by default every 5 and 10 s (rancher/rke2,
+ * pkg/podtemplate). No traffic depends on its pod's readiness, and one that hangs is still restarted after
+ * about two minutes. `control-plane-probe-configuration` takes precedence.
+ */
+const PROBES = `RKE2_CONTROL_PLANE_PROBE_CONFIGURATION=${[
+  'kube-apiserver-readiness-period-seconds=20',
+  'kube-apiserver-liveness-period-seconds=30',
+  'kube-apiserver-liveness-failure-threshold=4',
+]}\n`
+
+/**
  * Drop-in settings for RKE2's kubelet and containerd that are necessary on this host. RKE2 reads them from
  * separate files, so the user's configuration is not changed.
  */
@@ -59,7 +70,7 @@ export async function writeContainerSettings(
   const settings = containerSettings(cgroups, canRaiseLimits(await readFile('/proc/self/status', 'utf8')))
   const files = [
     ...Object.entries(settings).map(([path, text]) => [join(disk, 'root', path), text] as const),
-    [join(disk, 'etc/default/rke2-server'), `${PROXY}${REQUESTS}`] as const,
+    [join(disk, 'etc/default/rke2-server'), `${PROXY}${REQUESTS}${PROBES}`] as const,
     [join(disk, 'etc/default/rke2-agent'), PROXY] as const,
   ]
   for (const [file, text] of files) {
