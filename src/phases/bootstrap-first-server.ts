@@ -164,6 +164,7 @@ export async function startFirst(
     chartValues: chartValues(serverConfig(spec), first.rke2Version, {
       inSandboxes: currentCloud().isOnThisMachine,
     }),
+    ordersCharts: currentCloud().isOnThisMachine,
     storageManifest: storageManifest(spec, { region: context.aws.region, tags }, policy),
   })
   answersOf(await runStartScript(context, script, [first]))

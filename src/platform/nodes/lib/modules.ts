@@ -1,6 +1,7 @@
 import api from './api.py'
 import background from './background.py'
 import chartPolicyShell from './chart-policy.sh'
+import charts from './charts.py'
 import checkDropInsShell from './check-drop-ins.sh'
 import checkImageShell from './check-image.sh'
 import command from './command.py'
@@ -50,6 +51,7 @@ import writeConfigShell from './write-config.sh'
 export const PYTHON_MODULES: Readonly<Record<string, string>> = {
   api,
   background,
+  charts,
   command,
   containers,
   database,

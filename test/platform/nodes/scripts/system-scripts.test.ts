@@ -1,4 +1,5 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
+import { dirname } from 'node:path'
 import { expect, test } from '@jest/globals'
 import { defineScript, pythonProgram } from '../../../../src/platform/nodes/define-script.ts'
 import presetCharts from '../../../../src/platform/nodes/scripts/rke2/preset-charts.py'
@@ -91,7 +92,7 @@ else echo 200 {}; fi`,
   })
   mkdirSync(disk('/etc/rancher/rke2'), { recursive: true })
   writeFileSync(disk('/etc/rancher/rke2/config.yaml'), '')
-  const settings = { CHART_VALUES: '{"rke2-coredns": {"a": 1}}' }
+  const settings = { ORDERS_CHARTS: 'true', CHART_VALUES: '{"rke2-coredns": {"a": 1}}' }
   expect(run(defineScript({ name: 'preset-charts', body: pythonProgram(presetCharts), settings })).code).toBe(
     0,
   )
@@ -219,4 +220,36 @@ printf '200 {"status":{"conditions":[{"type":"Ready","status":"%s"}]}}' $status`
     kubectl: 'exit 1',
   })
   expect(run(readyNodes(['a'])).answer).toMatchObject({ ready: 0 })
+})
+
+const UNMANAGED = 'helmcharts.helm.cattle.io/unmanaged'
+const heldBy = (holder: string) => ({ metadata: { annotations: { [UNMANAGED]: holder } }, spec: {} })
+
+test('a chart is held back until the Job of its CRDs has succeeded', () => {
+  const { run, disk, calls } = createServingMachine([6443], {
+    serve: `case $1$2 in
+  *null*) echo released >>"$FAKE/calls"; echo 200 {} ;;
+  *unmanaged*) echo held >>"$FAKE/calls"; echo 201 {} ;;
+  *-crd) if mkdir "$FAKE/asked"; then echo 404 {}; else echo crds >>"$FAKE/calls"; echo '200 {"status":{"succeeded":1}}'; fi ;;
+  *) if grep -q released "$FAKE/calls"; then echo 404 {}; else echo '200 ${JSON.stringify(heldBy('rke2-action'))}'; fi ;;
+esac`,
+  })
+  for (const file of [
+    '/etc/rancher/rke2/config.yaml',
+    '/var/lib/rancher/rke2/server/manifests/rke2-traefik-crd.yaml',
+  ]) {
+    mkdirSync(dirname(disk(file)), { recursive: true })
+    writeFileSync(disk(file), '')
+  }
+  const settings = { ORDERS_CHARTS: 'true', CHART_VALUES: '{"rke2-traefik": {}}' }
+  run(defineScript({ name: 'preset-charts', body: pythonProgram(presetCharts), settings }))
+  expect(String(calls())).toMatch(/^held\Wcrds\Wreleased/)
+})
+
+test.each([
+  ['rke2-action', ['helm-install-rke2-traefik']],
+  ['the user', []],
+])('a chart without a Job that %s holds back is missing: %j', (holder, missing) => {
+  const jobs = [named('helm-install-rke2-traefik-crd', { succeeded: 1 })]
+  expect(missingWith('all', { jobs, 'rke2-traefik': heldBy(holder) })).toEqual(missing)
 })

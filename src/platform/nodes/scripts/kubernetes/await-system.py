@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import re
 import socket
 import time
 
-from lib import helm, kube, node, pods, web
+from lib import charts, helm, kube, node, pods, web
 
 SYSTEM = 'namespaces/kube-system'
+JOBS = f'/apis/batch/v1/{SYSTEM}/jobs'
 IS_ALL = node.setting('SCOPE') == 'all'
 # Without IS_ALL, the ends of the names that are waited for.
 NEEDED = ('rke2-coredns', *node.setting('ALSO').split())
@@ -75,11 +77,27 @@ def is_awaited(name: str) -> bool:
     return (IS_ALL or name.endswith(NEEDED)) and name not in IGNORED
 
 
+def find_held(jobs: dict[str, kube.Object]) -> list[str]:
+    """The Jobs that are still to follow those of their CRDs. Ends holds that preset-charts.py has left."""
+    due = [
+        name[: -len('-crd')]
+        for name, job in jobs.items()
+        if re.fullmatch('helm-install-rke2-.+-crd', name) and job.get('status', {}).get('succeeded')
+    ]
+    return [
+        name
+        for name in due
+        # It may have been created since the list was read.
+        if name not in jobs and (not charts.release(name[len('helm-install-') :]) or get(f'{JOBS}/{name}'))
+    ]
+
+
 def find_starting() -> list[str]:
     """Jobs are read first: the workloads of one that has ended exist."""
-    names = [
+    jobs = by_name(JOBS)
+    names = find_held(jobs) + [
         name
-        for name, job in by_name(f'/apis/batch/v1/{SYSTEM}/jobs').items()
+        for name, job in jobs.items()
         if name.startswith('helm-install-rke2-') and not job.get('status', {}).get('succeeded')
     ]
     for kind in 'deployments', 'daemonsets':

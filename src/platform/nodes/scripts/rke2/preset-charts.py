@@ -3,6 +3,8 @@
 A HelmChartConfig would take the only name that the user's own can have. So this creates each HelmChart with nothing but values, in the seconds
 between its CRD and RKE2's manifests. RKE2 ignores it until it adds the chart (k3s-io/helm-controller, shouldManage), and keeps the values
 (rancher/wrangler, pkg/apply). A HelmChart that exists is left alone: a change would replace its job half-way, which can hang.
+
+With ORDERS_CHARTS, a chart that needs the CRDs of another also waits for them.
 """
 
 from __future__ import annotations
@@ -12,30 +14,50 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from lib import node, web
+from lib import charts, node, web
 
-CHARTS = '/apis/helm.cattle.io/v1/namespaces/kube-system/helmcharts'
+JOBS = '/apis/batch/v1/namespaces/kube-system/jobs'
 START_SECONDS = 900
+# After this time a chart starts without its CRDs, as it would in RKE2.
+HOLD_SECONDS = 300
+
+held: set[str] = set()
 
 
 def create_chart(name: str, values: object) -> bool:
     """Whether the HelmChart exists now."""
+    if node.setting('ORDERS_CHARTS') == 'true' and charts.has_crd_chart(name):
+        held.add(name)
     chart = {
         'apiVersion': 'helm.cattle.io/v1',
         'kind': 'HelmChart',
-        'metadata': {'name': name},
+        'metadata': {'name': name, 'annotations': {charts.UNMANAGED: charts.HOLDER} if name in held else {}},
         'spec': {'valuesContent': json.dumps(values)},
     }
-    return web.send_api('POST', CHARTS, chart).status in (201, 409)
+    return web.send_api('POST', charts.PATH, chart).status in (201, 409)
+
+
+def lacks_crds(name: str) -> bool:
+    job = web.fetch_api(f'{JOBS}/helm-install-{name}-crd', 5)
+    return charts.has_crd_chart(name) and not (job.status == 200 and job.json()['status'].get('succeeded'))
+
+
+def may_go_on() -> bool:
+    """RKE2 may be uninstalled meanwhile."""
+    return time.monotonic() < deadline and Path(node.setting('CONFIG_FILE')).exists()
 
 
 deadline = time.monotonic() + START_SECONDS
 left = json.loads(node.setting('CHART_VALUES'))
-# RKE2 may be uninstalled meanwhile.
-while left and time.monotonic() < deadline and Path(node.setting('CONFIG_FILE')).exists():
-    if web.fetch_api(f'{CHARTS}?limit=1', 5).status == 200:
+while left and may_go_on():
+    if web.fetch_api(f'{charts.PATH}?limit=1', 5).status == 200:
         # The API server delays each request for a new CRD by 2 s (k8s.io/apiextensions-apiserver, customresource_handler.go).
         with ThreadPoolExecutor(len(left)) as pool:
             created = list(pool.map(create_chart, left, left.values()))
         left = {name: left[name] for name, exists in zip(left, created) if not exists}
     time.sleep(0.2)
+held_until = time.monotonic() + HOLD_SECONDS
+while held and may_go_on():
+    time.sleep(1)
+    due = [name for name in held if time.monotonic() > held_until or not lacks_crds(name)]
+    held -= set(filter(charts.release, due))

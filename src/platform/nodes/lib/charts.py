@@ -1,0 +1,33 @@
+"""Holds a chart of RKE2 back until the chart NAME-crd has installed its CRDs.
+
+RKE2 starts both at once. The chart then fails, and the kubelet doubles the pause before each new attempt.
+"""
+
+from __future__ import annotations
+
+from lib import node, web
+
+PATH = '/apis/helm.cattle.io/v1/namespaces/kube-system/helmcharts'
+# A HelmChart with this annotation gets no Job (k3s-io/helm-controller, shouldManage).
+UNMANAGED = 'helmcharts.helm.cattle.io/unmanaged'
+HOLDER = 'rke2-action'
+
+
+def has_crd_chart(name: str) -> bool:
+    """RKE2 deletes the manifest of a disabled chart."""
+    manifests = node.DATA / 'server/manifests'
+    return (manifests / f'{name}-crd.yaml').exists() and not (manifests / f'{name}-crd.yaml.skip').exists()
+
+
+def release(name: str) -> bool:
+    """Ends our hold, but no user's. Returns whether the chart has its Job, or is not about to get one."""
+    response = web.fetch_api(f'{PATH}/{name}', 10)
+    if response.status != 200:
+        return response.status == 404
+    chart = response.json()
+    holder = chart['metadata'].get('annotations', {}).get(UNMANAGED)
+    if holder == HOLDER:
+        patch = {'metadata': {'annotations': {UNMANAGED: None}}}
+        web.send_api('PATCH', f'{PATH}/{name}', patch, 'merge-patch+json')
+        return False
+    return holder is not None or 'chartContent' not in chart['spec'] or 'jobName' in chart.get('status', {})
