@@ -199,7 +199,8 @@ def explain(missing: list[str]) -> kube.Object:
 deadline = time.monotonic() + int(node.setting('WITHIN'))
 missing = find_missing()
 while missing and time.monotonic() < deadline:
-    time.sleep(0.5)
+    # Each poll lists all workloads, so it is frequent only near the end.
+    time.sleep(min(0.5 * len(missing), 2))
     missing = find_missing()
 node.answer(
     {'missing': [name[:70] for name in missing[:15]], 'causes': [], **(explain(missing) if missing else {})}
