@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Installs RKE2 on this machine as its install script does from local archives, and waits for what the step with cloud: local waits for.
+# Installs RKE2 on this machine as its install script does from local archives, until RKE2 has created the Jobs of its charts.
 # Needs RELEASE, the URL of a release's files, and CILIUM, a HelmChartConfig.
 set -euo pipefail
 data=/var/lib/rancher/rke2
@@ -14,14 +14,5 @@ printf '%s' "${CILIUM:?}" >$data/server/manifests/rke2-cilium-config.yaml
 systemctl daemon-reload
 systemctl enable --now rke2-server
 
-export KUBECONFIG=/etc/rancher/rke2/rke2.yaml PATH=$PATH:$data/bin
-await() {
-  until kubectl --namespace kube-system "$@" --timeout 10s >/dev/null 2>&1; do
-    ((SECONDS < 600)) || { echo "gave up on: kubectl $*"; exit 1; }
-    sleep 1
-  done
-}
-for workload in daemonset/{cilium,rke2-traefik} deployment/{rke2-coredns-rke2-coredns,rke2-metrics-server,rke2-snapshot-controller,hubble-relay}; do
-  await rollout status "$workload"
-done
-await wait --for condition=Available apiservice/v1beta1.metrics.k8s.io
+export KUBECONFIG=/etc/rancher/rke2/rke2.yaml
+$data/bin/kubectl --namespace kube-system wait --for create job/helm-install-rke2-traefik --timeout 300s

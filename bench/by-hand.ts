@@ -2,6 +2,8 @@ import { join } from 'node:path'
 import { DISK_BASE, startFlags } from '../local-cloud/client.ts'
 import { ciliumValues, helmChartConfig } from '../src/decisions/cilium/cilium-values.ts'
 import { quote } from '../src/platform/nodes/quote.ts'
+import { commandLine } from '../src/platform/nodes/script.ts'
+import { awaitSystem } from '../src/platform/nodes/system-scripts.ts'
 import { dist } from '../test/e2e/cloud.ts'
 import type { LocalRunner } from '../test/e2e/local-runner.ts'
 import script from './by-hand.sh'
@@ -10,7 +12,8 @@ const PORT = 8100
 const ONE_NODE = { servers: 1, agents: 0, hubble: true, wireguard: false, ciliumValues: {} }
 
 /**
- * Installs RKE2 by hand in one sandbox of a local cloud that shares no installation.
+ * Installs RKE2 by hand in one sandbox of a local cloud that shares no installation. It ends with the step's own
+ * last wait, so that both have the same finishing line.
  * @returns the seconds of the script alone. A runner exists already, so the start of the sandbox does not count
  */
 export async function measureByHand(runner: LocalRunner, releases: string): Promise<number> {
@@ -29,6 +32,9 @@ export async function measureByHand(runner: LocalRunner, releases: string): Prom
       await ask({ machine: 1, script: `${variables} bash -c ${quote(script)}` }),
     )
     if (code) throw new Error(`the installation by hand failed:\n${output}`)
+    const wait = commandLine(awaitSystem({ scope: 'all', withinSeconds: 240, explains: true }))
+    const end = JSON.parse(await ask({ machine: 1, script: wait }))
+    if (!end.output.includes('"missing":[]')) throw new Error(`kube-system is not ready:\n${end.output}`)
     return (performance.now() - started) / 1000
   } finally {
     await runner.run(`kill ${pid}; timeout 90 tail --pid ${pid} -f /dev/null`)

@@ -2,21 +2,21 @@ import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { loadTypeScript } from '../bin/load-typescript.mjs'
 
-const BASELINE = '2db64cd4'
-
-export const title = `time and disk of the whole step with cloud: local and a real RKE2, beside ${BASELINE} and an installation by hand`
+export const title =
+  'time and disk of the whole step with cloud: local and a real RKE2, beside an installation by hand'
 
 const CLUSTERS = ['default', 'three']
 
 /**
  * `--rke2 DIR` with a directory for each release, of which the oldest is used. `--images FILE` is loaded by each step. `--runs N`, default 1.
- * `--only default,three` chooses clusters. `--log` prints the steps' logs.
+ * `--only default,three` chooses clusters. `--baseline COMMIT` runs that one too. `--log` prints the steps' logs.
  */
 export async function measure(args) {
   const { values } = parseArgs({
     args,
     options: {
       rke2: { type: 'string' },
+      baseline: { type: 'string', default: '' },
       images: { type: 'string', default: '' },
       runs: { type: 'string', default: '1' },
       only: { type: 'string', default: CLUSTERS.join() },
@@ -30,7 +30,7 @@ export async function measure(args) {
   const { measureOneStep } = await loadTypeScript('bench/one-step.ts')
   const options = {
     releases: resolve(values.rke2),
-    baseline: BASELINE,
+    baseline: values.baseline,
     images: values.images,
     showsLog: values.log,
   }
@@ -49,13 +49,16 @@ function figuresOf(cluster, runs) {
     figure('by hand', 's', (run) => run.byHand),
     figure('step, to that', 'times', (run) => run.now.seconds / run.byHand),
   ]
+  const baseline = () => [
+    figure('step of the baseline', 's', ({ before }) => before.seconds),
+    figure('step, to that', 'times', ({ now, before }) => now.seconds / before.seconds),
+    figure('disk of the baseline', 'GB', ({ before }) => before.gigabytes),
+  ]
   return [
     figure('step', 's', ({ now }) => now.seconds),
-    figure(`step of ${BASELINE}`, 's', ({ before }) => before.seconds),
-    figure('step, to that', 'times', ({ now, before }) => now.seconds / before.seconds),
     ...(cluster === 'default' ? byHand : []),
+    ...(runs[0].before ? baseline() : []),
     figure('disk', 'GB', ({ now }) => now.gigabytes),
-    figure(`disk of ${BASELINE}`, 'GB', ({ before }) => before.gigabytes),
     figure('log', 'lines', ({ now }) => now.lines),
   ]
 }

@@ -15,7 +15,7 @@ const CLUSTERS = { default: TRAEFIK, three: { ...TRAEFIK, servers: '3' } }
 interface Options {
   /** A directory with real releases, of which the oldest is used. */
   releases: string
-  /** The commit to compare with. */
+  /** The commit to compare with; empty for none. */
   baseline: string
   cluster: keyof typeof CLUSTERS
   /** Value of the input `images`. */
@@ -30,10 +30,8 @@ export async function measureOneStep({ releases, baseline, cluster, images, show
   const run = (bundles: string, cache: string) =>
     runSteps(runner, { ...CLUSTERS[cluster], images }, { bundles, cache: join(directory, cache), showsLog })
   try {
-    const input = execFileSync('git', ['archive', baseline, 'dist', 'actions'], { maxBuffer: 2 ** 28 })
-    execFileSync('tar', ['-x', '-C', directory], { input })
     return {
-      before: await run(join(directory, 'dist'), 'cache-before'),
+      before: baseline ? await run(extractBundles(baseline, directory), 'cache-before') : undefined,
       now: await run(dist, 'cache'),
       byHand: cluster === 'default' ? await measureByHand(runner, releases) : undefined,
     }
@@ -61,8 +59,19 @@ export async function measureSixSteps({ releases, showsLog }: Pick<Options, 'rel
   }
 }
 
+/** @returns the folder with the bundles of this commit */
+export function extractBundles(commit: string, directory: string): string {
+  const input = execFileSync('git', ['archive', commit, 'dist', 'actions'], { maxBuffer: 2 ** 28 })
+  execFileSync('tar', ['-x', '-C', directory], { input })
+  return join(directory, 'dist')
+}
+
+/** The kernel frees the disks a moment after a cloud's end, which would count for the next run. */
+export const waitForDisks = (runner: LocalRunner) =>
+  runner.run('timeout 60 sh -c "while losetup -a | grep -q rke2-local-cloud; do sleep 0.2; done"')
+
 /** The machines' disks are deleted files, so only the file system knows their size. */
-function freeBytes(): number {
+export function freeBytes(): number {
   execFileSync('sync')
   const { bavail, bsize } = statfsSync(DISK_BASE)
   return bavail * bsize
@@ -96,7 +105,6 @@ async function runSteps(
   } finally {
     await job.post('success')
     await job.end()
-    // The kernel frees the disks a moment later, which would count for the next run.
-    await runner.run('timeout 60 sh -c "while losetup -a | grep -q rke2-local-cloud; do sleep 0.2; done"')
+    await waitForDisks(runner)
   }
 }
