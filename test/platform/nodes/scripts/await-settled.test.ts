@@ -19,7 +19,13 @@ esac`
 function apiWith({ secrets = '', ...answers }) {
   const machine = createServingMachine([6443], {
     kubectl: FAKE_KUBECTL,
-    serve: 'echo 200 "$(cat "$FAKE/secrets")"',
+    serve: `case $1 in
+*/secrets*) file=secrets ;;
+*/helmcharts/*) file=chart ;;
+*/configmaps/*) file=content ;;
+*) file=$(printf %s "\${1#6443}" | tr / _) ;;
+esac
+if body=$(cat "$FAKE/$file"); then echo 200 "$body"; else echo 404 {}; fi`,
   })
   machine.writeState('secrets', JSON.stringify(releaseTable(secrets)))
   for (const [path, answer] of Object.entries(answers))
