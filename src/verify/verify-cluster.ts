@@ -142,7 +142,7 @@ async function runDrill(
   const servers =
     verdict.traffic && traffic?.probe ? (await context.nodes()).servers.map(({ name }) => name) : []
   return measuredFinding(context, { ...drill, verdict, startedAt }, traffic, (measured) =>
-    withStartingPods(evaluateApplication(measured, { application, servers }), traffic?.probe !== undefined),
+    withStartingPods(evaluateApplication(measured, { application, servers })),
   )
 
   async function run(): Promise<Verdict> {

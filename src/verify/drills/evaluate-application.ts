@@ -165,12 +165,10 @@ function outageOf(traffic: Traffic, { nodes, from, until }: Absence) {
   return { seconds, hasEnded, text: later ? `${text}; ${later} failed after the return` : text }
 }
 
-/** Says which of RKE2's own pods were not ready when the drill ended. Only a drill with `probe` has waited for them, and warns. */
-export function withStartingPods(verdict: Verdict, hasWaited: boolean): Verdict {
+/** Says which of RKE2's own pods were not ready when the drill ended. */
+export function withStartingPods(verdict: Verdict): Verdict {
   const starting = verdict.traffic?.absence?.starting ?? []
   if (!starting.length || verdict.status === 'fail') return verdict
-  const detail = `${verdict.detail}. In kube-system, ${listNames(starting)} ${isOrAre(starting.length)} not ready${hasWaited ? '' : ' yet'}`
-  return hasWaited && verdict.status === 'pass'
-    ? { ...verdict, ...warn('pods-not-back', detail, 'Run kubectl -n kube-system get pods -o wide.') }
-    : { ...verdict, detail }
+  const detail = `${verdict.detail}. In kube-system, ${listNames(starting)} ${isOrAre(starting.length)} not ready yet`
+  return { ...verdict, detail }
 }

@@ -1,5 +1,10 @@
+import { watchCrashes } from '../../decisions/failures/crash-loop.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { secondsToProbe } from '../../phases/nodes/await-nodes.ts'
+import { crashFailure } from '../../platform/nodes/node-failure.ts'
 import { awaitSystem } from '../../platform/nodes/system-scripts.ts'
+import { describeError } from '../../runtime/errors.ts'
+import { shorten } from '../../runtime/name-ranges.ts'
 import { type Probe, waitFor } from '../../runtime/wait-for.ts'
 import type { CheckContext } from '../checks/probes/check-context.ts'
 import { answers, queryNodes } from '../checks/probes/query-nodes.ts'
@@ -43,6 +48,7 @@ export function waitForService(
     what: `${QUIET_MS / 1000} s without a failed request`,
     withinSeconds: Math.max(PATIENCE_MS, allowedMs + QUIET_MS) / 1000,
     next: '',
+    firstPauseMs: 2_000,
     maxPauseMs: 2_000,
     probe: async (secondsLeft): Promise<Probe<true>> => {
       const results = answers(await queryNodes(context, recentProbes(), probers))
@@ -54,21 +60,51 @@ export function waitForService(
   })
 }
 
-/** What of kube-system is not ready after this time. Empty also if the server does not say. */
-export async function findStarting(
-  context: CheckContext,
-  server: ClusterNode,
-  withinSeconds: number,
-): Promise<string[]> {
-  const script = awaitSystem({ scope: 'all', withinSeconds, explains: false })
+/** What of kube-system is not ready now. Empty also if the server does not say. */
+export async function findStarting(context: CheckContext, server: ClusterNode): Promise<string[]> {
+  const script = awaitSystem({ scope: 'all', withinSeconds: 0, explains: false })
   const results = await queryNodes(context, script, [server]).catch(() => [])
   return answers(results).flatMap(({ answer }) => answer.missing)
 }
 
+/** No request to an application passes through these. */
+const OFF_PATH = [
+  'cilium-operator',
+  'hubble-relay',
+  'rke2-coredns-rke2-coredns-autoscaler',
+  'rke2-metrics-server',
+  'rke2-snapshot-controller',
+]
+
+/** Warns of what is certain to go on crashing. A pod that is merely slow leaves the user nothing to do. */
+function waitForSystem(context: CheckContext, server: ClusterNode): Promise<true> {
+  const findCertain = watchCrashes()
+  const ignored = [...OFF_PATH]
+  return waitFor({
+    ...context,
+    what: 'kube-system',
+    withinSeconds: RETURN_SECONDS,
+    next: '',
+    probe: async (secondsLeft): Promise<Probe<true>> => {
+      if (!secondsLeft) return { done: true }
+      const script = awaitSystem({
+        scope: 'all',
+        withinSeconds: secondsToProbe(secondsLeft),
+        explains: false,
+        ignored,
+      })
+      const [result] = answers(await queryNodes(context, script, [server]))
+      for (const crash of findCertain(result?.answer.crashes ?? [])) {
+        context.log.warning(describeError(crashFailure(crash)))
+        ignored.push(crash.name)
+      }
+      const missing = result?.answer.missing ?? []
+      return missing.length ? { notYet: shorten(missing, 3) } : { done: true }
+    },
+  })
+}
+
 /** A node is Ready before its pods are. Requests may fail again while they return, so the probes go on until then. */
 export async function waitForPods(context: CheckContext, server: ClusterNode): Promise<void> {
-  await Promise.all([
-    awaitApplication(context, server, RETURN_SECONDS),
-    findStarting(context, server, RETURN_SECONDS),
-  ])
+  await Promise.all([awaitApplication(context, server, RETURN_SECONDS), waitForSystem(context, server)])
 }

@@ -123,7 +123,7 @@ export async function whileWriting<Result>(
       watched = await stillInCluster(context, watched)
       const [traffic, starting] = await Promise.all([
         readTraffic(context, { writer, probers, watched }, now),
-        absence ? findStarting(context, writer, 0) : [],
+        absence ? findStarting(context, writer) : [],
       ])
       timeline.traffic = { ...traffic, absence: absence && { ...absence, starting } }
       timeline.requests = curvesOf(traffic, now)

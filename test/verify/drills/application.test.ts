@@ -266,12 +266,12 @@ test('nothing is powered off if some requests already fail', async () => {
   expect(power.cut).toBe(0)
 })
 
-test('a pod of kube-system that does not come back is a warning', async () => {
+test('a pod of kube-system that is slow to come back is named, without a warning', async () => {
   const answers = { 'await-system': () => ({ missing: ['rke2-metrics-server'], causes: [] }) }
   const { finding } = await drill(['server-1', 'server-2'], {}, answers)
   expect(finding).toMatchObject({
-    status: 'warn',
-    detail: expect.stringMatching(/rke2-metrics-server is not ready$/),
+    status: 'pass',
+    detail: expect.stringMatching(/rke2-metrics-server is not ready yet$/),
   })
 })
 

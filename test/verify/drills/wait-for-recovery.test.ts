@@ -4,6 +4,7 @@ import { clusterPhases } from '../../../src/phases/cluster.ts'
 import { waitForRecovery } from '../../../src/verify/drills/wait-for-recovery.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { failing } from '../../simulator/nodes/script.ts'
+import { aContext, healthy } from '../checks/a-context.ts'
 
 test('while a server is no healthy target, no script runs on it, until the deadline asks for the cause', async () => {
   const { context, scripts, ran, lines, world } = await fakeCluster({

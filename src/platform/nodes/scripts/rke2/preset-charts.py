@@ -60,4 +60,4 @@ held_until = time.monotonic() + HOLD_SECONDS
 while held and may_go_on():
     time.sleep(1)
     due = [name for name in held if time.monotonic() > held_until or not lacks_crds(name)]
-    held -= set(filter(charts.release, due))
+    held -= {name for name in due if charts.release(name)}
