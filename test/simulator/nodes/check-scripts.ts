@@ -230,6 +230,13 @@ export const checkScripts: Scripts = {
     ...{ sinceLastMs: 10, now, electionMs: null, leases: [], end: true },
   }),
   'drill-watch': withApi(() => ({ end: true })),
+  'ready-nodes': withApi((datastore, { fleet, settings }) => {
+    const names = settings['NODES']?.split(' ') ?? []
+    return {
+      ready: readyNodesOf(fleet, datastore).filter((node) => names.includes(nodeName(node))).length,
+      end: true,
+    }
+  }),
   'request-keep': () => ({ end: true }),
   'find-versions': withApi(({ nodes }) => ({
     versions: [...new Set(Object.values(nodes).map(({ version }) => version))],
@@ -243,6 +250,10 @@ export const checkScripts: Scripts = {
   'node-logs': () => ({ packed: packed('') }),
   'record-workloads': ({ now }) => ({ since: Math.floor(now / 1000), end: true }),
   'stop-recorder': () => ({ end: true }),
+  'read-links': withApi(() =>
+    packedFile(JSON.stringify({ connections: [], mentions: [], nodes: [], fault: '' })),
+  ),
+  'await-parts': withApi(() => ({ missing: [] })),
   'read-workloads': withApi(() => packedFile(JSON.stringify({ now: 0 }))),
   // Of release 2db64cd4 and earlier.
   'find-pods': withApi(() =>

@@ -4,6 +4,7 @@ import { clusterPhases } from '../../../src/phases/cluster.ts'
 import { waitForRecovery } from '../../../src/verify/drills/wait-for-recovery.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { failing } from '../../simulator/nodes/script.ts'
+import { aContext, healthy } from '../checks/a-context.ts'
 
 test('while a server is no healthy target, no script runs on it, until the deadline asks for the cause', async () => {
   const { context, scripts, ran, lines, world } = await fakeCluster({
@@ -20,4 +21,26 @@ test('while a server is no healthy target, no script runs on it, until the deadl
   )
   expect(lines.join('\n')).toContain('balancer: pr-42-server-1 is not a healthy target')
   expect(ran(/check-server/)).toHaveLength(1)
+})
+
+test('a server that is starting is waited for on that server, not by more rounds of checks', async () => {
+  const awaited: string[] = []
+  const context = aContext((script, node) => {
+    const answer = healthy(script, node)
+    if (script.name === 'await-server') awaited.push(node.name)
+    const isStarting = script.name === 'check-server' && node.name === 'pr-42-server-2' && !awaited.length
+    return isStarting ? { ...answer, api: { ...answer.api, ready: false } } : answer
+  })
+  await waitForRecovery(context)
+  expect(awaited).toEqual(['pr-42-server-2'])
+})
+
+test('nodes that are not Ready are waited for on a server', async () => {
+  const context = aContext((script, node) => {
+    const answer = healthy(script, node)
+    if (script.name !== 'check-cluster' || context.scripts.includes('ready-nodes')) return answer
+    return { ...answer, nodes: answer.nodes.map((group) => ({ ...group, ready: 'Unknown' })) }
+  })
+  await waitForRecovery(context)
+  expect(context.scripts.filter((name) => name === 'check-cluster')).toHaveLength(2)
 })

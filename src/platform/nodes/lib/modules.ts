@@ -1,12 +1,14 @@
 import api from './api.py'
 import background from './background.py'
 import chartPolicyShell from './chart-policy.sh'
+import charts from './charts.py'
 import checkDropInsShell from './check-drop-ins.sh'
 import checkImageShell from './check-image.sh'
 import command from './command.py'
 import containerdAloneShell from './containerd-alone.sh'
 import containers from './containers.py'
 import database from './database.py'
+import dependencies from './dependencies.py'
 import editConfigShell from './edit-config.sh'
 import etcd from './etcd.py'
 import events from './events.py'
@@ -57,9 +59,11 @@ import writeConfigShell from './write-config.sh'
 export const PYTHON_MODULES: Readonly<Record<string, string>> = {
   api,
   background,
+  charts,
   command,
   containers,
   database,
+  dependencies,
   etcd,
   events,
   files,
