@@ -6,13 +6,21 @@ export const title = 'whether the first finding after a failed job is its cause,
 
 /**
  * `--rke2 DIR` with a directory for each release, of which the oldest is used. `--only a,b` chooses cases or clusters. `--record` writes what the
- * clusters answered to the fixtures. `--log` prints each report. Needs root, Helm 3, kubectl and a static busybox on the PATH.
+ * clusters answered to the fixtures. `--log` prints each report. Needs root, Helm 3, ct, kubectl and a static busybox on the PATH.
+ * `--cases FILE` plays a blind set instead. It then counts only silence as wrong, so judge the findings of `--log`.
  */
 export async function measure(args) {
   const flag = { type: 'boolean' }
   const { values } = parseArgs({
     args,
-    options: { rke2: { type: 'string' }, only: { type: 'string' }, record: flag, log: flag, json: flag },
+    options: {
+      rke2: { type: 'string' },
+      cases: { type: 'string' },
+      only: { type: 'string' },
+      record: flag,
+      log: flag,
+      json: flag,
+    },
   })
   if (!values.rke2) throw new Error('--rke2 DIR is required: a directory with <version>/ of a real RKE2')
   const { playCases } = await loadTypeScript('bench/failures/play.ts')

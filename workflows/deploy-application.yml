@@ -34,6 +34,7 @@ jobs:
           load-balancer: internet-facing
           allowed-cidrs: runner
           expose: 80, 443
+          logs-of: cert-manager, monitoring # printed if the job fails, for everyone who can read the run
 
       - name: Install cert-manager
         run: |

@@ -13,6 +13,7 @@ import {
   service,
   webhook,
 } from './objects.ts'
+import { REPORTED_FAILURES, REPORTED_HEALTHY } from './reported-cases.ts'
 
 /** Inputs of the root action. */
 export const CLUSTERS = {
@@ -26,15 +27,17 @@ export interface Case {
   source?: string
   /** Default: single. */
   cluster?: keyof typeof CLUSTERS
-  /** Default: shop. */
+  /** Default: one of its own, which findings and fixtures call shop. */
   namespace?: string
   /** The templates of its chart. */
-  objects: object[]
+  objects: (object | string)[]
   /** Options of `helm install`. Default: `--wait`. */
   helm?: string
   /** The job's next step, in bash. */
   test?: string
-  /** What the first finding must contain. Missing for a healthy application, of which nothing may be found. */
+  /** All steps of the job, in place of `helm` and `test`. They get `$NS` and `ct_install`. */
+  run?: string
+  /** What the first finding must contain. Missing for a healthy application, which must get no cause. */
   cause?: string[]
 }
 
@@ -52,6 +55,7 @@ const DNS = { ports: [{ port: 53, protocol: 'UDP' }] }
 
 /** Half of these come from public reports about other people's charts. */
 export const FAILURES: Record<string, Case> = {
+  ...REPORTED_FAILURES,
   'selector-mismatch': {
     source: 'restatedev/restate#3905',
     objects: [web, service('web', { selector: { name: 'web' } })],
@@ -134,7 +138,7 @@ export const FAILURES: Record<string, Case> = {
   },
   'webhook-service-missing': {
     source: 'metallb/metallb#1823',
-    objects: [web, service('web'), webhook('shop', 'webhook-service')],
+    objects: [web, service('web'), webhook('{{ .Release.Namespace }}', 'webhook-service')],
     test: checked,
     cause: ['checks', 'webhook-service', 'does not exist'],
   },
@@ -215,7 +219,7 @@ export const FAILURES: Record<string, Case> = {
   },
   'hook-deleted': {
     objects: [job('migrate', 'exit 1', { annotations: hook, spec: { backoffLimit: 0 } }), web],
-    cause: ['Job shop/migrate', 'BackoffLimitExceeded', 'deleted'],
+    cause: ['Job shop/migrate', 'code 1', 'deleted'],
   },
   'pull-always': {
     objects: [withContainer({ imagePullPolicy: 'Always' }), service('web'), ingress('web')],
@@ -350,6 +354,7 @@ const onlyClient = policy('web', 'web', {
 
 /** Applications that work, with things that look suspicious. Their tests fail for another reason. */
 export const HEALTHY: Record<string, Case> = {
+  ...REPORTED_HEALTHY,
   'with-ingress': { objects: [web, service('web'), ingress('web', { name: 'http' })], test: CURL },
   'job-succeeds-on-retry': {
     objects: [
@@ -410,7 +415,7 @@ export const HEALTHY: Record<string, Case> = {
       service('worker'),
       service('replicas', { selector: { app: 'web', role: 'replica' } }),
       service('mail', { type: 'ExternalName', externalName: 'mail.example', selector: undefined }),
-      webhook('shop', 'absent', 'Ignore'),
+      webhook('{{ .Release.Namespace }}', 'absent', 'Ignore'),
     ],
   },
   'config-arrives-late': {

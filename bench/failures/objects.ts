@@ -82,7 +82,7 @@ export const mounting = (volume: object) =>
 
 /** Is asked about ConfigMaps of the case's namespace. */
 export const webhook = (namespace: string, name: string, failurePolicy = 'Fail') =>
-  object('admissionregistration.k8s.io/v1', 'ValidatingWebhookConfiguration', 'checks', {
+  object('admissionregistration.k8s.io/v1', 'ValidatingWebhookConfiguration', `checks-${namespace}`, {
     webhooks: [
       {
         name: 'checks.example.com',
@@ -102,3 +102,27 @@ export const client = (url: string) =>
   deployment('client', container(`while :; do timeout 1 wget -qO- ${url}; sleep 1; done`))
 
 export const probe = (path = '/', more = {}) => ({ httpGet: { path, port: 8080 }, periodSeconds: 1, ...more })
+
+/** A kind of custom resource, and a registry on the node that answers 401 for `private/` and otherwise 404. */
+export const SUPPORT = [
+  object('apiextensions.k8s.io/v1', 'CustomResourceDefinition', 'stores.cases.test', {
+    spec: {
+      group: 'cases.test',
+      scope: 'Namespaced',
+      names: { kind: 'Store', plural: 'stores' },
+      versions: [
+        {
+          name: 'v1',
+          served: true,
+          storage: true,
+          schema: { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } },
+        },
+      ],
+    },
+  }),
+  deployment(
+    'registry',
+    container(`echo /v2/private:a:b >/tmp/conf; ${serve('127.0.0.1:5999')} -c /tmp/conf`, { ports: [] }),
+    { hostNetwork: true },
+  ),
+]

@@ -1,29 +1,39 @@
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { build } from 'esbuild'
+import { parse } from 'yaml'
+import { useLocalAdvice } from '../../src/runtime/advice.ts'
+import { reportWorkloads } from '../../src/verify/report/workload-report.ts'
 import { type Job, startJob } from '../../test/e2e/job.ts'
 import { type LocalRunner, startLocalRunner } from '../../test/e2e/local-runner.ts'
+import { mapConcurrently } from '../map-concurrently.ts'
 import { type Case, CLUSTERS, FAILURES, HEALTHY } from './cases.ts'
-import { IMAGE } from './objects.ts'
+import { isolate } from './isolate.ts'
+import { IMAGE, SUPPORT } from './objects.ts'
 import { record } from './recorded.ts'
 
 interface Options {
   releases: string
+  cases?: string
   only?: string[]
   record?: boolean
   log?: boolean
 }
 
-/** Installs each case as a chart on a real RKE2, alone, and reads the first finding of the committed bundle. */
+const AT_ONCE = 6
+const READER = resolve('build/read-scene.mjs')
+
+/** Plays each case on a real RKE2, in a namespace of its own, and reads the first finding. */
 export async function playCases(options: Options) {
+  const all = options.cases ? readCases(options.cases) : Object.entries({ ...FAILURES, ...HEALTHY })
   const runner = await startLocalRunner(options.releases)
   const results = []
   try {
     for (const [cluster, inputs] of Object.entries(CLUSTERS)) {
-      const cases = Object.entries({ ...FAILURES, ...HEALTHY }).filter(
-        ([name, one]) =>
-          (one.cluster ?? 'single') === cluster &&
-          (options.only ?? [name]).some((only) => only === name || only === cluster),
+      const cases = all.filter(
+        ([name, { cluster: own = 'single' }]) =>
+          own === cluster && (options.only ?? [name]).some((only) => only === name || only === cluster),
       )
       if (cases.length) results.push(...(await playOn(runner, inputs, cases, options)))
     }
@@ -33,62 +43,95 @@ export async function playCases(options: Options) {
   return results
 }
 
+/** Cases whose cause is a sentence, so that a reader has to judge their findings. */
+export function readCases(file: string): [string, Case][] {
+  const cases: Record<string, { chart: string; run: string; cause?: string }> = parse(
+    readFileSync(file, 'utf8'),
+  )
+  return Object.entries(cases).map(([name, { chart, run, cause }]) => [
+    name,
+    { namespace: name, objects: [chart], run: `set -e\n${run}`, ...(cause && { cause: [] }) },
+  ])
+}
+
 async function playOn(runner: LocalRunner, inputs: object, cases: [string, Case][], options: Options) {
   const job = startJob(runner.env, runner.enter)
-  const results = []
   try {
-    const release = { 'artifact-url': runner.mirror, 'rke2-version': runner.versions[0] ?? '' }
     const up = await job.uses('cluster', {
       cloud: 'local',
       images: writeImage(job.directory),
-      ...release,
+      'logs-of': '*',
+      'artifact-url': runner.mirror,
+      'rke2-version': runner.versions[0] ?? '',
       ...inputs,
     })
     if (up.exitCode) throw new Error(up.log)
-    for (const [name, one] of cases) {
-      const { first, scene } = await play(job, one)
-      const isRight = (one.cause ?? ['No cause was found']).every((part) => first.includes(part))
-      if (options.log || !isRight) console.error(`${isRight ? '✓' : '✗'} ${name}: ${first}`)
-      if (options.record) record(name, scene)
-      results.push({ isHealthy: !one.cause, isRight })
-    }
+    return await playAll(job, cases, options)
   } finally {
     await job.post('success')
     await job.end()
   }
-  return results
 }
 
-async function play(job: Job, { objects, namespace = 'shop', helm = '--wait', test = '' }: Case) {
-  const chart = join(job.directory, 'chart')
-  mkdirSync(join(chart, 'templates'), { recursive: true })
-  writeFileSync(join(chart, 'Chart.yaml'), '{ apiVersion: v2, name: shop, version: 1.0.0 }')
-  writeFileSync(join(chart, 'templates/all.yaml'), objects.map((one) => JSON.stringify(one)).join('\n---\n'))
-  const shell = (script: string) =>
-    job.run(
-      'bash',
-      '-c',
-      `kubectl() { command kubectl -n ${namespace} "$@"; }; export HELM_NAMESPACE=${namespace}\n${script}\ntrue`,
-    )
-  await shell(`helm install shop ${chart} --create-namespace --timeout 12s ${helm}\n${test}`)
-  // It shares the report with the post step, which would also delete the cluster.
-  const { outputs, summary } = await job.uses('node-logs', { 'logs-of': namespace })
-  const scene = JSON.parse(readFileSync(join(outputs['directory'] ?? '', 'cluster/workloads.json'), 'utf8'))
-  const [first = ''] = /^ {4}\S.*(\n {6}.*)*/m.exec(summary.slice(summary.indexOf('### Pods of'))) ?? []
-  const logs = readLogs(join(outputs['directory'] ?? '', 'cluster'), namespace)
-  await shell(
-    `helm uninstall shop --no-hooks --wait; ${namespace === 'default' ? 'sleep 3; kubectl delete events --all' : `kubectl delete namespace ${namespace}`}`,
-  )
-  return { first: first.replaceAll(/^ {4}/gm, ''), scene: { ...scene, logs } }
-}
+type Shell = Pick<Job, 'run' | 'directory'>
 
-function readLogs(directory: string, namespace: string) {
-  const files = readdirSync(directory, { recursive: true, encoding: 'utf8' })
-  return files.flatMap((file) => {
-    const [, pod, container, previous] = /^logs\/[^/]+\/([^/]+)\/([^.]+)(\.previous)?\.log$/.exec(file) ?? []
-    const text = pod ? readFileSync(join(directory, file), 'utf8') : ''
-    return pod ? [{ namespace, pod, container, previous: Boolean(previous), text, cut: false }] : []
+export async function playAll(job: Shell, cases: [string, Case][], options: Options) {
+  await build({
+    entryPoints: ['bench/failures/read-scene.ts'],
+    outfile: READER,
+    bundle: true,
+    platform: 'node',
+    format: 'esm',
+    packages: 'external',
+    loader: { '.sh': 'text', '.py': 'text' },
   })
+  await job.run('bash', '-c', 'kubectl apply -n kube-public -f - <<<"$0"', toYaml(SUPPORT))
+  useLocalAdvice(true)
+  const isShared = cases.some(([, { namespace }]) => namespace === 'default')
+  return mapConcurrently(cases, isShared ? 1 : AT_ONCE, async ([name, played]) => {
+    const { scene, output } = await play(job, name, played)
+    const { first, hasCause, problems } = reportWorkloads(scene, ['*'])
+    const isRight = played.cause
+      ? problems.length > 0 && played.cause.every((part) => first.includes(part))
+      : !hasCause
+    if (options.log || !isRight)
+      console.error(`${isRight ? '✓' : '✗'} ${name}: ${first}\n  The job ended with: ${output}`)
+    if (options.record) record(name, scene)
+    return { isHealthy: !played.cause, isRight }
+  })
+}
+
+const toYaml = (objects: Case['objects']) =>
+  objects.map((object) => (typeof object === 'string' ? object : JSON.stringify(object))).join('\n---\n')
+
+const SET_UP = `cp "$KUBECONFIG" kubeconfig; export KUBECONFIG=$PWD/kubeconfig
+kubectl config set-context --current --namespace "$NS"; kubectl create namespace "$NS"
+ct_install() { cp -r chart "$NS"; ct install --charts "$NS" --helm-extra-args '--timeout 40s' "$@"; }
+export -f ct_install`
+
+const CLEAN_UP = `kubectl delete validatingwebhookconfiguration "checks-$NS"
+if [ "$NS" = default ]; then helm uninstall shop --no-hooks --wait; sleep 3; kubectl delete events --all
+else kubectl get namespaces -o name | grep -F "$NS" | xargs kubectl delete --wait=false; fi`
+
+async function play(job: Shell, name: string, played: Case) {
+  const { objects, namespace = `case-${name}-ns`, helm = '--wait', test = '', cause } = played
+  const directory = join(job.directory, name)
+  mkdirSync(join(directory, 'chart/templates'), { recursive: true })
+  writeFileSync(join(directory, 'chart/Chart.yaml'), '{ apiVersion: v2, name: shop, version: 1.0.0 }')
+  writeFileSync(join(directory, 'chart/templates/all.yaml'), toYaml(objects))
+  const steps = played.run ?? `helm install shop chart --timeout ${cause ? 30 : 120}s ${helm}\n${test}`
+  writeFileSync(join(directory, 'steps.sh'), steps)
+  const shell = (script: string) =>
+    job.run('bash', '-c', `cd ${directory}; export NS=${namespace}\n${script}\ntrue`)
+  const since = Date.now() / 1000
+  const output = await shell(
+    `{ ${SET_UP}; } >log; timeout 220 bash steps.sh >log 2>&1; echo "exit code $?"; tail -n 1 log`,
+  )
+  await job.run(process.execPath, READER, join(directory, 'scene.json'))
+  const scene = isolate(JSON.parse(readFileSync(join(directory, 'scene.json'), 'utf8')), namespace, since)
+  await shell(CLEAN_UP)
+  const text = JSON.stringify(scene).replaceAll(namespace, played.namespace ?? 'shop')
+  return { scene: JSON.parse(text), output: output.trim().replace('\n', ', ') }
 }
 
 /** An archive of an image that has only this machine's busybox. */

@@ -19,7 +19,8 @@ const withData = (first: object) =>
     { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] },
   )
 const lateHook = job('migrate', 'true', { annotations: { 'helm.sh/hook': 'post-install' } })
-const store = (metadata = {}) => object('cases.test/v1', 'Store', '', { metadata: { name: 'main', ...metadata } })
+const store = (metadata = {}) =>
+  object('cases.test/v1', 'Store', '', { metadata: { name: 'main', ...metadata } })
 const create = (resource: object) => `kubectl create -f - <<<'${JSON.stringify(resource)}'`
 const part = (name: string, port: string) => {
   const labels = { app: 'shop', part: name }
@@ -30,8 +31,18 @@ const part = (name: string, port: string) => {
 const restartedTwice = `kubectl wait pod --all --for 'jsonpath={.status.containerStatuses[0].restartCount}=2' --timeout 120s
 kubectl wait pod --all --for condition=Ready`
 const manual = { storageClassName: 'manual' }
-const volume = { ...manual, capacity: { storage: '1Mi' }, accessModes: ['ReadWriteOnce'], hostPath: { path: '/tmp/data' } }
-const notReady = { type: 'Ready', status: 'False', reason: 'DependencyMissing', message: 'no gateway provider was detected' }
+const volume = {
+  ...manual,
+  capacity: { storage: '1Mi' },
+  accessModes: ['ReadWriteOnce'],
+  hostPath: { path: '/tmp/data' },
+}
+const notReady = {
+  type: 'Ready',
+  status: 'False',
+  reason: 'DependencyMissing',
+  message: 'no gateway provider was detected',
+}
 
 export const REPORTED_FAILURES: Record<string, Case> = {
   'autoscaler-without-request': {
@@ -60,7 +71,12 @@ export const REPORTED_FAILURES: Record<string, Case> = {
   'exits-after-a-while': {
     source: 'robusta-dev/kubernetes-demos, crashpod.v2',
     objects: [
-      deployment('web', serving('sleep 20; echo "Traceback (most recent call last):"; echo "  File main.py, line 9"; echo "CertError: the certificate has expired"; exit 1')),
+      deployment(
+        'web',
+        serving(
+          'sleep 20; echo "Traceback (most recent call last):"; echo "  File main.py, line 9"; echo "CertError: the certificate has expired"; exit 1',
+        ),
+      ),
     ],
     test: restartedTwice,
     cause: ['shop/web', 'the certificate has expired'],
@@ -68,8 +84,16 @@ export const REPORTED_FAILURES: Record<string, Case> = {
   'unknown-host-in-config-map': {
     source: 'HolmesGPT, case 23',
     objects: [
-      object('v1', 'ConfigMap', 'settings', { data: { URL: 'http://pictures.{{ .Release.Namespace }}.svc.cluster.local/' } }),
-      deployment('web', serving('while sleep 4; do timeout 3 wget -qO- $URL || echo "ERROR the backend request failed"; done', { envFrom: [{ configMapRef: { name: 'settings' } }] })),
+      object('v1', 'ConfigMap', 'settings', {
+        data: { URL: 'http://pictures.{{ .Release.Namespace }}.svc.cluster.local/' },
+      }),
+      deployment(
+        'web',
+        serving(
+          'while sleep 4; do timeout 3 wget -qO- $URL || echo "ERROR the backend request failed"; done',
+          { envFrom: [{ configMapRef: { name: 'settings' } }] },
+        ),
+      ),
     ],
     test: 'sleep 12',
     cause: ['shop/web', 'bad address', 'Service pictures, which does not exist'],
@@ -78,7 +102,10 @@ export const REPORTED_FAILURES: Record<string, Case> = {
     source: 'k8s-ai-bench, debug-app-logs',
     objects: [
       object('v1', 'Pod', 'sums', {
-        spec: { terminationGracePeriodSeconds: 0, containers: [serving(repeating('sum failed: error: divided by zero\nsum done'))] },
+        spec: {
+          terminationGracePeriodSeconds: 0,
+          containers: [serving(repeating('sum failed: error: divided by zero\nsum done'))],
+        },
       }),
     ],
     test: 'sleep 12',
@@ -97,7 +124,11 @@ export const REPORTED_FAILURES: Record<string, Case> = {
   'error-before-farewell': {
     source: 'HolmesGPT, case 12',
     objects: [
-      job('check', 'echo starting; echo "connection to orders-db:4000 was refused"; echo "FATAL no database"; echo exiting; exit 1', { spec: { backoffLimit: 1 } }),
+      job(
+        'check',
+        'echo starting; echo "connection to orders-db:4000 was refused"; echo "FATAL no database"; echo exiting; exit 1',
+        { spec: { backoffLimit: 1 } },
+      ),
     ],
     helm: '--wait --wait-for-jobs',
     cause: ['Job shop/check', 'orders-db:4000 was refused'],
@@ -105,7 +136,12 @@ export const REPORTED_FAILURES: Record<string, Case> = {
   'operator-lacks-crd': {
     source: 'Kong/gateway-operator#124',
     objects: [
-      deployment('operator', serving('for i in 1 2 3 4 5; do echo "ERROR kind Route.cases.test is unknown: install its CRD"; sleep 4; done; echo "INFO stopping workers"; echo "ERROR manager ended: caches did not sync in time"; exit 1')),
+      deployment(
+        'operator',
+        serving(
+          'for i in 1 2 3 4 5; do echo "ERROR kind Route.cases.test is unknown: install its CRD"; sleep 4; done; echo "INFO stopping workers"; echo "ERROR manager ended: caches did not sync in time"; exit 1',
+        ),
+      ),
     ],
     test: 'sleep 40',
     cause: ['shop/operator', 'install its CRD'],
@@ -113,7 +149,9 @@ export const REPORTED_FAILURES: Record<string, Case> = {
   'ct-waits-for-hook': {
     source: 'helm/chart-testing#202',
     objects: [
-      deployment('web', probed(), { initContainers: [container(repeating('schema is not there yet'), { name: 'await-schema' })] }),
+      deployment('web', probed(), {
+        initContainers: [container(repeating('schema is not there yet'), { name: 'await-schema' })],
+      }),
       service('web'),
       lateHook,
     ],
@@ -122,13 +160,21 @@ export const REPORTED_FAILURES: Record<string, Case> = {
   },
   'ct-private-image': {
     source: 'scalar-labs/helm-charts#272',
-    objects: [deployment('web', probed(serve(), { image: '127.0.0.1:5999/private/ledger:1' })), service('web')],
+    objects: [
+      deployment('web', probed(serve(), { image: '127.0.0.1:5999/private/ledger:1' })),
+      service('web'),
+    ],
     run: 'ct_install',
     cause: ['/web can’t pull', 'authoriz', 'imagePullSecrets'],
   },
   'waits-for-hook': {
     source: 'jfrog/charts#239',
-    objects: [deployment('db', probed()), service('db'), deployment('web', probed(repeating('database login failed, retrying'), usesDb)), lateHook],
+    objects: [
+      deployment('db', probed()),
+      service('db'),
+      deployment('web', probed(repeating('database login failed, retrying'), usesDb)),
+      lateHook,
+    ],
     cause: ['shop/web', 'login failed', 'post-install hook Job migrate never ran'],
   },
   'endless-job': {
@@ -146,7 +192,12 @@ export const REPORTED_FAILURES: Record<string, Case> = {
     source: 'helm/helm#7916',
     objects: [
       claim(),
-      withData(probed(`until mkdir /data/lock 2>/dev/null; do echo "/data is locked by another process"; sleep 3; done; ${serve()}`, perRevision)),
+      withData(
+        probed(
+          `until mkdir /data/lock 2>/dev/null; do echo "/data is locked by another process"; sleep 3; done; ${serve()}`,
+          perRevision,
+        ),
+      ),
     ],
     helm: '--wait --timeout 120s',
     test: 'helm upgrade shop chart --wait --timeout 30s',
@@ -154,12 +205,19 @@ export const REPORTED_FAILURES: Record<string, Case> = {
   },
   'selector-without-ports': {
     source: 'k8s-ai-bench, fix-service-routing',
-    objects: [deployment('web', probed(serve(), { ports: [] })), service('web', { selector: { app: 'site' } })],
+    objects: [
+      deployment('web', probed(serve(), { ports: [] })),
+      service('web', { selector: { app: 'site' } }),
+    ],
     cause: ['Service shop/web', 'app=site', 'app=web'],
   },
   'selector-too-wide': {
     source: 'curityio/idsvr-helm#16',
-    objects: [part('admin', 'admin'), part('web', 'http'), service('web', { selector: { app: 'shop' } }, { targetPort: 'http' })],
+    objects: [
+      part('admin', 'admin'),
+      part('web', 'http'),
+      service('web', { selector: { app: 'shop' } }, { targetPort: 'http' }),
+    ],
     cause: ['Service shop/web', 'shop/admin declares no port http'],
   },
   'volume-released': {
@@ -179,7 +237,12 @@ helm install shop chart --wait --timeout 20s`,
   'expects-kube-dns': {
     source: 'defenseunicorns/uds-core#68',
     objects: [
-      deployment('proxy', probed(`h=kube-dns.kube-system.svc.cluster.local.; nslookup $h >/dev/null 2>&1 || { echo "fatal: unknown resolver host $h"; exit 1; }; ${serve()}`)),
+      deployment(
+        'proxy',
+        probed(
+          `h=kube-dns.kube-system.svc.cluster.local.; nslookup $h >/dev/null 2>&1 || { echo "fatal: unknown resolver host $h"; exit 1; }; ${serve()}`,
+        ),
+      ),
     ],
     cause: ['shop/proxy', 'kube-dns', 'rke2-coredns-rke2-coredns'],
   },
@@ -196,7 +259,10 @@ export const REPORTED_HEALTHY: Record<string, Case> = {
     test: 'sleep 10',
   },
   'rolled-back-on-purpose': {
-    objects: [deployment('web', probed(`[ $REVISION = 2 ] && exit 1; ${serve()}`, perRevision)), service('web')],
+    objects: [
+      deployment('web', probed(`[ $REVISION = 2 ] && exit 1; ${serve()}`, perRevision)),
+      service('web'),
+    ],
     test: 'helm upgrade shop chart --wait --timeout 25s || helm rollback shop 1 --wait; sleep 5',
   },
 }

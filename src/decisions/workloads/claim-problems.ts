@@ -53,7 +53,9 @@ export function explainClaim(scene: Scene, claim: Claim): string[] | undefined {
 function explainVolumes({ freeVolumes }: Scene, claim: Claim, lacksClass: boolean): string[] | undefined {
   const { className, volume } = claim
   const candidates = freeVolumes.filter((free) =>
-    volume ? free.name === volume : free.className === className && (lacksClass || free.claim === pathOf(claim)),
+    volume
+      ? free.name === volume
+      : free.className === className && (lacksClass || free.claim === pathOf(claim)),
   )
   const released = candidates.find(({ phase }) => phase === 'Released')
   if (released)
@@ -62,6 +64,7 @@ function explainVolumes({ freeVolumes }: Scene, claim: Claim, lacksClass: boolea
       `Its claimRef still names an earlier claim ${released.claim}. To use it again, with its data, remove spec.claimRef.`,
     ]
   const names = listNames(candidates.map(({ name }) => name))
-  if (names) return ['no volume matches', `Compare its size, class, accessModes and selector with those of ${names}.`]
+  if (names)
+    return ['no volume matches', `Compare its size, class, accessModes and selector with those of ${names}.`]
   return volume ? [`the volume ${volume} does not exist, or is taken`] : undefined
 }

@@ -22,7 +22,9 @@ export function judgeCondition(condition: Condition): 'wrong' | 'doubtful' | und
   if ((isTrouble || HEALTH.test(type)) && status === wrongStatus)
     return MAY_BE_NORMAL.test(`${reason} ${message}`) ? 'doubtful' : 'wrong'
   const isDoubtful =
-    status === 'True' ? UNDER_WAY.test(type) || reason === 'TooManyReplicas' : HEALTH.test(type) || BAD_REASON.test(reason)
+    status === 'True'
+      ? UNDER_WAY.test(type) || reason === 'TooManyReplicas'
+      : HEALTH.test(type) || BAD_REASON.test(reason)
   return isDoubtful && !isTrouble ? 'doubtful' : undefined
 }
 

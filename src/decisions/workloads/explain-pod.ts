@@ -160,7 +160,9 @@ const crashed = ({ name, restarts }: Container, end: End, standing: Standing, wo
   details: [
     ...quote('Its termination message:', end.message ? [shortenMessage(end.message)] : []),
     ...words,
-    end.exitCode ? messageAdvice(words.join('\n')) : 'Kubernetes restarts a program that ends. Keep it in the foreground.',
+    end.exitCode
+      ? messageAdvice(words.join('\n'))
+      : 'Kubernetes restarts a program that ends. Keep it in the foreground.',
   ],
 })
 

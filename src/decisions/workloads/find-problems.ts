@@ -2,9 +2,9 @@ import { blockedProblems } from './blocked-problems.ts'
 import { claimProblems } from './claim-problems.ts'
 import { exposedProblems } from './exposed-problems.ts'
 import { logProblems } from './log-problems.ts'
-import { withLoggedHosts } from './logged-addresses.ts'
+import { withObservedHosts } from './logged-addresses.ts'
 import { titleOf } from './look-up.ts'
-import { addressProblems, nodeProblems, refusalProblems } from './object-problems.ts'
+import { addressProblems, nodeProblems, refusalProblems, verdictProblems } from './object-problems.ts'
 import { podProblems } from './pod-problems.ts'
 import { type Problem, type Scene, sortProblems, weaker } from './problem.ts'
 import { withReleases } from './release-problems.ts'
@@ -33,7 +33,7 @@ export function findProblems(scene: Scene): Problem[] {
 
 /** What objects state is kept in their own words, unless a rule explains it. */
 function explain(given: Scene): Problem[] {
-  const scene = withLoggedHosts(given)
+  const scene = withObservedHosts(given)
   const stated = [...statusProblems(scene), ...rolloutProblems(scene)]
   const explained = applyRules(scene)
   const unexplained = stated.filter((problem) => !isExplained(problem, explained))
@@ -43,6 +43,7 @@ function explain(given: Scene): Problem[] {
 function applyRules(scene: Scene): Problem[] {
   const routes = routesOf(scene)
   return [
+    ...verdictProblems(scene),
     ...nodeProblems(scene),
     ...refusalProblems(scene),
     ...claimProblems(scene),

@@ -1,3 +1,4 @@
+import { dependenciesOf, NO_LINKS } from './dependencies.ts'
 import { errorsIn, logsOf } from './log-errors.ts'
 import { findService, pathOf, serviceNamed } from './look-up.ts'
 import { listNames, type Scene } from './problem.ts'
@@ -24,16 +25,19 @@ const addressesIn = (errors: readonly string[]) =>
     .flatMap((line) => ADDRESSES.flatMap((pattern) => [...line.matchAll(pattern)]))
     .map(([, host = '', port]) => ({ host, port: Number(port) }))
 
-/** Adds the hosts that containers name in their errors, wherever those were configured. */
-export const withLoggedHosts = (scene: Scene): Scene => ({
+/** Adds the hosts that containers connect to, have in ConfigMaps and Secrets, or name in their errors. */
+export const withObservedHosts = (scene: Scene): Scene => ({
   ...scene,
-  pods: scene.pods.map((pod) => ({
-    ...pod,
-    containers: pod.containers.map((container) => {
-      const logged = addressesIn(errorsIn(logsOf(scene, pod, container.name)))
-      return { ...container, hosts: [...logged.map(({ host }) => host), ...container.hosts] }
-    }),
-  })),
+  pods: scene.pods.map((pod) => {
+    const used = dependenciesOf(scene, scene.links ?? NO_LINKS, pod).flatMap(({ service }) =>
+      service ? `${service.name}.${service.namespace}.svc` : [],
+    )
+    const containers = pod.containers.map((container) => {
+      const logged = addressesIn(errorsIn(logsOf(scene, pod, container.name))).map(({ host }) => host)
+      return { ...container, hosts: [...logged, ...container.hosts, ...used] }
+    })
+    return { ...pod, containers }
+  }),
 })
 
 /** Says which Service, or port of one, a pod names that does not exist. Empty if there is none. */

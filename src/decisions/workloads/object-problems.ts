@@ -5,6 +5,20 @@ import { listNames, type Problem, type Scene, type Standing, shortenMessage } fr
 import { refusalLines, refusalOf } from './refusals.ts'
 import type { Event, Service } from './snapshot.ts'
 
+/** A drill heals what it breaks, so the cluster no longer shows why it failed. */
+export const verdictProblems = ({ verdict }: Scene): Problem[] =>
+  verdict
+    ? [
+        {
+          kind: 'verdict',
+          standing: 'cause',
+          about: [],
+          title: 'The verification failed',
+          details: verdict.split('\n'),
+        },
+      ]
+    : []
+
 export const nodeProblems = ({ nodes }: Scene): Problem[] =>
   nodes
     .filter(({ faults }) => faults.length)

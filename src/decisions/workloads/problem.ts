@@ -1,7 +1,9 @@
+import type { Links } from './dependencies.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** Kinds of problems, each before those that it can cause. */
 const ORDER = [
+  'verdict',
   'node',
   'system',
   'webhook',
@@ -62,6 +64,10 @@ export interface Scene extends Snapshot {
   readonly entryNode?: string | undefined
   /** The namespaces whose logs were asked for. */
   readonly logsOf?: readonly string[]
+  /** What pods connect to, and the Services that their configuration names. */
+  readonly links?: Links
+  /** What a check or a drill of this job has failed with. */
+  readonly verdict?: string | undefined
 }
 
 /** Shortens a message in the middle, because the cause comes last. */

@@ -44,9 +44,9 @@ function toProblem(release: Release, isLast: boolean): Problem {
   const subject = { kind: 'Helm release', namespace, name }
   const stopped = listHooks(hooks.filter(({ phase }) => phase === 'Failed' || phase === 'Running'))
   const isPending = /^(pending-|uninstalling)/.test(status)
-  const isRefused = status === 'failed' && !WAITED.test(message)
+  const isRefused = status === 'failed' && message !== '' && !WAITED.test(message)
   const what = isPending ? `is still ${status}` : `failed${revision > 1 ? ` in revision ${revision}` : ''}`
-  const isTimeout = status === 'failed' && !isRefused && !stopped && isLast
+  const isTimeout = status === 'failed' && WAITED.test(message) && !stopped && isLast
   return {
     kind: isRefused ? 'refused' : 'release',
     standing: isLast ? (isPartOfRke2(release) ? 'suspect' : 'cause') : 'earlier',

@@ -22,8 +22,8 @@ const CLEANUP_SECONDS = 5
  * rules can explain it. Namespaces with a failed release come first, and then the most recent.
  */
 export function rewind(scene: Scene): Rewound[] {
-  const { history } = scene
-  if (!history) return []
+  if (!scene.history) return []
+  const history = { ...scene.history, releases: scene.history.releases.map(toEnded) }
   const deleted = newestFirst([...history.pods, ...history.owners])
   const names = [...newestFirst(history.releases.filter(hasFailed)), ...deleted].map(
     ({ namespace }) => namespace,
@@ -33,6 +33,12 @@ export function rewind(scene: Scene): Rewound[] {
     .slice(0, MAX_NAMESPACES)
     .map((namespace) => rewindNamespace(scene, history, namespace))
 }
+
+/** `helm install --atomic` uninstalls a release without storing that it has failed, or why. */
+const toEnded = (release: History['releases'][number]) =>
+  release.status === 'pending-install'
+    ? { ...release, status: 'failed', message: '', changedAt: release.goneAt }
+    : release
 
 const newestFirst = <Gone extends { goneAt: number }>(objects: readonly Gone[]): Gone[] =>
   objects.toSorted((first, second) => second.goneAt - first.goneAt)
@@ -58,7 +64,10 @@ function rewindNamespace(present: Scene, history: History, namespace: string): R
     ...present,
     now: Math.max(...times),
     namespaces: [...present.namespaces, ...history.namespaces.filter(({ name }) => name === namespace)],
-    pods: [...pods, ...present.pods.filter((pod) => !pod.deletedAt)],
+    pods: [
+      ...pods,
+      ...present.pods.filter((pod) => !pod.deletedAt && !pods.some(({ uid }) => uid === pod.uid)),
+    ],
     owners: restore(present.owners, history.owners),
     services: restore(present.services, history.services),
     ingresses: restore(present.ingresses, history.ingresses),

@@ -16,7 +16,7 @@ export const rolloutProblems = (scene: Scene): Problem[] =>
     )
     return [
       {
- ...rank(scene, owner),
+        ...rank(scene, owner),
         about: [owner],
         title: `${titleOf(owner)} ${what}`,
         details: [...bad.map(describeCondition), ...details],
@@ -28,7 +28,10 @@ function rank(scene: Scene, owner: Owner): Pick<Problem, 'kind' | 'standing'> {
   if (failureOf(owner) || owner.conditions.some(({ reason }) => reason === 'ProgressDeadlineExceeded'))
     return { kind: 'failing', standing: isSuperseded(scene, owner) ? 'earlier' : 'cause' }
   if (owner.parent) return { kind: 'minor', standing: 'suspect' }
-  return { kind: 'symptom', standing: owner.wanted && findFailedRelease(scene, owner.namespace) ? 'cause' : 'suspect' }
+  return {
+    kind: 'symptom',
+    standing: owner.wanted && findFailedRelease(scene, owner.namespace) ? 'cause' : 'suspect',
+  }
 }
 
 const failureOf = ({ conditions }: Owner) =>

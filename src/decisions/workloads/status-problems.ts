@@ -40,7 +40,9 @@ function explainStatus(scene: Scene, status: Status): Problem | undefined {
     details: [
       ...conditions.filter(judgeCondition).map(describeCondition),
       shortenMessage(message),
-      isIgnored ? 'Its status is missing, or older than its spec. Check that its controller runs and watches it.' : '',
+      isIgnored
+        ? 'Its status is missing, or older than its spec. Check that its controller runs and watches it.'
+        : '',
       kind === 'PodDisruptionBudget' ? 'No eviction of its pods is allowed, so a drain would wait.' : '',
     ],
   }

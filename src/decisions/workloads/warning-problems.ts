@@ -73,7 +73,8 @@ function isOverForPod({ reason, firstAt, lastAt }: Event, pod: Pod): boolean {
 function isOver(scene: Scene, event: Event): boolean {
   const { history, owners, statuses, claims, now } = scene
   const { kind, namespace, uid, reason, message, lastAt } = event
-  const isFromStart = (!namespace || namespace === SYSTEM) && lastAt < (history?.since ?? now - CURRENT_SECONDS)
+  const isFromStart =
+    (!namespace || namespace === SYSTEM) && lastAt < (history?.since ?? now - CURRENT_SECONDS)
   if (isFromStart || isPartOfRke2(event) || ROUTINE.test(`${reason}: ${message}`)) return true
   // Refusals have their own rule.
   if (reason === 'FailedCreate' && /(Set|^Job|Controller)$/.test(kind)) return true
@@ -93,5 +94,8 @@ function isOverForDeleted(scene: Scene, event: Event): boolean {
     return isWithNamespace || /^(Pod|Job|PersistentVolumeClaim|Endpoints|Service)$/.test(kind)
   }
   const next = reason === 'FailedScheduling' ? 'Scheduled' : 'Started'
-  return reason !== 'BackOff' && eventsOf(scene, event).some((later) => later.reason === next && later.lastAt >= lastAt)
+  return (
+    reason !== 'BackOff' &&
+    eventsOf(scene, event).some((later) => later.reason === next && later.lastAt >= lastAt)
+  )
 }

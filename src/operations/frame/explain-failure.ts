@@ -1,6 +1,7 @@
 import { openContext } from '../../context/open-context.ts'
 import type { Scene } from '../../decisions/workloads/problem.ts'
 import { noteClusterFailure } from '../../platform/github/cluster-failure.ts'
+import { readFailedVerdict } from '../../platform/github/failed-verdict.ts'
 import { recordingOf } from '../../platform/github/job-recordings.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
 import type { Kit } from '../../runtime/define-action.ts'
@@ -13,7 +14,7 @@ import { readScene } from './read-scene.ts'
 // Kept short, because the deletion of the cluster waits for this report.
 const MAX_SECONDS = 45
 // Five parts of Run Command's output, which are read in two rounds.
-const QUERY = { maxLines: 200, maxPacked: 85_000, withinSeconds: 20 }
+export const QUERY = { maxLines: 200, maxPacked: 85_000, withinSeconds: 20 }
 
 /** After a failed job: names the cause, and prints the logs of `logs-of`. Takes at most 45 seconds, and never throws. */
 export async function explainFailure(record: JobRecord, kit: Kit): Promise<void> {
@@ -31,9 +32,9 @@ export async function explainFailure(record: JobRecord, kit: Kit): Promise<void>
   try {
     const scene = await Promise.race([readCluster(record, logsOf, { ...kit, signal }), deadline()])
     if (!scene) return
-    const report = reportWorkloads(scene, logsOf)
+    const report = reportWorkloads({ ...scene, verdict: readFailedVerdict(kit.env, cluster) }, logsOf)
     if (report.problems.some(({ kind }) => kind === 'node')) noteClusterFailure(kit.env)
-    log[report.problems.length ? 'warning' : 'info'](report.first, OUTCOME)
+    log[report.hasCause ? 'warning' : 'info'](report.first, OUTCOME)
     for (const line of [...report.lines, ...report.logs.map(logText)]) log.info(line, OUTCOME)
     await kit.summary(workloadSummary(cluster, report))
   } catch (error) {

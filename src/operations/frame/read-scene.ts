@@ -3,34 +3,47 @@ import { allNodes, type ClusterNode } from '../../decisions/state/nodes.ts'
 import type { Scene } from '../../decisions/workloads/problem.ts'
 import { loadedImages } from '../../features/container-images/platform/image-lists.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
+import { readLinks } from '../../platform/nodes/read-links.ts'
 import { readWorkloads, type WorkloadQuery } from '../../platform/nodes/read-workloads.ts'
+import { anySignal } from '../../runtime/any-signal.ts'
 
 type Reach = Pick<Context, 'aws' | 'runner' | 'signal' | 'nodes' | 'balancer'> & {
   spec: { clusterName: string }
 }
 
-// What AWS knows only improves the advice, so it must not hold up the answer of the servers.
-const GRACE_MS = 3_000
+// The rest only improves the advice, so it must not hold up the snapshot.
+const GRACE_MS = 5_000
+const LINKS = { namespaces: [], withinSeconds: 10 }
 
-/** Reads the cluster's workloads, loaded images and exposed ports. @throws UserError if none of the servers answers */
+/** Reads the cluster's workloads, their dependencies, loaded images and exposed ports. @throws UserError if none of the servers answers */
 export async function readScene(
   context: Reach & Pick<Context, 'clock'>,
   servers: readonly ClusterNode[],
   query: Omit<WorkloadQuery, 'withTraffic'>,
 ): Promise<Scene> {
   const { aws, runner, signal, spec, clock } = context
-  const known: Pick<Scene, 'loadedImages' | 'exposed' | 'entryNode'> = { loadedImages: [], exposed: [] }
+  const known: Pick<Scene, 'loadedImages' | 'exposed' | 'entryNode' | 'links'> = {
+    loadedImages: [],
+    exposed: [],
+  }
+  const answered = new AbortController()
   // The role of a job may lack the rights for these.
   const others = Promise.allSettled([
     loadedImages
       .read(aws.ssm, spec.clusterName)
       .then((images = []) => Object.assign(known, { loadedImages: images.map(({ name }) => name) })),
     readEntries(context).then((entries) => Object.assign(known, entries)),
+    readLinks(runner, servers, LINKS, anySignal(signal, answered.signal)).then((links) =>
+      Object.assign(known, { links }),
+    ),
   ])
-  const snapshot = await readWorkloads(runner, servers, { ...query, withTraffic: true }, signal, clock)
-  const answered = new AbortController()
-  await Promise.race([others, clock.sleep(GRACE_MS, answered.signal)]).finally(() => answered.abort())
-  return { ...snapshot, ...known }
+  try {
+    const snapshot = await readWorkloads(runner, servers, { ...query, withTraffic: true }, signal, clock)
+    await Promise.race([others, clock.sleep(GRACE_MS, answered.signal)])
+    return { ...snapshot, ...known }
+  } finally {
+    answered.abort()
+  }
 }
 
 async function readEntries(context: Reach): Promise<Pick<Scene, 'exposed' | 'entryNode'>> {

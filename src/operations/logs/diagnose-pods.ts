@@ -1,8 +1,10 @@
 import type { ClusterRef, Context } from '../../context/context.ts'
 import type { PodLog } from '../../decisions/workloads/snapshot.ts'
-import type { Recording } from '../../platform/github/job-recordings.ts'
+import { readFailedVerdict } from '../../platform/github/failed-verdict.ts'
+import { findRecording } from '../../platform/github/job-recordings.ts'
 import type { CollectedFiles } from '../../platform/nodes/collect-files.ts'
 import type { Diagnosis } from '../../platform/nodes/diagnosis.ts'
+import type { Kit } from '../../runtime/define-action.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
 import { plain } from '../../runtime/markdown-table.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
@@ -25,12 +27,14 @@ export async function diagnosePods(
   context: Context<ClusterRef>,
   found: readonly Diagnosis[],
   logsOf: readonly string[],
-  recording: Recording | undefined,
+  env: Kit['env'],
 ): Promise<PodDiagnosis> {
   const servers = found.flatMap(({ machine, fault }) => (machine.role === 'server' && !fault ? machine : []))
   try {
+    const { clusterName } = context.spec
+    const recording = findRecording(env, clusterName)
     const scene = await readScene(context, servers, { ...QUERY, logsOf, recording })
-    const report = reportWorkloads(scene, logsOf)
+    const report = reportWorkloads({ ...scene, verdict: readFailedVerdict(env, clusterName) }, logsOf)
     const files = report.logs.filter(({ fault }) => !fault).map((log) => [pathOf(log), log.text] as const)
     return {
       lines: [
@@ -43,7 +47,7 @@ export async function diagnosePods(
           : []),
         ...report.logs.filter(({ cut, fault }) => cut || fault).map((log) => `  ${logTitle(log)}`),
       ],
-      markdown: workloadSummary(context.spec.clusterName, report),
+      markdown: workloadSummary(clusterName, report),
       files: [...files, ['workloads.json', JSON.stringify({ ...scene, logs: [] })]],
     }
   } catch (error) {

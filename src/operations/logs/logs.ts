@@ -5,7 +5,6 @@ import type { Settings } from '../../decisions/settings/settings.ts'
 import { type ClusterNode, clusterNodes } from '../../decisions/state/nodes.ts'
 import { describeMissingCluster } from '../../phases/known-clusters.ts'
 import type { AwsClients } from '../../platform/aws/clients.ts'
-import { findRecording } from '../../platform/github/job-recordings.ts'
 import { findMachines, sourceOf } from '../../platform/machines/find-machines.ts'
 import { collectClusterFiles, collectNodeFiles } from '../../platform/nodes/collect-files.ts'
 import { collectLogs } from '../../platform/nodes/collect-logs.ts'
@@ -41,7 +40,7 @@ export async function runNodeLogs(
     // Whole logs take longer, so the short ones are written first, in case the job ends meanwhile.
     await writeDiagnoses(directory, cluster, found)
     kit.output('directory', directory)
-    pods = await diagnosePods(context, found, logsOf, findRecording(kit.env, cluster))
+    pods = await diagnosePods(context, found, logsOf, kit.env)
     found = await addWholeLogs(runner, directory, found, scoped)
     await writeTexts(join(directory, CLUSTER_FOLDER), pods.files)
     await writeDiagnoses(directory, cluster, found, pods.lines)

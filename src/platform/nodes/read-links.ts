@@ -6,7 +6,6 @@ import { filePart, readFileParts } from './file-parts.ts'
 import type { NodeAddress, NodeRunner } from './node-runner.ts'
 import { unpack } from './node-text.ts'
 import program from './scripts/kubernetes/read-links.py'
-import partOfFile from './scripts/shared/file-part.sh'
 import packFiles from './scripts/shared/pack-files.sh'
 
 interface LinkQuery {
@@ -27,7 +26,7 @@ export async function readLinks(
   const scriptOf = (part: number) =>
     defineScript({
       name: 'read-links',
-      body: `${part ? '' : pythonFunction('pack_files', program)}${packFiles}\n${partOfFile}`,
+      body: `${part ? '' : pythonFunction('pack_files', program)}${packFiles}`,
       settings: { ...settings, PART: String(part) },
       answer: filePart,
       timeoutSeconds: withinSeconds + 15,

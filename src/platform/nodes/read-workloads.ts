@@ -10,7 +10,6 @@ import { unpack } from './node-text.ts'
 import { RECORDING_SERVERS } from './recorder-scripts.ts'
 import { USER_SECRET_PATTERNS } from './redact-secrets.ts'
 import program from './scripts/logs/read-workloads.py'
-import partOfFile from './scripts/shared/file-part.sh'
 import packFiles from './scripts/shared/pack-files.sh'
 
 export interface WorkloadQuery {
@@ -36,7 +35,7 @@ export const workloadsScript = (
 ) =>
   defineScript({
     name: 'read-workloads',
-    body: `${part ? '' : pythonFunction('pack_files', compressPython(program))}${packFiles}\n${partOfFile}`,
+    body: `${part ? '' : pythonFunction('pack_files', compressPython(program))}${packFiles}`,
     settings: {
       ID: id,
       PART: String(part),

@@ -2,7 +2,6 @@ import * as z from 'zod'
 import { defineScript, end, pythonFunction, pythonProgram } from '../../platform/nodes/define-script.ts'
 import { filePart } from '../../platform/nodes/file-parts.ts'
 import type { Script } from '../../platform/nodes/node-runner.ts'
-import sendPart from '../../platform/nodes/scripts/shared/file-part.sh'
 import watchServer from './scripts/drill-watch.py'
 import recent from './scripts/probe-recent.sh'
 import sendProbes from './scripts/probe-requests.py'
@@ -86,7 +85,7 @@ export const keepRequests = (source: Exclude<RequestSource, 'drill'>, seconds: n
 export const requestLog = (source: RequestSource, part: number) =>
   defineScript({
     name: 'request-log',
-    body: `${packLog}\n${sendPart}`,
+    body: packLog,
     settings: { SOURCE: source, PART: String(part) },
     answer: filePart,
     timeoutSeconds: 60,

@@ -103,6 +103,7 @@ def end(terminated: kube.Object | None) -> kube.Object | None:
         'reason': terminated.get('reason', ''),
         'message': terminated.get('message', ''),
         'at': seconds(terminated.get('finishedAt')),
+        'startedAt': seconds(terminated.get('startedAt')),
     }
 
 
@@ -127,6 +128,7 @@ def _container(spec: kube.Object, status: kube.Object, is_init: bool) -> kube.Ob
         'state': next(iter(state), 'waiting'),
         'reason': state.get('waiting', {}).get('reason', ''),
         'message': state.get('waiting', {}).get('message', ''),
+        'startedAt': seconds(state.get('running', {}).get('startedAt')),
         'restarts': status.get('restartCount', 0),
         'end': end(state.get('terminated') or status.get('lastState', {}).get('terminated')),
     }
@@ -156,6 +158,7 @@ def pod(resource: kube.Object) -> kube.Object:
         'deletedAt': seconds(metadata.get('deletionTimestamp')),
         'phase': status.get('phase', 'Pending'),
         'ready': kube.is_ready(resource),
+        'readyAt': seconds(kube.condition(resource, 'Ready').get('lastTransitionTime')),
         'reason': status.get('reason') or scheduled.get('reason', ''),
         'message': status.get('message') or scheduled.get('message', ''),
         'hostNetwork': bool(spec.get('hostNetwork')),

@@ -1,0 +1,20 @@
+// A step of the job: writes what the post step would read to the file in its argument, and keeps the cluster.
+import { writeFileSync } from 'node:fs'
+import { openContext } from '../../src/context/open-context.ts'
+import { enterJobCloud } from '../../src/features/local/platform/job-cloud.ts'
+import { QUERY } from '../../src/operations/frame/explain-failure.ts'
+import { readScene } from '../../src/operations/frame/read-scene.ts'
+import { readJobClusters } from '../../src/platform/github/job-clusters.ts'
+import { findRecording } from '../../src/platform/github/job-recordings.ts'
+import { systemClock } from '../../src/runtime/clock.ts'
+import { fileLog } from '../../src/runtime/file-log.ts'
+import { required } from '../../src/runtime/required.ts'
+
+const { env, argv } = process
+required(enterJobCloud(env), 'the local cloud of the job')
+const recording = required(findRecording(env, readJobClusters(env)[0]?.name ?? ''), 'the recording')
+const kit = { env, log: fileLog(() => {}), clock: systemClock, signal: new AbortController().signal }
+const context = openContext(recording, kit)
+const { servers } = await context.nodes()
+const scene = await readScene(context, servers, { ...QUERY, logsOf: recording.logsOf, recording })
+writeFileSync(required(argv[2], 'the file'), JSON.stringify(scene))

@@ -1,2 +1,0 @@
-# shellcheck shell=bash
-source lib/file-part.sh
