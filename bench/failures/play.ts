@@ -21,7 +21,7 @@ interface Options {
   log?: boolean
 }
 
-const AT_ONCE = 6
+const AT_ONCE = 5
 const READER = resolve('build/read-scene.mjs')
 
 /** Plays each case on a real RKE2, in a namespace of its own, and reads the first finding. */
@@ -82,7 +82,9 @@ export async function playAll(job: Shell, cases: [string, Case][], options: Opti
     bundle: true,
     platform: 'node',
     format: 'esm',
-    packages: 'external',
+    mainFields: ['module', 'main'],
+    minify: true,
+    banner: { js: "import { createRequire as load } from 'node:module'; const require = load(import.meta.url);" },
     loader: { '.sh': 'text', '.py': 'text' },
   })
   await job.run('bash', '-c', 'kubectl apply -n kube-public -f - <<<"$0"', toYaml(SUPPORT))

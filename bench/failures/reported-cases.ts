@@ -4,7 +4,7 @@ import { claim, container, deployment, job, object, policy, probe, serve, servic
 // Failures that Kubernetes states without a rule of ours, that only a log or Helm shows, or whose objects are
 // gone at the end of the job.
 
-const readinessProbe = probe('/', { periodSeconds: 4 })
+const readinessProbe = probe('/', { periodSeconds: 4, timeoutSeconds: 3 })
 const probed = (script = serve(), more = {}) => container(script, { readinessProbe, ...more })
 /** Is ready while the script runs. */
 const serving = (script: string, more = {}) => probed(`(${serve()}) & ${script}`, more)

@@ -21,10 +21,11 @@ export function judgeCondition(condition: Condition): 'wrong' | 'doubtful' | und
   const wrongStatus = isTrouble && !/^No[A-Z]/.test(type) ? 'True' : 'False'
   if ((isTrouble || HEALTH.test(type)) && status === wrongStatus)
     return MAY_BE_NORMAL.test(`${reason} ${message}`) ? 'doubtful' : 'wrong'
+  // Cilium keeps counters in conditions, such as cilium.io/IPsAvailable=Unknown.
   const isDoubtful =
     status === 'True'
       ? UNDER_WAY.test(type) || reason === 'TooManyReplicas'
-      : HEALTH.test(type) || BAD_REASON.test(reason)
+      : (HEALTH.test(type) && !type.includes('/')) || BAD_REASON.test(reason)
   return isDoubtful && !isTrouble ? 'doubtful' : undefined
 }
 

@@ -31,7 +31,7 @@ export function explainPod(scene: Scene, pod: Pod): Trouble | undefined {
   if (pod.reason === 'Unschedulable') return unschedulable(scene, pod)
   if (pod.reason === 'SchedulingGated') return gated('scheduling', pod)
   if (pod.reason) return cannotStart(`does not run (${pod.reason})`, pod.message)
-  const troubles = pod.containers.flatMap((one) => explainContainer(scene, pod, one) ?? [])
+  const troubles = pod.containers.flatMap((container) => explainContainer(scene, pod, withLastEnd(scene, pod, container)) ?? [])
   const current = troubles.filter(({ standing }) => standing !== 'earlier')
   const definite = current.find(({ state }) => state !== 'waits') ?? current[0]
   if (definite || pod.ready) return definite ?? troubles[0]
@@ -39,6 +39,15 @@ export function explainPod(scene: Scene, pod: Pod): Trouble | undefined {
   // A Job's pod is not ready once one of its containers is done.
   const isFinishing = pod.containers.some(({ isInit, state }) => !isInit && state === 'terminated')
   return isFinishing && pod.owner.kind === 'Job' ? undefined : notStarted(scene, pod)
+}
+
+/** A pod's status loses the last end of a container when the kubelet collects that container as garbage. */
+function withLastEnd({ history }: Scene, pod: Pod, container: Container): Container {
+  if (container.end || !container.restarts) return container
+  const [end] = (history?.ends ?? [])
+    .filter((own) => own.namespace === pod.namespace && own.pod === pod.name && own.container === container.name)
+    .toSorted((first, second) => second.at - first.at)
+  return { ...container, end }
 }
 
 const gated = (kind: string, { gates }: Pod) =>

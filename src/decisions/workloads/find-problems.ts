@@ -24,7 +24,7 @@ export function findProblems(scene: Scene): Problem[] {
     ...present.filter((problem) => problem.kind !== 'release' || !isExplained(problem, past)),
     ...past,
   ])
-  const hasCause = all.some(({ standing, kind }) => standing === 'cause' && kind !== 'release')
+  const hasCause = all.some(({ standing, kind }) => standing === 'cause' && kind !== 'release' && kind !== 'symptom')
   const titles = new Set<string>()
   return all
     .filter(({ kind, title }) => !(hasCause && kind === 'logged') && !titles.has(title) && titles.add(title))
@@ -68,11 +68,17 @@ function explainDeleted(scene: Scene, present: readonly Problem[]): Problem[] {
     explain(past)
       .filter((problem) => problem.about[0]?.namespace === namespace)
       .filter((problem) => !known.has(`${problem.standing} ${problem.title}`))
-      .filter((problem) => problem.standing === 'cause' || standing !== 'earlier')
+      .filter((problem) => problem.standing === 'cause' || (standing !== 'earlier' && !isExplained(problem, present)))
       .map((problem) => ({
         ...problem,
         standing: weaker(problem.standing, standing),
-        details: [...problem.details, note],
+        details: [...problem.details, exists(scene, problem) ? '' : note],
       })),
   )
 }
+
+/** A deleted test pod may show the fault of a Service or a policy that is still there. */
+const exists = ({ services, policies }: Scene, { about: [subject] }: Problem): boolean =>
+  [...policies, ...services.map((service) => ({ ...service, kind: 'Service' }))].some(
+    (object) => subject && titleOf(object) === titleOf(subject),
+  )

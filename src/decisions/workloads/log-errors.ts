@@ -10,7 +10,7 @@ const MAX_LINE = 2_000
 const SEVERE =
   /\b(error|err|fatal|panic|crit(ical)?|emerg|severe|exception)\b|^[EF]\d{4} |[a-z](error|exception)\b|" 5\d\d /i
 const FAILURE =
-  /\b(fail(ed|ure|s)?|refused|denied|forbidden|unauthorized|rejected|cannot|can't|could ?n[o']t|unable|invalid|unknown|expired|missing|timed out|unreachable|no such|no space|not (found|permitted|allowed|set)|bad address|read-only file)\b/i
+  /\b(warn(ing)?|fail(ed|ure|s)?|refused|denied|forbidden|unauthorized|rejected|cannot|can't|could ?n[o']t|unable|invalid|unknown|expired|missing|timed out|i\/o timeout|exceeded|does not exist|unreachable|no such|no space|not (found|permitted|allowed|set)|bad address|read-only file)\b|" 4\d\d /i
 const HARMLESS = /\b(0|no|without) (errors?|fail\w+)|\b(err(ors?)?|failed)"?[=:] ?(0\b|null|<?nil|false|"")/gi
 const ROUTINE = /^.{0,50}\b(info|debug|trace|notice)\b|^I\d{4} /i
 const STACK_FRAME = /^\s+(at |File |raise |throw |\.\.\. |\/)|^(Traceback|goroutine) /
@@ -56,7 +56,9 @@ export const logsOf = ({ logs }: Scene, pod: Pod, container?: string): PodLog[] 
 /** The last distinct errors. Of many, the first is kept too, because the others often follow from it. */
 export function errorsIn(logs: readonly PodLog[]): string[] {
   const errors = distinct(linesOf(logs).filter(isError))
-  return errors.filter((_, index) => !index || index >= errors.length - MAX_ERRORS)
+  const severe = errors.filter((line) => !/\bwarn/i.test(line))
+  const chosen = errors.length > MAX_ERRORS && severe.length ? severe : errors
+  return chosen.filter((_, index) => !index || index >= chosen.length - MAX_ERRORS)
 }
 
 /** The errors of a pod that works, unless its log goes on to say that they are over. */

@@ -7,10 +7,10 @@ import type { Pod } from './snapshot.ts'
 
 const MAX_PEERS = 2
 
-/** Ready pods that log errors. Healthy programs do that too, so they are only suspects. */
+/** Pods that work, but log errors. Healthy programs do that too, so they are only suspects. */
 export const logProblems = (scene: Scene): Problem[] =>
   scene.pods
-    .filter((pod) => pod.ready && !pod.deletedAt && !isPartOfRke2(subjectOf(pod)))
+    .filter((pod) => (pod.ready || pod.phase === 'Succeeded') && !pod.deletedAt && !isPartOfRke2(subjectOf(pod)))
     .flatMap((pod): Problem[] => {
       const errors = lastingErrors(scene, pod)
       if (!errors.length) return []
@@ -19,7 +19,7 @@ export const logProblems = (scene: Scene): Problem[] =>
           kind: 'logged',
           standing: 'suspect',
           about: [subjectOf(pod)],
-          title: `${ownerOf(pod)} is ready, but logs errors`,
+          title: `${ownerOf(pod)} ${pod.ready ? 'is ready, but logs' : 'has succeeded, but logged'} errors`,
           details: [
             ...quote('From its log:', errors),
             describeWrongAddress(scene, pod),

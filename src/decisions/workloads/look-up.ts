@@ -32,8 +32,8 @@ export const isSuperseded = ({ owners }: Snapshot, { namespace, parent, createdA
 
 /** Whether it came with the cluster. Users install into kube-system too. */
 export const isPartOfRke2 = ({ namespace, name }: Omit<Subject, 'kind'>): boolean =>
-  namespace === SYSTEM &&
-  /^(helm-install-)?(rke2-|hubble-|cilium|etcd-|kube-(apiserver|controller|scheduler|proxy)|cloud-controller-|local-path-)/.test(
+  name === 'v1beta1.metrics.k8s.io' || namespace === SYSTEM &&
+  /^(helm-install-)?(rke2-|hubble-|cilium|etcd-|kube-(apiserver|controller|scheduler|proxy)|cloud-controller-)/.test(
     name,
   )
 

@@ -46,13 +46,15 @@ const newestFirst = <Gone extends { goneAt: number }>(objects: readonly Gone[]):
 function rewindNamespace(present: Scene, history: History, namespace: string): Rewound {
   const own = <Item extends { namespace: string }>(items: readonly Item[]) =>
     items.filter((item) => item.namespace === namespace)
-  const restore = <Item extends { namespace: string; name: string; kind?: string }>(
+  const restore = <Item extends { namespace: string; name: string; uid: string; kind?: string }>(
     live: readonly Item[],
     gone: readonly (Item & { goneAt: number })[],
   ): Item[] => {
-    const keys = new Set(own(live).map(({ kind, name }) => `${kind} ${name}`))
+    // What is still being deleted is in both lists.
+    const staying = live.filter((item) => !own(gone).some(({ uid }) => uid === item.uid))
+    const keys = new Set(own(staying).map(({ kind, name }) => `${kind} ${name}`))
     const isFree = ({ kind, name }: Item) => !keys.has(`${kind} ${name}`) && keys.add(`${kind} ${name}`)
-    return [...live, ...newestFirst(own(gone)).filter(isFree)]
+    return [...staying, ...newestFirst(own(gone)).filter(isFree)]
   }
   const failures = own<Release>([...present.releases, ...history.releases]).filter(hasFailed)
   const pods = choosePods(present, newestFirst(own(history.pods)), failures)
@@ -68,6 +70,7 @@ function rewindNamespace(present: Scene, history: History, namespace: string): R
       ...pods,
       ...present.pods.filter((pod) => !pod.deletedAt && !pods.some(({ uid }) => uid === pod.uid)),
     ],
+    statuses: present.statuses.filter(({ deletedAt }) => !deletedAt),
     owners: restore(present.owners, history.owners),
     services: restore(present.services, history.services),
     ingresses: restore(present.ingresses, history.ingresses),

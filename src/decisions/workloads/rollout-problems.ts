@@ -9,6 +9,7 @@ import type { Owner, Pod } from './snapshot.ts'
 export const rolloutProblems = (scene: Scene): Problem[] =>
   scene.owners.flatMap((owner): Problem[] => {
     if (owner.kind === 'ReplicaSet' || owner.isComplete || isPartOfRke2(owner)) return []
+    if (isLeaving(scene, owner)) return []
     const [what, ...details] = owner.kind === 'Job' ? explainJob(scene, owner) : explainRollout(owner)
     if (!what) return []
     const bad = owner.conditions.filter(
@@ -23,6 +24,10 @@ export const rolloutProblems = (scene: Scene): Problem[] =>
       },
     ]
   })
+
+/** It lacks pods because it, or its namespace, is being deleted. */
+const isLeaving = ({ statuses }: Scene, { uid, namespace }: Owner) =>
+  statuses.some((status) => status.deletedAt && (status.uid === uid || titleOf(status) === `Namespace ${namespace}`))
 
 function rank(scene: Scene, owner: Owner): Pick<Problem, 'kind' | 'standing'> {
   if (failureOf(owner) || owner.conditions.some(({ reason }) => reason === 'ProgressDeadlineExceeded'))

@@ -19,7 +19,7 @@ const port = z.union([z.number(), line])
 const condition = z.object({ type: line, status: line, reason: line, message: line, since: z.number() })
 export type Condition = z.output<typeof condition>
 
-const end = z.object({ exitCode: z.number(), reason: line, message: line, at: z.number() })
+const end = z.object({ exitCode: z.number(), reason: line, message: line, startedAt: z.number().default(0), at: z.number() })
 
 const namespace = z.object({ name: line, labels, createdAt: z.number() })
 
@@ -47,7 +47,7 @@ const container = z.object({
   message: line,
   restarts: z.number(),
   /** How it ended the last time. */
-  end: end.extend({ startedAt: z.number().default(0) }).optional(),
+  end: end.optional(),
   /** 0 unless it runs. */
   startedAt: z.number().default(0),
 })

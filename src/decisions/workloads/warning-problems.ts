@@ -17,6 +17,9 @@ const KNOWN = /^(BackOff|Unhealthy|Failed|InspectFailed|FailedScheduling|FailedC
 const describeEvent = ({ reason, message, count }: Event): string =>
   `${reason}: ${shortenMessage(message)}${count > 1 ? ` (${count} times)` : ''}`
 
+/** A busy machine, or a leftover line in a chart, causes these beside healthy applications. */
+const isCommon = ({ reason }: Event) => /^(Unhealthy|DNSConfigForming|FailedToRetrieveImagePullSecret)$/.test(reason)
+
 /** Adds the warnings that no problem has quoted: to the problem of their object, or as a problem of their own. */
 export function withWarnings(scene: Scene, problems: readonly Problem[]): Problem[] {
   const all = [...problems]
@@ -36,7 +39,7 @@ export function withWarnings(scene: Scene, problems: readonly Problem[]): Proble
     if (known) all[index] = { ...known, details: [...known.details, ...lines] }
     else
       all.push({
-        kind: subject.namespace === SYSTEM || subject.kind === 'Node' ? 'minor' : 'status',
+        kind: subject.namespace === SYSTEM || subject.kind === 'Node' || warnings.every(isCommon) ? 'minor' : 'status',
         standing,
         about: [subject],
         title: `${title} got the warning ${warnings[0]?.reason}`,
