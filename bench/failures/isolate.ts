@@ -10,7 +10,7 @@ interface Item {
 }
 
 /**
- * Leaves out what other cases have created on the same cluster, and RKE2's logs. The namespaces and cluster-wide
+ * Leaves out what other cases have created on the same cluster, and the logs of RKE2's pods but Traefik's. The namespaces and cluster-wide
  * objects of a case have the name of its namespace in theirs.
  * @param since the start of the case, in seconds since the epoch
  */
@@ -37,7 +37,11 @@ export function isolate(scene: Scene, own: string, since: number): Scene {
     drops: drops.filter(
       ({ from, to, at }) => at >= since && `${from.namespace} ${to.namespace}`.includes(own),
     ),
-    logs: logs.filter(({ namespace }) => namespace.includes(own)),
+    logs: logs.flatMap((log) => {
+      if (log.namespace.includes(own)) return log
+      const lines = log.pod.includes('traefik') ? log.text.split('\n').filter((line) => line.includes(own)) : []
+      return lines.length ? { ...log, text: lines.join('\n') } : []
+    }),
     ...(history && { history: filter(history) }),
     ...(links && {
       links: {

@@ -21,7 +21,7 @@ interface Options {
   log?: boolean
 }
 
-const AT_ONCE = 5
+const AT_ONCE = 6
 const READER = resolve('build/read-scene.mjs')
 
 /** Plays each case on a real RKE2, in a namespace of its own, and reads the first finding. */

@@ -27,7 +27,7 @@ export function findProblems(scene: Scene): Problem[] {
   const hasCause = all.some(({ standing, kind }) => standing === 'cause' && kind !== 'release' && kind !== 'symptom')
   const titles = new Set<string>()
   return all
-    .filter(({ kind, title }) => !(hasCause && kind === 'logged') && !titles.has(title) && titles.add(title))
+    .filter(({ kind, title }) => !(hasCause && /^(logged|warned)$/.test(kind)) && !titles.has(title) && titles.add(title))
     .map((problem) => ({ ...problem, details: problem.details.filter(Boolean) }))
 }
 
@@ -37,7 +37,18 @@ function explain(given: Scene): Problem[] {
   const stated = [...statusProblems(scene), ...rolloutProblems(scene)]
   const explained = applyRules(scene)
   const unexplained = stated.filter((problem) => !isExplained(problem, explained))
-  return [...withReleases(scene, withWarnings(scene, [...explained, ...unexplained])), ...logProblems(scene)]
+  const all = [...withReleases(scene, withWarnings(scene, [...explained, ...unexplained])), ...logProblems(scene)]
+  return all.map((problem) => (problem.kind === 'symptom' ? withSuspect(problem, all) : problem))
+}
+
+/** A failed test says little by itself, so it names the likeliest suspect of its namespace. */
+function withSuspect(symptom: Problem, all: readonly Problem[]): Problem {
+  const [first, ...others] = sortProblems(all.filter(({ about }) => about[0]?.namespace === symptom.about[0]?.namespace))
+  const suspect = others.find(({ standing, kind }) => standing === 'suspect' && kind !== 'warned')
+  if (first !== symptom || !suspect) return symptom
+  const lines = suspect.details.filter((line) => line && !symptom.details.includes(line))
+  if (suspect.kind === 'logged' && !lines.some((line) => line.startsWith('|'))) return symptom
+  return { ...symptom, details: [...symptom.details, `Suspect: ${suspect.title}`, ...lines.map((line) => `  ${line}`)] }
 }
 
 function applyRules(scene: Scene): Problem[] {

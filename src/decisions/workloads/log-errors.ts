@@ -4,6 +4,8 @@ import type { Pod, PodLog } from './snapshot.ts'
 
 const MAX_ERRORS = 4
 const LAST_LINES = 3
+// So many distinct lines are quoted whole.
+const SHORT_LOG = 8
 const MAX_LINE = 2_000
 
 // A level in words, klog's E0102, an exception's name, or the status of an access log.
@@ -20,6 +22,8 @@ function isError(line: string): boolean {
   const text = line.replace(HARMLESS, '')
   return !STACK_FRAME.test(line) && (SEVERE.test(text) || (FAILURE.test(text) && !ROUTINE.test(text)))
 }
+
+export const isWarning = (line: string): boolean => /\b(warn|wrn)/i.test(line)
 
 /** Lines that differ only in times, counters and ids say the same. */
 const shapeOf = (line: string) => line.replace(/\b[\da-f-]{8,}\b|\d+/g, '0')
@@ -56,7 +60,7 @@ export const logsOf = ({ logs }: Scene, pod: Pod, container?: string): PodLog[] 
 /** The last distinct errors. Of many, the first is kept too, because the others often follow from it. */
 export function errorsIn(logs: readonly PodLog[]): string[] {
   const errors = distinct(linesOf(logs).filter(isError))
-  const severe = errors.filter((line) => !/\bwarn/i.test(line))
+  const severe = errors.filter((line) => !isWarning(line))
   const chosen = errors.length > MAX_ERRORS && severe.length ? severe : errors
   return chosen.filter((_, index) => !index || index >= chosen.length - MAX_ERRORS)
 }
@@ -90,7 +94,7 @@ export function quoteLogs(scene: Scene, pod: Pod, container?: string): string[] 
   const errors = errorsIn(logs)
   const lines = distinct(linesOf(logs).filter((line) => !STACK_FRAME.test(line)))
   // A program may explain itself without any of the usual words.
-  const last = lines.slice(-LAST_LINES)
+  const last = lines.length > SHORT_LOG ? lines.slice(-LAST_LINES) : lines
   return quote(
     container && pod.containers.length > 1 ? `From the log of ${container}:` : 'From its log:',
     lines.filter((line) => errors.includes(line) || last.includes(line)),

@@ -1,6 +1,6 @@
 import { dependenciesOf, NO_LINKS } from './dependencies.ts'
 import { errorsIn, logsOf } from './log-errors.ts'
-import { findService, pathOf, serviceNamed } from './look-up.ts'
+import { findService, pathOf, selects, serviceNamed } from './look-up.ts'
 import { listNames, type Scene } from './problem.ts'
 import { isComplete, type Pod } from './snapshot.ts'
 
@@ -50,19 +50,25 @@ export function describeWrongAddress(scene: Scene, pod: Pod): string {
     .filter(() => !errors.length || errors.some(isAboutNetwork))
     .flatMap(({ hosts, ready, isInit }) => (ready || (hasInit && !isInit) ? [] : hosts))
   const logged = addressesIn(errors)
-  const where = logged.length ? 'Its log' : 'Its command or a variable'
-  for (const { host, port } of logged.length ? logged : configured.map((host) => ({ host, port: 0 }))) {
-    const named = serviceNamed(scene, host, pod.namespace)
-    if (!named) continue
-    const service = findService(scene, named.namespace, named.name)
-    const name = named.namespace === pod.namespace ? named.name : pathOf(named)
-    if (!service)
-      return `${where} names the Service ${name}, which does not exist. ${suggestService(scene, named)}`
-    const ports = service.ports.map((own) => own.port)
-    if (port && /\d/.test(service.clusterIp) && !ports.includes(port))
-      return `${where} names port ${port} of the Service ${name}, which has only ${listNames(ports)}.`
-  }
-  return ''
+  const faults = (logged.length ? logged : configured.map((host) => ({ host, port: 0 }))).map((address) =>
+    explainAddress(scene, pod, address),
+  )
+  const fault = faults.find(Boolean)
+  return fault ? `${logged.length ? 'Its log' : 'Its command or a variable'} names ${fault}` : ''
+}
+
+function explainAddress(scene: Scene, pod: Pod, { host, port }: { host: string; port: number }): string {
+  const named = serviceNamed(scene, host, pod.namespace)
+  if (!named) return ''
+  const service = findService(scene, named.namespace, named.name)
+  const name = `the Service ${named.namespace === pod.namespace ? named.name : pathOf(named)}`
+  if (!service) return `${name}, which does not exist. ${suggestService(scene, named)}`
+  const isUnresolved = (line: string) => line.includes(host) && /address|resolv|lookup|unknown.?host|notfound|nxdomain/i.test(line)
+  if (service.clusterIp === 'None' && selects(service, pod) && !pod.ready && errorsIn(logsOf(scene, pod)).some(isUnresolved))
+    return `${name}, its own. That gives a pod a name only once it is ready, unless it sets publishNotReadyAddresses.`
+  const ports = service.ports.map((own) => own.port)
+  const isWrong = port && /\d/.test(service.clusterIp) && !ports.includes(port)
+  return isWrong ? `port ${port} of ${name}, which has only ${listNames(ports)}.` : ''
 }
 
 /** Says which Services exist, for a name that is not among them. */

@@ -67,13 +67,16 @@ export const findService = ({ services }: Snapshot, namespace: string, name: str
 
 /** The Service that a host name means to a pod in `from`, whether it exists or not. Undefined for a name outside the cluster. */
 export function serviceNamed(
-  { namespaces }: Snapshot,
+  { namespaces, services }: Snapshot,
   host: string,
   from: string,
 ): { name: string; namespace: string } | undefined {
   // A StatefulSet's pod is POD.SERVICE.NAMESPACE.svc.
   const parts = host.includes('.svc') ? host.split('.svc')[0]?.split('.').slice(-2) : host.split('.')
   const [name = '', namespace = from, more] = parts ?? []
+  // POD.SERVICE, within the namespace.
+  if (!more && /-\d+$/.test(name) && services.some((own) => own.namespace === from && own.name === parts?.[1]))
+    return { name: namespace, namespace: from }
   const isInCluster =
     !more &&
     name !== 'localhost' &&

@@ -18,11 +18,15 @@ const ORDER = [
   'release',
   'exposed',
   'minor',
+  'warned',
 ] as const
 
-const STANDINGS = ['cause', 'suspect', 'earlier'] as const
+const STANDINGS = ['cause', 'rolled-back', 'suspect', 'earlier'] as const
 
-/** A cause does harm now. A suspect also occurs beside healthy applications. Earlier trouble has passed. */
+/**
+ * A cause does harm now. A suspect also occurs beside healthy applications. Earlier trouble has passed. So has
+ * what was rolled back, but with `helm upgrade --atomic` that has also failed the job.
+ */
 export type Standing = (typeof STANDINGS)[number]
 
 export const weaker = (first: Standing, second: Standing): Standing =>

@@ -14,7 +14,7 @@ const REFUSALS: readonly (Refusal & { readonly sign: RegExp })[] = [
   {
     sign: /failed calling webhook/,
     rule: 'webhook failed',
-    next: 'Check that the webhook’s pods are ready, that its certificate is valid, and that no NetworkPolicy keeps the API server out.',
+    next: 'Check that the webhook’s pods are ready, that its certificate is valid, and that no NetworkPolicy keeps the API server out. A webhook for pods must exempt its own.',
     mayPass: true,
   },
   {

@@ -1,6 +1,6 @@
 import { isPartOfRke2, titleOf } from './look-up.ts'
-import { listNames, type Problem, type Scene, shortenMessage, sortProblems } from './problem.ts'
-import { hasFailed, lastRevisions } from './releases.ts'
+import { listNames, type Problem, type Scene, type Standing, shortenMessage, sortProblems } from './problem.ts'
+import { hasFailed, isRolledBack, lastRevisions } from './releases.ts'
 import type { Release } from './snapshot.ts'
 
 // With these errors Helm has only waited for an object, which knows more.
@@ -9,9 +9,8 @@ const WAITED = /deadline|timed out|not ready|(job|pod) \S* ?failed|context cance
 /** Adds Helm's failed releases: to the problem that Helm has waited for, or as a problem of their own. */
 export function withReleases(scene: Scene, problems: readonly Problem[]): Problem[] {
   let all = [...problems]
-  const last = lastRevisions(scene.releases)
   for (const release of scene.releases.filter(hasFailed)) {
-    const own = toProblem(release, last.includes(release))
+    const own = toProblem(release, standingOf(scene, release))
     const awaited = sortProblems(all).find(
       ({ standing, about: [subject] }) =>
         standing === 'cause' && subject?.namespace === release.namespace && subject.kind !== 'Helm release',
@@ -23,6 +22,11 @@ export function withReleases(scene: Scene, problems: readonly Problem[]): Proble
     }
   }
   return all
+}
+
+function standingOf(scene: Scene, release: Release): Standing {
+  if (lastRevisions(scene.releases).includes(release)) return isPartOfRke2(release) ? 'suspect' : 'cause'
+  return isRolledBack(scene, release.namespace) ? 'rolled-back' : 'earlier'
 }
 
 const listHooks = (hooks: Release['hooks']) => listNames(hooks.map(({ kind, name }) => `${kind} ${name}`))
@@ -39,17 +43,17 @@ function describeHookOrder({ revision, hooks, status }: Release, { kind, details
   return `Its post-${step} hook ${listHooks(late)} never ran: with --wait, Helm starts it only once all pods are ready. If a pod needs its work, make it an ordinary object of the chart.`
 }
 
-function toProblem(release: Release, isLast: boolean): Problem {
+function toProblem(release: Release, standing: Standing): Problem {
   const { namespace, name, revision, status, message, hooks } = release
   const subject = { kind: 'Helm release', namespace, name }
   const stopped = listHooks(hooks.filter(({ phase }) => phase === 'Failed' || phase === 'Running'))
   const isPending = /^(pending-|uninstalling)/.test(status)
   const isRefused = status === 'failed' && message !== '' && !WAITED.test(message)
   const what = isPending ? `is still ${status}` : `failed${revision > 1 ? ` in revision ${revision}` : ''}`
-  const isTimeout = status === 'failed' && WAITED.test(message) && !stopped && isLast
+  const isTimeout = status === 'failed' && WAITED.test(message) && !stopped && standing === 'cause'
   return {
     kind: isRefused ? 'refused' : 'release',
-    standing: isLast ? (isPartOfRke2(release) ? 'suspect' : 'cause') : 'earlier',
+    standing,
     about: [subject],
     title: `${titleOf(subject)} ${what}${stopped && `, at its ${status === 'deployed' ? 'test' : 'hook'} ${stopped}`}`,
     details: [

@@ -16,3 +16,7 @@ export const lastRevisions = (releases: readonly Release[]): Release[] =>
 /** A release of this namespace whose last revision has failed. */
 export const findFailedRelease = ({ releases }: Snapshot, namespace: string): Release | undefined =>
   lastRevisions(releases.filter((release) => release.namespace === namespace)).find(hasFailed)
+
+/** Whether the last thing that Helm did to a release of this namespace was a rollback. */
+export const isRolledBack = ({ releases }: Snapshot, namespace: string): boolean =>
+  lastRevisions(releases).some((release) => release.namespace === namespace && release.message.startsWith('Rollback to'))

@@ -1,6 +1,6 @@
 import { isActive, ownerOf, SYSTEM } from './look-up.ts'
 import type { Scene, Standing } from './problem.ts'
-import { findFailedRelease, hasFailed } from './releases.ts'
+import { findFailedRelease, hasFailed, isRolledBack } from './releases.ts'
 import type { History, Release } from './snapshot.ts'
 
 /** The cluster before objects of one namespace were deleted. */
@@ -103,11 +103,12 @@ function judge(present: Scene, past: Scene, namespace: string, hadFailure: boole
   const note = 'It has been deleted since.'
   if (findFailedRelease(past, namespace)) return { standing: 'cause', note } as const
   // Helm records a rollback by --atomic exactly like one that a test has asked for.
-  if (hadFailure)
+  if (hadFailure && isRolledBack(past, namespace))
     return {
-      standing: 'earlier',
-      note: 'The release was rolled back or repaired since. If the job failed at helm upgrade --atomic, this is why.',
+      standing: 'rolled-back',
+      note: 'The release was rolled back since. If the job failed at helm upgrade --atomic, this is why.',
     } as const
+  if (hadFailure) return { standing: 'earlier', note } as const
   const others = present.pods.filter((pod) => pod.namespace !== SYSTEM && isActive(pod))
   if (others.some(({ createdAt }) => createdAt >= past.now)) return { standing: 'earlier', note } as const
   return { standing: others.some((pod) => pod.namespace === namespace) ? 'suspect' : 'cause', note } as const

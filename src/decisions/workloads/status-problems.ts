@@ -1,4 +1,5 @@
 import { describeCondition, isGood, judgeCondition, judgePhase } from './conditions.ts'
+import { quoteControllers } from './log-problems.ts'
 import { isPartOfRke2, ownerOf, titleOf } from './look-up.ts'
 import { listNames, type Problem, type Scene, shortenMessage } from './problem.ts'
 import type { Status } from './snapshot.ts'
@@ -43,6 +44,7 @@ function explainStatus(scene: Scene, status: Status): Problem | undefined {
       isIgnored
         ? 'Its status is missing, or older than its spec. Check that its controller runs and watches it.'
         : '',
+      ...(isCustom ? quoteControllers(scene, status) : []),
       kind === 'PodDisruptionBudget' ? 'No eviction of its pods is allowed, so a drain would wait.' : '',
     ],
   }

@@ -8,8 +8,8 @@ import { type Event, isComplete, type Pod } from './snapshot.ts'
 const CURRENT_SECONDS = 330
 const START_SECONDS = 15
 const MAX_WARNINGS = 3
-// Every kubelet starts with the first, and controllers retry a write that has lost a race.
-const ROUTINE = /^InvalidDiskCapacity|has been modified|informer cache|being terminated/
+// Every kubelet starts with the first, and the others are races that controllers repair.
+const ROUTINE = /^(InvalidDiskCapacity|ClusterIPNotAllocated)|has been modified|informer cache|being terminated/
 // Rules quote these where they matter.
 const KNOWN = /^(BackOff|Unhealthy|Failed|InspectFailed|FailedScheduling|FailedCreate|ProvisioningFailed)$/
 

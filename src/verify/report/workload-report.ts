@@ -6,7 +6,7 @@ import { timelineOf } from '../../decisions/workloads/timeline.ts'
 import { isOrAre, pluralize } from '../../runtime/pluralize.ts'
 
 const MAX_PROBLEMS = 20
-const LABELS = { cause: '', suspect: 'Suspect: ', earlier: 'Earlier: ' }
+const LABELS = { cause: '', 'rolled-back': 'Earlier: ', suspect: 'Suspect: ', earlier: 'Earlier: ' }
 
 export interface WorkloadReport {
   readonly problems: readonly Problem[]
