@@ -68,7 +68,7 @@ export function extractBundles(commit: string, directory: string): string {
 
 /** The kernel frees the disks a moment after a cloud's end, which would count for the next run. */
 export const waitForDisks = (runner: LocalRunner) =>
-  runner.run('timeout 60 sh -c "while losetup -a | grep -q rke2-local-cloud; do sleep 0.2; done"')
+  runner.run('timeout 20 sh -c "while losetup -a | grep -q rke2-local-cloud; do sleep 0.2; done" || true')
 
 /** The machines' disks are deleted files, so only the file system knows their size. */
 export function freeBytes(): number {

@@ -21,8 +21,7 @@ tar -c --exclude bin/rke2 usr-local | tar -xC "$DISK"
 link_into "$DISK/usr-local/bin" usr-local/bin/rke2
 
 cp -a --parents data/*/{charts,.extracted} "$rke2"
-# The jobs of bootstrap charts don't wait for Cilium, so these run while the cores are idle. A job that starts before its CRDs exist is
-# repeated, usually before Cilium is ready.
+# The jobs of bootstrap charts don't wait for Cilium, so these run while the cores are idle.
 find "$rke2/data" -regextype egrep -regex '.*-(crd|runtimeclasses|metrics-server|traefik|snapshot-controller)\.yaml' \
   -exec sed -i 's/^  bootstrap: false$/  bootstrap: true/' {} +
 for directory in data/*/bin; do link_into "$rke2/$directory" "$directory"/*; done
