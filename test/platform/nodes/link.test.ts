@@ -10,3 +10,8 @@ test('a module that does not exist is found before anything is sent', () => {
   expect(() => linkPython('from lib import kube, ectd')).toThrow('no module ectd')
   expect(() => linkShell('source lib/cube.sh')).toThrow('no module cube')
 })
+
+test('docstrings and comments are not sent, and the other lines keep their numbers', () => {
+  const source = '"""One.\n"""\nfrom lib import node\ndef f():\n    """Two."""\n    # Three.\nf()'
+  expect(linkPython(source)).toContain(JSON.stringify("''\n\nfrom lib import node\ndef f():\n    ''\n\nf()"))
+})

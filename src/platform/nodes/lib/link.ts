@@ -41,6 +41,13 @@ def _load(name, source):
     exec(_compile(source, 'lib/%s.py' % name), vars(module))
     setattr(sys.modules['lib'], name, module)`
 
+const DOCSTRING = /(?<=^|:\n +)"""[\s\S]*?"""/g
+const COMMENT = /^ *# .*/gm
+
+/** A string of JSON is a string of Python too. Prose is left out, as users' settings share the command. */
+const literalOf = (source: string): string =>
+  JSON.stringify(source.replace(DOCSTRING, (text) => `''${text.replace(/./g, '')}`).replace(COMMENT, ''))
+
 /**
  * A Python program together with the modules that it imports from `lib`, as one file for Python 3.6 and later.
  * Tracebacks keep the line numbers of the sources.
@@ -49,11 +56,10 @@ def _load(name, source):
 export function linkPython(source: string): string {
   const modules = [...modulesOf(source)]
   if (!modules.length && !source.includes(LAZY_ANNOTATIONS)) return source
-  // A string of JSON is a string of Python too.
   return [
     LOADER,
-    ...modules.map((name) => `_load('${name}', ${JSON.stringify(sourceOf(PYTHON_MODULES, name))})`),
-    `exec(_compile(${JSON.stringify(source)}, 'program'))`,
+    ...modules.map((name) => `_load('${name}', ${literalOf(sourceOf(PYTHON_MODULES, name))})`),
+    `exec(_compile(${literalOf(source)}, 'program'))`,
   ].join('\n')
 }
 
