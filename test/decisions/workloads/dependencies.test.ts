@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs'
+import { gunzipSync } from 'node:zlib'
 import { expect, test } from '@jest/globals'
 import { chooseVictim, findApplication, weakPointsOf } from '../../../src/decisions/workloads/application.ts'
 import { dependenciesOf } from '../../../src/decisions/workloads/dependencies.ts'
@@ -138,4 +140,18 @@ test('a named Service without pods is a dependency', () => {
   db.pod.labels = {}
   mention(web, db)
   expect(dependenciesOf(scene, links, web.pod)).toEqual([{ service: db.service, pods: [], isSeen: false }])
+})
+
+// Recorded on one real server with bench/failures/applications.ts, before the pool had carried a request.
+test.each([
+  ['connection', {}],
+  ['configuration', { connections: [], nodes: [] }],
+])('on a real cluster, the database behind an idle pool is found by %s', (foundBy, without) => {
+  const recorded = gunzipSync(readFileSync('test/fixtures/workloads/idle-pool.json.gz'))
+  const { snapshot, links } = JSON.parse(recorded.toString())
+  const address = { url: new URL('http://web.pool/'), port: 80, isBalancer: false }
+  expect(findApplication(snapshot, address, { ...links, ...without }).parts).toMatchObject([
+    { owner: 'Deployment pool/web' },
+    { owner: 'Deployment pool-data/db', foundBy, pinnedClaim: 'data' },
+  ])
 })
