@@ -39,7 +39,9 @@ export function isolate(scene: Scene, own: string, since: number): Scene {
     ),
     logs: logs.flatMap((log) => {
       if (log.namespace.includes(own)) return log
-      const lines = log.pod.includes('traefik') ? log.text.split('\n').filter((line) => line.includes(own)) : []
+      const lines = log.pod.includes('traefik')
+        ? log.text.split('\n').filter((line) => line.includes(own))
+        : []
       return lines.length ? { ...log, text: lines.join('\n') } : []
     }),
     ...(history && { history: filter(history) }),

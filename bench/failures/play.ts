@@ -84,7 +84,9 @@ export async function playAll(job: Shell, cases: [string, Case][], options: Opti
     format: 'esm',
     mainFields: ['module', 'main'],
     minify: true,
-    banner: { js: "import { createRequire as load } from 'node:module'; const require = load(import.meta.url);" },
+    banner: {
+      js: "import { createRequire as load } from 'node:module'; const require = load(import.meta.url);",
+    },
     loader: { '.sh': 'text', '.py': 'text' },
   })
   await job.run('bash', '-c', 'kubectl apply -n kube-public -f - <<<"$0"', toYaml(SUPPORT))

@@ -1,12 +1,14 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
-import { gunzipSync, gzipSync } from 'node:zlib'
+import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
 import type { Scene } from '../../src/decisions/workloads/problem.ts'
 
-const FILE = 'test/fixtures/workloads/recorded.json.gz'
+// The cases share most of their text, at distances that gzip can't see.
+const FILE = 'test/fixtures/workloads/recorded.json.br'
+const QUICK = { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } }
 
 /** What a real cluster answered in each case. */
 export const readRecorded = (): Record<string, Scene> =>
-  existsSync(FILE) ? JSON.parse(gunzipSync(readFileSync(FILE)).toString()) : {}
+  existsSync(FILE) ? JSON.parse(brotliDecompressSync(readFileSync(FILE)).toString()) : {}
 
 export const record = (name: string, scene: Scene) =>
-  writeFileSync(FILE, gzipSync(JSON.stringify({ ...readRecorded(), [name]: scene })))
+  writeFileSync(FILE, brotliCompressSync(JSON.stringify({ ...readRecorded(), [name]: scene }), QUICK))

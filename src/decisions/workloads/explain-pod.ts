@@ -31,7 +31,9 @@ export function explainPod(scene: Scene, pod: Pod): Trouble | undefined {
   if (pod.reason === 'Unschedulable') return unschedulable(scene, pod)
   if (pod.reason === 'SchedulingGated') return gated('scheduling', pod)
   if (pod.reason) return cannotStart(`does not run (${pod.reason})`, pod.message)
-  const troubles = pod.containers.flatMap((container) => explainContainer(scene, pod, withLastEnd(scene, pod, container)) ?? [])
+  const troubles = pod.containers.flatMap(
+    (container) => explainContainer(scene, pod, withLastEnd(scene, pod, container)) ?? [],
+  )
   const current = troubles.filter(({ standing }) => standing !== 'earlier')
   const definite = current.find(({ state }) => state !== 'waits') ?? current[0]
   if (definite || pod.ready) return definite ?? troubles[0]
@@ -45,7 +47,9 @@ export function explainPod(scene: Scene, pod: Pod): Trouble | undefined {
 function withLastEnd({ history }: Scene, pod: Pod, container: Container): Container {
   if (container.end || !container.restarts) return container
   const [end] = (history?.ends ?? [])
-    .filter((own) => own.namespace === pod.namespace && own.pod === pod.name && own.container === container.name)
+    .filter(
+      (own) => own.namespace === pod.namespace && own.pod === pod.name && own.container === container.name,
+    )
     .toSorted((first, second) => second.at - first.at)
   return { ...container, end }
 }

@@ -24,10 +24,13 @@ export function findProblems(scene: Scene): Problem[] {
     ...present.filter((problem) => problem.kind !== 'release' || !isExplained(problem, past)),
     ...past,
   ])
-  const hasCause = all.some(({ standing, kind }) => standing === 'cause' && kind !== 'release' && kind !== 'symptom')
+  const hasCause = all.some((problem) => problem.standing === 'cause' && !isVague(problem))
   const titles = new Set<string>()
   return all
-    .filter(({ kind, title }) => !(hasCause && /^(logged|warned)$/.test(kind)) && !titles.has(title) && titles.add(title))
+    .filter(
+      ({ kind, title }) =>
+        !(hasCause && /^(logged|warned)$/.test(kind)) && !titles.has(title) && titles.add(title),
+    )
     .map((problem) => ({ ...problem, details: problem.details.filter(Boolean) }))
 }
 
@@ -37,18 +40,30 @@ function explain(given: Scene): Problem[] {
   const stated = [...statusProblems(scene), ...rolloutProblems(scene)]
   const explained = applyRules(scene)
   const unexplained = stated.filter((problem) => !isExplained(problem, explained))
-  const all = [...withReleases(scene, withWarnings(scene, [...explained, ...unexplained])), ...logProblems(scene)]
-  return all.map((problem) => (problem.kind === 'symptom' ? withSuspect(problem, all) : problem))
+  const all = [
+    ...withReleases(scene, withWarnings(scene, [...explained, ...unexplained])),
+    ...logProblems(scene),
+  ]
+  return all.map((problem) =>
+    problem.standing === 'cause' && isVague(problem) ? withSuspect(problem, all) : problem,
+  )
 }
 
-/** A failed test says little by itself, so it names the likeliest suspect of its namespace. */
+const isVague = ({ kind }: Problem) => kind === 'symptom' || kind === 'release'
+
+/** A failed test or release says little by itself, so it names the likeliest suspect of its namespace. */
 function withSuspect(symptom: Problem, all: readonly Problem[]): Problem {
-  const [first, ...others] = sortProblems(all.filter(({ about }) => about[0]?.namespace === symptom.about[0]?.namespace))
+  const [first, ...others] = sortProblems(
+    all.filter(({ about }) => about[0]?.namespace === symptom.about[0]?.namespace),
+  )
   const suspect = others.find(({ standing, kind }) => standing === 'suspect' && kind !== 'warned')
   if (first !== symptom || !suspect) return symptom
   const lines = suspect.details.filter((line) => line && !symptom.details.includes(line))
   if (suspect.kind === 'logged' && !lines.some((line) => line.startsWith('|'))) return symptom
-  return { ...symptom, details: [...symptom.details, `Suspect: ${suspect.title}`, ...lines.map((line) => `  ${line}`)] }
+  return {
+    ...symptom,
+    details: [...symptom.details, `Suspect: ${suspect.title}`, ...lines.map((line) => `  ${line}`)],
+  }
 }
 
 function applyRules(scene: Scene): Problem[] {
@@ -79,7 +94,10 @@ function explainDeleted(scene: Scene, present: readonly Problem[]): Problem[] {
     explain(past)
       .filter((problem) => problem.about[0]?.namespace === namespace)
       .filter((problem) => !known.has(`${problem.standing} ${problem.title}`))
-      .filter((problem) => problem.standing === 'cause' || (standing !== 'earlier' && !isExplained(problem, present)))
+      .filter(
+        (problem) =>
+          problem.standing === 'cause' || (standing !== 'earlier' && !isExplained(problem, present)),
+      )
       .map((problem) => ({
         ...problem,
         standing: weaker(problem.standing, standing),

@@ -1,6 +1,14 @@
 import { errorsIn, isWarning, lastingErrors, logsOf, quote, quoteLogs } from './log-errors.ts'
 import { describeWrongAddress } from './logged-addresses.ts'
-import { isIngressController, isPartOfRke2, ownerOf, pathOf, podsOf, servicesUsedBy, subjectOf } from './look-up.ts'
+import {
+  isIngressController,
+  isPartOfRke2,
+  ownerOf,
+  pathOf,
+  podsOf,
+  servicesUsedBy,
+  subjectOf,
+} from './look-up.ts'
 import { messageAdvice } from './message-advice.ts'
 import type { Problem, Scene, Subject } from './problem.ts'
 import type { Pod } from './snapshot.ts'
@@ -9,7 +17,8 @@ const MAX_PEERS = 2
 // An ingress controller logs these whenever pods or Services come and go.
 const PASSING = /endpoints? (not )?found|no servers found|active Endpoint|service not found|" \d{3} /i
 
-const works = (pod: Pod) => (pod.ready || pod.phase === 'Succeeded') && !pod.deletedAt && !isPartOfRke2(subjectOf(pod))
+const works = (pod: Pod) =>
+  (pod.ready || pod.phase === 'Succeeded') && !pod.deletedAt && !isPartOfRke2(subjectOf(pod))
 
 /** Errors in the logs of pods that work. Healthy programs log errors too, so these are only suspects. */
 export const logProblems = (scene: Scene): Problem[] => [
@@ -35,43 +44,61 @@ export const logProblems = (scene: Scene): Problem[] => [
 
 /** An Ingress has no conditions, so its controller can only log what is wrong with it. */
 function ingressProblems(scene: Scene): Problem[] {
-  const [log] = scene.pods.filter(isIngressController).flatMap((pod) => logsOf(scene, pod).filter(({ previous }) => !previous))
+  const [log] = scene.pods
+    .filter(isIngressController)
+    .flatMap((pod) => logsOf(scene, pod).filter(({ previous }) => !previous))
   if (!log) return []
   const lines = log.text.split('\n').filter((line) => !PASSING.test(line))
   return scene.ingresses.flatMap((ingress): Problem[] => {
-    const text = lines.filter((line) => line.includes(ingress.namespace) && line.includes(ingress.name)).join('\n')
+    const text = lines
+      .filter((line) => line.includes(ingress.namespace) && line.includes(ingress.name))
+      .join('\n')
     const details = quote('From its log:', errorsIn([{ ...log, text }]))
     const title = `The ingress controller logs errors about Ingress ${pathOf(ingress)}`
-    return details.length ? [{ kind: 'route', standing: 'suspect', about: [{ ...ingress, kind: 'Ingress' }], title, details }] : []
+    return details.length
+      ? [{ kind: 'route', standing: 'suspect', about: [{ ...ingress, kind: 'Ingress' }], title, details }]
+      : []
   })
 }
 
 function quoteErrors(scene: Scene, pod: Pod, heading: string): string[] {
   const errors = lastingErrors(scene, pod)
   if (!errors.length) return []
-  return [...quote(heading, errors), describeWrongAddress(scene, pod), messageAdvice(errors.join('\n'))].filter(Boolean)
+  return [
+    ...quote(heading, errors),
+    describeWrongAddress(scene, pod),
+    messageAdvice(errors.join('\n')),
+  ].filter(Boolean)
 }
 
-const firstQuotes = (quotes: readonly string[][]) => quotes.filter((lines) => lines.length).slice(0, MAX_PEERS).flat()
+const firstQuotes = (quotes: readonly string[][]) =>
+  quotes
+    .filter((lines) => lines.length)
+    .slice(0, MAX_PEERS)
+    .flat()
 
 /** The errors of the pods that a pod uses, also indirectly: a client often learns less than the server logs. */
 export function quotePeers(scene: Scene, pod: Pod): string[] {
   if (!scene.logs.length) return []
   const reached = new Set([pod])
   for (const client of reached)
-    for (const peer of servicesUsedBy(scene, client).flatMap((service) => podsOf(scene, service))) reached.add(peer)
+    for (const peer of servicesUsedBy(scene, client).flatMap((service) => podsOf(scene, service)))
+      reached.add(peer)
   const peers = [...reached].slice(1).filter(works)
   return firstQuotes(peers.map((peer) => quoteErrors(scene, peer, `It uses ${ownerOf(peer)}, which logs:`)))
 }
 
 /** What the controllers of a custom resource log. Only their names and their logs show which pods those are. */
 export function quoteControllers(scene: Scene, { kind, namespace }: Subject): string[] {
-  const mentions = (pod: Pod) => logsOf(scene, pod).some(({ text }) => text.toLowerCase().includes(kind.toLowerCase()))
+  const mentions = (pod: Pod) =>
+    logsOf(scene, pod).some(({ text }) => text.toLowerCase().includes(kind.toLowerCase()))
   const score = (pod: Pod) => 2 * Number(mentions(pod)) + Number(pod.namespace === namespace)
   const [controller] = scene.pods
     .filter((pod) => works(pod) && /operator|controller|manager/.test(pod.owner.name))
     .toSorted((first, second) => score(second) - score(first))
   if (!controller) return []
   const lines = quoteLogs(scene, controller)
-  return lines.length ? [`Its controller may be ${ownerOf(controller)}.`, ...lines, messageAdvice(lines.join('\n'))] : []
+  return lines.length
+    ? [`Its controller may be ${ownerOf(controller)}.`, ...lines, messageAdvice(lines.join('\n'))]
+    : []
 }

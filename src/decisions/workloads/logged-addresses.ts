@@ -63,8 +63,14 @@ function explainAddress(scene: Scene, pod: Pod, { host, port }: { host: string; 
   const service = findService(scene, named.namespace, named.name)
   const name = `the Service ${named.namespace === pod.namespace ? named.name : pathOf(named)}`
   if (!service) return `${name}, which does not exist. ${suggestService(scene, named)}`
-  const isUnresolved = (line: string) => line.includes(host) && /address|resolv|lookup|unknown.?host|notfound|nxdomain/i.test(line)
-  if (service.clusterIp === 'None' && selects(service, pod) && !pod.ready && errorsIn(logsOf(scene, pod)).some(isUnresolved))
+  const isUnresolved = (line: string) =>
+    line.includes(host) && /address|resolv|lookup|unknown.?host|notfound|nxdomain/i.test(line)
+  if (
+    service.clusterIp === 'None' &&
+    selects(service, pod) &&
+    !pod.ready &&
+    errorsIn(logsOf(scene, pod)).some(isUnresolved)
+  )
     return `${name}, its own. That gives a pod a name only once it is ready, unless it sets publishNotReadyAddresses.`
   const ports = service.ports.map((own) => own.port)
   const isWrong = port && /\d/.test(service.clusterIp) && !ports.includes(port)

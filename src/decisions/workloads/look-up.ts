@@ -32,10 +32,11 @@ export const isSuperseded = ({ owners }: Snapshot, { namespace, parent, createdA
 
 /** Whether it came with the cluster. Users install into kube-system too. */
 export const isPartOfRke2 = ({ namespace, name }: Omit<Subject, 'kind'>): boolean =>
-  name === 'v1beta1.metrics.k8s.io' || namespace === SYSTEM &&
-  /^(helm-install-)?(rke2-|hubble-|cilium|etcd-|kube-(apiserver|controller|scheduler|proxy)|cloud-controller-)/.test(
-    name,
-  )
+  name === 'v1beta1.metrics.k8s.io' ||
+  (namespace === SYSTEM &&
+    /^(helm-install-)?(rke2-|hubble-|cilium|etcd-|kube-(apiserver|controller|scheduler|proxy)|cloud-controller-)/.test(
+      name,
+    ))
 
 /** Evaluates a label selector. Cilium's policies may put the label's source before a key. */
 export function matches({ matchLabels, matchExpressions }: Selector, labels: Labels): boolean {
@@ -75,7 +76,11 @@ export function serviceNamed(
   const parts = host.includes('.svc') ? host.split('.svc')[0]?.split('.').slice(-2) : host.split('.')
   const [name = '', namespace = from, more] = parts ?? []
   // POD.SERVICE, within the namespace.
-  if (!more && /-\d+$/.test(name) && services.some((own) => own.namespace === from && own.name === parts?.[1]))
+  if (
+    !more &&
+    /-\d+$/.test(name) &&
+    services.some((own) => own.namespace === from && own.name === parts?.[1])
+  )
     return { name: namespace, namespace: from }
   const isInCluster =
     !more &&

@@ -6,8 +6,14 @@ const ADVICE: readonly (readonly [RegExp, string | (() => string)])[] = [
   [/couldn't find key|non-existent (config|secret) key/, 'Correct the key, or add it.'],
   [/(secret|configmap) "[^"]*" not found/, 'Create it, or correct its name.'],
   [/executable file not found|exec: .*no such file/, 'Correct command, or add the program to the image.'],
-  [/exec \/\S+: no such file/, 'The file exists, but its interpreter doesn’t: check its first line, CRLF line endings, and its libc.'],
-  [/(int|number|port|pars).*tcp:\/\/[\d.]+:\d|_PORT.*tcp:\/\//i, 'Kubernetes sets NAME_PORT=tcp://… for each Service. Set enableServiceLinks: false, or that variable.'],
+  [
+    /exec \/\S+: no such file/,
+    'The file exists, but its interpreter doesn’t: check its first line, CRLF line endings, and its libc.',
+  ],
+  [
+    /(int|number|port|pars).*tcp:\/\/[\d.]+:\d|_PORT.*tcp:\/\//i,
+    'Kubernetes sets NAME_PORT=tcp://… for each Service. Set enableServiceLinks: false, or that variable.',
+  ],
   [/exec format error/, 'Build the image for the architecture of the nodes.'],
   [/read-only file system/i, 'Mount an emptyDir there, or turn off readOnlyRootFilesystem.'],
   [

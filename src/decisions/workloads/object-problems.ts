@@ -2,8 +2,8 @@ import { advice } from '../../runtime/advice.ts'
 import { settingOf } from '../../runtime/next-step.ts'
 import { eventsOf, pathOf } from './look-up.ts'
 import { listNames, type Problem, type Scene, type Standing, shortenMessage } from './problem.ts'
-import { isRolledBack } from './releases.ts'
 import { refusalLines, refusalOf } from './refusals.ts'
+import { findFailedRelease, isRolledBack } from './releases.ts'
 import type { Event, Service } from './snapshot.ts'
 
 /** A drill heals what it breaks, so the cluster no longer shows why it failed. */
@@ -61,7 +61,7 @@ function judgeRefusal(scene: Scene, event: Event): Standing | undefined {
   // A quota admits one replica and refuses the next within the same second.
   if (createdAt <= event.lastAt && lacksPods) return 'cause'
   if (createdAt >= event.lastAt) return refusalOf(event.message).mayPass ? undefined : 'earlier'
-  if (!scene.history) return 'suspect'
+  if (!scene.history) return findFailedRelease(scene, event.namespace) ? 'cause' : 'suspect'
   if (isRolledBack(scene, event.namespace)) return 'rolled-back'
   // A deleted owner is explained as it was.
   return scene.history.owners.some(({ uid }) => uid === event.uid) ? undefined : 'earlier'

@@ -1,5 +1,12 @@
 import { isPartOfRke2, titleOf } from './look-up.ts'
-import { listNames, type Problem, type Scene, type Standing, shortenMessage, sortProblems } from './problem.ts'
+import {
+  listNames,
+  type Problem,
+  type Scene,
+  type Standing,
+  shortenMessage,
+  sortProblems,
+} from './problem.ts'
 import { hasFailed, isRolledBack, lastRevisions } from './releases.ts'
 import type { Release } from './snapshot.ts'
 

@@ -19,4 +19,6 @@ export const findFailedRelease = ({ releases }: Snapshot, namespace: string): Re
 
 /** Whether the last thing that Helm did to a release of this namespace was a rollback. */
 export const isRolledBack = ({ releases }: Snapshot, namespace: string): boolean =>
-  lastRevisions(releases).some((release) => release.namespace === namespace && release.message.startsWith('Rollback to'))
+  lastRevisions(releases).some(
+    (release) => release.namespace === namespace && release.message.startsWith('Rollback to'),
+  )

@@ -27,7 +27,9 @@ export const rolloutProblems = (scene: Scene): Problem[] =>
 
 /** It lacks pods because it, or its namespace, is being deleted. */
 const isLeaving = ({ statuses }: Scene, { uid, namespace }: Owner) =>
-  statuses.some((status) => status.deletedAt && (status.uid === uid || titleOf(status) === `Namespace ${namespace}`))
+  statuses.some(
+    (status) => status.deletedAt && (status.uid === uid || titleOf(status) === `Namespace ${namespace}`),
+  )
 
 function rank(scene: Scene, owner: Owner): Pick<Problem, 'kind' | 'standing'> {
   if (failureOf(owner) || owner.conditions.some(({ reason }) => reason === 'ProgressDeadlineExceeded'))

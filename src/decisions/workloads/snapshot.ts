@@ -19,7 +19,13 @@ const port = z.union([z.number(), line])
 const condition = z.object({ type: line, status: line, reason: line, message: line, since: z.number() })
 export type Condition = z.output<typeof condition>
 
-const end = z.object({ exitCode: z.number(), reason: line, message: line, startedAt: z.number().default(0), at: z.number() })
+const end = z.object({
+  exitCode: z.number(),
+  reason: line,
+  message: line,
+  startedAt: z.number().default(0),
+  at: z.number(),
+})
 
 const namespace = z.object({ name: line, labels, createdAt: z.number() })
 

@@ -97,7 +97,9 @@ function explainDeletion(scene: Scene, status: Status): Problem | undefined {
     details: [
       finalizers.length ? `It waits for the finalizer ${listNames(finalizers)}.` : '',
       ...bad.map(describeCondition),
-      held.length ? `Still in it: ${listNames(held.map((object) => `${titleOf(object)} (${listNames(object.finalizers)})`))}.` : '',
+      held.length
+        ? `Still in it: ${listNames(held.map((object) => `${titleOf(object)} (${listNames(object.finalizers)})`))}.`
+        : '',
       users.length ? `It is still mounted by ${listNames(users.map(ownerOf))}.` : '',
       isForeign
         ? 'A controller removes its finalizer, so it has to keep running until its objects are gone.'

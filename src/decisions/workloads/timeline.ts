@@ -29,7 +29,10 @@ export function timelineOf({ history, releases, events }: Scene): string[] {
       ),
     ),
     ...[
-      ...(history?.owners ?? []).filter(({ kind }) => kind !== 'ReplicaSet'),
+      ...(history?.owners ?? []).filter(
+        ({ kind, namespace }) =>
+          kind !== 'ReplicaSet' && !history?.namespaces.some(({ name }) => name === namespace),
+      ),
       ...(history?.namespaces ?? []).map((gone) => ({ ...gone, kind: 'Namespace', namespace: '' })),
     ].flatMap((gone) => entry(gone.goneAt, gone, `${titleOf(gone)} was deleted`)),
   ]

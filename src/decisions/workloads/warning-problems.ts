@@ -9,7 +9,8 @@ const CURRENT_SECONDS = 330
 const START_SECONDS = 15
 const MAX_WARNINGS = 3
 // Every kubelet starts with the first, and the others are races that controllers repair.
-const ROUTINE = /^(InvalidDiskCapacity|ClusterIPNotAllocated)|has been modified|informer cache|being terminated/
+const ROUTINE =
+  /^(InvalidDiskCapacity|ClusterIPNotAllocated)|has been modified|informer cache|being terminated/
 // Rules quote these where they matter.
 const KNOWN = /^(BackOff|Unhealthy|Failed|InspectFailed|FailedScheduling|FailedCreate|ProvisioningFailed)$/
 
@@ -18,7 +19,8 @@ const describeEvent = ({ reason, message, count }: Event): string =>
   `${reason}: ${shortenMessage(message)}${count > 1 ? ` (${count} times)` : ''}`
 
 /** A busy machine, or a leftover line in a chart, causes these beside healthy applications. */
-const isCommon = ({ reason }: Event) => /^(Unhealthy|DNSConfigForming|FailedToRetrieveImagePullSecret)$/.test(reason)
+const isCommon = ({ reason }: Event) =>
+  /^(Unhealthy|DNSConfigForming|FailedToRetrieveImagePullSecret)$/.test(reason)
 
 /** Adds the warnings that no problem has quoted: to the problem of their object, or as a problem of their own. */
 export function withWarnings(scene: Scene, problems: readonly Problem[]): Problem[] {
@@ -39,7 +41,10 @@ export function withWarnings(scene: Scene, problems: readonly Problem[]): Proble
     if (known) all[index] = { ...known, details: [...known.details, ...lines] }
     else
       all.push({
-        kind: subject.namespace === SYSTEM || subject.kind === 'Node' || warnings.every(isCommon) ? 'minor' : 'status',
+        kind:
+          subject.namespace === SYSTEM || subject.kind === 'Node' || warnings.every(isCommon)
+            ? 'minor'
+            : 'status',
         standing,
         about: [subject],
         title: `${title} got the warning ${warnings[0]?.reason}`,

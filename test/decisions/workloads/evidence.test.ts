@@ -10,7 +10,14 @@ const aWarning = (scene, more = {}) => ({
   ...{ kind: 'Widget', namespace: 'shop', name: 'main', uid: 'widget', isWarning: true, count: 1 },
   ...{ reason: 'Jammed', message: 'the cog is bent', firstAt: scene.now, lastAt: scene.now, ...more },
 })
-const aLog = (scene, text: string) => ({ namespace: 'shop', pod: podOf(scene, 'web').name, container: 'app', previous: false, cut: false, text })
+const aLog = (scene, text: string) => ({
+  namespace: 'shop',
+  pod: podOf(scene, 'web').name,
+  container: 'app',
+  previous: false,
+  cut: false,
+  text,
+})
 const storeOf = (scene) => scene.statuses.find(({ kind }) => kind === 'Store')
 
 describe('what objects state', () => {
@@ -67,7 +74,10 @@ describe('what objects state', () => {
 
   test('a paused rollout is named', () => {
     const scene = aScene('with-ingress')
-    Object.assign(scene.owners.find(({ name }) => name === 'web'), { isPaused: true, rollout: { available: 1, updated: 0 } })
+    Object.assign(
+      scene.owners.find(({ name }) => name === 'web'),
+      { isPaused: true, rollout: { available: 1, updated: 0 } },
+    )
     expect(reportOn(scene).first).toMatch(/0 of 1 pods are updated.*rollout resume/s)
   })
 
@@ -78,13 +88,16 @@ describe('what objects state', () => {
 
 describe('logs', () => {
   test('errors that differ only in their time are counted, and other lines are left out', () => {
-    const text = '10:00:01 ERROR no disk\n10:00:02 ERROR no disk\n  at fail (a.js)\ndone, 0 errors\nINFO unknown user\nbye'
+    const text =
+      '10:00:01 ERROR no disk\n10:00:02 ERROR no disk\n  at fail (a.js)\ndone, 0 errors\nINFO unknown user\nbye'
     expect(errorsIn([{ text }])).toEqual(['10:00:02 ERROR no disk (2 times)'])
   })
 
   test('a ready pod that has recovered from its errors is no suspect', () => {
     const scene = aScene('with-ingress')
-    expect(reportOn({ ...scene, logs: [aLog(scene, 'ERROR no database\nconnected')] }).first).not.toContain('logs errors')
+    expect(reportOn({ ...scene, logs: [aLog(scene, 'ERROR no database\nconnected')] }).first).not.toContain(
+      'logs errors',
+    )
   })
 
   test('a port that the Service does not have is named', () => {
@@ -103,7 +116,12 @@ describe('logs', () => {
   test('a database that only a Secret names is followed', () => {
     const scene = aScene('database-demands-tls')
     podOf(scene, 'web').containers[0].hosts = []
-    scene.links = { connections: [], nodes: [], fault: '', mentions: [{ owner: 'Deployment shop/web', service: 'shop/db' }] }
+    scene.links = {
+      connections: [],
+      nodes: [],
+      fault: '',
+      mentions: [{ owner: 'Deployment shop/web', service: 'shop/db' }],
+    }
     expect(reportOn(scene).first).toContain('It uses Deployment shop/db, which logs')
   })
 })
@@ -135,7 +153,9 @@ describe('rank', () => {
 
   test('an upgrade that was rolled back is earlier trouble', () => {
     const { first, lines } = reportOn(aScene('rolled-back-on-purpose'))
-    expect([first, ...lines]).toContainEqual(expect.stringMatching(/^Earlier: Deployment shop\/web crash.*rolled back/s))
+    expect([first, ...lines]).toContainEqual(
+      expect.stringMatching(/^Earlier: Deployment shop\/web crash.*rolled back/s),
+    )
   })
 
   test('what a drill has named is the cause', () => {

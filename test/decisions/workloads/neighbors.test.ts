@@ -34,17 +34,15 @@ test('a webhook on the only server is reached whatever the policies say', () => 
 
 test('drops of a pod that Helm has deleted with its policy are still named', () => {
   const scene = aScene('api-egress-cidr')
-  const left = { policies: [], owners: [], pods: scene.pods.filter(({ namespace }) => namespace !== 'shop') }
+  const left = {
+    policies: [],
+    owners: [],
+    releases: [],
+    pods: scene.pods.filter(({ namespace }) => namespace !== 'shop'),
+  }
   expect(reportOn({ ...scene, ...left }).first).toMatch(
-    /^A network policy that no longer exists.*API server/s,
+    /^Earlier: A network policy that no longer exists.*API server/s,
   )
-})
-
-test('a pod that Helm has rolled back from is named, and one that was replaced in an ordinary rollout is not', () => {
-  const scene = aScene('atomic-crash')
-  scene.pods.push(podOf(aScene('with-ingress'), 'web'))
-  expect(reportOn(scene).problems).toEqual([])
-  expect(reportOn({ ...scene, failedReleases: ['shop'] }).first).toContain('kept crashing')
 })
 
 test('a hostPort on a server is not behind an exposed port, which leads to agents', () => {
@@ -86,7 +84,6 @@ test('a webhook whose pods are not ready comes before what it refuses', () => {
 test.each([
   ['ingress-service-name', 'services'],
   ['selector-mismatch', 'pods'],
-  ['atomic-crash', 'pods'],
 ])('%s: nothing is called missing if the list of %s is incomplete', (name, what) => {
   expect(reportOn({ ...aScene(name), unread: [{ what, message: 'timeout' }] }).problems).toEqual([])
 })

@@ -319,6 +319,21 @@ test.each([
   expect([named, standing.machines]).toEqual([[names, names], left])
 })
 
+test.each([
+  ['readiness-path', true],
+  ['ready-pod-logs-errors', false],
+])('only a cause becomes the annotation: %s', async (name, isCause) => {
+  const answer = packedFile(JSON.stringify(aScene(name)))
+  const { lines } = await job({
+    settings: { teardown: 'always', 'logs-of': ['shop'] },
+    status: 'failure',
+    meanwhile: ({ scripts }) => void Object.assign(scripts, { 'read-workloads': () => answer }),
+  })
+  expect(lines.find((line) => /is not ready|but logs errors/.test(line)).startsWith('::warning')).toBe(
+    isCause,
+  )
+})
+
 test('a server that can’t list the pods does not prevent the deletion', async () => {
   const { lines, standing, end } = await job({
     settings: { teardown: 'always', 'logs-of': [] },

@@ -7,7 +7,7 @@ import { aRevision, gather } from './api-machine.ts'
 
 /** What is said about a cluster with these lists. null is one that can't be read. */
 async function explain(lists: Record<string, object[] | null>, logsOf: string[] = []) {
-  const { snapshot } = await gather({ secrets: [aRevision('failed')], ...lists }, { logsOf })
+  const { snapshot } = await gather(lists, { logsOf })
   snapshot.unread = snapshot.unread.filter(({ what }) => what !== 'drops')
   const report = reportWorkloads({ ...snapshot, loadedImages: [], exposed: [] }, logsOf)
   return { report, headline: report.first.split('\n')[0], text: [report.first, ...report.lines].join('\n') }
@@ -70,7 +70,15 @@ test.each([
     },
   ],
 ])('a refusal is still named after Helm has %s the owner', async (_, lists) => {
-  expect((await explain(lists)).headline).toContain('shop/web could not create pods earlier (PodSecurity)')
+  expect((await explain(lists)).headline).toContain('shop/web could not create pods (PodSecurity)')
+})
+
+test('a refusal is the cause of a failed release, also when its Job is gone', async () => {
+  const { report, headline } = await explain({
+    secrets: [aRevision('failed')],
+    events: [event('Job', RESTRICTED)],
+  })
+  expect([report.hasCause, headline]).toEqual([true, 'Job shop/web can’t create pods (PodSecurity)'])
 })
 
 test('what has passed by itself is no cause', async () => {
@@ -111,7 +119,7 @@ test('a pod that does not fit is named once with its requests, and also after it
   expect(headline).toBe('Pod shop/web fits no node')
   expect(text).toMatch(/app requests cpu=8.*Lower resources.requests.cpu/s)
   expect((await explain({ events })).text).toMatch(
-    /A pod of shop\/web fitted no node, and was deleted.*requests.cpu/s,
+    /Pod shop\/web got the warning FailedScheduling.*Insufficient cpu/s,
   )
 })
 
@@ -145,7 +153,7 @@ test('what could not be read is neither fine nor missing', async () => {
   const ingresses = [object('web', { ingressClassName: 'nginx' })]
   const { headline, text } = await explain({ events: null, ingresses, ingressclasses: null })
   expect(headline).toBe(
-    'No cause was found in the cluster. Looked at: 1 Ingress, Hubble’s dropped connections.',
+    'No cause was found in the cluster. Looked at: 1 Ingress, the status of other objects, Helm releases, Hubble’s dropped connections.',
   )
   expect(text).toMatch(/Not read.*: events \(.*connection refused\)\nNot read.*: ingress classes/)
   expect(text).not.toContain('no IngressClass')
