@@ -20,33 +20,52 @@ const RECOVERY = /(?<!not )\b(connected|established|recovered|listening|ready to
 
 function isError(line: string): boolean {
   const text = line.replace(HARMLESS, '')
-  return !STACK_FRAME.test(line) && (SEVERE.test(text) || (FAILURE.test(text) && !ROUTINE.test(text)))
+  return SEVERE.test(text) || (FAILURE.test(text) && !ROUTINE.test(text))
 }
 
 export const isWarning = (line: string): boolean => /\b(warn|wrn)/i.test(line)
 
-/** Lines that differ only in times, counters and ids say the same. */
-const shapeOf = (line: string) => line.replace(/\b[\da-f-]{8,}\b|\d+/g, '0')
-
-/** Each kind of line once, where it stood last, with how often it was there. */
-function distinct(lines: readonly string[]): string[] {
-  const kinds = new Map<string, { line: string; count: number }>()
-  for (const line of lines) {
-    const shape = shapeOf(line)
-    const count = (kinds.get(shape)?.count ?? 0) + 1
-    kinds.delete(shape)
-    kinds.set(shape, { line, count })
-  }
-  return [...kinds.values()].map(
-    ({ line, count }) => `${shortenMessage(line.trim())}${count > 1 ? ` (${count} times)` : ''}`,
-  )
+interface Line {
+  readonly text: string
+  /** The same for lines that differ only in times, counters and ids. */
+  readonly shape: string
+  readonly isError: boolean
 }
 
-const linesOf = (logs: readonly PodLog[]): string[] =>
-  logs
-    .toSorted((first, second) => Number(second.previous) - Number(first.previous))
-    .flatMap(({ text }) => text.split('\n'))
-    .flatMap((line) => (line.trim() ? line.slice(0, MAX_LINE) : []))
+// Many rules read the same logs, which may have a megabyte.
+const parsed = new WeakMap<PodLog, Line[]>()
+
+function parseLog(log: PodLog): Line[] {
+  const lines =
+    parsed.get(log) ??
+    log.text
+      .split('\n')
+      .map((line) => line.slice(0, MAX_LINE))
+      .filter((line) => line.trim() && !STACK_FRAME.test(line))
+      .map((line) => ({
+        text: line.trim(),
+        shape: line.replace(/\b[\da-f-]{8,}\b|\d+/g, '0'),
+        isError: isError(line),
+      }))
+  parsed.set(log, lines)
+  return lines
+}
+
+const linesOf = (logs: readonly PodLog[]): Line[] =>
+  logs.toSorted((first, second) => Number(second.previous) - Number(first.previous)).flatMap(parseLog)
+
+/** Each kind of line once, where it stood last, with how often it was there. */
+function distinct(lines: readonly Line[]): string[] {
+  const kinds = new Map<string, { text: string; count: number }>()
+  for (const { text, shape } of lines) {
+    const count = (kinds.get(shape)?.count ?? 0) + 1
+    kinds.delete(shape)
+    kinds.set(shape, { text, count })
+  }
+  return [...kinds.values()].map(
+    ({ text, count }) => `${shortenMessage(text)}${count > 1 ? ` (${count} times)` : ''}`,
+  )
+}
 
 /** The logs of a pod and its replicas, or of one of their containers. */
 export const logsOf = ({ logs }: Scene, pod: Pod, container?: string): PodLog[] =>
@@ -59,7 +78,7 @@ export const logsOf = ({ logs }: Scene, pod: Pod, container?: string): PodLog[] 
 
 /** The last distinct errors. Of many, the first is kept too, because the others often follow from it. */
 export function errorsIn(logs: readonly PodLog[]): string[] {
-  const errors = distinct(linesOf(logs).filter(isError))
+  const errors = distinct(linesOf(logs).filter((line) => line.isError))
   const severe = errors.filter((line) => !isWarning(line))
   const chosen = errors.length > MAX_ERRORS && severe.length ? severe : errors
   return chosen.filter((_, index) => !index || index >= chosen.length - MAX_ERRORS)
@@ -68,10 +87,10 @@ export function errorsIn(logs: readonly PodLog[]): string[] {
 /** The errors of a pod that works, unless its log goes on to say that they are over. */
 export function lastingErrors(scene: Scene, pod: Pod): string[] {
   const isOver = (log: PodLog) => {
-    const lines = linesOf([log])
-    const end = lines.findLastIndex(isError) + 1
-    const before = new Set(lines.slice(0, end).map(shapeOf))
-    return lines.slice(end).some((line) => RECOVERY.test(line) && !before.has(shapeOf(line)))
+    const lines = parseLog(log)
+    const end = lines.findLastIndex((line) => line.isError) + 1
+    const before = new Set(lines.slice(0, end).map(({ shape }) => shape))
+    return lines.slice(end).some(({ text, shape }) => RECOVERY.test(text) && !before.has(shape))
   }
   return errorsIn(logsOf(scene, pod).filter((log) => !log.previous && !isOver(log)))
 }
@@ -92,11 +111,11 @@ export function quoteLogs(scene: Scene, pod: Pod, container?: string): string[] 
   const isAsked = scene.logsOf?.some((name) => name === '*' || name === pod.namespace)
   if (!logs.length) return isAsked ? [] : [`For its log, set ${askForLogs(scene, pod.namespace)}.`]
   const errors = errorsIn(logs)
-  const lines = distinct(linesOf(logs).filter((line) => !STACK_FRAME.test(line)))
+  const lines = distinct(linesOf(logs))
   // A program may explain itself without any of the usual words.
   const last = lines.length > SHORT_LOG ? lines.slice(-LAST_LINES) : lines
-  return quote(
-    container && pod.containers.length > 1 ? `From the log of ${container}:` : 'From its log:',
-    lines.filter((line) => errors.includes(line) || last.includes(line)),
-  )
+  return quote(container && pod.containers.length > 1 ? `From the log of ${container}:` : 'From its log:', [
+    ...errors.filter((line) => !last.includes(line)),
+    ...last,
+  ])
 }

@@ -14,6 +14,7 @@ import type { Problem, Scene, Subject } from './problem.ts'
 import type { Pod } from './snapshot.ts'
 
 const MAX_PEERS = 2
+const MAX_REACHED = 8
 // An ingress controller logs these whenever pods or Services come and go.
 const PASSING = /endpoints? (not )?found|no servers found|active Endpoint|service not found|" \d{3} /i
 
@@ -81,10 +82,12 @@ const firstQuotes = (quotes: readonly string[][]) =>
 export function quotePeers(scene: Scene, pod: Pod): string[] {
   if (!scene.logs.length) return []
   const reached = new Set([pod])
-  for (const client of reached)
+  for (const client of reached) {
+    if (reached.size > MAX_REACHED) break
     for (const peer of servicesUsedBy(scene, client).flatMap((service) => podsOf(scene, service)))
       reached.add(peer)
-  const peers = [...reached].slice(1).filter(works)
+  }
+  const peers = [...reached].slice(1, 2 * MAX_REACHED).filter(works)
   return firstQuotes(peers.map((peer) => quoteErrors(scene, peer, `It uses ${ownerOf(peer)}, which logs:`)))
 }
 

@@ -55,10 +55,13 @@ export function matches({ matchLabels, matchExpressions }: Selector, labels: Lab
 export const isActive = ({ phase, deletedAt }: Pod): boolean =>
   !deletedAt && phase !== 'Succeeded' && phase !== 'Failed'
 
-export const selects = (service: Service, of: { namespace: string; labels: Labels }): boolean =>
-  of.namespace === service.namespace &&
-  Object.keys(service.selector).length > 0 &&
-  matches({ matchLabels: service.selector, matchExpressions: [] }, of.labels)
+export function selects(
+  { namespace, selector }: Service,
+  of: { namespace: string; labels: Labels },
+): boolean {
+  const keys = of.namespace === namespace ? Object.keys(selector) : []
+  return keys.length > 0 && keys.every((key) => of.labels[key] === selector[key])
+}
 
 export const podsOf = ({ pods }: Snapshot, service: Service): Pod[] =>
   pods.filter((pod) => isActive(pod) && selects(service, pod))
@@ -89,13 +92,21 @@ export function serviceNamed(
   return isInCluster ? { name, namespace } : undefined
 }
 
-/** The Services that a pod names in its commands and variables, apart from its own. */
-export const servicesUsedBy = (snapshot: Snapshot, pod: Pod): Service[] =>
-  [...new Set(pod.containers.flatMap(({ hosts }) => hosts))].flatMap((host) => {
-    const { name = '', namespace = '' } = serviceNamed(snapshot, host, pod.namespace) ?? {}
-    const service = findService(snapshot, namespace, name)
-    return service && !selects(service, pod) ? service : []
-  })
+// Rules ask for each pair of a Service and a pod. A pod belongs to one snapshot, and never changes.
+const usedServices = new WeakMap<Pod, Service[]>()
+
+/** The Services behind the hosts of a pod, apart from its own. */
+export function servicesUsedBy(snapshot: Snapshot, pod: Pod): Service[] {
+  const used =
+    usedServices.get(pod) ??
+    [...new Set(pod.containers.flatMap(({ hosts }) => hosts))].flatMap((host) => {
+      const { name = '', namespace = '' } = serviceNamed(snapshot, host, pod.namespace) ?? {}
+      const service = findService(snapshot, namespace, name)
+      return service && !selects(service, pod) ? service : []
+    })
+  usedServices.set(pod, used)
+  return used
+}
 
 export const portsOf = (pod: Pod) => pod.containers.flatMap(({ ports }) => ports)
 

@@ -62,15 +62,21 @@ function rewindNamespace(present: Scene, history: History, namespace: string): R
     ({ goneAt }) => goneAt,
   )
   const uninstalled = own(history.releases).toSorted((first, second) => second.startedAt - first.startedAt)
+  // Explaining all other namespaces again would multiply the time.
+  const ends = present.drops.map(({ from, to }) => [from.namespace, to.namespace])
+  const involved = new Set([namespace, SYSTEM, ...ends.filter((pair) => pair.includes(namespace)).flat()])
   const scene: Scene = {
     ...present,
     now: Math.max(...times),
     namespaces: [...present.namespaces, ...history.namespaces.filter(({ name }) => name === namespace)],
     pods: [
       ...pods,
-      ...present.pods.filter((pod) => !pod.deletedAt && !pods.some(({ uid }) => uid === pod.uid)),
+      ...present.pods.filter(
+        (pod) => involved.has(pod.namespace) && !pod.deletedAt && !pods.some(({ uid }) => uid === pod.uid),
+      ),
     ],
-    statuses: present.statuses.filter(({ deletedAt }) => !deletedAt),
+    statuses: own(present.statuses).filter(({ deletedAt }) => !deletedAt),
+    events: own(present.events),
     owners: restore(present.owners, history.owners),
     services: restore(present.services, history.services),
     ingresses: restore(present.ingresses, history.ingresses),
