@@ -329,9 +329,7 @@ test.each([
     status: 'failure',
     meanwhile: ({ scripts }) => void Object.assign(scripts, { 'read-workloads': () => answer }),
   })
-  expect(lines.find((line) => /is not ready|but logs errors/.test(line)).startsWith('::warning')).toBe(
-    isCause,
-  )
+  expect(lines.find((line) => /is not ready|but logs errors/.test(line)).startsWith('warning')).toBe(isCause)
 })
 
 test('a server that can’t list the pods does not prevent the deletion', async () => {
