@@ -66,13 +66,10 @@ function isExplainedElsewhere(scene: Scene, pod: Pod): boolean {
   const { claims, nodes, history } = scene
   const { namespace, owner } = pod
   const lost = nodes.flatMap(({ name, faults }) => (faults.includes('NotReady') ? name : []))
-  // RKE2's own pods restart while a cluster comes up.
-  const isFromStart =
-    pod.ready &&
-    isPartOfRke2(subjectOf(pod)) &&
-    pod.containers.every(({ end }) => !end || end.at < (history?.since ?? scene.now - 60))
+  // RKE2's own pods restart while a cluster comes up, and in drills.
+  const isFromStart = pod.containers.every(({ end }) => !end || end.at < (history?.since ?? scene.now - 60))
   return (
-    isFromStart ||
+    (pod.ready && isPartOfRke2(subjectOf(pod)) && (isFromStart || Boolean(scene.verdict))) ||
     findOwner(scene, pod)?.isComplete ||
     (owner.kind !== 'Job' && pod.replicas.every(({ node }) => lost.includes(node))) ||
     claims.some(

@@ -8,9 +8,9 @@ import { type Event, isComplete, type Pod } from './snapshot.ts'
 const CURRENT_SECONDS = 330
 const START_SECONDS = 15
 const MAX_WARNINGS = 3
-// Every kubelet starts with the first, and the others are races that controllers repair.
+// A kubelet starts with the first two, and the others are races that controllers repair.
 const ROUTINE =
-  /^(InvalidDiskCapacity|ClusterIPNotAllocated)|has been modified|informer cache|being terminated/
+  /^(InvalidDiskCapacity|CgroupV1|ClusterIPNotAllocated)|has been modified|informer cache|being terminated/
 // Rules quote these where they matter.
 const KNOWN = /^(BackOff|Unhealthy|Failed|InspectFailed|FailedScheduling|FailedCreate|ProvisioningFailed)$/
 
@@ -84,6 +84,8 @@ function isOver(scene: Scene, event: Event): boolean {
   const isFromStart =
     (!namespace || namespace === SYSTEM) && lastAt < (history?.since ?? now - CURRENT_SECONDS)
   if (isFromStart || isPartOfRke2(event) || ROUTINE.test(`${reason}: ${message}`)) return true
+  // Drills restart machines.
+  if (scene.verdict && reason === 'Rebooted') return true
   // Refusals have their own rule.
   if (reason === 'FailedCreate' && /(Set|^Job|Controller)$/.test(kind)) return true
   const isBound = claims.some((claim) => claim.uid === uid && claim.phase === 'Bound')

@@ -162,6 +162,28 @@ describe('rank', () => {
     const report = reportOn({ ...aScene('with-ingress'), verdict: 'lose-one-server: db has one replica' })
     expect(report).toMatchObject({ hasCause: true, first: expect.stringContaining('db has one replica') })
   })
+
+  test('a pod of RKE2 that has restarted in a drill is no lead', () => {
+    const scene = aScene('with-ingress')
+    const pod = podOf(scene, 'web')
+    const end = { reason: 'Error', exitCode: 1, message: '', startedAt: scene.now - 200, at: scene.now }
+    scene.pods.push({
+      ...{ ...pod, uid: 'operator', namespace: 'kube-system' },
+      owner: { kind: 'Deployment', name: 'cilium-operator' },
+      containers: [{ ...pod.containers[0], restarts: 1, startedAt: scene.now, end }],
+    })
+    expect(reportOn(scene).first).toContain('cilium-operator')
+    expect(reportOn({ ...scene, verdict: 'db has one replica' }).problems).toHaveLength(1)
+  })
+
+  test.each(['CgroupV1', 'Rebooted'])(
+    'the warning %s of a node that a drill restarted is no lead',
+    (reason) => {
+      const scene = { ...aScene('with-ingress'), verdict: 'db has one replica' }
+      scene.events.unshift(aWarning(scene, { kind: 'Node', namespace: '', reason }))
+      expect(reportOn(scene).problems).toHaveLength(1)
+    },
+  )
 })
 
 test('without a recording, the warnings of a deleted pod are still quoted', () => {
