@@ -7,15 +7,21 @@ import json from '@rollup/plugin-json'
 import resolve from '@rollup/plugin-node-resolve'
 import { transform } from 'esbuild'
 import { rollup } from 'rollup'
+import { loadTypeScript } from '../load-typescript.mjs'
 import { leftOut } from './left-out.mjs'
 
 const ncc = createRequire(import.meta.url).resolve('@vercel/ncc/dist/ncc/cli.js')
+
+const { withoutProse } = await loadTypeScript('src/platform/nodes/lib/link.ts')
+const asText = (text) => ({ code: `export default ${JSON.stringify(text)}`, map: null })
 
 /** esbuild removes the types. A shell or Python script is imported as text. */
 const ourSources = {
   name: 'our-sources',
   async transform(code, id) {
-    if (/\.(sh|py)$/.test(id)) return { code: `export default ${JSON.stringify(code)}`, map: null }
+    if (id.endsWith('.sh')) return asText(code)
+    // Nodes never get the prose, but every job would download it.
+    if (id.endsWith('.py')) return asText(withoutProse(code))
     if (!id.endsWith('.ts')) return null
     const stripped = await transform(code, { loader: 'ts', format: 'esm', target: 'node20.10' })
     return { code: stripped.code, map: null }

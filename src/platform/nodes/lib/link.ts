@@ -44,9 +44,12 @@ def _load(name, source):
 const DOCSTRING = /(?<=^|:\n +)"""[\s\S]*?"""/g
 const COMMENT = /^ *# .*/gm
 
+/** Python without docstrings and comments, and with the same line numbers. @public for the build */
+export const withoutProse = (source: string): string =>
+  source.replace(DOCSTRING, (text) => `''${text.replace(/./g, '')}`).replace(COMMENT, '')
+
 /** A string of JSON is a string of Python too. Prose is left out, as users' settings share the command. */
-const literalOf = (source: string): string =>
-  JSON.stringify(source.replace(DOCSTRING, (text) => `''${text.replace(/./g, '')}`).replace(COMMENT, ''))
+const literalOf = (source: string): string => JSON.stringify(withoutProse(source))
 
 /**
  * A Python program together with the modules that it imports from `lib`, as one file for Python 3.6 and later.
