@@ -13,7 +13,7 @@ const pod = (name: string, status: string, startedAt = BEFORE) => ({
   spec: { containers: [{ image: name }] },
   status: {
     conditions: [{ type: 'Ready', status }],
-    containerStatuses: [{ state: { running: { startedAt } } }],
+    containerStatuses: [{ name: 'app', state: { running: { startedAt } } }],
   },
 })
 
