@@ -104,7 +104,7 @@ inputs:
     description: Limit for the p99 latency of API writes, such as 500ms.
     required: false
   probe:
-    description: Application URL that two nodes request five to ten times a second during a drill, upgrade or scale, such as http://SERVICE.NAMESPACE/health.
+    description: Application URL that two nodes request up to ten times a second during a drill, upgrade or scale, such as http://SERVICE.NAMESPACE/health.
     required: false
   longest-probe-gap:
     description: "How long probe may go unanswered. Default: 20s."

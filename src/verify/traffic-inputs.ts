@@ -46,7 +46,7 @@ export const trafficInputs = {
     .optional()
     .meta({ valueName: 'URL' })
     .describe(
-      'Application URL that two nodes request five to ten times a second during a drill, upgrade or scale, such as http://SERVICE.NAMESPACE/health.',
+      'Application URL that two nodes request up to ten times a second during a drill, upgrade or scale, such as http://SERVICE.NAMESPACE/health.',
     ),
   'longest-probe-gap': milliseconds
     .optional()

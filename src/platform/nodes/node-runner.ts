@@ -23,6 +23,8 @@ export interface Script<Answer> {
   timeoutSeconds: number
   /** The runner cancels the script at this time, wherever it is. Milliseconds since the epoch. */
   deadline?: number
+  /** A fixed pause between the polls for its end, if a cheap wait matters more than a prompt answer. */
+  pollMs?: number
   /** Whether it also runs after the run was cancelled. Give it a `deadline`. */
   isCleanup?: boolean
   /** Whether the script changes nothing and doesn't wait, so its answer is valid until another script runs. */

@@ -183,9 +183,10 @@ async function waitForEnd(
 ): Promise<Map<string, CommandInvocation>> {
   const within = DELIVERY_SECONDS + script.timeoutSeconds + GRACE_SECONDS
   const deadline = clock.now() + within * 1000
-  const { maxPauseMs } = currentCloud()
+  const firstPauseMs = script.pollMs ?? FIRST_PAUSE_MS
+  const maxPauseMs = script.pollMs ?? currentCloud().maxPauseMs
   // The list is still empty for a second or two after SendCommand.
-  await clock.sleep(FIRST_PAUSE_MS, signal)
+  await clock.sleep(firstPauseMs, signal)
   return await waitFor({
     what: script.name,
     withinSeconds: within + GRACE_SECONDS,
@@ -193,6 +194,7 @@ async function waitForEnd(
     clock,
     log: silentLog,
     signal,
+    firstPauseMs,
     ...(maxPauseMs && { maxPauseMs }),
     probe: async () => {
       const ended = await endedInvocations(ssm, commandId, abortSignal)

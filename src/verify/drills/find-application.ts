@@ -15,7 +15,7 @@ import { answers, queryNodes } from '../checks/probes/query-nodes.ts'
 import { awaitOtherDrill } from './other-drill.ts'
 import { addressOf } from './probe-address.ts'
 import { START_SECONDS, startProbes } from './probe-application.ts'
-import { keepRequests } from './probe-scripts.ts'
+import { stopRequests } from './probe-scripts.ts'
 import awaitParts from './scripts/await-parts.py'
 
 const QUERY = { logsOf: [], maxLines: 0, maxPacked: 0, withinSeconds: 30, withTraffic: false }
@@ -37,7 +37,7 @@ export async function observeApplication(context: CheckContext): Promise<Applica
   await awaitOtherDrill(context)
   await startProbes({ ...context, application: front }, probe, servers, true)
   const links = await readLinks(runner, servers, { namespaces: front.namespaces, withinSeconds: 30 }, signal)
-  await queryNodes(context, keepRequests('probe', 0), servers)
+  await queryNodes(context, stopRequests('probe'), servers)
   signal.throwIfAborted()
   const find = (snapshot: Snapshot) => findApplication(snapshot, address, links)
   // A pod that was still starting may be a part, and may have had no address yet.

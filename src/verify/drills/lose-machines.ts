@@ -77,9 +77,9 @@ export async function loseMachines(
 
 /** Fills in `loss` step by step, so that a timeout keeps what was measured until then. */
 async function lose(context: CheckContext, scene: Scene, writing: Writing, loss: Loss): Promise<void> {
-  const { target } = scene
+  const { target, survivors } = scene
   await whilePoweredOff(context, target, writing, () => watch(context, scene, writing, loss))
-  loss.restoredSeconds = await waitForRecovery(context)
+  loss.restoredSeconds = await waitForRecovery(context, { machines: target.machines, survivors })
   writing.note(
     `the cluster has recovered, ${loss.restoredSeconds.toFixed(1)} s later`,
     nodesAre('joined', target.machines),

@@ -33,14 +33,14 @@ export function serviceOf(host: string): { name: string; namespace: string } | u
 
 /**
  * Starts to request a URL from these nodes, of which the first is a server.
- * @param isStrict whether each request of the first three seconds must succeed. A change may be what repairs the application
+ * @param isDrill then each request of the first three seconds must succeed. A change may be what repairs the application
  * @throws UserError if the application does not answer all of them
  */
 export async function startProbes(
   context: CheckContext,
   url: string,
   probers: readonly ClusterNode[],
-  isStrict: boolean,
+  isDrill: boolean,
 ): Promise<void> {
   const { host, port } = await addressOf(context, url)
   await waitFor({
@@ -50,7 +50,7 @@ export async function startProbes(
     next: '',
     probe: async () => {
       const address = { host: (await findService(context, host, probers.slice(0, 1))) || host, port }
-      const script = startProbe(url, address, isStrict ? BASELINE_REQUESTS : 1)
+      const script = startProbe(url, address, isDrill ? BASELINE_REQUESTS : 1, isDrill)
       const results = await queryNodes(context, script, probers)
       const failed = [
         ...answers(results).map(({ node, answer }) => ({ name: node.name, what: answer.failure })),
@@ -70,7 +70,7 @@ export async function startProbes(
       ),
   })
   context.log.info(
-    `requesting ${url} five to ten times a second from ${probers.map(({ name }) => name).join(' and ')}`,
+    `requesting ${url} up to ten times a second from ${probers.map(({ name }) => name).join(' and ')}`,
   )
 }
 

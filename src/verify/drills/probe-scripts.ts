@@ -1,7 +1,9 @@
 import * as z from 'zod'
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { defineScript, end, pythonFunction, pythonProgram } from '../../platform/nodes/define-script.ts'
 import { filePart } from '../../platform/nodes/file-parts.ts'
 import type { Script } from '../../platform/nodes/node-runner.ts'
+import awaitMachines from './scripts/await-return.py'
 import watchServer from './scripts/drill-watch.py'
 import recent from './scripts/probe-recent.sh'
 import sendProbes from './scripts/probe-requests.py'
@@ -24,8 +26,16 @@ export const serviceAddress = (service: { name: string; namespace: string }) =>
     timeoutSeconds: 40,
   })
 
-/** Starts to request a URL at this address. Answers with the reason if one of the `first` requests fails. */
-export const startProbe = (url: string, { host, port }: { host: string; port: number }, first: number) =>
+/**
+ * Starts to request a URL at this address. Answers with the reason if one of the `first` requests fails.
+ * @param mayRest whether quiet times get fewer requests, which can miss an outage of under half a second
+ */
+export const startProbe = (
+  url: string,
+  { host, port }: { host: string; port: number },
+  first: number,
+  mayRest = false,
+) =>
   defineScript({
     name: 'probe-start',
     body: `${pythonFunction('send_probes', sendProbes)}${start}`,
@@ -34,6 +44,7 @@ export const startProbe = (url: string, { host, port }: { host: string; port: nu
       ADDRESS: host,
       PORT: String(port),
       FIRST: String(first),
+      MAY_REST: mayRest ? 'true' : '',
       KEEP: String(KEEP_SECONDS),
     },
     answer: z.object({ failure: z.string().default(''), end }),
@@ -58,6 +69,20 @@ export const readyNodes = (names: readonly string[], wanted = 0) =>
     answer: z.object({ ready: z.number(), end }),
   })
 
+/** What these machines still lack after a restart; empty if nothing. Waits on another server for up to 30 s. */
+export const awaitReturn = (machines: readonly ClusterNode[]) =>
+  defineScript({
+    name: 'await-return',
+    body: pythonProgram(awaitMachines),
+    settings: {
+      ADDRESSES: machines.flatMap(({ role, privateIp }) => (role === 'server' ? privateIp : [])).join(' '),
+      NODES: machines.map(({ name }) => name).join(' '),
+      WITHIN: '30',
+    },
+    answer: z.object({ missing: z.string() }),
+    pollMs: 2_000,
+  })
+
 /** Starts to request the API and etcd of this server. Fails with the reason if one of them does not answer now. */
 export const startWatch = (): Script<unknown> =>
   defineScript({
@@ -71,12 +96,19 @@ export const startWatch = (): Script<unknown> =>
 /** Who sends requests on a node: the writer, a probe of the application, or the watch of a server. */
 export type RequestSource = 'drill' | 'probe' | 'watch'
 
-/** @param seconds how long the requests continue; 0 stops them */
-export const keepRequests = (source: Exclude<RequestSource, 'drill'>, seconds: number): Script<unknown> =>
+/** Lets the requests that a node sends continue for `KEEP_SECONDS`. */
+export const keepRequests = (): Script<unknown> => ({
+  ...requestsFor(['drill', 'probe', 'watch'], KEEP_SECONDS),
+  pollMs: 2_000,
+})
+
+export const stopRequests = (source: Exclude<RequestSource, 'drill'>) => requestsFor([source], 0)
+
+const requestsFor = (sources: readonly RequestSource[], seconds: number): Script<unknown> =>
   defineScript({
     name: 'request-keep',
     body: keep,
-    settings: { SOURCE: source, KEEP: String(seconds) },
+    settings: { SOURCES: sources.join(' '), KEEP: String(seconds) },
     answer: done,
     timeoutSeconds: 30,
   })

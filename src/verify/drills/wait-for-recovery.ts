@@ -16,7 +16,7 @@ import { answers, type NodeAnswer, queryAnyNode, queryNodes } from '../checks/pr
 import { type ServerProbe, serverScript } from '../checks/probes/server-script.ts'
 import type { Check } from '../checks/verdict/check.ts'
 import { runCheck } from '../checks/verdict/run-checks.ts'
-import { readyNodes } from './probe-scripts.ts'
+import { awaitReturn, readyNodes } from './probe-scripts.ts'
 import type { Writing } from './while-writing.ts'
 import type { Writes } from './writer-scripts.ts'
 
@@ -174,8 +174,14 @@ export async function restorePower(context: CheckContext, victims: readonly Clus
   )
 }
 
+/** Machines that were started again, and the servers that stayed. */
+interface Restart {
+  readonly machines: readonly ClusterNode[]
+  readonly survivors: readonly ClusterNode[]
+}
+
 /** Waits until all checks that the drill affects pass in the same round. @returns how many seconds it took */
-export async function waitForRecovery(context: CheckContext): Promise<number> {
+export async function waitForRecovery(context: CheckContext, restart?: Restart): Promise<number> {
   const since = context.clock.now()
   let failedRound: Facts | undefined
   await waitFor({
@@ -185,6 +191,8 @@ export async function waitForRecovery(context: CheckContext): Promise<number> {
     withinSeconds: RESTORE_SECONDS,
     next: 'Read journalctl -u rke2-server on the server that was stopped.',
     probe: async (secondsLeft): Promise<Probe<true>> => {
+      const missing = restart && secondsLeft > RESTORE_SECONDS / 2 && (await waitForReturn(context, restart))
+      if (missing) return { notYet: missing }
       if (failedRound && secondsLeft > NODE_WAIT_SECONDS) await waitOnNodes(failedRound)
       const facts = gatherFacts(context, { atOnce: true })
       // The cheapest checks come first, because scripts put load on a server that is starting. At the deadline, the checks name the cause.
@@ -196,6 +204,16 @@ export async function waitForRecovery(context: CheckContext): Promise<number> {
     },
   })
   return (context.clock.now() - since) / 1000
+}
+
+/** No round can pass before this, and one script costs far less. @returns what is missing, if that is known */
+async function waitForReturn(context: CheckContext, { machines, survivors }: Restart) {
+  const results = await queryNodes(
+    context,
+    awaitReturn(machines.slice(0, MAX_AWAITED)),
+    survivors.slice(0, 1),
+  )
+  return answers(results)[0]?.answer.missing
 }
 
 /** Waits on the servers for what a round has found missing, which costs them far less than more rounds. */

@@ -14,7 +14,7 @@ import type { Finding } from '../report/report.ts'
 import { type Absence, curvesOf, parseRequestLog, type RequestLog, type Traffic } from '../report/traffic.ts'
 import { awaitOtherDrill } from './other-drill.ts'
 import { chooseProbers, startProbes } from './probe-application.ts'
-import { keepRequests, type RequestSource, requestLog, startWatch } from './probe-scripts.ts'
+import { keepRequests, type RequestSource, requestLog, startWatch, stopRequests } from './probe-scripts.ts'
 import { findStarting, waitForNotice, waitForPods, waitForService } from './watch-application.ts'
 import {
   KEEP_SECONDS,
@@ -81,18 +81,11 @@ export async function whileWriting<Result>(
   const query = <Answer>(script: Script<Answer>) => queryAnyNode(context, script, [writer])
   const probers = context.probe ? chooseProbers(await context.nodes(), writer, victims) : []
   let watched: readonly ClusterNode[] = []
-  const keepProbes = (seconds: number) =>
-    Promise.all([
-      queryNodes(context, keepRequests('probe', seconds), probers),
-      queryNodes(context, keepRequests('watch', seconds), watched),
-    ])
-  // Writer and probes end if they hear nothing of this run for a while. A single failed command does no harm.
-  const keepAlive = setInterval(
-    () => void Promise.allSettled([query(readWrites(0)), keepProbes(KEEP_SECONDS)]),
-    (KEEP_SECONDS / 3) * 1000,
-  )
+  let keepAlive: NodeJS.Timeout | undefined
   try {
     await startWrites(context, writer, { ...options, run, holder })
+    // Only now: until here, the requests on these nodes may be those of a killed run.
+    keepAlive = keepSending(context, () => [writer, ...probers, ...watched])
     if (context.probe) await startProbes(context, context.probe, probers, !change)
     watched = await watchServers(context, servers)
     const { now } = await awaitPace(context, writer)
@@ -133,9 +126,17 @@ export async function whileWriting<Result>(
     // No drill has to follow a change, so the cluster is not reserved for one.
     await Promise.allSettled([
       stopWrites(context, writer, stopWriter(run, change ? 0 : KEEP_SECONDS)),
-      keepProbes(0),
+      queryNodes(context, stopRequests('probe'), probers),
+      queryNodes(context, stopRequests('watch'), watched),
     ])
   }
+}
+
+/** Writer and probes end if they hear nothing of this run for a while. A single failed command does no harm. */
+function keepSending(context: CheckContext, senders: () => readonly ClusterNode[]): NodeJS.Timeout {
+  const distinct = () => [...new Map(senders().map((node) => [node.name, node])).values()]
+  const keep = () => queryNodes(context, keepRequests(), distinct()).catch(() => [])
+  return setInterval(keep, (KEEP_SECONDS / 3) * 1000)
 }
 
 const awaitPace = (context: CheckContext, writer: ClusterNode) =>

@@ -24,7 +24,7 @@ const writes = z.object({
   sinceLastMs: z.number(),
   now: z.number(),
   reads: requests,
-  /** Reads through the load balancer, five to ten a second. None if there is no load balancer. */
+  /** Reads through the load balancer, up to ten a second. None if there is no load balancer. */
   balancer: requests,
   /** From the last write that the old leader of etcd accepted until there was a new one; null if the leader has not changed. */
   electionMs: z.number().nullable(),

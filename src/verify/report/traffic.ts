@@ -68,14 +68,28 @@ export const logsOf = ({ logs }: Traffic, kind: Request['kind']): RequestLog[] =
     .map((log) => ({ ...log, requests: log.requests.filter((one) => one.kind === kind) }))
     .filter(({ requests }) => requests.length)
 
+/** The pauses of lib/background.py: the usual one, and that of quiet times, with some delay. */
+const CALM_MS = 200
+const REST_MS = 550
+
 /** The times without a success, the longest first. Failures before the first success and after the last one count too. */
 export function gapsOf({ requests }: RequestLog): { from: number; ms: number }[] {
-  const times = requests
-    .filter(({ outcome }, index) => outcome === 'ok' || index === 0 || index === requests.length - 1)
-    .map(({ at }) => at)
-  return times
-    .map((from, index) => ({ from, ms: (times[index + 1] ?? from) - from }))
+  const ends = requests
+    .map((entry, index) => ({ ...entry, next: requests[index + 1] }))
+    .filter(({ outcome, next }, index) => outcome === 'ok' || index === 0 || !next)
+  return ends
+    .map((last, index) => {
+      const from = last.at + restAfter(last, last.next)
+      return { from, ms: (ends[index + 1]?.at ?? from) - from }
+    })
     .toSorted((a, b) => b.ms - a.ms)
+}
+
+/** An outage may begin anywhere in a rest. If only a usual pause of it counts, the error is at most 0.3 s either way. */
+function restAfter({ kind, outcome, at }: Request, next: Request | undefined): number {
+  if (!next || outcome !== 'ok' || (kind !== 'probe' && kind !== 'balancer')) return 0
+  const pause = next.at - next.ms - at
+  return pause > REST_MS ? 0 : Math.max(0, pause - CALM_MS)
 }
 
 /** The longest time in ms between two successes with a failure between them; 0 if no request failed. */

@@ -237,6 +237,11 @@ export const checkScripts: Scripts = {
       end: true,
     }
   }),
+  'await-return': withApi((datastore, { fleet, settings }) => {
+    const ready = readyNodesOf(fleet, datastore).map(nodeName)
+    const name = settings['NODES']?.split(' ').find((wanted) => !ready.includes(wanted))
+    return { missing: name ? `${name} is not Ready` : '' }
+  }),
   'request-keep': () => ({ end: true }),
   'find-versions': withApi(({ nodes }) => ({
     versions: [...new Set(Object.values(nodes).map(({ version }) => version))],

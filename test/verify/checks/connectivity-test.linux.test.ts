@@ -115,14 +115,18 @@ Test [pod-to-pod-encryption-v2]:`
 })
 
 test('the retries of the test health are reported', async () => {
-  const running = { status: { phase: 'Running', containerStatuses: [{ name: 'app', state: { running: {} } }] } }
+  const running = {
+    status: { phase: 'Running', containerStatuses: [{ name: 'app', state: { running: {} } }] },
+  }
   const line =
     '⚠️ cilium-health validation failed: "172.31.0.6:4240/hello: context deadline exceeded", retrying...'
   expect((await verdictOn(running, `${FAILING}${line}`)).answer.retry).toBe(line)
 })
 
 test('progress, while it runs', async () => {
-  const running = { status: { phase: 'Running', containerStatuses: [{ name: 'app', state: { running: {} } }] } }
+  const running = {
+    status: { phase: 'Running', containerStatuses: [{ name: 'app', state: { running: {} } }] },
+  }
   expect((await verdictOn(running, FAILING)).answer).toMatchObject({
     total: 113,
     done: 3,

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { afterAll, expect, test } from '@jest/globals'
-import { keepRequests, requestLog, startProbe } from '../../../src/verify/drills/probe-scripts.ts'
+import { requestLog, startProbe, stopRequests } from '../../../src/verify/drills/probe-scripts.ts'
 import { parseRequestLog } from '../../../src/verify/report/traffic.ts'
 import { runScript } from '../checks/run-script.ts'
 
@@ -34,7 +34,7 @@ test('a node requests a Service at its address, logs each result, and leaves not
     )
     expect(seen[0]).toBe(place)
   } finally {
-    await runScript(keepRequests('probe', 0), {}, home)
+    await runScript(stopRequests('probe'), {}, home)
     server.close()
   }
   expect(existsSync(join(home, 'own/probe'))).toBe(false)

@@ -44,3 +44,17 @@ test('nodes that are not Ready are waited for on a server', async () => {
   await waitForRecovery(context)
   expect(context.scripts.filter((name) => name === 'check-cluster')).toHaveLength(2)
 })
+
+test.each([
+  ['until it is back', 3],
+  ['for half of the time, if it never seems to be back', Infinity],
+])('a restarted machine is awaited by one script %s, and then the checks decide', async (_, polls) => {
+  let count = 0
+  const context = aContext((script, node) =>
+    script.name === 'await-return' ? { missing: ++count < polls ? 'a' : '' } : healthy(script, node),
+  )
+  const [lost, ...survivors] = (await context.nodes()).servers
+  await waitForRecovery(context, { machines: [lost], survivors })
+  expect(count).toBeGreaterThanOrEqual(3)
+  expect(context.scripts.indexOf('check-server')).toBe(count)
+})

@@ -18,7 +18,10 @@ Action = Callable[[], object]
 CALM_SECONDS = 0.2
 ALERT_SECONDS = 0.1
 # For so long after a failure, more are likely.
-AFTERMATH_SECONDS = 5
+AFTERMATH_SECONDS = 1
+# The pause after a quiet time without failures. `gapsOf` in traffic.ts allows for it.
+REST_SECONDS = 0.5
+QUIET_SECONDS = 10
 
 
 class Log:
@@ -76,27 +79,39 @@ def at_rate(seconds: float, action: Action) -> None:
     _start(loop)
 
 
-def sample(request: Callable[[bool], bool]) -> None:
-    """Starts five requests a second, and ten while one is overdue or has failed lately.
+def sample(request: Callable[[bool], bool], may_rest: bool = True) -> None:
+    """Starts five requests a second, ten while none succeeds or one has just failed, and two in quiet times.
 
-    `request` is told whether one has failed lately, and returns whether it has succeeded.
+    Slow answers alone don't lead to ten, which would make them slower still.
+    `request` is told whether one has just failed, and returns whether it has succeeded.
     """
+    failed_at = time.monotonic() - AFTERMATH_SECONDS
+    # The requests that have started since the last success, and those that have not ended.
+    unanswered: list[None] = []
     pending: list[None] = []
-    alert_until = 0.0
 
-    def send(has_failed: bool) -> None:
-        nonlocal alert_until
-        if not request(has_failed):
-            alert_until = time.monotonic() + AFTERMATH_SECONDS
+    def has_failed(seconds: float) -> bool:
+        return time.monotonic() - failed_at < seconds
+
+    def send() -> None:
+        nonlocal failed_at
+        if request(has_failed(AFTERMATH_SECONDS)):
+            unanswered.clear()
+        else:
+            failed_at = time.monotonic()
         pending.pop()
 
     def loop() -> None:
         while True:
-            has_failed = time.monotonic() < alert_until
-            pause = ALERT_SECONDS if has_failed or pending else CALM_SECONDS
+            unanswered.append(None)
             pending.append(None)
-            _start(partial(send, has_failed))
-            time.sleep(pause)
+            _start(send)
+            time.sleep(ALERT_SECONDS)
+            if has_failed(AFTERMATH_SECONDS) or len(unanswered) > 1:
+                continue
+            time.sleep(CALM_SECONDS - ALERT_SECONDS)
+            if may_rest and not pending and not has_failed(QUIET_SECONDS):
+                time.sleep(REST_SECONDS - CALM_SECONDS)
 
     _start(loop)
 

@@ -6,7 +6,9 @@ import json
 import select
 import ssl
 from collections.abc import Mapping
+from functools import lru_cache
 from http.client import HTTPConnection, HTTPException, HTTPSConnection
+from pathlib import Path
 from typing import Any, NamedTuple
 
 from lib import node
@@ -38,13 +40,19 @@ class Response(NamedTuple):
         return parsed if isinstance(parsed, dict) else {}
 
 
-def tls_context(identity: Identity) -> ssl.SSLContext:
-    """Raises OSError if the certificates don't exist yet."""
-    tls = node.DATA / 'server/tls'
+@lru_cache(8)
+def _load_context(files: tuple[Path, ...], _changed_at: object) -> ssl.SSLContext:
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.load_verify_locations(tls / identity.authority)
-    context.load_cert_chain(tls / f'{identity.client}.crt', tls / f'{identity.client}.key')
+    context.load_verify_locations(files[0])
+    context.load_cert_chain(files[1], files[2])
     return context
+
+
+def tls_context(identity: Identity) -> ssl.SSLContext:
+    """Loads the certificates again only if they have changed. Raises OSError if they don't exist yet."""
+    names = identity.authority, f'{identity.client}.crt', f'{identity.client}.key'
+    files = tuple(node.DATA / 'server/tls' / name for name in names)
+    return _load_context(files, tuple(file.stat().st_ctime_ns for file in files))
 
 
 def connect(host: str, port: int, identity: Identity | None, seconds: float) -> HTTPConnection:
@@ -94,11 +102,12 @@ def fetch(
     body: str | None = None,
     headers: Mapping[str, str] | None = None,
     method: str = 'POST',
+    host: str = '127.0.0.1',
 ) -> Response:
-    """Sends a GET to this machine, or `method` if there is a body. `seconds` limits each silence. Never raises."""
-    connection = take_connection((port, identity), seconds)
+    """Sends a GET, or `method` if there is a body. `seconds` limits each silence. Never raises."""
+    connection = take_connection((host, port, identity), seconds)
     try:
-        connection = connection or connect('127.0.0.1', port, identity, seconds)
+        connection = connection or connect(host, port, identity, seconds)
         connection.request('GET' if body is None else method, path, body, dict(headers or {}))
         response = connection.getresponse()
         text = response.read().decode(errors='replace')
@@ -106,7 +115,7 @@ def fetch(
         if connection:
             connection.close()
         return Response(0, error=error)
-    keep_connection((port, identity), connection)
+    keep_connection((host, port, identity), connection)
     return Response(response.status, text)
 
 

@@ -21,8 +21,8 @@ DIRECT = api.Route(ADDRESS, float(node.setting('REQUEST_TIMEOUT')), is_new_clien
 BALANCER = node.setting('BALANCER')
 BALANCER_SECONDS = 3
 # While all is well, one in so many reads through the load balancer is that of a new client.
-READS_PER_CLIENT = 5
-# Without an accepted write for so long, this server's API counts as stalled.
+READS_PER_CLIENT = 10
+# If an accepted write is overdue by so long, this server's API counts as stalled.
 STALLED_SECONDS = 0.5
 # The ConfigMap keeps only so many numbers, as etcd stores all of it again for each write.
 KEPT = 50
@@ -50,10 +50,10 @@ class Writer:
         # The numbers to delete from it, and the highest that ever was among these.
         self.spent: list[int] = []
         self.floor = 0
-        self.direct_at = time.monotonic()
+        self.due_at = time.monotonic()
 
     def is_stalled(self) -> bool:
-        return time.monotonic() - self.direct_at > STALLED_SECONDS
+        return time.monotonic() - self.due_at > STALLED_SECONDS
 
     def write(self, route: api.Route) -> bool:
         """Whether it was accepted."""
@@ -66,7 +66,8 @@ class Writer:
         if answer is None:
             return False
         if route == DIRECT:
-            self.direct_at = time.monotonic()
+            # A slow API is not stalled. Further writes to its ConfigMap would only conflict with this one.
+            self.due_at = time.monotonic() + min(3 * (time.monotonic() - started), BALANCER_SECONDS)
         present = {int(key) for key in answer.get('data', {}) if key.isdigit()}
         with self.lock:
             for lost in sorted((expected & self.kept) - present):
@@ -91,10 +92,15 @@ def new_client() -> api.Route:
     return api.Route(next(turns), BALANCER_SECONDS, BALANCER, is_new_client=True)
 
 
+def old_client(address: str) -> api.Route:
+    """Only connections that work are kept, so it soon avoids a server that hangs."""
+    return api.Route(address, BALANCER_SECONDS, BALANCER)
+
+
 def read_through_balancer(has_failed: bool) -> bool:
     """An open connection shows when a gap begins. Only new ones show whether a lost server is still used."""
     is_new = has_failed or next(reads) % READS_PER_CLIENT == 0
-    return read('balancer', new_client() if is_new else api.Route(addresses[0], BALANCER_SECONDS, BALANCER))
+    return read('balancer', new_client() if is_new else old_client(addresses[0]))
 
 
 def parse_time(stamp: str) -> float:
@@ -144,14 +150,14 @@ def fetch_uid() -> object:
 def watch_drill(writer: Writer) -> None:
     background.with_pauses(partial(writer.write, DIRECT))
     background.with_pauses(partial(read, 'read', DIRECT))
-    background.with_pauses(partial(watch_leader, writer), calm=1, alert=0.2)
+    background.with_pauses(partial(watch_leader, writer), calm=2, alert=0.2)
     for lease in node.setting('LEASES').split():
         # A lease has its own times, and shows a lost holder's last renewal for 15 s or more.
-        background.with_pauses(partial(watch_lease, lease), calm=3, alert=1)
+        background.with_pauses(partial(watch_lease, lease), calm=5, alert=1)
     if BALANCER:
         background.sample(read_through_balancer)
         # One server whose API hangs is no outage: a write counts if any of them accepts it.
-        background.at_rate(0.3, lambda: writer.is_stalled() and writer.write(new_client()))
+        background.at_rate(0.3, lambda: writer.is_stalled() and writer.write(old_client(next(turns))))
 
 
 def create_writers(owner: object) -> list[Writer]:

@@ -1,4 +1,4 @@
-"""Requests URL five to ten times a second in the background, at ADDRESS and PORT.
+"""Requests URL up to ten times a second in the background, at ADDRESS and PORT.
 
 Fails with the reason if one of the first FIRST requests does.
 """
@@ -66,7 +66,7 @@ def main() -> None:
         share = f'{len(failures)} of {count} requests failed: ' if len(failures) < count else ''
         node.fail(share + failures[0])
     background.detach(log)
-    background.sample(lambda _: probe()[0])
+    background.sample(lambda _: probe()[0], may_rest=bool(node.setting('MAY_REST')))
     log.wait_until_over()
 
 

@@ -1,6 +1,7 @@
 """Runs a program of lib/background.py in the foreground, in a time that passes only while all threads sleep.
 
-Each request has that time in the header X-Seconds. A response with the header X-Hangs counts as none.
+Each request has that time in the header X-Seconds. A response with the header X-Hangs counts as none,
+and one with X-Slow takes a second.
 """
 
 import heapq
@@ -57,6 +58,8 @@ def send_time(connection, *arguments, **options):
 
 def hang_or_respond(connection):
     response = getresponse(connection)
+    if response.getheader('X-Slow'):
+        sleep(1)
     if response.getheader('X-Hangs'):
         sleep(TIMEOUT_SECONDS)
         raise socket.timeout('timed out')

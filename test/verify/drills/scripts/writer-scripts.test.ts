@@ -14,13 +14,14 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 import { afterEach, beforeEach, expect, test } from '@jest/globals'
-import { startWatch } from '../../../../src/verify/drills/probe-scripts.ts'
+import { awaitReturn, keepRequests, startWatch } from '../../../../src/verify/drills/probe-scripts.ts'
 import {
   findDrill,
   readWrites,
   startWriter,
   stopWriter,
 } from '../../../../src/verify/drills/writer-scripts.ts'
+import { logsOf, longestOutage, parseRequestLog } from '../../../../src/verify/report/traffic.ts'
 import { withPythonSetUp } from '../../../platform/nodes/scripts/virtual-clock.ts'
 import { runScript } from '../../checks/run-script.ts'
 import virtualThreads from './virtual-threads.py'
@@ -116,7 +117,7 @@ interface Call {
   body: { data?: Record<string, string | null>; metadata?: object }
 }
 
-/** An API, its etcd and a load balancer. @param fault a status, a body or `hangs` instead of the usual answer */
+/** An API, its etcd and a load balancer. @param fault a status, a body, `slow` or `hangs` instead of the usual answer */
 async function serve(fault: (call: Call) => unknown = () => undefined) {
   const credentials = createCredentials()
   const calls: Call[] = []
@@ -127,16 +128,19 @@ async function serve(fault: (call: Call) => unknown = () => undefined) {
     maps[url] = Object.fromEntries(entries.filter(([, value]) => value !== null))
     return { metadata: { uid: 'own' }, data: maps[url], leader: '7' }
   }
+  const respond = (response, call: Call) => {
+    const answer = fault(call)
+    if (typeof answer === 'string') response.setHeader(`X-${answer}`, 'yes')
+    if (typeof answer === 'number' && answer) response.writeHead(answer).end('{"message":"leader\\nchanged"}')
+    else response.end(JSON.stringify(answer && answer !== 'slow' ? answer : apply(call)))
+  }
   for (const [place, address] of Object.entries(PLACES)) {
     const server = createServer({ ...credentials, keepAliveTimeout: 0 }, async (request, response) => {
       const { method, url, headers } = request
       const body = Number(headers['content-length']) ? await json(request) : {}
       const call = { place, method, url, body, seconds: Number(headers['x-seconds']) }
       calls.push(call)
-      const answer = fault(call) || apply(call)
-      if (answer === 'hangs') response.setHeader('X-Hangs', 'yes')
-      if (typeof answer === 'number') response.writeHead(answer).end('{"message":"leader\\nchanged"}')
-      else response.end(JSON.stringify(answer))
+      respond(response, call)
     })
     servers.push(server.on('connection', () => connections[place]++))
     await once(server.listen(...address), 'listening')
@@ -200,10 +204,10 @@ test('a drill blocks other drills until its own run stops it', async () => {
   expect(await find()).toMatchObject({ run: '' })
 })
 
-test('while all is well, a drill opens one connection a second', async () => {
+test('while all is well, a drill opens one connection in two seconds', async () => {
   const { calls, connections } = await serve()
   await runFor(9, drill)
-  expect(connections).toEqual({ api: 1, etcd: 1, balancer: 1 + 10 })
+  expect(connections).toEqual({ api: 1, etcd: 1, balancer: 1 + 5 })
   expect(calls.filter(({ method }) => method === 'PATCH')).toHaveLength(50)
   expect(calls.some(({ url }) => url.endsWith('leases/kube-scheduler'))).toBe(true)
 })
@@ -211,15 +215,24 @@ test('while all is well, a drill opens one connection a second', async () => {
 test.each([
   [1.01, 2.99],
   [1.19, 3.01],
-  [1.1, 1.45],
+  [1.3, 1.65],
+  [12.01, 13.99],
+  [12.25, 14.01],
+  [12.49, 13.09],
 ])('an outage from %f to %f s is measured to within 0.3 s', async (from, until) => {
   await serve(({ seconds }) => seconds > from && seconds < until && 500)
-  await runFor(3, drill)
-  const writes = await summaryOf(0)
-  for (const { longestGapMs } of [writes, writes.reads, writes.balancer]) {
-    expect(longestGapMs).toBeGreaterThanOrEqual((until - from) * 1000)
-    expect(longestGapMs).toBeLessThanOrEqual((until - from + 0.3) * 1000)
-  }
+  const logs = [parseRequestLog('a', await runFor(Math.ceil(until), drill))]
+  const gaps = ['read', 'balancer'].map((kind) => longestOutage(logsOf({ logs }, kind)[0]))
+  for (const ms of [(await summaryOf(0)).longestGapMs, ...gaps])
+    expect(Math.abs(ms - (until - from) * 1000)).toBeLessThanOrEqual(300)
+})
+
+test('in quiet times, a drill asks the load balancer twice a second', async () => {
+  const { calls } = await serve()
+  await runFor(14, drill)
+  expect(
+    calls.filter(({ place, seconds }) => place === 'balancer' && seconds >= 10 && seconds < 14),
+  ).toHaveLength(8)
 })
 
 test('an election is measured to within 0.3 s', async () => {
@@ -233,7 +246,7 @@ test('an election is measured to within 0.3 s', async () => {
 
 test('after a failure, each read through the load balancer is that of a new client', async () => {
   const { calls, connections } = await serve(({ place, seconds }) => place === 'balancer' && !seconds && 500)
-  await runFor(2, drill)
+  await runFor(0, drill)
   expect(calls.filter(({ place }) => place === 'balancer')).toHaveLength(connections.balancer)
 })
 
@@ -244,6 +257,38 @@ test('a server whose own API hangs is no outage while the load balancer passes w
   expect(writes.refused).toBeGreaterThan(0)
   expect(writes.accepted).toBeGreaterThan(15)
   expect(writes.longestGapMs).toBeLessThan(1_000)
+})
+
+test('an API that is merely slow gets no more requests than a fast one', async () => {
+  const { calls } = await serve(() => 'slow')
+  await runFor(10, drill)
+  const late = calls.filter(({ place, seconds }) => place === 'balancer' && seconds >= 5 && seconds < 10)
+  expect(late.map(({ method }) => method)).toEqual(Array(25).fill('GET'))
+})
+
+test('a returning server is awaited until its API is ready, and then its node', async () => {
+  const answers = { '/readyz': 500 }
+  await serve(({ url }) => answers[url])
+  const script = awaitReturn([{ name: 'a', role: 'server', privateIp: BALANCER }])
+  const missing = async () =>
+    (await runScript({ ...script, settings: { ...script.settings, WITHIN: '0' } }, {}, home)).answer.missing
+  expect(await missing()).toBe(`the API at ${BALANCER} is not ready`)
+  answers['/readyz'] = 200
+  expect(await missing()).toBe('a is not Ready')
+  answers['/api/v1/nodes/a'] = { status: { conditions: [{ type: 'Ready', status: 'True' }] } }
+  expect(await missing()).toBe('')
+})
+
+test('one command keeps the requests going that still run, and no others', async () => {
+  const until = (source) => join(home, 'own', source, 'until')
+  for (const source of ['drill', 'probe']) {
+    mkdirSync(join(home, 'own', source), { recursive: true })
+    writeFileSync(until(source), '1000')
+  }
+  writeFileSync(join(home, 'own/probe/pid'), String(process.pid))
+  await runScript(keepRequests(), {}, home)
+  expect(readFileSync(until('drill'), 'utf8')).toBe('1000')
+  expect(Number(readFileSync(until('probe'), 'utf8'))).toBeGreaterThan(1000)
 })
 
 test('of numbered writes, only the one that was accepted and then forgotten is lost', async () => {

@@ -16,10 +16,13 @@ import { targetContext } from './target-context.ts'
 /** Minimum interval at any speed, for busy two-core machines. */
 const SHORTEST_INTERVAL_MS = 500
 const SHORTEST_TIMEOUT_MS = 500
-/** A target that has passed so many checks in a row is checked only at this interval, which saves CPU. */
-const STEADY = { checks: 20, intervalMs: 2_000 }
+/** A target with the same result in so many checks in a row is checked less often, which saves CPU. */
+const STEADY = { checks: 10, passingMs: 4_000, failingMs: 2_000 }
 
-const isSteady = ({ check: { streak } }: Target) => streak.passed && streak.length >= STEADY.checks
+function isDueIn(round: number, intervalMs: number, { check: { streak } }: Target): boolean {
+  const pauseMs = streak.passed ? STEADY.passingMs : STEADY.failingMs
+  return streak.length < STEADY.checks || round % Math.ceil(pauseMs / intervalMs) === 0
+}
 
 /** Checks all targets of a group at each interval, as long as the group exists. A silent target does not delay the checks of the others. */
 export function startHealthChecks(cloud: Cloud, groupArn: string): void {
@@ -41,9 +44,8 @@ export function startHealthChecks(cloud: Cloud, groupArn: string): void {
         (group.healthCheck.intervalSeconds * 1000) / world.speed,
         SHORTEST_INTERVAL_MS,
       )
-      const isFullRound = round % Math.ceil(STEADY.intervalMs / interval) === 0
       const due = [...group.targets].filter(
-        ([key, target]) => !waiting.has(key) && (isFullRound || !isSteady(target)),
+        ([key, target]) => !waiting.has(key) && isDueIn(round, interval, target),
       )
       for (const [key, target] of due) {
         waiting.add(key)
