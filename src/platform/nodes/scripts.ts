@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { crashList } from '../../decisions/failures/crash-loop.ts'
 import { LIFETIME_KEYS, type Tags } from '../../decisions/state/tags.ts'
-import { defineScript, pythonFunction, pythonProgram } from './define-script.ts'
+import { compressPython, defineScript, pythonFunction, pythonProgram } from './define-script.ts'
 import type { NodeAddress } from './node-runner.ts'
 import { preparationFor } from './prepare-machine.ts'
 import deleteNodesBody from './scripts/kubernetes/delete-nodes.sh'
@@ -135,7 +135,8 @@ interface FirstServer extends Configured {
 export const startFirstServer = (options: FirstServer) =>
   defineScript({
     name: 'start-first-server',
-    body: `${pythonFunction('preset_charts', presetCharts)}${startFirstServerBody}`,
+    // Compressed, as users' settings get the rest of this command.
+    body: `${pythonFunction('preset_charts', compressPython(presetCharts))}${startFirstServerBody}`,
     answer: started,
     settings: {
       ...configuredSettings([options.node], options),
