@@ -353,7 +353,6 @@ from __future__ import annotations
 import os
 import threading
 import time
-from functools import partial
 from pathlib import Path
 from typing import Callable
 
