@@ -215,6 +215,18 @@ test('while all is well, a drill opens one connection in two seconds', async () 
 test.each([
   [1.01, 2.99],
   [1.19, 3.01],
+  [1.1, 1.45],
+])('an outage from %f to %f s is never understated, and overstated by at most 0.3 s', async (from, until) => {
+  await serve(({ seconds }) => seconds > from && seconds < until && 500)
+  await runFor(3, drill)
+  const writes = await summaryOf(0)
+  for (const { longestGapMs } of [writes, writes.reads, writes.balancer]) {
+    expect(longestGapMs).toBeGreaterThanOrEqual((until - from) * 1000)
+    expect(longestGapMs).toBeLessThanOrEqual((until - from + 0.3) * 1000)
+  }
+})
+
+test.each([
   [1.3, 1.65],
   [12.01, 13.99],
   [12.25, 14.01],
