@@ -34,7 +34,8 @@ function addMember(datastore: Datastore, machine: Machine): void {
 }
 
 export function createDatastore(fleet: Fleet, machine: Machine, from: Partial<Datastore>): void {
-  const [id, ca] = [randomBytes(4).toString('hex'), randomBytes(32).toString('hex')]
+  // A key of digits alone would come first in `datastores`, whatever its age.
+  const [id, ca] = [`etcd-${randomBytes(4).toString('hex')}`, randomBytes(32).toString('hex')]
   const datastore = { ca, token: '', nodes: {}, ciliumManifest: '', ...from, id, members: [] }
   fleet.datastores[id] = datastore
   machine.disk.datastore = id
