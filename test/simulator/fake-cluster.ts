@@ -14,17 +14,15 @@ import { openAccount } from './account/open-account.ts'
 import { joinSite, type OwnMachine, turnOffOwn, turnOnOwn } from './account/site.ts'
 import { type DirectCloud, sendDirectly } from './direct-calls.ts'
 import { serveAccount, type Watch } from './fake-cloud.ts'
-import { skipWaits } from './skip-waits.ts'
+import { closeInVirtualTime, skipWaits } from './skip-waits.ts'
 
 const opened: Awaited<ReturnType<typeof serveAccount>>[] = []
 const cloudOfClient = new WeakMap<object, DirectCloud | undefined>()
 const original = Object.getOwnPropertyDescriptor(Client.prototype, 'send') as PropertyDescriptor
 
-afterEach(async () => {
+afterEach(() => {
   Object.defineProperty(Client.prototype, 'send', original)
-  const clouds = opened.splice(0)
-  for (const { stop } of clouds) await stop()
-  const [mistake] = clouds.flatMap(({ errors }) => errors)
+  const [mistake] = opened.splice(0).flatMap(({ errors }) => errors)
   if (mistake) throw mistake
 })
 
@@ -55,6 +53,7 @@ export async function fakeCluster(settings: Record<string, unknown> = {}, watch?
   const cloud = await serveAccount(openAccount(clock, { speed: 200, hasTimers: false }), watch)
   const { world, fleet, served, authority } = cloud
   opened.push(cloud)
+  closeInVirtualTime(cloud.stop)
   Object.defineProperty(Client.prototype, 'send', { ...original, get: () => send })
   Object.assign(process.env, {
     AWS_ENDPOINT_URL: cloud.endpoint,

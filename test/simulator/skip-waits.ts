@@ -4,11 +4,24 @@ import { replaceMembers } from './process/replace-members.ts'
 import { seededRandom, virtualTimers } from './process/timers.ts'
 import { type VirtualTime, virtualTime } from './virtual-time.ts'
 
-let current: { time: VirtualTime; stop(): void } | undefined
-afterEach(() => {
-  current?.stop()
+let current: { time: VirtualTime; freeze(): void; restore(): void } | undefined
+const closers: (() => Promise<unknown>)[] = []
+
+/** For a server that may still have requests when the test ends. Their retries then get timers that never fire. */
+export const closeInVirtualTime = (close: () => Promise<unknown>): void => void closers.push(close)
+
+export async function endVirtualTime(): Promise<void> {
+  const [ending, open] = [current, closers.splice(0)]
   current = undefined
-})
+  ending?.freeze()
+  try {
+    for (const close of open) await close()
+    if (open.length) await ending?.time.idle()
+  } finally {
+    ending?.restore()
+  }
+}
+afterEach(endVirtualTime)
 
 /**
  * Until the end of the test, timers, `Date.now` and `performance.now` run in virtual time, as in a simulated process.
@@ -25,8 +38,7 @@ export function skipWaits(): VirtualTime {
     replaceMembers(Date, { now: time.now }),
     replaceMembers(performance, { now: () => time.now() - origin }),
     replaceMembers(Math, { random: seededRandom() }),
-    time.keepRunning(),
   ]
-  current = { time, stop: () => stops.map((stop) => stop()) }
+  current = { time, freeze: time.keepRunning(), restore: () => stops.map((stop) => stop()) }
   return time
 }

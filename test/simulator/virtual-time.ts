@@ -77,6 +77,7 @@ export function virtualTime(start: number) {
     now: () => now,
     after,
     advance,
+    idle,
     keepRunning,
     runUntil,
     pass,
