@@ -33,7 +33,9 @@ export async function publishReport(
 ): Promise<void> {
   const report = compare(found, paths['compare-with'])
   kit.output('verdict', report.verdict)
-  noteVerdict(kit.env, report.cluster, describeFailures(report))
+  const verdict = describeFailures(report)
+  const hadDrill = report.findings.some(({ kind, status }) => kind === 'drill' && status !== 'skip')
+  noteVerdict(kit.env, report.cluster, verdict ? { verdict, hadDrill } : undefined)
   const { path, fault, faults } = await publishFiles(report, kit, paths)
   // The report may have gone to /dev/stdout, which can't be read again.
   const isFile = !fault && (await stat(path)).isFile()

@@ -114,7 +114,7 @@ test('the command line hides findings in the log only if it can print them from 
 test('the post step of the same job and cluster can read what has failed', async () => {
   const { kit } = publishing()
   await expect(publishReport(report('fail'), kit)).rejects.toFailWith('verification-failed')
-  expect(readFailedVerdict(kit.env, 'pr-42')).toBe('etcd: quorum lost')
+  expect(readFailedVerdict(kit.env, 'pr-42')).toEqual({ verdict: 'etcd: quorum lost', hadDrill: false })
   expect(readFailedVerdict(kit.env, 'pr-43')).toBeUndefined()
   expect(readFailedVerdict({ ...kit.env, GITHUB_RUN_ID: '2' }, 'pr-42')).toBeUndefined()
 })
@@ -124,4 +124,15 @@ test('a later pass leaves no failure for the post step', async () => {
   await expect(publishReport(report('fail'), kit)).rejects.toFailWith('verification-failed')
   await publishReport(report('pass'), kit)
   expect(readFailedVerdict(kit.env, 'pr-42')).toBeUndefined()
+})
+
+test.each([
+  ['fail', true],
+  ['skip', false],
+])('the post step learns whether a drill has run: %s', async (status, hadDrill) => {
+  const { kit } = publishing()
+  const failed = report('fail')
+  failed.findings.push({ ...failed.findings[0], kind: 'drill', name: 'lose-one-server', status })
+  await expect(publishReport(failed, kit)).rejects.toFailWith('verification-failed')
+  expect(readFailedVerdict(kit.env, 'pr-42')).toMatchObject({ hadDrill })
 })

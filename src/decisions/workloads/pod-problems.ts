@@ -69,7 +69,7 @@ function isExplainedElsewhere(scene: Scene, pod: Pod): boolean {
   // RKE2's own pods restart while a cluster comes up, and in drills.
   const isFromStart = pod.containers.every(({ end }) => !end || end.at < (history?.since ?? scene.now - 60))
   return (
-    (pod.ready && isPartOfRke2(subjectOf(pod)) && (isFromStart || Boolean(scene.verdict))) ||
+    (pod.ready && isPartOfRke2(subjectOf(pod)) && (isFromStart || Boolean(scene.hadDrill))) ||
     findOwner(scene, pod)?.isComplete ||
     (owner.kind !== 'Job' && pod.replicas.every(({ node }) => lost.includes(node))) ||
     claims.some(

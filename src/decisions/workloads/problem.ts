@@ -72,6 +72,8 @@ export interface Scene extends Snapshot {
   readonly links?: Links
   /** What a check or a drill of this job has failed with. */
   readonly verdict?: string | undefined
+  /** Whether that verification has disrupted machines on purpose. */
+  readonly hadDrill?: boolean
 }
 
 /** Shortens a message in the middle, because the cause comes last. */

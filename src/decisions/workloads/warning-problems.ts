@@ -85,7 +85,7 @@ function isOver(scene: Scene, event: Event): boolean {
     (!namespace || namespace === SYSTEM) && lastAt < (history?.since ?? now - CURRENT_SECONDS)
   if (isFromStart || isPartOfRke2(event) || ROUTINE.test(`${reason}: ${message}`)) return true
   // Drills restart machines.
-  if (scene.verdict && reason === 'Rebooted') return true
+  if (scene.hadDrill && reason === 'Rebooted') return true
   // Refusals have their own rule.
   if (reason === 'FailedCreate' && /(Set|^Job|Controller)$/.test(kind)) return true
   const isBound = claims.some((claim) => claim.uid === uid && claim.phase === 'Bound')

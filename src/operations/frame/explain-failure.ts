@@ -32,7 +32,7 @@ export async function explainFailure(record: JobRecord, kit: Kit): Promise<void>
   try {
     const scene = await Promise.race([readCluster(record, logsOf, { ...kit, signal }), deadline()])
     if (!scene) return
-    const report = reportWorkloads({ ...scene, verdict: readFailedVerdict(kit.env, cluster) }, logsOf)
+    const report = reportWorkloads({ ...scene, ...readFailedVerdict(kit.env, cluster) }, logsOf)
     if (report.problems.some(({ kind }) => kind === 'node')) noteClusterFailure(kit.env)
     log[report.hasCause ? 'warning' : 'info'](report.first, OUTCOME)
     for (const line of [...report.lines, ...report.logs.map(logText)]) log.info(line, OUTCOME)

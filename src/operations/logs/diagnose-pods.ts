@@ -34,7 +34,7 @@ export async function diagnosePods(
     const { clusterName } = context.spec
     const recording = findRecording(env, clusterName)
     const scene = await readScene(context, servers, { ...QUERY, logsOf, recording })
-    const report = reportWorkloads({ ...scene, verdict: readFailedVerdict(env, clusterName) }, logsOf)
+    const report = reportWorkloads({ ...scene, ...readFailedVerdict(env, clusterName) }, logsOf)
     const files = report.logs.filter(({ fault }) => !fault).map((log) => [pathOf(log), log.text] as const)
     return {
       lines: [

@@ -173,13 +173,20 @@ describe('rank', () => {
       containers: [{ ...pod.containers[0], restarts: 1, startedAt: scene.now, end }],
     })
     expect(reportOn(scene).first).toContain('cilium-operator')
-    expect(reportOn({ ...scene, verdict: 'db has one replica' }).problems).toHaveLength(1)
+    expect(reportOn({ ...scene, verdict: 'db has one replica', hadDrill: true }).problems).toHaveLength(1)
+    expect(reportOn({ ...scene, verdict: 'cilium: not ready' }).problems).toHaveLength(2)
+  })
+
+  test('without a drill, a reboot is a lead after a failed check', () => {
+    const scene = { ...aScene('with-ingress'), verdict: 'etcd: no leader' }
+    scene.events.unshift(aWarning(scene, { kind: 'Node', namespace: '', reason: 'Rebooted' }))
+    expect(reportOn(scene).problems.at(-1)?.title).toContain('Rebooted')
   })
 
   test.each(['CgroupV1', 'Rebooted'])(
     'the warning %s of a node that a drill restarted is no lead',
     (reason) => {
-      const scene = { ...aScene('with-ingress'), verdict: 'db has one replica' }
+      const scene = { ...aScene('with-ingress'), verdict: 'db has one replica', hadDrill: true }
       scene.events.unshift(aWarning(scene, { kind: 'Node', namespace: '', reason }))
       expect(reportOn(scene).problems).toHaveLength(1)
     },
