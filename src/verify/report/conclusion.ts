@@ -139,7 +139,9 @@ export function describeScope(report: Report): string {
 }
 
 /** `3.4 s`, `25 ms`, `120`, `3 of 200 (1.5 %)`. */
-export function formatFigure({ value, unit, of }: Finding['figures'][number]): string {
+export function formatFigure({ name, value, unit, of }: Finding['figures'][number]): string {
+  // Probes are more frequent while they fail, so a percentage would overstate what a client sees.
+  if (of && name === 'probes failed') return `${value} of ${of}`
   if (of) return `${value} of ${of} (${((value / of) * 100).toFixed(1)} %)`
   if (unit === 'count') return String(value)
   if (unit === 'ms' && value < 1000) return `${Math.round(value)} ms`

@@ -39,7 +39,7 @@ test.each([
   // On one node only, and until the end.
   [{ probeGap: 2000 }, 'longest probe gap: 2.4 s, above the limit of 2.0 s'],
   [{ probeLatency: 50 }, 'slowest 1 % of probes: 80 ms, above the limit of 50 ms'],
-  [{ failedProbes: 0 }, 'probes failed: 2 of 6 (33.3 %), above the limit of 0'],
+  [{ failedProbes: 0 }, 'probes failed: 2 of 6, above the limit of 0'],
 ])('limits %j: %s', (limits, detail) => {
   expect(evaluateTraffic(pass('fine'), BUMPY, limits)).toMatchObject({
     status: detail === 'fine' ? 'pass' : 'fail',
@@ -142,7 +142,7 @@ test('a drill requests the application from two nodes that stay, fails above a l
   expect([...probers]).toEqual(['pr-42-server-2 10.43.0.20', 'pr-42-agent-2 10.43.0.20'])
   expect(drill).toMatchObject({
     status: 'fail',
-    detail: expect.stringContaining('probes failed: 2 of 4 (50.0 %), above the limit of 1'),
+    detail: expect.stringContaining('probes failed: 2 of 4, above the limit of 1'),
   })
   expect(readFileSync(drill?.requestLog ?? '', 'utf8')).toContain(
     '1970-01-01T00:00:00.100Z,pr-42-agent-2,probe,failed,1,"status 503"\n',
