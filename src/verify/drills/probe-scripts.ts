@@ -69,7 +69,7 @@ export const readyNodes = (names: readonly string[], wanted = 0) =>
     answer: z.object({ ready: z.number(), end }),
   })
 
-/** What these machines still lack after a restart; empty if nothing. Waits on another server for up to 30 s. */
+/** What these machines still lack after a restart; empty if nothing. Waits on another server for up to a minute. */
 export const awaitReturn = (machines: readonly ClusterNode[]) =>
   defineScript({
     name: 'await-return',
@@ -77,9 +77,10 @@ export const awaitReturn = (machines: readonly ClusterNode[]) =>
     settings: {
       ADDRESSES: machines.flatMap(({ role, privateIp }) => (role === 'server' ? privateIp : [])).join(' '),
       NODES: machines.map(({ name }) => name).join(' '),
-      WITHIN: '30',
+      WITHIN: '60',
     },
     answer: z.object({ missing: z.string() }),
+    timeoutSeconds: 120,
     pollMs: 2_000,
   })
 

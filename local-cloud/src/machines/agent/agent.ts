@@ -25,6 +25,8 @@ export interface AgentOptions extends AgentConfig {
 
 /** The real agent's waits, in seconds. Between two health pings: */
 const HEALTH_PING_SECONDS = 300
+/** At any speed, to save CPU. The polls keep the node online. */
+const SHORTEST_PING_SECONDS = 10
 /** After a response within a second the agent waits 2 to 2.5 seconds. */
 const QUICK_ANSWER_MS = 1_000
 const AFTER_QUICK_ANSWER_SECONDS = 2
@@ -41,7 +43,8 @@ export async function runAgent(options: AgentOptions): Promise<void> {
   // With a role, the agent also works on a machine that could not register.
   await identity.register().catch(report)
   await retryForever(() => reportInstance(api, identity), identity.nodeId, pause)
-  setInterval(() => void reportInstance(api, identity).catch(report), (HEALTH_PING_SECONDS * 1000) / speed)
+  const pingSeconds = Math.max(HEALTH_PING_SECONDS / speed, SHORTEST_PING_SECONDS)
+  setInterval(() => void reportInstance(api, identity).catch(report), pingSeconds * 1000)
   let rebooting = false
   const commands = createCommands({
     api,

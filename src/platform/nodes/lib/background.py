@@ -67,12 +67,13 @@ def _start(action: Action) -> None:
     threading.Thread(target=action, daemon=True).start()
 
 
-def at_rate(seconds: float, action: Action) -> None:
-    """Starts the action every so many seconds, however long it takes."""
+def at_rate(seconds: float, action: Action, is_needed: Action = lambda: True) -> None:
+    """Starts the action every so many seconds if it is needed, however long it takes."""
 
     def loop() -> None:
         while True:
-            _start(action)
+            if is_needed():
+                _start(action)
             time.sleep(seconds)
 
     _start(loop)

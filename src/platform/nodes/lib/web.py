@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import select
 import ssl
+import threading
 from collections.abc import Mapping
 from functools import lru_cache
 from http.client import HTTPConnection, HTTPException, HTTPSConnection
@@ -40,6 +41,10 @@ class Response(NamedTuple):
         return parsed if isinstance(parsed, dict) else {}
 
 
+# Threads that start together would each load the certificates.
+_loading = threading.Lock()
+
+
 @lru_cache(8)
 def _load_context(files: tuple[Path, ...], _changed_at: object) -> ssl.SSLContext:
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
@@ -52,7 +57,8 @@ def tls_context(identity: Identity) -> ssl.SSLContext:
     """Loads the certificates again only if they have changed. Raises OSError if they don't exist yet."""
     names = identity.authority, f'{identity.client}.crt', f'{identity.client}.key'
     files = tuple(node.DATA / 'server/tls' / name for name in names)
-    return _load_context(files, tuple(file.stat().st_ctime_ns for file in files))
+    with _loading:
+        return _load_context(files, tuple(file.stat().st_ctime_ns for file in files))
 
 
 def connect(host: str, port: int, identity: Identity | None, seconds: float) -> HTTPConnection:

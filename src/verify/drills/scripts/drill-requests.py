@@ -157,7 +157,7 @@ def watch_drill(writer: Writer) -> None:
     if BALANCER:
         background.sample(read_through_balancer)
         # One server whose API hangs is no outage: a write counts if any of them accepts it.
-        background.at_rate(0.3, lambda: writer.is_stalled() and writer.write(old_client(next(turns))))
+        background.at_rate(0.3, lambda: writer.write(old_client(next(turns))), writer.is_stalled)
 
 
 def create_writers(owner: object) -> list[Writer]:

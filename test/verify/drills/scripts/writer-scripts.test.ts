@@ -14,6 +14,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 import { afterEach, beforeEach, expect, test } from '@jest/globals'
+import * as z from 'zod'
+import { defineScript, pythonProgram } from '../../../../src/platform/nodes/define-script.ts'
 import { awaitReturn, keepRequests, startWatch } from '../../../../src/verify/drills/probe-scripts.ts'
 import {
   findDrill,
@@ -289,6 +291,18 @@ test('a returning server is awaited until its API is ready, and then its node', 
   expect(await missing()).toBe('a is not Ready')
   answers['/api/v1/nodes/a'] = { status: { conditions: [{ type: 'Ready', status: 'True' }] } }
   expect(await missing()).toBe('')
+})
+
+test('threads load the certificates once, and again after they were replaced', async () => {
+  createCredentials()
+  const body = pythonProgram(`from concurrent.futures import ThreadPoolExecutor
+from lib import node, web
+contexts = set(ThreadPoolExecutor(8).map(web.tls_context, [web.ADMINISTRATOR] * 8))
+file = node.DATA / 'server/tls/client-admin.crt'
+file.write_bytes(file.read_bytes())
+node.answer({'loads': len(contexts), 'isStale': web.tls_context(web.ADMINISTRATOR) in contexts})`)
+  const { answer } = await runScript(defineScript({ name: 'tls', body, answer: z.unknown() }), {}, home)
+  expect(answer).toEqual({ loads: 1, isStale: false })
 })
 
 test('one command keeps the requests going that still run, and no others', async () => {
