@@ -79,11 +79,11 @@ def at_rate(seconds: float, action: Action, is_needed: Action = lambda: True) ->
     _start(loop)
 
 
-def sample(request: Callable[[bool], bool], may_rest: bool = True) -> None:
+def sample(request: Callable[[], bool], may_rest: bool = True) -> None:
     """Starts five requests a second, ten while none succeeds or one has just failed, and two in quiet times.
 
     Slow answers alone don't lead to ten, which would make them slower still.
-    `request` is told whether one has just failed, and returns whether it has succeeded.
+    `request` returns whether it has succeeded.
     """
     failed_at = time.monotonic() - AFTERMATH_SECONDS
     # The requests that have started since the last success, and those that have not ended.
@@ -95,7 +95,7 @@ def sample(request: Callable[[bool], bool], may_rest: bool = True) -> None:
 
     def send() -> None:
         nonlocal failed_at
-        if request(has_failed(AFTERMATH_SECONDS)):
+        if request():
             unanswered.clear()
         else:
             failed_at = time.monotonic()

@@ -37,6 +37,8 @@ numbers = itertools.count(1)
 addresses = node.setting('ADDRESSES').split() or [BALANCER]
 turns = itertools.cycle(addresses)
 reads = itertools.count()
+# Set from a failed read through the load balancer until a new client has got through.
+in_doubt = threading.Event()
 
 
 class Writer:
@@ -97,10 +99,15 @@ def old_client(address: str) -> api.Route:
     return api.Route(address, BALANCER_SECONDS, BALANCER)
 
 
-def read_through_balancer(has_failed: bool) -> bool:
+def read_through_balancer() -> bool:
     """An open connection shows when a gap begins. Only new ones show whether a lost server is still used."""
-    is_new = has_failed or next(reads) % READS_PER_CLIENT == 0
-    return read('balancer', new_client() if is_new else old_client(addresses[0]))
+    is_new = in_doubt.is_set() or next(reads) % READS_PER_CLIENT == 0
+    succeeded = read('balancer', new_client() if is_new else old_client(addresses[0]))
+    if not succeeded:
+        in_doubt.set()
+    elif is_new:
+        in_doubt.clear()
+    return succeeded
 
 
 def parse_time(stamp: str) -> float:

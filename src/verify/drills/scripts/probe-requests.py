@@ -66,7 +66,7 @@ def main() -> None:
         share = f'{len(failures)} of {count} requests failed: ' if len(failures) < count else ''
         node.fail(share + failures[0])
     background.detach(log)
-    background.sample(lambda _: probe()[0], may_rest=bool(node.setting('MAY_REST')))
+    background.sample(lambda: probe()[0], may_rest=bool(node.setting('MAY_REST')))
     log.wait_until_over()
 
 

@@ -114,6 +114,8 @@ interface Call {
   place: string
   method: string
   url: string
+  /** Counts the connections to a place, from 1. */
+  connection: number
   /** Virtual time. */
   seconds: number
   body: { data?: Record<string, string | null>; metadata?: object }
@@ -140,10 +142,18 @@ async function serve(fault: (call: Call) => unknown = () => undefined) {
     const server = createServer({ ...credentials, keepAliveTimeout: 0 }, async (request, response) => {
       const { method, url, headers } = request
       const body = Number(headers['content-length']) ? await json(request) : {}
-      const call = { place, method, url, body, seconds: Number(headers['x-seconds']) }
+      const call = {
+        place,
+        method,
+        url,
+        body,
+        connection: request.socket.number,
+        seconds: Number(headers['x-seconds']),
+      }
       calls.push(call)
       respond(response, call)
     })
+    server.on('secureConnection', (socket) => Object.assign(socket, { number: connections[place] }))
     servers.push(server.on('connection', () => connections[place]++))
     await once(server.listen(...address), 'listening')
   }
@@ -258,10 +268,21 @@ test('an election is measured to within 0.3 s', async () => {
   expect(Math.abs((await summaryOf(0)).electionMs - 4_000)).toBeLessThanOrEqual(300)
 })
 
-test('after a failure, each read through the load balancer is that of a new client', async () => {
-  const { calls, connections } = await serve(({ place, seconds }) => place === 'balancer' && !seconds && 500)
-  await runFor(0, drill)
-  expect(calls.filter(({ place }) => place === 'balancer')).toHaveLength(connections.balancer)
+test('an open connection does not hide that the load balancer fails all new clients', async () => {
+  await serve(
+    ({ place, connection, seconds }) => place === 'balancer' && connection > 2 && seconds < 6 && 500,
+  )
+  await runFor(7, drill)
+  expect((await summaryOf(0)).balancer.longestGapMs).toBeGreaterThan(4_000)
+})
+
+test('while one of three servers behind the load balancer hangs, a drill opens at most two connections a second', async () => {
+  const { connections } = await serve(
+    ({ place, connection }) => place === 'balancer' && connection % 3 === 0 && 'hangs',
+  )
+  await runFor(20, drill)
+  expect((await summaryOf(0)).balancer.refused).toBeGreaterThan(2)
+  expect(connections.balancer).toBeLessThanOrEqual(40)
 })
 
 test('a server whose own API hangs is no outage while the load balancer passes writes on', async () => {
