@@ -427,7 +427,7 @@ def at_rate(seconds: float, action: Action, is_needed: Action = lambda: True) ->
     _start(loop)
 
 
-def sample(request: Callable[[bool], bool], may_rest: bool = True) -> None:
+def sample(request: Callable[[], bool], may_rest: bool = True) -> None:
     ''
 
 
@@ -443,7 +443,7 @@ def sample(request: Callable[[bool], bool], may_rest: bool = True) -> None:
 
     def send() -> None:
         nonlocal failed_at
-        if request(has_failed(AFTERMATH_SECONDS)):
+        if request():
             unanswered.clear()
         else:
             failed_at = time.monotonic()
@@ -7964,7 +7964,7 @@ def main() -> None:
         share = f'{len(failures)} of {count} requests failed: ' if len(failures) < count else ''
         node.fail(share + failures[0])
     background.detach(log)
-    background.sample(lambda _: probe()[0], may_rest=bool(node.setting('MAY_REST')))
+    background.sample(lambda: probe()[0], may_rest=bool(node.setting('MAY_REST')))
     log.wait_until_over()
 
 
@@ -8089,6 +8089,8 @@ addresses = node.setting('ADDRESSES').split() or [BALANCER]
 turns = itertools.cycle(addresses)
 reads = itertools.count()
 
+in_doubt = threading.Event()
+
 
 class Writer:
     ''
@@ -8148,10 +8150,15 @@ def old_client(address: str) -> api.Route:
     return api.Route(address, BALANCER_SECONDS, BALANCER)
 
 
-def read_through_balancer(has_failed: bool) -> bool:
+def read_through_balancer() -> bool:
     ''
-    is_new = has_failed or next(reads) % READS_PER_CLIENT == 0
-    return read('balancer', new_client() if is_new else old_client(addresses[0]))
+    is_new = in_doubt.is_set() or next(reads) % READS_PER_CLIENT == 0
+    succeeded = read('balancer', new_client() if is_new else old_client(addresses[0]))
+    if not succeeded:
+        in_doubt.set()
+    elif is_new:
+        in_doubt.clear()
+    return succeeded
 
 
 def parse_time(stamp: str) -> float:
