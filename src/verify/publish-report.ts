@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { noteVerdict } from '../platform/github/failed-verdict.ts'
+import { noteVerdict } from '../platform/github/job-verdict.ts'
 import type { Kit } from '../runtime/define-action.ts'
 import { UserError } from '../runtime/errors.ts'
 import { compare } from './report/changes.ts'
@@ -35,7 +35,7 @@ export async function publishReport(
   kit.output('verdict', report.verdict)
   const verdict = describeFailures(report)
   const hadDrill = report.findings.some(({ kind, status }) => kind === 'drill' && status !== 'skip')
-  noteVerdict(kit.env, report.cluster, verdict ? { verdict, hadDrill } : undefined)
+  noteVerdict(kit.env, report.cluster, { verdict: verdict || undefined, hadDrill })
   const { path, fault, faults } = await publishFiles(report, kit, paths)
   // The report may have gone to /dev/stdout, which can't be read again.
   const isFile = !fault && (await stat(path)).isFile()

@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from '@jest/globals'
-import { readFailedVerdict } from '../../src/platform/github/failed-verdict.ts'
+import { readJobVerdict } from '../../src/platform/github/job-verdict.ts'
 import { silentLog } from '../../src/runtime/log.ts'
 import { publishReport } from '../../src/verify/publish-report.ts'
 import { type Report, reportSchema } from '../../src/verify/report/report.ts'
@@ -114,16 +114,16 @@ test('the command line hides findings in the log only if it can print them from 
 test('the post step of the same job and cluster can read what has failed', async () => {
   const { kit } = publishing()
   await expect(publishReport(report('fail'), kit)).rejects.toFailWith('verification-failed')
-  expect(readFailedVerdict(kit.env, 'pr-42')).toEqual({ verdict: 'etcd: quorum lost', hadDrill: false })
-  expect(readFailedVerdict(kit.env, 'pr-43')).toBeUndefined()
-  expect(readFailedVerdict({ ...kit.env, GITHUB_RUN_ID: '2' }, 'pr-42')).toBeUndefined()
+  expect(readJobVerdict(kit.env, 'pr-42')).toEqual({ verdict: 'etcd: quorum lost', hadDrill: false })
+  expect(readJobVerdict(kit.env, 'pr-43')).toBeUndefined()
+  expect(readJobVerdict({ ...kit.env, GITHUB_RUN_ID: '2' }, 'pr-42')).toBeUndefined()
 })
 
 test('a later pass leaves no failure for the post step', async () => {
   const { kit } = publishing()
   await expect(publishReport(report('fail'), kit)).rejects.toFailWith('verification-failed')
   await publishReport(report('pass'), kit)
-  expect(readFailedVerdict(kit.env, 'pr-42')).toBeUndefined()
+  expect(readJobVerdict(kit.env, 'pr-42')).toBeUndefined()
 })
 
 test.each([
@@ -134,5 +134,14 @@ test.each([
   const failed = report('fail')
   failed.findings.push({ ...failed.findings[0], kind: 'drill', name: 'lose-one-server', status })
   await expect(publishReport(failed, kit)).rejects.toFailWith('verification-failed')
-  expect(readFailedVerdict(kit.env, 'pr-42')).toMatchObject({ hadDrill })
+  expect(readJobVerdict(kit.env, 'pr-42')).toMatchObject({ hadDrill })
+})
+
+test('the post step knows of a drill that passed, even after another verification', async () => {
+  const { kit } = publishing()
+  const drilled = report('pass')
+  drilled.findings.push({ ...drilled.findings[0], kind: 'drill', name: 'lose-one-server' })
+  await publishReport(drilled, kit)
+  await publishReport(report('pass'), kit)
+  expect(readJobVerdict(kit.env, 'pr-42')).toEqual({ hadDrill: true })
 })

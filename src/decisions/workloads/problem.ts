@@ -72,7 +72,7 @@ export interface Scene extends Snapshot {
   readonly links?: Links
   /** What a check or a drill of this job has failed with. */
   readonly verdict?: string | undefined
-  /** Whether that verification has disrupted machines on purpose. */
+  /** Whether this job has disrupted machines on purpose. */
   readonly hadDrill?: boolean
 }
 

@@ -1,8 +1,8 @@
 import { openContext } from '../../context/open-context.ts'
 import type { Scene } from '../../decisions/workloads/problem.ts'
 import { noteClusterFailure } from '../../platform/github/cluster-failure.ts'
-import { readFailedVerdict } from '../../platform/github/failed-verdict.ts'
 import { recordingOf } from '../../platform/github/job-recordings.ts'
+import { readJobVerdict } from '../../platform/github/job-verdict.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { firstLineOf, UserError } from '../../runtime/errors.ts'
@@ -32,7 +32,7 @@ export async function explainFailure(record: JobRecord, kit: Kit): Promise<void>
   try {
     const scene = await Promise.race([readCluster(record, logsOf, { ...kit, signal }), deadline()])
     if (!scene) return
-    const report = reportWorkloads({ ...scene, ...readFailedVerdict(kit.env, cluster) }, logsOf)
+    const report = reportWorkloads({ ...scene, ...readJobVerdict(kit.env, cluster) }, logsOf)
     if (report.problems.some(({ kind }) => kind === 'node')) noteClusterFailure(kit.env)
     log[report.hasCause ? 'warning' : 'info'](report.first, OUTCOME)
     for (const line of [...report.lines, ...report.logs.map(logText)]) log.info(line, OUTCOME)
