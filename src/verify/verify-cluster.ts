@@ -20,9 +20,10 @@ import {
   type SkippedCheck,
   selectChecks,
 } from './checks/verdict/select-checks.ts'
+import { withAftermath } from './drills/aftermath.ts'
 import { drillsOf, selectDrills } from './drills/all-drills.ts'
 import type { Drill } from './drills/drill.ts'
-import { evaluateApplication, withStartingPods } from './drills/evaluate-application.ts'
+import { evaluateApplication } from './drills/evaluate-application.ts'
 import { evaluateTraffic } from './drills/evaluate-traffic.ts'
 import { observeApplication } from './drills/find-application.ts'
 import { awaitOtherDrill, healKilledDrill } from './drills/other-drill.ts'
@@ -142,7 +143,7 @@ async function runDrill(
   const servers =
     verdict.traffic && traffic?.probe ? (await context.nodes()).servers.map(({ name }) => name) : []
   return measuredFinding(context, { ...drill, verdict, startedAt }, traffic, (measured) =>
-    withStartingPods(evaluateApplication(measured, { application, servers })),
+    withAftermath(evaluateApplication(measured, { application, servers })),
   )
 
   async function run(): Promise<Verdict> {

@@ -6,9 +6,9 @@ import {
 } from '../../decisions/workloads/application.ts'
 import { listNames } from '../../decisions/workloads/problem.ts'
 import { settingOf } from '../../runtime/next-step.ts'
-import { isOrAre, pluralize } from '../../runtime/pluralize.ts'
+import { pluralize } from '../../runtime/pluralize.ts'
 import { fail, type Verdict, warn } from '../checks/verdict/check.ts'
-import { type Absence, logsOf, type Traffic } from '../report/traffic.ts'
+import { type Absence, logsOf, type Request, type Traffic } from '../report/traffic.ts'
 
 /** A failure this shortly before the machines return means that requests were still failing. */
 const LAST_MS = 5_000
@@ -150,25 +150,26 @@ function describeMiss(
 }
 
 function outageOf(traffic: Traffic, { nodes, from, until }: Absence) {
-  const failed = logsOf(traffic, 'probe').flatMap(({ requests }) =>
-    requests.filter(({ outcome, at }) => outcome === 'no' && at >= from),
-  )
+  const probes = logsOf(traffic, 'probe').flatMap(({ requests }) => requests)
+  const failed = probes.filter(({ outcome, at }) => outcome === 'no' && at >= from)
   const hasEnded = !failed.some(({ at }) => at > until - LAST_MS && at <= until)
   const counted = hasEnded ? failed.filter(({ at }) => at <= until) : failed
   const last = counted.reduce((latest, { at }) => Math.max(latest, at), 0)
   const seconds = (last - counted.reduce((first, { at, ms }) => Math.min(first, at - ms), last)) / 1000
   const away = `${listNames(nodes)} ${nodes.length === 1 ? 'was' : 'were'}`
   const later = failed.length - counted.length
+  const subject = isPartial(probes.filter(({ at }) => at >= from && at <= until))
+    ? 'Some requests'
+    : 'Requests'
   const text = !counted.length
     ? `No request failed in the ${((until - from) / 1000).toFixed(0)} s that ${away} away`
-    : `Requests failed for ${seconds.toFixed(0)} s, and ${hasEnded ? `all succeeded again while ${away} still away` : `kept failing as long as ${away} away`}`
+    : `${subject} failed for ${seconds.toFixed(0)} s, and ${hasEnded ? `all succeeded again while ${away} still away` : `kept failing as long as ${away} away`}`
   return { seconds, hasEnded, text: later ? `${text}; ${later} failed after the return` : text }
 }
 
-/** Says which of RKE2's own pods were not ready when the drill ended. */
-export function withStartingPods(verdict: Verdict): Verdict {
-  const starting = verdict.traffic?.absence?.starting ?? []
-  if (!starting.length || verdict.status === 'fail') return verdict
-  const detail = `${verdict.detail}. In kube-system, ${listNames(starting)} ${isOrAre(starting.length)} not ready yet`
-  return { ...verdict, detail }
+/** Whether a request succeeded in the middle half of the failures. At their ends, even a total outage has successes. */
+function isPartial(probes: readonly Request[]): boolean {
+  const times = probes.flatMap(({ outcome, at }) => (outcome === 'no' ? at : [])).toSorted((a, b) => a - b)
+  const [from = 0, until = 0] = [0.25, 0.75].map((share) => times[Math.floor(times.length * share)])
+  return probes.some(({ outcome, at }) => outcome === 'ok' && at > from && at < until)
 }

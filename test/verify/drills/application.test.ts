@@ -118,7 +118,7 @@ test('one replica fails, wherever it runs: its server becomes the leader first, 
   expect([lost, leader.name]).toEqual([['pr-42-server-3'], 'pr-42-server-3'])
   expect(finding).toMatchObject({ status: 'fail', application: 'failed' })
   expect(finding.detail).toMatch(
-    /^Deployment shop\/web has one replica, on pr-42-server-3\. Lost: 1 of 1 pod .* kept failing/,
+    /^Deployment shop\/web has one replica, on pr-42-server-3\. Lost: 1 of 1 pod .*\. Requests failed .* kept failing/,
   )
   expect(headline).toBe('pr-42 passed its checks, but your application failed: lose-one-server')
 })
@@ -133,7 +133,7 @@ test('spread replicas pass, after the server was away until they served without 
   const { finding, headline, awaySeconds, scripts } = await drill(['server-1', 'server-2', 'server-3'])
   expect(finding).toMatchObject({ status: 'pass', application: 'survived' })
   expect(finding.detail).toMatch(
-    /Lost: 1 of 3 pods .*Requests failed for 50 s, and all succeeded again while pr-42-server-1 was still away\. /,
+    /Lost: 1 of 3 pods .*Some requests failed for 50 s, and all succeeded again while pr-42-server-1 was still away\. /,
   )
   expect(headline).toMatch(/, and your application survived lose-one-server$/)
   expect(awaySeconds).toBeGreaterThanOrEqual(60)
