@@ -1,4 +1,4 @@
-import { expect, test } from '@jest/globals'
+import { expect, jest, test } from '@jest/globals'
 import { skipWaits } from '../../../../test/simulator/skip-waits.ts'
 import { type Controller, runController } from '../../../src/simulated-rke2/engine/controllers/controller.ts'
 import { builtin } from '../../../src/simulated-rke2/engine/store/resources.ts'
@@ -44,5 +44,7 @@ test('a new leader doesn’t create again what the former one has created', asyn
 
 test('nothing is created twice while etcd’s watch is behind', async () => {
   const reached = () => Promise.reject(new Error('etcd’s watch is behind'))
+  const write = jest.spyOn(process.stderr, 'write').mockReturnValue(true)
   expect(await podsAfterTwoRounds({ reached })).toBe(1)
+  expect(write.mock.calls.join()).toContain('watch is behind')
 })

@@ -1,4 +1,4 @@
-import { expect, test } from '@jest/globals'
+import { expect, jest, test } from '@jest/globals'
 import { waitForDatabaseInfo } from '../../../src/simulated-rke2/etcd/wait-for-database-info.ts'
 
 const member = { name: 'n1-993d8281', clientURLs: ['https://10.77.0.11:2379'] }
@@ -10,7 +10,9 @@ test('requests to a first server without etcd are retried', async () => {
     () => Promise.resolve({ members: [member] }),
   ]
   const get = () => answers.shift()?.() ?? Promise.reject(new Error('asked too often'))
+  const write = jest.spyOn(process.stderr, 'write').mockReturnValue(true)
   expect(await waitForDatabaseInfo({ get }, 1)).toEqual({ members: [member] })
+  expect(write.mock.calls.join()).toContain('ECONNREFUSED')
   expect(answers).toEqual([])
 })
 

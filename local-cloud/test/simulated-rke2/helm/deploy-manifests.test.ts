@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, expect, test } from '@jest/globals'
+import { afterAll, expect, jest, test } from '@jest/globals'
 import { disabledManifests } from '../../../src/simulated-rke2/helm/charts.ts'
 import { deployOnce } from '../../../src/simulated-rke2/helm/deploy-manifests.ts'
 import { type ApiClient, ApiError } from '../../../src/simulated-rke2/kubernetes/api-client.ts'
@@ -44,8 +44,10 @@ test('files are applied, ignored, rejected or deleted by their names, as RKE2 do
   const applied = new Map<string, string>()
   const settings = { cni: ['cilium'], ingressControllers: [], disable: [] }
   const disabled = disabledManifests(settings, 'v1.36.6+rke2r1')
+  const write = jest.spyOn(process.stderr, 'write').mockReturnValue(true)
   await deployOnce(api, directory, disabled, applied)
   await deployOnce(api, directory, disabled, applied)
+  expect(write.mock.calls.join()).toContain('my_app.yaml')
   expect(created).toEqual([
     '/api/v1/namespaces/default/configmaps/appyaml',
     '/apis/k3s.cattle.io/v1/namespaces/kube-system/addons/app',
