@@ -1,12 +1,13 @@
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { afterEach, expect, jest, test } from '@jest/globals'
+import { afterEach, expect, test } from '@jest/globals'
 import { MIRROR_NAME } from '../../local-cloud/src/machines/mirror.ts'
 import { resolveVersion } from '../../src/context/resolve-version.ts'
 import { plainHttpWarning } from '../../src/decisions/values/version.ts'
 import { createLog, formatEntry } from '../../src/runtime/log.ts'
 import { always, flakyServer, OUTAGE } from '../flaky-server.ts'
 import { recordPauses } from '../record-pauses.ts'
+import { saveEnv } from '../save-env.mjs'
 
 const closing: (() => void)[] = []
 afterEach(() => {
@@ -84,14 +85,13 @@ test('a mirror that does not answer this machine is taken: it may be for the nod
 })
 
 test('plain HTTP is a warning, except on this machine', async () => {
+  closing.push(saveEnv())
   // Through a proxy of this test, which refuses.
-  jest.replaceProperty(process, 'env', {
-    ...process.env,
+  Object.assign(process.env, {
     http_proxy: await serve({}),
     no_proxy: '',
     NO_PROXY: '',
   })
-  closing.push(() => jest.restoreAllMocks())
   const { lines } = await resolve({ rke2Version: EXACT, artifactUrl: 'http://mirror.internal/rke2' })
   expect(lines).toEqual([expect.stringContaining('mirror.internal is used without TLS')])
   expect([`http://${MIRROR_NAME}/rke2`, 'https://mirror.internal'].map(plainHttpWarning)).toEqual([

@@ -2,6 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks'
 import { createRequire, register } from 'node:module'
 import { pathToFileURL } from 'node:url'
 import { ModuleMocker } from 'jest-mock'
+import { saveEnv } from '../save-env.mjs'
 
 // Jest gives each test file a sandbox with its own copy of every module, and loading the AWS SDK and `src` hundreds of
 // times takes longer than the tests: see bench/README.md. So a file runs in the worker itself, where they stay loaded.
@@ -27,8 +28,8 @@ export default async function runTestFile(globalConfig, config, environment, _sa
   try {
     return await runWithCircus(globalConfig, config, worker, nodeRuntime(path), path)
   } finally {
-    globalThis.jest.restoreAllMocks()
     restore()
+    globalThis.jest.restoreAllMocks()
   }
 }
 
@@ -57,11 +58,12 @@ const nodeRuntime = (testPath) => ({
 
 /** @returns a function that undoes what a test file did to the process, for the next file */
 function saveProcessState() {
-  const { env } = process
-  const variables = { ...env }
+  const restoreEnv = saveEnv()
+  // Node 24 gives child processes the real variables even if process.env was replaced, and Node 20 the replacement.
+  Object.defineProperty(process, 'env', { writable: false })
   return () => {
-    for (const name of Object.keys(env)) if (!(name in variables)) delete env[name]
-    process.env = Object.assign(env, variables)
+    Object.defineProperty(process, 'env', { writable: true })
+    restoreEnv()
     process.exitCode = undefined
   }
 }

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals'
 import * as z from 'zod'
 import type { ActionDefinition, Kit } from '../../src/runtime/define-action.ts'
+import { saveEnv } from '../save-env.mjs'
 import { undoMainAfterEach } from './undo-main.ts'
 
 const failures: string[] = []
@@ -107,7 +108,7 @@ test('a successful action does not fail the step', async () => {
 })
 
 test('without a runner nothing is printed as a workflow command, as a value may be a secret', async () => {
-  const mine = { ...process.env }
+  const restoreEnv = saveEnv()
   for (const name of ['GITHUB_ACTIONS', 'GITHUB_OUTPUT', 'GITHUB_ENV', 'GITHUB_STATE'])
     delete process.env[name]
   const run = async (_: unknown, kit: Kit) => {
@@ -117,5 +118,5 @@ test('without a runner nothing is printed as a workflow command, as a value may 
   }
   await main({ ...action(() => Promise.resolve()), run })
   expect([commands, [...state], process.env['KUBECONFIG']]).toEqual([[], [], '/tmp/kubeconfig'])
-  process.env = mine
+  restoreEnv()
 })

@@ -1,9 +1,10 @@
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals'
 import { createRunnerLog } from '../../src/runtime/runner-log.ts'
 import { createSecrets } from '../../src/runtime/secrets.ts'
+import { saveEnv } from '../save-env.mjs'
 
 const ENTRY = { level: 'info', seconds: 0, phase: '', message: '' }
-const before = { ...process.env }
+const restoreEnv = saveEnv()
 let printed = ''
 let log: ReturnType<typeof createRunnerLog>
 
@@ -16,7 +17,7 @@ beforeEach(() => {
   log = createRunnerLog(createSecrets())
 })
 afterEach(() => {
-  process.env = { ...before }
+  restoreEnv()
   jest.restoreAllMocks()
 })
 
@@ -29,8 +30,8 @@ test.each([
   ['a runner', 'true', '::add-mask::K10-secret\n'],
   ['anybody else', undefined, ''],
 ])('the secret command on %s: %s', (_, onRunner, command) => {
-  process.env = { ...before, GITHUB_ACTIONS: onRunner }
-  if (!onRunner) delete process.env['GITHUB_ACTIONS']
+  if (onRunner) process.env['GITHUB_ACTIONS'] = onRunner
+  else delete process.env['GITHUB_ACTIONS']
   log.mask('K10-secret')
   expect(printed).toBe(command)
   printed = ''

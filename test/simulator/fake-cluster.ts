@@ -10,6 +10,7 @@ import { prepareRestore } from '../../src/features/backups/phases/prepare-restor
 import { reportChanges } from '../../src/operations/frame/operation.ts'
 import { systemClock } from '../../src/runtime/clock.ts'
 import { createLog, formatEntry, type Log } from '../../src/runtime/log.ts'
+import { saveEnv } from '../save-env.mjs'
 import { openAccount } from './account/open-account.ts'
 import { joinSite, type OwnMachine, turnOffOwn, turnOnOwn } from './account/site.ts'
 import { type DirectCloud, sendDirectly } from './direct-calls.ts'
@@ -39,10 +40,7 @@ async function send(this, command, options) {
   return output ?? original.get?.call(this).call(this, command, options)
 }
 
-const before = { ...process.env }
-afterAll(() => {
-  process.env = before
-})
+afterAll(saveEnv())
 
 /** An account with contexts for the cluster pr-42, for a test that calls phases itself. */
 export async function fakeCluster(settings: Record<string, unknown> = {}, watch?: Watch) {

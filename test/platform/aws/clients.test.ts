@@ -8,12 +8,13 @@ import { nameStandIns } from '../../../local-cloud/src/name-stand-ins.ts'
 import { testKey } from '../../../local-cloud/test/simulated-aws/wire/wire-server.ts'
 import { awsClients } from '../../../src/platform/aws/clients.ts'
 import { isRetryable } from '../../../src/platform/aws/errors.ts'
+import { saveEnv } from '../../save-env.mjs'
 import { skipWaits } from '../../simulator/skip-waits.ts'
 
-const before = { ...process.env }
+const restoreEnv = saveEnv()
 const closing: (() => unknown)[] = []
 afterEach(() => {
-  process.env = { ...before }
+  restoreEnv()
   for (const close of closing.splice(0)) close()
 })
 

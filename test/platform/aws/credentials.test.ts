@@ -14,11 +14,12 @@ import { reportCaller } from '../../../src/context/open-context.ts'
 import { useAccount } from '../../../src/platform/aws/account.ts'
 import { awsClients } from '../../../src/platform/aws/clients.ts'
 import { describeError } from '../../../src/runtime/errors.ts'
+import { saveEnv } from '../../save-env.mjs'
 
-const before = { ...process.env }
+const restoreEnv = saveEnv()
 const closing: (() => unknown)[] = []
 afterEach(async () => {
-  process.env = { ...before }
+  restoreEnv()
   useAccount({})
   for (const close of closing.splice(0)) await close()
 })

@@ -15,16 +15,17 @@ import { awsClients } from '../../../src/platform/aws/clients.ts'
 import { ensureClusterBucket } from '../../../src/platform/aws/cluster-bucket.ts'
 import { systemClock } from '../../../src/runtime/clock.ts'
 import { silentLog } from '../../../src/runtime/log.ts'
+import { saveEnv } from '../../save-env.mjs'
 import { hurriedClock } from '../../simulator/virtual-time.ts'
 
 export const TAGS = { 'rke2-action:cluster': 'shop', team: 'a & b' }
 export const BUCKET = 'rke2-shop-123456789012-eu-west-1-an'
 
-const before = { ...process.env }
+const restoreEnv = saveEnv()
 const closing: (() => Promise<void>)[] = []
 afterEach(async () => {
   for (const close of closing.splice(0)) await close()
-  process.env = { ...before }
+  restoreEnv()
 })
 
 const allowing = (...Action: string[]) =>

@@ -14,6 +14,7 @@ import { awsClients } from '../../../src/platform/aws/clients.ts'
 import { openWebSocket } from '../../../src/platform/nodes/session/open-websocket.ts'
 import { httpRequest } from '../../../src/runtime/http-request.ts'
 import { issueCertificate } from '../../issue-certificate.ts'
+import { saveEnv } from '../../save-env.mjs'
 
 const directory = mkdtempSync(join(tmpdir(), 'rke2-action-authority-'))
 const file = (name: string) => join(directory, name)
@@ -49,10 +50,7 @@ beforeAll(async () => {
   urls['self'] = await serve(issueCertificate(['localhost']))
 })
 
-const before = { ...process.env }
-afterEach(() => {
-  process.env = { ...before }
-})
+afterEach(saveEnv())
 afterAll(() => {
   for (const server of servers) {
     server.closeAllConnections()

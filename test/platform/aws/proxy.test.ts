@@ -8,6 +8,7 @@ import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals'
 import { awsClients } from '../../../src/platform/aws/clients.ts'
 import { httpRequest } from '../../../src/runtime/http-request.ts'
 import { proxyAgent } from '../../../src/runtime/proxy-agent.ts'
+import { saveEnv } from '../../save-env.mjs'
 
 const tunnels: string[] = []
 const heads: IncomingMessage['headers'][] = []
@@ -35,9 +36,9 @@ beforeAll(async () => {
   originUrl = `http://127.0.0.1:${portOf(origin)}`
 })
 
-const before = { ...process.env }
+const restoreEnv = saveEnv()
 afterEach(() => {
-  process.env = { ...before }
+  restoreEnv()
   tunnels.length = 0
 })
 afterAll(() => {

@@ -9,12 +9,13 @@ import { startWireServer } from '../../../local-cloud/test/simulated-aws/wire/wi
 import { awsClients } from '../../../src/platform/aws/clients.ts'
 import { createParameter, parameterTags } from '../../../src/platform/aws/parameters.ts'
 import { retryRefusals } from '../../../src/platform/aws/retry-refusals.ts'
+import { saveEnv } from '../../save-env.mjs'
 import { hurriedClock } from '../../simulator/virtual-time.ts'
 
-const before = { ...process.env }
+const restoreEnv = saveEnv()
 const closing: (() => unknown)[] = []
 afterEach(async () => {
-  process.env = { ...before }
+  restoreEnv()
   for (const close of closing.splice(0)) await close()
 })
 

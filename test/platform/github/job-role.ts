@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { useAccount } from '../../../src/platform/aws/account.ts'
+import { saveEnv } from '../../save-env.mjs'
 
 const WHO =
   '<Arn>arn:aws:sts::123456789012:assumed-role/ci/GitHubActions</Arn><Account>123456789012</Account>'
@@ -13,7 +14,7 @@ const EXPIRED =
 
 /** A server for GitHub's identity tokens and STS, and the environment of a job with the role `ci`. */
 export async function serveJobRole() {
-  const before = { ...process.env }
+  const restoreEnv = saveEnv()
   const requests = []
   const state = { tokenStatus: 200, expired: false }
   const server = createServer(async (request, response) => {
@@ -44,7 +45,7 @@ export async function serveJobRole() {
     ACTIONS_ID_TOKEN_REQUEST_URL: `${endpoint}/token?api-version=2`,
   })
   const close = () => {
-    process.env = before
+    restoreEnv()
     useAccount({})
     server.closeAllConnections()
     server.close()

@@ -21,6 +21,7 @@ import { createLog } from '../../../src/runtime/log.ts'
 import { formatNames } from '../../../src/runtime/name-ranges.ts'
 import { identifyNode } from '../../../src/verify/checks/probes/selected-nodes.ts'
 import { parseRequestLog, trafficCsv } from '../../../src/verify/report/traffic.ts'
+import { saveEnv } from '../../save-env.mjs'
 import { answering } from '../aws/model/answering.ts'
 
 // What a compromised node can return.
@@ -34,6 +35,7 @@ const runnerOf = (answer) => ({
 const packed = (text) => gzipSync(text).toString('base64')
 const CLEAR = '\u001b[2J\u0008'
 
+afterEach(saveEnv())
 afterEach(() => void jest.restoreAllMocks())
 
 test('answers, failures and log lines can’t steer a terminal', () => {
@@ -48,7 +50,7 @@ test('answers, failures and log lines can’t steer a terminal', () => {
 })
 
 test('the command line prints no workflow command of a node', () => {
-  jest.replaceProperty(process, 'env', { ...process.env, GITHUB_ACTIONS: 'true' })
+  process.env['GITHUB_ACTIONS'] = 'true'
   const write = jest.spyOn(process.stderr, 'write').mockReturnValue(true)
   printError(new UserError('failed\n    ::add-mask::a\n##[error]b'))
   expect(write.mock.calls.join()).not.toMatch(/^\s*::|##\[/m)

@@ -1,7 +1,8 @@
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, jest, test } from '@jest/globals'
+import { afterEach, beforeEach, expect, test } from '@jest/globals'
+import { saveEnv } from '../../../../test/save-env.mjs'
 import { ensureBalancerPrograms } from '../../../src/host/tools/balancer-programs.ts'
 
 /** apt downloads one package with FILES. Without any, it downloads nothing. */
@@ -10,19 +11,19 @@ const PROGRAMS = {
   'dpkg-deb': 'for file in $FILES; do install -D /dev/null "$3/$file"; done',
 }
 
+const restoreEnv = saveEnv()
 let home = ''
 beforeEach(() => {
   home = mkdtempSync(join(tmpdir(), 'balancer-'))
   for (const [name, body] of Object.entries(PROGRAMS))
     writeFileSync(join(home, name), `#!/bin/sh -e\n${body}\n`, { mode: 0o755 })
-  jest.replaceProperty(process, 'env', {
-    ...process.env,
+  Object.assign(process.env, {
     PATH: `${home}:${process.env['PATH']}`,
     XDG_CACHE_HOME: home,
   })
 })
 afterEach(() => {
-  jest.restoreAllMocks()
+  restoreEnv()
   rmSync(home, { recursive: true })
 })
 

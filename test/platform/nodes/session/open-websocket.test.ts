@@ -6,9 +6,10 @@ import { afterEach, beforeEach, expect, test } from '@jest/globals'
 import { WebSocketServer } from 'ws'
 import { mayConnectLater } from '../../../../src/platform/nodes/session/explain-session-error.ts'
 import { openWebSocket } from '../../../../src/platform/nodes/session/open-websocket.ts'
+import { saveEnv } from '../../../save-env.mjs'
 
 const portOf = (server: Server) => (server.address() as AddressInfo).port
-const before = { ...process.env }
+const restoreEnv = saveEnv()
 const tunnels: string[] = []
 const credentials = { accessKeyId: 'AKIAX', secretAccessKey: 'x' }
 const ssm = new SSMClient({ region: 'eu-west-1', credentials })
@@ -39,7 +40,7 @@ beforeEach(async () => {
   process.env['HTTP_PROXY'] = `http://127.0.0.1:${portOf(proxy)}`
 })
 afterEach(() => {
-  process.env = { ...before }
+  restoreEnv()
   for (const server of [service, proxy]) {
     server.closeAllConnections()
     server.close()
