@@ -6,10 +6,10 @@ import { cache, root } from './set-up.mjs'
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP']
 
-/** Where the tests write, and npm, pip and Go when they fetch tools. */
+/** Where the tests and kubectl write, and npm, pip and Go when they fetch tools. */
 function writtenFolders() {
   const { npm_config_cache, GOPATH, GOMODCACHE, GOCACHE } = process.env
-  const inHome = ['.cache', '.config', '.npm', 'go'].map((name) => join(homedir(), name))
+  const inHome = ['.cache', '.config', '.kube', '.npm', 'go'].map((name) => join(homedir(), name))
   const folders = [root, cache, dirname(cache), ...inHome, npm_config_cache, GOPATH, GOMODCACHE, GOCACHE]
   // One of these may be shared with others, such as /tmp.
   return folders.filter(

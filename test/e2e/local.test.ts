@@ -149,7 +149,12 @@ test('--keep prints how to use the cluster, and deletes it on Ctrl-C', async () 
   const processes = processesOf(show.pid)
   const [, variable = '', command = ''] =
     show.output().match(/^ *(export KUBECONFIG=.*)\n *(.* get nodes)/m) ?? []
-  const nodes = execFileSync('bash', ['-c', `${variable}; ${command} --no-headers`], { encoding: 'utf8' })
+  const KUBECACHEDIR = join(directory, 'kubectl')
+  const nodes = execFileSync('bash', ['-c', `${variable}; ${command} --no-headers`], {
+    encoding: 'utf8',
+    env: { ...process.env, KUBECACHEDIR },
+  })
+  rmSync(KUBECACHEDIR, { recursive: true })
   expect(nodes.trim().split('\n')).toEqual([expect.stringMatching(/^demo-server-1 +Ready/)])
   show.interrupt()
   expect(await show.ended).toBe(0)

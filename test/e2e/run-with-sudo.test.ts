@@ -63,6 +63,11 @@ test.each(['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGKILL'] as const)(
   },
 )
 
+test('the user can still use ~/.kube after kubectl has created it as root', async () => {
+  await start(AGREES, `fs.mkdirSync(process.env.HOME + '/.kube', 0o750)`).ended
+  expect(statSync(join(home, '.kube')).uid).toBe(NOBODY)
+})
+
 test('a file with two names goes to the user only if both are in the folders of the user', async () => {
   const program = `fs.writeFileSync('a', ''); fs.linkSync('a', 'b'); fs.writeFileSync('../c', ''); fs.linkSync('../c', 'c')`
   await start(AGREES, program).ended
