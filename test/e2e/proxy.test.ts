@@ -5,6 +5,7 @@ import { createServer, type IncomingMessage } from 'node:http'
 import { type AddressInfo, connect, type Server, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { pipeline } from 'node:stream'
 import { createServer as createTlsServer } from 'node:tls'
 import { afterAll, expect, test } from '@jest/globals'
 import { authorityOf } from '../../local-cloud/src/simulated-aws/services/authority.ts'
@@ -25,10 +26,8 @@ async function listen(server: Server): Promise<number> {
   return (server.address() as AddressInfo).port
 }
 
-function bridge(one: Socket, other: Socket): void {
-  one.pipe(other).pipe(one)
-  for (const socket of [one, other]) socket.on('error', () => socket.destroy())
-}
+/** Unlike `pipe`, this also closes one side when the other is reset. */
+const bridge = (one: Socket, other: Socket) => pipeline(one, other, one, () => {})
 
 /** A certificate for `aws.test`, which has no DNS record, so it can only be reached through the proxy. */
 function certificate(): { key: string; cert: string } {
@@ -84,5 +83,5 @@ test('the committed bundle works through a proxy, with end-to-end TLS', async ()
   expect([...tunnels]).toEqual(['aws.test:443'])
   controller.abort()
   proxy.closeAllConnections()
-  await Promise.all([aws.close(), tls.close(), proxy.close()])
+  await Promise.all([aws.close(), once(tls.close(), 'close'), once(proxy.close(), 'close')])
 })

@@ -1,6 +1,7 @@
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type Server } from 'node:http'
 import { type AddressInfo, connect, type Socket } from 'node:net'
+import { pipeline } from 'node:stream'
 import { DescribeVpcsCommand } from '@aws-sdk/client-ec2'
 import { DescribeParametersCommand } from '@aws-sdk/client-ssm'
 import { GetCallerIdentityCommand } from '@aws-sdk/client-sts'
@@ -25,11 +26,8 @@ beforeAll(async () => {
   proxy = createServer().on('connect', (request: IncomingMessage, client: Socket) => {
     tunnels.push(request.url ?? '')
     heads.push(request.headers)
-    const upstream = connect(portOf(origin), '127.0.0.1', () => {
-      client.write('HTTP/1.1 200 Connection established\r\n\r\n')
-      upstream.pipe(client).pipe(upstream)
-    })
-    for (const socket of [upstream, client]) socket.on('error', () => socket.destroy())
+    client.write('HTTP/1.1 200 Connection established\r\n\r\n')
+    pipeline(client, connect(portOf(origin), '127.0.0.1'), client, () => {})
   })
   for (const server of [origin, proxy]) await once(server.listen(0, '127.0.0.1'), 'listening')
   proxyUrl = `http://user:secret@127.0.0.1:${portOf(proxy)}`

@@ -1,6 +1,7 @@
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type Server } from 'node:http'
 import { type AddressInfo, connect, type Socket } from 'node:net'
+import { pipeline } from 'node:stream'
 import { SSMClient } from '@aws-sdk/client-ssm'
 import { afterEach, beforeEach, expect, test } from '@jest/globals'
 import { WebSocketServer } from 'ws'
@@ -30,11 +31,8 @@ beforeEach(async () => {
   proxy = createServer().on('connect', (request: IncomingMessage, client: Socket) => {
     tunnels.push(request.url ?? '')
     if (!allowed) return client.end('HTTP/1.1 403 Forbidden\r\ncontent-length: 0\r\n\r\n')
-    const upstream = connect(portOf(service), '127.0.0.1', () => {
-      client.write('HTTP/1.1 200 Connection established\r\n\r\n')
-      upstream.pipe(client).pipe(upstream)
-    })
-    for (const socket of [upstream, client]) socket.on('error', () => socket.destroy())
+    client.write('HTTP/1.1 200 Connection established\r\n\r\n')
+    pipeline(client, connect(portOf(service), '127.0.0.1'), client, () => {})
   })
   for (const server of [service, proxy]) await once(server.listen(0, '127.0.0.1'), 'listening')
   process.env['HTTP_PROXY'] = `http://127.0.0.1:${portOf(proxy)}`
