@@ -7,7 +7,7 @@ branding:
   color: blue
 inputs:
   cloud:
-    description: "aws or local. local runs real RKE2 on this runner until the job ends, without AWS. It requires Linux and sudo, and defaults to one server, no agents, profile: quick and no WireGuard. Default: aws, unless an earlier step chose local."
+    description: "aws or local. local runs real RKE2 on this runner until the job ends, without AWS. It requires Linux and sudo, and defaults to one server, no agents, profile: local and no WireGuard. Default: aws, unless an earlier step chose local."
     required: false
   cluster-name:
     description: Name of the cluster, and the tag on all its resources. Without a name, a GitHub job gets a temporary cluster, which its later steps use.
@@ -269,11 +269,11 @@ inputs:
     required: false
     default: verified
   checks:
-    description: "Checks to run: all, or any of machines, etcd, api, balancer, ingress, leases, nodes, zones, cilium, connectivity, ports, encryption, hubble, mesh, certificates, clock, disk, snapshots, secrets, policies, conformance, cis, connectivity-test. !name excludes a check."
+    description: "Checks to run: all, or any of machines, etcd, api, balancer, ingress, leases, nodes, zones, cilium, pods, connectivity, ports, encryption, hubble, mesh, certificates, clock, disk, snapshots, secrets, policies, conformance, cis, connectivity-test. !name excludes a check."
     required: false
     default: all
   profile:
-    description: "What checks: all includes. standard: everything except cis and connectivity-test. quick: also omits policies and conformance, which start pods. full: standard, every drill that the number of servers allows except lose-quorum, and cis if rke2-config has profile: cis. Named checks and drills always run. Default: standard."
+    description: "What checks: all includes. standard: everything except cis and connectivity-test. local: also omits conformance, which pulls images. quick: starts no pods, so it also omits pods, policies and most of connectivity. full: standard, every drill that the number of servers allows except lose-quorum, and cis if rke2-config has profile: cis. Named checks and drills always run. Default: standard."
     required: false
   conformance:
     description: "Which conformance tests to run, in any profile. smoke: five (minutes). quick: all parallel tests (half an hour). certified: all, serially, as the CNCF requires (hours; evicts pods). Default: smoke, if the profile includes it."
@@ -349,6 +349,8 @@ outputs:
     description: Path of the admin kubeconfig, readable in this job only.
   verdict:
     description: "pass or fail; pending with wait-for: nodes."
+  skipped-gates:
+    description: Those of quorum, conformance and connectivity that were not tested, or only in part, separated by commas. Empty if all three ran.
   report-path:
     description: Path of the JSON report, with findings, evidence, topology and drill measurements.
   html-path:

@@ -69,6 +69,7 @@ const TIDY_UP = [
   'drill-writer-stop.sh',
   'exec.py',
   'install.sh', // Archives of former versions.
+  'namespaces.py', // The timer of the test pods.
   'pack-files.sh',
   'probe-start.sh',
   'publish-identity.sh',

@@ -76,6 +76,7 @@ jobs:
       role-to-assume: ${{ vars.RKE2_PR_ROLE || vars.RKE2_ROLE }}
       aws-region: ${{ vars.AWS_REGION }}
       cluster-name: pr-${{ github.event.pull_request.number }}
+      servers: 3 # overrides the pull request's file, because fewer have no quorum to test
       config: ${{ needs.pending.outputs.config }}
       run: ${{ needs.pending.outputs.run }}
       ttl: 2h
@@ -93,6 +94,7 @@ jobs:
         ${{ needs.pending.outputs.has-run == 'true' && !needs.pending.outputs.run && 'failure'
         || needs.pending.outputs.cloud == 'aws' && needs.aws.result || needs.local.result }}
       VERDICT: ${{ needs.aws.outputs.verdict || needs.local.outputs.verdict || 'none' }}
+      SKIPPED: ${{ needs.aws.outputs.skipped-gates || needs.local.outputs.skipped-gates }}
       FAILURE: >-
         ${{ needs.aws.outputs.failure || needs.local.outputs.failure
         || needs.pending.outputs.has-run == 'true' && !needs.pending.outputs.run
@@ -103,7 +105,10 @@ jobs:
         with:
           state: ${{ env.RESULT }}
           context: rke2-action/ha
-          description: ${{ env.FAILURE || format('{0} cluster, verdict {1}{2}', needs.pending.outputs.cloud, env.VERDICT, env.RESULT != 'success' && ', but the run did not succeed' || '') }}
+          description: >-
+            ${{ env.FAILURE || format('{0} cluster, verdict {1}{2}{3}', needs.pending.outputs.cloud, env.VERDICT,
+            env.SKIPPED && format(' (not checked in full: {0})', env.SKIPPED) || '',
+            env.RESULT != 'success' && ', but the run did not succeed' || '') }}
           target-url: ${{ env.REPORT }}
       - name: Fail when the cluster did
         run: |

@@ -54,6 +54,9 @@ on:
       verdict:
         description: The verdict on high availability, pass or fail.
         value: ${{ jobs.local.outputs.verdict }}
+      skipped-gates:
+        description: Those of quorum, conformance and connectivity that were not tested, or only in part. Empty if all three ran.
+        value: ${{ jobs.local.outputs.skipped-gates }}
       report-url:
         description: Where GitHub shows the report, to people who may read this repository.
         value: ${{ jobs.local.outputs.report-url }}
@@ -74,6 +77,7 @@ jobs:
       contents: read
     outputs:
       verdict: ${{ steps.verify-ha.outputs.verdict }}
+      skipped-gates: ${{ steps.verify-ha.outputs.skipped-gates }}
       report-url: ${{ steps.page.outputs.artifact-url }}
       rke2-version: ${{ steps.install-cilium.outputs.rke2-version || steps.provision-nodes.outputs.rke2-version }}
       failure: >-

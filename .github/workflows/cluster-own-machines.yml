@@ -81,6 +81,9 @@ on:
       verdict:
         description: The verdict on high availability, pass or fail.
         value: ${{ jobs.up.outputs.verdict }}
+      skipped-gates:
+        description: Those of quorum, conformance and connectivity that were not tested, or only in part. Empty if all three ran.
+        value: ${{ jobs.up.outputs.skipped-gates }}
       report-url:
         description: Where GitHub shows the report, to people who may read this repository.
         value: ${{ jobs.up.outputs.report-url }}
@@ -113,6 +116,7 @@ jobs:
     outputs:
       cluster: ${{ steps.install-cilium.outputs.cluster || steps.provision-nodes.outputs.cluster }}
       verdict: ${{ steps.verify-ha.outputs.verdict }}
+      skipped-gates: ${{ steps.verify-ha.outputs.skipped-gates }}
       report-url: ${{ steps.page.outputs.artifact-url }}
       rke2-version: ${{ steps.install-cilium.outputs.rke2-version || steps.provision-nodes.outputs.rke2-version }}
       expires-at: ${{ steps.install-cilium.outputs.expires-at || steps.provision-nodes.outputs.expires-at }}

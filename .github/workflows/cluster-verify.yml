@@ -25,7 +25,7 @@ on:
         type: string
         default: all
       profile:
-        description: What all means, quick, standard or full, which also runs every drill.
+        description: What all means, quick, local, standard or full, which also runs every drill.
         type: string
         default: standard
       skip-checks:
@@ -76,6 +76,9 @@ on:
       verdict:
         description: The verdict on high availability, pass or fail.
         value: ${{ jobs.verify.outputs.verdict }}
+      skipped-gates:
+        description: Those of quorum, conformance and connectivity that were not tested, or only in part. Empty if all three ran.
+        value: ${{ jobs.verify.outputs.skipped-gates }}
       report-url:
         description: Where GitHub shows the report, to people who may read this repository.
         value: ${{ jobs.verify.outputs.report-url }}
@@ -98,6 +101,7 @@ jobs:
       id-token: write
     outputs:
       verdict: ${{ steps.verify.outputs.verdict }}
+      skipped-gates: ${{ steps.verify.outputs.skipped-gates }}
       report-url: ${{ steps.page.outputs.artifact-url }}
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1

@@ -7,7 +7,7 @@ branding:
   color: blue
 inputs:
   cloud:
-    description: "aws or local. local runs real RKE2 on this runner until the job ends, without AWS. It requires Linux and sudo, and defaults to one server, no agents, profile: quick and no WireGuard. Default: aws, unless an earlier step chose local."
+    description: "aws or local. local runs real RKE2 on this runner until the job ends, without AWS. It requires Linux and sudo, and defaults to one server, no agents, profile: local and no WireGuard. Default: aws, unless an earlier step chose local."
     required: false
   cluster-name:
     description: Name of the cluster, and the tag on all its resources. Without a name, a GitHub job gets a temporary cluster, which its later steps use.

@@ -31,11 +31,11 @@ inputs:
     required: false
     default: "false"
   checks:
-    description: "Checks to run: all, or any of machines, etcd, api, balancer, ingress, leases, nodes, zones, cilium, connectivity, ports, encryption, hubble, mesh, certificates, clock, disk, snapshots, secrets, policies, conformance, cis, connectivity-test. !name excludes a check."
+    description: "Checks to run: all, or any of machines, etcd, api, balancer, ingress, leases, nodes, zones, cilium, pods, connectivity, ports, encryption, hubble, mesh, certificates, clock, disk, snapshots, secrets, policies, conformance, cis, connectivity-test. !name excludes a check."
     required: false
     default: all
   profile:
-    description: "What checks: all includes. standard: everything except cis and connectivity-test. quick: also omits policies and conformance, which start pods. full: standard, every drill that the number of servers allows except lose-quorum, and cis if rke2-config has profile: cis. Named checks and drills always run. Default: standard."
+    description: "What checks: all includes. standard: everything except cis and connectivity-test. local: also omits conformance, which pulls images. quick: starts no pods, so it also omits pods, policies and most of connectivity. full: standard, every drill that the number of servers allows except lose-quorum, and cis if rke2-config has profile: cis. Named checks and drills always run. Default: standard."
     required: false
   conformance:
     description: "Which conformance tests to run, in any profile. smoke: five (minutes). quick: all parallel tests (half an hour). certified: all, serially, as the CNCF requires (hours; evicts pods). Default: smoke, if the profile includes it."
@@ -103,6 +103,8 @@ outputs:
     description: What was done (or planned, in a dry run), as a JSON list of sentences. Empty if all servers are healthy.
   verdict:
     description: pass or fail.
+  skipped-gates:
+    description: Those of quorum, conformance and connectivity that were not tested, or only in part, separated by commas. Empty if all three ran.
   report-path:
     description: Path of the JSON report, with findings, evidence, topology and drill measurements.
   html-path:

@@ -79,6 +79,8 @@ outputs:
     description: The cluster’s expiry in UTC, such as 2026-11-21T19:00:00Z. Year 9999 if protected.
   verdict:
     description: pass or fail.
+  skipped-gates:
+    description: Those of quorum, conformance and connectivity that were not tested, or only in part, separated by commas. Empty if all three ran.
   report-path:
     description: Path of the JSON report, with findings, evidence, topology and drill measurements.
   html-path:

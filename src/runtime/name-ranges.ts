@@ -22,6 +22,17 @@ export function rangesOfNames(names: readonly string[]): Record<string, number[]
   return ranges
 }
 
+/** The reverse of `rangesOfNames`, in the order in which names.py lists them. */
+export const namesInRanges = (ranges: Readonly<Record<string, readonly number[]>>): string[] =>
+  runsOf(ranges).flatMap(({ prefix, from, to }) =>
+    Array.from({ length: to - from + 1 }, (_, at) => `${prefix}${from + at || ''}`),
+  )
+
+const runsOf = (ranges: Readonly<Record<string, readonly number[]>>) =>
+  Object.entries(ranges).flatMap(([prefix, bounds]) =>
+    bounds.flatMap((from, at) => (at % 2 ? [] : [{ prefix, from, to: bounds[at + 1] ?? from }])),
+  )
+
 // Kubernetes supports 5,000 nodes. The numbers come from a node, and must not fill the memory.
 const MAX_NAMES = 10_000
 
@@ -44,10 +55,7 @@ const SHOWN = 6
  * @param count the total, if `names` are examples only
  */
 export function formatNames(names: readonly string[], count = names.length): string {
-  const runs = Object.entries(rangesOfNames(names)).flatMap(([prefix, bounds]) =>
-    bounds.flatMap((from, at) => (at % 2 ? [] : [{ prefix, from, to: bounds[at + 1] ?? from }])),
-  )
-  const shown = runs.flatMap(formatRange).slice(0, SHOWN)
+  const shown = runsOf(rangesOfNames(names)).flatMap(formatRange).slice(0, SHOWN)
   const more = count - shown.reduce((sum, { names: some }) => sum + some, 0)
   return shown.map(({ text }) => text).join(', ') + (more > 0 ? ` and ${more} more` : '')
 }

@@ -16,6 +16,7 @@ const SUBJECTS: Readonly<Record<string, readonly Subject[]>> = {
   nodes: ['RKE2'],
   zones: ['AWS'],
   cilium: ['Cilium'],
+  pods: ['RKE2'],
   connectivity: ['Cilium'],
   ports: ['machines'],
   encryption: ['Cilium'],

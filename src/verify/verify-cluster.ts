@@ -83,9 +83,11 @@ export async function verifyWith(
   const startedAt = context.clock.now()
   await healKilledDrill(context)
   const nodes = await context.nodes()
-  const { selected, left } = selectChecks(options, checks, startedAt)
+  const { selected, left, startsPods } = selectChecks(options, checks, startedAt)
   context.log.info(`running checks: ${selected.map(({ name }) => name).join(', ') || 'none'}`, DETAIL)
-  const results = followCauses(await runUndisturbed(context, selected, options.settleTime))
+  const results = followCauses(
+    await runUndisturbed({ ...context, startsPods }, selected, options.settleTime),
+  ).toSorted(lostQuorumFirst)
   for (const note of results.flatMap(({ verdict }) => verdict.notes ?? [])) context.log.warning(note)
   const findings = [
     ...results.map(({ check, verdict, seconds, ...result }) => ({
@@ -102,6 +104,11 @@ export async function verifyWith(
     })
   return reportOf(context, nodes, findings, startedAt)
 }
+
+const isQuorumLost = ({ verdict }: CheckResult) => verdict.status === 'fail' && verdict.code === 'quorum-lost'
+
+const lostQuorumFirst = (one: CheckResult, other: CheckResult) =>
+  Number(isQuorumLost(other)) - Number(isQuorumLost(one))
 
 /** @param startedAt in ms since the epoch */
 export function reportOf(
@@ -220,6 +227,8 @@ function toFinding(
     figures: [...figures],
     seconds,
     ...(unreached && { unreached: unreached.map((one) => ({ ...one, why: redactSecrets(one.why) })) }),
+    ...(verdict.paths && { paths: verdict.paths }),
+    ...(verdict.untested?.length && { untested: verdict.untested.map(redactSecrets) }),
     ...(verdict.application && { application: verdict.application }),
     ...(verdict.parts && { parts: verdict.parts, notTested: verdict.notTested }),
     ...(requests && { requests }),

@@ -29,11 +29,11 @@ export const verifyInputs = {
   profile: z
     .enum(PROFILES, {
       error: ({ input }) =>
-        `must be quick, standard or full${input === 'cis' ? ': RKE2’s own profile belongs under rke2-config' : ''}`,
+        `must be quick, local, standard or full${input === 'cis' ? ': RKE2’s own profile belongs under rke2-config' : ''}`,
     })
     .prefault('standard')
     .describe(
-      'What checks: all includes. standard: everything except cis and connectivity-test. quick: also omits policies and conformance, which start pods. full: standard, every drill that the number of servers allows except lose-quorum, and cis if rke2-config has profile: cis. Named checks and drills always run.',
+      'What checks: all includes. standard: everything except cis and connectivity-test. local: also omits conformance, which pulls images. quick: starts no pods, so it also omits pods, policies and most of connectivity. full: standard, every drill that the number of servers allows except lose-quorum, and cis if rke2-config has profile: cis. Named checks and drills always run.',
     ),
   conformance: choice(...CONFORMANCE_MODES)
     .optional()

@@ -60,6 +60,7 @@ test('writes file, outputs and summary', async () => {
   const { kit, outputs, summaries } = publishing()
   await publishReport(report('pass'), kit)
   expect(outputs).toEqual({
+    'skipped-gates': 'quorum, conformance, connectivity',
     verdict: 'pass',
     'report-path': join(directory, 'ha-report.json'),
     'html-path': join(directory, 'ha-report.html'),
@@ -79,6 +80,7 @@ test('a failed report is written everywhere before it fails the step', async () 
     message: expect.stringMatching(/^pr-42 .*: etcd$/),
   })
   expect(outputs).toEqual({
+    'skipped-gates': 'quorum, conformance, connectivity',
     verdict: 'fail',
     'report-path': path,
     'html-path': join(directory, 'mine.html'),
@@ -97,7 +99,11 @@ test('a path that can’t be written fails the step, after everything else was w
   const { kit, outputs, summaries } = publishing()
   const paths = { 'report-path': directory, 'junit-path': join(directory, 'junit.xml') }
   await expect(publishReport(report('pass'), kit, paths)).rejects.toFailWith('report-unwritable', 'EISDIR')
-  expect(outputs).toEqual({ verdict: 'pass', 'html-path': join(directory, 'ha-report.html') })
+  expect(outputs).toEqual({
+    'skipped-gates': 'quorum, conformance, connectivity',
+    verdict: 'pass',
+    'html-path': join(directory, 'ha-report.html'),
+  })
   expect(summaries).toHaveLength(1)
   expect(await readFile(paths['junit-path'], 'utf8')).toContain('etcd')
 })

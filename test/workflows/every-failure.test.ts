@@ -49,7 +49,7 @@ test.each([
     'connectivity',
     'pr-42-server-3',
     'ip link set cilium_vxlan down',
-    /connectivity.*: \d of 6 pairs reached/,
+    /connectivity.*: hosts connect, .* only with pr-42-server-3/,
   ],
 ])(
   'without %s the check is red, and the status says so',

@@ -37,7 +37,7 @@ test.each([
   expect(new Set(calls.map(({ inputs }) => inputs['cluster-name']))).toEqual(new Set(['pr-42']))
   // The repository has no config file.
   expect(calls[0].inputs).not.toHaveProperty('config')
-  if (expected === LOCALLY) expect(calls[0].inputs).toMatchObject({ cloud: 'local', servers: '3' })
+  expect(calls[0].inputs).toMatchObject({ servers: '3', ...(expected === LOCALLY && { cloud: 'local' }) })
   expect(calls.some((call) => call.credentials)).toBe(expected === ON_AWS)
   const { sha } = pullRequest(from).pull_request.head
   expect(reported()).toEqual([

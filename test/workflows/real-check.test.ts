@@ -12,7 +12,9 @@ test('a fork’s pull request gets a cluster on the runner, with its config and 
       .replace("RUN: ''", 'RUN: kubectl get nodes --selector team=shop'),
     config: { 'server-labels': 'team=shop' },
   })
-  expect(run.exitCode ? run.log : run.status).toBe('success: local cluster, verdict pass')
+  expect(run.exitCode ? run.log : run.status).toBe(
+    'success: local cluster, verdict pass (not checked in full: quorum)',
+  )
   expect(resultsOfSix(run)).toEqual(SIX.map(() => 'success'))
   expect(run.log).toMatch(/pr-42-server-1 +Ready/)
   expect(run.summary).toMatch(/conformance.*5 tests passed/)

@@ -87,7 +87,7 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
 
 async function changeAndVerify(
   given: Context,
-  { change, verify }: Work,
+  { change, verify, checkChange }: Work,
   { kit, startedAt, outputs }: { kit: Kit<string>; startedAt: number; outputs: () => Promise<void> },
 ): Promise<void> {
   const during =
@@ -95,8 +95,13 @@ async function changeAndVerify(
     (await measureChange(given, change, kit, (measured) =>
       runPhases(change.phases, measured).finally(() => outputs().catch(() => undefined)),
     ))
-  if (!verify)
-    return during && publishReport(during, { ...kit, log: kit.log.scoped(change.name) }, change.paths)
+  if (!verify) {
+    if (!during) return
+    const failed = (await checkChange?.(given)) ?? []
+    const verdict = failed.length ? 'fail' : during.verdict
+    const report = { ...during, verdict, findings: [...failed, ...during.findings] }
+    return publishReport(report, { ...kit, log: kit.log.scoped(change.name) }, change.paths)
+  }
   // A change may have brought another version.
   const context = verify['wait-for'] ? given : await withRunningVersions(given)
   await verifyRun(context, verify, { ...kit, log: kit.log.scoped('verify-ha') }, { startedAt, during })

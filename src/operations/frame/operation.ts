@@ -18,6 +18,7 @@ import type { DeferredAbort } from '../../runtime/defer-abort.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { step } from '../../runtime/next-step.ts'
 import type { Change } from '../../verify/measure-change.ts'
+import type { Finding } from '../../verify/report/report.ts'
 import type { Verification } from '../../verify/verify-run.ts'
 import type { Note } from './job-record.ts'
 
@@ -63,6 +64,8 @@ export interface Work {
   /** Wraps the change and the verification, to run the user's command at the same time. */
   readonly aroundChange?: (work: () => Promise<void>) => Promise<void>
   readonly verify?: Verification
+  /** For a change without `verify`: the failures that it has caused, for its report. */
+  readonly checkChange?: (context: Context) => Promise<Finding[]>
   /** Whether `teardown` applies at the end of the job. */
   readonly mayDelete?: boolean
 }

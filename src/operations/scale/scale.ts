@@ -25,6 +25,7 @@ import { pluralize } from '../../runtime/pluralize.ts'
 import type { ReportPaths } from '../../verify/publish-report.ts'
 import type { TrafficInputs } from '../../verify/traffic-inputs.ts'
 import type { Operation, Plan, Planner } from '../frame/operation.ts'
+import { guardPaths } from './guard-paths.ts'
 
 type Inputs = Parsed<TrafficInputs & ReportPaths & { 'drain-timeout': number; confirm?: string | undefined }>
 
@@ -64,8 +65,10 @@ export const scale: Operation<Inputs, Plan & CheckedPlan> = {
       log.warning('no server is healthy, so the impact on users is not measured')
     if (!plan.steps.length || !plan.seed) return { phases }
     const paths = { 'report-path': inputs['report-path'] ?? join(tempDirectory, 'scale-report.json') }
+    const guard = guardPaths([...plan.remove, ...plan.joining])
     return {
-      phases: [],
+      phases: [guard.before],
+      checkChange: guard.after,
       change: { name: 'scale', phases, writer: plan.seed, leaving: plan.remove, inputs, paths },
     }
   },

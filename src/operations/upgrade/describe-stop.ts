@@ -69,7 +69,16 @@ export const rolledBackAt = (names: readonly string[], stop: Stop, isPending: bo
   })
 }
 
-const NOT_IN_QUICK = ['policies', 'conformance']
+const NOT_IN_QUICK = ['pods', 'policies', 'conformance']
+
+/** A wrong setting or a stuck node can fail these. None of them makes a restart unsafe for etcd. */
+const REPAIRABLE = [...NOT_IN_QUICK, 'connectivity', 'connectivity-test', 'leases', 'hubble', 'ingress']
+
+/** Whether an upgrade may go on despite these failures. What follows from one counts too: etcd does if a server is cut off. */
+export function isRepairable({ findings }: Report): boolean {
+  const affected = findings.filter(({ status, follows }) => status === 'fail' || follows)
+  return affected.length > 0 && affected.every(({ name }) => REPAIRABLE.includes(name))
+}
 
 /** The checks before the upgrade have failed. */
 export function stoppedBefore(report: Report): UserError {
@@ -77,8 +86,11 @@ export function stoppedBefore(report: Report): UserError {
   const without = avoidable.length
     ? ` To upgrade without the checks that start pods, run ${thisStep()} again with ${settingOf('profile', 'quick')}.`
     : ''
+  const repair = isRepairable(report)
+    ? ` If the new version is meant to repair this, add ${settingOf('restart', true)}.`
+    : ''
   return new UserError(`${headlineOf(report)}. Nothing was upgraded.`, {
     code: 'unhealthy-before-upgrade',
-    hint: `The findings above give the cause and what to do.${without}`,
+    hint: `The findings above give the cause and what to do.${without || repair}`,
   })
 }

@@ -27,7 +27,7 @@ import { type VerifyInputs, verifyOptions } from '../../verify/verify-inputs.ts'
 import { openApiAccess } from '../frame/api-access.ts'
 import type { Operation, Plan, Planner } from '../frame/operation.ts'
 import { awaitRestarts, readRunning } from './await-settled.ts'
-import { stoppedBefore } from './describe-stop.ts'
+import { isRepairable, stoppedBefore } from './describe-stop.ts'
 import { runBeside } from './run-beside.ts'
 import { prepareUpgrade, type Upgrade, upgradeNodes } from './upgrade-nodes.ts'
 import { validateUpgrade } from './validate-upgrade.ts'
@@ -136,13 +136,19 @@ const describeConfig = ({ config }: Upgrade): string[] =>
     )
   })
 
-/** @throws UserError with the findings, unless every check passes */
+/** @throws UserError with the findings, unless every check passes, or new settings or a restart may repair what fails */
 async function assertHealthy(context: Context, inputs: Inputs, kit: Kit<ReportOutput>): Promise<void> {
   // Drills, also those of the profile full, only follow the upgrade.
   const profile = inputs.profile === 'full' ? 'standard' : inputs.profile
   const options = verifyOptions({ ...inputs, drills: [], profile }, kit)
   const report = await verifyCluster(context, options, context.spec)
-  if (report.verdict !== 'pass') await publishReport(report, kit, inputs, stoppedBefore)
+  if (report.verdict === 'pass') return
+  const isRepair = inputs.restart || Boolean(context.changes?.pending.length)
+  if (!isRepair || !isRepairable(report)) return publishReport(report, kit, inputs, stoppedBefore)
+  for (const { name, detail } of report.findings.filter(({ status }) => status === 'fail'))
+    context.log.warning(
+      `${name}: ${detail}. The upgrade goes on, because it may repair this. The check must pass afterwards`,
+    )
 }
 
 /** Plans the upgrade. Changes nothing. @throws UserError if RKE2 can't go to that version */

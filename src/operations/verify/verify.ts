@@ -89,6 +89,6 @@ function verifySelection(context: Context, options: VerifyOptions, inputs: Input
   return verifyWith(
     { ...selectedContextOf(context, { ids, tags }, name), conformance, connectivityTest, cisImage },
     // The checks that the quick profile leaves out would create pods.
-    { ...options, profile: profile === 'standard' ? 'quick' : profile },
+    { ...options, profile: profile === 'full' ? profile : 'quick' },
   )
 }

@@ -2,9 +2,10 @@ import { isTerminatedTarget, type TargetHealth } from '../../decisions/balancer/
 import { TARGETS_HEALTHY_SECONDS } from '../../decisions/failures/expected-time.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import type { BalancerSide, BalancerState } from '../../platform/balancer/balancer.ts'
-import { onAws } from '../../runtime/advice.ts'
+import { advice } from '../../runtime/advice.ts'
 import { step } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
+import { firewalls } from './connections/pod-network.ts'
 import type { BalancerProbe } from './probes/balancer-script.ts'
 import { type Check, fail, pass, skip, type Verdict } from './verdict/check.ts'
 
@@ -98,9 +99,11 @@ function remedyFor(unhealthy: readonly TargetHealth[]): string {
     return 'Add a subnet in the target’s zone to the load balancer. The target can’t become healthy without it.'
   if (unhealthy.some(({ state }) => state === 'initial'))
     return `AWS usually registers a target within ${LONGEST_REGISTRATION / 60} minutes. Then run ${step('verify-ha')} again.`
-  return onAws(
-    'Check that the API server responds on port 6443 and accepts TLS 1.2, and that the servers’ security group allows 6443 from the load balancer’s security group. Clusters created with health-check: classic are checked without TLS.',
-  )
+  return advice({
+    local:
+      'Check that the API server responds on port 6443 and accepts TLS 1.2, and that the server’s firewall allows that port.',
+    aws: 'Check that the API server responds on port 6443 and accepts TLS 1.2, and that the servers’ security group allows 6443 from the load balancer’s security group. Clusters created with health-check: classic are checked without TLS.',
+  })
 }
 
 const nameOf = (id: string, servers: readonly ClusterNode[]) =>
@@ -137,9 +140,7 @@ function remedyThrough(bad: BalancerProbe['addresses']): string {
     return 'The servers’ certificate is not valid for the load balancer’s name. Add the name to tls-san on every server.'
   if (bad.some(({ api }) => api >= 500))
     return 'An API server behind the load balancer is not ready. See the etcd and api checks.'
-  return onAws(
-    'Check that the servers are healthy, and that security groups and firewalls allow 6443 and 9345.',
-  )
+  return `Check that the servers are healthy, and that 6443 and 9345 are open in ${firewalls()}.`
 }
 
 function evaluateSpread(

@@ -1,22 +1,23 @@
-import { describeUntolerated, permanentTaints } from './probes/startup-taints.ts'
+import { permanentTaints, untolerated } from './probes/startup-taints.ts'
 import { CONFORMANCE_RUNS, type ConformanceRun } from './test-runs/conformance-modes.ts'
 import { evaluateConformance } from './test-runs/evaluate-conformance.ts'
 import { withOneNodeCaveat } from './test-runs/one-node.ts'
 import { runTests } from './test-runs/test-run.ts'
 import { testRunManifest } from './test-runs/test-run-manifest.ts'
-import { type Check, noServers, skip } from './verdict/check.ts'
+import { type Check, noServers } from './verdict/check.ts'
 
 export const conformance: Check = {
   name: 'conformance',
   claim: 'The selected Kubernetes conformance tests pass.',
   slow: true,
+  pullsImages: true,
   async run({ context, nodes, clusterAtOnce }) {
     const { servers } = await nodes()
     const version = kubernetesVersion(servers[0]?.rke2Version ?? '')
     if (!version) return noServers()
     const probe = await clusterAtOnce()
     const taints = permanentTaints(probe.taints)
-    if (taints.everywhere) return skip(describeUntolerated(taints.keys))
+    if (taints.everywhere) return untolerated(taints.keys)
     const run = CONFORMANCE_RUNS[context.conformance?.mode ?? 'smoke']
     const image = conformanceImage(version)
     return await runTests({

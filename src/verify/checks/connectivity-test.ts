@@ -1,4 +1,4 @@
-import { countOpenNodes, describeUntolerated, permanentTaints } from './probes/startup-taints.ts'
+import { countOpenNodes, permanentTaints, untolerated } from './probes/startup-taints.ts'
 import {
   CONNECTIVITY_TEST_RUNS,
   type ConnectivityTestRun,
@@ -8,7 +8,7 @@ import { evaluateConnectivityTest } from './test-runs/evaluate-connectivity-test
 import { withOneNodeCaveat } from './test-runs/one-node.ts'
 import { runTests } from './test-runs/test-run.ts'
 import { privilegedNamespace, testRunManifest } from './test-runs/test-run-manifest.ts'
-import { type Check, noServers, skip } from './verdict/check.ts'
+import { type Check, noServers } from './verdict/check.ts'
 
 export const connectivityTest: Check = {
   name: 'connectivity-test',
@@ -19,7 +19,7 @@ export const connectivityTest: Check = {
     if (!servers.length) return noServers()
     const probe = await clusterAtOnce()
     const taints = permanentTaints(probe.taints)
-    if (taints.everywhere) return skip(describeUntolerated(taints.keys))
+    if (taints.everywhere) return untolerated(taints.keys)
     const run = CONNECTIVITY_TEST_RUNS[context.connectivityTest?.mode ?? 'smoke']
     // cilium-cli only knows the taint of kubeadm's servers. Without --single-node it waits for pods that no second node accepts.
     const singleNode = countOpenNodes(probe) === 1

@@ -2,6 +2,7 @@ import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { quorumOf } from '../../decisions/state/quorum.ts'
 import { formatNames, groupedEvidence } from '../../runtime/name-ranges.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
+import { trueAddresses, trustedPeers } from './etcd/etcd-peers.ts'
 import { allHealthy, majority, notAsked } from './etcd/etcd-quorum.ts'
 import {
   alarmsKnown,
@@ -54,6 +55,8 @@ export function evaluateEtcd(
     noAlarm(views) ??
     majority(voters, names) ??
     membership(servers, members, voters, isForeign) ??
+    trueAddresses(views, members) ??
+    trustedPeers(views) ??
     oneLeader(views, members) ??
     allHealthy(voters) ??
     enoughVoters(members, wanted) ??

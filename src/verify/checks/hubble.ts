@@ -34,7 +34,7 @@ export function evaluateHubble(
     return warn(
       'relay-down',
       `the relay does not respond: ${unready[0] ?? (error || 'no reason given')}`,
-      'Run kubectl -n kube-system describe pod -l k8s-app=hubble-relay. The relay requires a node without taints.',
+      remedyForRelay(nodes),
       { ...options, on: nodes.length ? [nodes] : agents },
     )
   if (unavailable.length)
@@ -54,3 +54,6 @@ export function evaluateHubble(
     )
   return pass(`the relay shows ${pluralize(flows, 'flow')} from ${pluralize(connected, 'node')}`)
 }
+
+const remedyForRelay = (nodes: readonly string[]) =>
+  `Run kubectl -n kube-system describe pod -l k8s-app=hubble-relay.${nodes.length ? '' : ' The relay requires a node without taints.'}`

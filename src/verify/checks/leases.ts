@@ -1,12 +1,15 @@
+import { groupRemarks } from '../../runtime/name-ranges.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { MISSING_SERVERS } from './etcd/missing-machines.ts'
 import { type ClusterProbe, EXPECTED_LEASES, type LeaseProbe } from './probes/cluster-script.ts'
+import { answers, type NodeAnswer } from './probes/query-nodes.ts'
+import type { ServerProbe } from './probes/server-script.ts'
 import { type Check, fail, pass, type Verdict, warn } from './verdict/check.ts'
 
 export const leases: Check = {
   name: 'leases',
   claim:
-    'The scheduler and both controller managers each have one leader, which renews its lease from a running server.',
+    'The scheduler and both controller managers each have one leader, which renews its lease, and every server could take over.',
   settles: true,
   async run(facts) {
     const [probe, { servers }, fromServers] = await Promise.all([
@@ -20,8 +23,28 @@ export const leases: Check = {
     // The host name of a server that did not answer is unknown, and a user's selection may leave out servers.
     const isComplete = answered.length === servers.length && !facts.context.isForeign
     const serverNames = servers.map(({ name }) => name)
-    return evaluateLeases(probe, serverNames, { names: new Map(answered), isComplete })
+    const verdict = evaluateLeases(probe, serverNames, { names: new Map(answered), isComplete })
+    return verdict.status === 'fail' ? verdict : (evaluateStandbys(fromServers) ?? verdict)
   },
+}
+
+/** Fails unless every server could take each lease. A program that no server runs is elsewhere, as its lease is renewed. */
+export function evaluateStandbys(servers: readonly NodeAnswer<ServerProbe>[]): Verdict | undefined {
+  const all = answers(servers).map(({ node: { name }, answer: { managers = {} } }) => ({ name, managers }))
+  const faults = EXPECTED_LEASES.filter((lease) => all.some(({ managers }) => lease in managers)).flatMap(
+    (lease) =>
+      all.flatMap(({ name, managers: { [lease]: fault = 'does not run' } }) =>
+        fault ? { name, what: `${lease} ${fault}` } : [],
+      ),
+  )
+  if (!faults.length) return undefined
+  const lines = groupRemarks(faults).map(({ names, what }) => `${what} on ${names}`)
+  return fail(
+    'no-standby',
+    `not every server could take over: ${lines.join('; ')}`,
+    'Read the log of that component there: /var/log/pods/kube-system_<component>-*. If its file in /var/lib/rancher/rke2/agent/pod-manifests is missing or was edited, systemctl restart rke2-server writes it again.',
+    { evidence: lines, on: faults.map(({ name }) => name) },
+  )
 }
 
 // Node clocks differ a little, even with NTP.

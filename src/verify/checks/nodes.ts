@@ -4,7 +4,7 @@ import { type ExpectedNodes, expectedNodes } from '../../decisions/settings/labe
 import type { ClusterNode, ClusterNodes, MachineCounts } from '../../decisions/state/nodes.ts'
 import { firstLines, formatNames, groupedEvidence, type Remark, shorten } from '../../runtime/name-ranges.ts'
 import { step } from '../../runtime/next-step.ts'
-import { pluralize } from '../../runtime/pluralize.ts'
+import { isOrAre, pluralize } from '../../runtime/pluralize.ts'
 import { MISSING_SERVERS, missingMachines } from './etcd/missing-machines.ts'
 import { type ClusterProbe, describeLabelsAndTaints, type NodeGroup } from './probes/cluster-script.ts'
 import { type Check, type FailOptions, fail, pass, type Verdict, warn } from './verdict/check.ts'
@@ -78,6 +78,14 @@ export function evaluateNodes(
       'labels-respelled',
       shorten(respelled, SHOWN),
       'Earlier releases read such values as numbers. Correct them with kubectl label node --overwrite or kubectl taint node --overwrite, since new nodes get them as written.',
+      { evidence },
+    )
+  const cordoned = groups.flatMap((group) => (group.cordoned ? group.names : []))
+  if (cordoned.length)
+    return warn(
+      'nodes-cordoned',
+      `${formatNames(cordoned)} ${isOrAre(cordoned.length)} cordoned`,
+      'No new pods are scheduled there until you run kubectl uncordon.',
       { evidence },
     )
   return pass(
@@ -231,7 +239,6 @@ function faultsOf(
   if (group.lacks.length) add(`lacks ${group.lacks.map((index) => expected[index]).join(', ')}`, 'label')
   if (server && group.voter !== 'True') add(`is not an etcd voter (EtcdIsVoter ${group.voter || 'missing'})`)
   if (group.problems.length) add(`has ${group.problems.join(', ')}`)
-  if (group.cordoned) add('is cordoned')
   return faults
 }
 

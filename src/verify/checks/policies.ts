@@ -1,33 +1,58 @@
-import { groupedEvidence } from '../../runtime/name-ranges.ts'
+import type { Targets } from './connections/path-scripts.ts'
+import { listPolicies } from './connections/policy-drops.ts'
+import { evaluatePods } from './pods.ts'
 import type { Facts } from './probes/facts.ts'
 import { type PoliciesProbe, policiesScript, ROUTES } from './probes/policies-script.ts'
-import { firstAnswer, NoAnswerError } from './probes/query-nodes.ts'
-import { type Check, fail, pass, skip, type Verdict, warn } from './verdict/check.ts'
+import { queryAnyNode } from './probes/query-nodes.ts'
+import type { TestPods } from './test-pods/test-pods.ts'
+import { type Check, fail, notRun, pass, type Verdict } from './verdict/check.ts'
 
 export const policies: Check = {
   name: 'policies',
   claim: 'Cilium enforces network policies, so isolated pods can reach only each other.',
   slow: true,
+  settles: true,
   async run(facts) {
-    const { cilium } = await facts.clusterAtOnce()
-    return cilium.enforces ? evaluatePolicies(await measure(facts)) : skip('Cilium’s policies are turned off')
+    const { cilium } = await facts.cluster()
+    return cilium.enforces
+      ? measure(facts, await facts.testPods())
+      : notRun(
+          'Cilium’s policies are turned off',
+          'Turn them on in Cilium’s values, or leave this check out.',
+        )
   },
 }
 
-/** Tries one server after another. @throws NoAnswerError if none can measure it */
-async function measure({ context, nodes }: Facts): Promise<PoliciesProbe> {
-  const { servers } = await nodes()
-  // The other checks use the first server most.
-  const result = await firstAnswer(context, ({ name }) => policiesScript(name), servers.toReversed())
-  if ('answer' in result) return result.answer
-  throw new NoAnswerError(
-    groupedEvidence(result.reasons.toReversed()).join('; ') || 'the cluster has no servers',
-    servers,
-    'Start with the first reason, and see the api, nodes and cilium checks.',
+async function measure(facts: Facts, pods: TestPods): Promise<Verdict> {
+  const other = pods.running.find(({ node }) => node.name === pods.isolatedOn)
+  const [first, second] = pods.isolated.flatMap(([state, address]) => (state === 'running' ? address : []))
+  if (!other || !first || !second) return withoutPods(pods)
+  const script = policiesScript(facts.namespace, {
+    'production-1': first,
+    'production-2': second,
+    other: other.address,
+  })
+  return evaluatePolicies(
+    await queryAnyNode(facts.context, script, [other.node]),
+    (await facts.targets()).policies,
   )
 }
 
-export function evaluatePolicies({ connected, broken = [] }: PoliciesProbe): Verdict {
+function withoutPods({ isolated, isolatedOn, missing }: TestPods): Verdict {
+  const nodes = [isolatedOn || 'any node']
+  const own = isolated.flatMap(([state, why]) => (state === 'running' ? [] : { state, why, nodes }))
+  const shared = missing.filter((group) => !isolatedOn || group.nodes.includes(isolatedOn))
+  const verdict = evaluatePods({ running: [], missing: [...shared, ...own].slice(0, 1) })
+  return verdict.status === 'fail'
+    ? fail('could-not-run', `could not run: ${verdict.detail}`, verdict.remedy, {
+        on: verdict.on ?? [],
+        undecided: true,
+      })
+    : verdict
+}
+
+/** @param others the user's policies. Those of all namespaces add to what ours allows, and their deny rules win over it */
+export function evaluatePolicies({ connected }: PoliciesProbe, others: Targets['policies'] = []): Verdict {
   const routes = ROUTES.map(({ from, to, allowed }, at) => ({
     name: `${from} → ${to}`,
     allowed,
@@ -39,29 +64,28 @@ export function evaluatePolicies({ connected, broken = [] }: PoliciesProbe): Ver
       `${name}: ${allowed ? 'allowed' : 'denied'} by the policy, ${works ? 'connected' : 'no connection'}`,
   )
   const open = routes.filter((route) => !route.allowed && route.works)
+  const blocked = routes.filter((route) => route.allowed && !route.works)
+  const overruling = others.filter(
+    ({ isForSystem, allows, denies }) => !isForSystem && (open.length ? allows : blocked.length && denies),
+  )
+  if (overruling.length)
+    return notRun(
+      `not tested: ${listPolicies(overruling)} may ${open.length ? `allow ${namesOf(open)}` : `deny ${namesOf(blocked)}`}, whatever the test’s policy says`,
+      'Exempt pods with the label app.kubernetes.io/managed-by=rke2-action from that policy.',
+    )
   if (open.length)
     return fail(
       'denied-connected',
       `a denied connection succeeded: ${namesOf(open)}`,
-      'Cilium does not enforce its policies. Restart it: kubectl -n kube-system rollout restart daemonset/cilium. Then read the log of its agent on the servers.',
+      'Cilium does not enforce its policies. Restart it: kubectl -n kube-system rollout restart daemonset/cilium. Then read the log of its agent.',
       { evidence },
     )
-  const blocked = routes.filter((route) => route.allowed && !route.works)
   if (blocked.length)
     return fail(
       'allowed-blocked',
       `an allowed connection failed: ${namesOf(blocked)}`,
-      'See the cilium and connectivity checks. Your own cluster-wide policies may also deny the connection: kubectl get ciliumclusterwidenetworkpolicies.',
+      'See the cilium and connectivity checks.',
       { evidence },
     )
-  const isolated = 'isolated pods can reach only each other'
-  // Kubernetes looks for objects of every API before it deletes a namespace.
-  if (broken.length)
-    return warn(
-      'namespaces-stuck',
-      `${isolated}, but namespaces can’t be deleted because ${broken.join(', ')} does not respond`,
-      'Fix the service behind this API, such as metrics-server. kubectl get apiservices shows the reason.',
-      { evidence },
-    )
-  return pass(isolated, { evidence })
+  return pass('isolated pods can reach only each other', { evidence })
 }

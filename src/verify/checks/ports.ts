@@ -1,6 +1,6 @@
 import { NEEDED_PORTS, purposeOf } from '../../decisions/network/port-matrix.ts'
-import { onAws } from '../../runtime/advice.ts'
 import { firstLines, formatNames, groupLines, groupRemarks, shorten } from '../../runtime/name-ranges.ts'
+import { firewalls } from './connections/pod-network.ts'
 import type { NodeProbe } from './probes/node-script.ts'
 import { answers, type NodeAnswer } from './probes/query-nodes.ts'
 import { type Check, fail, noAnswer, pass, skip, type Verdict, warn } from './verdict/check.ts'
@@ -29,7 +29,10 @@ export function evaluatePorts(nodes: readonly NodeAnswer<NodeProbe>[]): Verdict 
   ])
   const incomplete = noAnswer(nodes)
   if (blocked.length) {
-    const isEssential = blocked.some((one) => one.ports.some((port) => ESSENTIAL.includes(port)))
+    const servers = new Set(nodes.flatMap(({ node }) => (node.role === 'server' ? node.name : [])))
+    const isEssential = blocked.some(({ to, ports: closed }) =>
+      closed.some((port) => ESSENTIAL.includes(port) || (port === KUBELET && servers.has(to))),
+    )
     return (isEssential ? fail : warn)('ports-blocked', shorten(routes), remedyFor(blocked), {
       evidence,
       on: blocked.map(({ from, to }) => [from, to]),
@@ -59,6 +62,8 @@ interface Blocked {
   readonly ports: readonly number[]
   readonly why: string
 }
+
+const KUBELET = 10250
 
 // Nodes can't work without these ports. The other ports are for metrics and flows.
 const ESSENTIAL: readonly number[] = [...NEEDED_PORTS['on servers'], ...NEEDED_PORTS['between servers']]
@@ -125,8 +130,6 @@ function remedyFor(blocked: readonly Blocked[]): string {
   const closed = sortPorts(blocked.flatMap((one) => one.ports)).join(', ')
   const targets = formatNames([...new Set(blocked.map(({ to }) => to))])
   return blocked.every(({ why }) => why === 'no answer')
-    ? onAws(
-        `Open TCP ${closed} on ${targets} for all nodes: in security groups, in the network ACLs of their subnets, and in the nodes’ own firewalls if they have any.`,
-      )
+    ? `Open TCP ${closed} on ${targets} for all nodes, in ${firewalls()}.`
     : `A firewall on ${targets} rejects TCP ${closed}. Turn it off, as RKE2 requires: systemctl disable --now firewalld, or ufw disable.`
 }

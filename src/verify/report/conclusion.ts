@@ -1,5 +1,6 @@
 import { listNames } from '../../decisions/workloads/problem.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
+import { describeSkippedGates } from './gates.ts'
 import { type Finding, ISOLATED, NOT_CHOSEN, type Report } from './report.ts'
 import { simulationPrefix } from './simulation.ts'
 
@@ -29,7 +30,7 @@ export function conclusionOf(report: Report): string {
   if (done < nodes)
     return `stopped ${from === to ? `restarting with ${to}` : `upgrading from ${from} to ${to}`} after ${count}`
   const result = `${from === to ? `restarted with ${to}` : `upgraded from ${from} to ${to}`}, ${count}`
-  if (verdict === 'pass') return result
+  if (verdict === 'pass') return withCaveats(result, caveatOf('not checked', describeSkippedGates(report)))
   const health = healthOf(report)
   return health.startsWith(PASSED_CHECKS) ? `${result}, and ${health}` : `${result}, but ${health}`
 }
@@ -67,10 +68,9 @@ function describeSpared({ findings }: Report): string {
 
 const PASSED_CHECKS = 'passed its checks, but '
 
-function healthOf({ verdict, findings, topology }: Report): string {
+function healthOf(report: Report): string {
+  const { verdict, findings, topology } = report
   const failed = namesOf(findings, ({ status }) => status === 'fail')
-  // Any other warning is advice.
-  const warned = namesOf(findings, ({ reducesAvailability }) => reducesAvailability === true)
   const unchecked = namesOf(
     findings,
     ({ detail, skippedUntil }) => detail === NOT_CHOSEN || skippedUntil !== undefined,
@@ -84,15 +84,30 @@ function healthOf({ verdict, findings, topology }: Report): string {
     const result = unchecked.includes('etcd') ? 'failed the selected checks' : 'is not highly available'
     return `${result}: ${failed.join(', ') || 'nothing was checked'}`
   }
+  return describePass(report, unchecked)
+}
+
+/** @param unchecked the checks that the user has left out */
+function describePass(report: Report, unchecked: readonly string[]): string {
+  const { findings, topology } = report
+  // Any other warning is advice.
+  const warned = namesOf(findings, ({ reducesAvailability }) => reducesAvailability === true)
+  const gates = describeSkippedGates(report)
+  const others = unchecked.filter((name) => !gates.includes(name))
   const caveats = [
-    ...caveatOf('not checked', unchecked.length > MOST_NAMES ? [`${unchecked.length} others`] : unchecked),
+    ...caveatOf('not checked', [
+      ...gates,
+      ...(others.length > MOST_NAMES ? [`${others.length} others`] : others),
+    ]),
     ...caveatOf('warnings', warned),
   ]
-  if (caveats.length) return `passed the selected checks (${caveats.join('; ')})`
-  if (findings.some(({ detail }) => detail === ISOLATED))
-    return 'has a healthy control plane (isolated: no workloads)'
   const servers = topology.filter(({ role }) => role === 'server').length
-  if (servers === 1) return 'is healthy (one server: no fault tolerance)'
+  const isWhole = !unchecked.length && !warned.length
+  if (isWhole && findings.some(({ detail }) => detail === ISOLATED))
+    return withCaveats('has a healthy control plane', ['isolated: no workloads', ...caveats])
+  if (isWhole && servers === 1)
+    return withCaveats('is healthy', ['one server: no fault tolerance', ...caveats])
+  if (caveats.length) return withCaveats('passed the selected checks', caveats)
   // If servers were missing, a check would have failed.
   return servers % 2
     ? 'is highly available'
@@ -122,6 +137,9 @@ const namesOf = (findings: readonly Finding[], which: (finding: Finding) => bool
 
 const caveatOf = (label: string, names: readonly string[]) =>
   names.length ? [`${label}: ${names.join(', ')}`] : []
+
+const withCaveats = (result: string, caveats: readonly string[]) =>
+  caveats.length ? `${result} (${caveats.join('; ')})` : result
 
 function sizeOf(topology: Report['topology']): string {
   const servers = topology.filter(({ role }) => role === 'server').length

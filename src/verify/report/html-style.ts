@@ -38,6 +38,7 @@ path{fill:var(--c)}.outage{fill:var(--fail);opacity:.2}.event{stroke:currentColo
 table{border-collapse:collapse}td,th{border:1px solid var(--line);padding:.15rem .4rem;text-align:center;font-weight:400}
 th:first-child{text-align:right;white-space:nowrap}thead th{vertical-align:bottom}thead span{writing-mode:vertical-rl}
 td.pass,td.fail,td.warn{color:var(--c);background:color-mix(in srgb,var(--c) 15%,transparent)}
+.paths{overflow-wrap:normal}.paths thead th{font-size:.75rem;text-align:center;white-space:normal}.paths tbody th{white-space:normal;min-width:7rem}
 .start{width:100%;overflow-wrap:normal}.start i{display:block;background:oklch(.68 .13 var(--hue))}.start thead i{height:.3rem;margin-bottom:.2rem}
 .start .bar{width:40%;min-width:12rem}.bar div{display:flex;height:.8rem}
 @media(max-width:45rem){dl{grid-template-columns:1fr 1fr}.check summary{grid-template-columns:1.3em 1fr 3.5rem 1em}.check summary>:nth-child(3){grid-area:2/2/3/5}.time,.bars{display:none}}

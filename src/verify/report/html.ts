@@ -21,6 +21,7 @@ import {
   ORDER,
   short,
 } from './conclusion.ts'
+import { pathsHtml } from './html-paths.ts'
 import { STYLE } from './html-style.ts'
 import { connectionsHtml, topologyHtml } from './html-topology.ts'
 import { html, type Markup } from './markup.ts'
@@ -64,7 +65,7 @@ ${changes && html`<h2>${changesTitle(changes)}</h2><ul>${describeChanges(changes
 ${topologyHtml(report)}
 ${startup && startupHtml(startup)}
 ${drills.length > 0 && [html`<h2>${drills.some(({ change }) => change) ? 'What users noticed' : 'Drills'}</h2>`, drills.map(drillHtml)]}
-${connectionsHtml(report)}
+${connectionsHtml(report)}${pathsHtml(report)}
 <h2>Checks and evidence</h2>
 <p class="dim bars">The bars show when each check ran.</p>
 ${findings.toSorted(byStatus).map((finding) => findingHtml(finding, report.seconds))}

@@ -4,6 +4,7 @@ import type { Log } from '../../runtime/log.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { changesTitle, describeChanges } from './changes.ts'
 import { formatFigure, headlineOf, MARKS } from './conclusion.ts'
+import { skippedGates } from './gates.ts'
 import { type Finding, NOT_CHOSEN, type Report } from './report.ts'
 import { describeSimulation, forDisplay, isOnSandboxes, simulationMark } from './simulation.ts'
 
@@ -32,14 +33,15 @@ export function logReport(given: Report, log: Log, isWritten = true): void {
     report.verdict === 'pass' &&
       !report.upgrade &&
       passed.length &&
+      !skippedGates(report).length &&
       !report.findings.some(({ application }) => application)
       ? DETAIL
       : undefined,
   )
 }
 
-const isRoutine = ({ kind, status, change }: Finding) =>
-  kind === 'check' && !change && (status === 'pass' || status === 'skip')
+const isRoutine = ({ kind, status, change, untested }: Finding) =>
+  kind === 'check' && !change && !untested && (status === 'pass' || status === 'skip')
 
 function logFinding(finding: Finding, log: Log, event: RunEvent | undefined): void {
   const { status, name, detail, remedy, figures } = finding

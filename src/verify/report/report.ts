@@ -19,6 +19,13 @@ const unreached = z.object({
   why: z.string().describe('The reason.'),
 })
 
+const paths = z.object({
+  nodes: z.array(z.string()).describe('Nodes with the same results.'),
+  passed: z.array(z.string()).describe('Paths that work from these nodes, such as `dns`.'),
+  failed: z.array(z.string()).describe('Paths on which an endpoint was not reached.'),
+  denied: z.array(z.string()).describe('Paths that a network policy denies.'),
+})
+
 const requests = z.object({
   what: z.string().describe('What was requested, such as `writes`.'),
   stepSeconds: z.number().describe('Length of each interval.'),
@@ -84,6 +91,8 @@ const finding = z.object({
   seconds: z.number().describe('Duration.'),
   startedAfter: z.number().optional().describe('Start, in seconds after `startedAt`.'),
   unreached: z.array(unreached).optional().describe('Failed connections, for `connectivity`.'),
+  paths: z.array(paths).optional().describe('What pods and API servers tried, for `connectivity`.'),
+  untested: z.array(z.string()).optional().describe('What the check could not test, and why.'),
   requests: z.array(requests).optional().describe('Requests sent throughout a drill.'),
   requestLog: z.string().optional().describe('Path of a CSV file with every request.'),
   application: z

@@ -141,7 +141,7 @@ test('the root action requires no input', () => {
 })
 
 test.each(['upgrade', 'verify-ha', 'recover'])(
-  '%s defaults to the profile quick on the local cloud',
+  '%s defaults to the profile local on the local cloud',
   async (id) => {
     const { env, step } = job()
     const profileOf = async (inputs = {}) =>
@@ -151,7 +151,7 @@ test.each(['upgrade', 'verify-ha', 'recover'])(
       process: { pid: process.pid, mark: processMark(process.pid), log: '' },
       account: {},
     })
-    expect(await profileOf()).toBe('quick')
+    expect(await profileOf()).toBe('local')
     expect(await profileOf({ profile: 'standard' })).toBe('standard')
   },
 )

@@ -11,7 +11,7 @@ import {
 const defaultsWith = (...inputs: string[]) => localDefaults((input) => inputs.includes(input))
 
 test('a default gives way to its input, and to one that replaces it', () => {
-  expect(defaultsWith()).toEqual({ servers: '1', agents: '0', profile: 'quick', wireguard: 'false' })
+  expect(defaultsWith()).toEqual({ servers: '1', agents: '0', profile: 'local', wireguard: 'false' })
   expect(Object.keys(defaultsWith('servers', 'node-groups'))).toEqual(['profile', 'wireguard'])
   expect(Object.keys(defaultsWith('from'))).toEqual(['profile', 'wireguard'])
 })

@@ -28,7 +28,7 @@ test('an upgrade counts its nodes, names both versions, marks each restart, and 
   expect([from.slice(0, 5), to.slice(0, 5)]).toEqual(['v1.35', 'v1.36'])
   for (const view of [text, read('report.html')]) {
     expect(view).toContain(`shop upgraded from ${from} to ${to}, 2 of 2 nodes`)
-    expect(view).toContain('The cluster is healthy (one server: no fault tolerance).')
+    expect(view).toContain('The cluster is healthy (one server: no fault tolerance; not checked: quorum).')
     expect(view).not.toContain('application')
   }
   expect(reportMarkdown(report())).toContain(`\`shop\` upgraded from ${from} to ${to}, 2 of 2 nodes`)

@@ -4,6 +4,7 @@ import { checkScripts } from './check-scripts.ts'
 import { commandScripts } from './command-scripts.ts'
 import { imageScripts } from './image-scripts.ts'
 import { placementScripts } from './placement-scripts.ts'
+import { podScripts } from './pod-scripts.ts'
 import { recoveryScripts } from './recovery-scripts.ts'
 import type { Scripts } from './script.ts'
 import { settingsScripts } from './settings-scripts.ts'
@@ -18,6 +19,7 @@ export const allScripts: Scripts = {
   ...backupScripts,
   ...imageScripts,
   ...checkScripts,
+  ...podScripts,
   ...settingsScripts,
   ...siteScripts,
   ...commandScripts,

@@ -66,7 +66,7 @@ export const noHubble = {
   ...{ nodes: [], unready: [], unavailable: [], error: '' },
 }
 
-function checkNode({ fleet, machine, now }: OnMachine) {
+function checkNode({ fleet, machine, settings, now }: OnMachine) {
   const datastore = datastoreOf(fleet, machine)
   const others = datastore ? readyNodesOf(fleet, datastore).length - 1 : 0
 
@@ -76,7 +76,15 @@ function checkNode({ fleet, machine, now }: OnMachine) {
     ...(machine.rke2
       ? { agent: 'OK', error: '', listening }
       : { agent: '', error: 'no Cilium', listening: [] }),
-    ...{ reached: others, failed: [], blocked: [], slowestMs: 1, slowestTo: '', clockMs: 0, end: true },
+    ...{
+      reached: Math.min(others, Number(settings['PEERS'] ?? others)),
+      failed: [],
+      blocked: [],
+      slowestMs: 1,
+      slowestTo: '',
+      clockMs: 0,
+      end: true,
+    },
     certificates: newCertificates(isServer, Math.floor(now / 1000)),
     disk: { freePercent: 71.2, path: '/var/lib/rancher/rke2' },
     encryption: ciliumOf(datastore).encryption?.enabled
@@ -200,7 +208,6 @@ export const checkScripts: Scripts = {
   'check-server': checkServer,
   'check-cluster': withApi(checkCluster),
   'check-load': () => ({ load: 0.4, processors: 2, waiting: 1 }),
-  'check-policies': withApi(() => ({ connected: [true, false, false], end: true })),
   'check-balancer'({ fleet, machine, settings }) {
     const certificates = votersOf(fleet, datastoreOf(fleet, machine)).length
     const status = certificates ? 200 : 0

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { evaluateConnectivity } from '../../../src/verify/checks/connectivity.ts'
+import { evaluateHosts } from '../../../src/verify/checks/connections/evaluate-hosts.ts'
 import type { Verdict } from '../../../src/verify/checks/verdict/check.ts'
 import { aCluster, aNode } from './a-cluster.ts'
 import { probe, three } from './a-probe.ts'
@@ -13,34 +13,36 @@ const unreached = (path: 'host' | 'pod' | 'unknown', why = 'no answer', to = ['p
 })
 const off = { node: aNode('server', 1), reason: 'the machine is stopped' }
 cases('connectivity', [
-  ['healthy', () => evaluateConnectivity(three(), true), 'pass', /^6 of 6 node pairs/],
+  ['healthy', () => evaluateHosts(three(), { wireguard: true }), 'pass', /^6 of 6 node pairs/],
   [
     'one way closed',
-    () => evaluateConnectivity(three({ reached: 1, failed: [unreached('pod')] }), true),
+    () => evaluateHosts(three({ reached: 1, failed: [unreached('pod')] }), { wireguard: true }),
     'fail: pairs-unreached',
-    /^5 of 6 .*; pr-42-agent-2 → pr-42-server-1$/,
+    /^hosts connect.* 5 of 6 .*; pr-42-agent-2 → pr-42-server-1$/,
   ],
   [
     'an agent without answer',
     () =>
-      evaluateConnectivity(three({ reached: 0, error: 'no cilium-agent container is running here' }), true),
+      evaluateHosts(three({ reached: 0, error: 'no cilium-agent container is running here' }), {
+        wireguard: true,
+      }),
     'fail: pairs-unreached',
     /^4 of 6 .*; pr-42-agent-2 → every other node$/,
   ],
   [
     'a node that is off',
-    () => evaluateConnectivity([...three().slice(1), off], true),
+    () => evaluateHosts([...three().slice(1), off], { wireguard: true }),
     'fail: pairs-unreached',
     /4 of 6 .*; pr-42-server-1 → every other node/,
   ],
   [
     'more broken than an answer holds',
-    () => evaluateConnectivity(three({ reached: 0 }), true),
+    () => evaluateHosts(three({ reached: 0 }), { wireguard: true }),
     'fail: pairs-unreached',
     /4 of 6/,
   ],
-  ['one node', () => evaluateConnectivity([probe('server', 1)], true), 'skip', /only one node/],
-  ['no node', () => evaluateConnectivity([], true), 'fail: no-nodes'],
+  ['one node', () => evaluateHosts([probe('server', 1)], { wireguard: true }), 'skip', /only one node/],
+  ['no node', () => evaluateHosts([], { wireguard: true }), 'fail: no-nodes'],
 ])
 
 test.each([
@@ -56,15 +58,15 @@ test.each([
   ],
   ['no health endpoints', unreached('pod', 'Cilium reports no address'), true, /endpointHealthChecking/],
 ] as const)('connectivity: what to do about %s', (_name, failed, wireguard, remedy) => {
-  const verdict = evaluateConnectivity(three({ reached: 1, failed: [failed] }), wireguard)
+  const verdict = evaluateHosts(three({ reached: 1, failed: [failed] }), { wireguard })
   expect(verdict).toMatchObject({ status: 'fail', remedy: expect.stringMatching(remedy) })
 })
 
 test('the report has the pairs without a connection, and examples of them if nodes are many', () => {
   const report = ({ unreached }: Verdict) => unreached
-  expect(report(evaluateConnectivity(three(), true))).toEqual([])
+  expect(report(evaluateHosts(three(), { wireguard: true }))).toEqual([])
   const failing = three({ reached: 0, error: 'no cilium-agent container is running here' })
-  expect(report(evaluateConnectivity(failing, true))).toEqual([
+  expect(report(evaluateHosts(failing, { wireguard: true }))).toEqual([
     {
       from: 'pr-42-agent-2',
       to: ['pr-42-server-1', 'pr-42-agent-1'],
@@ -74,12 +76,15 @@ test('the report has the pairs without a connection, and examples of them if nod
     },
   ])
   const many = Array.from({ length: 60 }, (_, at) => ({ node: aNode('agent', at + 1), reason: 'no answer' }))
-  expect(report(evaluateConnectivity(many, true))?.[0]).toMatchObject({ count: 59, to: { length: 5 } })
+  expect(report(evaluateHosts(many, { wireguard: true }))?.[0]).toMatchObject({
+    count: 59,
+    to: { length: 5 },
+  })
 })
 
 test('connectivity: a stopped machine is not reported as a closed port', () => {
   const results = three({ reached: 1, failed: [unreached('host'), unreached('pod')] }).slice(1)
-  expect(evaluateConnectivity([...results, off], false)).toMatchObject({
+  expect(evaluateHosts([...results, off], { wireguard: false })).toMatchObject({
     remedy: expect.stringMatching(/^Bring back the nodes/),
   })
 })
@@ -92,15 +97,15 @@ test('connectivity: a thousand nodes without pod network fit into a few lines', 
     return {
       ...probe(node.role, node.index, {
         reached: 0,
-        failed: [{ ...unreached('pod', 'no answer', to), count: 1002 }],
+        failed: [{ ...unreached('pod', 'no answer', to), count: 100 }],
       }),
     }
   })
-  const verdict = evaluateConnectivity(results, false)
+  const verdict = evaluateHosts(results, { wireguard: false })
   expect(verdict.detail).toBe(
-    '0 of 1005006 pairs reached; pr-42-server-1 to pr-42-server-3, pr-42-agent-1 to pr-42-agent-1000 → every other node',
+    'hosts connect, but the pod network on UDP 8472 (VXLAN) fails: 0 of 100300 pairs reached; pr-42-server-1 to pr-42-server-3, pr-42-agent-1 to pr-42-agent-1000 → every other node that was tried',
   )
   expect(verdict.evidence).toEqual([
-    'pr-42-server-1 to pr-42-server-3, pr-42-agent-1 to pr-42-agent-1000 → every other node (pod): no answer',
+    'pr-42-server-1 to pr-42-server-3, pr-42-agent-1 to pr-42-agent-1000 → every other node that was tried (pod): no answer',
   ])
 })

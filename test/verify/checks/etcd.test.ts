@@ -156,7 +156,7 @@ test.each<[string, NodeAnswer<ServerProbe>[], string, RegExp, number?]>([
   ],
   ['all off', off(servers(3), 1, 2, 3), 'fail: etcd-down', /./],
   ['no servers', [], 'fail: etcd-down', /./],
-  ['an election', servers(3, noLeader), 'fail: no-leader', /3 of 3 voters report none$/],
+  ['no leader', servers(3, noLeader), 'fail: quorum-lost', /3 of 3 voters report none$/],
   [
     'a learner',
     servers(3, () => ({ members: members(3).map((one, at) => ({ ...one, learner: at === 2 })) })),

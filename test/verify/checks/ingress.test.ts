@@ -37,10 +37,16 @@ const exposedTo = (port: number, ...states: string[]) =>
   }))
 cases('ingress', [
   [
-    'some nodes answer, and a NodePort has no Service yet',
+    'one node does not answer',
+    () => evaluateIngress(exposedTo(80, 'healthy', 'unhealthy'), servers),
+    'warn: ingress-degraded',
+    /port 80 of pr-42-server-2$/,
+  ],
+  [
+    'a node is still being registered, and a NodePort has no Service yet',
     () =>
       evaluateIngress(
-        [...exposedTo(80, 'healthy', 'unhealthy'), ...exposedTo(30_080, 'unhealthy', 'unhealthy')],
+        [...exposedTo(80, 'healthy', 'initial'), ...exposedTo(30_080, 'unhealthy', 'unhealthy')],
         servers,
       ),
     'pass',

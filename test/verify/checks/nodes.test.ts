@@ -126,8 +126,8 @@ cases('nodes', [
   [
     'cordoned',
     () => nodes([group('server', 3), group('agent', 3, { cordoned: true })]),
-    'fail: nodes-faulty',
-    /is cordoned/,
+    'warn: nodes-cordoned',
+    /are cordoned/,
   ],
   [
     'two versions',

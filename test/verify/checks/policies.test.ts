@@ -1,11 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
 import { parseAllDocuments } from 'yaml'
-import { commandLine } from '../../../src/platform/nodes/script.ts'
 import { evaluatePolicies, policies } from '../../../src/verify/checks/policies.ts'
 import { gatherFacts } from '../../../src/verify/checks/probes/facts.ts'
 import { ISOLATION_POLICY } from '../../../src/verify/checks/probes/isolation-policy.ts'
-import { policiesScript } from '../../../src/verify/checks/probes/policies-script.ts'
 import { runCheck } from '../../../src/verify/checks/verdict/run-checks.ts'
 import { aContext, healthy } from './a-context.ts'
 
@@ -37,25 +35,6 @@ test('nothing is measured if policies are turned off on purpose', async () => {
   expect(context.scripts).toEqual(['check-cluster'])
 })
 
-test('if a server can’t measure it, the next one is tried; without any the check fails', async () => {
-  const run = async (working: readonly string[]) => {
-    const context = aContext((script, node) =>
-      script.name !== 'check-policies'
-        ? healthy(script, node)
-        : working.includes(node.name)
-          ? { connected: [true, false, false], end: true }
-          : new Error('pod production-1: Pending ErrImagePull'),
-    )
-    return (await runCheck(policies, gatherFacts(context))).verdict
-  }
-  expect(await run(['pr-42-server-1'])).toMatchObject({ status: 'pass' })
-  expect(await run([])).toMatchObject({
-    status: 'fail',
-    code: 'could-not-run',
-    detail: expect.stringMatching(/: pr-42-server-1 to pr-42-server-3: .*ErrImagePull/),
-  })
-})
-
 test('the example in the documentation is the tested policy', () => {
   const [, yaml = ''] =
     /## The policy of the check[\s\S]*?```yaml\n([\s\S]*?)```/.exec(
@@ -67,5 +46,4 @@ test('the example in the documentation is the tested policy', () => {
     ...ISOLATION_POLICY.spec,
     egress: expect.arrayContaining(ISOLATION_POLICY.spec.egress),
   })
-  expect(commandLine(policiesScript('pr-42-server-1'))).toMatch(/^exec bash/)
 })

@@ -45,7 +45,7 @@ test('a refused connection is a firewall if the other node listens, and nothing 
   ]
   const one = answering('agent', 1, blocked)
   expect(evaluatePorts([answering('server', 1), one, answering('agent', 2)])).toMatchObject({
-    status: 'warn',
+    status: 'fail',
     code: 'ports-blocked',
     detail: expect.stringMatching(
       /^pr-42-agent-1 → pr-42-server-1: TCP 10250 \(kubelet\), .*pr-42-agent-2: TCP 4244 \(Hubble\), 10250/,

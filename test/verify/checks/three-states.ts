@@ -51,7 +51,7 @@ const whole = answersOf(machines, { wireguard: true, hubble: true })
 /** A cluster with everything that can be checked, all of it healthy. */
 export const HEALTHY: Scene = {
   reply: (script, node) => TESTS[script.name] ?? whole(script, node),
-  more: { wireguard: true, nodes: async () => machines, balancer: async () => balancer },
+  more: { startsPods: true, wireguard: true, nodes: async () => machines, balancer: async () => balancer },
 }
 
 export const contextOf = ({ reply, more }: Scene): CheckContext => aContext(reply, more)
@@ -132,6 +132,13 @@ export const STATES: Readonly<Record<string, States>> = {
   cilium: {
     broken: node(() => ({ agent: 'error: endpoint manager stuck' })),
     unknown: silent('check-cluster'),
+  },
+  pods: {
+    broken: answering('check-pods-start', ({ addresses }) => ({
+      addresses: addresses.with(3, ''),
+      missing: [{ state: 'failed', why: 'Failed to create pod sandbox', nodes: [['pr-42-agent-1']] }],
+    })),
+    unknown: silent('check-pods-start'),
   },
   connectivity: {
     broken: node(() => ({

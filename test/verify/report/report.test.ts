@@ -21,6 +21,7 @@ const finding = (change: Partial<Finding> = {}): Finding => ({
   seconds: 1.26,
   ...change,
 })
+const GATES = ['leases', 'conformance', 'connectivity'].map((name) => finding({ name }))
 const FAILED = finding({
   name: 'connectivity',
   status: 'fail',
@@ -79,8 +80,10 @@ test.each<[string, Pick<Finding, 'status'>[], string]>([
 })
 
 test('the summary of a healthy cluster', () => {
-  const markdown = reportMarkdown(report([finding(), DRILL]))
-  expect(markdown).toMatch(/^## ✅ `pr-42` is healthy \(one server: no fault tolerance\)$/m)
+  const markdown = reportMarkdown(report([finding(), ...GATES, DRILL]))
+  expect(markdown).toMatch(
+    /^## ✅ `pr-42` is healthy \(one server: no fault tolerance; not checked: quorum\)$/m,
+  )
   expect(markdown).toMatch(/^\| ✅ \| etcd \| 3 voters, quorum 2 \| 1.3 s \|$/m)
   expect(markdown).toMatch(/^\| longest write gap \| 6.0 s \|$/m)
   expect(markdown).toMatch(/^\| writes refused \| 2 \|$/m)
@@ -92,7 +95,7 @@ test.each<[string, Partial<Finding>[], string]>([
   [
     'a warning about availability',
     [{ name: 'zones', status: 'warn', remedy: 'x', reducesAvailability: true }],
-    'warnings: zones',
+    'not checked: quorum; warnings: zones',
   ],
   [
     'checks that were not selected',
@@ -100,10 +103,10 @@ test.each<[string, Partial<Finding>[], string]>([
       { name: 'etcd', status: 'skip', detail: NOT_CHOSEN },
       { name: 'api', status: 'skip', detail: NOT_CHOSEN },
     ],
-    'not checked: etcd, api',
+    'not checked: quorum, etcd, api',
   ],
 ])('%s: the cluster is not called highly available', (_name, more, reserve) => {
-  const markdown = reportMarkdown(report([finding({ name: 'nodes' }), ...more.map(finding)]))
+  const markdown = reportMarkdown(report([...GATES, ...more.map(finding)]))
   expect(markdown).toContain(`## ✅ \`pr-42\` passed the selected checks (${reserve})\n`)
 })
 
@@ -111,9 +114,11 @@ test('a check of something that the cluster doesn’t have is no caveat', () => 
   const none = finding({ name: 'balancer', status: 'skip', detail: 'this cluster has no load balancer' })
   const servers = report([]).topology.slice(0, 1)
   const topology = [...servers, ...servers, ...servers]
-  expect(reportMarkdown(report([finding(), none], { topology }))).toMatch(/`pr-42` is highly available$/m)
+  expect(reportMarkdown(report([finding(), ...GATES, none], { topology }))).toMatch(
+    /`pr-42` is highly available$/m,
+  )
   const even = [...topology, ...servers]
-  expect(reportMarkdown(report([finding()], { topology: even }))).toMatch(
+  expect(reportMarkdown(report([finding(), ...GATES], { topology: even }))).toMatch(
     /`pr-42` passed the selected checks \(4 servers tolerate no more failures than 3\)$/m,
   )
 })
@@ -180,7 +185,7 @@ test('without the check etcd, a failure says nothing about high availability', (
 test('many checks that were not chosen are counted in the title', () => {
   const others = Array.from({ length: 18 }, () => finding({ status: 'skip', detail: NOT_CHOSEN }))
   expect(reportMarkdown(report([finding(), ...others]))).toMatch(
-    /passed the selected checks \(not checked: 18 others\)$/m,
+    /passed the selected checks \(not checked: quorum, conformance, connectivity, 18 others\)$/m,
   )
 })
 
@@ -197,6 +202,7 @@ test.each([
   [{ done: 0, from: 'v2' }, 'pass', 'fail', 'stopped restarting with v2 after 0 of 2 nodes'],
 ])('the heading of an upgrade: %j, checks %s, measurement %s', (upgrade, checks, measurement, heading) => {
   const findings = [
+    ...GATES,
     { name: 'etcd', status: checks },
     { name: 'upgrade', change: true, status: measurement },
   ]

@@ -11,11 +11,15 @@ import {
 } from '../../../../src/platform/nodes/cilium-scripts.ts'
 import type { Script } from '../../../../src/platform/nodes/node-runner.ts'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
-import { evaluateConnectivity } from '../../../../src/verify/checks/connectivity.ts'
+import { evaluateHosts } from '../../../../src/verify/checks/connections/evaluate-hosts.ts'
 import { evaluateEncryption } from '../../../../src/verify/checks/encryption.ts'
 import { evaluatePolicies } from '../../../../src/verify/checks/policies.ts'
 import { type NodeProbe, nodeScript } from '../../../../src/verify/checks/probes/node-script.ts'
 import { policiesScript } from '../../../../src/verify/checks/probes/policies-script.ts'
+import {
+  deletePodsScript,
+  startPodsScript,
+} from '../../../../src/verify/checks/test-pods/test-pods-script.ts'
 import { aNode } from '../../../../test/verify/checks/a-cluster.ts'
 import { step } from '../step.ts'
 import { isUp } from './requests.ts'
@@ -63,7 +67,10 @@ test('Cilium connects two nodes, reports a closed port, and changes to WireGuard
   })
 
   await step('a network policy is enforced', () => {
-    expect(evaluatePolicies(run(n1, policiesScript('n1')))).toMatchObject({ status: 'pass' })
+    const { addresses, isolated } = run(n1, startPodsScript('test', ['n1'], { testsPolicy: true }))
+    const pods = { other: addresses[0], 'production-1': isolated[0][1], 'production-2': isolated[1][1] }
+    expect(evaluatePolicies(run(n1, policiesScript('test', pods)))).toMatchObject({ status: 'pass' })
+    run(n1, deletePodsScript('test'))
   })
 
   await step('a closed UDP port 8472 is reported within seconds, and recovers once it is open', async () => {
@@ -75,9 +82,9 @@ test('Cilium connects two nodes, reports a closed port, and changes to WireGuard
       reached: 0,
       failed: [{ path: 'pod', why: 'no answer', to: ['n2'] }],
     })
-    const verdict = evaluateConnectivity(
+    const verdict = evaluateHosts(
       results.map((answer, at) => ({ node: NODES[at] ?? aNode('agent', 9), answer })),
-      false,
+      { wireguard: false },
     )
     expect(verdict).toMatchObject({
       status: 'fail',

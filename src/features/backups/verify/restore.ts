@@ -7,7 +7,15 @@ import {
 } from '../../../phases/nodes/empty-volumes.ts'
 import { answersOf } from '../../../platform/nodes/node-failure.ts'
 import { pluralize, pluralizeAll } from '../../../runtime/pluralize.ts'
-import { type Check, fail, pass, skip, type Verdict, warn } from '../../../verify/checks/verdict/check.ts'
+import {
+  type Check,
+  fail,
+  notRun,
+  pass,
+  skip,
+  type Verdict,
+  warn,
+} from '../../../verify/checks/verdict/check.ts'
 import { ISOLATED } from '../../../verify/report/report.ts'
 import { type Comparison, compareRestored, digestObjects } from '../platform/restore-scripts.ts'
 
@@ -62,7 +70,9 @@ const CONTROL_PLANE_CHECKS = [
 
 /** An isolated cluster has no node for pods and can't pull their images. */
 export const ifWithoutPods = (check: Check): Check =>
-  CONTROL_PLANE_CHECKS.includes(check.name) ? check : { ...check, run: async () => skip(ISOLATED) }
+  CONTROL_PLANE_CHECKS.includes(check.name)
+    ? check
+    : { ...check, run: async () => notRun(ISOLATED, 'Restore it with isolate: false.') }
 
 /** @param digests each server's digest of all objects */
 export function evaluateRestore(found: Comparison, digests: readonly string[]): Verdict {

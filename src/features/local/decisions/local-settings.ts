@@ -14,14 +14,14 @@ export const cloudInput = {
   cloud: choice('aws', 'local')
     .optional()
     .describe(
-      'aws or local. local runs real RKE2 on this runner until the job ends, without AWS. It requires Linux and sudo, and defaults to one server, no agents, profile: quick and no WireGuard. Default: aws, unless an earlier step chose local.',
+      'aws or local. local runs real RKE2 on this runner until the job ends, without AWS. It requires Linux and sudo, and defaults to one server, no agents, profile: local and no WireGuard. Default: aws, unless an earlier step chose local.',
     ),
 }
 
 type Values = Readonly<Record<string, unknown>>
 
 /** Defaults, as a user would type them, that fit a runner with 2 cores and 8 GB. Its kernel may lack WireGuard. */
-const LOCAL_DEFAULTS = { servers: '1', agents: '0', profile: 'quick', wireguard: 'false' } as const
+const LOCAL_DEFAULTS = { servers: '1', agents: '0', profile: 'local', wireguard: 'false' } as const
 
 /** The defaults for a new cluster with real RKE2 on the local cloud, without those that the user has set. */
 export function localDefaults(isSet: (input: string) => boolean): Record<string, string> {

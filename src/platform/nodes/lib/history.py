@@ -18,7 +18,7 @@ ENTRY_BYTES = 700
 MAX_LOGS_AT_ONCE = 60
 DELETED = ('namespaces', 'pods', 'owners', 'services', 'ingresses', 'claims', 'policies', 'releases')
 # Checks break and delete their own pods on purpose.
-OWN_NAMESPACE = re.compile('rke2-action-(conformance|connectivity-test|cis|policies).*')
+OWN_NAMESPACE = re.compile('rke2-action-(conformance|connectivity-test|cis|policies|test-).*')
 
 
 def unpack(packed: bytes) -> Any:

@@ -9,6 +9,7 @@ import containerdAloneShell from './containerd-alone.sh'
 import containers from './containers.py'
 import database from './database.py'
 import dependencies from './dependencies.py'
+import dns from './dns.py'
 import editConfigShell from './edit-config.sh'
 import etcd from './etcd.py'
 import events from './events.py'
@@ -26,7 +27,10 @@ import kube from './kube.py'
 import kubeShell from './kube.sh'
 import kubeletExitsShell from './kubelet-exits.sh'
 import logs from './logs.py'
+import managers from './managers.py'
 import names from './names.py'
+import namespaces from './namespaces.py'
+import netns from './netns.py'
 import node from './node.py'
 import objects from './objects.py'
 import otherDataShell from './other-data.sh'
@@ -37,12 +41,14 @@ import { PARAMETER_STORE } from './parameter-store.ts'
 import pods from './pods.py'
 import prepareMachineShell from './prepare-machine.sh'
 import presigned from './presigned.py'
+import probes from './probes.py'
 import pythonShell from './python.sh'
 import recorder from './recorder.py'
 import redaction from './redaction.py'
 import releases from './releases.py'
 import removal from './removal.py'
 import retryShell from './retry.sh'
+import services from './services.py'
 import snapshot from './snapshot.py'
 import startConfiguredShell from './start-configured.sh'
 import statuses from './statuses.py'
@@ -64,6 +70,7 @@ export const PYTHON_MODULES: Readonly<Record<string, string>> = {
   containers,
   database,
   dependencies,
+  dns,
   etcd,
   events,
   files,
@@ -72,16 +79,21 @@ export const PYTHON_MODULES: Readonly<Record<string, string>> = {
   images,
   kube,
   logs,
+  managers,
   names,
+  namespaces,
+  netns,
   node,
   objects,
   pages,
   pods,
   presigned,
+  probes,
   recorder,
   redaction,
   releases,
   removal,
+  services,
   snapshot,
   statuses,
   traffic,

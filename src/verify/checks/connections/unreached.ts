@@ -1,8 +1,8 @@
-import { onAws } from '../../../runtime/advice.ts'
 import { step } from '../../../runtime/next-step.ts'
 import type { Finding } from '../../report/report.ts'
 import type { NodeProbe } from '../probes/node-script.ts'
 import { answers, type NodeAnswer } from '../probes/query-nodes.ts'
+import { carrierOf, firewalls, type PodNetwork } from './pod-network.ts'
 
 /** Nodes that one node could not reach, all for the same reason. */
 export type Unreached = NonNullable<Finding['unreached']>[number]
@@ -57,32 +57,31 @@ export function endsOf(routes: readonly Unreached[]): (readonly string[])[] {
   )
 }
 
+/** The connections that were tried and have failed, as far as they are listed. */
+export const pairsOf = (routes: readonly Unreached[]) =>
+  routes.flatMap(({ from, to, path }) => (path === 'unknown' ? [] : to.map((name) => ({ from, to: name }))))
+
 // The reasons that check-node.py gives.
-const NO_ANSWER = 'no answer'
-const NO_ADDRESS = 'Cilium reports no address'
+export const NO_ANSWER = 'no answer'
+export const NO_ADDRESS = 'Cilium reports no address'
 
 /**
  * No answer at all means a closed port. "Connection refused" or "no route" means that the port is open, but Cilium does not listen yet.
- * With WireGuard all pod traffic between nodes uses its port, with VXLAN inside (Cilium 1.17 to 1.20, bpf/lib/wireguard.h).
  * @param nodes all answers: a node that did not answer is ignored, since it is unreachable for another reason
  */
 export function remedyFor(
   unreached: readonly Unreached[],
   nodes: readonly NodeAnswer<unknown>[],
-  wireguard: boolean,
+  network: PodNetwork,
 ): string {
   const unanswered = new Set(nodes.flatMap((one) => ('reason' in one ? one.node.name : [])))
   const relevant = unreached.filter(({ to }) => to.some((name) => !unanswered.has(name)))
   const closed = (path: Unreached['path']) =>
     relevant.some((one) => one.path === path && one.why === NO_ANSWER)
   if (closed('host'))
-    return onAws(
-      'Nodes can’t reach each other. Open TCP 4240 (Cilium’s health checks) between all nodes in their security groups and network ACLs.',
-    )
+    return `Nodes can’t reach each other. Open TCP 4240 (Cilium’s health checks) between all nodes in ${firewalls()}.`
   if (closed('pod'))
-    return onAws(
-      `Nodes can reach each other, but their pods can’t. Open ${wireguard ? 'UDP 51871 (WireGuard, which carries VXLAN)' : 'UDP 8472 (VXLAN)'} between all nodes in their security groups and network ACLs.`,
-    )
+    return `Nodes can reach each other, but their pods can’t. Open ${carrierOf(network)} between all nodes in ${firewalls()}. If nothing blocks it, check Cilium’s interfaces and routes there (ip link, ip route).`
   if (unanswered.size) return 'Bring back the nodes that don’t respond. See the nodes and cilium checks.'
   if (relevant.length && relevant.every(({ why }) => why === NO_ADDRESS))
     return 'Cilium has no health endpoints. Leave healthChecking and endpointHealthChecking enabled in cilium-values, or skip this check with checks: !connectivity.'

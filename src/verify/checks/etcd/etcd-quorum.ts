@@ -36,11 +36,12 @@ export function majority(all: readonly Voter[], servers: readonly string[]): Ver
     )
   const electing = namesIn(all, 'unhealthy')
   const others = all.length > electing.length ? `, and the others did not respond or were not queried` : ''
+  const isLost = electing.length + lost.length > tolerated
   return fail(
-    'no-leader',
-    `etcd has no leader: ${electing.length} of ${count} voters ${electing.length === 1 ? 'reports' : 'report'} none${others}`,
+    isLost ? 'quorum-lost' : 'no-leader',
+    `${isLost ? 'quorum lost: ' : ''}etcd has no leader: ${electing.length} of ${count} voters ${electing.length === 1 ? 'reports' : 'report'} none${others}`,
     'An election may be in progress (up to 10 s). If it persists, check that all servers are running and that TCP 2380 is open between them.',
-    more,
+    isLost ? breaking : more,
   )
 }
 

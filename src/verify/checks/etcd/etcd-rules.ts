@@ -174,12 +174,19 @@ const ALARMS = 'alarms: '
 export function noAlarm(views: readonly View[]): Verdict | undefined {
   const alarms = distinct(views.flatMap(({ etcd }) => etcd.alarms ?? []))
   if (!alarms.length) return undefined
+  const describe = (alarm: string) => {
+    const [kind, id] = alarm.split(' ')
+    const server = views.find(({ etcd }) => etcd.status?.memberId === id)?.node.name
+    return server ? `${kind} on ${server}` : alarm
+  }
   return fail(
     'etcd-alarm',
-    `alarms: ${alarms.join(', ')}`,
+    `alarms: ${alarms.map(describe).join(', ')}`,
     alarms.some((alarm) => alarm.startsWith('NOSPACE'))
       ? `etcd refuses writes until its database has free space again. Run as root on a server: ${etcdctlLine(...MAKE_ROOM)}`
       : `The alarm names the member whose data is corrupt. Save a snapshot on another server (rke2 etcd-snapshot save), then replace the corrupt server.`,
+    // With an alarm, all members refuse writes.
+    { cause: 'etcd', breaks: views.map(({ node }) => node.name) },
   )
 }
 

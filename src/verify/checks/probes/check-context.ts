@@ -15,6 +15,8 @@ export interface CheckContext {
   readonly region: string
   /** Whether another tool may have created it, with other names, labels and another network plugin. */
   readonly isForeign?: boolean
+  /** Whether `connectivity` may start test pods. */
+  readonly startsPods?: boolean
   /** What the local cloud simulates. It is only known after `nodes` has returned. */
   standIns?(): readonly StandIn[]
   /** Labels and taints that nodes should have. */

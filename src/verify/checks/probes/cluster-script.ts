@@ -61,6 +61,9 @@ const clusterProbe = z.object({
     /** Whether agents encrypt, which decides which port carries the pod network. */
     wireguard: z.boolean(),
     ipsec: z.boolean(),
+    /** `vxlan`, `geneve` or `native`, and the tunnel's port; 0 for the usual one. */
+    routing: z.string().optional(),
+    tunnelPort: z.number().optional(),
     /** Whether network policies have an effect. */
     enforces: z.boolean(),
     hubble: z.object({

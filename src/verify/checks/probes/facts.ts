@@ -8,6 +8,9 @@ import {
   wantedOf,
 } from '../../../decisions/state/nodes.ts'
 import type { BalancerState } from '../../../platform/balancer/balancer.ts'
+import type { Script } from '../../../platform/nodes/node-runner.ts'
+import { type Targets, targetsScript } from '../connections/path-scripts.ts'
+import { type TestPods, testNamespace } from '../test-pods/test-pods.ts'
 import { type BalancerProbe, balancerScript } from './balancer-script.ts'
 import type { CheckContext } from './check-context.ts'
 import { type ClusterProbe, clusterScript } from './cluster-script.ts'
@@ -29,6 +32,12 @@ export interface Facts {
   cluster(): Promise<ClusterProbe>
   /** Nodes and Cilium's rollout without leases and Hubble, for tests that take long and should not start late. */
   clusterAtOnce(): Promise<Omit<ClusterProbe, 'leases'>>
+  /** Of the test pods. */
+  readonly namespace: string
+  /** Starts a pod on every node. Only a check that settles may ask, as the pods are deleted after those. @throws UserError if no server answers */
+  testPods(): Promise<TestPods>
+  /** The endpoints of the API and of DNS, and the user's network policies. @throws UserError if no server answers */
+  targets(): Promise<Targets>
   balancer(): Promise<BalancerState | undefined>
   /** The load balancer as seen from a node of the cluster. @throws UserError if no node answers */
   throughBalancer(balancer: BalancerState): Promise<BalancerProbe>
@@ -38,19 +47,20 @@ export interface Facts {
 const CONNECTIONS_PER_SERVER = 10
 
 /** @param atOnce for polling during a drill: without clocks, renewals of leases and Hubble, which wait for a machine that is off */
-export function gatherFacts(context: CheckContext, { atOnce = false } = {}): Facts {
+export function gatherFacts(
+  context: CheckContext,
+  { atOnce = false, namespace = testNamespace(context) } = {},
+): Facts {
   const nodes = once(() => context.nodes())
   const servers = once(async () => queryNodes(context, serverScript({ atOnce }), (await nodes()).servers))
-  const cluster = async (options: { atOnce: boolean }) => {
-    const machines = await nodes()
-    const script = clusterScript(
-      expectedNodes(context.labelsAndTaints, machines).map(withRoundedLabels),
-      options,
+  const isReady = async ({ name }: ClusterNode) =>
+    answers(await servers()).some(({ node, answer }) => node.name === name && answer.api.ready)
+  const askApi = async <Answer>(script: Script<Answer>) =>
+    readCluster(context, script, (await nodes()).servers, isReady)
+  const cluster = async (options: { atOnce: boolean }) =>
+    askApi(
+      clusterScript(expectedNodes(context.labelsAndTaints, await nodes()).map(withRoundedLabels), options),
     )
-    const isReady = async ({ name }: ClusterNode) =>
-      answers(await servers()).some(({ node, answer }) => node.name === name && answer.api.ready)
-    return readCluster(context, script, machines.servers, isReady)
-  }
   return {
     context,
     nodes,
@@ -62,6 +72,9 @@ export function gatherFacts(context: CheckContext, { atOnce = false } = {}): Fac
     }),
     cluster: once(() => cluster({ atOnce })),
     clusterAtOnce: once(() => cluster({ atOnce: true })),
+    namespace: namespace.name,
+    testPods: once(async () => namespace.start(await nodes(), askApi)),
+    targets: once(() => askApi(targetsScript(namespace.name))),
     balancer: once(() => context.balancer()),
     throughBalancer: async (state) => {
       const { servers, agents } = await nodes()

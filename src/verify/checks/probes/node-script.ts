@@ -63,7 +63,10 @@ const nodeProbe = z.object({
 })
 export type NodeProbe = z.output<typeof nodeProbe>
 
-/** Each address has 3 s to answer, 500 at a time: if a thousand nodes are all unreachable, it takes 12 s. */
+/** In a larger cluster, each node tries the servers and its next neighbours. */
+export const HOST_PEERS = 100
+
+/** Each address has 3 s to answer, twice. */
 export const nodeScript = (expected: readonly ClusterNode[]) =>
   defineScript({
     name: 'check-node',
@@ -75,6 +78,7 @@ export const nodeScript = (expected: readonly ClusterNode[]) =>
           expected.filter(({ role }) => role === 'server').map(({ name, privateIp }) => [name, privateIp]),
         ),
       ),
+      PEERS: String(HOST_PEERS),
       PORTS: JSON.stringify(NEEDED_PORTS),
     },
     answer: nodeProbe,

@@ -59,16 +59,16 @@ export const missingAnswers = (results: readonly NodeAnswer<unknown>[]): Remark[
  * The first answer, trying one node after another, or every node's reason if none answers.
  * @param isWorthTrying asked of each node after the first one
  */
-export async function firstAnswer<Answer>(
+async function firstAnswer<Answer>(
   context: CheckContext,
-  scriptFor: (node: ClusterNode) => Script<Answer>,
+  script: Script<Answer>,
   nodes: readonly ClusterNode[],
   isWorthTrying?: (node: ClusterNode) => Promise<boolean>,
 ): Promise<{ readonly answer: Answer } | { readonly reasons: readonly Remark[] }> {
   const reasons: Remark[] = []
   for (const node of nodes) {
     if (reasons.length && isWorthTrying && !(await isWorthTrying(node))) continue
-    const [result] = await queryNodes(context, scriptFor(node), [node])
+    const [result] = await queryNodes(context, script, [node])
     if (result && 'answer' in result) return result
     if (result) reasons.push({ name: node.name, what: result.reason })
   }
@@ -91,7 +91,7 @@ export async function queryAnyNode<Answer>(
   script: Script<Answer>,
   nodes: readonly ClusterNode[],
 ): Promise<Answer> {
-  const result = await firstAnswer(context, () => script, nodes)
+  const result = await firstAnswer(context, script, nodes)
   if ('answer' in result) return result.answer
   const why = groupedEvidence(result.reasons).join('; ') || 'there are no nodes'
   throw new NoAnswerError(
@@ -112,7 +112,7 @@ export async function readCluster<Answer>(
   servers: readonly ClusterNode[],
   isReady: (server: ClusterNode) => Promise<boolean>,
 ): Promise<Answer> {
-  const result = await firstAnswer(context, () => script, servers, isReady)
+  const result = await firstAnswer(context, script, servers, isReady)
   if ('answer' in result) return result.answer
   throw new NoAnswerError(
     `no API server responded (${groupedEvidence(result.reasons).join('; ') || 'there are no servers'})`,

@@ -35,6 +35,10 @@ const serverProbe = z.object({
     quota: z.number(),
     status: etcdStatus.nullable(),
     members: z.array(etcdMember).nullable(),
+    /** The address under which etcd lists this member, if this machine does not have it. */
+    wrongAddress: z.string().optional(),
+    /** By address, why a new connection to another member fails because of a certificate. */
+    untrusted: z.record(z.string(), z.string()).optional(),
     /** Name of the alarm and id of the member: `NOSPACE 1160…`. Null if they could not be read. */
     alarms: z.array(z.string()).nullable(),
     /** Why a request failed. */
@@ -87,6 +91,8 @@ const serverProbe = z.object({
     /** Round trips to the other members. */
     peers: latency,
   }),
+  /** For the scheduler and each controller manager that runs here, by its lease: why it could not take over, or nothing. */
+  managers: z.record(z.string(), z.string()).optional(),
   api: z.object({ ready: z.boolean(), parts: z.number(), failed: z.array(z.string()), error: z.string() }),
   /** How far the clocks of the other members are ahead of this server's. Members that don't answer are missing. */
   clocks: z.array(z.object({ of: z.string(), aheadMs: z.number() })),

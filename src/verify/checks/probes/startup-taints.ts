@@ -2,19 +2,21 @@ import type {
   LabelsAndTaints,
   RequestedLabelsAndTaints,
 } from '../../../decisions/settings/labels-and-taints.ts'
+import { notRun } from '../verdict/check.ts'
 import type { ClusterProbe } from './cluster-script.ts'
 
 // Taints of nodes that are not ready for pods, by who removes them.
 
 /** These taints are removed in every cluster: by Kubernetes' node lifecycle controller, the cloud controller manager and Cilium's operator. */
 const ALWAYS_REMOVED = [
-  /^node\.kubernetes\.io\/(not-ready|unreachable|network-unavailable|unschedulable|(memory|disk|pid)-pressure)$/,
+  /^node\.kubernetes\.io\/(not-ready|unreachable|network-unavailable|(memory|disk|pid)-pressure)$/,
   /^node\.cloudprovider\.kubernetes\.io\/uninitialized$/,
   /^node\.cilium\.io\/agent-not-ready$/,
 ]
 
-/** These taints are removed by add-ons, such as ebs.csi.aws.com and autoscalers, which may be installed only after the cluster was verified. */
-const REMOVED_BY_ADDONS = [
+/** These taints are removed by kubectl uncordon, or by add-ons such as ebs.csi.aws.com and autoscalers. That may happen only after the cluster was verified. */
+const REMOVED_LATER = [
+  /^node\.kubernetes\.io\/unschedulable$/,
   /\/agent-not-ready$/,
   /^(startup|ignore)-taint\.cluster-autoscaler\.kubernetes\.io\//,
   /^karpenter\.sh\/unregistered$/,
@@ -48,12 +50,16 @@ export const countOpenNodes = ({ taints, taintCounts }: Pick<ClusterProbe, 'tain
     0,
   )
 
-export const describeUntolerated = (keys: readonly string[]) =>
-  `every node has a taint that the test pods don’t tolerate: ${keys.join(', ')}`
+/** The verdict of a suite that has no node for its pods. */
+export const untolerated = (keys: readonly string[]) =>
+  notRun(
+    `every node has a taint that the test pods don’t tolerate: ${keys.join(', ')}`,
+    'Add a node without taints.',
+  )
 
 const isStartupTaint = (taint: string, ciliumKey: unknown): boolean => {
   const key = keyOfTaint(taint)
-  return key === ciliumKey || isTemporaryTaint(key) || REMOVED_BY_ADDONS.some((known) => known.test(key))
+  return key === ciliumKey || isTemporaryTaint(key) || REMOVED_LATER.some((known) => known.test(key))
 }
 
 /** Leaves out the taints that are removed once a node is ready: they must not be expected later. */

@@ -126,6 +126,8 @@ print(json.dumps({
         'unready': troubles(pods),
         'wireguard': config.get('enable-wireguard') == 'true', 'ipsec': config.get('enable-ipsec') == 'true',
         'enforces': config.get('enable-policy') != 'never' and config.get('policy-audit-mode') != 'true',
+        'routing': 'native' if config.get('routing-mode') == 'native' else config.get('tunnel-protocol', 'vxlan'),
+        'tunnelPort': int(config.get('tunnel-port') or 0),
         'hubble': hubble(config),
     },
     'end': True,

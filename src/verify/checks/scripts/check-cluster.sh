@@ -37,7 +37,7 @@ get 'leases /apis/coordination.k8s.io/v1/leases' \
   'relays /api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3Dhubble-relay'
 
 # Connects to a pod of the relay, as nodes may not resolve names of Services. Cilium's container on this server has the client. The chart's own
-# setting for the relay is plain gRPC.
+# setting for the relay is plain gRPC. crictl exec outlives SIGTERM while the relay hangs.
 ask_relay() {
   local agent relay flags
   export CRI_CONFIG_FILE=$RKE2_DATA/agent/etc/crictl.yaml
@@ -46,8 +46,8 @@ ask_relay() {
   agent=$(crictl ps --label io.kubernetes.container.name=cilium-agent --state Running --quiet 2>"$dir/relay-error" | head -n 1)
   for flags in '' '--tls --tls-allow-insecure'; do
     # shellcheck disable=SC2086 # several flags
-    if timeout 8 crictl exec "$agent" hubble status --server "$relay" $flags -o json >"$dir/relay" 2>"$dir/relay-error"; then
-      timeout 8 crictl exec "$agent" hubble observe --server "$relay" $flags --last 1 -o json >"$dir/flow" 2>"$dir/relay-error"
+    if timeout -s KILL 8 crictl exec "$agent" hubble status --server "$relay" $flags -o json >"$dir/relay" 2>"$dir/relay-error"; then
+      timeout -s KILL 8 crictl exec "$agent" hubble observe --server "$relay" $flags --last 1 -o json >"$dir/flow" 2>"$dir/relay-error"
       return
     fi
   done

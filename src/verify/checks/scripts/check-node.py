@@ -92,6 +92,10 @@ everyone = names_in(json.loads(os.environ['EXPECTED']))
 own = next((at for at, name in enumerate(everyone) if nodes.get(name, {}).get('source') == 'local'), None)
 # Beginning with the next one, so that in a large cluster each node has other neighbours.
 others = everyone if own is None else everyone[own + 1:] + everyone[:own]
+if own is not None:
+    all_servers = json.loads(os.environ['SERVERS'])
+    chosen = set(sorted(others, key=lambda name: name not in all_servers)[:int(os.environ['PEERS'])])
+    others = [name for name in others if name in chosen]
 # host: the node's own address; pod: an endpoint behind the pod network.
 paths = [(name, path, address_in(nodes[name], key), HEALTH) for name in others if name in nodes
          for path, key in (('host', 'primary-address'), ('pod', 'health-endpoint-address'))]

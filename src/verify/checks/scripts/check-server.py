@@ -15,7 +15,7 @@ from contextlib import closing
 from http.client import HTTPException
 from typing import Any, TypeVar
 
-from lib import etcd, node, web
+from lib import etcd, managers, netns, node, probes, web
 
 Result = TypeVar('Result')
 
@@ -104,8 +104,11 @@ def parse_time(text: str) -> float:
     return calendar.timegm(time.strptime(date, '%Y-%m-%dT%H:%M:%S')) + float(fraction) - offset
 
 
-def clock_of(peer: str) -> int | None:
-    """How far the clock of another member is ahead of this server's, in ms. etcd compares clocks by the same endpoint. None without an answer."""
+def clock_of(peer: str) -> int | str:
+    """How far the clock of another member is ahead of this server's, in ms. etcd compares clocks by the same endpoint.
+
+    Without an answer, it returns the error of TLS, or else an empty text.
+    """
     try:
         with closing(web.connect(peer, 2380, PEER, seconds=3)) as connection:
             sent = time.time()
@@ -113,8 +116,17 @@ def clock_of(peer: str) -> int | None:
             now = json.loads(connection.getresponse().read())['Now']
             middle = (sent + time.time()) / 2
         return round((parse_time(now) - middle) * 1000)
-    except (OSError, ValueError, KeyError, HTTPException):
-        return None
+    except (OSError, ValueError, KeyError, HTTPException) as error:
+        return probes.describe(error)[:120] if re.search('CERTIFICATE|UNKNOWN_CA', str(error)) else ''
+
+
+def is_own_address(address: str) -> bool:
+    """Whether it is one of this machine's, and not of its loopback."""
+    try:
+        with netns.listen(address, 0) as bound:
+            return not bound.getsockname()[0].startswith(('127.', '::1'))
+    except OSError:
+        return False
 
 
 def read_unit() -> str:
@@ -145,6 +157,7 @@ def report(read_snapshots: Callable[[float], object], read_encryption: Callable[
         )
         asked_status, asked_members = pool.submit(fetch_status), pool.submit(fetch_members)
         asked_alarms, asked_api = pool.submit(fetch_alarms), pool.submit(fetch_readiness)
+        asked_managers = pool.submit(dict if os.environ.get('AT_ONCE') else managers.find_faults)
         reason, metrics = asked_health.result()[:152], asked_metrics.result()
         errors = [f'health: {reason}'] if reason else []
         status = result_of('status', asked_status, errors)
@@ -153,8 +166,9 @@ def report(read_snapshots: Callable[[float], object], read_encryption: Callable[
         peers = []
         if status and members and not os.environ.get('AT_ONCE'):
             peers = [member['peer'] for member in members if member['id'] != status['memberId']]
-        clocks = zip(peers, pool.map(clock_of, peers))
+        clocks = list(zip(peers, pool.map(clock_of, peers)))
     names_itself = bool(status and status['leader'] == status['memberId'])
+    listed = [one['peer'] for one in members or [] if status and one['id'] == status['memberId']]
     node.answer(
         {
             'hostname': socket.gethostname(),
@@ -166,6 +180,8 @@ def report(read_snapshots: Callable[[float], object], read_encryption: Callable[
                 'quota': int(metric(metrics, 'etcd_server_quota_backend_bytes')),
                 'status': status,
                 'members': members,
+                'wrongAddress': next((peer for peer in listed if not is_own_address(peer)), ''),
+                'untrusted': {peer: why for peer, why in clocks if why and isinstance(why, str)},
                 'alarms': alarms,
                 'errors': errors,
             },
@@ -176,8 +192,9 @@ def report(read_snapshots: Callable[[float], object], read_encryption: Callable[
                 'commit': latency(metrics, 'etcd_disk_backend_commit_duration_seconds'),
                 'peers': latency(metrics, 'etcd_network_peer_round_trip_time_seconds'),
             },
+            'managers': asked_managers.result(),
             'api': asked_api.result(),
-            'clocks': [{'of': peer, 'aheadMs': ahead} for peer, ahead in clocks if ahead is not None],
+            'clocks': [{'of': peer, 'aheadMs': ahead} for peer, ahead in clocks if isinstance(ahead, int)],
             'end': True,
         }
     )

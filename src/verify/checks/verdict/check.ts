@@ -19,6 +19,8 @@ export interface Check {
   run(facts: Facts): Promise<Verdict>
   /** The check starts pods, so the profile `quick` leaves it out. */
   readonly slow?: true
+  /** The check pulls images, so the profile `local` leaves it out too. */
+  readonly pullsImages?: true
   /** The check only runs if it is named. Otherwise the report does not list it as skipped. */
   readonly onRequest?: true
   /** The profile `full` includes the check too, for clusters with `profile: cis`. */
@@ -30,7 +32,10 @@ export type Figure = Readonly<Finding['figures'][number]>
 
 interface Details
   extends Partial<
-    Pick<Finding, 'unreached' | 'requests' | 'events' | 'application' | 'parts' | 'notTested'>
+    Pick<
+      Finding,
+      'unreached' | 'requests' | 'events' | 'application' | 'parts' | 'notTested' | 'paths' | 'untested'
+    >
   > {
   /** What was found, in one sentence. */
   readonly detail: string
@@ -45,7 +50,7 @@ interface Details
 
 /**
  * Kinds of faults that break other things, the deepest first: a machine that was not selected, one that does not run or is overloaded, one that is
- * cut off, a closed port, RKE2, etcd, the API server, the kubelet, Cilium.
+ * cut off, a closed port, RKE2, etcd, the API server, the kubelet, Cilium, the start or the paths of pods.
  */
 export const CAUSES = [
   'selection',
@@ -57,6 +62,7 @@ export const CAUSES = [
   'api',
   'kubelet',
   'cilium',
+  'pod',
 ] as const
 
 /** These fields link a finding to the deeper one that explains it, so that one cause gives one finding. */
@@ -82,6 +88,8 @@ export interface FailOptions extends Origin, ListedFailures {
   readonly undecided?: true
   /** Seconds that the failure may take to clear by itself. The check is retried for at least that long. */
   readonly settlesWithin?: number
+  /** A setting is wrong, so the check is not retried. */
+  readonly isFinal?: true
 }
 
 interface WarnOptions extends Origin, ListedFailures {
@@ -99,7 +107,8 @@ interface Problem extends Details {
 
 /** `skip` needs a reason, which is its detail. */
 export type Verdict =
-  | (Details & { readonly status: 'pass' | 'skip' })
+  | (Details & { readonly status: 'pass' })
+  | (Details & { readonly status: 'skip'; readonly wayOut?: string })
   | (Problem & FailOptions & { readonly status: 'fail' })
   | (Problem & WarnOptions & { readonly status: 'warn' })
 
@@ -108,6 +117,14 @@ type More = Omit<Details, 'detail'>
 export const pass = (detail: string, more: More = {}): Verdict => ({ status: 'pass', detail, ...more })
 
 export const skip = (reason: string): Verdict => ({ status: 'skip', detail: reason })
+
+/** Something that is no fault prevents the test. If the user has named the check, it fails, with `wayOut` as the remedy. */
+export const notRun = (reason: string, wayOut: string): Verdict => ({
+  status: 'skip',
+  detail: reason,
+  wayOut,
+  untested: [reason],
+})
 
 export function fail(
   code: Problem['code'],

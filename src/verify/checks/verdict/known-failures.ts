@@ -82,6 +82,8 @@ export function applyKnownFailures(verdict: Verdict, known: readonly KnownFailur
     notes,
     figures: verdict.figures ?? [],
     ...(verdict.unreached ? { unreached: verdict.unreached } : {}),
+    ...(verdict.paths && { paths: verdict.paths }),
+    ...(verdict.untested && { untested: verdict.untested }),
     reducesAvailability: true,
   })
 }

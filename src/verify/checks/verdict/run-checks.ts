@@ -4,6 +4,7 @@ import { waitFor } from '../../../runtime/wait-for.ts'
 import type { CheckContext } from '../probes/check-context.ts'
 import { type Facts, gatherFacts } from '../probes/facts.ts'
 import { NoAnswerError } from '../probes/query-nodes.ts'
+import { testNamespace } from '../test-pods/test-pods.ts'
 import { type Check, fail, type Verdict } from './check.ts'
 import { followCauses } from './follow-causes.ts'
 
@@ -27,7 +28,8 @@ export async function runChecks(
   settleSeconds: number,
 ): Promise<CheckResult[]> {
   const results = new Map<string, CheckResult>()
-  const runAll = async (some: readonly Check[], facts = gatherFacts(context)) => {
+  const namespace = testNamespace(context, { testsPolicy: checks.some(({ name }) => name === 'policies') })
+  const runAll = async (some: readonly Check[], facts = gatherFacts(context, { namespace })) => {
     await Promise.all(
       some.map(async (check) => {
         results.set(check.name, await runCheck(check, facts))
@@ -36,11 +38,13 @@ export async function runChecks(
   }
   const settling = checks.filter(({ settles }) => settles)
   const others = checks.filter(({ settles }) => !settles)
-  const first = gatherFacts(context)
+  const first = gatherFacts(context, { namespace })
   await Promise.all([
     // The conformance run takes longest, so it starts first.
     runAll(others, first),
-    runAll(settling, first).then(() => settle(context, settling, runAll, results, settleSeconds)),
+    runAll(settling, first)
+      .then(() => settle(context, settling, runAll, results, settleSeconds))
+      .finally(namespace.delete),
   ])
   return checks.flatMap(({ name }) => results.get(name) ?? [])
 }
@@ -54,7 +58,11 @@ async function settle(
   settleSeconds: number,
 ): Promise<void> {
   const unsettled = () => checks.filter(({ name }) => isUnsettled(results.get(name)?.verdict))
-  if (!settleSeconds || !unsettled().length) return
+  const causes = () =>
+    followCauses(checks.flatMap(({ name }) => results.get(name) ?? [])).filter(({ verdict }) =>
+      isUnsettled(verdict),
+    )
+  if (!settleSeconds || !causes().length) return
   const since = context.clock.now()
   const timeLimit = ({ name }: Check) => {
     const verdict = results.get(name)?.verdict
@@ -71,30 +79,36 @@ async function settle(
       await runAll(unsettled())
       const left = unsettled()
       // A check that still fails keeps its last verdict.
-      if (!left.some((check) => waited < timeLimit(check))) return { done: undefined }
-      const causes = followCauses(checks.flatMap(({ name }) => results.get(name) ?? []))
-      const open = causes.filter(({ verdict }) => isUnsettled(verdict))
-      return { notYet: open.map(({ check, verdict }) => `${check.name}: ${verdict.detail}`).join('; ') }
+      if (!causes().length || !left.some((check) => waited < timeLimit(check))) return { done: undefined }
+      return {
+        notYet: causes()
+          .map(({ check, verdict }) => `${check.name}: ${verdict.detail}`)
+          .join('; '),
+      }
     },
   })
 }
 
 const isUnsettled = (verdict: Verdict | undefined): boolean =>
-  verdict?.status === 'fail' || (verdict?.status === 'warn' && verdict.temporary === true)
+  (verdict?.status === 'fail' && !verdict.isFinal) ||
+  (verdict?.status === 'warn' && verdict.temporary === true)
 
 /** Runs one check. If it throws, it has failed, unless the run was cancelled. */
 export async function runCheck(check: Check, facts: Facts): Promise<CheckResult> {
-  const { clock, signal } = facts.context
+  const { clock } = facts.context
   const startedAt = clock.now()
-  const verdict = await check.run(facts).catch((error: unknown): Verdict => {
-    signal.throwIfAborted()
-    const on = error instanceof NoAnswerError ? { on: error.nodes } : {}
-    return fail('could-not-run', `could not run: ${firstLineOf(error)}`, hintOf(error) || NO_RESULT, {
-      ...on,
-      undecided: true,
-    })
-  })
+  const verdict = await check.run(facts).catch((error: unknown) => couldNotRun(error, facts.context))
   return { check, verdict, startedAt, seconds: (clock.now() - startedAt) / 1000 }
+}
+
+/** The verdict of a check that has thrown. @throws the reason, if the run was cancelled */
+export function couldNotRun(error: unknown, { signal }: CheckContext): Verdict {
+  signal.throwIfAborted()
+  const on = error instanceof NoAnswerError ? { on: error.nodes } : {}
+  return fail('could-not-run', `could not run: ${firstLineOf(error)}`, hintOf(error) || NO_RESULT, {
+    ...on,
+    undecided: true,
+  })
 }
 
 const NO_RESULT = 'A check without a result counts as failed. Read the log above.'

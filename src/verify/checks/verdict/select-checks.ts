@@ -1,8 +1,8 @@
 import * as z from 'zod'
 import { dayFault, isOver } from '../../../decisions/values/last-day.ts'
-import { type Check, skip } from './check.ts'
+import { type Check, fail, notRun, skip } from './check.ts'
 
-export const PROFILES = ['quick', 'standard', 'full'] as const
+export const PROFILES = ['quick', 'local', 'standard', 'full'] as const
 
 export interface Selection {
   /** Names of checks, `all`, `!name`; empty is all. */
@@ -12,26 +12,33 @@ export interface Selection {
   readonly skipChecks: readonly SkippedCheck[]
 }
 
-/** @returns the checks to run, and the others that could have been expected, with the entry that skips them */
+/** @returns the checks to run, and the others that could have been expected, with the entry that skips them, and whether `connectivity` may start pods */
 export function selectChecks(
   { checks: items, profile, skipChecks }: Selection,
   checks: readonly Check[],
   now: number,
-): { selected: Check[]; left: { check: Check; skipped?: SkippedCheck }[] } {
+): { selected: Check[]; left: { check: Check; skipped?: SkippedCheck }[]; startsPods: boolean } {
   const excluded = items.filter((item) => item.startsWith('!')).map((item) => item.slice(1))
   const named = items.filter((item) => !item.startsWith('!') && item !== 'all')
-  const isInProfile = ({ slow, onRequest, ifHardened }: Check) =>
-    onRequest ? ifHardened && profile === 'full' : profile !== 'quick' || !slow
+  const isInProfile = ({ slow, pullsImages, onRequest, ifHardened }: Check) =>
+    onRequest
+      ? ifHardened && profile === 'full'
+      : !(profile === 'quick' && slow) && !(profile === 'local' && pullsImages)
   const isSelected = (check: Check) =>
     !excluded.includes(check.name) &&
     (named.includes(check.name) || ((!named.length || items.includes('all')) && isInProfile(check)))
-  const skippedBy = ({ name }: Check) =>
+  const skippedBy = ({ name }: Pick<Check, 'name'>) =>
     skipChecks.find(({ check, until }) => check === name && !isOver(until, now))
   const expired = ({ name }: Check) => skipChecks.find(({ check }) => check === name)
   return {
+    startsPods:
+      (profile !== 'quick' || named.includes('pods')) &&
+      !excluded.includes('pods') &&
+      !skippedBy({ name: 'pods' }),
     selected: checks
       .filter((check) => isSelected(check) && !skippedBy(check))
       .map((check) => (check.ifHardened && !named.includes(check.name) ? onlyIfHardened(check) : check))
+      .map((check) => (named.includes(check.name) ? required(check) : check))
       .map((check) => withNote(check, expired(check))),
     left: checks
       .filter((check) => (!isSelected(check) && !check.onRequest) || skippedBy(check))
@@ -41,6 +48,20 @@ export function selectChecks(
       }),
   }
 }
+
+/** A test that was asked for by name fails if it can't run. */
+const required = (check: Check): Check => ({
+  ...check,
+  run: async (facts) => {
+    const verdict = await check.run(facts)
+    return verdict.status === 'skip' && verdict.wayOut
+      ? fail('could-not-run', `could not run: ${verdict.detail}`, verdict.wayOut, {
+          undecided: true,
+          isFinal: true,
+        })
+      : verdict
+  },
+})
 
 const onlyIfHardened = (check: Check): Check => ({
   ...check,
@@ -63,7 +84,12 @@ const withNote = (check: Check, expired: SkippedCheck | undefined): Check =>
       }
     : check
 
-const CILIUM_CHECKS = ['cilium', 'connectivity', 'encryption', 'hubble', 'policies', 'connectivity-test']
+const CILIUM_CHECKS = ['cilium', 'encryption', 'hubble', 'policies', 'connectivity-test']
+
+export const WITHOUT_CILIUM = notRun(
+  'this cluster uses a network plugin other than Cilium',
+  'Leave this check out. With checks: pods, connectivity, the paths of pods are tested with any plugin.',
+)
 
 /** Skips a check if the cluster was created by another tool and has no Cilium: RKE2's default is Canal. */
 export const ifApplicable = (check: Check): Check =>
@@ -72,9 +98,7 @@ export const ifApplicable = (check: Check): Check =>
         ...check,
         run: async (facts) => {
           const { cilium } = await facts.cluster()
-          return cilium.daemonset
-            ? await check.run(facts)
-            : skip('this cluster uses a network plugin other than Cilium')
+          return cilium.daemonset ? await check.run(facts) : WITHOUT_CILIUM
         },
       }
     : check

@@ -11,7 +11,7 @@ const TLS = '/var/lib/rancher/rke2/server/tls'
 /** A key and its self-signed certificate, which stand for every CA, server and client. */
 const PEM = execFileSync(
   'openssl',
-  'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=test -addext subjectAltName=IP:127.0.0.1 -keyout - -out -'.split(
+  'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=test -addext subjectAltName=IP:127.0.0.1,IP:10.43.0.1 -keyout - -out -'.split(
     ' ',
   ),
   { stdio: ['ignore', 'pipe', 'ignore'] },

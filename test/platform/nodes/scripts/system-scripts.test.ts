@@ -44,6 +44,11 @@ test('Hubble’s UI is not waited for', () => {
 test.each([
   ['runs', [{ state: { running: {} }, restartCount: 0 }], []],
   ['has restarted', [{ state: { running: {} }, restartCount: 1 }], ['hubble-relay']],
+  [
+    'was stopped by its probe',
+    [{ state: { running: {} }, restartCount: 1, lastState: { terminated: { exitCode: 137 } } }],
+    [],
+  ],
   ['is being created', [{ state: { waiting: {} } }], ['hubble-relay']],
   ['is not scheduled', undefined, ['hubble-relay']],
 ])('Hubble’s relay is not ready, and its pod %s', (_, containerStatuses, missing) => {

@@ -144,6 +144,8 @@ test('nodes and leases as recorded from RKE2', async () => {
     wireguard: true,
     ipsec: false,
     enforces: true,
+    routing: 'vxlan',
+    tunnelPort: 0,
     hubble: noHubble,
   })
   expect(bytes).toBeLessThan(2_400)
@@ -239,6 +241,14 @@ const withHubble = (crictl: string) =>
       crictl,
     },
   )
+
+test('a client that hangs, and outlives SIGTERM, is not waited for', async () => {
+  const { answer } = await withHubble(`case "$*" in
+    *observe*) trap '' TERM; /bin/sleep 20 3>&-; echo '${FLOW}';;
+    *) echo '${STATUS}';;
+  esac`)
+  expect(answer.cilium.hubble).toMatchObject({ answers: true, flows: 0 })
+})
 
 test('Hubble’s relay is queried with Cilium’s own client', async () => {
   const { answer } = await withHubble(`case "$*" in

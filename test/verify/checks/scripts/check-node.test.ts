@@ -165,12 +165,12 @@ test('the error of crictl is reported, as before the first start', () => {
   expect(early.answer.error).toMatch(/no such file/)
 })
 
-test('the answer stays short if a third of a thousand nodes are unreachable', () => {
+test('of a thousand nodes a hundred are tried, and the answer stays short', () => {
   const thousand = Array.from({ length: 1000 }, (_, at) =>
     agent(at + 1, `10.9.1.${at % 250}`, at % 3 ? `10.9.2.${at % 250}` : '10.9.6.1'),
   )
   const { answer, bytes } = ask([SELF, ...thousand], { agents: 1000 })
-  expect(answer).toMatchObject({ reached: 666, failed: [{ path: 'pod', why: 'no answer', count: 334 }] })
+  expect(answer).toMatchObject({ reached: 66, failed: [{ path: 'pod', why: 'no answer', count: 34 }] })
   expect(answer.failed[0]?.to.slice(0, 2)).toEqual(['pr-42-agent-1', 'pr-42-agent-4'])
   expect(bytes).toBeLessThan(2_400)
 })

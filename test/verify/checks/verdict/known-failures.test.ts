@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { evaluateConnectivity } from '../../../../src/verify/checks/connectivity.ts'
+import { evaluateHosts } from '../../../../src/verify/checks/connections/evaluate-hosts.ts'
 import type { NodeProbe } from '../../../../src/verify/checks/probes/node-script.ts'
 import { evaluateConformance } from '../../../../src/verify/checks/test-runs/evaluate-conformance.ts'
 import { fail, pass, warn } from '../../../../src/verify/checks/verdict/check.ts'
@@ -88,10 +88,9 @@ const probe = (index: number, failed: NodeProbe['failed']) => ({
 test('connectivity lists each lost pair, unless some are only counted', () => {
   const failed = { path: 'pod', why: 'no answer', count: 1, to: ['pr-42-agent-2'] } as const
   const evaluate = (count: number) =>
-    evaluateConnectivity(
-      [probe(1, [{ ...failed, count, to: [...failed.to] }]), probe(2, []), probe(3, [])],
-      false,
-    )
+    evaluateHosts([probe(1, [{ ...failed, count, to: [...failed.to] }]), probe(2, []), probe(3, [])], {
+      wireguard: false,
+    })
   expect(evaluate(1)).toMatchObject({ failures: ['pr-42-agent-1 → pr-42-agent-2 (pod): no answer'] })
   const some = [{ ...failed, count: 2, to: [...failed.to] }]
   const nodes = [
@@ -99,7 +98,7 @@ test('connectivity lists each lost pair, unless some are only counted', () => {
     probe(2, []),
     probe(3, []),
   ]
-  expect(evaluateConnectivity(nodes, false)).not.toHaveProperty('failures')
+  expect(evaluateHosts(nodes, { wireguard: false })).not.toHaveProperty('failures')
 })
 
 test('conformance lists each failed test, if all have run', () => {

@@ -10,7 +10,7 @@ import { verifyFaults, verifyInputs, verifyOptions } from '../../../../src/verif
 const ALL_CHECKS = await loadChecks()
 
 const ALL = ALL_CHECKS.filter(({ onRequest }) => !onRequest).map(({ name }) => name)
-const SLOW = ['policies', 'conformance']
+const SLOW = ['pods', 'policies', 'conformance']
 const FAST = ALL.filter((name) => !SLOW.includes(name))
 const SAFE_DRILLS = DRILL_NAMES.filter((name) => name !== 'lose-quorum')
 const inputs = z.object(verifyInputs)

@@ -6,5 +6,5 @@ export CRI_CONFIG_FILE=$RKE2_DATA/agent/etc/crictl.yaml
 dir=$(mktemp -d)
 trap 'on_exit; rm -rf "$dir"' EXIT
 agent=$(timeout 15 crictl ps --label io.kubernetes.container.name=cilium-agent --state Running --quiet | head -n 1) || true
-if [[ $agent ]]; then timeout 20 crictl exec "$agent" cilium-dbg node list -o json >"$dir/nodes" || true; fi
+if [[ $agent ]]; then timeout -s KILL 20 crictl exec "$agent" cilium-dbg node list -o json >"$dir/nodes" || true; fi
 DIR="$dir" report >&3

@@ -47,10 +47,16 @@ def is_ready(workload: kube.Object) -> bool:
     return bool(is_current and ready >= (wanted if IS_ALL else min(wanted, 1)))
 
 
+def has_crashed(container: kube.Object) -> bool:
+    """Without DNS, the kubelet keeps stopping the relay, which is no crash. Waiting would only delay the checks that say so."""
+    code = container.get('lastState', {}).get('terminated', {}).get('exitCode')
+    return bool(container.get('restartCount')) and code not in (0, 137, 143)
+
+
 def is_running(pod: kube.Object) -> bool:
-    """For the first time. A pod that has restarted may be crashing, so it has to get ready."""
+    """A pod that has crashed may do so again, so it has to get ready."""
     containers = pod.get('status', {}).get('containerStatuses') or [{}]
-    return all('running' in one.get('state', {}) and not one.get('restartCount') for one in containers)
+    return all('running' in one.get('state', {}) and not has_crashed(one) for one in containers)
 
 
 def passes_snapshot_probe(pod_name: str) -> bool:

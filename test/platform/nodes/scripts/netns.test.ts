@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import podNetworks from '../../../../src/verify/checks/scripts/pod-networks.py'
+import { linkPython } from '../../../../src/platform/nodes/lib/link.ts'
 import { createMachine } from './machine.ts'
 
 // `new` is the network of a pod that is just starting: it has no address yet.
@@ -12,7 +12,7 @@ done
 exec /usr/bin/python3 -ISc "$0"`
 
 function networkOf(address: string) {
-  const program = `${podNetworks}\nprint(network_of('${address}')[0])`
+  const program = linkPython(`from lib import netns\nprint(netns.find_pod('x', ['${address}']).network.name)`)
   const { stdout, stderr } = createMachine().enter(['sh', '-c', NETWORKS, program])
   return `${stdout}${stderr}`.trim()
 }
@@ -20,7 +20,7 @@ function networkOf(address: string) {
 test.each([
   ['10.42.0.3', 'a'],
   ['10.42.0.4', 'b'],
-  ['10.42.0.5', 'no network on this machine has the address 10.42.0.5'],
+  ['10.42.0.5', 'the test pod is not here'],
 ])('the network with the address %s is found beside one without addresses', (address, found) => {
   expect(networkOf(address)).toBe(found)
 })

@@ -1,0 +1,130 @@
+import { isIP } from 'node:net'
+import type { ClusterNode } from '../../../decisions/state/nodes.ts'
+import { BATCH } from '../../../platform/nodes/node-runner.ts'
+import { batches } from '../../../runtime/batches.ts'
+import { compact } from '../../../runtime/compact.ts'
+import type { Facts } from '../probes/facts.ts'
+import { answers, type NodeAnswer, queryNodes } from '../probes/query-nodes.ts'
+import type { TestPod, TestPods } from '../test-pods/test-pods.ts'
+import {
+  answerScript,
+  fromApiScript,
+  fromPodScript,
+  type PathProbe,
+  POD_PEERS,
+  type ProbePlan,
+  type Targets,
+} from './path-scripts.ts'
+
+/** What pods and API servers have tried. */
+export interface TriedPaths {
+  readonly pods: TestPods
+  readonly targets: Targets
+  /** A server has two: of its pod, and of its API server. */
+  readonly results: readonly NodeAnswer<PathProbe>[]
+  /** Whether RKE2 or Cilium is a stand-in, which can only show the paths between pods. */
+  readonly isSimulated: boolean
+  /** Nodes that lack the pod's container, and so its resolv.conf and token, although no simulation was announced. */
+  readonly withoutContainer: readonly string[]
+}
+
+type AnsweringPod = TestPod & { readonly mtu: number }
+
+/** Tries all paths from the test pods and the API servers. @throws NoAnswerError if no API server answers */
+export async function tryPaths(facts: Facts): Promise<TriedPaths & { tryAgain(): Promise<unknown> }> {
+  const { context, namespace } = facts
+  // If another read fails first, the pods must not be left starting.
+  await Promise.allSettled([facts.testPods(), facts.targets()])
+  const [pods, targets, { servers }, outside] = await Promise.all([
+    facts.testPods(),
+    facts.targets(),
+    facts.nodes(),
+    findOutside(facts),
+  ])
+  const listening = await startAnswering(facts, pods.running)
+  const answering = pods.running.flatMap((pod, at) => {
+    const result = listening[at]
+    return result && 'answer' in result ? { ...pod, mtu: result.answer.mtu } : []
+  })
+  const isStandIn = Boolean(context.standIns?.().includes('Cilium'))
+  const bare = answers(listening).flatMap(({ node, answer }) => (answer.hasContainer ? [] : node.name))
+  const isSimulated = isStandIn || (bare.length > 0 && bare.length === answering.length)
+  const names = answering.map(({ node }) => node.name)
+  const plan = isSimulated
+    ? {}
+    : {
+        ...outside,
+        service: serviceOf(pods, targets, names),
+        api: withServers(targets.api, servers),
+        dns: targets.dns.endpoints,
+      }
+  const tryAgain = () =>
+    Promise.all([
+      ...batchesWithPeers(answering).map(({ nodes, pods: some }) =>
+        queryNodes(context, fromPodScript(namespace, { ...plan, pods: some }), nodes),
+      ),
+      queryNodes(context, fromApiScript(namespace, names), isSimulated ? [] : servers),
+    ])
+  const results = [...listening.filter((one) => 'reason' in one), ...(await tryAgain()).flat()]
+  return { pods, targets, results, isSimulated, withoutContainer: isStandIn ? [] : bare, tryAgain }
+}
+
+/** A command of its own, because Run Command starts a script on some nodes seconds later than on others. */
+async function startAnswering({ context, namespace }: Facts, pods: readonly TestPod[]) {
+  const started = batches(pods, BATCH).map((some) => {
+    const addresses = some.map(({ address }) => address)
+    const nodes = some.map(({ node }) => node)
+    return queryNodes(context, answerScript(namespace, addresses), nodes)
+  })
+  return (await Promise.all(started)).flat()
+}
+
+/** Each command has only its own pods and the next ones, so its size does not grow with the cluster. */
+function batchesWithPeers(all: readonly AnsweringPod[]) {
+  const ring = [...all, ...all.slice(0, POD_PEERS)]
+  return batches(all, BATCH).map((some, at) => ({
+    nodes: some.map(({ node }) => node),
+    pods: ring
+      .slice(at * BATCH, at * BATCH + Math.min(some.length + POD_PEERS, all.length))
+      .map(({ node, address, mtu }) => ({ node: node.name, host: node.privateIp, address, mtu })),
+  }))
+}
+
+/** Undefined unless all its pods answer, as it would then fail without a fault of its own. */
+function serviceOf(
+  { service }: TestPods,
+  targets: Targets,
+  answering: readonly string[],
+): ProbePlan['service'] {
+  if (!service?.address || !service.backends.length) return undefined
+  if (!service.backends.every((name) => answering.includes(name))) return undefined
+  return { address: service.address, nodePort: targets.nodePortAddresses ? 0 : service.nodePort }
+}
+
+/** The API's endpoints name no node. If one server advertises another address than its own, it is the one that is left. */
+function withServers(
+  { address, endpoints }: Targets['api'],
+  servers: readonly ClusterNode[],
+): Targets['api'] {
+  const unlisted = servers.filter(({ privateIp }) => !endpoints.some((one) => one.address === privateIp))
+  const left = unlisted.length === 1 && endpoints.length === servers.length ? unlisted[0] : undefined
+  const nameAt = (ip: string) => (servers.find(({ privateIp }) => privateIp === ip) ?? left)?.name ?? ''
+  return { address, endpoints: endpoints.map((one) => ({ ...one, node: nameAt(one.address) })) }
+}
+
+/** Only what nodes already use: the load balancer, or else the name of Systems Manager, which is only looked up. */
+async function findOutside(facts: Facts): Promise<Pick<ProbePlan, 'balancer' | 'outsideName'>> {
+  // The balancer check reports an error.
+  const found = await facts.balancer().catch(() => undefined)
+  const { region, standIns } = facts.context
+  const name = found?.dnsName ?? ''
+  const [outsideName = ''] = compact([
+    !isIP(name) && name,
+    !standIns?.().length && `ssm.${region}.amazonaws.com`,
+  ])
+  return { balancer: found && { name, addresses: isIP(name) ? [name] : found.addresses }, outsideName }
+}
+
+/** Every failed path, with the node that tried it. */
+export const failuresOf = ({ results }: Pick<TriedPaths, 'results'>) =>
+  answers(results).flatMap(({ node, answer }) => answer.failed.map((one) => ({ ...one, from: node.name })))

@@ -1,0 +1,45 @@
+import { firstLines, shorten } from '../../runtime/name-ranges.ts'
+import { pluralizeAll } from '../../runtime/pluralize.ts'
+import { describeMissing, type TestPods } from './test-pods/test-pods.ts'
+import { isHarmless } from './test-pods/test-pods-script.ts'
+import { type Check, fail, notRun, pass, type Verdict, warn } from './verdict/check.ts'
+
+export const pods: Check = {
+  name: 'pods',
+  claim: 'A new pod starts on every node, including tainted and cordoned ones.',
+  slow: true,
+  settles: true,
+  run: async (facts) => evaluatePods(await facts.testPods()),
+}
+
+const REMEDIES = {
+  failed:
+    'These are the kubelet’s words. Read /var/lib/rancher/rke2/agent/logs/kubelet.log and agent/containerd/containerd.log on that node. If they name the network or a CNI plugin, restart Cilium’s pod there, which installs the plugin again.',
+  'not-created':
+    'If the error names a webhook, repair its Service: kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations. Otherwise see the etcd and api checks.',
+  away: 'See the machines and nodes checks.',
+  full: 'Make room for one pod on that node, or raise max-pods in kubelet-arg.',
+  refused: 'Exempt namespaces with the label app.kubernetes.io/managed-by=rke2-action from that rule.',
+}
+
+export function evaluatePods({ running, missing }: Pick<TestPods, 'running' | 'missing'>): Verdict {
+  const evidence = firstLines(missing.map(describeMissing))
+  const broken = missing.filter(({ state }) => !isHarmless(state))
+  if (broken[0]) {
+    const nodes = broken.flatMap((group) => group.nodes)
+    return fail('pods-not-started', shorten(broken.map(describeMissing), 2), REMEDIES[broken[0].state], {
+      evidence,
+      cause: 'pod',
+      breaks: nodes,
+      // If the API can't write, any server may be the reason.
+      on: broken.flatMap((group) =>
+        group.state === 'not-created' ? [group.nodes] : group.nodes.map((name) => [name]),
+      ),
+    })
+  }
+  if (!missing[0]) return pass(`a pod started on ${pluralizeAll(running.length, 'node')}`)
+  const [detail, remedy] = [shorten(evidence, 2), REMEDIES[missing[0].state]]
+  return running.length
+    ? warn('not-tested', `not tested: ${detail}`, remedy, { evidence, untested: evidence })
+    : notRun(detail, remedy)
+}

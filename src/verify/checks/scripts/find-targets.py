@@ -1,0 +1,78 @@
+"""Reads where pods find the API and DNS, and which of the user's network policies may apply to test pods. Runs on a server."""
+
+from __future__ import annotations
+
+from lib import kube, node, services
+
+SYSTEM = 'namespaces/kube-system'
+MOST_ENDPOINTS = 100
+MOST_POLICIES = 30
+CLUSTER_WIDE = {
+    'CiliumClusterwideNetworkPolicy': 'cilium.io/v2/ciliumclusterwidenetworkpolicies',
+    'AdminNetworkPolicy': 'policy.networking.k8s.io/v1alpha1/adminnetworkpolicies',
+    'GlobalNetworkPolicy': 'crd.projectcalico.org/v1/globalnetworkpolicies',
+}
+NAMESPACED = {
+    'CiliumNetworkPolicy': 'cilium.io/v2/namespaces/{}/ciliumnetworkpolicies',
+    'NetworkPolicy': 'networking.k8s.io/v1/namespaces/{}/networkpolicies',
+}
+
+
+def describe_service(service: kube.Object, port: int) -> kube.Object:
+    endpoints = services.ready_endpoints(service, port) if service else []
+    return {
+        'address': service.get('spec', {}).get('clusterIP', ''),
+        'endpoints': [one._asdict() for one in endpoints[:MOST_ENDPOINTS]],
+    }
+
+
+def find_dns() -> kube.Object:
+    """The Service of RKE2's chart, or one with the usual label."""
+    labelled = f'/api/v1/{SYSTEM}/services?labelSelector=k8s-app%3Dkube-dns'
+    return services.get(f'/api/v1/{SYSTEM}/services/rke2-coredns-rke2-coredns') or next(
+        (
+            one
+            for one in services.items(labelled)
+            if any(port['port'] == 53 for port in one['spec'].get('ports', []))
+        ),
+        {},
+    )
+
+
+def describe_policy(kind: str, policy: kube.Object) -> kube.Object:
+    metadata, rules = policy['metadata'], [policy.get('spec', {}), *policy.get('specs', [])]
+    return {
+        'name': f'{kind} ' + '/'.join(filter(None, [metadata.get('namespace'), metadata['name']])),
+        'allows': any(rule.get('ingress') or rule.get('egress') for rule in rules),
+        'denies': any(rule.get('ingressDeny') or rule.get('egressDeny') for rule in rules),
+        'isForSystem': metadata.get('namespace') == 'kube-system',
+    }
+
+
+def find_policies() -> list[kube.Object]:
+    """A controller may have put some into our namespace."""
+    spaces = node.setting('NAMESPACE'), 'kube-system'
+    paths = [
+        *CLUSTER_WIDE.items(),
+        *((kind, path.format(one)) for one in spaces for kind, path in NAMESPACED.items()),
+    ]
+    found = [
+        describe_policy(kind, policy)
+        for kind, path in paths
+        for policy in services.items(f'/apis/{path}')
+        if policy['metadata'].get('labels', {}).get('app.kubernetes.io/managed-by') != 'rke2-action'
+    ]
+    return sorted(found, key=lambda policy: not policy['denies'])[:MOST_POLICIES]
+
+
+config = services.get(f'/api/v1/{SYSTEM}/configmaps/cilium-config').get('data') or {}
+node.answer(
+    {
+        'api': describe_service(services.get('/api/v1/namespaces/default/services/kubernetes'), 443),
+        'dns': describe_service(find_dns(), 53),
+        'hasDnsCache': bool(services.get(f'/apis/apps/v1/{SYSTEM}/daemonsets/node-local-dns')),
+        'nodePortAddresses': config.get('nodeport-addresses', ''),
+        'policies': find_policies(),
+        'end': True,
+    }
+)

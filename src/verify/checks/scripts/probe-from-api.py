@@ -1,0 +1,211 @@
+"""Tries what this server's API server must call: kubelets, pods, aggregated APIs and webhooks."""
+
+from __future__ import annotations
+
+import base64
+import json
+import re
+import socket
+import ssl
+import time
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
+from functools import partial
+from urllib.parse import urlencode, urlsplit
+
+from lib import kube, names, node, probes, services, web
+
+HOME = f'/api/v1/namespaces/{node.setting("NAMESPACE")}'
+PODS = f'{HOME}/pods'
+PORT = int(node.setting('PORT'))
+SECONDS = 2 * probes.SECONDS
+# Later probes are left out, so that a thousand silent nodes neither take long nor overflow the answer.
+MOST_FAILURES = 40
+STARTING_SECONDS = 300
+# OpenSSL's X509_V_FLAG_PARTIAL_CHAIN. Go trusts any certificate of a bundle, not only a root.
+PARTIAL_CHAIN = 0x80000
+METADATA = 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1'
+WEBSOCKET = {
+    'Connection': 'Upgrade',
+    'Upgrade': 'websocket',
+    'Sec-WebSocket-Version': '13',
+    'Sec-WebSocket-Key': 'A' * 22 + '==',
+    'Sec-WebSocket-Protocol': 'v4.channel.k8s.io',
+}
+
+tried: set[str] = set()
+failed: list[dict[str, object]] = []
+down: list[str] = []
+
+
+def note(path: str, why: str, to: str = '', target: probes.Target = ('', 0), name: str = '') -> None:
+    tried.add(path)
+    if why:
+        where = {'path': path, 'to': to, 'address': target[0], 'port': target[1]}
+        failed.append({**where, 'protocol': 'TCP', 'why': why, 'name': name})
+
+
+def refusal(response: web.Response) -> OSError:
+    message = response.json().get('message') or response.body.strip() or f'status {response.status}'
+    return OSError(re.sub(r'Get "[^"]*": ', '', message))
+
+
+def call(path: str) -> None:
+    response = web.fetch_api(path, SECONDS)
+    if response.status != 200:
+        raise response.error or refusal(response)
+
+
+def attach(pod: str) -> None:
+    """Takes the way of exec and port-forward to containerd, but starts nothing. Admission may forbid it."""
+    with closing(web.connect('127.0.0.1', 6443, web.ADMINISTRATOR, SECONDS)) as connection:
+        connection.request('GET', f'{PODS}/{pod}/attach?container=pause&stdout=true', headers=WEBSOCKET)
+        response = connection.getresponse()
+        if response.status >= 500:
+            raise refusal(web.Response(response.status, response.read(2000).decode(errors='replace')))
+
+
+def try_kubelet(pod: kube.Object) -> None:
+    name = pod['metadata']['name']
+    why = probes.fault_of(partial(call, f'{PODS}/{name}/log?container=pause'))
+    why = why or probes.fault_of(partial(attach, name))
+    note('kubelet', why, pod['spec']['nodeName'], (pod['status']['hostIP'], 10250))
+
+
+def try_pod(pod: kube.Object) -> None:
+    why = probes.fault_of(partial(call, f'{PODS}/{pod["metadata"]["name"]}:{PORT}/proxy/'))
+    note('from-api', why, pod['spec']['nodeName'], (pod['status']['podIP'], PORT))
+
+
+def has_endpoints() -> bool:
+    """Whether the test's Service gets any. If pods can't reach it, this tells whose fault that is."""
+    service = services.get(f'{HOME}/services/test')
+
+    def find() -> None:
+        if service and not services.ready_endpoints(service, PORT):
+            raise OSError('no endpoints')
+
+    return not probes.fault_of(find)
+
+
+def shake_hands(target: probes.Target, host: str, bundle: str) -> None:
+    """Sends no request. Of TLS errors only a bad certificate counts, as the server may require the API server's own."""
+    with socket.create_connection(target, probes.SECONDS) as connection:
+        if not bundle:
+            return
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        context.verify_flags |= PARTIAL_CHAIN
+        context.load_verify_locations(cadata=base64.b64decode(bundle).decode('ascii', 'ignore'))
+        try:
+            context.wrap_socket(connection, server_hostname=host).close()
+        except ssl.SSLError as error:
+            if error.reason == 'CERTIFICATE_VERIFY_FAILED':
+                raise
+
+
+def note_unserved(name: str, reference: kube.Object, service: kube.Object) -> None:
+    """Pods that are there but not ready are a workload's trouble, and no broken path."""
+    title = f'its Service {reference["namespace"]}/{reference["name"]}'
+    selector = ','.join(map('='.join, service.get('spec', {}).get('selector', {}).items()))
+    path = f'/api/v1/namespaces/{reference["namespace"]}/pods?{urlencode({"labelSelector": selector})}'
+    pods = services.items(path) if selector else []
+    recently = time.strftime('%Y-%m-%dT%H:%M:%SZ', time.gmtime(time.time() - STARTING_SECONDS))
+    # RKE2's ingress controller has no pod if every node has a taint.
+    if not pods and not (service and reference['name'].startswith('rke2-ingress-')):
+        note('extension', f'{title} {"has no pods" if service else "does not exist"}', name=name)
+    elif any(map(kube.is_ready, pods)):
+        note('extension', f'{title} has no endpoint for port {reference.get("port", 443)}', name=name)
+    elif all(pod['metadata']['creationTimestamp'] < recently for pod in pods):
+        down.append(f'{name}: {title} has no ready pod')
+
+
+def try_extension(name: str, config: kube.Object, path: str = '') -> None:
+    """`config` has `service` or `url`, and `caBundle`. RKE2's API servers call endpoints, not Services."""
+    reference, bundle = config.get('service'), config.get('caBundle', '')
+    if not reference:
+        url = urlsplit(config['url'])
+        # The API server may reach a name through a proxy that this script lacks.
+        if url.hostname and re.fullmatch(r'[\d.]+', url.hostname):
+            target = url.hostname, url.port or 443
+            note(
+                'extension',
+                probes.fault_of(partial(shake_hands, target, target[0], bundle)),
+                '',
+                target,
+                name,
+            )
+        return
+    service = services.get(f'/api/v1/namespaces/{reference["namespace"]}/services/{reference["name"]}')
+    if service.get('spec', {}).get('type') == 'ExternalName':
+        return
+    endpoints = services.ready_endpoints(service, reference.get('port', 443)) if service else []
+    if not endpoints:
+        return note_unserved(name, reference, service)
+    host = f'{reference["name"]}.{reference["namespace"]}.svc'
+    for one in endpoints[:10]:
+        why = probes.fault_of(partial(shake_hands, one[:2], host, bundle))
+        note('extension', why, one.node, one[:2], name)
+        if why:
+            return
+    if path:
+        note('extension', probes.fault_of(partial(call, path)), endpoints[0].node, name=name)
+
+
+def is_required(webhook: kube.Object) -> bool:
+    """Whether ordinary requests fail without it. One for which objects must opt in may never be called."""
+    selectors = [webhook.get(key) or {} for key in ('namespaceSelector', 'objectSelector')]
+    operators = {term['operator'] for one in selectors for term in one.get('matchExpressions', [])}
+    is_opt_in = any(one.get('matchLabels') for one in selectors) or operators & {'In', 'Exists'}
+    is_narrow = is_opt_in or webhook.get('matchConditions') or not webhook.get('rules')
+    return webhook.get('failurePolicy') != 'Ignore' and not is_narrow
+
+
+def find_conversions() -> dict[str, str]:
+    """Each conversion webhook as JSON, with one of its CRDs. Whole CRDs have megabytes, so managedFields choose them."""
+    conversions: dict[str, str] = {}
+    path = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions'
+    for one in web.fetch_api(path, 2 * SECONDS, METADATA).json().get('items') or []:
+        name = one['metadata']['name']
+        has_webhook = '"f:webhook"' in json.dumps(one['metadata'].get('managedFields'))
+        spec = services.get(f'{path}/{name}').get('spec', {}) if has_webhook else {}
+        is_converted = any(
+            version['served'] and not version['storage'] for version in spec.get('versions', [])
+        )
+        if is_converted and spec['conversion']['strategy'] == 'Webhook':
+            conversions.setdefault(json.dumps(spec['conversion']['webhook']['clientConfig']), name)
+    return conversions
+
+
+def all_probes() -> Iterator[Callable[[], None]]:
+    for api in services.items('/apis/apiregistration.k8s.io/v1/apiservices'):
+        spec = api['spec']
+        if spec.get('service'):
+            path = f'/apis/{spec["group"]}/{spec["version"]}'
+            yield partial(try_extension, f'APIService {api["metadata"]["name"]}', spec, path)
+    for kind in 'ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration':
+        for one in services.items(f'/apis/admissionregistration.k8s.io/v1/{kind.lower()}s'):
+            for webhook in filter(is_required, one.get('webhooks') or []):
+                yield partial(try_extension, f'{kind} {one["metadata"]["name"]}', webhook['clientConfig'])
+    answering = set(names.names_in(json.loads(node.setting('NODES'))))
+    for pod in services.items(f'{PODS}?labelSelector=env%3Dother'):
+        if pod['spec']['nodeName'] in answering:
+            yield partial(try_kubelet, pod)
+            yield partial(try_pod, pod)
+    for config, name in find_conversions().items():
+        yield partial(try_extension, f'the conversion webhook of {name}', json.loads(config))
+
+
+with ThreadPoolExecutor(32) as pool:
+    endpoints = pool.submit(has_endpoints)
+    list(pool.map(lambda probe: len(failed) < MOST_FAILURES and probe(), all_probes()))
+failed.sort(key=lambda one: [str(one[key]) for key in ('path', 'to', 'name')])
+node.answer(
+    {
+        'tried': sorted(tried),
+        'failed': failed[:MOST_FAILURES],
+        'down': sorted(set(down))[:5],
+        'hasEndpoints': endpoints.result(),
+        'end': True,
+    }
+)

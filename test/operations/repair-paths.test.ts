@@ -1,0 +1,39 @@
+import { expect, test } from '@jest/globals'
+import { ONE, running } from './running.ts'
+
+const NO_DNS = { path: 'dns', to: '', address: '169.254.20.10', port: 53, protocol: 'UDP', why: 'no answer' }
+
+/** A cluster whose pods have no DNS on the machines with such a config.yaml. */
+async function withoutDns(isBroken) {
+  const played = await running(`${ONE} --rke2-version v1.35`)
+  played.account.scripts['check-paths'] = ({ machine }) => ({
+    tried: ['dns'],
+    failed: isBroken(machine.disk.config) ? [NO_DNS] : [],
+    end: true,
+  })
+  return played
+}
+
+const CHANGE = `upgrade shop --rke2-config 'kubelet-arg: [max-pods=99]'`
+
+test('new settings may repair a path, but a new version alone is refused', async () => {
+  const { ok, run } = await withoutDns((config) => !config.includes('max-pods'))
+  expect(await run('upgrade shop --rke2-version v1.36')).toFailWith('unhealthy-before-upgrade', '--restart')
+  expect((await ok(CHANGE)).text).toContain('it may repair this')
+})
+
+test('new settings that break a path fail', async () => {
+  const { run } = await withoutDns((config) => config.includes('max-pods'))
+  expect(await run(CHANGE)).toFailWith('verification-failed', 'connectivity')
+})
+
+test('scale fails for a new node whose pods can’t work, and can then remove it', async () => {
+  const { ok, run } = await withoutDns((config) => config.includes('shop-agent-2'))
+  expect(await run('scale shop --agents 2')).toFailWith('verification-failed', 'connectivity')
+  expect((await ok('scale shop --agents 1')).text).not.toContain('resolve names')
+})
+
+test('scale only warns about a path that was broken before', async () => {
+  const { ok } = await withoutDns(() => true)
+  expect((await ok('scale shop --agents 2')).text).toContain('a fault before this change too')
+})

@@ -1,0 +1,275 @@
+import { expect, test } from '@jest/globals'
+import * as z from 'zod'
+import { commandLine } from '../../../src/platform/nodes/script.ts'
+import { useLocalAdvice } from '../../../src/runtime/advice.ts'
+import { describeFailures, headlineOf } from '../../../src/verify/report/conclusion.ts'
+import { skippedGates } from '../../../src/verify/report/gates.ts'
+import { reportHtml } from '../../../src/verify/report/html.ts'
+import { verifyWith } from '../../../src/verify/verify-cluster.ts'
+import { verifyInputs, verifyOptions } from '../../../src/verify/verify-inputs.ts'
+import { answersOf } from '../../simulator/nodes/running-nodes.ts'
+import { aCluster } from './a-cluster.ts'
+import { aContext, healthy } from './a-context.ts'
+
+/** @param changes by script, or by `script node`: fields of the answer, or a function of the answer that returns them */
+async function verify(changes = {}, inputs = {}, more = {}) {
+  const context = aContext((script, node) => {
+    const answer = healthy(script, node)
+    const change = changes[`${script.name} ${node.name.replace('pr-42-', '')}`] ?? changes[script.name]
+    return change ? { ...answer, ...(typeof change === 'function' ? change(answer) : change) } : answer
+  }, more)
+  const report = await verifyWith(context, optionsOf(inputs))
+  const of = (check) => report.findings.find(({ name }) => name === check)
+  return {
+    report,
+    of,
+    scripts: context.scripts,
+    failure: describeFailures(report),
+    gates: skippedGates(report),
+  }
+}
+
+const optionsOf = (inputs) =>
+  verifyOptions(z.object(verifyInputs).parse({ 'settle-time': '0s', ...inputs }), { tempDirectory: '' })
+
+const broken = (path, to = '', more = {}) => ({
+  ...{ path, to: to && `pr-42-${to}`, address: '10.42.1.53', port: 53, protocol: 'UDP', why: 'no answer' },
+  ...more,
+})
+const fromAgent = (...failed) => ({ 'check-paths agent-1': { failed } })
+const withoutPod = (state, why) => ({
+  'check-pods-start': ({ addresses }) => ({
+    addresses: addresses.with(4, ''),
+    missing: [{ state, why, nodes: [['pr-42-agent-2']] }],
+  }),
+})
+const POLICY = {
+  'check-targets': {
+    policies: [
+      { name: 'CiliumClusterwideNetworkPolicy all', allows: true, denies: true, isForSystem: false },
+    ],
+  },
+}
+const dropping = (port) => ({
+  'check-drops': {
+    drops: [{ address: '10.42.1.53', port, protocol: 'UDP', isByDenyRule: true, isForwarded: false }],
+  },
+})
+const NO_TUNNEL = {
+  'check-node agent-1': {
+    reached: 2,
+    failed: [{ path: 'pod', why: 'no answer', count: 3, to: [['pr-42-server-', 1, 3]] }],
+  },
+}
+
+test('all checks share one set of pods, which is deleted', async () => {
+  const { report, scripts, gates } = await verify()
+  expect([headlineOf(report), gates]).toEqual(['pr-42 is highly available', []])
+  expect(scripts.filter((name) => name.startsWith('check-pods-st'))).toEqual([
+    'check-pods-start',
+    'check-pods-stop',
+  ])
+})
+
+test.each([
+  [
+    [broken('pod', 'server-1'), broken('pod', 'server-2'), broken('service'), broken('dns-pod', 'server-2')],
+    'over UDP between pr-42-agent-1 and other nodes',
+  ],
+  [
+    [broken('full-size', 'server-1', { bytes: 8951, passingBytes: 1450 })],
+    '8951 bytes from pr-42-agent-1 to pr-42-server-1, while those of 1450',
+  ],
+  [[broken('service'), broken('node-port', 'agent-1')], 'can’t reach a new Service'],
+  [[broken('node-port', 'agent-2')], 'not its NodePort on pr-42-agent-2'],
+  [[broken('api', 'server-2', { worksFromNode: true }), broken('api-service')], 'although their nodes can'],
+  [
+    [broken('dns-pod', 'server-2', { name: 'coredns-1' }), broken('dns'), broken('outside-name')],
+    'DNS pod coredns-1 on pr-42-server-2',
+  ],
+  [[broken('dns', '', { address: '10.43.0.10' })], 'although each DNS pod answers'],
+  [[broken('outside')], 'outside the pod network'],
+  [[broken('outside-name', 'server-2'), broken('outside-name')], 'the DNS pods on pr-42-server-2'],
+  [[broken('from-node', 'agent-1')], 'readiness probes'],
+  [[broken('kubelet', 'agent-2')], 'the kubelet of pr-42-agent-2'],
+  [[broken('extension', '', { name: 'APIService x' })], 'can’t call APIService x'],
+])('a broken path gives one cause, %#', async (failed, cause) => {
+  const { failure, report } = await verify(fromAgent(...failed))
+  expect(failure).toMatch(/^connectivity: /)
+  expect(failure).toContain(cause)
+  expect(failure).not.toContain('Also')
+  expect(reportHtml(report)).toMatch(/class="paths".*<th>agent-1[^\n]*class="fail"/s)
+})
+
+test('independent faults are all named', async () => {
+  const { of } = await verify({
+    'check-paths': { failed: [broken('dns-pod', 'server-2'), broken('api', 'server-1')] },
+    ...withoutPod('failed', 'no plugin'),
+  })
+  expect(of('pods')).toMatchObject({ status: 'fail', detail: 'no pod can start on pr-42-agent-2: no plugin' })
+  expect(of('connectivity').detail).toMatch(/API server.*Also.*resolve names/)
+})
+
+test('a wrong name server fails without retries', async () => {
+  const { failure, scripts } = await verify(fromAgent(broken('dns', '', { address: '169.254.20.10' })), {
+    'settle-time': '60s',
+  })
+  expect(failure).toMatch(/^connectivity: pods can’t resolve names at 169.254.20.10/)
+  expect(scripts.filter((name) => name === 'check-paths')).toHaveLength(1)
+})
+
+test('a closed tunnel keeps its diagnosis on the local cloud', async () => {
+  useLocalAdvice(true)
+  const { of } = await verify({ ...NO_TUNNEL, ...fromAgent(broken('pod', 'server-1')) }).finally(() =>
+    useLocalAdvice(false),
+  )
+  expect(of('connectivity').detail).toMatch(/^hosts connect.*UDP 8472.*only with pr-42-agent-1/)
+  expect(of('connectivity').remedy).toMatch(/Open UDP 8472 .* in their own firewalls/)
+})
+
+test('if pods connect, neither the tunnel nor Cilium’s health port is blamed', async () => {
+  expect((await verify(NO_TUNNEL)).failure).toContain(
+    'pods reach each other, but the host network of pr-42-agent-1',
+  )
+  const failed = [{ path: 'host', why: 'no answer', count: 1, to: [['pr-42-server-1']] }]
+  const { of, gates } = await verify({ 'check-node agent-1': { reached: 4, failed } })
+  expect([of('connectivity').status, gates]).toEqual(['warn', []])
+})
+
+test('a Service without endpoints is not blamed on Cilium', async () => {
+  const { failure } = await verify({
+    ...fromAgent(broken('service')),
+    'check-api-paths': { hasEndpoints: false },
+  })
+  expect(failure).toContain('gets no endpoints')
+})
+
+test('a known failure between two nodes also covers the paths of their pods', async () => {
+  const known =
+    '- { check: connectivity, pattern: "*agent-1 → *server-* (pod)", reason: x, until: 2099-01-01 }'
+  const { of } = await verify(
+    { ...NO_TUNNEL, ...fromAgent(broken('pod', 'server-1'), broken('dns')) },
+    { 'known-failures': known },
+  )
+  expect(of('connectivity').status).toBe('warn')
+})
+
+test('a policy excuses only what Cilium was seen to drop', async () => {
+  const scene = { ...fromAgent(broken('dns-pod', 'server-2')), ...POLICY }
+  expect((await verify({ ...scene, ...dropping(443) })).failure).toContain('resolve names')
+  const { of, gates } = await verify({ ...scene, ...dropping(53) })
+  expect(of('connectivity')).toMatchObject({
+    status: 'warn',
+    untested: ['pod → each DNS pod: denied by CiliumClusterwideNetworkPolicy all'],
+  })
+  expect(gates).toEqual(['connectivity'])
+})
+
+test('a policy that hides Cilium’s health endpoints does not matter if pods connect', async () => {
+  const scene = { ...NO_TUNNEL, ...POLICY, ...dropping(4240) }
+  expect(await verify(scene)).toMatchObject({ failure: undefined, gates: [] })
+  expect((await verify(scene, { profile: 'quick' })).of('connectivity')).toMatchObject({
+    status: 'skip',
+    detail: expect.stringContaining('Policy all'),
+  })
+})
+
+test('a cluster-wide policy that overrules the test’s own is named', async () => {
+  const { of } = await verify({ ...POLICY, 'check-policies': { connected: [true, true, true] } })
+  expect(of('policies')).toMatchObject({
+    status: 'skip',
+    detail: expect.stringContaining('Policy all may allow'),
+  })
+})
+
+test.each(['full', 'refused'])('a pod that is %s is named as not tested', async (state) => {
+  const { report, of } = await verify(withoutPod(state, 'the reason'))
+  expect(headlineOf(report)).toBe('pr-42 passed the selected checks (not checked: part of connectivity)')
+  expect(of('pods').detail).toMatch(/^not tested: .* pr-42-agent-2: the reason/)
+})
+
+test('DNS on one node of several reduces availability', async () => {
+  const { of } = await verify({
+    'check-targets': ({ dns }) => ({ dns: { ...dns, endpoints: dns.endpoints.slice(1) } }),
+  })
+  expect(of('connectivity')).toMatchObject({ status: 'warn', reducesAvailability: true })
+})
+
+test('quick starts no pods and says so, and local leaves out only conformance', async () => {
+  const quick = await verify({}, { profile: 'quick' })
+  expect(quick.scripts).not.toContain('check-pods-start')
+  expect(headlineOf(quick.report)).toContain(
+    '(not checked: conformance, part of connectivity, pods, policies)',
+  )
+  expect((await verify({}, { profile: 'local' })).gates).toEqual(['conformance'])
+})
+
+test('a gate that can’t run is named, and fails if it was asked for', async () => {
+  const tainted = { 'check-cluster': { taints: [['dedicated']], taintCounts: [6] } }
+  expect(headlineOf((await verify(tainted)).report)).toBe(
+    'pr-42 passed the selected checks (not checked: conformance)',
+  )
+  for (const inputs of [{ conformance: 'quick' }, { 'connectivity-test': 'smoke' }])
+    expect((await verify(tainted, inputs)).failure).toContain('could not run: every node has a taint')
+})
+
+test('with another network plugin, pods try the same paths', async () => {
+  const canal = { 'check-cluster': ({ cilium }) => ({ cilium: { ...cilium, daemonset: null } }) }
+  const run = (more) => verify({ ...canal, ...more }, { checks: 'pods, connectivity' }, { isForeign: true })
+  expect((await run({})).of('connectivity').status).toBe('pass')
+  expect((await run(fromAgent(broken('service')))).failure).toContain('new Service')
+})
+
+const etcdWith =
+  (change) =>
+  ({ etcd }) => ({ etcd: { ...etcd, ...change(etcd) } })
+
+test.each([
+  [
+    { 'check-server server-1': { managers: { 'kube-scheduler': '' } } },
+    /^leases: .*kube-scheduler does not run on pr-42-server-2, pr-42-server-3/,
+  ],
+  [
+    { 'check-server server-2': etcdWith(() => ({ wrongAddress: '10.0.0.250' })) },
+    /^etcd: .*server-2 at 10.0.0.250, but its address is 172.31.0.12/,
+  ],
+  [
+    { 'check-server server-2': etcdWith(({ status }) => ({ alarms: [`NOSPACE ${status.memberId}`] })) },
+    /^etcd: alarms: NOSPACE on pr-42-server-2$/,
+  ],
+  [
+    {
+      'check-server': etcdWith(({ status }) => ({ healthy: false, status: { ...status, leader: '' } })),
+      'check-node': { blocked: [{ ports: [2380], why: 'no answer', to: [['pr-42-server-', 1, 3]] }] },
+    },
+    /^etcd, ports: quorum lost/,
+  ],
+  [
+    { 'check-node agent-1': { blocked: [{ ports: [10_250], why: 'no answer', to: [['pr-42-server-2']] }] } },
+    /^ports: .*TCP 10250/,
+  ],
+  [
+    { 'check-server server-1': etcdWith(() => ({ untrusted: { '172.31.0.12': 'expired' } })) },
+    /^etcd: .*server-1 → pr-42-server-2: expired/,
+  ],
+])('a fault of a server fails with its cause, %#', async (changes, cause) => {
+  expect((await verify(changes)).failure).toMatch(cause)
+})
+
+test('with a thousand agents, a command has one batch of pods and their peers', async () => {
+  const machines = aCluster(3, 1000)
+  const reply = answersOf(machines)
+  const sent = new Map()
+  const context = aContext(
+    (script, node) => {
+      if (!sent.has(script)) sent.set(script, reply(script, node))
+      return sent.get(script)
+    },
+    { nodes: async () => machines },
+  )
+  const { findings } = await verifyWith(context, optionsOf({ checks: 'connectivity' }))
+  expect(findings[0]).toMatchObject({ status: 'pass', paths: { length: 2 } })
+  const plans = [...sent.keys()].flatMap(({ settings }) => (settings.PLAN ? JSON.parse(settings.PLAN) : []))
+  expect(plans.map(({ pods }) => pods.length)).toEqual([...new Array(20).fill(60), 13])
+  expect(() => [...sent.keys()].map(commandLine)).not.toThrow()
+})
