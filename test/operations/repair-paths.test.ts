@@ -37,3 +37,16 @@ test('scale only warns about a path that was broken before', async () => {
   const { ok } = await withoutDns(() => true)
   expect((await ok('scale shop --agents 2')).text).toContain('a fault before this change too')
 })
+
+test('an old fault does not excuse another path that scale breaks', async () => {
+  const { run, account } = await withoutDns(() => true)
+  account.scripts['check-paths'] = ({ machine }) => ({
+    tried: ['dns', 'outside'],
+    failed: [
+      NO_DNS,
+      ...(machine.disk.config.includes('shop-agent-2') ? [{ ...NO_DNS, path: 'outside' }] : []),
+    ],
+    end: true,
+  })
+  expect(await run('scale shop --agents 2')).toFailWith('verification-failed', 'connectivity')
+})

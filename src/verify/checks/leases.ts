@@ -24,9 +24,18 @@ export const leases: Check = {
     const isComplete = answered.length === servers.length && !facts.context.isForeign
     const serverNames = servers.map(({ name }) => name)
     const verdict = evaluateLeases(probe, serverNames, { names: new Map(answered), isComplete })
-    return verdict.status === 'fail' ? verdict : (evaluateStandbys(fromServers) ?? verdict)
+    if (verdict.status === 'fail') return verdict
+    // The simulated RKE2 has no such programs, and its results are marked.
+    if (showsNoManager(fromServers) && !facts.context.standIns?.().includes('RKE2'))
+      return { ...verdict, detail: `${verdict.detail}; not tested: ${NO_MANAGER}`, untested: [NO_MANAGER] }
+    return evaluateStandbys(fromServers) ?? verdict
   },
 }
+
+const NO_MANAGER = 'whether every server could take over, because none runs these programs'
+
+const showsNoManager = (servers: readonly NodeAnswer<ServerProbe>[]) =>
+  answers(servers).every(({ answer: { managers } }) => managers && !Object.keys(managers).length)
 
 /** Fails unless every server could take each lease. A program that no server runs is elsewhere, as its lease is renewed. */
 export function evaluateStandbys(servers: readonly NodeAnswer<ServerProbe>[]): Verdict | undefined {

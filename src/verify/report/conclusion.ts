@@ -93,7 +93,8 @@ function describePass(report: Report, unchecked: readonly string[]): string {
   // Any other warning is advice.
   const warned = namesOf(findings, ({ reducesAvailability }) => reducesAvailability === true)
   const gates = describeSkippedGates(report)
-  const others = unchecked.filter((name) => !gates.includes(name))
+  const prevented = namesOf(findings, ({ status, untested }) => status === 'skip' && Boolean(untested))
+  const others = [...unchecked, ...prevented].filter((name) => !gates.includes(name))
   const caveats = [
     ...caveatOf('not checked', [
       ...gates,

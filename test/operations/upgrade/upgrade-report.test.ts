@@ -29,7 +29,7 @@ test('an upgrade counts its nodes, names both versions, marks each restart, and 
   for (const view of [text, read('report.html')]) {
     expect(view).toContain(`shop upgraded from ${from} to ${to}, 2 of 2 nodes`)
     expect(view).toContain('The cluster is healthy (one server: no fault tolerance; not checked: quorum).')
-    expect(view).not.toContain('application')
+    expect(view).not.toMatch(/(your|the) application/i)
   }
   expect(reportMarkdown(report())).toContain(`\`shop\` upgraded from ${from} to ${to}, 2 of 2 nodes`)
   expect(change()?.events).toEqual(

@@ -145,13 +145,51 @@ test('a Service without endpoints is not blamed on Cilium', async () => {
 })
 
 test('a known failure between two nodes also covers the paths of their pods', async () => {
-  const known =
-    '- { check: connectivity, pattern: "*agent-1 → *server-* (pod)", reason: x, until: 2099-01-01 }'
   const { of } = await verify(
     { ...NO_TUNNEL, ...fromAgent(broken('pod', 'server-1'), broken('dns')) },
-    { 'known-failures': known },
+    knowing('*agent-1 → *server-* (pod)'),
   )
   expect(of('connectivity').status).toBe('warn')
+})
+
+const knowing = (pattern) => ({
+  'known-failures': `- { check: connectivity, pattern: "${pattern}", reason: x, until: 2099-01-01 }`,
+})
+
+test('a known failure hides neither a path that does not depend on it, nor one that was not tried', async () => {
+  const known = knowing('*agent-1 → *agent-3 (pod)')
+  const cut = broken('pod', 'agent-3')
+  const dnsOnServers = {
+    'check-targets': ({ dns }) => ({
+      dns: {
+        ...dns,
+        endpoints: dns.endpoints.map((one, at) => ({ ...one, node: `pr-42-server-${at + 1}` })),
+      },
+    }),
+  }
+  expect((await verify(fromAgent(cut), known)).failure).toBeUndefined()
+  expect((await verify({ ...dnsOnServers, ...fromAgent(cut, broken('dns')) }, known)).failure).toContain(
+    'resolve names',
+  )
+  const { of } = await verify(
+    { ...fromAgent(cut), ...withoutPod('failed', 'no plugin') },
+    { ...known, checks: 'connectivity' },
+  )
+  expect(of('connectivity')).toMatchObject({
+    status: 'fail',
+    evidence: expect.arrayContaining(['not known: no pod can start on pr-42-agent-2: no plugin']),
+  })
+})
+
+test('a known warning keeps the table of paths', async () => {
+  const failed = [{ path: 'host', why: 'no answer', count: 1, to: [['pr-42-server-1']] }]
+  const { of } = await verify({ 'check-node agent-1': { reached: 4, failed } }, knowing('(host)'))
+  expect(of('connectivity')).toMatchObject({ status: 'pass', paths: { length: 2 } })
+})
+
+test('if no server shows a scheduler or a controller manager, quorum was not tested', async () => {
+  const { of, gates } = await verify({ 'check-server': { managers: {} } })
+  expect([of('leases').status, gates]).toEqual(['pass', ['quorum']])
 })
 
 test('a policy excuses only what Cilium was seen to drop', async () => {
@@ -175,7 +213,8 @@ test('a policy that hides Cilium’s health endpoints does not matter if pods co
 })
 
 test('a cluster-wide policy that overrules the test’s own is named', async () => {
-  const { of } = await verify({ ...POLICY, 'check-policies': { connected: [true, true, true] } })
+  const { of, report } = await verify({ ...POLICY, 'check-policies': { connected: [true, true, true] } })
+  expect(headlineOf(report)).toBe('pr-42 passed the selected checks (not checked: policies)')
   expect(of('policies')).toMatchObject({
     status: 'skip',
     detail: expect.stringContaining('Policy all may allow'),

@@ -1,7 +1,7 @@
+import { distinct } from '../../../runtime/distinct.ts'
 import { formatNames, shorten } from '../../../runtime/name-ranges.ts'
 import { step } from '../../../runtime/next-step.ts'
 import { PATH_NAMES, type Path } from '../../report/paths.ts'
-import { distinct } from '../etcd/etcd-view.ts'
 import type { PathFailure, Targets } from './path-scripts.ts'
 import { firewalls } from './pod-network.ts'
 import { commonNode } from './root-failures.ts'
@@ -159,7 +159,7 @@ function diagnoseResolver(
     return {
       detail,
       remedy:
-        'The DNS pods answer. Check the pod of node-local-dns on that node, and the address on which it listens.',
+        'The DNS pods answer. Check the pod of the DNS cache on that node, and the address on which it listens.',
     }
   if (all.some(({ address }) => address === dns.address))
     return {

@@ -1,14 +1,14 @@
 import { compact } from '../../../runtime/compact.ts'
+import { distinct } from '../../../runtime/distinct.ts'
 import { firstLines, formatNames, groupRemarks, shorten } from '../../../runtime/name-ranges.ts'
 import { pluralize } from '../../../runtime/pluralize.ts'
 import { describePath, type Path } from '../../report/paths.ts'
-import { distinct } from '../etcd/etcd-view.ts'
 import { evaluatePods } from '../pods.ts'
 import { answers } from '../probes/query-nodes.ts'
 import { describeMissing } from '../test-pods/test-pods.ts'
 import { fail, noAnswer, pass, type Verdict, warn } from '../verdict/check.ts'
 import { diagnosePaths } from './diagnose-paths.ts'
-import type { PathFailure } from './path-scripts.ts'
+import { type PathFailure, POD_PEERS } from './path-scripts.ts'
 import { pathTable } from './path-table.ts'
 import { type Denials, policiesAgainst } from './policy-drops.ts'
 import { isBalanced, rootFailures } from './root-failures.ts'
@@ -39,10 +39,9 @@ export function evaluatePaths(
     tried.withoutContainer.length &&
       `DNS and the API from ${formatNames(tried.withoutContainer)}, where no pause container was found`,
   ])
-  const roots = rootFailures(failed, pairsOf(reported))
+  const roots = rootFailures(failed, pairsOf(reported), backendsOf(tried))
   const verdict =
-    brokenPaths(roots, tried) ??
-    incomplete(tried) ??
+    withIncomplete(brokenPaths(roots, tried), incomplete(tried)) ??
     warnings(tried, prevented) ??
     pass(describeSuccess(tried))
   return {
@@ -53,6 +52,19 @@ export function evaluatePaths(
     untested,
   }
 }
+
+/** None in a cluster so large that a pod has not tried every other. */
+function backendsOf({ pods, targets }: TriedPaths) {
+  if (pods.running.length > POD_PEERS + 1) return {}
+  const dns = targets.dns.endpoints.map(({ node }) => node)
+  return { service: pods.service?.backends ?? [], dns, 'outside-name': dns }
+}
+
+/** What could not be tried is a failure of its own, so that `known-failures` for the broken paths doesn't hide it. */
+const withIncomplete = (broken: Verdict | undefined, rest: Verdict | undefined): Verdict | undefined =>
+  broken?.status === 'fail' && rest?.status === 'fail'
+    ? { ...broken, failures: [...(broken.failures ?? []), rest.detail] }
+    : (broken ?? rest)
 
 /** Without these, the pods of a node work so badly that other checks fail too. */
 const ESSENTIAL: readonly Path[] = ['pod', 'service', 'dns-pod', 'dns']

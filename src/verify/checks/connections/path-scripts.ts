@@ -19,7 +19,7 @@ const service = z.object({
 const targets = z.object({
   api: service,
   dns: service,
-  /** Whether the DaemonSet node-local-dns exists. */
+  /** Whether a DaemonSet is named like a DNS cache. */
   hasDnsCache: z.boolean(),
   /** The ranges to which Cilium limits NodePorts; empty for none. */
   nodePortAddresses: z.string(),

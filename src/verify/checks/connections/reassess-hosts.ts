@@ -1,5 +1,5 @@
+import { distinct } from '../../../runtime/distinct.ts'
 import { formatNames } from '../../../runtime/name-ranges.ts'
-import { distinct } from '../etcd/etcd-view.ts'
 import type { NodeProbe } from '../probes/node-script.ts'
 import { answers, type NodeAnswer } from '../probes/query-nodes.ts'
 import { notRun, type Verdict, warn } from '../verdict/check.ts'

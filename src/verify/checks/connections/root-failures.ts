@@ -29,8 +29,13 @@ const keyOf = ({ from, to }: Pair) => (from < to ? `${from} ${to}` : `${to} ${fr
 /**
  * Leaves out the failures that others explain.
  * @param reported pairs of nodes that are already reported as not connected
+ * @param backends the nodes behind the Services of some paths. Those of other Services may be anywhere
  */
-export function rootFailures(all: readonly PathFailure[], reported: readonly Pair[]): PathFailure[] {
+export function rootFailures(
+  all: readonly PathFailure[],
+  reported: readonly Pair[],
+  backends: Partial<Record<Path, readonly string[]>>,
+): PathFailure[] {
   const cut = [...reported, ...all.filter(({ path }) => path === 'pod')]
   const [reportedPairs, cutPairs] = [new Set(reported.map(keyOf)), new Set(cut.map(keyOf))]
   const cutNodes = new Set(cut.flatMap(({ from, to }) => [from, to]))
@@ -42,7 +47,8 @@ export function rootFailures(all: readonly PathFailure[], reported: readonly Pai
     if (path === 'outside-name' && !to && hasBadReplica) return true
     if (NEEDS[path]?.some((needed) => failing.has(`${from} ${needed}`))) return true
     if (!OVER_POD_NETWORK.includes(path)) return false
-    return isBalanced(failure) ? cutNodes.has(from) : cutPairs.has(keyOf(failure))
+    if (!isBalanced(failure)) return cutPairs.has(keyOf(failure))
+    return backends[path]?.some((node) => cutPairs.has(keyOf({ from, to: node }))) ?? cutNodes.has(from)
   }
   return all.filter((failure) => !isExplained(failure))
 }

@@ -1,10 +1,11 @@
 import { quorumOf, votersOf } from '../../../decisions/state/quorum.ts'
 import { currentCloud } from '../../../platform/aws/cloud.ts'
+import { distinct } from '../../../runtime/distinct.ts'
 import { formatNames } from '../../../runtime/name-ranges.ts'
 import { step } from '../../../runtime/next-step.ts'
 import type { NodeAnswer } from '../probes/query-nodes.ts'
 import { fail, type Verdict, warn } from '../verdict/check.ts'
-import { distinct, isMember, type Member, namesIn, type View, type Voter } from './etcd-view.ts'
+import { isMember, type Member, namesIn, type View, type Voter } from './etcd-view.ts'
 import { DEFRAGMENT, etcdctlLine, MAKE_ROOM } from './etcdctl.ts'
 import { MISSING_SERVERS } from './missing-machines.ts'
 

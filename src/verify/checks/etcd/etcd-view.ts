@@ -27,8 +27,6 @@ export function describeView({ node, etcd }: View): string {
 export const isMember = (node: ClusterNode, member: Member) =>
   member.name ? nodeOfMember(member.name) === node.name : member.peer === node.privateIp
 
-export const distinct = <T>(values: readonly T[]): T[] => [...new Set(values)]
-
 /**
  * What is known of a voter:
  * - healthy: it reads through a majority, so there is a quorum (etcd's /health makes such a read)

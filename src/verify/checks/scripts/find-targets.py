@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 from lib import kube, node, services
 
 SYSTEM = 'namespaces/kube-system'
@@ -39,11 +41,19 @@ def find_dns() -> kube.Object:
     )
 
 
+def has_dns_cache() -> bool:
+    """Charts name it node-local-dns, nodelocaldns or dns-cache, often after a prefix."""
+    names = [one['metadata']['name'] for one in services.items('/apis/apps/v1/daemonsets')]
+    return any(re.search('local-?dns|dns-?cache|dnsmasq', name) for name in names)
+
+
 def describe_policy(kind: str, policy: kube.Object) -> kube.Object:
     metadata, rules = policy['metadata'], [policy.get('spec', {}), *policy.get('specs', [])]
+    allowed = [one for rule in rules for side in ('ingress', 'egress') for one in rule.get(side) or []]
     return {
         'name': f'{kind} ' + '/'.join(filter(None, [metadata.get('namespace'), metadata['name']])),
-        'allows': any(rule.get('ingress') or rule.get('egress') for rule in rules),
+        # An empty rule allows nothing in Cilium's kinds, and everything in a NetworkPolicy.
+        'allows': any(allowed) if kind.startswith('Cilium') else bool(allowed),
         'denies': any(rule.get('ingressDeny') or rule.get('egressDeny') for rule in rules),
         'isForSystem': metadata.get('namespace') == 'kube-system',
     }
@@ -70,7 +80,7 @@ node.answer(
     {
         'api': describe_service(services.get('/api/v1/namespaces/default/services/kubernetes'), 443),
         'dns': describe_service(find_dns(), 53),
-        'hasDnsCache': bool(services.get(f'/apis/apps/v1/{SYSTEM}/daemonsets/node-local-dns')),
+        'hasDnsCache': has_dns_cache(),
         'nodePortAddresses': config.get('nodeport-addresses', ''),
         'policies': find_policies(),
         'end': True,

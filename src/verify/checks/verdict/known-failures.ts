@@ -76,16 +76,17 @@ export function applyKnownFailures(verdict: Verdict, known: readonly KnownFailur
   const more = { ...verdict, evidence, notes }
   if (!('remedy' in verdict) || others.length) return more
   const detail = `known failures only: ${verdict.detail}`
-  if (verdict.status === 'warn') return pass(detail, { evidence, notes })
-  return warn('known-failures', detail, verdict.remedy, {
+  const kept = {
     evidence,
     notes,
     figures: verdict.figures ?? [],
-    ...(verdict.unreached ? { unreached: verdict.unreached } : {}),
+    ...(verdict.unreached && { unreached: verdict.unreached }),
     ...(verdict.paths && { paths: verdict.paths }),
     ...(verdict.untested && { untested: verdict.untested }),
-    reducesAvailability: true,
-  })
+  }
+  return verdict.status === 'warn'
+    ? pass(detail, kept)
+    : warn('known-failures', detail, verdict.remedy, { ...kept, reducesAvailability: true })
 }
 
 function noteOn({ pattern, until }: KnownFailure, fails: boolean, now: number): string | undefined {

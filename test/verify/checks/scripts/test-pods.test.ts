@@ -1,5 +1,9 @@
 import { expect, test } from '@jest/globals'
-import { dropsScript, fromApiScript } from '../../../../src/verify/checks/connections/path-scripts.ts'
+import {
+  dropsScript,
+  fromApiScript,
+  targetsScript,
+} from '../../../../src/verify/checks/connections/path-scripts.ts'
 import { startPodsScript } from '../../../../src/verify/checks/test-pods/test-pods-script.ts'
 import { createMachine } from '../../../platform/nodes/scripts/machine.ts'
 import { listOf, withApi } from './fake-api.ts'
@@ -127,4 +131,13 @@ test('only what a policy drops of our own probes counts', () => {
   expect(machine.run(dropsScript([])).answer).toMatchObject({
     drops: [{ address: '10.42.1.53', port: 53, protocol: 'UDP', isByDenyRule: true, isForwarded: false }],
   })
+})
+
+test('a default deny allows nothing, and a DNS cache is found in any namespace', () => {
+  const policy = (name, rule) => ({ metadata: { name }, spec: { ingress: [rule] } })
+  const { answer } = withApi({
+    '*ciliumclusterwide*': listOf(policy('deny', {}), policy('allow', { fromEntities: ['all'] })),
+    '*apps/v1/daemonsets*': listOf({ metadata: { name: 'team-nodelocaldns' } }),
+  }).run(targetsScript(NAMESPACE))
+  expect(answer).toMatchObject({ hasDnsCache: true, policies: [{ allows: false }, { allows: true }] })
 })
