@@ -8,11 +8,18 @@ export const hubble: Check = {
   claim: 'If Hubble is on, its relay responds and shows flows from every node.',
   settles: true,
   async run(facts) {
-    const { cilium, nodes } = await facts.cluster()
+    const { cilium, nodes, hardened } = await facts.cluster()
+    const { relay, answers, unready } = cilium.hubble
+    if (hardened && relay && !answers && !unready.length) return HIDDEN_BY_CIS
     const agents = nodes.flatMap(({ names, roles }) => (roles.includes('control-plane') ? [] : names))
     return evaluateHubble(cilium.hubble, agents)
   },
 }
+
+// That policy admits only pods of kube-system, and the relay's own node (RKE2's pkg/rke2/np.go).
+const HIDDEN_BY_CIS = skip(
+  'not tested: the relay is ready, but the CIS profile’s NetworkPolicy kube-system/default-network-policy keeps servers from asking it',
+)
 
 /** Never fails, since workloads don't need Hubble. @param agents names of the nodes that an unscheduled relay is waiting for */
 export function evaluateHubble(

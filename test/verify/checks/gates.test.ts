@@ -227,6 +227,15 @@ test.each(['full', 'refused'])('a pod that is %s is named as not tested', async 
   expect(of('pods').detail).toMatch(/^not tested: .* pr-42-agent-2: the reason/)
 })
 
+test('the CIS profile may hide Hubble’s relay, but not that it is down', async () => {
+  const statusWith = async (unready) => {
+    const hubble = { enabled: true, relay: true, answers: false, unready }
+    const change = ({ cilium }) => ({ hardened: true, cilium: { ...cilium, hubble: { ...cilium.hubble, ...hubble } } })
+    return (await verify({ 'check-cluster': change })).of('hubble').status
+  }
+  expect([await statusWith([]), await statusWith(['hubble-relay-x: Pending'])]).toEqual(['skip', 'warn'])
+})
+
 test('DNS on one node of several reduces availability', async () => {
   const { of } = await verify({
     'check-targets': ({ dns }) => ({ dns: { ...dns, endpoints: dns.endpoints.slice(1) } }),
