@@ -1,6 +1,6 @@
 # A real RKE2 on this runner: by cloud: local alone, as users start it. Then the chain as on AWS, on the local cloud, and then what a user does with a cluster.
 # A private repository's runner (2 cores, 7 GB, 13 GiB of free disk) fits three servers that share RKE2, so the jobs with four machines are skipped there. Not tried on GitHub.
-# With day-2, which upstream sets each week, a second cluster is upgraded, recovered and restored, and must keep its data.
+# With day-2, which upstream sets each week, a second cluster is upgraded, recovered and restored, and must keep its data. Another runs conformance: quick.
 name: real-cluster
 
 on:
@@ -21,7 +21,7 @@ on:
         type: string
         default: stable
       day-2:
-        description: Also upgrade to this release from the minor before it, recover and restore.
+        description: Also upgrade to this release from the minor before it, recover, restore, and run the parallel conformance tests.
         type: boolean
         default: false
 
@@ -208,6 +208,25 @@ jobs:
         uses: $/actions/teardown
         with:
           cluster-name: real
+
+  conformance:
+    if: inputs.day-2 && !github.event.repository.private
+    runs-on: ubuntu-24.04
+    timeout-minutes: 100
+    steps:
+      - name: Room for the images of the tests
+        run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
+      - uses: $/actions/cluster
+        with:
+          cloud: local
+          rke2-version: ${{ inputs.rke2 || 'stable' }}
+          agents: 2
+          conformance: quick
+      - if: always()
+        uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
+        with:
+          name: conformance-${{ job.check_run_id }}
+          path: ${{ runner.temp }}/conformance
 
   day-2:
     if: inputs.day-2 && !github.event.repository.private

@@ -158,7 +158,7 @@ export function evaluateCis({ phase, reason, node, lines }: TestProgress, image:
 
 function remedyFor(reason: string, image: string): string {
   if (/Pull|image/i.test(reason))
-    return `Nodes can’t pull ${image}. Set cis-image to a copy of the image, or add a mirror to registries.yaml.`
+    return `Nodes can’t pull ${image}. Set cis-image to a copy of the image, or add a mirror to registries.`
   if (/nschedulable|Insufficient/.test(reason))
     return 'The pod can’t be scheduled. See the nodes check, and make sure that nodes have free CPU and memory.'
   return 'The evidence has the end of the pod’s log.'

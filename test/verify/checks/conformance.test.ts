@@ -23,6 +23,7 @@ const FILES: Readonly<Record<string, string>> = { 'e2e.log': 'Ran 411', 'junit_0
 /** A run of all tests, whose files are read in two parts. `polls` changes the answers, one entry per command. */
 function certified(polls: readonly (object | Error)[], files: 'whole' | 'lost' = 'whole') {
   const notices: string[] = []
+  const said = []
   const left = [...polls]
   const reply: Reply = (script, node) => {
     const answer = healthy(script, node)
@@ -40,11 +41,11 @@ function certified(polls: readonly (object | Error)[], files: 'whole' | 'lost' =
   const controller = new AbortController()
   const context = aContext(reply, {
     conformance: { mode: 'certified', directory: join(directory, 'conformance') },
-    log: { ...silentLog, notice: (text) => notices.push(text) },
+    log: { ...silentLog, notice: (text) => notices.push(text), info: (text) => said.push(text), waiting: (_, text) => said.push(text) },
     signal: controller.signal,
   })
   const run = async () => (await runCheck(conformance, gatherFacts(context))).verdict
-  return { run, context, notices, controller }
+  return { run, context, notices, said, controller }
 }
 
 const RUNNING = { phase: 'Running', lines: [], total: 411, done: 12 }
@@ -110,4 +111,32 @@ test('without its image the run fails, and is deleted', async () => {
     undecided: true,
   })
   expect(context.scripts.at(-1)).toBe('check-conformance-stop')
+})
+
+const unpulled = (cause) => [{ image: 'registry.k8s.io/pause:3.10', cause }]
+
+test('a test’s image that can’t be pulled ends the run within two minutes, without blaming the cluster', async () => {
+  const { run, context } = certified([{ ...RUNNING, done: 0, unpulled: unpulled('503') }])
+  const since = context.clock.now()
+  expect(await run()).toMatchObject({
+    detail: 'could not run: nodes can’t pull registry.k8s.io/pause:3.10: 503',
+    remedy: expect.stringContaining('registries'),
+    undecided: true,
+  })
+  expect(context.clock.now() - since).toBeLessThan(120_000)
+  expect(context.scripts.at(-1)).toBe('check-conformance-stop')
+})
+
+test('a registry’s short outage is named, and the run goes on', async () => {
+  const { run, said } = certified([{ ...RUNNING, unpulled: unpulled('503') }, ...new Array(99).fill(RUNNING), { ...RUNNING, unpulled: unpulled('503') }, PASSED])
+  expect((await run()).status).toBe('pass')
+  expect(said.filter((line) => line.includes('pause:3.10'))).toHaveLength(1)
+})
+
+test('a failed test is named once, while the others run', async () => {
+  const failing = { ...RUNNING, failed: 1, failedNames: ['[sig-node] Pods'] }
+  const { run, said } = certified([failing, failing, PASSED])
+  await run()
+  const progress = 'running, 12 of 411 tests done, 1 failed, 399 left'
+  expect(said).toEqual(['conformance: failed: [sig-node] Pods', progress, progress])
 })

@@ -38,12 +38,15 @@ const SUITE: TestSuite = {
     total: 'Will run (\\d+) of \\d+ specs',
     next: '\\u2022',
     failed: '^ \\[(?:FAILED|PANICKED|TIMEDOUT)',
+    name: '\\n(.+?)(?: \\[Conformance\\].*)?\\n',
+    image: '^registry\\.k8s\\.io/',
     summary: '^(?:Ran \\d+ of \\d+ Specs in |(?:SUCCESS|FAIL)! -)',
     failure: '^\\[FAIL\\] ',
     cause: '^\\[(?:FAILED|PANICKED|TIMEDOUT)\\] (?!\\[\\d|in \\[)',
   },
   // The files that the CNCF requires, with their expected names.
   files: ['e2e.log', 'junit_01.xml'],
+  namespaceLabel: 'e2e-run',
   cleansUpOnInterrupt: true,
 }
 

@@ -15,6 +15,7 @@ const SUITE: TestSuite = {
     total: 'Running (\\d+) tests',
     next: '(?m)^\\[=\\] ',
     failed: '[\\u274C\\U0001F7E5]',
+    name: 'Test \\[([^\\]]+)\\]',
     summary: '\\d+/\\d+ tests failed \\(|All \\d+ tests \\(\\d+ actions\\) successful',
     failure: '^(?:Test \\[[^\\]]+\\]:$|[\\u274C\\U0001F7E5] [^ /]+/[^ ]+:)',
     cause: '^[\\u274C\\U0001F7E5] ',

@@ -1,6 +1,7 @@
 import { shorten } from '../../../runtime/name-ranges.ts'
 import { fail, pass, type Verdict, warn } from '../verdict/check.ts'
 import type { ConformanceRun } from './conformance-modes.ts'
+import { describePulls, notPulled, PULL_REMEDY } from './pull-failure.ts'
 import type { TestProgress } from './test-run-scripts.ts'
 
 const RAN = /^Ran (\d+) of \d+ Specs in ([\d.]+) seconds/
@@ -18,10 +19,11 @@ export function evaluateConformance(
   progress: TestProgress,
   { leastTests }: Pick<ConformanceRun, 'leastTests'>,
 ): Verdict {
-  const { phase, reason, node, lines, total, causes } = progress
+  const { phase, reason, node, lines, total, causes, unpulled, failedWithoutImage } = progress
   const because = reason && `: ${reason}`
   const evidence = [
     `pod ${phase}${node && ` on ${node}`}${because}`,
+    ...(failedWithoutImage ? [`${failedWithoutImage} of the tests failed because ${describePulls(unpulled)}`] : []),
     ...lines,
     ...causes.map(({ line }) => line),
   ]
@@ -38,6 +40,8 @@ export function evaluateConformance(
     { name: 'tests passed', value: passed, unit: 'count' as const },
     { name: 'time of tests', value: seconds, unit: 's' as const },
   ]
+  const expected = summary.names.filter((name) => HOST_PORT_TEST.test(name)).length
+  if (failedWithoutImage && failedWithoutImage + expected >= failed) return notPulled(unpulled, evidence)
   if (failed || phase !== 'Succeeded') {
     const areAllListed = summary.names.length === failed && passed + failed >= Math.max(leastTests, total)
     return failedTests({ ...summary, cause: causes[0]?.line.replace(/^\[\w+\] /, '') }, areAllListed, {
@@ -105,8 +109,7 @@ const describeFailures = ({ passed, failed, stopped, names, cause }: Summary) =>
   `tests failed: ${failed} of ${passed + failed}${names.length ? ` (${shorten(names)})` : ''}${stopped && `; stopped early: ${stopped}`}${cause ? `; first error: ${cause}` : ''}`
 
 function remedyFor(reason: string): string {
-  if (/Pull|image/i.test(reason))
-    return 'Nodes can’t pull registry.k8s.io/conformance. Check their internet access, or the mirror in registries.yaml.'
+  if (/Pull|image/i.test(reason)) return PULL_REMEDY
   if (/nschedulable|taint|Insufficient/.test(reason))
     return 'The pod can’t be scheduled. See the nodes check, and make sure that agents have free CPU and memory.'
   return 'The evidence has the end of the tests’ log.'

@@ -1,5 +1,6 @@
 import { firstLines, shorten } from '../../../runtime/name-ranges.ts'
 import { fail, pass, type Verdict } from '../verdict/check.ts'
+import { PULL_REMEDY } from './pull-failure.ts'
 import type { TestRun } from './test-run.ts'
 import type { TestProgress } from './test-run-scripts.ts'
 
@@ -129,11 +130,11 @@ const meaningOf = (test: string): string =>
 
 function remedyFor(output: string): string {
   if (/ImagePull|InvalidImage/.test(output))
-    return 'Nodes can’t pull the image named in the evidence. Check their internet access, or the mirrors in registries.yaml.'
+    return `Nodes can’t pull the image named in the evidence. ${PULL_REMEDY}`
   if (/nschedulable|Insufficient/.test(output))
     return 'The pod can’t be scheduled. See the nodes check, and make sure that agents have free CPU and memory.'
   if (/waiting for (?:deployment|daemonset)/i.test(output))
-    return 'The test pods did not start. They need images from quay.io, registry.k8s.io and gcr.io, or from the mirrors in registries.yaml, and two nodes without taints.'
+    return 'The test pods did not start. They need images from quay.io, registry.k8s.io and gcr.io, or from the mirrors in registries, and two nodes without taints.'
   if (/timeout \(\S+\) reached/.test(output))
     return 'The tests took too long, usually because connections time out. See the cilium and connectivity checks.'
   return 'The evidence has the end of the tests’ log.'

@@ -1,31 +1,33 @@
+import { shorten } from '../../../runtime/name-ranges.ts'
+import { fail, type Verdict } from '../verdict/check.ts'
 import type { TestProgress } from './test-run-scripts.ts'
 
-type Pod = Pick<TestProgress, 'phase' | 'reason' | 'lines'>
+export type PullFailure = TestProgress['unpulled'][number]
 
-// The image of the conformance tests has 900 MB.
-export const PENDING_SECONDS = 300
-// After this time the kubelet has tried to pull the image four times.
-const PULL_FAILS_SECONDS = 120
 // After this time the kubelet has tried three times. The first answer may come from a mirror's fallback, while the mirror starts.
 const REFUSED_SECONDS = 30
+// After this time the kubelet has tried four times.
+const FAILING_SECONDS = 75
+// A registry's short outage must not cost hours of tests. Most of them wait five minutes for a pod.
+const UNDER_WAY_SECONDS = 240
 
 /** Errors that a retry won't fix: DNS finds no such domain, or the registry has no such image or denies access. */
 const FINAL = /: no such host|: not found|pull access denied/
 
-/** containerd's reason why an image can't be pulled, which the kubelet repeats in the pod's state; undefined if it is not there. */
-const causeOf = ({ lines }: Pod): string | undefined =>
-  lines.map((line) => /failed to resolve reference "[^"]*": (.*)/.exec(line)?.[1]).find(Boolean)
-
-const isPulling = ({ phase, reason }: Pod) => phase === 'Pending' && /ImagePull/.test(reason)
-
-/** How long a pod may stay pending, in seconds. */
-export function longestPending(pod: Pod): number {
-  if (!isPulling(pod)) return PENDING_SECONDS
-  return FINAL.test(causeOf(pod) ?? '') ? REFUSED_SECONDS : PULL_FAILS_SECONDS
+/** How long the pulls of an image may fail, in seconds. @param isUnderWay whether a long run has finished tests */
+export function longestFailing({ cause }: PullFailure, isUnderWay: boolean): number {
+  if (FINAL.test(cause)) return REFUSED_SECONDS
+  return isUnderWay ? UNDER_WAY_SECONDS : FAILING_SECONDS
 }
 
-/** Appends containerd's cause to the pod's reason, if its image can't be pulled. */
-export function withPullCause<Some extends Pod>(pod: Some): Some {
-  const cause = isPulling(pod) && causeOf(pod)
-  return cause ? { ...pod, reason: `${pod.reason}: ${cause}` } : pod
-}
+export const PULL_REMEDY = 'Check the nodes’ internet access, or name a mirror that has the image in registries.'
+
+export const describePulls = (failures: readonly PullFailure[]): string =>
+  `nodes can’t pull ${shorten(failures.map(({ image }) => image))}: ${failures[0]?.cause}`
+
+/** A missing image says nothing about the cluster. */
+export const notPulled = (failures: readonly PullFailure[], evidence: readonly string[]): Verdict =>
+  fail('image-not-pulled', `could not run: ${describePulls(failures)}`, PULL_REMEDY, {
+    evidence: [...failures.map(({ image, cause }) => `${image}: ${cause}`), ...evidence],
+    undecided: true,
+  })

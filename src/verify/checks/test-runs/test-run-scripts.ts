@@ -26,6 +26,12 @@ const progress = z.object({
   failed: z.number(),
   /** Why the first tests failed: the first line of each test's output, and its line with the error. */
   causes: z.array(z.object({ test: z.string(), line: z.string() })).default([]),
+  /** While the tests run: the last ones that have failed. */
+  failedNames: z.array(z.string()).default([]),
+  /** The images that pods are waiting for in vain. After the end: those that failed tests lacked. */
+  unpulled: z.array(z.object({ image: z.string(), cause: z.string() })).default([]),
+  /** How many of the failed tests lacked an image. */
+  failedWithoutImage: z.number().default(0),
   /** The last failed attempt of a test that is still trying; else empty. */
   retry: z.string().default(''),
   /** Before the first test: the tests' own pods that are not ready, and why. */
@@ -73,6 +79,7 @@ const script = <Answer>(
 const waiting = ({ suite, lasting }: TestRun, withinSeconds: number) => ({
   WITHIN: String(withinSeconds),
   KEEP: lasting ? 'true' : '',
+  LABEL: suite.namespaceLabel ?? '',
   PATTERNS: JSON.stringify(suite.log),
 })
 

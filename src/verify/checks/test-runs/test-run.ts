@@ -1,6 +1,5 @@
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type Crash, describeCrash, watchCrashes } from '../../../decisions/failures/crash-loop.ts'
 import type { ClusterNode } from '../../../decisions/state/nodes.ts'
 import { readFileParts } from '../../../platform/nodes/file-parts.ts'
 import { unpack } from '../../../platform/nodes/node-text.ts'
@@ -11,7 +10,7 @@ import { withPath, writeTextFile } from '../../../runtime/write-fault.ts'
 import type { CheckContext } from '../probes/check-context.ts'
 import { queryAnyNode } from '../probes/query-nodes.ts'
 import { fail, type Verdict } from '../verdict/check.ts'
-import { longestPending, PENDING_SECONDS, withPullCause } from './pull-failure.ts'
+import { describeProgress, watchRun } from './watch-run.ts'
 import { longestLife } from './test-run-manifest.ts'
 import { fileScript, pollScript, startScript, stopScript, type TestProgress } from './test-run-scripts.ts'
 
@@ -28,6 +27,8 @@ export interface TestSuite {
   readonly logFile?: string
   /** Whether the tests delete what they have created when they get SIGINT. Its image needs a shell. */
   readonly cleansUpOnInterrupt?: true
+  /** A label of the namespaces that the tests create under random names. */
+  readonly namespaceLabel?: string
   /** Python that converts a log that is not made of lines. Its argument is the path of the log. */
   readonly readLog?: string
 }
@@ -40,6 +41,10 @@ interface LogPatterns {
   readonly next: string
   /** Matches the output of a failed test. */
   readonly failed: string
+  /** The first group captures a failed test's name in its output. */
+  readonly name?: string
+  /** The images that the tests need; default is all. Some tests ask for one that does not exist. */
+  readonly image?: string
   /** Lines that count the results. */
   readonly summary: string
   /** Lines that name what failed. */
@@ -85,9 +90,9 @@ export async function runTests(options: Options): Promise<Verdict> {
     last = await startRun(options)
     if (last.continued) context.log.info(`an earlier run of the ${title} is still there, and continues`)
     isKept = run.lasting
-    last = withPullCause(await waitForEnd(options, last))
-    const isStuck = last.phase === 'Running' && (last.retry !== '' || last.crashes.length > 0)
-    isKept = run.lasting && last.phase === 'Running' && !isStuck
+    const { stopped, last: final } = await waitForEnd(options, last)
+    last = final
+    isKept = run.lasting && last.phase === 'Running' && !stopped
     if (isKept)
       return fail(
         'tests-still-running',
@@ -95,9 +100,9 @@ export async function runTests(options: Options): Promise<Verdict> {
         `They continue in the cluster. Run ${step('verify-ha')} again with the same value of ${name}: it waits for their result.`,
         { undecided: true },
       )
-    const verdict = isStuck ? stuckVerdict(last) : evaluate(last)
+    const verdict = stopped ?? evaluate(last)
     const hasResults = run.lasting && ['Succeeded', 'Failed'].includes(last.phase)
-    const hasLog = isStuck || last.phase === 'Failed'
+    const hasLog = last.phase === (stopped ? 'Running' : 'Failed')
     const { paths, fault } = await copyFiles(options, { hasResults, hasLog })
     isKept = hasResults && fault !== undefined
     return withFiles(verdict, { paths, fault }, isKept)
@@ -106,20 +111,6 @@ export async function runTests(options: Options): Promise<Verdict> {
     else if (!last?.cleaned) await cleanUp(options)
   }
 }
-
-const stuckVerdict = ({ retry, crashes: [crash] }: TestProgress) =>
-  crash
-    ? fail(
-        'tests-not-run',
-        `could not run: ${describeCrash(crash)}`,
-        'That pod belongs to the tests. If its image comes from a mirror, compare it with the original.',
-        { undecided: true },
-      )
-    : fail(
-        'tests-failed',
-        `a test has kept failing for ${STUCK_SECONDS} s, so the run was stopped: ${retry}`,
-        'Pods or nodes can’t reach each other. See the connectivity and ports checks, and look for a network policy that covers all namespaces.',
-      )
 
 const withFiles = (verdict: Verdict, { paths, fault }: Copied, isKept: boolean): Verdict => ({
   ...verdict,
@@ -160,7 +151,7 @@ async function copyFiles(
 const LEFTOVER_SECONDS = 120
 // How long one command waits on the node, before another one is sent.
 const POLL_SECONDS = 10
-const LASTING_POLL_SECONDS = 45
+const LASTING_POLL_SECONDS = 30
 
 const startRun = ({ context, run, servers, manifest, image }: Options) =>
   waitFor({
@@ -178,23 +169,31 @@ const startRun = ({ context, run, servers, manifest, image }: Options) =>
 
 // How long the servers may fail to answer: serial tests disturb the cluster, and the network to this job may fail too.
 const SILENCE_SECONDS = 600
-// A test that retries would otherwise go on until the limit of the whole run. Cilium's health checks take a minute to see a repair.
-const STUCK_SECONDS = 90
+// The image of the conformance tests has 900 MB.
+const PENDING_SECONDS = 300
 
-/** @returns the state of the pod at its end, or why it never ran, or why its state is unknown. Its crashes are those that are certain to go on */
-async function waitForEnd({ context, run, servers }: Options, first: TestProgress): Promise<TestProgress> {
+interface Ending {
+  /** The state of the pod at its end, or why it never ran, or why its state is unknown. */
+  readonly last: TestProgress
+  /** Why the run must be stopped. */
+  readonly stopped?: Verdict | undefined
+}
+
+const hasEnded = ({ phase }: TestProgress) => ['Succeeded', 'Failed', 'Missing'].includes(phase)
+
+async function waitForEnd({ context, run, servers }: Options, first: TestProgress): Promise<Ending> {
   const { clock, signal } = context
   const since = clock.now()
-  let [last, heardAt, movedAt] = [first, since, since]
-  const findCertain = watchCrashes()
-  let crashes: Crash[] = []
-  const isOver = () =>
-    crashes.length > 0 ||
-    clock.now() - movedAt > STUCK_SECONDS * 1000 ||
-    ['Succeeded', 'Failed', 'Missing'].includes(last.phase) ||
-    (last.phase === 'Pending' && clock.now() - since > longestPending(last) * 1000)
-  if (isOver()) return last
-  const poll = pollScript(run, run.lasting ? LASTING_POLL_SECONDS : POLL_SECONDS)
+  let [last, heardAt] = [first, since]
+  const watch = watchRun(context, run)
+  const read = (): Probe<Ending> => {
+    if (hasEnded(last)) return { done: { last } }
+    const stopped = watch(last)
+    const isLate = last.phase === 'Pending' && clock.now() - since > PENDING_SECONDS * 1000
+    return stopped || isLate ? { done: { last, stopped } } : { notYet: describeProgress(last) }
+  }
+  const atOnce = read()
+  if ('done' in atOnce) return atOnce.done
   try {
     return await waitFor({
       ...context,
@@ -202,31 +201,22 @@ async function waitForEnd({ context, run, servers }: Options, first: TestProgres
       withinSeconds: run.testSeconds + PENDING_SECONDS,
       next: `Run kubectl -n ${run.namespace} describe pod ${run.suite.name}.`,
       probe: async () => {
+        const seconds = run.lasting && !last.unpulled.length ? LASTING_POLL_SECONDS : POLL_SECONDS
         try {
-          const before = last
-          last = await queryAnyNode(context, poll, servers)
+          last = await queryAnyNode(context, pollScript(run, seconds), servers)
           heardAt = clock.now()
-          crashes = findCertain(last.crashes)
-          if (!before.retry || !last.retry || last.done > before.done) movedAt = heardAt
         } catch (error) {
           signal.throwIfAborted()
           if (!run.lasting || clock.now() - heardAt > SILENCE_SECONDS * 1000) throw error
           return { notYet: firstLineOf(error) }
         }
-        return isOver() ? { done: { ...last, crashes } } : { notYet: describeProgress(last) }
+        return read()
       },
     })
   } catch (error) {
     signal.throwIfAborted()
-    return { ...last, retry: '', crashes: [], reason: last.reason || describeError(error) }
+    return { last: { ...last, reason: last.reason || describeError(error) } }
   }
-}
-
-function describeProgress({ phase, reason, done, total, failed, retry, unready }: TestProgress): string {
-  const state = [phase.toLowerCase(), reason].filter(Boolean).join(': ')
-  return total
-    ? `${state}, ${done} of ${total} tests${failed ? `, ${failed} failed` : ''}${retry && `; retrying: ${retry}`}`
-    : [state, ...unready.slice(0, 1)].join('; ')
 }
 
 // A cancelled job is killed after a few seconds, but the server finishes the script anyway.

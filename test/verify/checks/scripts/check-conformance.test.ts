@@ -382,3 +382,37 @@ test('the test of host ports on 127.0.0.1 is a known limit, and hides no other f
     remedy: expect.stringContaining('The other tests pass'),
   })
 })
+
+const AGNHOST = 'registry.k8s.io/e2e-test-images/agnhost:2.59'
+const NOT_FOUND = `failed to pull and unpack image "${AGNHOST}": failed to resolve reference "${AGNHOST}": not found`
+
+test('only the images that the tests need count as not pulled', async () => {
+  const waiting = (namespace, image) => ({
+    metadata: { name: 'a', namespace },
+    status: { containerStatuses: [{ image, state: { waiting: { reason: 'ErrImagePull', message: NOT_FOUND } } }] },
+  })
+  const items = [waiting('pods-1', AGNHOST), waiting('pods-1', 'webserver:404'), waiting('shop', 'registry.k8s.io/x')]
+  const kubectl = `case "$*" in
+    *pods?fieldSelector*) echo '${JSON.stringify({ items })}' ;;
+    *namespaces?labelSelector=e2e-run) echo '{"items":[{"metadata":{"name":"pods-1"}}]}' ;;
+  esac`
+  const log = 'Will run 5 of 9 specs\n• [FAILED] [1 seconds]\n[sig-node] Pods [It] run [Conformance] [sig-node]\nfile.go:1'
+  expect(await poll({ ...machine({ status: { phase: 'Running' } }, { log }), kubectl })).toMatchObject({
+    unpulled: [{ image: AGNHOST, cause: 'not found' }],
+    failedNames: ['[sig-node] Pods run'],
+  })
+})
+
+test.each([
+  ['', 'image-not-pulled'],
+  [`Pulled: Successfully pulled image "${AGNHOST}"`, 'tests-failed'],
+])('a test that ended while nobody watched is excused only if its image never came, %#', async (later, code) => {
+  const log = `Will run 5 of 9 specs
+• [FAILED] [300.1 seconds]
+[sig-node] Pods
+  event for a: {kubelet n} Failed: Failed to pull image "${AGNHOST}": ${NOT_FOUND}
+  ${later}
+Ran 5 of 9 Specs in 301.0 seconds
+FAIL! -- 4 Passed | 1 Failed`
+  expect(evaluateConformance(await poll(machine(ended('Failed', 1), { log })), SMOKE).code).toBe(code)
+})

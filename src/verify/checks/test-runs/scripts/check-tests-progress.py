@@ -61,14 +61,60 @@ def state_of(pod: kube.Object) -> tuple[str, str, list[str]]:
     return phase, next(filter(None, reasons), '').strip()[:300], messages
 
 
-def explain_setup() -> kube.Object:
-    """Why the pods that the tests create before their start are not ready."""
+def find_pods() -> list[kube.Object]:
+    """The pods that the tests have created. In namespaces with LABEL, only those that are pending."""
     found: list[kube.Object] = []
     for path in node.setting('ALSO').split():
         if re.fullmatch('/api/v1/namespaces/[^/]+', path):
             with suppress(OSError):
                 found += kube.items(f'{path}/pods', 5)
+    label = os.environ.get('LABEL')
+    with suppress(OSError):
+        pending = kube.items('/api/v1/pods?fieldSelector=status.phase%3DPending', 5) if label else []
+        namespaces = kube.items(f'/api/v1/namespaces?labelSelector={label}', 5) if pending else []
+        names = {one['metadata']['name'] for one in namespaces}
+        found += [pod for pod in pending if pod['metadata']['namespace'] in names]
+    return found
+
+
+def explain_setup(found: list[kube.Object]) -> kube.Object:
+    """Why the pods that the tests create before their start are not ready."""
     return {'unready': [line[:400] for line in pods.troubles(found)[:3]], 'crashes': pods.crashes(found)}
+
+
+def awaited_images(found: list[kube.Object]) -> list[tuple[str, str]]:
+    """Each image that can't be pulled, with the kubelet's message."""
+    states = [
+        (container.get('image', ''), container.get('state', {}).get('waiting', {}))
+        for pod in found
+        for kind in ('initContainerStatuses', 'containerStatuses')
+        for container in pod.get('status', {}).get(kind, [])
+    ]
+    return [
+        (image, state.get('message') or state['reason'])
+        for image, state in states
+        if state.get('reason') in ('ErrImagePull', 'ImagePullBackOff', 'RegistryUnavailable')
+    ]
+
+
+def lacked_images(test: str) -> list[tuple[str, str]]:
+    """The same from the events that a failed test prints, unless a later pull worked."""
+    failures = re.findall(r'Failed to pull image "([^"]+)": (.*)', test)
+    return [(image, why) for image, why in failures if f'Successfully pulled image "{image}"' not in test]
+
+
+def describe_pulls(failures: list[tuple[str, str]]) -> list[kube.Object]:
+    """Only the images that the tests need, and only the end of containerd's chain of errors."""
+    return [
+        {'image': image[:200], 'cause': re.split(r'failed to resolve (?:reference "[^"]*"|image): ', why)[-1][-300:]}
+        for image, why in sorted(dict(failures).items())
+        if re.search(PATTERNS.get('image', ''), image)
+    ][:3]
+
+
+def name_of(test: str) -> str:
+    found = re.search(PATTERNS.get('name', '(.*)'), test)
+    return found[1].replace(' [It]', '')[:200] if found else ''
 
 
 def main() -> None:
@@ -82,18 +128,25 @@ def main() -> None:
     tests = re.split(PATTERNS['next'], log[total.end() :]) if total else ['']
     failed = [test for test in tests[1:] if re.search(PATTERNS['failed'], test)]
     causes = [(test.partition('\n')[0], matching('cause', test)) for test in failed[:8]]
+    has_ended = phase in ('Succeeded', 'Failed')
+    created = [] if has_ended and total else find_pods()
+    lacked = [lacked_images(test) for test in failed]
+    unpulled = [one for some in lacked for one in some] if has_ended else awaited_images([pod, *created])
     node.answer(
         {
             'phase': phase,
             'reason': reason,
             'node': pod.get('spec', {}).get('nodeName', ''),
-            'lines': fitting(last) if phase in ('Succeeded', 'Failed') else messages,
+            'lines': fitting(last) if has_ended else messages,
             'total': int(total[1]) if total else 0,
             'done': len(tests) - 1,
             'failed': len(failed),
+            'failedNames': [] if has_ended else list(filter(None, map(name_of, failed[-40:]))),
+            'unpulled': describe_pulls(unpulled),
+            'failedWithoutImage': sum(bool(describe_pulls(some)) for some in lacked),
             'causes': [{'test': test[:120], 'line': shorten(lines[0])} for test, lines in causes if lines],
             'retry': shorten(['', *matching('retry', tests[-1])][-1]),
-            **({} if total else explain_setup()),
+            **({} if total else explain_setup(created)),
             'continued': os.environ.get('CONTINUED') == 'true',
             'cleaned': node.setting('CLEANED') == 'true',
             'end': True,
