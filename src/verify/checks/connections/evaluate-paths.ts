@@ -111,9 +111,13 @@ function incomplete({ pods, results }: TriedPaths): Verdict | undefined {
       'Repair the webhook that the error names, or free addresses in the Service range.',
     )
   const silent = noAnswer(results)
-  return (
-    silent && { ...silent, detail: `the paths could not be tried on ${shorten(silent.evidence ?? [], 2)}` }
-  )
+  if (silent?.status !== 'fail') return undefined
+  return {
+    ...silent,
+    detail: `the paths could not be tried on ${shorten(silent.evidence ?? [], 2)}`,
+    remedy:
+      'If that node responds, check the CNI plugins in its /etc/cni/net.d, which set up a pod’s network. Otherwise bring it back.',
+  }
 }
 
 function untriedServices({ pods: { service, running }, targets, isSimulated }: TriedPaths): string[] {
