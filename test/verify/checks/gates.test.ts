@@ -110,6 +110,14 @@ test('independent faults are all named', async () => {
   expect(of('connectivity').detail).toMatch(/API server.*Also.*resolve names/)
 })
 
+test('pods that can’t work don’t explain a missing standby, which runs on the host’s network', async () => {
+  const { of } = await verify({
+    'check-paths': { failed: [broken('dns-pod', 'server-2')] },
+    'check-server server-1': { managers: { 'kube-scheduler': '' } },
+  })
+  expect([of('connectivity').status, of('leases').status]).toEqual(['fail', 'fail'])
+})
+
 test('a wrong name server fails without retries', async () => {
   const { failure, scripts } = await verify(fromAgent(broken('dns', '', { address: '169.254.20.10' })), {
     'settle-time': '60s',
@@ -230,7 +238,10 @@ test.each(['full', 'refused'])('a pod that is %s is named as not tested', async 
 test('the CIS profile may hide Hubble’s relay, but not that it is down', async () => {
   const statusWith = async (unready) => {
     const hubble = { enabled: true, relay: true, answers: false, unready }
-    const change = ({ cilium }) => ({ hardened: true, cilium: { ...cilium, hubble: { ...cilium.hubble, ...hubble } } })
+    const change = ({ cilium }) => ({
+      hardened: true,
+      cilium: { ...cilium, hubble: { ...cilium.hubble, ...hubble } },
+    })
     return (await verify({ 'check-cluster': change })).of('hubble').status
   }
   expect([await statusWith([]), await statusWith(['hubble-relay-x: Pending'])]).toEqual(['skip', 'warn'])

@@ -79,7 +79,7 @@ export function applyKnownFailures(verdict: Verdict, known: readonly KnownFailur
   const kept = {
     evidence,
     notes,
-    figures: verdict.figures ?? [],
+    ...(verdict.figures && { figures: verdict.figures }),
     ...(verdict.unreached && { unreached: verdict.unreached }),
     ...(verdict.paths && { paths: verdict.paths }),
     ...(verdict.untested && { untested: verdict.untested }),
