@@ -66,6 +66,8 @@ export function conformanceManifest(
       `--timeout=${testSeconds / 60}m`,
       // A pod's log holds back an unfinished line, and so the progress.
       '--force-newlines --silence-skips',
+      // Some tests ignore an interruption. By default ginkgo would wait 30 s for them, and be deleted before it has cleaned up.
+      '--grace-period=3s',
       ...(run.suite.log.retry ? ['--poll-progress-after=30s --poll-progress-interval=20s'] : []),
     ].join(' '),
   }

@@ -41,7 +41,12 @@ function certified(polls: readonly (object | Error)[], files: 'whole' | 'lost' =
   const controller = new AbortController()
   const context = aContext(reply, {
     conformance: { mode: 'certified', directory: join(directory, 'conformance') },
-    log: { ...silentLog, notice: (text) => notices.push(text), info: (text) => said.push(text), waiting: (_, text) => said.push(text) },
+    log: {
+      ...silentLog,
+      notice: (text) => notices.push(text),
+      info: (text) => said.push(text),
+      waiting: (_, text) => said.push(text),
+    },
     signal: controller.signal,
   })
   const run = async () => (await runCheck(conformance, gatherFacts(context))).verdict
@@ -128,7 +133,12 @@ test('a test’s image that can’t be pulled ends the run within two minutes, w
 })
 
 test('a registry’s short outage is named, and the run goes on', async () => {
-  const { run, said } = certified([{ ...RUNNING, unpulled: unpulled('503') }, ...new Array(99).fill(RUNNING), { ...RUNNING, unpulled: unpulled('503') }, PASSED])
+  const { run, said } = certified([
+    { ...RUNNING, unpulled: unpulled('503') },
+    ...new Array(99).fill(RUNNING),
+    { ...RUNNING, unpulled: unpulled('503') },
+    PASSED,
+  ])
   expect((await run()).status).toBe('pass')
   expect(said.filter((line) => line.includes('pause:3.10'))).toHaveLength(1)
 })

@@ -191,3 +191,15 @@ test('what it created is deleted, its rights first', async () => {
   expect(deleted.join()).toMatch(/test-full-1,.*cilium-test-ccnp2,.*allow-egress-specific-namespace-ccnp/)
   await rm(home, { recursive: true })
 })
+
+test('a test that lacks a tool is not explained by its name', async () => {
+  const error = 'Error fetching packet drop counts: command terminated with exit code 127'
+  const log = `Running 1 tests
+[=] [a] Test [no-unexpected-packet-drops] [1/1]
+  🟥 ${error}
+❌ 1/1 tests failed (1/1 actions), 0 tests skipped, 0 scenarios skipped:
+Test [no-unexpected-packet-drops]:
+  🟥 no-unexpected-packet-drops/no-unexpected-packet-drops:/n: ${error}`
+  const { verdict } = await verdictOn(ended('Failed', 1), log)
+  expect(verdict.evidence[0]).toBe(`no-unexpected-packet-drops: ${error}`)
+})

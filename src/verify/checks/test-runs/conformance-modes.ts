@@ -2,15 +2,15 @@ import type { ConformanceMode } from '../probes/test-modes.ts'
 import type { TestRun, TestSuite } from './test-run.ts'
 
 /**
- * The tests of the conformance run: the life cycle of a pod, the network between pods, and common API objects. Each name
- * matches exactly one test of Kubernetes' conformance suite, and none needs an image from outside registry.k8s.io.
+ * The tests of `smoke`, which a wrong setting of RKE2 can break. The webhook also needs a Deployment, and the Service needs DNS. Each name matches exactly
+ * one test of Kubernetes' conformance suite, and each needs only the image agnhost. The others end while the network test runs.
  */
 export const CONFORMANCE_TESTS: readonly string[] = [
-  'Pods should be submitted and removed',
+  'ServiceAccounts should mount projected service account token',
   'Networking Granular Checks: Pods should function for intra-pod communication: http',
-  'ConfigMap should run through a ConfigMap lifecycle',
-  'Secrets should patch a secret',
-  'Lease lease API should be available',
+  'AdmissionWebhook [Privileged:ClusterAdmin] should mutate configmap',
+  'Secrets should be consumable from pods in volume as non-root with defaultMode and fsGroup set',
+  'Services should be able to change the type from ExternalName to ClusterIP',
 ]
 
 /** The focus for ginkgo: a regular expression that matches these conformance tests only. */

@@ -9,10 +9,10 @@ const RAN = /^Ran (\d+) of \d+ Specs in ([\d.]+) seconds/
 const TOTALS = /^(?:SUCCESS|FAIL)!(?: - (.+?))? -- (\d+) Passed \| (\d+) Failed/
 const FAILED = /^\[FAIL\] (.*)$/
 
-// This test needs a host port on 127.0.0.1, which Cilium's replacement of kube-proxy does not offer (cilium/cilium#14287).
+// This test needs a host port on 127.0.0.1. Cilium opens it only if the kernel has netns cookies (pkg/loadbalancer/reflectors/k8s.go).
 const HOST_PORT_TEST = /HostPort.* same hostPort but different hostIP/
 const HOST_PORT_LIMIT =
-  'The HostPort test always fails when Cilium serves host ports, because Cilium does not open them on 127.0.0.1 (cilium/cilium#14287). Certification requires the portmap plugin.'
+  'The HostPort test needs a host port on 127.0.0.1, which Cilium does not open with every version and kernel (cilium/cilium#14287). For certification, chain the portmap plugin.'
 
 /** "tests failed" and "could not run" are both failures. For ginkgo a run without any test is a success; here it is not. */
 export function evaluateConformance(
@@ -23,7 +23,9 @@ export function evaluateConformance(
   const because = reason && `: ${reason}`
   const evidence = [
     `pod ${phase}${node && ` on ${node}`}${because}`,
-    ...(failedWithoutImage ? [`${failedWithoutImage} of the tests failed because ${describePulls(unpulled)}`] : []),
+    ...(failedWithoutImage
+      ? [`${failedWithoutImage} of the tests failed because ${describePulls(unpulled)}`]
+      : []),
     ...lines,
     ...causes.map(({ line }) => line),
   ]
@@ -59,7 +61,7 @@ export function evaluateConformance(
   return pass(`${passed} tests passed in ${seconds.toFixed(1)} s`, { evidence, figures })
 }
 
-/** A warning if only the test that Cilium can't pass has failed. */
+/** A warning if only the test that Cilium may not pass has failed. */
 function failedTests(summary: Summary, areAllListed: boolean, more: Parameters<typeof pass>[1]): Verdict {
   const { passed, failed, stopped, names } = summary
   const hasLimit = names.some((name) => HOST_PORT_TEST.test(name))
@@ -105,8 +107,11 @@ function readSummary(lines: readonly string[]): Summary | undefined {
   }
 }
 
+/** ginkgo repeats a test's labels after its name. */
+const withoutLabels = (name: string) => name.replace(/ \[(Node)?Conformance\] \[.*/, '')
+
 const describeFailures = ({ passed, failed, stopped, names, cause }: Summary) =>
-  `tests failed: ${failed} of ${passed + failed}${names.length ? ` (${shorten(names)})` : ''}${stopped && `; stopped early: ${stopped}`}${cause ? `; first error: ${cause}` : ''}`
+  `tests failed: ${failed} of ${passed + failed}${names.length ? ` (${shorten(names.map(withoutLabels))})` : ''}${stopped && `; stopped early: ${stopped}`}${cause ? `; first error: ${cause}` : ''}`
 
 function remedyFor(reason: string): string {
   if (/Pull|image/i.test(reason)) return PULL_REMEDY

@@ -14,6 +14,8 @@ const ACTION = /^\S+ ([^ /]+\/.+)$/
 // Before its first test it waits until DNS, Services and NodePorts answer (connectivity/check/wait.go).
 const UNREACHABLE = /(timeout reached waiting for (?:lookup|NodePort|service (?!\S+ to be retrieved)).*)/
 
+const MISSING_TOOL = /exit code 12[67]\b|executable file not found/
+
 /** Each pod is named with it, which leaves little room for the error. */
 const withoutNamespace = (line: string, namespace: string) => line.replaceAll(`${namespace}-1/`, '')
 
@@ -71,9 +73,9 @@ function describeFailures(
   const tests = failedTests(lines)
   const areAllListed = tests.length === count && tests.flatMap((test) => test.actions).length === actions
   const names = tests.map(({ name }) => name)
-  // Without a failed action the test could not start, and its name says nothing about why.
+  // Without a failed action, or without its tools, the test could not start, and its name says nothing about why.
   const explain = ({ name, actions: own }: FailedTest) =>
-    own.length
+    own.some((action) => !MISSING_TOOL.test(action))
       ? meaningOf(name)
       : (causes.find(({ test }) => test.includes(`Test [${name}]`))?.line.replace(/^\S+ /, '') ??
         'could not start')

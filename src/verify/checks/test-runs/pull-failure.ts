@@ -12,7 +12,7 @@ const FAILING_SECONDS = 75
 const UNDER_WAY_SECONDS = 240
 
 /** Errors that a retry won't fix: DNS finds no such domain, or the registry has no such image or denies access. */
-const FINAL = /: no such host|: not found|pull access denied/
+const FINAL = /: no such host|ENOTFOUND|: not found|pull access denied/
 
 /** How long the pulls of an image may fail, in seconds. @param isUnderWay whether a long run has finished tests */
 export function longestFailing({ cause }: PullFailure, isUnderWay: boolean): number {
@@ -20,7 +20,8 @@ export function longestFailing({ cause }: PullFailure, isUnderWay: boolean): num
   return isUnderWay ? UNDER_WAY_SECONDS : FAILING_SECONDS
 }
 
-export const PULL_REMEDY = 'Check the nodes’ internet access, or name a mirror that has the image in registries.'
+export const PULL_REMEDY =
+  'Check the nodes’ internet access, or name a mirror that has the image in registries.'
 
 export const describePulls = (failures: readonly PullFailure[]): string =>
   `nodes can’t pull ${shorten(failures.map(({ image }) => image))}: ${failures[0]?.cause}`

@@ -10,9 +10,9 @@ import { withPath, writeTextFile } from '../../../runtime/write-fault.ts'
 import type { CheckContext } from '../probes/check-context.ts'
 import { queryAnyNode } from '../probes/query-nodes.ts'
 import { fail, type Verdict } from '../verdict/check.ts'
-import { describeProgress, watchRun } from './watch-run.ts'
 import { longestLife } from './test-run-manifest.ts'
 import { fileScript, pollScript, startScript, stopScript, type TestProgress } from './test-run-scripts.ts'
+import { describeProgress, watchRun } from './watch-run.ts'
 
 /** A third-party test suite that runs as one pod in the cluster. */
 export interface TestSuite {

@@ -28,7 +28,10 @@ export function watchRun({ clock, log }: CheckContext, { suite, lasting }: TestR
     firstSeen = new Map(troubles.map((one) => [one, firstSeen.get(one) ?? now]))
     const secondsOf = (trouble: string) => (now - (firstSeen.get(trouble) ?? now)) / 1000
     if (unpulled.some((one) => secondsOf(one.image) >= longestFailing(one, lasting && done > 0)))
-      return notPulled(unpulled, [...failedTests].map((name) => `failed before that: ${name}`))
+      return notPulled(
+        unpulled,
+        [...failedTests].map((name) => `failed before that: ${name}`),
+      )
     const [crash] = findCertain(crashes)
     if (crash)
       return fail(
@@ -49,7 +52,15 @@ const keepsFailing = (retry: string) =>
   )
 
 /** `running, 12 of 406 tests done, 1 failed, 394 left` */
-export function describeProgress({ phase, reason, done, total, failed, retry, unready }: TestProgress): string {
+export function describeProgress({
+  phase,
+  reason,
+  done,
+  total,
+  failed,
+  retry,
+  unready,
+}: TestProgress): string {
   const state = [phase.toLowerCase(), reason].filter(Boolean).join(': ')
   return total
     ? `${state}, ${done} of ${total} tests done, ${failed} failed, ${Math.max(0, total - done)} left${retry && `; retrying: ${retry}`}`

@@ -34,14 +34,23 @@ const MANIFEST = manifestOf(SMOKE)
 
 // Names as Kubernetes 1.35 has them; the last ones are near misses.
 const SPECS: [string, boolean][] = [
-  ['[sig-node] Pods should be submitted and removed [NodeConformance] [Conformance]', true],
+  ['[sig-auth] ServiceAccounts should mount projected service account token [Conformance]', true],
   [
     '[sig-network] Networking Granular Checks: Pods should function for intra-pod communication: http [NodeConformance] [Conformance]',
     true,
   ],
-  ['[sig-node] ConfigMap should run through a ConfigMap lifecycle [Conformance]', true],
-  ['[sig-node] Secrets should patch a secret [Conformance]', true],
-  ['[sig-node] Lease lease API should be available [Conformance]', true],
+  [
+    '[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should mutate configmap [Conformance]',
+    true,
+  ],
+  [
+    '[sig-storage] Secrets should be consumable from pods in volume as non-root with defaultMode and fsGroup set [LinuxOnly] [NodeConformance] [Conformance]',
+    true,
+  ],
+  [
+    '[sig-network] Services should be able to change the type from ExternalName to ClusterIP [Conformance]',
+    true,
+  ],
   [
     '[sig-network] Networking Granular Checks: Pods should function for intra-pod communication: sctp [LinuxOnly]',
     false,
@@ -90,7 +99,10 @@ test('a certified run has every conformance test, one at a time, and a container
           env: expect.arrayContaining([
             { name: 'E2E_FOCUS', value: '\\[Conformance\\]' },
             { name: 'E2E_SKIP', value: '' },
-            { name: 'E2E_EXTRA_GINKGO_ARGS', value: '--timeout=240m --force-newlines --silence-skips' },
+            {
+              name: 'E2E_EXTRA_GINKGO_ARGS',
+              value: '--timeout=240m --force-newlines --silence-skips --grace-period=3s',
+            },
           ]),
         },
         { name: 'results', image: expect.stringMatching(/busybox/) },
@@ -389,14 +401,21 @@ const NOT_FOUND = `failed to pull and unpack image "${AGNHOST}": failed to resol
 test('only the images that the tests need count as not pulled', async () => {
   const waiting = (namespace, image) => ({
     metadata: { name: 'a', namespace },
-    status: { containerStatuses: [{ image, state: { waiting: { reason: 'ErrImagePull', message: NOT_FOUND } } }] },
+    status: {
+      containerStatuses: [{ image, state: { waiting: { reason: 'ErrImagePull', message: NOT_FOUND } } }],
+    },
   })
-  const items = [waiting('pods-1', AGNHOST), waiting('pods-1', 'webserver:404'), waiting('shop', 'registry.k8s.io/x')]
+  const items = [
+    waiting('pods-1', AGNHOST),
+    waiting('pods-1', 'webserver:404'),
+    waiting('shop', 'registry.k8s.io/x'),
+  ]
   const kubectl = `case "$*" in
     *pods?fieldSelector*) echo '${JSON.stringify({ items })}' ;;
     *namespaces?labelSelector=e2e-run) echo '{"items":[{"metadata":{"name":"pods-1"}}]}' ;;
   esac`
-  const log = 'Will run 5 of 9 specs\n• [FAILED] [1 seconds]\n[sig-node] Pods [It] run [Conformance] [sig-node]\nfile.go:1'
+  const log =
+    'Will run 5 of 9 specs\n• [FAILED] [1 seconds]\n[sig-node] Pods [It] run [Conformance] [sig-node]\nfile.go:1'
   expect(await poll({ ...machine({ status: { phase: 'Running' } }, { log }), kubectl })).toMatchObject({
     unpulled: [{ image: AGNHOST, cause: 'not found' }],
     failedNames: ['[sig-node] Pods run'],
@@ -406,13 +425,20 @@ test('only the images that the tests need count as not pulled', async () => {
 test.each([
   ['', 'image-not-pulled'],
   [`Pulled: Successfully pulled image "${AGNHOST}"`, 'tests-failed'],
-])('a test that ended while nobody watched is excused only if its image never came, %#', async (later, code) => {
-  const log = `Will run 5 of 9 specs
+])(
+  'a test that ended while nobody watched is excused only if its image never came, %#',
+  async (later, code) => {
+    const log = `Will run 5 of 9 specs
 • [FAILED] [300.1 seconds]
 [sig-node] Pods
   event for a: {kubelet n} Failed: Failed to pull image "${AGNHOST}": ${NOT_FOUND}
   ${later}
 Ran 5 of 9 Specs in 301.0 seconds
 FAIL! -- 4 Passed | 1 Failed`
-  expect(evaluateConformance(await poll(machine(ended('Failed', 1), { log })), SMOKE).code).toBe(code)
+    expect(evaluateConformance(await poll(machine(ended('Failed', 1), { log })), SMOKE).code).toBe(code)
+  },
+)
+
+test('a test that ignores an interruption does not use up the time for the cleanup', () => {
+  expect(JSON.stringify(MANIFEST)).toContain('--grace-period=3s')
 })

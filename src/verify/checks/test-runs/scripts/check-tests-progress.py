@@ -106,7 +106,10 @@ def lacked_images(test: str) -> list[tuple[str, str]]:
 def describe_pulls(failures: list[tuple[str, str]]) -> list[kube.Object]:
     """Only the images that the tests need, and only the end of containerd's chain of errors."""
     return [
-        {'image': image[:200], 'cause': re.split(r'failed to resolve (?:reference "[^"]*"|image): ', why)[-1][-300:]}
+        {
+            'image': image[:200],
+            'cause': re.split(r'failed to resolve (?:reference "[^"]*"|image): ', why)[-1][-300:],
+        }
         for image, why in sorted(dict(failures).items())
         if re.search(PATTERNS.get('image', ''), image)
     ][:3]
