@@ -1,3 +1,6 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { setFlagsFromString } from 'node:v8'
+import { runInNewContext } from 'node:vm'
 import { expect, test } from '@jest/globals'
 import { anySignal } from '../../src/runtime/any-signal.ts'
 
@@ -16,4 +19,13 @@ test('Node reports no memory leak with twenty listeners', () => {
     description?.endsWith('maxEventTargetListeners'),
   )
   expect(signal[limit as never]).toBe(0)
+})
+
+test('a timeout fires after a garbage collection', async () => {
+  setFlagsFromString('--expose-gc')
+  const signal = anySignal(AbortSignal.timeout(50))
+  await sleep(0)
+  runInNewContext('gc')()
+  await sleep(60)
+  expect(signal.aborted).toBe(true)
 })

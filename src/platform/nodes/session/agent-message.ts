@@ -76,18 +76,17 @@ export function encodeMessage({
   return bytes
 }
 
-/** @throws Error if the bytes are not a valid message, or the payload does not match its digest */
-export function decodeMessage(bytes: Buffer): AgentMessage {
-  if (bytes.length < at.length)
-    throw new Error(`a message of ${bytes.length} bytes is too short for its header`)
-  const start = bytes.readUInt32BE(0) + 4
-  const payload = bytes.subarray(start)
-  // The agent omits the length in some messages without a payload.
-  const length = bytes.length >= at.length + 4 ? bytes.readUInt32BE(at.length) : 0
-  if (start < at.length || payload.length < length) throw new Error('a message is truncated')
+/**
+ * Undefined if the bytes are too few, or the payload does not match its digest. Like AWS's plugin (message/messageparser.go), this never compares the
+ * payload's length: the service writes it little-endian in `start_publication`, and leaves it out of `channel_closed`.
+ */
+export function decodeMessage(bytes: Buffer): AgentMessage | undefined {
+  if (bytes.length < at.length) return undefined
+  const payload = bytes.subarray(bytes.readUInt32BE(0) + 4)
   const type = bytes.toString('latin1', at.type, at.version).replaceAll(/[\0 ]/g, '')
-  if (!WITHOUT_DIGEST.has(type) && !digestOf(payload).equals(bytes.subarray(at.digest, at.payloadType)))
-    throw new Error('a payload does not match its digest')
+  // The agent omits the length in some messages without a payload.
+  const hasDigest = bytes.length >= HEADER && bytes.readUInt32BE(at.length) > 0 && !WITHOUT_DIGEST.has(type)
+  if (hasDigest && !digestOf(payload).equals(bytes.subarray(at.digest, at.payloadType))) return undefined
   const id = bytes.toString('hex', at.id + 8, at.digest) + bytes.toString('hex', at.id, at.id + 8)
   return {
     type,

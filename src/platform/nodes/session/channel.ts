@@ -1,5 +1,6 @@
 import * as z from 'zod'
-import { decodeMessage, encodeMessage, messageTypes } from './agent-message.ts'
+import { parseJson } from '../../../runtime/parse-json.ts'
+import { type AgentMessage, decodeMessage, encodeMessage, messageTypes } from './agent-message.ts'
 
 /** Sends bytes over the current websocket. */
 type Write = (bytes: Buffer) => void
@@ -21,7 +22,7 @@ export interface Channel {
   send(payloadType: number, payload: Buffer): void
   /** Whether another message would be sent without waiting for others. */
   hasRoom(): boolean
-  /** Handles a binary message from the websocket. @throws Error if it is not valid */
+  /** Handles a message from the websocket. Like AWS's plugin, it drops one that is not valid: the agent sends it again. */
   receive(bytes: Buffer): void
   /** Sets the websocket; undefined if there is currently none. */
   attach(write: Write | undefined): void
@@ -43,8 +44,10 @@ const MAX_ATTEMPTS = 30
 // How much is kept while an earlier message is missing. The agent keeps a hundred thousand messages of 1 kB.
 const MAX_OUT_OF_ORDER_BYTES = 112 * 1024 * 1024
 
-const acknowledgement = z.object({ AcknowledgedMessageSequenceNumber: z.number() })
-const closed = z.object({ Output: z.string().catch('') })
+const acknowledgement = z
+  .object({ AcknowledgedMessageSequenceNumber: z.number() })
+  .catch({ AcknowledgedMessageSequenceNumber: -1 })
+const closed = z.object({ Output: z.string() }).catch({ Output: '' })
 
 interface Sent {
   readonly bytes: Buffer
@@ -119,6 +122,17 @@ export function createChannel(events: ChannelEvents, now: () => number = Date.no
     )
   }
 
+  const receiveOutput = ({ id, sequence, payloadType, payload }: AgentMessage, size: number) => {
+    unansweredSince = undefined
+    if (sequence > nextExpected && outOfOrderBytes >= MAX_OUT_OF_ORDER_BYTES) return
+    acknowledge(id, sequence)
+    // A duplicate.
+    if (sequence < nextExpected || outOfOrder.has(sequence)) return
+    outOfOrder.set(sequence, { payloadType, payload, size })
+    outOfOrderBytes += size
+    deliver()
+  }
+
   return {
     send(payloadType, payload) {
       const sequence = nextToSend++
@@ -128,23 +142,14 @@ export function createChannel(events: ChannelEvents, now: () => number = Date.no
     },
     hasRoom: () => !queued.size && unacknowledged.size < WINDOW,
     receive(bytes) {
-      const { type, id, sequence, payloadType, payload } = decodeMessage(bytes)
-      if (type === messageTypes.closed)
-        return events.onClosed(closed.parse(JSON.parse(String(payload))).Output)
-      if (type === messageTypes.acknowledge) {
+      const message = decodeMessage(bytes)
+      const content = () => parseJson(String(message?.payload))
+      if (message?.type === messageTypes.output) receiveOutput(message, bytes.length)
+      else if (message?.type === messageTypes.closed) events.onClosed(closed.parse(content()).Output)
+      else if (message?.type === messageTypes.acknowledge) {
         unansweredSince = undefined
-        const { AcknowledgedMessageSequenceNumber } = acknowledgement.parse(JSON.parse(String(payload)))
-        return forget(AcknowledgedMessageSequenceNumber)
+        forget(acknowledgement.parse(content()).AcknowledgedMessageSequenceNumber)
       }
-      if (type !== messageTypes.output) return
-      unansweredSince = undefined
-      if (sequence > nextExpected && outOfOrderBytes >= MAX_OUT_OF_ORDER_BYTES) return
-      acknowledge(id, sequence)
-      // A duplicate.
-      if (sequence < nextExpected || outOfOrder.has(sequence)) return
-      outOfOrder.set(sequence, { payloadType, payload, size: bytes.length })
-      outOfOrderBytes += bytes.length
-      deliver()
     },
     attach(next) {
       write = next

@@ -31,14 +31,14 @@ export async function openWebSocket(
     handshakeTimeout: TIMEOUT_MS,
     maxPayload: MAX_BYTES,
     perMessageDeflate: false,
+    skipUTF8Validation: true,
   })
   // Each message is acknowledged, and several arrive together.
   socket.once('upgrade', ({ socket: tcp }) =>
     socket.once('open', () => tcp.prependListener('data', () => batchWrites(tcp))),
   )
-  socket.on('message', (data, isBinary) => {
-    if (isBinary) onMessage(data as Buffer)
-  })
+  // AWS's plugin treats text and binary messages alike (communicator/websocketchannel.go).
+  socket.on('message', (data) => onMessage(data as Buffer))
   await new Promise<void>((resolve, reject) => {
     socket.once('open', resolve)
     socket.once('error', (error) => reject(explainTlsError(error, address.host)))

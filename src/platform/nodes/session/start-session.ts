@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { closeSync, openSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { anySignal } from '../../../runtime/any-signal.ts'
 import { type BackgroundProcess, lastLinesOf } from '../../../runtime/background-process.ts'
 import { UserError } from '../../../runtime/errors.ts'
 import { processMark } from '../../../runtime/process-mark.ts'
@@ -54,7 +55,7 @@ export async function startSession(
 /** Waits for the message of the process. @throws UserError with the end of its log if there is none in time */
 async function firstMessage(child: ChildProcess, signal: AbortSignal, log: string) {
   const over = new AbortController()
-  const timeout = AbortSignal.any([signal, over.signal, AbortSignal.timeout(READY_SECONDS * 1000)])
+  const timeout = anySignal(signal, over.signal, AbortSignal.timeout(READY_SECONDS * 1000))
   const startError = (how: string) =>
     new UserError(`the connection to the API ${how}:\n${lastLinesOf(log)}`, {
       code: 'session-failed',

@@ -51,7 +51,7 @@ const KEEP_ALIVE_EVERY_MS = 3_000
 const SLOW_MS = 4_000
 const DEAD_MS = 30_000
 
-const PORT_REFUSED = 3
+const PORT_REFUSED = Buffer.from([0, 0, 0, 3])
 
 // The SDK retries StartSession too, but nothing else retries the websocket.
 const OPEN_ATTEMPTS = 4
@@ -126,7 +126,7 @@ function createTunnel(
       else if (type === payloadTypes.handshakeComplete) {
         isReady = true
         ready.resolve()
-      } else if (type === payloadTypes.flag && payload.readUInt32BE() === PORT_REFUSED) isRefused = true
+      } else if (type === payloadTypes.flag && payload.equals(PORT_REFUSED)) isRefused = true
     },
     onRoom: () => streams.flush(),
     onClosed: (reason) => finish(reason || 'the service ended the session'),

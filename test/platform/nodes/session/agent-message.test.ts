@@ -65,9 +65,8 @@ test('another implementation can read our messages', () => {
 test('a changed payload and a truncated message are rejected', () => {
   const changed = bytesOf('hello')
   changed[changed.length - 1] = 0x70
-  expect(() => decodeMessage(changed)).toThrow('does not match its digest')
-  expect(() => decodeMessage(bytesOf('hello').subarray(0, -1))).toThrow('truncated')
-  expect(() => decodeMessage(Buffer.from('hello'))).toThrow('too short for its header')
+  for (const bytes of [changed, bytesOf('hello').subarray(0, -1), Buffer.from('hello')])
+    expect(decodeMessage(bytes)).toBeUndefined()
 })
 
 const request = (AgentVersion: string, ...types: string[]) =>

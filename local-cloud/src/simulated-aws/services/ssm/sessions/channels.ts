@@ -2,7 +2,14 @@ import type { WebSocket } from 'ws'
 import { typeOf } from '../../../../machines/agent/session/session-message.ts'
 import { hasEnded, type NodeSession } from '../../../world/node-session.ts'
 import type { World } from '../../../world/world.ts'
-import { closedMessage, publication, readTaskComplete, startMessage } from './control-messages.ts'
+import {
+  closedMessage,
+  greeting,
+  publication,
+  readTaskComplete,
+  startMessage,
+  withShortHeader,
+} from './control-messages.ts'
 import { relay } from './relay-messages.ts'
 import { deliversToAgent, deliversToClient } from './session-faults.ts'
 import { createTokens } from './tokens.ts'
@@ -58,7 +65,9 @@ export function createSessionChannels(world: World): SessionChannels {
     change(id, { ...outcome, endedAt: clock.now() })
     const message = closedMessage(session, outcome.details)
     // An agent that has not joined the session yet is informed through its control channel.
-    for (const socket of [line.agent ?? controls.get(session.target), line.client]) socket?.send(message)
+    const agent = line.agent ?? controls.get(session.target)
+    agent?.send(message)
+    line.client?.send(withShortHeader(message))
     line.client?.close()
   }
 
@@ -93,7 +102,7 @@ export function createSessionChannels(world: World): SessionChannels {
     line.client = socket
     recordPing(line)
     change(id, { status: 'Connected' })
-    for (const message of line.early.splice(0)) socket.send(message)
+    for (const message of [greeting(), ...line.early.splice(0)]) socket.send(message)
     if (returns) line.agent?.send(publication('start_publication'))
     socket.on('close', () => {
       if (line.client !== socket || !lines.has(id)) return

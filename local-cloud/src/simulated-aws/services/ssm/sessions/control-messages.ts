@@ -49,3 +49,20 @@ export const readTaskComplete = (message: Buffer) =>
 
 export const publication = (type: 'start_publication' | 'pause_publication'): Buffer =>
   encodeMessage({ type, payload: Buffer.alloc(0) })
+
+// The service's own messages to clients deviate from the format (Cyberax/gimlet's README; mmmorris1975/ssm-session-client, agent_message.go).
+
+/** What a client may get first. Its payload length is little-endian, and it has no digest. */
+export function greeting(): Buffer {
+  const payload = Buffer.from('start_publication')
+  const bytes = encodeMessage({ type: 'start_publication', payload }).fill(0, 80, 112)
+  bytes.writeUInt32LE(payload.length, 116)
+  return bytes
+}
+
+/** `channel_closed` has no payload type, so its payload begins where other messages have their length. */
+export function withShortHeader(message: Buffer): Buffer {
+  const bytes = Buffer.concat([message.subarray(0, 112), message.subarray(116)])
+  bytes.writeUInt32BE(112, 0)
+  return bytes
+}
