@@ -34,7 +34,8 @@ export const holdTags: readonly Permission[] = [
   ...on(OWN_PROFILE, deploy, EXPIRY_REASON, ['iam:TagInstanceProfile'], KEEP),
 ]
 
-const HELD = 'move the shutdown time of machines in a cluster with a hold-until tag'
+const HELD =
+  'read the shutdown time of each cluster that stays, also in a dry run, and move it for a hold-until tag'
 export const holds: readonly Permission[] = [
   ...on('ssm:*::document/AWS-RunShellScript', sweep, HELD, ['ssm:SendCommand']),
   ...on(ec2('instance'), sweep, HELD, ['ssm:SendCommand'], OURS),

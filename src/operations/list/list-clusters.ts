@@ -1,7 +1,5 @@
-import * as z from 'zod'
 import { guessTopology } from '../../compat/decisions/applied-settings.ts'
 import type { Context } from '../../context/context.ts'
-import { askServers } from '../../context/running-versions.ts'
 import { describeRemains } from '../../decisions/failures/remaining-costs.ts'
 import type { Spent } from '../../decisions/price/cost-so-far.ts'
 import { parseSettings } from '../../decisions/settings/kept-settings.ts'
@@ -14,7 +12,6 @@ import { OWN_PATH } from '../../decisions/state/names.ts'
 import { clusterNodes } from '../../decisions/state/nodes.ts'
 import { tagKeys, timeTag } from '../../decisions/state/tags.ts'
 import { compareVersions } from '../../decisions/values/compare-versions.ts'
-import { reportedVersion } from '../../decisions/values/version.ts'
 import { classicBalancers } from '../../phases/balancer/balancer-leftovers.ts'
 import { hybridNodes, parameters, roles } from '../../phases/leftovers/access.ts'
 import { allKinds } from '../../phases/leftovers/all-kinds.ts'
@@ -22,7 +19,7 @@ import { type Found, tryFindAll } from '../../phases/leftovers/find-resources.ts
 import { findObstacle } from '../../phases/leftovers/locks.ts'
 import { machines } from '../../phases/leftovers/machines.ts'
 import { findRemains } from '../../phases/leftovers/remains.ts'
-import { askApplied, warnAboutTimers } from '../../phases/lifetime/warn-about-timers.ts'
+import { askApplied, CLUSTERS_AT_ONCE, warnAboutTimers } from '../../phases/lifetime/warn-about-timers.ts'
 import { costSoFar } from '../../phases/plan/estimate-cost.ts'
 import { findOrigin } from '../../platform/aws/cluster-origin.ts'
 import { ignoreErrors } from '../../platform/aws/errors.ts'
@@ -30,11 +27,8 @@ import { findStackTags } from '../../platform/aws/find-setup.ts'
 import { readSettings } from '../../platform/aws/settings.ts'
 import { findBalancer } from '../../platform/balancer/find-balancer.ts'
 import { findMachines } from '../../platform/machines/find-machines.ts'
-import { defineScript, end, pythonProgram } from '../../platform/nodes/define-script.ts'
-import { ssmRunner } from '../../platform/nodes/ssm-runner.ts'
-import { anySignal } from '../../runtime/any-signal.ts'
+import { batches } from '../../runtime/batches.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
-import findVersions from './scripts/find-versions.py'
 
 export type ListContext = Pick<Context, 'aws' | 'clock' | 'log' | 'signal'>
 
@@ -81,7 +75,10 @@ export async function listClusters(context: ListContext): Promise<ListedCluster[
       byCluster.get(name)?.push({ kind, resources: [resource] })
     }
   const clusters = [...byCluster].toSorted(([a], [b]) => a.localeCompare(b))
-  return await Promise.all(clusters.map(([name, own]) => describe(context, name, own)))
+  const listed: ListedCluster[] = []
+  for (const some of batches(clusters, CLUSTERS_AT_ONCE))
+    listed.push(...(await Promise.all(some.map(([name, own]) => describe(context, name, own)))))
+  return listed
 }
 
 // Doesn't match the parameters of leases and saves, whose names also have a dot.
@@ -153,30 +150,15 @@ async function warnAboutAge({ aws, log }: ListContext, name: string, endsAt: num
     )
 }
 
-// A machine that does not answer must not hold up the list.
-const ANSWER_MS = 15_000
-
-const versionsScript = defineScript({
-  name: 'find-versions',
-  body: pythonProgram(findVersions),
-  answer: z.object({ versions: z.array(reportedVersion), end }),
-  timeoutSeconds: 30,
-})
-
 /** The machines, and the versions that run on them. If no API server answers, the tag of the first server is used. */
 async function nodesOf(context: ListContext, cluster: string) {
-  const { aws, clock, signal } = context
-  const limited = anySignal(signal, AbortSignal.timeout(ANSWER_MS))
-  const found = clusterNodes(await findMachines(aws, cluster))
-  const runner = ssmRunner({ ssm: aws.ssm, clock, signal: limited })
-  const [[answer], applied] = await Promise.all([
-    askServers({ runner }, found, versionsScript),
-    askApplied(context, found.servers),
-  ])
+  const found = clusterNodes(await findMachines(context.aws, cluster))
+  const applied = await askApplied(context, found.servers, { withVersions: true })
+  if (!applied.length && found.servers.some(({ state }) => state === 'running'))
+    context.log.warning(
+      `${cluster}: no server answered, so its expiry timers were not checked, and the list has the version that it was created with`,
+    )
+  const running = applied.find(({ versions }) => versions.length)?.versions
   const tagged = found.servers.slice(0, 1).map(({ rke2Version }) => rke2Version)
-  return {
-    ...found,
-    applied,
-    versions: answer?.versions.length ? answer.versions.filter(Boolean).toSorted(compareVersions) : tagged,
-  }
+  return { ...found, applied, versions: running?.filter(Boolean).toSorted(compareVersions) ?? tagged }
 }

@@ -19,9 +19,10 @@ const ANSWER_MS = 15_000
 export function askApplied(
   { aws, clock, signal }: Reach,
   servers: readonly ClusterNode[],
-): Promise<Applied[]> {
+  options = { withVersions: false },
+): Promise<(Applied & { versions: string[] })[]> {
   const runner = ssmRunner({ ssm: aws.ssm, clock, signal: anySignal(signal, AbortSignal.timeout(ANSWER_MS)) })
-  return askServers({ runner }, { servers, agents: [] }, findApplied())
+  return askServers({ runner }, { servers, agents: [] }, findApplied(options))
 }
 
 /** For a command that reports the end in a cluster's tags, and moves no timer. */
@@ -30,8 +31,8 @@ export function warnAboutTimers({ clock, log }: Reach, view: ClusterView, applie
   if (warning) log.warning(warning)
 }
 
-// Run Command throttles more.
-const AT_ONCE = 5
+/** Run Command throttles more. */
+export const CLUSTERS_AT_ONCE = 5
 
 /** Warns about each cluster whose timers differ from its tags. One server is asked: an edit of some tags shows in the tags themselves. Never throws. */
 export async function checkTimers(context: Reach, views: readonly ClusterView[]): Promise<void> {
@@ -44,5 +45,5 @@ export async function checkTimers(context: Reach, views: readonly ClusterView[])
     )?.node
     warnAboutTimers(context, view, await askApplied(context, server ? [server] : []))
   }
-  for (const some of batches(views, AT_ONCE)) await Promise.all(some.map(check))
+  for (const some of batches(views, CLUSTERS_AT_ONCE)) await Promise.all(some.map(check))
 }

@@ -27,6 +27,7 @@ import {
   type Script,
 } from './node-runner.ts'
 import { outcomeOf } from './outcome.ts'
+import { takeTurn } from './polling-pace.ts'
 import { runTogether } from './run-together.ts'
 import { commandLine } from './script.ts'
 
@@ -197,6 +198,9 @@ async function waitForEnd(
     firstPauseMs,
     ...(maxPauseMs && { maxPauseMs }),
     probe: async () => {
+      // A script with a pace of its own measures something, and the local cloud doesn't throttle.
+      const pause = maxPauseMs ? 0 : takeTurn(ssm, clock.now())
+      if (pause) await clock.sleep(pause, signal)
       const ended = await endedInvocations(ssm, commandId, abortSignal)
       if (ended.size >= nodes.length || clock.now() >= deadline) return { done: ended }
       return { notYet: `${nodes.length - ended.size} of ${nodes.length} nodes` }

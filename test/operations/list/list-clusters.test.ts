@@ -19,7 +19,7 @@ test('shows size, version, age, end, cost and run of each cluster', async () => 
   await runPhases(clusterPhases, { ...shop, run: { id: '42-1', repository: 'acme/shop' } })
   // Upgraded by hand: its tags still have the version that it was installed with.
   const [upgraded] = (await context.nodes()).servers
-  amend('find-versions', ({ machine }) => ({
+  amend('find-applied', ({ machine }) => ({
     versions: machine.instanceId === upgraded?.instanceId ? ['v1.36.3+rke2r1'] : [],
   }))
   const later = Date.now() + 2 * HOUR
@@ -69,4 +69,13 @@ test('own machines without stored settings, a mesh or a load balancer have the t
   await runPhases(clusterPhases, cluster.context)
   expect((await cluster.nextRun()).spec.topology).toBe('cloud')
   expect(await listClusters(cluster.context)).toMatchObject([{ servers: 1, topology: 'cloud' }])
+})
+
+test('a cluster whose servers don’t answer is named', async () => {
+  const { context, amend } = await fakeCluster({ servers: 1, agents: 0 })
+  await runPhases(clusterPhases, context)
+  amend('find-applied', () => ({ expiresAt: 'unreadable' }))
+  const warnings = []
+  await listClusters({ ...context, log: { ...context.log, warning: (text) => warnings.push(text) } })
+  expect(warnings).toEqual([expect.stringMatching(/^pr-42: no server answered/)])
 })

@@ -250,10 +250,6 @@ export const checkScripts: Scripts = {
     return { missing: name ? `${name} is not Ready` : '' }
   }),
   'request-keep': () => ({ end: true }),
-  'find-versions': withApi(({ nodes }) => ({
-    versions: [...new Set(Object.values(nodes).map(({ version }) => version))],
-    end: true,
-  })),
   'request-log'({ now, settings }) {
     const kinds = settings['SOURCE'] === 'watch' ? ['api', 'etcd'] : ['write', 'read', 'balancer']
     const lines = kinds.map((kind) => `${now} ${kind} ok 5 1\n`)

@@ -139,7 +139,11 @@ export const startScripts: Scripts = {
     hasRegistries: false,
     sealed: disk.backup?.record['sealed'] ?? '',
   }),
-  'find-applied': ({ machine }) => ({
+  'find-applied': ({ fleet, machine, settings }) => ({
+    versions:
+      settings['VERSIONS'] && isHealthy(fleet, machine)
+        ? [...new Set(Object.values(datastoreOf(fleet, machine)?.nodes ?? {}).map(({ version }) => version))]
+        : [],
     expiresAt: machine.hostname ? null : Math.min(endOf(machine) / 1000, 253_402_300_799),
     backupKeep: machine.disk.backup?.everySeconds ? machine.disk.backup.keep : null,
     policies: ['audit-policy', 'pod-security'].filter((name) =>

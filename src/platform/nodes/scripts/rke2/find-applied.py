@@ -1,10 +1,12 @@
 """Answers with what this server acts on, whatever its cluster's tags and stored settings say by now."""
 
+from __future__ import annotations
+
 import json
 import re
 from pathlib import Path
 
-from lib import node
+from lib import kube, node
 
 
 def read(path: Path) -> str:
@@ -13,6 +15,14 @@ def read(path: Path) -> str:
         return path.read_text('utf-8', 'replace')
     except OSError:
         return ''
+
+
+def find_versions() -> list[str]:
+    try:
+        nodes = kube.items('/api/v1/nodes', seconds=8)
+    except OSError:
+        return []
+    return sorted({one['status']['nodeInfo']['kubeletVersion'] for one in nodes} - {''})
 
 
 # As timer.sh decides: the file counts if it is valid, and otherwise the time in the script.
@@ -25,6 +35,7 @@ node.answer(
     {
         'expiresAt': int(until.group(1)) if until else None,
         'backupKeep': backups['keep'] if backups.get('everySeconds') else None,
+        **({'versions': find_versions()} if node.setting('VERSIONS') else {}),
         'policies': re.findall(r'/etc/rancher/rke2/rke2-action-(audit-policy|pod-security)\.yaml', config),
     }
 )

@@ -1,0 +1,9 @@
+import { expect, test } from '@jest/globals'
+import { takeTurn } from '../../../src/platform/nodes/polling-pace.ts'
+
+test('after a burst, all commands together poll five times a second', () => {
+  const client = {}
+  const waits = Array.from({ length: 25 }, () => takeTurn(client, 0))
+  expect(waits.slice(19)).toEqual([0, 200, 400, 600, 800, 1000])
+  expect(takeTurn(client, 60_000)).toBe(0)
+})
