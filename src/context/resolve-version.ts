@@ -7,10 +7,12 @@ import {
   RELEASES,
   versionInRedirect,
 } from '../decisions/values/version.ts'
+import { systemClock } from '../runtime/clock.ts'
+import { compact } from '../runtime/compact.ts'
 import { hintOf, messageOf, UserError } from '../runtime/errors.ts'
 import { fetchWithRetry, type HttpAnswer, httpRequest } from '../runtime/http-request.ts'
 import type { Log } from '../runtime/log.ts'
-import { describeCause, type RetryOptions } from '../runtime/retry-request.ts'
+import { describeCause, PAUSES_SECONDS, type RetryOptions } from '../runtime/retry-request.ts'
 
 const TIMEOUT_MS = 15_000
 // Some mirrors are reachable from the nodes only. Don't wait long for them.
@@ -32,7 +34,7 @@ export async function resolveVersion(
   const version =
     'exact' in parsed
       ? parsed.exact
-      : await followChannel(`${options.channelUrl}/${parsed.channel}`, parsed.channel, retry)
+      : await askChannel(`${options.channelUrl}/${parsed.channel}`, parsed.channel, retry)
   if (options.artifactUrl !== RELEASES) await checkMirror(options, version, log)
   else if ('exact' in parsed) await assertReleased(version, retry)
   return version
@@ -41,9 +43,32 @@ export async function resolveVersion(
 const WITHOUT_CHANNEL =
   'Set an exact version from https://github.com/rancher/rke2/releases, which needs no channel server. Or try again later, or set a channel-url that this machine can reach.'
 
+const ALWAYS_THERE = ['stable', 'latest']
+
+/** A channel server has several addresses, and one of them may have a bad certificate or no channels (rancher/rke2#11211, k3s-io/k3s#14396). */
+async function askChannel(url: string, channel: string, retry: RetryOptions): Promise<string> {
+  for (const seconds of PAUSES_SECONDS.slice(0, 2)) {
+    try {
+      return await followChannel(url, channel, retry)
+    } catch (error) {
+      // `lookUp` has retried the other faults that may pass.
+      if (
+        !(
+          error instanceof UserError &&
+          (error.code === 'channel-invalid' || error.cause instanceof UserError)
+        )
+      )
+        throw error
+      retry.log?.(`${error.message}; retrying in ${seconds} s`)
+      await systemClock.sleep(seconds * 1000, retry.signal)
+    }
+  }
+  return followChannel(url, channel, retry)
+}
+
 async function followChannel(url: string, channel: string, retry: RetryOptions): Promise<string> {
   const { status, location } = await lookUp(url, 'GET', WITHOUT_CHANNEL, retry)
-  if (status === 404)
+  if (status === 404 && !ALWAYS_THERE.includes(channel))
     throw new UserError(`rke2-version: there is no channel ${channel} (${url} returned 404)`, {
       code: 'channel-missing',
       hint: 'Choose stable, latest, a released minor version (such as v1.35), or an exact version.',
@@ -112,7 +137,7 @@ async function lookUp(url: string, method: string, hint: string, retry: RetryOpt
   const failure = (why: string, cause?: unknown) =>
     new UserError(`rke2-version: cannot look up the version at ${url}: ${why}`, {
       code: 'version-lookup-failed',
-      hint: hintOf(cause) ?? hint,
+      hint: compact([hint, hintOf(cause)]).join(' '),
       cause,
     })
   const answer = await fetchWithRetry(url, { method, timeoutMs: TIMEOUT_MS, ...retry }).catch((cause) => {

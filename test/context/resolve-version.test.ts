@@ -118,11 +118,19 @@ test.each([
   [503, errorWith('version-lookup-failed', /http:\S+\/stable: .*503 \(6 attempts\)$/, /Set an exact/)],
   [403, errorWith('version-lookup-failed', /http:\S+\/stable: .*403$/, /Set an exact/)],
   [200, errorWith('channel-invalid', /stable .*200/, /Set an exact/)],
-  [404, errorWith('channel-missing', /channel stable/)],
-])('only 404 means that there is no channel: %i', async (status, expected) => {
+  [404, errorWith('channel-invalid', /returned 404/, /^Set an exact version/)],
+])('the status %i for stable is the server’s fault', async (status, expected) => {
   recordPauses()
   const { url } = await flakyServer(always(status))
   expect((await resolve({ rke2Version: 'stable', artifactUrl: url, channelUrl: url })).answer).toMatchObject(
     expected,
   )
+})
+
+test('a 404 is retried for a channel that always exists, and not for another', async () => {
+  recordPauses()
+  const url = await serve({})
+  const of = (rke2Version) => resolve({ rke2Version, artifactUrl: url, channelUrl: url })
+  expect((await of('stable')).lines).toHaveLength(2)
+  expect(await of('v1.99')).toMatchObject({ answer: { code: 'channel-missing' }, lines: [] })
 })
