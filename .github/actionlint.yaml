@@ -8,7 +8,7 @@ paths:
       - unexpected key "queue" for "concurrency" section
   .github/workflows/{ci,release,upstream}.yml:
     ignore:
-      - reusable workflow call "\$/\.github/workflows/(ci|real-cluster)\.yml" at "uses" is not following the format
+      - reusable workflow call "\$/\.github/workflows/(ci|cluster-local|real-cluster)\.yml" at "uses" is not following the format
       - unexpected key "queue" for "concurrency" section
   .github/workflows/{ci,real-cluster}.yml:
     ignore:

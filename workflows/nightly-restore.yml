@@ -43,6 +43,7 @@ jobs:
       - if: ${{ !cancelled() && steps.cluster.outputs.report-path }}
         id: report
         uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
+        continue-on-error: true # a full quota says nothing about the cluster
         with:
           name: restore-report-${{ github.run_attempt }}
           path: ${{ steps.cluster.outputs.report-path }}

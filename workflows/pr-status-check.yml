@@ -1,7 +1,7 @@
 # Copy to .github/workflows/ of your repository. Each pull request creates, verifies and
 # deletes its own cluster, and sets the commit status rke2-action/ha. It fails on quorum, conformance, Cilium's connectivity or your command.
 # Without AWS, and for forks, it is a real RKE2 with three servers on the runner.
-# Pull requests from this repository use AWS when the repository variables RKE2_PR_ROLE (or RKE2_ROLE) and AWS_REGION are set.
+# Pull requests from this repository use AWS when the repository variables RKE2_PR_ROLE and AWS_REGION are set.
 # Require the check "ha" in the branch rules. Unlike a commit status, a fork's run can set it too. A merge queue runs it without AWS.
 name: pr-status-check
 
@@ -9,7 +9,13 @@ on: [pull_request, merge_group]
 
 env:
   CONFIG: .github/cluster.yaml # your cluster's settings, if this file exists. With RUN, add logs-of: NAMESPACE there
-  RUN: '' # your command, which gets KUBECONFIG, such as: helm install shop ./chart --wait && helm test shop
+  # Your command. It gets KUBECONFIG, and each line NAME=value of the repository secret RKE2_RUN_ENV as a variable. For example:
+  #   RUN: |
+  #     docker build -t shop:pr .
+  #     rke2-action load shop:pr
+  #     helm install shop ./chart --set image.repository=shop,image.tag=pr --set-string token="$SHOP_TOKEN" --wait
+  #     helm test shop
+  RUN: ''
 
 permissions: {}
 
@@ -33,9 +39,10 @@ jobs:
       cloud: >-
         ${{ github.event.pull_request.head.repo.full_name == github.repository
         && github.event.pull_request.user.login != 'dependabot[bot]'
-        && (vars.RKE2_PR_ROLE || vars.RKE2_ROLE) != '' && 'aws' || 'local' }}
+        && vars.RKE2_PR_ROLE != '' && 'aws' || 'local' }}
     steps:
       - uses: org/rke2-action/actions/report-status@v1
+        continue-on-error: true # an outage of GitHub's API says nothing about the cluster
         with:
           state: pending
           context: rke2-action/ha
@@ -52,9 +59,10 @@ jobs:
             echo "::notice::There is no $CONFIG, so this run takes no settings from the repository."
           fi
 
+  # To adjust the gates, add inputs of verify-ha to this job and the next, such as skip-checks or connectivity-test.
   local:
     needs: pending
-    if: needs.pending.outputs.cloud == 'local'
+    if: needs.pending.outputs.cloud == 'local' && (needs.pending.outputs.has-run != 'true' || needs.pending.outputs.run != '')
     permissions:
       contents: read
     uses: org/rke2-action/.github/workflows/cluster-local.yml@v1
@@ -64,23 +72,28 @@ jobs:
       servers: 3
       config: ${{ needs.pending.outputs.config }}
       run: ${{ needs.pending.outputs.run }}
+    secrets:
+      run-env: ${{ secrets.RKE2_RUN_ENV }}
 
   aws:
     needs: pending
-    if: needs.pending.outputs.cloud == 'aws'
+    if: needs.pending.outputs.cloud == 'aws' && (needs.pending.outputs.has-run != 'true' || needs.pending.outputs.run != '')
     permissions:
       contents: read
       id-token: write
     uses: org/rke2-action/.github/workflows/cluster-up.yml@v1
     with:
-      role-to-assume: ${{ vars.RKE2_PR_ROLE || vars.RKE2_ROLE }}
+      role-to-assume: ${{ vars.RKE2_PR_ROLE }}
       aws-region: ${{ vars.AWS_REGION }}
-      cluster-name: pr-${{ github.event.pull_request.number }}
+      # Other repositories may use the same account.
+      cluster-name: pr-${{ format('{0}-{1}', github.event.pull_request.number, github.event.repository.id) }}
       servers: 3 # overrides the pull request's file, because fewer have no quorum to test
       config: ${{ needs.pending.outputs.config }}
       run: ${{ needs.pending.outputs.run }}
       ttl: 2h
       teardown: always
+    secrets:
+      run-env: ${{ secrets.RKE2_RUN_ENV }}
 
   ha:
     needs: [pending, local, aws]
@@ -94,20 +107,23 @@ jobs:
         ${{ needs.pending.outputs.has-run == 'true' && !needs.pending.outputs.run && 'failure'
         || needs.pending.outputs.cloud == 'aws' && needs.aws.result || needs.local.result }}
       VERDICT: ${{ needs.aws.outputs.verdict || needs.local.outputs.verdict || 'none' }}
-      SKIPPED: ${{ needs.aws.outputs.skipped-gates || needs.local.outputs.skipped-gates }}
+      CAVEATS: ${{ needs.aws.outputs.caveats || needs.local.outputs.caveats }}
       FAILURE: >-
         ${{ needs.aws.outputs.failure || needs.local.outputs.failure
         || needs.pending.outputs.has-run == 'true' && !needs.pending.outputs.run
-        && 'RUN did not run, because GitHub took part of it for a secret. Move the command into a script' || '' }}
+        && 'RUN did not run, because GitHub took part of it for a secret. Put that into RKE2_RUN_ENV, or the command into a script' || '' }}
       REPORT: ${{ needs.aws.outputs.report-url || needs.local.outputs.report-url }}
     steps:
       - uses: org/rke2-action/actions/report-status@v1
+        continue-on-error: true # an outage of GitHub's API says nothing about the cluster
         with:
           state: ${{ env.RESULT }}
           context: rke2-action/ha
+          # After "Re-run failed jobs", GitHub may keep the earlier failure.
           description: >-
-            ${{ env.FAILURE || format('{0} cluster, verdict {1}{2}{3}', needs.pending.outputs.cloud, env.VERDICT,
-            env.SKIPPED && format(' (not checked in full: {0})', env.SKIPPED) || '',
+            ${{ env.RESULT != 'success' && env.FAILURE
+            || format('{0} cluster, verdict {1}{2}{3}', needs.pending.outputs.cloud, env.VERDICT,
+            env.CAVEATS && format(' ({0})', env.CAVEATS) || '',
             env.RESULT != 'success' && ', but the run did not succeed' || '') }}
           target-url: ${{ env.REPORT }}
       - name: Fail when the cluster did

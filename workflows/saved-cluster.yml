@@ -53,7 +53,7 @@ jobs:
   # spare. For more, raise "VPCs per Region" (L-F678F1CE) in Service Quotas.
   lane:
     # Forks and Dependabot get no AWS credentials.
-    if: github.event.pull_request.head.repo.full_name == github.repository && github.event.pull_request.user.login != 'dependabot[bot]'
+    if: vars.RKE2_PR_ROLE != '' && github.event.pull_request.head.repo.full_name == github.repository && github.event.pull_request.user.login != 'dependabot[bot]'
     runs-on: ubuntu-latest
     timeout-minutes: 5
     permissions: {}
@@ -83,7 +83,7 @@ jobs:
           persist-credentials: false
       - uses: aws-actions/configure-aws-credentials@e1253824e5c10ff9df46874f81ed3ec929e19cfd # v6.3.0
         with:
-          role-to-assume: ${{ vars.RKE2_PR_ROLE || vars.RKE2_ROLE }}
+          role-to-assume: ${{ vars.RKE2_PR_ROLE }}
           aws-region: ${{ vars.AWS_REGION }}
       - uses: org/rke2-action/actions/cluster@v1
         with:
@@ -103,6 +103,6 @@ jobs:
       id-token: write
     uses: org/rke2-action/.github/workflows/cluster-down.yml@v1
     with:
-      role-to-assume: ${{ github.event.pull_request && vars.RKE2_PR_ROLE || vars.RKE2_ROLE }}
+      role-to-assume: ${{ !github.event.pull_request && vars.RKE2_ROLE || vars.RKE2_PR_ROLE }}
       aws-region: ${{ vars.AWS_REGION }}
       cluster-name: ${{ github.event.pull_request && format('pr-app-{0}', github.event.pull_request.number) || 'app-main' }}

@@ -63,6 +63,7 @@ jobs:
   # `npm test` needs only Node, so it must pass without Linux too. The gate has Node 24, so this has the oldest one.
   macos:
     runs-on: macos-15
+    continue-on-error: true # not promised yet, so it doesn't block a release
     timeout-minutes: 20
     permissions:
       contents: read
@@ -118,3 +119,20 @@ jobs:
     permissions:
       contents: read
     uses: $/.github/workflows/real-cluster.yml
+
+  # What pr-status-check does for a user: the six actions on three real servers, the three gates, and a command.
+  chain:
+    permissions:
+      contents: read
+    uses: $/.github/workflows/cluster-local.yml
+    with:
+      cloud: local
+      servers: 3
+      conformance: smoke
+      config: 'logs-of: default'
+      run: |
+        cd test/real-cluster/app
+        docker build -t shop:pr .
+        rke2-action load shop:pr
+        helm install shop ./chart --wait
+        npm test

@@ -30,6 +30,34 @@ on:
         description: More settings as YAML, inline or the path of a file in the calling repository.
         type: string
         default: ''
+      checks:
+        description: Checks to run, all or names of some; !name leaves one out.
+        type: string
+        default: all
+      profile:
+        description: What all means, quick, local, standard or full, which also runs every drill.
+        type: string
+        default: standard
+      conformance:
+        description: Which conformance tests to run, smoke or quick. By default smoke, if the profile includes it.
+        type: string
+        default: ''
+      connectivity-test:
+        description: Also run Cilium's connectivity test, smoke, offline or full.
+        type: string
+        default: ''
+      skip-checks:
+        description: Checks to leave out for a while, one a line, with the last day and the reason.
+        type: string
+        default: ''
+      known-failures:
+        description: Failures that only give a warning, as YAML, inline or the path of a file in the calling repository.
+        type: string
+        default: ''
+      settle-time:
+        description: How long to retry a failed check.
+        type: string
+        default: 60s
       drills:
         description: Failure drills to run after verification, none or names such as lose-leader.
         type: string
@@ -50,6 +78,9 @@ on:
       registries:
         description: RKE2's registries.yaml with its passwords, on one line. It replaces registries in config, which GitHub prints in the log.
         required: false
+      run-env:
+        description: Variables for the command in run, one NAME=value a line. Each value is masked in the log.
+        required: false
     outputs:
       verdict:
         description: The verdict on high availability, pass or fail.
@@ -57,6 +88,9 @@ on:
       skipped-gates:
         description: Those of quorum, conformance and connectivity that were not tested, or only in part. Empty if all three ran.
         value: ${{ jobs.local.outputs.skipped-gates }}
+      caveats:
+        description: Gates and checks that were left out, and warnings that reduce availability, for a commit status.
+        value: ${{ jobs.local.outputs.caveats }}
       report-url:
         description: Where GitHub shows the report, to people who may read this repository.
         value: ${{ jobs.local.outputs.report-url }}
@@ -72,12 +106,13 @@ permissions: {}
 jobs:
   local:
     runs-on: ${{ startsWith(inputs.runs-on, '[') && fromJSON(inputs.runs-on) || inputs.runs-on || 'ubuntu-24.04' }}
-    timeout-minutes: 55
+    timeout-minutes: 60 # the command is stopped after 55
     permissions:
       contents: read
     outputs:
       verdict: ${{ steps.verify-ha.outputs.verdict }}
       skipped-gates: ${{ steps.verify-ha.outputs.skipped-gates }}
+      caveats: ${{ steps.verify-ha.outputs.caveats }}
       report-url: ${{ steps.page.outputs.artifact-url }}
       rke2-version: ${{ steps.install-cilium.outputs.rke2-version || steps.provision-nodes.outputs.rke2-version }}
       failure: >-
@@ -90,41 +125,33 @@ jobs:
         || steps.install-cilium.outputs.failure
         || steps.verify-ha.outputs.failure
         || steps.kubeconfig.outcome == 'failure' && 'kubeconfig: no connection to the API'
-        || steps.run.outcome == 'failure' && 'run: the cluster passed, but your command failed'
+        || steps.run.outcome == 'failure' && format('run{0}: {1}', steps.run.outputs.timed-out && ' timed out' || '',
+        steps.diagnose.outputs.cause || 'the cluster passed, but your command failed')
         || steps.teardown.outputs.failure }}
     steps:
-      - name: Check the inputs
-        id: inputs
-        shell: bash
-        env:
-          CLOUD: ${{ inputs.cloud }}
-          SPEED: ${{ inputs.speed }}
-          DRILLS: ${{ inputs.drills }}
-          SERVERS: ${{ inputs.servers }}
-        run: |
-          status=0
-          refuse() { echo "::error::$1"; echo "failure=${1//$'\n'/ }" >>"$GITHUB_OUTPUT"; status=1; }
-          case "$CLOUD" in
-            local) [ "$SPEED" = 20 ] || refuse 'speed: only a simulation has a speed. Remove it, or set cloud: simulated' ;;
-            simulated) ;;
-            '') echo '::notice::This run verifies a simulation, which passes settings that a real RKE2 refuses. For a real cluster, pass cloud: local and servers: 3 to cluster-local. To keep the simulation, pass cloud: simulated.' ;;
-            *) refuse "cloud: write local or simulated, not \"$CLOUD\". For AWS, call cluster-up" ;;
-          esac
-          # verify-ha would refuse these only after the cluster has been created.
-          for drill in $(cut -d'#' -f1 <<<"$DRILLS" | tr -c '[:alnum:]_-' ' '); do
-            case "$drill" in
-              - | none | lose-agent | lose-balancer | lose-link) ;;
-              lose-one-server | lose-leader | restart-servers | partition-server | lose-zone | lose-quorum)
-                [ "$SERVERS" != 1 ] || refuse "drills: $drill needs at least 3 servers, and this cluster has one" ;;
-              *) refuse "drills: no drill is called \"$drill\". See docs/drills.md" ;;
-            esac
-          done
-          exit "$status"
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+      - name: Check the inputs
+        id: inputs
+        uses: $/actions/check-inputs
+        with:
+          cloud: ${{ inputs.cloud }}
+          speed: ${{ inputs.speed }}
+          servers: ${{ inputs.servers }}
+          config: ${{ inputs.config }}
+          checks: ${{ inputs.checks }}
+          profile: ${{ inputs.profile }}
+          conformance: ${{ inputs.conformance }}
+          connectivity-test: ${{ inputs.connectivity-test }}
+          skip-checks: ${{ inputs.skip-checks }}
+          known-failures: ${{ inputs.known-failures }}
+          settle-time: ${{ inputs.settle-time }}
+          drills: ${{ inputs.drills }}
+          run-env: ${{ secrets.run-env }}
       - name: Free disk space on the smaller runner of a private repository
         if: inputs.cloud == 'local' && github.event.repository.private && runner.environment == 'github-hosted'
+        continue-on-error: true
         run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
       - id: cloud
         if: inputs.cloud != 'local'
@@ -142,7 +169,7 @@ jobs:
           servers: ${{ inputs.servers < 0 && ' ' || inputs.servers }}
           agents: ${{ inputs.agents < 0 && ' ' || inputs.agents }}
           rke2-version: ${{ inputs.rke2-version }}
-          config: ${{ inputs.config }}
+          config: ${{ steps.inputs.outputs.config || inputs.config }}
           registries: ${{ secrets.registries }}
           channel-url: ${{ steps.cloud.outputs.channel-url }}
           artifact-url: ${{ steps.cloud.outputs.artifact-url }}
@@ -172,7 +199,13 @@ jobs:
         uses: $/actions/verify-ha
         with:
           cluster-name: ${{ inputs.cluster-name }}
-          profile: standard # with conformance, which cloud: local leaves out by default
+          checks: ${{ inputs.checks }}
+          profile: ${{ inputs.profile || 'standard' }} # cloud: local would leave out conformance
+          conformance: ${{ inputs.conformance }}
+          connectivity-test: ${{ inputs.connectivity-test }}
+          skip-checks: ${{ inputs.skip-checks }}
+          known-failures: ${{ inputs.known-failures }}
+          settle-time: ${{ inputs.settle-time }}
           drills: ${{ inputs.drills }}
           html-path: ${{ runner.temp }}/ha-report-${{ inputs.cluster-name }}-${{ job.check_run_id }}.html
       - id: kubeconfig
@@ -183,22 +216,31 @@ jobs:
       - name: Run your command
         id: run
         if: inputs.run != ''
-        env:
-          RUN: ${{ inputs.run }}
-        run: bash -e -o pipefail -c "$RUN"
-      - if: failure() && steps.provision-nodes.outcome != 'skipped'
+        uses: $/actions/run-command
+        with:
+          run: ${{ inputs.run }}
+          run-env: ${{ secrets.run-env }}
+          deadline: ${{ steps.inputs.outputs.deadline }}
+      - id: diagnose
+        if: failure() && steps.provision-nodes.outcome != 'skipped'
         continue-on-error: true # a diagnosis that fails must not hide what it was asked about
         uses: $/actions/diagnose
         with:
+          logs-of: ${{ steps.inputs.outputs.logs-of }}
           cluster-name: ${{ inputs.cluster-name }}
       - if: always() && steps.verify-ha.outputs.report-path != ''
         uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
+        continue-on-error: true # a full quota says nothing about the cluster
         with:
           name: ha-report-${{ inputs.cluster-name }}-${{ job.check_run_id }}
-          path: ${{ steps.verify-ha.outputs.report-path }}
+          path: |
+            ${{ steps.verify-ha.outputs.report-path }}
+            ${{ runner.temp }}/conformance
+            ${{ runner.temp }}/connectivity-test
       - id: page
         if: always() && steps.verify-ha.outputs.html-path != ''
         uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
+        continue-on-error: true # a full quota says nothing about the cluster
         with:
           archive: false # GitHub shows it in the browser, by the name of the file
           path: ${{ steps.verify-ha.outputs.html-path }}

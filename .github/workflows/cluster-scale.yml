@@ -129,6 +129,7 @@ jobs:
           aws-region: ${{ inputs.aws-region }}
       - if: always() && steps.scale.outputs.report-path != ''
         uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
+        continue-on-error: true # a full quota says nothing about the cluster
         with:
           name: scale-report-${{ inputs.cluster-name }}-${{ job.check_run_id }}
           path: |

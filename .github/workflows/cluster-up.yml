@@ -37,6 +37,34 @@ on:
         description: More settings as YAML, inline or the path of a file in the calling repository.
         type: string
         default: ''
+      checks:
+        description: Checks to run, all or names of some; !name leaves one out.
+        type: string
+        default: all
+      profile:
+        description: What all means, quick, local, standard or full, which also runs every drill.
+        type: string
+        default: standard
+      conformance:
+        description: Which conformance tests to run, smoke or quick. By default smoke, if the profile includes it.
+        type: string
+        default: ''
+      connectivity-test:
+        description: Also run Cilium's connectivity test, smoke, offline or full.
+        type: string
+        default: ''
+      skip-checks:
+        description: Checks to leave out for a while, one a line, with the last day and the reason.
+        type: string
+        default: ''
+      known-failures:
+        description: Failures that only give a warning, as YAML, inline or the path of a file in the calling repository.
+        type: string
+        default: ''
+      settle-time:
+        description: How long to retry a failed check.
+        type: string
+        default: 60s
       drills:
         description: Failure drills to run after verification, none or names such as lose-leader.
         type: string
@@ -61,6 +89,9 @@ on:
       registries:
         description: RKE2's registries.yaml with its passwords, on one line. It replaces registries in config, which GitHub prints in the log.
         required: false
+      run-env:
+        description: Variables for the command in run, one NAME=value a line. Each value is masked in the log.
+        required: false
     outputs:
       cluster:
         description: Name, region and endpoint of the cluster as JSON. Never a secret.
@@ -71,6 +102,9 @@ on:
       skipped-gates:
         description: Those of quorum, conformance and connectivity that were not tested, or only in part. Empty if all three ran.
         value: ${{ jobs.up.outputs.skipped-gates }}
+      caveats:
+        description: Gates and checks that were left out, and warnings that reduce availability, for a commit status.
+        value: ${{ jobs.up.outputs.caveats }}
       report-url:
         description: Where GitHub shows the report, to people who may read this repository.
         value: ${{ jobs.up.outputs.report-url }}
@@ -96,7 +130,7 @@ jobs:
   up:
     runs-on: ${{ startsWith(inputs.runs-on, '[') && fromJSON(inputs.runs-on) || inputs.runs-on || 'ubuntu-latest' }}
     environment: ${{ inputs.environment }}
-    timeout-minutes: 55 # the role's session ends after 60
+    timeout-minutes: 60 # as the role's session; the command is stopped after 55
     permissions:
       contents: read
       id-token: write
@@ -104,9 +138,14 @@ jobs:
       cluster: ${{ steps.install-cilium.outputs.cluster || steps.provision-nodes.outputs.cluster }}
       verdict: ${{ steps.verify-ha.outputs.verdict }}
       skipped-gates: ${{ steps.verify-ha.outputs.skipped-gates }}
+      caveats: ${{ steps.verify-ha.outputs.caveats }}
       report-url: ${{ steps.page.outputs.artifact-url }}
       rke2-version: ${{ steps.install-cilium.outputs.rke2-version || steps.provision-nodes.outputs.rke2-version }}
       expires-at: ${{ steps.install-cilium.outputs.expires-at || steps.provision-nodes.outputs.expires-at }}
+      # A step sets `cluster` before it creates anything.
+      refused: >-
+        ${{ steps.provision-nodes.outcome == 'skipped'
+        || steps.provision-nodes.outputs.failure != '' && steps.provision-nodes.outputs.cluster == '' }}
       failure: >-
         ${{ steps.inputs.outputs.failure
         || steps.credentials.outcome == 'failure' && 'the AWS role could not be assumed'
@@ -117,36 +156,30 @@ jobs:
         || steps.install-cilium.outputs.failure
         || steps.verify-ha.outputs.failure
         || steps.kubeconfig.outcome == 'failure' && 'kubeconfig: no connection to the API'
-        || steps.run.outcome == 'failure' && 'run: the cluster passed, but your command failed'
+        || steps.run.outcome == 'failure' && format('run{0}: {1}', steps.run.outputs.timed-out && ' timed out' || '',
+        steps.diagnose.outputs.cause || 'the cluster passed, but your command failed')
         || '' }}
     steps:
-      - name: Check the inputs
-        id: inputs
-        shell: bash
-        env:
-          TEARDOWN: ${{ inputs.teardown }}
-          DRILLS: ${{ inputs.drills }}
-          SERVERS: ${{ inputs.servers }}
-        run: |
-          status=0
-          refuse() { echo "::error::$1"; echo "failure=${1//$'\n'/ }" >>"$GITHUB_OUTPUT"; status=1; }
-          case "$TEARDOWN" in
-            '' | on-failure | always | never) ;;
-            *) refuse "teardown: write on-failure, always or never, not \"$TEARDOWN\"" ;;
-          esac
-          # verify-ha would refuse these only after the cluster has been created.
-          for drill in $(cut -d'#' -f1 <<<"$DRILLS" | tr -c '[:alnum:]_-' ' '); do
-            case "$drill" in
-              - | none | lose-agent | lose-balancer | lose-link) ;;
-              lose-one-server | lose-leader | restart-servers | partition-server | lose-zone | lose-quorum)
-                [ "$SERVERS" != 1 ] || refuse "drills: $drill needs at least 3 servers, and this cluster has one" ;;
-              *) refuse "drills: no drill is called \"$drill\". See docs/drills.md" ;;
-            esac
-          done
-          exit "$status"
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+      - name: Check the inputs
+        id: inputs
+        uses: $/actions/check-inputs
+        with:
+          teardown: ${{ inputs.teardown }}
+          ttl: ${{ inputs.ttl }}
+          servers: ${{ inputs.servers }}
+          config: ${{ inputs.config }}
+          checks: ${{ inputs.checks }}
+          profile: ${{ inputs.profile }}
+          conformance: ${{ inputs.conformance }}
+          connectivity-test: ${{ inputs.connectivity-test }}
+          skip-checks: ${{ inputs.skip-checks }}
+          known-failures: ${{ inputs.known-failures }}
+          settle-time: ${{ inputs.settle-time }}
+          drills: ${{ inputs.drills }}
+          run-env: ${{ secrets.run-env }}
       - id: credentials
         uses: aws-actions/configure-aws-credentials@e1253824e5c10ff9df46874f81ed3ec929e19cfd # v6.3.0
         with:
@@ -197,6 +230,13 @@ jobs:
         with:
           cluster-name: ${{ inputs.cluster-name }}
           aws-region: ${{ inputs.aws-region }}
+          checks: ${{ inputs.checks }}
+          profile: ${{ inputs.profile }}
+          conformance: ${{ inputs.conformance }}
+          connectivity-test: ${{ inputs.connectivity-test }}
+          skip-checks: ${{ inputs.skip-checks }}
+          known-failures: ${{ inputs.known-failures }}
+          settle-time: ${{ inputs.settle-time }}
           drills: ${{ inputs.drills }}
           html-path: ${{ runner.temp }}/ha-report-${{ inputs.cluster-name }}-${{ job.check_run_id }}.html
       - id: kubeconfig
@@ -208,32 +248,41 @@ jobs:
       - name: Run your command
         id: run
         if: inputs.run != ''
-        env:
-          RUN: ${{ inputs.run }}
-        run: bash -e -o pipefail -c "$RUN"
-      - if: failure() && steps.provision-nodes.outcome != 'skipped'
+        uses: $/actions/run-command
+        with:
+          run: ${{ inputs.run }}
+          run-env: ${{ secrets.run-env }}
+          deadline: ${{ steps.inputs.outputs.deadline }}
+      - id: diagnose
+        if: failure() && steps.provision-nodes.outcome != 'skipped'
         continue-on-error: true # a diagnosis that fails must not hide what it was asked about
         uses: $/actions/diagnose
         with:
+          logs-of: ${{ steps.inputs.outputs.logs-of }}
           cluster-name: ${{ inputs.cluster-name }}
           aws-region: ${{ inputs.aws-region }}
       - if: always() && steps.verify-ha.outputs.report-path != ''
         uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
+        continue-on-error: true # a full quota says nothing about the cluster
         with:
           name: ha-report-${{ inputs.cluster-name }}-${{ job.check_run_id }}
-          path: ${{ steps.verify-ha.outputs.report-path }}
+          path: |
+            ${{ steps.verify-ha.outputs.report-path }}
+            ${{ runner.temp }}/conformance
+            ${{ runner.temp }}/connectivity-test
       - id: page
         if: always() && steps.verify-ha.outputs.html-path != ''
         uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
+        continue-on-error: true # a full quota says nothing about the cluster
         with:
           archive: false # GitHub shows it in the browser, by the name of the file
           path: ${{ steps.verify-ha.outputs.html-path }}
 
   # A job of its own: it starts with fresh credentials, and runs when `up` was cancelled or timed out. It finds the
-  # cluster by its tags and needs no output of `up`.
+  # cluster by its tags and needs no output of `up`. After a refused call it would delete the cluster of an earlier one.
   teardown:
     needs: up
-    if: always() && (inputs.teardown == 'always' || (contains(fromJSON('["", "on-failure"]'), inputs.teardown) && needs.up.result != 'success'))
+    if: always() && needs.up.outputs.refused != 'true' && (inputs.teardown == 'always' || (contains(fromJSON('["", "on-failure"]'), inputs.teardown) && needs.up.result != 'success'))
     runs-on: ${{ startsWith(inputs.runs-on, '[') && fromJSON(inputs.runs-on) || inputs.runs-on || 'ubuntu-latest' }}
     environment: ${{ inputs.environment }}
     timeout-minutes: 30

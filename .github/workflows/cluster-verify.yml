@@ -36,6 +36,18 @@ on:
         description: Failures that only give a warning, as YAML, inline or the path of a file in the calling repository.
         type: string
         default: ''
+      conformance:
+        description: Which conformance tests to run, smoke or quick. By default smoke, if the profile includes it.
+        type: string
+        default: ''
+      connectivity-test:
+        description: Also run Cilium's connectivity test, smoke, offline or full.
+        type: string
+        default: ''
+      settle-time:
+        description: How long to retry a failed check.
+        type: string
+        default: 60s
       drills:
         description: Failure drills to run after verification, none or names such as lose-leader.
         type: string
@@ -79,6 +91,9 @@ on:
       skipped-gates:
         description: Those of quorum, conformance and connectivity that were not tested, or only in part. Empty if all three ran.
         value: ${{ jobs.verify.outputs.skipped-gates }}
+      caveats:
+        description: Gates and checks that were left out, and warnings that reduce availability, for a commit status.
+        value: ${{ jobs.verify.outputs.caveats }}
       report-url:
         description: Where GitHub shows the report, to people who may read this repository.
         value: ${{ jobs.verify.outputs.report-url }}
@@ -102,6 +117,7 @@ jobs:
     outputs:
       verdict: ${{ steps.verify.outputs.verdict }}
       skipped-gates: ${{ steps.verify.outputs.skipped-gates }}
+      caveats: ${{ steps.verify.outputs.caveats }}
       report-url: ${{ steps.page.outputs.artifact-url }}
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -121,6 +137,9 @@ jobs:
           profile: ${{ inputs.profile }}
           skip-checks: ${{ inputs.skip-checks }}
           known-failures: ${{ inputs.known-failures }}
+          conformance: ${{ inputs.conformance }}
+          connectivity-test: ${{ inputs.connectivity-test }}
+          settle-time: ${{ inputs.settle-time }}
           drills: ${{ inputs.drills }}
           probe: ${{ inputs.probe }}
           longest-probe-gap: ${{ inputs.longest-probe-gap }}
@@ -137,17 +156,23 @@ jobs:
           aws-region: ${{ inputs.aws-region }}
       - if: always() && steps.verify.outputs.report-path != ''
         uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
+        continue-on-error: true # a full quota says nothing about the cluster
         with:
           name: ha-report-${{ inputs.cluster-name }}-${{ job.check_run_id }}
-          path: ${{ steps.verify.outputs.report-path }}
+          path: |
+            ${{ steps.verify.outputs.report-path }}
+            ${{ runner.temp }}/conformance
+            ${{ runner.temp }}/connectivity-test
       - if: always() && steps.verify.outputs.requests-path != ''
         uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
+        continue-on-error: true # a full quota says nothing about the cluster
         with:
           name: requests-${{ inputs.cluster-name }}-${{ job.check_run_id }}
           path: ${{ steps.verify.outputs.requests-path }}
       - id: page
         if: always() && steps.verify.outputs.html-path != ''
         uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
+        continue-on-error: true # a full quota says nothing about the cluster
         with:
           archive: false # GitHub shows it in the browser, by the name of the file
           path: ${{ steps.verify.outputs.html-path }}

@@ -35,6 +35,7 @@ jobs:
       matrix:
         runner: [ubuntu-24.04, ubuntu-26.04, ubuntu-24.04-arm]
     runs-on: ${{ matrix.runner }}
+    continue-on-error: ${{ endsWith(matrix.runner, '-arm') }} # not promised yet, so it doesn't block a release
     timeout-minutes: 30
     permissions:
       contents: read
@@ -199,6 +200,7 @@ jobs:
           cluster-name: real
       - if: always() && steps.cluster.outputs.report-path != ''
         uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
+        continue-on-error: true # a full quota says nothing about the cluster
         with:
           name: ha-report-real-${{ job.check_run_id }}
           path: |
@@ -213,6 +215,8 @@ jobs:
     if: inputs.day-2 && !github.event.repository.private
     runs-on: ubuntu-24.04
     timeout-minutes: 100
+    permissions:
+      contents: read
     steps:
       - name: Room for the images of the tests
         run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
@@ -224,6 +228,7 @@ jobs:
           conformance: quick
       - if: always()
         uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
+        continue-on-error: true # a full quota says nothing about the cluster
         with:
           name: conformance-${{ job.check_run_id }}
           path: ${{ runner.temp }}/conformance
@@ -315,6 +320,7 @@ jobs:
           cluster-name: real
       - if: always() && steps.upgrade.outputs.report-path != ''
         uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
+        continue-on-error: true # a full quota says nothing about the cluster
         with:
           name: upgrade-report-real-${{ job.check_run_id }}
           path: |

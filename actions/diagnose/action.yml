@@ -24,6 +24,9 @@ outputs:
   archive:
     description: Path of a .tar.gz of all the files, for a bug report.
     value: ${{ steps.logs.outputs.archive }}
+  cause:
+    description: Why applications don’t work, in one line, for a commit status. Empty if no cause was found.
+    value: ${{ steps.logs.outputs.cause }}
 runs:
   using: composite
   steps:
@@ -38,6 +41,7 @@ runs:
         cloud: ${{ inputs.cloud }}
     - if: always() && steps.logs.outputs.directory != ''
       uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
+      continue-on-error: true # a full quota says nothing about the cluster
       with:
         name: diagnosis-${{ inputs.cluster-name || 'cluster' }}-${{ job.check_run_id }}
         path: ${{ steps.logs.outputs.directory }}

@@ -22,6 +22,8 @@ inputs:
 outputs:
   directory:
     description: Directory with summary.txt, and for each node <node>/node.log, pods.log and machine.json.
+  cause:
+    description: Why applications don’t work, in one line, for a commit status. Empty if no cause was found.
   archive:
     description: Path of a .tar.gz of all the files, for a bug report.
 runs:

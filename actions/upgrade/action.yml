@@ -146,6 +146,8 @@ outputs:
     description: pass or fail.
   skipped-gates:
     description: Those of quorum, conformance and connectivity that were not tested, or only in part, separated by commas. Empty if all three ran.
+  caveats:
+    description: "What limits a pass, as in the headline: gates and checks that were left out, and warnings that reduce availability. Empty if nothing does."
   report-path:
     description: Path of the JSON report, with findings, evidence, topology and drill measurements.
   html-path:

@@ -19,7 +19,7 @@ export interface CommandDefinition extends Pick<Command, Mandatory>, Partial<Omi
   readonly needsKeptCluster?: true
 }
 
-/** An action together with its command. One without a command is a phase of `up`. */
+/** An action together with its command. One without a command is a phase of `up`, or a step of the reusable workflows. */
 export interface OperationDefinition<Inputs extends z.ZodObject = z.ZodObject, Output extends string = string>
   extends ActionDefinition<Inputs, Output> {
   command?: CommandDefinition

@@ -25,6 +25,8 @@ export const reportOutputs = {
   verdict: 'pass or fail.',
   'skipped-gates':
     'Those of quorum, conformance and connectivity that were not tested, or only in part, separated by commas. Empty if all three ran.',
+  caveats:
+    'What limits a pass, as in the headline: gates and checks that were left out, and warnings that reduce availability. Empty if nothing does.',
   'report-path': 'Path of the JSON report, with findings, evidence, topology and drill measurements.',
   'html-path': 'Path of the HTML report.',
   'requests-path': 'Directory with a CSV request log for each drill, upgrade or scale. Otherwise empty.',

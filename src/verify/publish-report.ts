@@ -4,7 +4,7 @@ import { noteVerdict } from '../platform/github/job-verdict.ts'
 import type { Kit } from '../runtime/define-action.ts'
 import { UserError } from '../runtime/errors.ts'
 import { compare } from './report/changes.ts'
-import { describeFailures, headlineOf } from './report/conclusion.ts'
+import { caveatsOf, describeFailures, headlineOf } from './report/conclusion.ts'
 import { skippedGates } from './report/gates.ts'
 import { logReport } from './report/log-report.ts'
 import { reportMarkdown } from './report/markdown.ts'
@@ -18,7 +18,13 @@ export interface ReportPaths extends ViewPaths {
   readonly 'compare-with'?: { readonly report: Report } | undefined
 }
 
-export type ReportOutput = 'verdict' | 'skipped-gates' | 'report-path' | 'html-path' | 'requests-path'
+export type ReportOutput =
+  | 'verdict'
+  | 'skipped-gates'
+  | 'caveats'
+  | 'report-path'
+  | 'html-path'
+  | 'requests-path'
 
 type ReportKit = Pick<Kit<ReportOutput>, 'log' | 'output' | 'summary' | 'tempDirectory'>
 
@@ -34,6 +40,7 @@ export async function publishReport(
 ): Promise<void> {
   const report = compare(found, paths['compare-with'])
   kit.output('verdict', report.verdict)
+  kit.output('caveats', caveatsOf(report).join('; '))
   kit.output('skipped-gates', skippedGates(report).join(', '))
   const verdict = describeFailures(report)
   const hadDrill = report.findings.some(({ kind, status }) => kind === 'drill' && status !== 'skip')

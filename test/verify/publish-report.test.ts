@@ -60,6 +60,7 @@ test('writes file, outputs and summary', async () => {
   const { kit, outputs, summaries } = publishing()
   await publishReport(report('pass'), kit)
   expect(outputs).toEqual({
+    caveats: 'not checked: quorum, conformance, connectivity',
     'skipped-gates': 'quorum, conformance, connectivity',
     verdict: 'pass',
     'report-path': join(directory, 'ha-report.json'),
@@ -80,6 +81,7 @@ test('a failed report is written everywhere before it fails the step', async () 
     message: expect.stringMatching(/^pr-42 .*: etcd$/),
   })
   expect(outputs).toEqual({
+    caveats: 'not checked: quorum, conformance, connectivity',
     'skipped-gates': 'quorum, conformance, connectivity',
     verdict: 'fail',
     'report-path': path,
@@ -100,6 +102,7 @@ test('a path that can’t be written fails the step, after everything else was w
   const paths = { 'report-path': directory, 'junit-path': join(directory, 'junit.xml') }
   await expect(publishReport(report('pass'), kit, paths)).rejects.toFailWith('report-unwritable', 'EISDIR')
   expect(outputs).toEqual({
+    caveats: 'not checked: quorum, conformance, connectivity',
     'skipped-gates': 'quorum, conformance, connectivity',
     verdict: 'pass',
     'html-path': join(directory, 'ha-report.html'),

@@ -3,15 +3,10 @@ import { EC2 } from '@aws-sdk/client-ec2'
 import { IAM } from '@aws-sdk/client-iam'
 import { STS } from '@aws-sdk/client-sts'
 import { startLocalCloud } from '../../local-cloud/client.ts'
-import { deployStack, MAIN, PULL_REQUEST } from '../security/stack.ts'
+import { deployStack } from '../security/stack.ts'
 import { type Real, startReal } from './real.ts'
 import { root } from './repositories.ts'
-
-const ACCOUNT = '123456789012'
-const arnOf = (role: string) => `arn:aws:iam::${ACCOUNT}:role/${role}`
-
-/** The repository variables that name the roles of `setup`. */
-export const ROLES = { RKE2_ROLE: arnOf(MAIN), RKE2_PR_ROLE: arnOf(PULL_REQUEST) }
+import { ACCOUNT, ROLES } from './roles.ts'
 
 export type Account = Awaited<ReturnType<typeof startAccount>>
 

@@ -5,6 +5,7 @@ import { basename, join } from 'node:path'
 import { ensureAct, ensureNode24 } from '../../bin/tools.mjs'
 import { ensureKubernetesClients } from '../../local-cloud/src/host/tools/kubernetes-clients.ts'
 import { type Run, readRun } from './act-log.ts'
+import { TRUST } from './roles.ts'
 
 export interface WorkflowRun {
   /** The checkout of the repository whose workflow runs. */
@@ -16,6 +17,7 @@ export interface WorkflowRun {
   payload?: object
   inputs?: Readonly<Record<string, string>>
   vars?: Readonly<Record<string, string>>
+  secrets?: Readonly<Record<string, string>>
   env?: Readonly<Record<string, string>>
   /** GITHUB_TOKEN of the run. */
   token?: string
@@ -44,9 +46,13 @@ export async function runWorkflow(options: WorkflowRun): Promise<Run> {
         ...['--json', '--rm', '--no-cache-server'],
         ...flags('--input', options.inputs),
         ...flags('--var', options.vars),
-        ...flags('--env', { ...options.env, ARTIFACTS_OF_RUN: directoryIn(scratch, 'artifacts') }),
+        ...flags('--env', {
+          ...options.env,
+          STAND_IN_TRUST: JSON.stringify(TRUST),
+          ARTIFACTS_OF_RUN: directoryIn(scratch, 'artifacts'),
+        }),
         ...flags('--local-repository', options.repositories),
-        ...flags('--secret', { GITHUB_TOKEN: options.token ?? 'token-of-the-run' }),
+        ...flags('--secret', { ...options.secrets, GITHUB_TOKEN: options.token ?? 'token-of-the-run' }),
       ],
       options,
       scratch,

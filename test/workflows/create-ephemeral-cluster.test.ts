@@ -98,14 +98,6 @@ test('a teardown that fails fails the run', async () => {
   expect({ teardown: jobs['up/cluster-up/teardown'], exitCode }).toEqual({ teardown: 'failure', exitCode: 1 })
 })
 
-test('a misspelt teardown creates and deletes nothing', async () => {
-  const { actions, annotations, exitCode } = await create({ teardown: 'allways' })
-  expect({ actions, exitCode }).toEqual({ actions: [], exitCode: 1 })
-  expect(annotations).toContainEqual(
-    expect.stringMatching(/^error: .*on-failure, always or never, not "allways"/),
-  )
-})
-
 test('cloud: local is three real servers with the repository’s config, without credentials', async () => {
   writeFileSync(configFile(), 'hubble: false')
   const { calls, actions, jobs } = await create({ cloud: 'local', servers: 'default', config: '' })

@@ -11,11 +11,12 @@ import { joinOwnMachines, startTailnet } from '../../src/features/local/entry/cl
 import { createBucket } from '../features/backups/test-bucket.ts'
 import { type GithubApi, startGithubApi } from '../github-api/github-api.ts'
 import { SHOP } from '../security/stack.ts'
-import { type Account, ROLES, startAccount } from './account.ts'
+import { type Account, startAccount } from './account.ts'
 import type { WorkflowRun } from './act.ts'
 import { pullRequest } from './pull-request.ts'
 import { asInputs } from './real.ts'
 import { writeWorkflow } from './repositories.ts'
+import { ROLES } from './roles.ts'
 
 // The files of workflows/ as they are, with the real actions and the roles of `setup`, in the local cloud. real-aws.test.ts has
 // create-ephemeral-cluster and scheduled-teardown, and every-on-runner.test.ts has test-pull-request.

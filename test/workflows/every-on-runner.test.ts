@@ -39,6 +39,7 @@ spec:
         - name: shop
           image: '{{ .Values.image.repository }}:{{ .Values.image.tag }}'
           command: [/usr/bin/perl, -e, ${JSON.stringify(SERVER)}]
+          env: [{ name: TOKEN, value: '{{ .Values.token }}' }]
           securityContext: {{ toJson .Values.securityContext }}
 ---
 apiVersion: v1
@@ -46,7 +47,7 @@ kind: Service
 metadata: { name: shop }
 spec:
   selector: { app: shop }
-  ports: [{ port: 80, targetPort: 8080 }]`,
+  ports: [{ port: 80, targetPort: {{ .Values.port | default 8080 }} }]`,
 }
 
 const HARDENED = {
@@ -108,6 +109,32 @@ const LONGEST_MS = 900_000
       const run = await checkOnRunner({ releases, config, workflow: inlinedCheck('local') })
       expect(resultsOfSix(run)).toEqual(failingIn('bootstrap-first-server'))
       expect(run.status).toMatch(/^failure: bootstrap-first-server: kube-apiserver .*NoSuchGate/)
+    },
+    LONGEST_MS,
+  )
+
+  test.each([
+    [8080, /^success: /],
+    [8081, /^failure: run: Service default\/shop .*port 8081/],
+  ])(
+    'pr-status-check builds, loads and installs an application with a secret, at port %i',
+    async (port, status) => {
+      const command = `docker build -t shop:pr .
+rke2-action load shop:pr
+helm install shop ./chart --set image.repository=shop,image.tag=pr,port=${port} --set-string token="$SHOP_TOKEN" --wait
+kubectl exec deployment/shop -- /usr/bin/perl -le 'print "the pod has $ENV{TOKEN}"'
+kubectl get --raw /api/v1/namespaces/default/services/shop:80/proxy/`
+      const workflow = inlinedCheck('local', (steps) => {
+        steps.find(({ id }) => id === 'provision-nodes').with.servers = 1
+        // No test may reach the registry of the conformance tests.
+        steps.find(({ id }) => id === 'verify-ha').with.profile = 'local'
+      }).replace('RUN: ""', () => `RUN: ${JSON.stringify(command)}`)
+      const secrets = { RKE2_RUN_ENV: 'SHOP_TOKEN=s3cr3t-of-the-shop' }
+      const config = { 'logs-of': 'default', 'rke2-config': { 'ingress-controller': 'traefik' } }
+      const run = await checkOnRunner({ releases, workflow, secrets, config, files: SHOP })
+      expect(run.log).toContain('the pod has ***')
+      expect(`${run.log}${run.summary}`).not.toContain('s3cr3t')
+      expect(run.status).toMatch(status)
     },
     LONGEST_MS,
   )

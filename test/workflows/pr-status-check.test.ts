@@ -1,3 +1,5 @@
+import { rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
 import type { WorkflowRun } from './act.ts'
 import { pullRequest } from './pull-request.ts'
@@ -11,7 +13,7 @@ const LOCALLY = SIX
 let stubbed: Stubbed
 
 beforeAll(async () => {
-  stubbed = await startStubbed(['report-status'])
+  stubbed = await startStubbed(['report-status', 'check-inputs', 'run-command'])
 })
 afterAll(() => stubbed.close())
 
@@ -29,12 +31,20 @@ const reported = () => stubbed.api.statuses.map(({ sha, context, state }) => [sh
 test.each([
   ['a branch of this repository', { repository: 'octo/caller' }, VARS, ON_AWS],
   ['a repository without a role', { repository: 'octo/caller' }, {}, LOCALLY],
+  [
+    'a repository with only the main role',
+    { repository: 'octo/caller' },
+    { ...VARS, RKE2_PR_ROLE: '' },
+    LOCALLY,
+  ],
   ['a fork', { repository: 'stranger/caller' }, VARS, LOCALLY],
   ['Dependabot', { repository: 'octo/caller', login: 'dependabot[bot]' }, VARS, LOCALLY],
 ])('%s', async (_, from, vars, expected) => {
   const { actions, calls, exitCode } = await check(from, { vars })
   expect({ actions, exitCode }).toEqual({ actions: expected, exitCode: 0 })
-  expect(new Set(calls.map(({ inputs }) => inputs['cluster-name']))).toEqual(new Set(['pr-42']))
+  expect(new Set(calls.map(({ inputs }) => inputs['cluster-name']))).toEqual(
+    new Set([expected === ON_AWS ? 'pr-42-1296269' : 'pr-42']),
+  )
   // The repository has no config file.
   expect(calls[0].inputs).not.toHaveProperty('config')
   expect(calls[0].inputs).toMatchObject({ servers: '3', ...(expected === LOCALLY && { cloud: 'local' }) })
@@ -46,7 +56,7 @@ test.each([
   ])
   expect(stubbed.api.statuses[1]).toMatchObject({
     description: expect.stringMatching(/verdict pass$/),
-    target_url: expect.stringMatching(/\/artifacts\/ha-report-pr-42-\d+\.html$/),
+    target_url: expect.stringMatching(/\/artifacts\/ha-report-pr-42-[\d-]+\.html$/),
   })
 })
 
@@ -85,10 +95,50 @@ test.each([
 test('a command that never reached the cluster’s job makes the check red', async () => {
   const text = textOf('workflows/pr-status-check.yml').replace("RUN: ''", 'RUN: npm test')
   writeWorkflow(stubbed.caller, 'dropped', text.replace(/ +run: .*env\.RUN.*\n/, ''))
-  const { jobs } = await check({ repository: 'stranger/caller' }, { workflow: 'dropped' })
+  const { jobs, actions } = await check({ repository: 'stranger/caller' }, { workflow: 'dropped' })
+  expect(actions).toEqual([])
   expect(jobs['pr-status-check/ha']).toBe('failure')
   expect(stubbed.api.statuses[1]).toMatchObject({
     state: 'failure',
     description: expect.stringMatching(/^RUN did not run/),
   })
+})
+
+const OWN = { repository: 'octo/caller' }
+const lastStatus = () => stubbed.api.statuses.at(-1)?.description
+
+/** Runs a copy that can show a red status. */
+async function checkInlined(cloud, { run = '""', config = '', ...options }) {
+  const file = join(stubbed.caller, '.github/cluster.yaml')
+  if (config) writeFileSync(file, config)
+  writeWorkflow(stubbed.caller, 'inlined', inlinedCheck(cloud).replace('RUN: ""', `RUN: ${run}`))
+  const vars = cloud === 'aws' ? VARS : {}
+  return check(OWN, { workflow: 'inlined', vars, ...options }).finally(() => rmSync(file, { force: true }))
+}
+
+test('the main role does not trust a pull request, and nothing is deleted then', async () => {
+  const { actions, log } = await checkInlined('aws', { vars: { ...VARS, RKE2_PR_ROLE: VARS.RKE2_ROLE } })
+  expect(log).toContain('does not trust repo:octo/caller:pull_request')
+  expect([actions, lastStatus()]).toEqual([[], 'the AWS role could not be assumed'])
+})
+
+test('a pull request can’t protect its cluster', async () => {
+  const { actions } = await checkInlined('aws', { config: 'protect: true' })
+  expect([actions, lastStatus()]).toEqual([[], expect.stringContaining('protect: would keep the cluster')])
+})
+
+test('the status of a failed command has the cause, for which the logs of logs-of are read', async () => {
+  const outputs = { diagnose: { cause: 'Service shop leads to port 81' } }
+  const { calls } = await checkInlined('local', { run: 'exit 1', config: 'logs-of: shop', outputs })
+  expect([calls.at(-1).inputs['logs-of'], lastStatus()]).toEqual([
+    'shop',
+    'run: Service shop leads to port 81',
+  ])
+})
+
+test('neither a failed upload nor the failure of an earlier attempt shows in a green check', async () => {
+  const outputs = { 'join-agents': { failure: 'stale' } }
+  const { exitCode, log } = await check(OWN, { outputs, env: { STAND_IN_QUOTA_FULL: 'true' } })
+  expect(log).toContain('quota has been hit')
+  expect([exitCode, lastStatus()]).toEqual([0, 'aws cluster, verdict pass'])
 })

@@ -64,24 +64,27 @@ test.each([
   },
 )
 
+test.each(['check-inputs', 'provision-nodes'])('a call that %s refuses deletes nothing', async (action) => {
+  writeWorkflow(stubbed.caller, 'refused', callOf('cluster-up', 'mine'))
+  const options = { workflow: 'refused', event: 'workflow_dispatch', outputs: { 'provision-nodes': {} } }
+  const { actions, exitCode } = await stubbed.run(options, [action])
+  expect([actions.includes('teardown'), exitCode]).toEqual([false, 1])
+})
+
 const callLocal = (more: string, ...fail: string[]) => {
   const text = callOf('cluster-local', 'mine').replace(/ +(role-to-assume|aws-region):.*\n/g, '')
   writeWorkflow(stubbed.caller, 'call-cluster-local', `${text}      ${more}\n`)
   return call('cluster-local', ...fail)
 }
 
-test.each([
-  ['', 1],
-  ['cloud: simulated', 0],
-])('cluster-local with "%s" simulates, and says %i times how to get a real cluster', async (more, times) => {
-  const { actions, calls, annotations } = await callLocal(more)
+test.each(['', 'cloud: simulated'])('cluster-local with "%s" simulates', async (more) => {
+  const { actions, calls } = await callLocal(more)
   expect(actions).toEqual(['local-cloud', ...SIX, 'teardown'])
   expect(['cloud', 'servers', 'agents'].map((name) => (calls[1].inputs[name] ?? '').trim())).toEqual([
     '',
     '',
     '',
   ])
-  expect(annotations.filter((line) => /^notice: .*pass cloud: local/.test(line))).toHaveLength(times)
 })
 
 test.each([

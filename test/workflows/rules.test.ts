@@ -1,11 +1,11 @@
-import { execFileSync, spawnSync } from 'node:child_process'
+import { execFileSync } from 'node:child_process'
 import { describe, expect, test } from '@jest/globals'
 import { parse } from 'yaml'
 import * as z from 'zod'
-import { DRILL_NAMES, NEEDS_PEERS } from '../../src/verify/drills/all-drills.ts'
 import { examples } from '../docs/examples.ts'
 import { OURS, OURS_REF } from './repositories.ts'
 import { SIX } from './six-steps.ts'
+import { VARS } from './stubbed.ts'
 import {
   CALLERS,
   callers,
@@ -49,10 +49,17 @@ describe('every workflow', () => {
   })
 
   test.each(workflows)('%s needs no secret', (file) => {
-    const others = textOf(file)
-      .replace(/^ {4}secrets:\n {6}registries:\n.*\n {8}required: false\n/m, '')
-      .replace(/^ +registries: \$\{\{ secrets\.registries \}\}\n/m, '')
-    expect(others).not.toMatch(/\$\{\{[^}]*\bsecrets\b|^\s*secrets:/m)
+    const declared = Object.values(workflowOf(file).on.workflow_call?.secrets ?? {})
+    expect(declared.filter(({ required }) => required)).toEqual([])
+    expect(textOf(file)).not.toMatch(
+      /\$\{\{[^}]*\bsecrets\b(?!\.(registries|run-env|RKE2_RUN_ENV) )|secrets: inherit/,
+    )
+  })
+
+  test.each(callers)('%s reads only variables that the instructions name', (file) => {
+    const instructions = `${textOf('workflows/README.md').split('\n|')[0]}${textOf(file).split('\nname:')[0]}`
+    const names = [...Object.keys(VARS), ...(textOf(file).match(/(?<=vars\.)\w+/g) ?? [])]
+    expect(names.filter((name) => !instructions.includes(name))).toEqual([])
   })
 
   test.each(['up', 'own-machines', 'local'])('cluster-%s passes the secret registries on', (name) => {
@@ -71,9 +78,10 @@ describe('every job', () => {
   })
 
   test.each(jobs.filter(([, job]) => !job.uses))('%s has a timeout', (name, job) => {
-    // Credentials last an hour, unless the action renews them. The gate has none.
-    const mayTakeLong = usesOneOf(job, /actions\/upgrade/) || name.endsWith('ci.yml gate')
-    expect(job['timeout-minutes']).toBeLessThanOrEqual(mayTakeLong ? 360 : 55)
+    // Credentials last an hour, unless the action renews them. Our own long jobs have none.
+    const mayTakeLong =
+      usesOneOf(job, /actions\/upgrade/) || /(ci.yml gate|real-cluster.yml conformance)$/.test(name)
+    expect(job['timeout-minutes']).toBeLessThanOrEqual(mayTakeLong ? 360 : 60)
   })
 
   // Otherwise GitHub rejects the whole run, even if the job would be skipped.
@@ -145,6 +153,18 @@ describe('this repository on GitHub', () => {
     expect(gate?.['timeout-minutes']).toBeGreaterThanOrEqual(2 * Math.max(...minutes) + 10)
   })
 
+  test('a release waits for the six actions on three real servers, with conformance and a command', () => {
+    expect(workflowOf(`${REUSABLE}/ci.yml`).jobs['chain']).toMatchObject({
+      uses: `$/${REUSABLE}/cluster-local.yml`,
+      with: {
+        cloud: 'local',
+        servers: 3,
+        conformance: 'smoke',
+        run: expect.stringContaining('helm install'),
+      },
+    })
+  })
+
   test('only a release has write permissions, after the checks', () => {
     const writers = jobs.filter(([, { permissions }]) => /contents|packages/.test(written(permissions)))
     expect(writers.map(([name, { needs }]) => [name, needs])).toEqual([
@@ -177,32 +197,13 @@ describe('a workflow that makes a cluster', () => {
     ])
   })
 
-  /** The errors of the first step, which fails if there are any. */
-  function refusalsOf(file: string, env: object) {
-    const script = Object.values(workflowOf(file).jobs)[0].steps[0].run
-    const { status, stdout } = spawnSync('bash', ['-eo', 'pipefail', '-c', script], {
-      env: { PATH: process.env['PATH'], GITHUB_OUTPUT: '/dev/null', ...env },
-      encoding: 'utf8',
-    })
-    const errors = stdout.match(/(?<=^::error::).*/gm) ?? []
-    expect(status).toBe(errors.length ? 1 : 0)
-    return errors
-  }
-
-  test.each(makers)('%s refuses drills that can’t run before it creates anything', (file) => {
-    const DRILLS = DRILL_NAMES.map((name) => `- ${name} # a comment`).join('\n')
-    expect(refusalsOf(file, { DRILLS })).toEqual([])
-    expect(refusalsOf(file, { DRILLS, SERVERS: '1' }).map((line) => line.split(' ')[1])).toEqual(NEEDS_PEERS)
-    expect(refusalsOf(file, { DRILLS: '[lose-agent, loose-leader]' })).toEqual([
-      expect.stringContaining('"loose-leader"'),
-    ])
-  })
-
-  test.each([
-    [{ CLOUD: 'aws' }, /^cloud: /],
-    [{ CLOUD: 'local', SPEED: '50' }, /^speed: /],
-  ])('cluster-local refuses %j', (env, error) => {
-    expect(refusalsOf(`${REUSABLE}/cluster-local.yml`, env)).toEqual([expect.stringMatching(error)])
+  test.each(makers)('%s validates all that it passes to verify-ha, right after the checkout', (file) => {
+    const all = Object.values(workflowOf(file).jobs)[0].steps
+    const passed = Object.keys(all.find(({ id }) => id === 'verify-ha').with)
+    expect(all[1].uses).toBe('$/actions/check-inputs')
+    expect(['cluster-name', 'aws-region', 'html-path', ...Object.keys(all[1].with)]).toEqual(
+      expect.arrayContaining(passed),
+    )
   })
 
   // GitHub gives a cancelled job five minutes in total, for all of its steps.
@@ -210,7 +211,7 @@ describe('a workflow that makes a cluster', () => {
     const [up, down] = ['up', 'teardown'].map((id) => workflowOf(`${REUSABLE}/cluster-up.yml`).jobs[id])
     const uses = (one: Job | undefined) => one?.steps.flatMap(({ uses: path }) => ownPath(path ?? '') ?? [])
     expect([uses(up), uses(down)]).toEqual([
-      [...SIX, 'kubeconfig', 'diagnose'].map((name) => `actions/${name}`),
+      ['check-inputs', ...SIX, 'kubeconfig', 'run-command', 'diagnose'].map((name) => `actions/${name}`),
       ['actions/teardown'],
     ])
     const upload = { uses: expect.stringMatching(/^actions\/upload-artifact@/) }
@@ -253,6 +254,13 @@ describe('every step', () => {
       : /^\$\/(actions\/[a-z0-9-]+|\.github\/workflows\/[a-z0-9-]+\.yml)$/
     expect(uses).toMatch(ownPath(uses) ? ours : /@[0-9a-f]{40}$/)
   })
+
+  test.each(steps.filter(([, { uses }]) => uses?.startsWith('actions/upload-artifact')))(
+    '%s survives a failed upload',
+    (_, one) => {
+      expect(one['continue-on-error']).toBe(true)
+    },
+  )
 
   test('pinned actions have a comment with the version, which is the same everywhere', () => {
     const pins = [...workflows, ...composites].flatMap((file) => [

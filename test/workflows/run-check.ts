@@ -12,7 +12,7 @@ import { writeWorkflow } from './repositories.ts'
 import { VARS } from './stubbed.ts'
 
 /** Runs pr-status-check in a second repository, with the committed bundles. `workflow` replaces its text. @returns also the last status */
-async function runCheck({ workflow, config, files, from, enter, env }) {
+async function runCheck({ workflow, config, files, from, enter, env, secrets }) {
   const real = startReal()
   const api = await startGithubApi({ tokens: { 'token-that-writes': 'write' } })
   const closeRelay = enter && (await relayInto(enter, api.url))
@@ -28,6 +28,7 @@ async function runCheck({ workflow, config, files, from, enter, env }) {
       token: 'token-that-writes',
       payload: pullRequest({ repository: from }),
       enter,
+      secrets,
       env: { ...env, GITHUB_API_URL: api.url, AWS_EC2_METADATA_DISABLED: 'true' },
     })
     const { state, description } = api.statuses.at(-1) ?? {}
@@ -77,7 +78,7 @@ export async function checkOnAws(workflow, prepare = (_cloud) => {}) {
       config: { ...config, agents: 1, 'health-check': 'classic' },
       env: {
         AWS_ENDPOINT_URL: cloud.endpoint,
-        STAND_IN_SESSIONS: JSON.stringify({ [VARS.RKE2_ROLE]: session }),
+        STAND_IN_SESSIONS: JSON.stringify({ [VARS.RKE2_PR_ROLE]: session }),
       },
     })
     expect(cloud.calls.get('RunInstances') ? cloud.world.instances.size : run.log).toBe(4)

@@ -31,11 +31,11 @@ test('a sweep that fails fails the run', async () => {
 })
 
 test('a missing role is an error', async () => {
-  const { actions, annotations, exitCode } = await stubbed.run({
+  const { actions, log, exitCode } = await stubbed.run({
     workflow: 'scheduled-teardown',
     event: 'schedule',
     vars: {},
   })
   expect({ actions, exitCode }).toEqual({ actions: [], exitCode: 1 })
-  expect(annotations).toContainEqual(expect.stringContaining('no role to assume'))
+  expect(log).toContain('Not authorized')
 })

@@ -22,12 +22,13 @@ const asExpression = (value) => {
  */
 export function inlinedCheck(cloud, change = (_steps) => {}): string {
   const caller = parse(textOf('workflows/pr-status-check.yml'))
-  const { uses, with: given, needs, if: condition } = caller.jobs[cloud]
+  const { uses, with: given, secrets, needs, if: condition } = caller.jobs[cloud]
   const called = parse(forAct(textOf(ownPath(uses))))
   const inputOf = (name) => asExpression(given[name] ?? called.on.workflow_call.inputs[name].default)
   const { teardown, ...main } = JSON.parse(
     JSON.stringify(called.jobs)
       .replaceAll(/(?<![\w.])inputs\.([\w-]+)/g, (_, name) => inputOf(name))
+      .replaceAll(/\$\{\{ secrets\.([\w-]+) \}\}/g, (_, name) => secrets[name] ?? '')
       .replaceAll('needs.up.', `needs.${cloud}.`),
   )
   caller.jobs[cloud] = { ...Object.values(main)[0], needs, if: condition }

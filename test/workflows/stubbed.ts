@@ -5,11 +5,12 @@ import { type GithubApi, startGithubApi } from '../github-api/github-api.ts'
 import { runWorkflow, type WorkflowRun } from './act.ts'
 import type { Run } from './act-log.ts'
 import { copyOurs, localRepositories, makeCaller, stubActions } from './repositories.ts'
+import { ROLES } from './roles.ts'
 
 // A run takes less than a second, but the first one on a new machine downloads act and Node.
 
-/** The repository variables that the workflows need for AWS. */
-export const VARS = { RKE2_ROLE: 'arn:aws:iam::123456789012:role/ci', AWS_REGION: 'eu-west-1' }
+/** The repository variables that workflows/README.md names for AWS. */
+export const VARS = { ...ROLES, AWS_REGION: 'eu-west-1' }
 
 /** A call of one of our actions by a workflow. */
 interface Call {
@@ -25,9 +26,9 @@ export interface Stubbed {
   api: GithubApi
   /** A repository with copies of our caller workflows. */
   caller: string
-  /** Runs a workflow of the caller; `fail` names the actions that fail in it. */
+  /** Runs a workflow of the caller; `fail` names the actions that fail in it. `calls` leaves out check-inputs. */
   run(
-    options: Pick<WorkflowRun, 'workflow' | 'event'> & Partial<WorkflowRun>,
+    options: Pick<WorkflowRun, 'workflow' | 'event'> & Partial<WorkflowRun> & { outputs?: object },
     fail?: readonly string[],
   ): Promise<Run & { calls: Call[]; actions: string[] }>
   close(): Promise<void>
@@ -65,7 +66,10 @@ export async function startStubbed(keep: readonly string[] = []): Promise<Stubbe
           RECORD_OUTPUTS: JSON.stringify({
             cluster: report,
             'verify-ha': report,
+            'invite-machines': { cluster: '{}' },
+            'provision-nodes': { cluster: '{}' },
             'node-logs': { directory: site },
+            ...options.outputs,
           }),
           RECORD_FAIL: fail.join(','),
           GITHUB_API_URL: api.url,
@@ -86,3 +90,4 @@ const readCalls = (record: string) =>
     .split('\n')
     .filter(Boolean)
     .map((line) => JSON.parse(line) as Call)
+    .filter(({ action }) => action !== 'check-inputs')

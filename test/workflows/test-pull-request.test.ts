@@ -6,6 +6,7 @@ import { pullRequestWorkflow } from '../../src/decisions/setup/instructions.ts'
 import { SHOP } from '../security/stack.ts'
 import { pullRequest } from './pull-request.ts'
 import { writeWorkflow } from './repositories.ts'
+import { ROLES } from './roles.ts'
 import { type Stubbed, startStubbed } from './stubbed.ts'
 import { textOf } from './workflow-files.ts'
 
@@ -52,7 +53,7 @@ test.each([
 ])(
   'the variant for AWS uses the role for pull requests, for trusted authors only: %j',
   async (author, made) => {
-    const vars = { RKE2_PR_ROLE: 'arn:aws:iam::123456789012:role/pr', AWS_REGION: 'eu-west-1' }
+    const vars = { RKE2_PR_ROLE: ROLES.RKE2_PR_ROLE, AWS_REGION: 'eu-west-1' }
     const { calls, exitCode } = await run('on-aws', author, vars)
     expect([exitCode, calls.map(({ inputs, credentials }) => [inputs['cloud'], credentials])]).toEqual([
       0,

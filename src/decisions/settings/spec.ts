@@ -119,6 +119,8 @@ const withoutUselessTaints = (whole: Complete): Complete =>
   whole.agents === 0 && !whole.isolate ? { ...whole, 'server-taints': [] } : whole
 
 interface Config {
+  /** As the file has them. */
+  readonly written: YamlObject
   readonly values: Values
   readonly invalid: ReadonlySet<string>
   readonly faults: readonly Fault[]
@@ -130,7 +132,8 @@ const configScalar: ScalarReader = (source, [key = '', ...path], document) => {
   return readScalar && path.length ? readScalar(source, path, document) : source
 }
 
-function readConfig(text: string): Config | { fault: string } {
+/** Validates each setting of a config file by itself. */
+export function readConfig(text: string): Config | { fault: string } {
   const yaml = yamlObject(text, configScalar)
   if ('fault' in yaml) return yaml
   const fault = foreignConfigFault(yaml.value)
@@ -144,7 +147,12 @@ function readConfig(text: string): Config | { fault: string } {
     if ('value' in read) values[key] = read.value
     return 'faults' in read ? read.faults : []
   })
-  return { values, invalid: new Set(Object.keys(yaml.value).filter((key) => !(key in values))), faults }
+  return {
+    written: yaml.value,
+    values,
+    invalid: new Set(Object.keys(yaml.value).filter((key) => !(key in values))),
+    faults,
+  }
 }
 
 const schemas = new Map<string, z.ZodType>(Object.entries(settings))

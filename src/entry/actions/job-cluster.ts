@@ -1,6 +1,6 @@
 import type * as z from 'zod'
 import { type YamlObject, yamlObject } from '../../decisions/values/yaml-object.ts'
-import { type JobCluster, readJobClusters } from '../../platform/github/job-clusters.ts'
+import { IN_WORKFLOW_COMMAND, type JobCluster, readJobClusters } from '../../platform/github/job-clusters.ts'
 import { jobDirectory } from '../../platform/github/job-files.ts'
 import { newClusterName } from '../../platform/github/new-cluster-name.ts'
 import type { WithoutName } from '../../runtime/define-action.ts'
@@ -46,6 +46,15 @@ export function selectCluster(
   const region = given('aws-region') ?? ('aws-region' in config ? undefined : cluster.region)
   return filled({ 'cluster-name': cluster.name, ...(region && { 'aws-region': region }) })
 }
+
+/** The cluster may be one that lasts, so a command that deletes or restarts its machines still needs the name. */
+const USES_CLUSTER = ['load', 'exec', 'kubeconfig', 'verify', 'backup']
+
+/** The command of a reusable workflow is written for that workflow's cluster, and doesn't know its name. */
+export const inWorkflow = <Some extends { name: string }>(command: Some, env: NodeJS.ProcessEnv): Some =>
+  env[IN_WORKFLOW_COMMAND] && USES_CLUSTER.includes(command.name)
+    ? { ...command, withoutName: 'any' }
+    : command
 
 /** An expression with a typo is empty too, so a missing name never selects a cluster that may outlive the job, except to read it. */
 function onlyCluster(clusters: readonly JobCluster[], withoutName: WithoutName): JobCluster | undefined {

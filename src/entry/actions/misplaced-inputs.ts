@@ -9,9 +9,9 @@ import { allActions } from '../all-actions.ts'
 
 type Action = Pick<ActionDefinition, 'id' | 'inputs'>
 
-// `plan` has the inputs of the root action, and applies none.
+// `plan` and `check-inputs` have the inputs of other actions, and apply none.
 const ACTIONS: readonly Action[] = [
-  ...allActions.filter(({ id }) => id !== 'plan'),
+  ...allActions.filter(({ id }) => id !== 'plan' && id !== 'check-inputs'),
   localCloud,
   { id: 'report-status', inputs: reportStatusInputs },
 ]

@@ -81,7 +81,11 @@ async function runStep(action: ActionDefinition, kit: Kit<string>, env: NodeJS.P
 const mayProtectUnnamed = (
   { inputs, withoutName }: ActionDefinition,
   values: Readonly<Record<string, string>>,
-) => 'ttl' in inputs.shape && withoutName !== 'plan' && !values['cluster-name']?.trim()
+) =>
+  'ttl' in inputs.shape &&
+  'cluster-name' in inputs.shape &&
+  withoutName !== 'plan' &&
+  !values['cluster-name']?.trim()
 
 const refusingProtect = (schema: z.ZodObject, { config }: SelectedCluster): z.ZodObject =>
   schema.refine(({ protect = flag.safeParse(config['protect']).data }) => protect !== true, {

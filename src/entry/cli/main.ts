@@ -8,7 +8,7 @@ import { useLocalAdvice } from '../../runtime/advice.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { surviveLostOutput } from '../../runtime/lost-output.ts'
 import { useWording } from '../../runtime/next-step.ts'
-import { selectCluster } from '../actions/job-cluster.ts'
+import { inWorkflow, selectCluster } from '../actions/job-cluster.ts'
 import { parseCommandLine } from './command-line.ts'
 import { commandWording } from './command-wording.ts'
 import { type Command, commands } from './commands.ts'
@@ -97,7 +97,7 @@ async function runCommand(command: Command, args: readonly string[]): Promise<nu
   const { json, plain, help: _, ...typed } = values
   const localCloud = 'aws-region' in command.inputs && enterJobCloud(process.env)
   useLocalAdvice(Boolean(localCloud), { isCommand: true })
-  const selected = selectCluster(command, typed, process.env)
+  const selected = selectCluster(inWorkflow(command, process.env), typed, process.env)
   const given = localCloud ? withLocalProfile(command.inputs, selected) : selected.values
   useWording(
     commandWording(command.name, command.word === 'cluster-name' ? given['cluster-name'] : undefined),

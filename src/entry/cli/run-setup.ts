@@ -98,7 +98,7 @@ const checkUpdate = (deployment: Deployment, region: string): Promise<string | u
 
 function instructions(deployment: Deployment): string {
   const { file, path, branch, account, region, gitlab } = deployment
-  const { stack, mainRole } = setupNames(deployment)
+  const { stack, mainRole, pullRequestRole } = setupNames(deployment)
   const workflow = pullRequestWorkflow(deployment)
   const sweep = sweepWorkflow(deployment)
   const variables = [
@@ -106,7 +106,8 @@ function instructions(deployment: Deployment): string {
     `To print the roles: aws cloudformation describe-stacks --stack-name ${stack}${region ? ` --region ${region}` : ''} --query 'Stacks[0].Outputs'`,
   ]
   const subjects = [...trustedSubjects(deployment, branch ?? DEFAULT_BRANCH), ...trustedSubjects(deployment)]
-  const role = account ? `arn:${account.partition}:iam::${account.account}:role/${mainRole}` : mainRole
+  const arnOf = (role: string) =>
+    account ? `arn:${account.partition}:iam::${account.account}:role/${role}` : role
   return `${[
     `Wrote ${file}, with the roles for ${path}. Nothing has changed in AWS yet.`,
     `The roles trust jobs whose OIDC token has one of these subjects. AWS is case-sensitive, so check that ${gitlab ? 'GitLab' : 'GitHub'} spells the name exactly like this:`,
@@ -119,7 +120,12 @@ function instructions(deployment: Deployment): string {
     `3. ${gitlab ? `Add this to the include of ${sweep.path}, and schedule an hourly pipeline for the default branch` : `Save this as ${sweep.path} on the default branch`}. The sweep deletes what has expired, and enforces PullRequestHours. Each region needs its own.`,
     sweep.text,
     ...(account ? [] : [variables.join('\n')]),
-    `Runs on ${branch ? `the branch ${branch}` : `the default branch (${DEFAULT_BRANCH}, unless you set --branch)`} use the role ${role}. Our workflows read its ARN from the variable RKE2_ROLE.`,
+    `Runs on ${branch ? `the branch ${branch}` : `the default branch (${DEFAULT_BRANCH}, unless you set --branch)`} use the role ${arnOf(mainRole)}. Our workflows read its ARN from the variable RKE2_ROLE.`,
+    ...(gitlab
+      ? []
+      : [
+          `Pull requests use the role ${arnOf(pullRequestRole)}. Our workflows read its ARN from RKE2_PR_ROLE, and the region from AWS_REGION.`,
+        ]),
     'With Terraform, deploy it like this instead, with any other limit in parameters. If the account already has the OIDC provider, add the parameter ProviderOwner = "other".',
     terraformResource(deployment),
   ].join('\n\n')}\n`

@@ -19,6 +19,7 @@ export const nodeLogs = defineOperation({
   withoutName: 'any',
   outputs: {
     directory: 'Directory with summary.txt, and for each node <node>/node.log, pods.log and machine.json.',
+    cause: 'Why applications don’t work, in one line, for a commit status. Empty if no cause was found.',
     archive: 'Path of a .tar.gz of all the files, for a bug report.',
   },
   run: async (given, kit): Promise<unknown> => (await import('./logs.ts')).runNodeLogs(given, kit),

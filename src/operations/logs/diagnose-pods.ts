@@ -15,6 +15,8 @@ import { CLUSTER_FOLDER } from './diagnosis-files.ts'
 export interface PodDiagnosis {
   /** Text for the log and summary.txt. */
   readonly lines: readonly string[]
+  /** The first finding in one line, if it is a cause. */
+  readonly cause?: string | undefined
   readonly markdown: string
   /** Files for the folder of the cluster. */
   readonly files: CollectedFiles['files']
@@ -47,6 +49,7 @@ export async function diagnosePods(
           : []),
         ...report.logs.filter(({ cut, fault }) => cut || fault).map((log) => `  ${logTitle(log)}`),
       ],
+      cause: report.hasCause ? report.problems[0]?.title.replace(/\s+/g, ' ') : undefined,
       markdown: workloadSummary(clusterName, report),
       files: [...files, ['workloads.json', JSON.stringify({ ...scene, logs: [] })]],
     }

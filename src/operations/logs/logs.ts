@@ -28,7 +28,7 @@ type Inputs = Pick<Settings, 'cluster-name' | 'aws-region'> & Partial<Pick<Setti
 
 export async function runNodeLogs(
   { 'cluster-name': cluster, 'aws-region': region, 'logs-of': logsOf = [] }: Inputs,
-  kit: Kit<'directory' | 'archive'>,
+  kit: Kit<'directory' | 'archive' | 'cause'>,
 ): Promise<void> {
   const context = openContext({ clusterName: cluster, awsRegion: region }, kit)
   const { aws, runner } = context
@@ -41,6 +41,7 @@ export async function runNodeLogs(
     await writeDiagnoses(directory, cluster, found)
     kit.output('directory', directory)
     pods = await diagnosePods(context, found, logsOf, kit.env)
+    if (pods.cause) kit.output('cause', pods.cause)
     found = await addWholeLogs(runner, directory, found, scoped)
     await writeTexts(join(directory, CLUSTER_FOLDER), pods.files)
     await writeDiagnoses(directory, cluster, found, pods.lines)

@@ -29,6 +29,9 @@ const jobCluster = z.object({
 /** A cluster that a step of this GitHub job has brought up. */
 export type JobCluster = z.output<typeof jobCluster>
 
+/** A variable that is set for the input `run` of the reusable workflows. */
+export const IN_WORKFLOW_COMMAND = 'RKE2_ACTION_IN_RUN'
+
 const FILE = 'clusters.json'
 
 /** The clusters of this job, the oldest first. None outside of a job, or if the file can't be read. */

@@ -71,10 +71,7 @@ const PASSED_CHECKS = 'passed its checks, but '
 function healthOf(report: Report): string {
   const { verdict, findings, topology } = report
   const failed = namesOf(findings, ({ status }) => status === 'fail')
-  const unchecked = namesOf(
-    findings,
-    ({ detail, skippedUntil }) => detail === NOT_CHOSEN || skippedUntil !== undefined,
-  )
+  const unchecked = leftOut(findings)
   const change = conclusionOfChange(findings, topology)
   if (change) return change
   if (verdict === 'fail') {
@@ -84,26 +81,37 @@ function healthOf(report: Report): string {
     const result = unchecked.includes('etcd') ? 'failed the selected checks' : 'is not highly available'
     return `${result}: ${failed.join(', ') || 'nothing was checked'}`
   }
-  return describePass(report, unchecked)
+  return describePass(report)
 }
 
-/** @param unchecked the checks that the user has left out */
-function describePass(report: Report, unchecked: readonly string[]): string {
-  const { findings, topology } = report
-  // Any other warning is advice.
-  const warned = namesOf(findings, ({ reducesAvailability }) => reducesAvailability === true)
+/** The checks that the user has left out. */
+const leftOut = (findings: readonly Finding[]) =>
+  namesOf(findings, ({ detail, skippedUntil }) => detail === NOT_CHOSEN || skippedUntil !== undefined)
+
+/** Any other warning is advice. */
+const seriousWarnings = (findings: readonly Finding[]) =>
+  namesOf(findings, ({ reducesAvailability }) => reducesAvailability === true)
+
+/** What limits a pass: `not checked: conformance, disk` and `warnings: zones`. */
+export function caveatsOf(report: Report): string[] {
+  const { findings } = report
   const gates = describeSkippedGates(report)
   const prevented = namesOf(findings, ({ status, untested }) => status === 'skip' && Boolean(untested))
-  const others = [...unchecked, ...prevented].filter((name) => !gates.includes(name))
-  const caveats = [
+  const others = [...leftOut(findings), ...prevented].filter((name) => !gates.includes(name))
+  return [
     ...caveatOf('not checked', [
       ...gates,
       ...(others.length > MOST_NAMES ? [`${others.length} others`] : others),
     ]),
-    ...caveatOf('warnings', warned),
+    ...caveatOf('warnings', seriousWarnings(findings)),
   ]
+}
+
+function describePass(report: Report): string {
+  const { findings, topology } = report
+  const caveats = caveatsOf(report)
   const servers = topology.filter(({ role }) => role === 'server').length
-  const isWhole = !unchecked.length && !warned.length
+  const isWhole = !leftOut(findings).length && !seriousWarnings(findings).length
   if (isWhole && findings.some(({ detail }) => detail === ISOLATED))
     return withCaveats('has a healthy control plane', ['isolated: no workloads', ...caveats])
   if (isWhole && servers === 1)

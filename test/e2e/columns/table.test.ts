@@ -16,8 +16,18 @@ test('the table that is committed has both columns of every row, equal or with t
 test('every action on one cluster has a row', () => {
   // The root action is the one that is killed while it provisions and joins; sweep is of many clusters, plan and bake-image of none.
   // save has light-saved.test.ts, load-images has light-images.test.ts, and exec does not use the control plane.
-  // Others have a cluster of their own: see api-access, own-machines and light-day-two.test.ts.
-  const elsewhere = ['backup', 'kubeconfig', 'invite-machines', 'list', 'recover', 'scale', 'upgrade']
+  // Others have a cluster of their own: see api-access, own-machines, light-day-two.test.ts and test/workflows.
+  const elsewhere = [
+    'check-inputs',
+    'run-command',
+    'backup',
+    'kubeconfig',
+    'invite-machines',
+    'list',
+    'recover',
+    'scale',
+    'upgrade',
+  ]
   const doors = allActions
     .map(({ id }) => id)
     .filter(

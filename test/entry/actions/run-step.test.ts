@@ -156,14 +156,15 @@ test.each(['upgrade', 'verify-ha', 'recover'])(
   },
 )
 
-test.each(allActions.filter(({ withoutName }) => withoutName !== 'create').map(({ id }) => id))(
-  '%s with cloud: local doesn’t run without a local cloud, and neither with a misspelt cloud',
-  async (id) => {
-    const run = (cloud) => job().step(id, { 'cluster-name': 'prod', cloud })
-    await expect(run('local')).rejects.toFailWith('local-cloud-missing')
-    await expect(run('Local')).rejects.toFailWith('inputs-invalid', 'cloud: must be aws or local')
-  },
-)
+test.each(
+  allActions
+    .filter(({ inputs, withoutName }) => 'aws-region' in inputs.shape && withoutName !== 'create')
+    .map(({ id }) => id),
+)('%s with cloud: local doesn’t run without a local cloud, and neither with a misspelt cloud', async (id) => {
+  const run = (cloud) => job().step(id, { 'cluster-name': 'prod', cloud })
+  await expect(run('local')).rejects.toFailWith('local-cloud-missing')
+  await expect(run('Local')).rejects.toFailWith('inputs-invalid', 'cloud: must be aws or local')
+})
 
 test('provision-nodes has the local defaults and refusals of the root action, and later steps may repeat the cloud', async () => {
   const { env, step } = job()

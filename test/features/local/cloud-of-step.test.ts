@@ -8,5 +8,10 @@ test('only what never calls the job’s AWS account lacks aws-region', () => {
     ...allActions.filter(({ inputs }) => !('aws-region' in inputs.shape)).map(({ id }) => id),
     ...commands.filter(({ inputs }) => !('aws-region' in inputs)).map(({ name }) => name),
   ]
-  expect(without.sort((a, b) => a.localeCompare(b))).toEqual(['local', 'report'])
+  expect(without.sort((a, b) => a.localeCompare(b))).toEqual([
+    'check-inputs',
+    'local',
+    'report',
+    'run-command',
+  ])
 })

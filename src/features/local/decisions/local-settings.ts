@@ -131,7 +131,8 @@ export function describeLocalInput(input: string): string {
   ]).join('; ')
 }
 
-const MACHINE_KEYS = ['instance-type', 'architecture', 'capacity-type', 'image']
+/** The keys of a node group that choose its machines on AWS. */
+export const MACHINE_KEYS = ['instance-type', 'architecture', 'capacity-type', 'image']
 
 const PARTLY_DIFFERENT: Readonly<Record<string, string>> = {
   'node-groups': `no ${MACHINE_KEYS.map((key) => `\`${key}\``).join(', ')}`,

@@ -1,4 +1,4 @@
-# Stands in for actions/upload-artifact, which can't be fetched here. What is uploaded must be there, and its name be free in the
+# Stands in for actions/upload-artifact, which can't be fetched here. The first path must exist, and the name be free in the
 # whole run: each run of a test has a directory for that.
 name: Upload an artifact (stand-in)
 description: Lists what would be uploaded.
@@ -22,9 +22,8 @@ runs:
         ARCHIVE: ${{ inputs.archive }}
       run: |
         mapfile -t paths < <(grep . <<<"$FILES")
-        for path in "${paths[@]:-}"; do
-          [ -e "$path" ] || { echo "::error::nothing to upload at $path"; exit 1; }
-        done
+        [ -z "${STAND_IN_QUOTA_FULL:-}" ] || { echo "::error::Artifact storage quota has been hit"; exit 1; }
+        [ -e "${paths[0]:-}" ] || { echo "::error::nothing to upload at $FILES"; exit 1; }
         [ "$ARCHIVE" = true ] || NAME=$(basename "$FILES")
         # act has no check runs, but a directory of its own for each job.
         NAME=${NAME//CHECK-RUN-ID/$(cksum <<<"$RUNNER_TEMP" | cut -d ' ' -f 1)}
@@ -34,5 +33,5 @@ runs:
           echo "::error::(409) Conflict: an artifact with this name already exists on the workflow run: $NAME"
           exit 1
         }
-        echo "::notice::uploaded $NAME: $(find "${paths[@]}" -type f -printf '%f ')"
+        echo "::notice::uploaded $NAME: $(find "${paths[@]}" -type f -printf '%f ' 2>/dev/null)"
         echo "url=https://github.com/octo/caller/actions/runs/1/artifacts/$NAME" >>"$GITHUB_OUTPUT"

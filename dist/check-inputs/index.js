@@ -1,0 +1,2 @@
+import { main, checkInputs } from '../index.js'
+await main(checkInputs)

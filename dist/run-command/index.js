@@ -1,0 +1,2 @@
+import { main, runCommand } from '../index.js'
+await main(runCommand)

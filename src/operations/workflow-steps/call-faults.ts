@@ -1,0 +1,61 @@
+import type { Fault, Settings } from '../../decisions/settings/settings.ts'
+import { readConfig, specOf } from '../../decisions/settings/spec.ts'
+import { compact } from '../../runtime/compact.ts'
+import { step } from '../../runtime/next-step.ts'
+import { isText, textOrFile } from '../../runtime/read-text-file.ts'
+import { verifyFaults } from '../../verify/verify-inputs.ts'
+import type { CallInputs } from './call-inputs.ts'
+
+type Call = Partial<CallInputs>
+
+/** The settings of the input `config`, each validated by itself. provision-nodes validates their combinations. */
+export function readCallConfig(input: string | undefined) {
+  const file = input ? textOrFile(input) : { text: '' }
+  const config = 'fault' in file ? file : readConfig(file.text)
+  const { written, values, faults } =
+    'fault' in config
+      ? { written: {}, values: {}, faults: [{ input: 'config', message: config.fault }] }
+      : config
+  return { written, settings: values as Partial<Settings>, faults }
+}
+
+/** What contradicts itself in a call of a reusable workflow, or would only be refused once the cluster exists. @param event GitHub's name for it */
+export function callFaults(call: Call, event = ''): Fault[] {
+  const { settings, faults } = readCallConfig(call.config)
+  const isLocal = call.cloud === 'local'
+  const servers = Number(call.servers) > 0 ? Number(call.servers) : (settings.servers ?? (isLocal && 1))
+  const isUnreviewed = /^(pull_request|merge_group)/.test(event) && !isText(call.config ?? '')
+  return compact([
+    ...faults,
+    ...verifyFaults({ ...call, servers }),
+    ...liftedBounds(call, settings, isUnreviewed),
+    isLocal &&
+      call.speed &&
+      call.speed !== '20' && {
+        input: 'speed',
+        message: 'only a simulation has a speed. Remove it, or set cloud: simulated',
+      },
+    call.conformance === 'certified' && {
+      input: 'conformance',
+      message: `certified takes hours, and this job has one. Run ${step('verify-ha')} in a job of your own`,
+    },
+  ])
+}
+
+/** The inputs override `ttl` and `teardown` in config, but these settings would override the inputs. */
+function liftedBounds({ teardown, ttl }: Call, settings: Partial<Settings>, isUnreviewed: boolean): Fault[] {
+  const isTemporary = teardown === 'always'
+  const longest = isUnreviewed ? (ttl ?? (isTemporary ? specOf({}).ttl : undefined)) : undefined
+  return compact([
+    settings.protect &&
+      (isTemporary || longest !== undefined) && {
+        input: 'config: protect',
+        message: `would keep the cluster, but the workflow sets ${isTemporary ? 'teardown: always' : 'ttl'}. Remove it`,
+      },
+    longest !== undefined &&
+      (settings['hold-on-failure'] ?? 0) > longest && {
+        input: 'config: hold-on-failure',
+        message: `must be at most ${Math.floor(longest / 60)}m, the workflow’s ttl`,
+      },
+  ])
+}

@@ -1,0 +1,50 @@
+import * as z from 'zod'
+import { defineOperation } from '../../entry/define-operation.ts'
+import { failureOutput } from '../../entry/outputs.ts'
+import { inputRules } from '../../runtime/inputs.ts'
+import { callFaults } from './call-faults.ts'
+import { callInputs, runEnv } from './call-inputs.ts'
+
+// Steps that the reusable workflows share. They are actions, because a called workflow has no other way to run our code.
+
+inputRules.add(callInputs, {
+  rules: (values, { invalid }) =>
+    callFaults(
+      Object.fromEntries(Object.entries(values).filter(([name]) => !invalid.includes(name))),
+      process.env['GITHUB_EVENT_NAME'],
+    ),
+})
+
+export const checkInputs = defineOperation({
+  id: 'check-inputs',
+  name: 'Check the inputs of a reusable workflow',
+  description:
+    'Validates a call of cluster-up, cluster-own-machines or cluster-local before anything is created.',
+  icon: 'check-square',
+  inputs: callInputs,
+  outputs: {
+    config:
+      'With cloud: local, the path of a copy of config without the settings that only AWS has. Empty if it has none.',
+    'logs-of': 'The setting of this name in config.',
+    deadline: 'When the job’s command must end, so that time is left for a diagnosis. In UTC.',
+    ...failureOutput,
+  },
+  run: async (given, kit): Promise<unknown> => (await import('./prepare-job.ts')).prepareJob(given, kit),
+})
+
+export const runCommand = defineOperation({
+  id: 'run-command',
+  name: 'Run the command of a reusable workflow',
+  description: 'Runs a command on the runner, with secret variables and a time limit.',
+  icon: 'terminal',
+  inputs: z.object({
+    run: z.string().describe('A command for bash, which runs with -e -o pipefail.'),
+    'run-env': runEnv,
+    deadline: z.iso
+      .datetime()
+      .transform(Date.parse)
+      .describe('When the command is stopped, such as 2027-01-02T12:00:00Z.'),
+  }),
+  outputs: { 'timed-out': 'true if the command was stopped at the deadline.' },
+  run: async (given, kit): Promise<unknown> => (await import('./run-command.ts')).runUntil(given, kit),
+})

@@ -1,0 +1,33 @@
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { timeTag } from '../../decisions/state/tags.ts'
+import { writeYaml } from '../../decisions/values/write-yaml.ts'
+import { configForRunner } from '../../features/local/decisions/config-for-runner.ts'
+import type { Kit } from '../../runtime/define-action.ts'
+import { withPath } from '../../runtime/write-fault.ts'
+import { readCallConfig } from './call-faults.ts'
+import type { CallInputs } from './call-inputs.ts'
+
+// The job and its credentials end after 60 minutes. A job that runs into its timeout is cancelled, and diagnoses nothing.
+const COMMAND_ENDS_MS = 55 * 60_000
+
+/** Sets what the later steps of a reusable workflow need, once its inputs are valid. */
+export async function prepareJob(
+  { cloud, speed, config }: CallInputs,
+  { clock, log, output, tempDirectory }: Kit<'config' | 'logs-of' | 'deadline'>,
+): Promise<void> {
+  const { written, settings } = readCallConfig(config)
+  output('deadline', timeTag(clock.now() + COMMAND_ENDS_MS))
+  output('logs-of', (settings['logs-of'] ?? []).join(', '))
+  // Only cluster-local has a speed.
+  if (speed && !cloud)
+    log.notice(
+      'This run verifies a simulation, which passes settings that a real RKE2 refuses. For a real cluster, pass cloud: local and servers: 3 to cluster-local. To keep the simulation, pass cloud: simulated.',
+    )
+  const { kept, leftOut } = configForRunner(written)
+  if (cloud !== 'local' || !leftOut.length) return
+  const path = join(tempDirectory, 'config-for-runner.yaml')
+  await withPath(path, () => writeFile(path, writeYaml(kept), { mode: 0o600 }))
+  log.notice(`The runner leaves out these settings of config, which only apply on AWS: ${leftOut.join(', ')}`)
+  output('config', path)
+}
