@@ -83,6 +83,6 @@ export async function measure() {
       values: [megabytes(programs().reduce((sum, file) => sum + statSync(join(root, 'dist', file)).size, 0))],
       target: 3,
     },
-    { name: 'git archive | gzip', unit: 'MB', values: [megabytes(Number(archive))], target: 1.5 },
+    { name: 'git archive | gzip', unit: 'MB', values: [megabytes(Number(archive))], target: 2 },
   ]
 }

@@ -34,7 +34,7 @@ test('a missing role is an error', async () => {
   const { actions, log, exitCode } = await stubbed.run({
     workflow: 'scheduled-teardown',
     event: 'schedule',
-    vars: {},
+    vars: { AWS_REGION: 'eu-west-1' },
   })
   expect({ actions, exitCode }).toEqual({ actions: [], exitCode: 1 })
   expect(log).toContain('Not authorized')
