@@ -1,4 +1,5 @@
 import { get } from 'node:http'
+import { setTimeout as sleep } from 'node:timers/promises'
 import * as z from 'zod'
 import type { ObjectList } from '../kubernetes/resources.ts'
 import { agnhostPod } from './agnhost-pod.ts'
@@ -38,7 +39,7 @@ export async function intraPodCommunication(context: TestContext): Promise<void>
   const answers = await Promise.all(
     schedulable.map(async (name, index) => {
       const target = await address(context, `netserver-${index}`)
-      const { responses, errors } = await dial(source, target)
+      const { responses, errors } = await dialOnceListening(source, target)
       if (responses?.[0] === `netserver-${index}`) return []
       return `netserver-${index} (${target} on ${name}) from ${source} on ${first}: ${errors?.join() ?? 'no answer'}`
     }),
@@ -59,6 +60,15 @@ function address({ api, namespace, eventually }: TestContext, name: string): Pro
     )
     return status.phase === 'Running' ? status.podIP : undefined
   })
+}
+
+/** A pod runs a moment before it listens. Upstream's test waits for a readiness probe. */
+async function dialOnceListening(source: string, target: string): Promise<z.infer<typeof dialed>> {
+  for (let attempt = 1; ; attempt++) {
+    const result = await dial(source, target).catch((error: unknown) => ({ errors: [String(error)] }))
+    if (attempt === 25 || !/refused/i.test(result.errors?.join() ?? '')) return result
+    await sleep(200)
+  }
 }
 
 /** Uses agnhost's /dial: asks the source pod over HTTP to send a request to the target. */
