@@ -12,7 +12,7 @@ const MYPY_PYTHON = '3.9'
 /** What nodes may lack, and vermin misses because it does not infer types. */
 const TOO_NEW = [
   /\.(removeprefix|removesuffix|isascii|is_relative_to|with_stem)\(/,
-  /\bmissing_ok=/,
+  /\bunlink\(missing_ok=/,
   // A type alias is evaluated, unlike an annotation. typing.Dict and the like work.
   /(^\w+ = |\bcast\().*\b(dict|list|set|tuple|type)\[/,
 ]

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Reads which version of RKE2 runs on each server of the cluster, from any of them. Changes nothing.
 source lib/kube.sh
 versions=$(kube --request-timeout=10s get nodes -l node-role.kubernetes.io/control-plane \

@@ -8,11 +8,10 @@ import { defineScript, pythonFunction } from './define-script.ts'
 import { filePart, type NodeFile, readFileParts } from './file-parts.ts'
 import type { NodeAddress, NodeRunner } from './node-runner.ts'
 import { parseNodeJson, unpack } from './node-text.ts'
-import { SECRET_PATTERNS } from './redact-secrets.ts'
+import { REDACT_IN_PYTHON, SECRET_PATTERNS } from './redact-secrets.ts'
 import packCluster from './scripts/logs/pack-cluster.py'
 import packFilesPython from './scripts/logs/pack-files.py'
 import packNode from './scripts/logs/pack-node.py'
-import redactPython from './scripts/logs/redact-secrets.py'
 import packFiles from './scripts/shared/pack-files.sh'
 
 /** Whole logs and state, without secrets. */
@@ -67,7 +66,7 @@ async function collectFiles(
 }
 
 const packScript = (name: string, program: string, id: string, part: number) => {
-  const pack = part === 0 ? pythonFunction('pack_files', redactPython, packFilesPython, program) : ''
+  const pack = part === 0 ? pythonFunction('pack_files', REDACT_IN_PYTHON, packFilesPython, program) : ''
   return defineScript({
     name,
     body: `${pack}${packFiles}`,

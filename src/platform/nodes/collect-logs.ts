@@ -4,9 +4,8 @@ import { printableText } from '../../runtime/printable-text.ts'
 import { defineScript, pythonFunction } from './define-script.ts'
 import type { NodeAddress, NodeRunner, Outcome, Script } from './node-runner.ts'
 import { unpack } from './node-text.ts'
-import { redactSecrets, SECRET_PATTERNS } from './redact-secrets.ts'
+import { REDACT_IN_PYTHON, redactSecrets, SECRET_PATTERNS } from './redact-secrets.ts'
 import packLogs from './scripts/logs/pack-logs.sh'
-import redactPython from './scripts/logs/redact-secrets.py'
 import redactSections from './scripts/logs/redact-sections.py'
 import { NODE_MARK, nodeLogs } from './scripts.ts'
 
@@ -30,7 +29,7 @@ const script = (): Script<z.output<typeof packed>> => {
   return defineScript({
     ...rest,
     settings: { ...settings, SECRETS: SECRET_PATTERNS },
-    body: `${pythonFunction('redact_sections', redactPython, redactSections)}${packLogs}`,
+    body: `${pythonFunction('redact_sections', REDACT_IN_PYTHON, redactSections)}${packLogs}`,
     siblings: { 'node-logs': body },
     answer: packed,
   })

@@ -64,3 +64,6 @@ export const redactSecrets = (text: string): string => redact(SECRETS, text)
 
 /** Replaces only what can't be the text of a message. */
 export const redactUserOutput = (text: string): string => redact(USER_SECRETS, text)
+
+/** For programs that are joined from fragments, which use these names without importing them. */
+export const REDACT_IN_PYTHON = 'import json, os, re\nfrom lib.redaction import redact'

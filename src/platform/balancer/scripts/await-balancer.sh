@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Waits until this server is reached through the floating address, for at most WITHIN seconds. `error` says why it is not.
 source lib/json.sh
 : "${FLOATING:?}" "${WITHIN:?}"

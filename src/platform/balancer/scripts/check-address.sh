@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Checks whether this machine can use the floating address: whether it is in its network, and who has it now. Changes nothing.
 : "${FLOATING:?}" "${PEERS?}"
 

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Reads the state of one machine of the load balancer.
 source lib/json.sh
 : "${FLOATING:?}"

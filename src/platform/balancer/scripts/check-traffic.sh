@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Finds out whether new connections through the load balancer still end at this server. Each API server has its own certificate.
 : "${BALANCER:?}" "${ADDRESSES?}" "${CONNECTIONS:?}"
 

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Configures this machine as one side of the load balancer. nginx tests the new configuration first, and loads it without closing a
 # connection. The services are our own, so an nginx or keepalived that the machine had before keeps its configuration.
 source lib/parameter-store.sh

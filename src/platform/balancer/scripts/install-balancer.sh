@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Installs nginx with its module for TCP, and keepalived, from the system's packages. Remembers which packages are new, so that a teardown
 # removes those and no others. Starts nothing: the services of the packages are not used.
 source lib/own-packages.sh

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Simulates a power loss of this machine of the load balancer for AWAY seconds: keepalived does not announce its end, and nothing answers
 # at the floating address.
 : "${FLOATING:?}" "${AWAY:?}"

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Stores a client certificate for the load balancer's machines in Parameter Store, with its key and the servers' CA. It belongs to no group
 # and no role, so it can only query whether the API is ready. Runs on a server, which has the CA's key.
 source lib/parameter-store.sh

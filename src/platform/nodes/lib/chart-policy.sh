@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Sets what RKE2's helm controller does after a chart has failed. OBJECTS are HelmCharts and HelmChartConfigs as KIND/NAME, and POLICY is `retry` or
 # `abort`. Their CRDs fill a missing policy with `reinstall`, which uninstalls the chart (k3s-io/helm-controller, pkg/crds).
 : "${OBJECTS:?}" "${POLICY:?}"

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # RKE2 reads config.yaml.d after config.yaml, and the last value silently wins: a file in the image may override settings that the cluster
 # needs. A key with a plus sign, `key+`, adds to our value instead.
 : "${CONFIG?}"

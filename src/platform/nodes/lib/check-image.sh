@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Finds problems of an image that would make RKE2 or Cilium fail minutes later. WIREGUARD: whether Cilium should encrypt.
 source lib/other-data.sh
 

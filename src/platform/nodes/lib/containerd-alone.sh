@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Functions that run RKE2's containerd while RKE2 is stopped, so that no kubelet starts pods again.
 export CRI_CONFIG_FILE=$RKE2_DATA/agent/etc/crictl.yaml
 

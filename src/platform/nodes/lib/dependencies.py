@@ -10,11 +10,10 @@ import re
 import time
 from concurrent.futures import ThreadPoolExecutor
 from functools import lru_cache, partial
-from http import HTTPStatus
 from typing import Callable, Iterator
 from urllib.parse import quote
 
-from lib import kube, web
+from lib import hosts, kube, pages
 
 SYSTEM = 'kube-system'
 MAX_NODES = 12
@@ -27,33 +26,11 @@ MAX_TEXT = 200_000
 LIST_CONNECTIONS = 'cilium-dbg bpf ct list global | cut -d " " -f 1-5'
 OUTGOING = re.compile(r'^(?:TCP|UDP) OUT \[?(\S+?)\]?:\d+ -> \[?(\S+?)\]?:(\d+)', re.MULTILINE)
 
-WORD = re.compile(r'[\w.-]+')
-# A word such as `db` is only a host in a URL, before a port, or after a key or a program that takes hosts.
-BEFORE_HOST = re.compile(
-    r'(://|@|(host(name)?|addr(ess)?|server|service|endpoint|broker|ur[il])s?["\']?[ =:>]+["\'[]*'
-    r'|(\b(nc|ncat|nslookup)( +-\w+( +\d+)?)*| -h) +["\']?)\Z'
-)
 
-
-def _fetch(deadline: float, path: str) -> kube.Object:
-    """Empty if the object does not exist. Raises KubeError, which never quotes the response."""
-    seconds = deadline - time.monotonic()
-    if seconds <= 0:
+def _seconds_until(deadline: float) -> int:
+    if deadline <= time.monotonic():
         raise kube.KubeError('there was no time left')
-    response = web.fetch_api(f'/api/v1/{path}', seconds)
-    if response.status not in (HTTPStatus.OK, HTTPStatus.NOT_FOUND):
-        raise kube.KubeError(f'the API failed: {response.status or response.error}')
-    return response.json()
-
-
-def _list(deadline: float, plural: str) -> Iterator[kube.Object]:
-    after = ''
-    while True:
-        page = _fetch(deadline, f'{plural}?limit=500' + (after and f'&continue={quote(after)}'))
-        yield from page.get('items') or []
-        after = page.get('metadata', {}).get('continue')
-        if not after:
-            return
+    return max(1, int(deadline - time.monotonic()))
 
 
 def _namespace(resource: kube.Object) -> str:
@@ -106,8 +83,7 @@ def _configuration(pod: kube.Object, fetch: Callable[[str], kube.Object]) -> Ite
     """Its commands, and its variables and files as NAME=VALUE. Raises KubeError."""
     spec = pod['spec']
     for container in spec.get('initContainers', []) + spec['containers']:
-        yield ' '.join(container.get('command', []) + container.get('args', []))
-        yield from (f'{entry["name"]}={entry.get("value", "")}' for entry in container.get('env', []))
+        yield from (text for _, text in hosts.texts_of(container))
     for plural, name, keys in _references(spec):
         if name not in ('', 'kube-root-ca.crt'):
             data = fetch(f'namespaces/{_namespace(pod)}/{plural}/{quote(name, safe="")}').get('data') or {}
@@ -128,19 +104,13 @@ def _resolve(host: str, namespace: str, services: dict[str, kube.Object]) -> str
 
 
 def _named_services(text: str, namespace: str, services: dict[str, kube.Object]) -> Iterator[str]:
-    text = text[:MAX_TEXT].lower()
-    for word in WORD.finditer(text):
-        # The kubelet sets such a variable for each Service.
-        is_variable = word[0].endswith('_service_host')
-        host = word[0][: -len('_service_host')].replace('_', '-') if is_variable else word[0]
-        path = _resolve(host, namespace, services)
-        before, after = text[max(0, word.start() - 40) : word.start()], text[word.end() : word.end() + 200]
-        # In postgres://postgres:password@db, neither the scheme nor the user is a host.
-        if not path or re.match(r'://|(:[^\s/,]*)?@', after):
-            continue
-        spec = services[path]['spec']
-        has_port = any(re.match(rf':{port["port"]}\b', after) for port in spec.get('ports') or [])
-        if is_variable or has_port or '.' in host.rstrip('.') or BEFORE_HOST.search(before):
+    for host in hosts.find(text[:MAX_TEXT].lower()):
+        path = _resolve(host.name, namespace, services)
+        spec = services[path]['spec'] if path else {}
+        # postgres:16 is an image.
+        if path and (
+            host.place != 'port' or any(one['port'] == host.port for one in spec.get('ports') or [])
+        ):
             yield _resolve(spec.get('externalName', ''), '', services) or path
 
 
@@ -151,11 +121,15 @@ def read_links(namespaces: list[str], seconds: int) -> kube.Object:
     Raises KubeError if pods or Services can't be listed. Other faults are part of the result.
     """
     deadline = time.monotonic() + seconds
-    fetch = lru_cache(64)(partial(_fetch, deadline))
-    everyone = [pod for pod in _list(deadline, 'pods') if pod.get('status', {}).get('phase') != 'Succeeded']
+    limit = partial(_seconds_until, deadline)
+    fetch = lru_cache(64)(lambda path: pages.get(f'/api/v1/{path}', limit, missing_ok=True))
+    everyone = [
+        pod for pod in pages.each('/api/v1/pods', limit) if pod.get('status', {}).get('phase') != 'Succeeded'
+    ]
     pods = [pod for pod in everyone if _namespace(pod) != SYSTEM]
     services = {
-        f'{_namespace(item)}/{item["metadata"]["name"]}': item for item in _list(deadline, 'services')
+        f'{_namespace(item)}/{item["metadata"]["name"]}': item
+        for item in pages.each('/api/v1/services', limit)
     }
     agents = {
         pod['spec']['nodeName']: pod['metadata']['name']

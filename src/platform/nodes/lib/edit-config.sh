@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Replaces the top-level KEYS by CONFIG. A key such as `kubelet-arg+:` adds to a value before it, and a plain key replaces that value (k3s,
 # pkg/configfilearg/parser.go). So new plain keys come first, and new keys with a plus sign last.
 edit_config() {

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Answers with the part number $PART of the file $packed.
 : "${packed:?}" "${PART:?}"
 # In base64, a part of this size fits into the 24,000 characters of an answer.

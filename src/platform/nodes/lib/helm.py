@@ -6,9 +6,10 @@ until the release is deployed (k3s-io/helm-controller, pkg/controllers/chart/cha
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import NamedTuple
 
-from lib import kube, pods, web
+from lib import kube, pages, pods, web
 
 SYSTEM = '/api/v1/namespaces/kube-system'
 # The rows of a table have only metadata, so the data of Helm's Secrets stays in the API server.
@@ -39,11 +40,9 @@ def _summarize(name: str, statuses: dict[int, str]) -> Release:
 
 def undeployed_releases() -> list[Release]:
     """RKE2's releases whose last revision is not deployed. Raises KubeError."""
-    response = web.fetch_api(f'{SYSTEM}/secrets?labelSelector=owner%3Dhelm', 10, AS_TABLE)
-    if response.status not in (200, 404):
-        raise kube.KubeError(str(response.error or f'status {response.status}'))
+    table = pages.get(f'{SYSTEM}/secrets?labelSelector=owner%3Dhelm', 10, AS_TABLE, missing_ok=True)
     histories: dict[str, dict[int, str]] = {}
-    for row in response.json().get('rows') or []:
+    for row in table.get('rows') or []:
         labels = row['object']['metadata']['labels']
         name, revision, status = (labels.get(key, '') for key in ('name', 'version', 'status'))
         if name.startswith('rke2-') and revision.isdigit() and status:
@@ -54,10 +53,10 @@ def undeployed_releases() -> list[Release]:
 
 def read_error(release: Release) -> str:
     """Helm's error in the log of the current Job; empty before Helm has ended, and once that Job is replaced."""
-    found = web.fetch_api(f'{SYSTEM}/pods?labelSelector=job-name%3D{job_of(release)}', 3)
-    for pod in found.json().get('items') or []:
-        log = web.fetch_api(f'{SYSTEM}/pods/{pod["metadata"]["name"]}/log?tailLines=20', 3)
-        reason = pods.crash_reason(log.body)
-        if reason.startswith('Error: '):
-            return reason
+    with suppress(kube.KubeError):
+        for pod in pages.items(f'{SYSTEM}/pods?labelSelector=job-name%3D{job_of(release)}', 3):
+            log = web.fetch_api(f'{SYSTEM}/pods/{pod["metadata"]["name"]}/log?tailLines=20', 3)
+            reason = pods.crash_reason(log.body)
+            if reason.startswith('Error: '):
+                return reason
     return ''

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Downloads, verifies and unpacks one RKE2 version: in user data at boot, and again before a start, which then finds it done or waits for
 # it. Can run twice at the same time: it uses a lock, and a file gets its final name only when it is complete.
 source lib/retry.sh

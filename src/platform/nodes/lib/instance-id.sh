@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # The id of this machine, for scripts that the SSM agent does not run.
 instance_id() {
   local token ask=(curl -fsS --noproxy '*' --max-time 5 --retry 5 --retry-connrefused)

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Functions that ask containerd about its images.
 source lib/install.sh
 

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Quotes arbitrary text for an answer.
 
 # Drops control characters, which no message needs.

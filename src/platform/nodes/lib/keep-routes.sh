@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Other programs of a machine that change routes would cut off pods.
 keep_routes() {
   stop_cloud_setup

@@ -1,8 +1,7 @@
-"""Calls the API server on this server, as the administrator."""
+"""Runs kubectl on this server, as the administrator, and looks into objects. pages.py reads them."""
 
 from __future__ import annotations
 
-import json
 import re
 import subprocess
 from typing import Any, Dict
@@ -13,13 +12,11 @@ Object = Dict[str, Any]
 
 
 class KubeError(OSError):
-    """kubectl has failed. The message is its last line."""
+    """A request has failed. `reason` is that of the API's Status, such as NotFound; empty if the API has not answered."""
 
-    @property
-    def reason(self) -> str:
-        """The reason in the API's Status, such as NotFound; empty if the API has not answered."""
-        found = re.match(r'Error from server \((\w+)\)', str(self))
-        return found[1] if found else ''
+    def __init__(self, message: str, reason: str = '') -> None:
+        super().__init__(message)
+        self.reason = reason
 
 
 def run(*words: str, seconds: int = 20, stdin: str | None = None) -> subprocess.CompletedProcess[str]:
@@ -41,23 +38,9 @@ def kubectl(*words: str, seconds: int = 20, stdin: str | None = None) -> str:
     """The output of kubectl. Raises KubeError if it fails."""
     done = run(*words, seconds=seconds, stdin=stdin)
     if done.returncode:
-        raise KubeError((done.stderr.strip().splitlines() or ['kubectl failed'])[-1][:300])
+        line = (done.stderr.strip().splitlines() or ['kubectl failed'])[-1][:300]
+        raise KubeError(line, *re.findall(r'^Error from server \((\w+)\)', line))
     return done.stdout
-
-
-def get(path: str, seconds: int = 20) -> Object:
-    """The object at a path of the API, such as /api/v1/nodes/a. Raises KubeError."""
-    output = kubectl('get', '--raw', path, seconds=seconds)
-    try:
-        found: Object = json.loads(output)
-    except ValueError as error:
-        raise KubeError(f'{path} is not JSON: {error}') from error
-    return found
-
-
-def items(path: str, seconds: int = 20) -> list[Object]:
-    """The objects of a list, such as /api/v1/nodes. Raises KubeError."""
-    return list(get(path, seconds).get('items') or [])
 
 
 def condition(resource: Object, kind: str) -> Object:

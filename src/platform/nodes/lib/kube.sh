@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Calls the API server on this server, as the administrator.
 export KUBECONFIG=/etc/rancher/rke2/rke2.yaml
 

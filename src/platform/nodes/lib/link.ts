@@ -1,4 +1,5 @@
-import { PYTHON_MODULES, SHELL_LIBRARIES } from './modules.ts'
+import * as PYTHON_MODULES from './modules.ts'
+import * as SHELL_LIBRARIES from './shell-libraries.ts'
 
 // Nothing is installed on nodes, so each command carries the parts of the library that its script names.
 

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # An image that was created from a node contains its data, and RKE2 would use it: a server would wait for members that no longer exist, an agent
 # for another cluster. Our scripts write this machine's address before RKE2 writes any data.
 has_other_data() {

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 source lib/retry.sh
 
 # add_packages DIR PACKAGE...: installs packages on one of the user's own machines. DIR/packages then lists the new ones, so that a teardown

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Distinguishes the RKE2 that our scripts installed from one that the machine's owner installed.
 
 # The mark lies among RKE2's data, so it ends with that data, and never vouches for an RKE2 that is installed later.

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from contextlib import suppress
 
-from lib import kube
+from lib import kube, pages
 
 # Enough to reach the first line of a Go panic, which its stack trace follows.
 LOG_LINES = 200
@@ -53,7 +53,7 @@ def _events(pod: kube.Object) -> list[kube.Object]:
     uid = metadata.get('annotations', {}).get('kubernetes.io/config.hash') or metadata.get('uid')
     path = f'/api/v1/namespaces/{_namespace(pod)}/events?fieldSelector=involvedObject.uid%3D{uid}'
     with suppress(OSError):
-        return kube.items(path, 3)
+        return pages.items(path, 3)
     return []
 
 
@@ -123,7 +123,7 @@ def _explain(pod: kube.Object, trouble: str) -> str:
         if killed:
             return killed
     crash = _crash(pod)
-    if crash and trouble.endswith(': '):
+    if crash and not last_words(crash[1].get('message') or ''):
         return trouble + (last_words(_previous_log(pod, crash[0])) or 'no log output')
     if not crash and kube.condition(pod, 'PodReadyToStartContainers').get('status') == 'False':
         return ': '.join(filter(None, [trouble, _last_warning(pod)]))

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Prepares a machine for settings of RKE2. With `profile: cis` and `profile: etcd` that is what its hardening guide says: RKE2 only checks
 # it and exits. The kubelet does the same with protect-kernel-defaults alone.
 source lib/unit.sh

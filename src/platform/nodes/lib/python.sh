@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # The first script on a machine checks for Python, which most other scripts need.
 require_python() {
   local version

@@ -22,6 +22,7 @@ REFUSAL = re.compile(r'cannot patch|bigger context|Invalid value: "?([\w.]*\{|ma
 
 
 def redact(text: str) -> str:
+    """Needs a whole file or its last lines: a secret can't be recognized by its second half."""
     for secret in SECRETS:
         text = secret.sub(lambda match: ''.join(match.groups()) + '***', text)
     return text

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Retries requests to the internet, with the pauses of runtime/retry-request.ts.
 
 # retry COMMAND...: at most ATTEMPTS times, by default six.

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from lib import kube, web
+from lib import kube, pages
 
 
 class Endpoint(NamedTuple):
@@ -16,26 +16,14 @@ class Endpoint(NamedTuple):
     node: str
 
 
-def get(path: str) -> kube.Object:
-    """Empty if there is no such object or kind. Ends the program if the API fails."""
-    response = web.fetch_api(path, 8)
-    if response.status not in (200, 404):
-        raise SystemExit(f'{path}: {response.error or response.json().get("message") or response.status}')
-    return response.json() if response.status == 200 else {}
-
-
-def items(path: str) -> list[kube.Object]:
-    """The objects of a list, like `get`."""
-    return list(get(path).get('items') or [])
-
-
 def ready_endpoints(service: kube.Object, port: int) -> list[Endpoint]:
     """Where the Service sends connections to this port, in its first IP family."""
     metadata, spec = service['metadata'], service['spec']
     names = [one.get('name', '') for one in spec.get('ports', []) if one['port'] == port][:1]
-    slices = items(
+    slices = pages.items(
         f'/apis/discovery.k8s.io/v1/namespaces/{metadata["namespace"]}/endpointslices'
-        f'?labelSelector=kubernetes.io/service-name%3D{metadata["name"]}'
+        f'?labelSelector=kubernetes.io/service-name%3D{metadata["name"]}',
+        8,
     )
     return sorted(
         Endpoint(

@@ -8,15 +8,10 @@ import re
 from functools import partial
 from typing import Any, Callable, Iterable, NamedTuple
 
-from lib import kube
+from lib import hosts, kube
 
-HOST = r'([a-z][a-z0-9-]*(?:\.[a-z0-9-]+)*)(?![\w./$(-]*[\w$(])'
-# Where commands and variables name a host: in a URL, before a port, and after the usual programs and options.
-HOSTS = [
-    r'://(?:[^\s/]*@)?([a-z][a-z0-9.-]*)(?=[:/\s"\';]|$)',
-    r'(?:^|[\s="\',])([a-z][a-z0-9.-]*):\d{2,5}(?![\w.@])',
-    r'(?:\b(?:nc|ncat|nslookup|getent hosts)(?: +-\w+(?: +\d+)?)*| -h| --host)[ =]+["\']?' + HOST,
-]
+SECRET_NAME = re.compile('(PASS|SECRET|TOKEN|KEY)(?!.*_(URL|HOST|HOSTNAME|ADDR)$)', re.IGNORECASE)
+SERVICE_NAME = re.compile(r'[a-z][a-z0-9-]*(\.[a-z0-9-]*|[a-z0-9.-]*\.svc[a-z0-9.-]*)?')
 TIME = re.compile(r'([12]\d{3})-(0[1-9]|1[0-2])-(\d\d)[T ](\d\d):(\d\d):(\d\d)[.\d]*(?:([+-])(\d\d):(\d\d))?')
 # The kinds that create pods, with their groups.
 OWNERS = {
@@ -87,14 +82,10 @@ def namespace(resource: kube.Object) -> kube.Object:
 
 
 def _hosts(container: kube.Object) -> list[str]:
-    texts = [' '.join(container.get('command', []) + container.get('args', []))]
-    for variable in container.get('env', []):
-        if not re.search('PASS|SECRET|TOKEN|KEY', variable['name'], re.I):
-            is_host = re.search('_HOST(NAME)?$', variable['name'], re.I)
-            texts.append(('://' if is_host else '') + variable.get('value', ''))
-    found = {host for text in texts for pattern in HOSTS for host in re.findall(pattern, text[:4000])}
-    # Others are no names of Services.
-    return sorted(host for host in found if host.count('.') < 2 or '.svc' in host)[:10]
+    """Only what is surely a host, and may be a Service, leaves the server."""
+    texts = [text[:4000] for name, text in hosts.texts_of(container) if not SECRET_NAME.search(name)]
+    found = {one.name for text in texts for one in hosts.find(text) if one.place == 'certain' or one.port}
+    return sorted(filter(SERVICE_NAME.fullmatch, found))[:10]
 
 
 def end(terminated: kube.Object | None) -> kube.Object | None:

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Configures and starts RKE2.
 source lib/check-drop-ins.sh
 source lib/prepare-machine.sh

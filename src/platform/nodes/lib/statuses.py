@@ -151,7 +151,7 @@ def read(warned: set[tuple[str, ...]], limit: pages.Limit) -> tuple[list[kube.Ob
     served = {kind.resource for kind in kinds}
     deletions = {
         definition['metadata']['name']: definition['metadata'].get('deletionTimestamp')
-        for definition in pages.items(DEFINITIONS, limit, pages.METADATA)
+        for definition in pages.each(DEFINITIONS, limit, pages.METADATA)
     }
 
     def fetch(kind: Kind) -> Iterator[kube.Object]:
@@ -165,10 +165,10 @@ def read(warned: set[tuple[str, ...]], limit: pages.Limit) -> tuple[list[kube.Ob
                 or not (name in served or SKIPPED.fullmatch(name))
             )
         if kind.resource in deletions or (kind.has_status and kind.name not in LISTED):
-            return pages.items(kind.path, limit)
+            return pages.each(kind.path, limit)
         return (
             {'metadata': resource['metadata']}
-            for resource in pages.items(kind.path, limit, pages.METADATA)
+            for resource in pages.each(kind.path, limit, pages.METADATA)
             if kind.name not in LISTED or resource['metadata'].get('deletionTimestamp')
         )
 

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # The shutdown timer. Its time is absolute, so a reboot does not change it. The time is in a file, which move-expiry.sh changes; without a valid file,
 # EXPIRES_AT counts. The time may pass while a machine is off, so after a reboot a run gets GRACE_SECONDS to move it.
 write_timer() {

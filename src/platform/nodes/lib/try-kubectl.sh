@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # For scripts that change objects from a server. If the API server is busy or unavailable, the caller retries.
 # If it rejects the request, the script fails.
 source lib/kube.sh

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # The one way to restart RKE2. A UNIT is rke2-server or rke2-agent.
 
 unit_state() { systemctl is-active "$1" || true; }

@@ -2,24 +2,10 @@
 
 from __future__ import annotations
 
-import socket
 import time
 from collections.abc import Callable
 
-from lib import kube, node, web
-
-
-def get(path: str, seconds: int = 20) -> kube.Object:
-    """As kube.get, for polls: over an open connection. Only a failure starts kubectl, which explains it."""
-    response = web.fetch_api(path, seconds)
-    if isinstance(response.error, socket.timeout):
-        raise kube.KubeError(f'no answer in {seconds} s')
-    return response.json() if response.status == 200 else kube.get(path, seconds)
-
-
-def items(path: str, seconds: int = 20) -> list[kube.Object]:
-    """As kube.items, for polls."""
-    return list(get(path, seconds).get('items') or [])
+from lib import kube, node
 
 
 def answer_missing(find_missing: Callable[[], list[str]], looks: int = 1) -> None:

@@ -6,9 +6,10 @@ import json
 import select
 import ssl
 import threading
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from functools import lru_cache
-from http.client import HTTPConnection, HTTPException, HTTPSConnection
+from http.client import HTTPConnection, HTTPException, HTTPResponse, HTTPSConnection
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -23,6 +24,7 @@ class Identity(NamedTuple):
 
 
 ADMINISTRATOR = Identity('server-ca.crt', 'client-admin')
+API = '127.0.0.1', 6443, ADMINISTRATOR
 
 
 class Response(NamedTuple):
@@ -99,6 +101,26 @@ def keep_connection(key: object, connection: HTTPConnection) -> None:
         _idle.setdefault(key, []).append(connection)
 
 
+@contextmanager
+def request(
+    server: tuple[str, int, Identity | None],
+    path: str,
+    seconds: float,
+    headers: Mapping[str, str] | None,
+    method: str = 'GET',
+    body: str | None = None,
+) -> Iterator[HTTPResponse]:
+    """Read the response to its end, as the connection is used again. Raises OSError or HTTPException."""
+    connection = take_connection(server, seconds) or connect(*server, seconds)
+    try:
+        connection.request(method, path, body, dict(headers or {}))
+        yield connection.getresponse()
+    except BaseException:
+        connection.close()
+        raise
+    keep_connection(server, connection)
+
+
 def fetch(
     port: int,
     path: str,
@@ -111,23 +133,17 @@ def fetch(
     host: str = '127.0.0.1',
 ) -> Response:
     """Sends a GET, or `method` if there is a body. `seconds` limits each silence. Never raises."""
-    connection = take_connection((host, port, identity), seconds)
+    method = 'GET' if body is None else method
     try:
-        connection = connection or connect(host, port, identity, seconds)
-        connection.request('GET' if body is None else method, path, body, dict(headers or {}))
-        response = connection.getresponse()
-        text = response.read().decode(errors='replace')
+        with request((host, port, identity), path, seconds, headers, method, body) as response:
+            return Response(response.status, response.read().decode(errors='replace'))
     except (OSError, HTTPException) as error:
-        if connection:
-            connection.close()
         return Response(0, error=error)
-    keep_connection((host, port, identity), connection)
-    return Response(response.status, text)
 
 
-def fetch_api(path: str, seconds: float, accept: str = 'application/json, */*') -> Response:
-    """Reads from this server's own API server, as the administrator: anonymous requests always get 401."""
-    return fetch(6443, path, ADMINISTRATOR, seconds=seconds, headers={'Accept': accept})
+def fetch_api(path: str, seconds: float) -> Response:
+    """For a status from this server's API, which is 401 without an identity. pages.py reads objects."""
+    return fetch(6443, path, ADMINISTRATOR, seconds=seconds)
 
 
 def send_api(method: str, path: str, body: object, kind: str = 'json') -> Response:

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Functions that write RKE2's configuration and start its unit. The token is put together on the node, from the hash of the cluster's CA and a
 # secret that the node reads from Parameter Store with its own role. It never appears on a command line.
 source lib/parameter-store.sh

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Tests the load balancer from a node: every address, TLS with its DNS name, and how many servers answer.
 source lib/json.sh
 : "${BALANCER:?}" "${ADDRESSES?}" "${SERVERS:?}" "${CONNECTIONS:?}"

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Reads nodes, leases (twice) and Cilium's rollout from the API, and asks Hubble's relay for flows. The data is reduced here, as 6 nodes already have 60 kB.
 : "${LEASES:?}" "${EXPECTED:?}" "${AT_ONCE=}"
 tls=$RKE2_DATA/server/tls

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Reads how busy this machine is. The script is minimal, so that an overloaded machine can still answer.
 read -r load _ </proc/loadavg
 # The share of time in which some process waited for a processor. Not every kernel counts it.

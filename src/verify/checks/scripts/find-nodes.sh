@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Finds the nodes with these ADDRESSES in the API, for machines that do not answer. Changes nothing.
 : "${ADDRESSES:?}"
 source lib/kube.sh

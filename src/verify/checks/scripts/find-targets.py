@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from lib import kube, node, services
+from lib import kube, node, pages, services
 
 SYSTEM = 'namespaces/kube-system'
 MOST_ENDPOINTS = 100
@@ -31,10 +31,10 @@ def describe_service(service: kube.Object, port: int) -> kube.Object:
 def find_dns() -> kube.Object:
     """The Service of RKE2's chart, or one with the usual label."""
     labelled = f'/api/v1/{SYSTEM}/services?labelSelector=k8s-app%3Dkube-dns'
-    return services.get(f'/api/v1/{SYSTEM}/services/rke2-coredns-rke2-coredns') or next(
+    return pages.get(f'/api/v1/{SYSTEM}/services/rke2-coredns-rke2-coredns', 8, missing_ok=True) or next(
         (
             one
-            for one in services.items(labelled)
+            for one in pages.items(labelled, 8)
             if any(port['port'] == 53 for port in one['spec'].get('ports', []))
         ),
         {},
@@ -43,7 +43,7 @@ def find_dns() -> kube.Object:
 
 def has_dns_cache() -> bool:
     """Charts name it node-local-dns, nodelocaldns or dns-cache, often after a prefix."""
-    names = [one['metadata']['name'] for one in services.items('/apis/apps/v1/daemonsets')]
+    names = [one['metadata']['name'] for one in pages.items('/apis/apps/v1/daemonsets', 8)]
     return any(re.search('local-?dns|dns-?cache|dnsmasq', name) for name in names)
 
 
@@ -69,16 +69,18 @@ def find_policies() -> list[kube.Object]:
     found = [
         describe_policy(kind, policy)
         for kind, path in paths
-        for policy in services.items(f'/apis/{path}')
+        for policy in pages.items(f'/apis/{path}', 8, missing_ok=True)
         if policy['metadata'].get('labels', {}).get('app.kubernetes.io/managed-by') != 'rke2-action'
     ]
     return sorted(found, key=lambda policy: not policy['denies'])[:MOST_POLICIES]
 
 
-config = services.get(f'/api/v1/{SYSTEM}/configmaps/cilium-config').get('data') or {}
+config = pages.get(f'/api/v1/{SYSTEM}/configmaps/cilium-config', 8, missing_ok=True).get('data') or {}
 node.answer(
     {
-        'api': describe_service(services.get('/api/v1/namespaces/default/services/kubernetes'), 443),
+        'api': describe_service(
+            pages.get('/api/v1/namespaces/default/services/kubernetes', 8, missing_ok=True), 443
+        ),
         'dns': describe_service(find_dns(), 53),
         'hasDnsCache': has_dns_cache(),
         'nodePortAddresses': config.get('nodeport-addresses', ''),

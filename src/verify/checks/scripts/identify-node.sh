@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Reads the role and the node name of this machine, also in clusters that other tools created. Changes nothing.
 role=
 # RKE2's archive has both units: only one of them is ever started.

@@ -10,11 +10,11 @@ import ssl
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing
+from contextlib import closing, suppress
 from functools import partial
 from urllib.parse import urlencode, urlsplit
 
-from lib import kube, names, node, probes, services, web
+from lib import kube, names, node, pages, probes, services, web
 
 HOME = f'/api/v1/namespaces/{node.setting("NAMESPACE")}'
 PODS = f'{HOME}/pods'
@@ -25,7 +25,6 @@ MOST_FAILURES = 40
 STARTING_SECONDS = 300
 # OpenSSL's X509_V_FLAG_PARTIAL_CHAIN. Go trusts any certificate of a bundle, not only a root.
 PARTIAL_CHAIN = 0x80000
-METADATA = 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1'
 WEBSOCKET = {
     'Connection': 'Upgrade',
     'Upgrade': 'websocket',
@@ -80,13 +79,14 @@ def try_pod(pod: kube.Object) -> None:
 
 def has_endpoints() -> bool:
     """Whether the test's Service gets any. If pods can't reach it, this tells whose fault that is."""
-    service = services.get(f'{HOME}/services/test')
+    service = pages.get(f'{HOME}/services/test', 8, missing_ok=True)
 
     def find() -> None:
         if service and not services.ready_endpoints(service, PORT):
             raise OSError('no endpoints')
 
-    return not probes.fault_of(find)
+    # A failure of the API must not count as a lack of endpoints.
+    return not probes.fault_of(find) or bool(services.ready_endpoints(service, PORT))
 
 
 def shake_hands(target: probes.Target, host: str, bundle: str) -> None:
@@ -109,7 +109,7 @@ def note_unserved(name: str, reference: kube.Object, service: kube.Object) -> No
     title = f'its Service {reference["namespace"]}/{reference["name"]}'
     selector = ','.join(map('='.join, service.get('spec', {}).get('selector', {}).items()))
     path = f'/api/v1/namespaces/{reference["namespace"]}/pods?{urlencode({"labelSelector": selector})}'
-    pods = services.items(path) if selector else []
+    pods = pages.items(path, 8) if selector else []
     recently = time.strftime('%Y-%m-%dT%H:%M:%SZ', time.gmtime(time.time() - STARTING_SECONDS))
     # RKE2's ingress controller has no pod if every node has a taint.
     if not pods and not (service and reference['name'].startswith('rke2-ingress-')):
@@ -136,7 +136,9 @@ def try_extension(name: str, config: kube.Object, path: str = '') -> None:
                 name,
             )
         return
-    service = services.get(f'/api/v1/namespaces/{reference["namespace"]}/services/{reference["name"]}')
+    service = pages.get(
+        f'/api/v1/namespaces/{reference["namespace"]}/services/{reference["name"]}', 8, missing_ok=True
+    )
     if service.get('spec', {}).get('type') == 'ExternalName':
         return
     endpoints = services.ready_endpoints(service, reference.get('port', 443)) if service else []
@@ -165,10 +167,13 @@ def find_conversions() -> dict[str, str]:
     """Each conversion webhook as JSON, with one of its CRDs. Whole CRDs have megabytes, so managedFields choose them."""
     conversions: dict[str, str] = {}
     path = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions'
-    for one in web.fetch_api(path, 2 * SECONDS, METADATA).json().get('items') or []:
+    definitions = []
+    with suppress(kube.KubeError):
+        definitions = pages.items(path, 2 * SECONDS, pages.METADATA)
+    for one in definitions:
         name = one['metadata']['name']
         has_webhook = '"f:webhook"' in json.dumps(one['metadata'].get('managedFields'))
-        spec = services.get(f'{path}/{name}').get('spec', {}) if has_webhook else {}
+        spec = pages.get(f'{path}/{name}', 8, missing_ok=True).get('spec', {}) if has_webhook else {}
         is_converted = any(
             version['served'] and not version['storage'] for version in spec.get('versions', [])
         )
@@ -178,17 +183,17 @@ def find_conversions() -> dict[str, str]:
 
 
 def all_probes() -> Iterator[Callable[[], None]]:
-    for api in services.items('/apis/apiregistration.k8s.io/v1/apiservices'):
+    for api in pages.items('/apis/apiregistration.k8s.io/v1/apiservices', 8):
         spec = api['spec']
         if spec.get('service'):
             path = f'/apis/{spec["group"]}/{spec["version"]}'
             yield partial(try_extension, f'APIService {api["metadata"]["name"]}', spec, path)
     for kind in 'ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration':
-        for one in services.items(f'/apis/admissionregistration.k8s.io/v1/{kind.lower()}s'):
+        for one in pages.items(f'/apis/admissionregistration.k8s.io/v1/{kind.lower()}s', 8):
             for webhook in filter(is_required, one.get('webhooks') or []):
                 yield partial(try_extension, f'{kind} {one["metadata"]["name"]}', webhook['clientConfig'])
     answering = set(names.names_in(json.loads(node.setting('NODES'))))
-    for pod in services.items(f'{PODS}?labelSelector=env%3Dother'):
+    for pod in pages.items(f'{PODS}?labelSelector=env%3Dother', 8):
         if pod['spec']['nodeName'] in answering:
             yield partial(try_kubelet, pod)
             yield partial(try_pod, pod)

@@ -10,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from typing import Tuple
 
-from lib import kube, names, namespaces, node, services, web
+from lib import kube, names, namespaces, node, pages, web
 
 NAME = node.setting('NAMESPACE')
 HOME = f'{namespaces.ALL}/{NAME}'
@@ -56,7 +56,7 @@ def create_service() -> kube.Object:
     fault = create(f'{HOME}/services', {**service, 'spec': {**service['spec'], 'type': 'NodePort'}})
     if fault:
         fault = create(f'{HOME}/services', service) or ('refused', fault[1])
-    spec = services.get(f'{HOME}/services/test').get('spec', {})
+    spec = pages.get(f'{HOME}/services/test', 8, missing_ok=True).get('spec', {})
     state, why = fault or ('', '')
     port = spec.get('ports', [{}])[0].get('nodePort', 0)
     return {
@@ -102,7 +102,7 @@ def await_pods(wanted: list[str]) -> dict[str, State]:
         waited = time.monotonic() - started
         # The kubelet tries a failed sandbox again after about 12 s.
         is_late = waited >= WITHIN / 3
-        events = services.items(f'{HOME}/events') if is_late else []
+        events = pages.items(f'{HOME}/events', 8) if is_late else []
         warnings = {
             one['involvedObject'].get('uid'): one.get('message', '')
             for one in events
@@ -110,7 +110,7 @@ def await_pods(wanted: list[str]) -> dict[str, State]:
         }
         found = {
             pod['metadata']['name']: state_of(pod, warnings.get(pod['metadata']['uid'], ''))
-            for pod in services.items(f'{HOME}/pods')
+            for pod in pages.items(f'{HOME}/pods', 8)
         }
         states = {name: found.get(name, ('failed', 'the pod was deleted')) for name in wanted}
         kinds = {kind for kind, _ in states.values()}
@@ -122,7 +122,7 @@ def await_pods(wanted: list[str]) -> dict[str, State]:
 def start_pods(wanted: dict[str, tuple[str, dict[str, str]]]) -> dict[str, State]:
     """`wanted` has the node and the labels of each pod, by its name."""
     absent = dict(wanted)
-    for pod in services.items(f'{HOME}/pods'):
+    for pod in pages.items(f'{HOME}/pods', 8):
         name, has_ended = (
             pod['metadata']['name'],
             pod.get('status', {}).get('phase') in ('Failed', 'Succeeded'),
@@ -138,7 +138,7 @@ def start_pods(wanted: dict[str, tuple[str, dict[str, str]]]) -> dict[str, State
 
 
 def start_all() -> tuple[dict[str, State], kube.Object]:
-    nodes = services.items('/api/v1/nodes')
+    nodes = pages.items('/api/v1/nodes', 8)
     ready = {one['metadata']['name'] for one in nodes if kube.is_ready(one)}
     usable = {pod_name(name): name for name in NODES if name in ready}
     fault = create(namespaces.ALL, OBJECTS['namespace']) or create(
@@ -168,7 +168,7 @@ def start_all() -> tuple[dict[str, State], kube.Object]:
 def delete_abandoned() -> None:
     """Of runs whose server was lost too. Their pods have ended by now."""
     oldest = time.gmtime(time.time() - OBJECTS['pod']['spec']['activeDeadlineSeconds'])
-    for one in services.items(f'{namespaces.ALL}?labelSelector=app.kubernetes.io/managed-by%3Drke2-action'):
+    for one in pages.items(f'{namespaces.ALL}?labelSelector=app.kubernetes.io/managed-by%3Drke2-action', 8):
         name, created = one['metadata']['name'], one['metadata']['creationTimestamp']
         is_other = name != NAME and re.fullmatch('rke2-action-test-[0-9a-f]{8}', name)
         if is_other and created < time.strftime('%Y-%m-%dT%H:%M:%SZ', oldest):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from lib import kube, node, wait, web
+from lib import kube, node, pages, wait, web
 
 
 def find_missing() -> list[str]:
@@ -12,7 +12,7 @@ def find_missing() -> list[str]:
         if response.status != 200:
             return [f'the API at {address} is not ready']
     for name in node.setting('NODES').split():
-        if not kube.is_ready(wait.get(f'/api/v1/nodes/{name}', 10)):
+        if not kube.is_ready(pages.get(f'/api/v1/nodes/{name}', 10)):
             return [f'{name} is not Ready']
     return []
 

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Answers with the drill that was started on this server, and with how long its run is sure to need it: see drill-writer.sh.
 source lib/json.sh
 dir=$OWN_DATA/drill

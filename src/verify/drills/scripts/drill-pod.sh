@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Creates the pod of a drill if it isn't there yet, and answers with the node on which it is ready, other than VICTIM, and with whether VICTIM is
 # Ready. Its Deployment belongs to the ConfigMap of the drill, and is deleted with it.
 source lib/kube.sh

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Answers with what a user of kubectl sees on this server, and with how many containers run here.
 source lib/kube.sh
 export CRI_CONFIG_FILE=$RKE2_DATA/agent/etc/crictl.yaml

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Stops the writer of RUN, and deletes everything that it created. The cluster stays reserved for the next drill of the same run for KEEP seconds.
 source lib/kube.sh
 : "${RUN:?}" "${KEEP:?}" "${CONFIG_MAP:?}"

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Starts to write to the API, and to read from it, all the time: at ADDRESS, and through BALANCER if there is one. It ends by itself KEEP seconds
 # after the run last read its results. Its ConfigMap shows other runs that a drill is running: it is younger than STALE seconds.
 source lib/kube.sh

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Summarizes the requests since SINCE (ms since the epoch), and continues them for another KEEP seconds.
 : "${SINCE:?}" "${KEEP:?}"
 

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Cuts this server off from its PEERS (addresses) for AWAY seconds. AWS, agents and the load balancer still reach it. Answers with whether it
 # accepted a write meanwhile, which it must not.
 source lib/kube.sh

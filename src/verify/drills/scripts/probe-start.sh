@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Starts to request URL all the time, for KEEP seconds unless request-keep.sh extends that. An earlier probe ends, as its log is deleted.
 source lib/json.sh
 : "${URL:?}" "${ADDRESS:?}" "${KEEP:?}"

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import time
 
-from lib import kube, node, wait
+from lib import kube, node, pages
 
 
 def count_ready() -> int:
-    return sum(kube.is_ready(wait.get(f'/api/v1/nodes/{name}', 10)) for name in node.setting('NODES').split())
+    return sum(
+        kube.is_ready(pages.get(f'/api/v1/nodes/{name}', 10)) for name in node.setting('NODES').split()
+    )
 
 
 deadline = time.monotonic() + int(node.setting('WITHIN'))

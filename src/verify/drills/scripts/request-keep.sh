@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Continues the requests in the directories SOURCES for KEEP seconds. With 0 they end, and their files are deleted.
 : "${SOURCES:?}" "${KEEP:?}"
 printf -v now '%(%s)T' -1

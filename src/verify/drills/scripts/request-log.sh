@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Packs the log of lib/background.py in the directory SOURCE, with the time of its end.
 : "${SOURCE:?}" "${PART:?}"
 packed=$OWN_DATA/$SOURCE/requests.gz

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Restarts RKE2 on this server, and answers with how many seconds it took until it was ready. systemd goes on with it if this script is killed.
 source lib/unit.sh
 start=$SECONDS

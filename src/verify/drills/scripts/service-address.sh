@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Answers with the cluster IP of a Service, or with nothing if there is no such Service.
 : "${NAME:?}" "${NAMESPACE:?}"
 source lib/kube.sh

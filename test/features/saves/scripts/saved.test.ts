@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { awaitResumed, findBelongings } from '../../../../src/features/saves/platform/save-scripts.ts'
-import { createMachine } from '../../../platform/nodes/scripts/machine.ts'
+import { createServer } from '../../../platform/nodes/scripts/serving-machine.ts'
 
 const [BEFORE, SAVED, AFTER] = ['01', '02', '03'].map((day) => `2026-01-${day}T00:00:00Z`)
 
@@ -18,7 +18,7 @@ const pod = (name: string, status: string, startedAt = BEFORE) => ({
 })
 
 function server() {
-  const { run, writeState } = createMachine({
+  const { run, writeState } = createServer({
     kubectl: `cat "$FAKE/$(basename "\${*: -1}")" 2>/dev/null || echo '{"items":[]}'`,
   })
   return (script: Parameters<typeof run>[0], objects: Record<string, object[]>) => {

@@ -2,18 +2,14 @@ import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
 import { awaitRestarted, awaitSettled, runningNodes } from '../../../../src/platform/nodes/upgrade-scripts.ts'
 import { releaseTable } from './helm-releases.ts'
-import { createServingMachine } from './serving-machine.ts'
+import { createServingMachine, NOTHING } from './serving-machine.ts'
 
 const [OLD, NEW] = ['v1.35.4+rke2r1', 'v1.36.6+rke2r1']
 
-/** Answers with the file of the path or of the kind, with _ instead of /. Lists that have no file are empty. */
 const FAKE_KUBECTL = `
 echo "$*" >>"$FAKE/calls"
 case "$*" in
-*--raw*) cat "$FAKE/$(printf %s "\${@: -1}" | tr / _)" 2>/dev/null || echo '{"items":[]}' ;;
 *logs*) printf '%s\\n' '+ helm upgrade' 'Error: UPGRADE FAILED: values do not match' '+ exit' ;;
-*'get helmcharts'*) cat "$FAKE/chart" ;;
-*'get configmap'*) cat "$FAKE/content" ;;
 esac`
 
 function apiWith({ secrets = '', ...answers }) {
@@ -25,7 +21,7 @@ function apiWith({ secrets = '', ...answers }) {
 */configmaps/*) file=content ;;
 *) file=$(printf %s "\${1#6443}" | tr / _) ;;
 esac
-if body=$(cat "$FAKE/$file"); then echo 200 "$body"; else echo 404 {}; fi`,
+if body=$(cat "$FAKE/$file"); then echo 200 "$body"; else ${NOTHING}; fi`,
   })
   machine.writeState('secrets', JSON.stringify(releaseTable(secrets)))
   for (const [path, answer] of Object.entries(answers))

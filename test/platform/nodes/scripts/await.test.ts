@@ -5,7 +5,8 @@ import { createMachine, FAKE_SYSTEMCTL } from './machine.ts'
 import { createServingMachine } from './serving-machine.ts'
 
 // The directory `answers` has a file for each port and path, with _ instead of /.
-const SERVE = `cat "$FAKE/answers/\${1//\\//_}" || echo 404 {}`
+const SERVE = `if [[ $1 == *events*config-hash* ]]; then echo 200 "$(cat "$FAKE/events")"; exit; fi
+cat "$FAKE/answers/\${1//\\//_}" || echo 404 {}`
 
 const FAKE_CRICTL = `
 case "$*" in
@@ -24,7 +25,7 @@ const machine = (answers: Record<string, string>, journalctl = WRONG_TOKEN) => {
     systemctl: FAKE_SYSTEMCTL,
     serve: SERVE,
     crictl: FAKE_CRICTL,
-    kubectl: '[[ $* == *events*config-hash* ]] && cat "$FAKE/events"',
+    kubectl: 'false',
     journalctl,
   })
   mkdirSync(made.disk('/etc/rancher/rke2'))

@@ -38,7 +38,7 @@ function look(
   { nodeCount = 6, nodes = 6, pods = [] as object[], more = {} } = {},
 ) {
   const { run, writeState } = createServingMachine([6443], {
-    serve: 'echo 200 "$(cat "$FAKE/$(basename "$1")")"',
+    serve: 'echo 200 "$(cat "$FAKE/$(basename "$1")" || echo {})"',
     kubectl: `case "$*" in
 *job/helm-install-rke2-cilium*) echo "Error: INSTALLATION FAILED: values do not match";;
 *'logs cilium-0 -c cilium-agent --previous'*) echo 'time=12:00:00 level=fatal msg="said in the log only"';;
@@ -220,7 +220,7 @@ test('pods may have the hash of the other size, and an operator that was scaled 
 })
 
 test.each([
-  [503, 'status 503'],
+  [503, 'Error from server (503)'],
   [404, undefined],
 ])('status %i of the API is the error %s', (status, error) => {
   const { run } = createServingMachine([6443], { serve: `echo ${status} {}`, kubectl: 'true' })

@@ -93,7 +93,7 @@ test('a Node that was deleted needs no drain', () => {
 })
 
 test('while the API is busy, the caller tries again', () => {
-  const refused = 'The connection to the server 127.0.0.1:6443 was refused'
+  const refused = expect.stringContaining('6443 was refused')
   const { run } = serverWith({})
   expect(run(script())).toMatchObject({ code: 0, answer: { missing: refused, gone: false } })
   expect(run(uncordonNodes())).toMatchObject({ code: 0, answer: { missing: refused } })

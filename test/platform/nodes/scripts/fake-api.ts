@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { createMachine } from './machine.ts'
-import { inVirtualTime } from './virtual-clock.ts'
+import { createServer } from './serving-machine.ts'
 
 /**
  * A kubectl for an API whose objects are in a file, by their paths; any other path is not found. Lists come in pages of `limit`. An eviction
@@ -40,11 +39,10 @@ END`
 
 /** A server whose API has these objects. Without any, it does not answer. Scripts run in virtual time. */
 export function serverWith(objects: object) {
-  const machine = createMachine({ kubectl: KUBECTL })
+  const machine = createServer({ kubectl: KUBECTL })
   const setApi = (api: object) => machine.writeState('api', JSON.stringify(api))
   setApi(objects)
-  const run: typeof machine.run = (script) => machine.run(inVirtualTime(script))
-  return { ...machine, run, setApi, api: () => JSON.parse(readFileSync(join(machine.home, 'api'), 'utf8')) }
+  return { ...machine, setApi, api: () => JSON.parse(readFileSync(join(machine.home, 'api'), 'utf8')) }
 }
 
 export const readiness = (isReady: boolean) => ({

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { expect, test } from '@jest/globals'
 import { nodeLogs } from '../../../../src/platform/nodes/scripts.ts'
-import { createMachine } from './machine.ts'
+import { createServer } from './serving-machine.ts'
 
 const POD = {
   metadata: { name: 'cilium-x', namespace: 'kube-system' },
@@ -26,7 +26,7 @@ const POD = {
 }
 
 test('a server reports the logs of its pods, and why some are not ready', () => {
-  const machine = createMachine({
+  const machine = createServer({
     kubectl: `case "$*" in */kube-system/pods) cat "$FAKE/pods" ;; *'get nodes -o wide') echo 'n1 Ready' ;; *) exit 1 ;; esac`,
     crictl: 'case "$*" in ps*) echo 5f3a ;; *) echo "Encryption: Disabled" ;; esac',
     journalctl: 'echo journal of "$2"',

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals'
 import * as z from 'zod'
 import { defineScript, pythonFunction } from '../../../../src/platform/nodes/define-script.ts'
 import listTroubles from '../../../../src/platform/nodes/scripts/logs/list-troubles.py'
-import { createMachine } from './machine.ts'
+import { createServer } from './serving-machine.ts'
 
 const script = defineScript({
   name: 'troubles',
@@ -11,7 +11,7 @@ const script = defineScript({
 })
 
 function troublesOf(status: object, { log = '', events = [] as object[], metadata = {} }) {
-  const { run, writeState } = createMachine({
+  const { run, writeState } = createServer({
     kubectl: `case "$*" in
 */pods) cat "$FAKE/pods" ;;
 */events*u-1*) cat "$FAKE/events" ;;

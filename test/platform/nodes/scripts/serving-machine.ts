@@ -49,3 +49,13 @@ export const REFUSALS = {
   '3.6': `503 '{"code":14, "message":"etcdserver: unhealthy cluster"}'`,
   '3.5': `503 '{"error":"etcdserver: unhealthy cluster","code":14,"message":"etcdserver: unhealthy cluster"}'`,
 }
+
+/** A `serve` for an API that answers as the fake kubectl does. */
+export const SERVE_BY_KUBECTL = `if body=$(kubectl --kubeconfig - --request-timeout=0 get --raw "\${1#6443}" 2>&1); then echo 200 "$body"
+else case $body in *NotFound*) echo 404 {} ;; *) echo 503 "{\\"message\\": \\"$body\\"}" ;; esac; fi`
+
+export const createServer = (fakes: Readonly<Record<string, string>>) =>
+  createServingMachine([6443], { serve: SERVE_BY_KUBECTL, ...fakes })
+
+/** Ends a `serve`: a list of a built-in kind is empty, and anything else is not found. */
+export const NOTHING = `if [[ \${1%%\\?*} =~ /(pods|nodes|namespaces|events|services|jobs|deployments|daemonsets|endpointslices|apiservices|[a-z]+configurations)$ ]]; then echo 200 {}; else echo 404 {}; fi`

@@ -6,14 +6,14 @@ import presetCharts from '../../../../src/platform/nodes/scripts/rke2/preset-cha
 import { awaitSystem, servicePool } from '../../../../src/platform/nodes/system-scripts.ts'
 import { readyNodes } from '../../../../src/verify/drills/probe-scripts.ts'
 import { releaseTable } from './helm-releases.ts'
-import { createServingMachine } from './serving-machine.ts'
+import { createServingMachine, NOTHING } from './serving-machine.ts'
 
 const DNS = 'rke2-coredns-rke2-coredns'
 const named = (name: string, status: object, spec = {}) => ({ metadata: { name }, spec, status })
 
 function missingWith(scope: 'dns' | 'all', objects: object) {
   const { run, writeState } = createServingMachine([6443], {
-    serve: 'if body=$(cat "$FAKE/$(basename "$1")"); then echo 200 "$body"; else echo 404 {}; fi',
+    serve: `if body=$(cat "$FAKE/$(basename "$1")"); then echo 200 "$body"; else ${NOTHING}; fi`,
   })
   for (const [name, one] of Object.entries(objects))
     writeState(name, JSON.stringify(Array.isArray(one) ? { items: one } : one))
@@ -75,7 +75,7 @@ test('a metrics API that is not available is missing', () => {
 test('an API that fails is missing', () => {
   const { run } = createServingMachine([6443], { serve: 'echo 500 {}' })
   expect(run(awaitSystem({ scope: 'dns', withinSeconds: 0, explains: false })).answer.missing).toEqual([
-    'the API (status 500)',
+    'the API (Error from server (500))',
   ])
 })
 
@@ -83,7 +83,7 @@ test.each(['v2', 'v2alpha1'])('the pool is created with a Cilium that serves %s'
   const { run } = createServingMachine([6443], {
     serve: `case "$1 $2" in
 */${version}/*'pools ' | */${version}/*'cilium.io/${version}"'*172.31.255.0/24*) echo 200 {};;
-*) echo 404 {};;
+*) ${NOTHING};;
 esac`,
   })
   expect(run(servicePool('172.31.255.0/24')).answer).toEqual({ applied: true })
@@ -109,7 +109,7 @@ else echo 200 {}; fi`,
 
 test('a container that has crashed is reported with its error, unless a probe has killed it or it is ignored', () => {
   const { run, writeState } = createServingMachine([6443], {
-    serve: 'if body=$(cat "$FAKE/$(basename "$1")"); then echo 200 "$body"; else echo 404 {}; fi',
+    serve: `if body=$(cat "$FAKE/$(basename "$1")"); then echo 200 "$body"; else ${NOTHING}; fi`,
     kubectl: "printf '%s\\n' '+ helm install' 'Error: values are wrong:' '- replicas: not a number' '+ exit'",
   })
   const pod = (name: string, exitCode: number) => ({
@@ -147,7 +147,7 @@ test.each([
 */deployments | */pods?labelSelector=*) echo 200 "$(cat "$FAKE/$(basename "\${1%%\\?*}")")";;
 */pods/${path}) echo 200 ok;;
 */proxy/*) echo 503 {};;
-*) echo 404 {};;
+*) ${NOTHING};;
 esac`,
     })
     const spec = { replicas: 1, selector: { matchLabels: { app: 'snapshots' } } }
@@ -171,7 +171,7 @@ function withReleases(
 ) {
   const { run, writeState, calls } = createServingMachine([6443], {
     serve: `name=$(basename "\${1%%\\?*}"); echo "$name" >>"$FAKE/calls"
-if body=$(cat "$FAKE/$name"); then echo 200 "$body"; else echo 404 {}; fi
+if body=$(cat "$FAKE/$name"); then echo 200 "$body"; else ${NOTHING}; fi
 [ "$name" != log ] || rm -f "$FAKE/log"`,
   })
   writeState('jobs', JSON.stringify({ items: [named(JOB, { succeeded })] }))

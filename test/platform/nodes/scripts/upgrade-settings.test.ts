@@ -8,7 +8,8 @@ import {
   downloadRke2,
   upgradeRke2,
 } from '../../../../src/platform/nodes/upgrade-scripts.ts'
-import { createMachine, FAKE_SYSTEMCTL } from './machine.ts'
+import { FAKE_SYSTEMCTL } from './machine.ts'
+import { createServer } from './serving-machine.ts'
 
 const VERSION = 'v1.36.6+rke2r1'
 const arch = process.arch === 'arm64' ? 'arm64' : 'amd64'
@@ -17,7 +18,7 @@ const ARTIFACTS = `/var/lib/rke2-action/artifacts/${VERSION}`
 
 /** A machine that has downloaded the version. */
 function createNode(files: Record<string, string>, fakes: Record<string, string> = {}) {
-  const machine = createMachine({ systemctl: FAKE_SYSTEMCTL, ...fakes })
+  const machine = createServer({ systemctl: FAKE_SYSTEMCTL, ...fakes })
   machine.writeState('state', 'active\n')
   const all = { '/var/lib/rke2-action/installed': VERSION, [`${ARTIFACTS}/complete`]: '', ...files }
   for (const [path, text] of Object.entries(all)) {

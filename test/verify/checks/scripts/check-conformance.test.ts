@@ -23,6 +23,7 @@ import {
   startScript,
   stopScript,
 } from '../../../../src/verify/checks/test-runs/test-run-scripts.ts'
+import { createServer } from '../../../platform/nodes/scripts/serving-machine.ts'
 import { inVirtualTime } from '../../../platform/nodes/scripts/virtual-clock.ts'
 import { ended, podApi } from '../pod-api.ts'
 import { runScript } from '../run-script.ts'
@@ -398,7 +399,7 @@ test('the test of host ports on 127.0.0.1 is a known limit, and hides no other f
 const AGNHOST = 'registry.k8s.io/e2e-test-images/agnhost:2.59'
 const NOT_FOUND = `failed to pull and unpack image "${AGNHOST}": failed to resolve reference "${AGNHOST}": not found`
 
-test('only the images that the tests need count as not pulled', async () => {
+test('only the images that the tests need count as not pulled', () => {
   const waiting = (namespace, image) => ({
     metadata: { name: 'a', namespace },
     status: {
@@ -416,7 +417,8 @@ test('only the images that the tests need count as not pulled', async () => {
   esac`
   const log =
     'Will run 5 of 9 specs\n• [FAILED] [1 seconds]\n[sig-node] Pods [It] run [Conformance] [sig-node]\nfile.go:1'
-  expect(await poll({ ...machine({ status: { phase: 'Running' } }, { log }), kubectl })).toMatchObject({
+  const server = createServer({ ...machine({ status: { phase: 'Running' } }, { log }), kubectl })
+  expect(server.run(pollScript(SMOKE, 0)).answer).toMatchObject({
     unpulled: [{ image: AGNHOST, cause: 'not found' }],
     failedNames: ['[sig-node] Pods run'],
   })

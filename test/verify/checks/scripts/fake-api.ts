@@ -1,4 +1,4 @@
-import { createServingMachine } from '../../../platform/nodes/scripts/serving-machine.ts'
+import { createServingMachine, NOTHING } from '../../../platform/nodes/scripts/serving-machine.ts'
 
 /**
  * A server whose API answers by patterns of bash for "PATH BODY", each with a status and an object.
@@ -14,7 +14,7 @@ case "$1 $2" in
 ${cases.join('\n')}
 *' {}') echo 200 {} ;;
 *' {'*) echo 201 {} ;;
-*) echo 404 {} ;;
+*) ${NOTHING} ;;
 esac`,
   })
 }

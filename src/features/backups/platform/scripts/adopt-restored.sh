@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Records what the restored etcd has, and removes the machines of the original cluster from it.
 source lib/unit.sh
 home=$OWN_DATA/restore

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Runs fetch-snapshot.py. The URL of the snapshot is a secret, so it is in no argument.
 source lib/parameter-store.sh
 if [ -n "${URL_PARAMETER:-}" ]; then

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Installs the program that takes backups on a server, and starts or stops its schedule.
 : "${PROGRAM:?}" "${BACKUP_CONFIG:?}" "${SCHEDULED:?}"
 home=$OWN_DATA/backups

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Restores a snapshot on the first server of a new cluster, which is started afterwards. An attempt that did not get as far as the comparison is
 # discarded: no other node has joined it.
 source lib/check-drop-ins.sh

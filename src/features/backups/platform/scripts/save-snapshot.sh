@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Saves a snapshot of etcd on this server, and deletes the earlier one of the same name: RKE2 keeps all that are made on demand.
 : "${NAME:?}"
 rke2 etcd-snapshot save --name "$NAME"

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Reads the URL of an image's archive, and runs load-image.py. The URL is a secret, so it is in no argument.
 source lib/parameter-store.sh
 exec 9>"$OWN_DATA/load-image.lock"

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Last command on a machine whose disk becomes an image: removes what identifies the machine. What services write until they are stopped is
 # removed at shutdown, by a unit in /run, which is not on the disk.
 # import-images.sh leaves only the images of containerd.

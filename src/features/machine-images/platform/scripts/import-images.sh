@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Lets RKE2 import its container images, on a machine whose disk becomes an image. What stays is containerd's data, RKE2's programs, and a list
 # of the images. RKE2 would create the rest only once: certificates, a token, a cluster. Can run again after it was interrupted.
 source lib/containerd-alone.sh

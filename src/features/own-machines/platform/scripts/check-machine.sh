@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Describes this machine, so that the run can refuse it before anything is installed.
 # Needs check-machine.py as `describe_machine`.
 : "${ROLE:?}" "${AWS_SSM_REGION_NAME:?}" "${NETWORK?}"

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Says whose RKE2 this machine has, and changes nothing.
 source lib/ownership.sh
 whose=none

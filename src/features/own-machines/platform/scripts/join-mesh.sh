@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Joins this machine to the user's tailnet. If it is in one already, that stays as it is. The auth key goes from Parameter Store to Tailscale
 # through a pipe: never onto a command line or a disk.
 # Needs mesh-state.py as `mesh_state`.

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # rke2-killall.sh leaves Cilium's eBPF programs in the kernel. Until the next boot they would continue to handle packets for the deleted
 # cluster. Cilium's own cleanup does the same (cilium/cilium, cilium-dbg/cmd/cleanup.go).
 

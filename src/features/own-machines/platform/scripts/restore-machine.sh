@@ -1,4 +1,3 @@
-# shellcheck shell=bash source-path=SCRIPTDIR
 # Cleans one of the user's own machines: removes what our marks show that our scripts have put there, and nothing else.
 # Answers with what is left of that. The registration with Systems Manager ends last, as this answer needs it.
 source ./uninstall-rke2.sh

@@ -1,4 +1,3 @@
-# shellcheck shell=bash source-path=SCRIPTDIR
 # Removes the RKE2 that our scripts have installed. rke2-uninstall.sh would take more: all units and packages called rke2-*, such as the owner's
 # rke2-selinux, and the files of other container systems.
 source lib/ownership.sh

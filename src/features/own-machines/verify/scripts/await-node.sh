@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Waits on a server until a node has renewed its lease and is Ready, for at most WITHIN seconds. Answers with how long that took, and how long ago
 # its condition last changed.
 : "${NODE:?}" "${WITHIN:?}"

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Checks how this node reaches others through the tailnet, and whether large packets arrive at their pods.
 export CRI_CONFIG_FILE=$RKE2_DATA/agent/etc/crictl.yaml
 : "${PEERS:?}"

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Cuts this machine off from the other nodes for AWAY seconds: Tailscale is suspended, so packets get lost as on a dead link. AWS still reaches
 # the machine. Answers with how many containers ran before, and how many of them still do.
 : "${AWAY:?}"

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # In the user data of a copy, in place of install.sh: its disk has RKE2, with the configuration of the original.
 source lib/edit-config.sh
 source lib/instance-id.sh

@@ -5,14 +5,10 @@ NAMES = os.environ['NAMES'].split()
 UNREADY_FILE = os.environ['OWN_DATA'] + '/unready-owners'
 
 def items(path):
-    done = subprocess.run(['kubectl', '--request-timeout=10s', 'get', '--raw', path],
-                          stdout=subprocess.PIPE, stderr=subprocess.PIPE)
-    # A kind that the API does not serve has no objects.
-    if b'(NotFound)' in done.stderr:
-        return []
-    if done.returncode:
-        raise SystemExit('the API does not answer: ' + last_words(done.stderr.decode(errors='replace')))
-    return json.loads(done.stdout)['items'] or []
+    try:
+        return pages.items(path, 10, missing_ok=True)
+    except OSError as error:
+        raise SystemExit('the API does not answer: %s' % error)
 
 def name_of(one):
     return '/'.join(filter(None, [one['metadata'].get('namespace'), one['metadata']['name']]))

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Stops RKE2 and removes its pods, for an image of the disk: with pods left, its next start waits for them in steps of 20 s. This machine
 # resumes by itself at its next boot. A copy does not, as it has to change its configuration and its expiry first.
 source lib/containerd-alone.sh

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Makes sure that RKE2 starts on a paused machine, or on a copy of one, where user data does it. Answers with the time when the save SAVE had
 # removed all its pods; 0 if it never got that far.
 : "${SAVE:?}" "${AWS_SSM_INSTANCE_ID:?}"

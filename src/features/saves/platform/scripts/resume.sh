@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Undoes pause-node.sh, which leaves this file on the disk. With `if-original`, only on the machine that was paused.
 source lib/instance-id.sh
 set -euo pipefail

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Applies the requested Cilium values to a running cluster, unless its HelmChartConfig has VALUES_HASH already. They go to the API and into no file,
 # because each server would apply its own copy at each start.
 source lib/chart-policy.sh

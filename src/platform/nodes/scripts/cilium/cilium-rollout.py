@@ -8,18 +8,14 @@ a failure.
 from __future__ import annotations
 
 import time
+from contextlib import suppress
 from typing import Any
 
-from lib import kube, node, pods, web
+from lib import kube, node, pages, pods
 
 NODE_COUNT = int(node.setting('NODE_COUNT'))
-METADATA_ONLY = 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1, application/json'
-
-
-def get(path: str, accept: str = 'application/json') -> kube.Object:
-    """Empty if the request fails."""
-    response = web.fetch_api(path, 4, accept)
-    return response.json() if response.status == 200 else {}
+PODS = '/api/v1/namespaces/kube-system/pods'
+APPS = '/apis/apps/v1/namespaces/kube-system'
 
 
 def number(workload: kube.Object, key: str) -> int:
@@ -35,13 +31,7 @@ def has_values(workload: kube.Object) -> bool:
     return annotations.get('rke2-action/values') in (node.setting('VALUES_HASH'), node.setting('OTHER_HASH'))
 
 
-def probe() -> dict[str, Any]:
-    responses = [
-        web.fetch_api(f'/apis/apps/v1/namespaces/kube-system/{path}', 4)
-        for path in ('daemonsets/cilium', 'deployments/cilium-operator')
-    ]
-    daemons, operator = (one.json() if one.status == 200 else {} for one in responses)
-    errors = [str(one.error or f'status {one.status}') for one in responses if one.status not in (200, 404)]
+def describe(daemons: kube.Object, operator: kube.Object) -> dict[str, Any]:
     desired = number(daemons, 'desiredNumberScheduled')
     updated, available = number(daemons, 'updatedNumberScheduled'), number(daemons, 'numberAvailable')
     replicas, operators = operator.get('spec', {}).get('replicas', 1), number(operator, 'availableReplicas')
@@ -52,7 +42,7 @@ def probe() -> dict[str, Any]:
     done = applied and rolled and is_current(daemons) and is_current(operator)
     if done and desired == NODE_COUNT == updated == available:
         # After a restore the DaemonSet has the status of the snapshot, until its controller runs again.
-        available = min(available, len(get('/api/v1/nodes', METADATA_ONLY).get('items') or []))
+        available = min(available, len(pages.items('/api/v1/nodes', 4, pages.METADATA)))
     return {
         'done': done and desired == NODE_COUNT == updated == available,
         # One of them may have no machine any more: then waiting does not help.
@@ -63,20 +53,25 @@ def probe() -> dict[str, Any]:
         'available': available,
         'operators': operators,
         'operatorsWanted': replicas,
-        **({'apiError': errors[0][:200]} if errors else {}),
     }
+
+
+def probe() -> dict[str, Any]:
+    paths = 'daemonsets/cilium', 'deployments/cilium-operator'
+    try:
+        return describe(*(pages.get(f'{APPS}/{path}', 4, missing_ok=True) for path in paths))
+    except kube.KubeError as error:
+        return {**describe({}, {}), 'apiError': str(error)[:200]}
 
 
 def list_troubles() -> list[str]:
     selectors = ('k8s-app%3Dcilium', 'io.cilium%2Fapp%3Doperator')
-    lists = [get(f'/api/v1/namespaces/kube-system/pods?labelSelector={selector}') for selector in selectors]
-    return pods.troubles([pod for found in lists for pod in found.get('items') or []])
+    return pods.troubles([pod for one in selectors for pod in pages.items(f'{PODS}?labelSelector={one}', 4)])
 
 
 def list_crashes() -> list[kube.Object]:
     """Of the control plane, Cilium's chart, and those of its pods that have the new values."""
-    found = get('/api/v1/namespaces/kube-system/pods').get('items') or []
-    return pods.crashes([pod for pod in found if is_watched(pod)])[:2]
+    return pods.crashes([pod for pod in pages.items(PODS, 4) if is_watched(pod)])[:2]
 
 
 def is_watched(pod: kube.Object) -> bool:
@@ -97,9 +92,11 @@ state = probe()
 while not state['done'] and not state['more'] and time.monotonic() < deadline:
     time.sleep(0.5)
     state = probe()
-unready = list_troubles() if state['applied'] and not state['done'] else []
 tail = '' if state['applied'] or 'apiError' in state else read_helm_log()
-crashes = [] if state['done'] or 'apiError' in state else list_crashes()
+unready, crashes = [], []
+with suppress(kube.KubeError):
+    unready = list_troubles() if state['applied'] and not state['done'] else []
+    crashes = [] if state['done'] or 'apiError' in state else list_crashes()
 if crashes:
     # An answer has room for 2,500 bytes.
     unready, tail = unready[:2], tail[-900:]

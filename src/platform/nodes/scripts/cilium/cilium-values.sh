@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Reads the values of a running cluster's HelmChartConfig for Cilium. Changes nothing. The values are gzipped, as an answer has little room.
 source lib/kube.sh
 values=$(kube -n kube-system get helmchartconfigs.helm.cattle.io rke2-cilium \

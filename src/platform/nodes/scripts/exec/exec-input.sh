@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Functions that receive the encrypted stdin of a command. exec.py passes the file `input` on, and deletes it.
 mkdir -p "$OWN_DATA/exec/${COMMAND_ID:?}"
 cd "$OWN_DATA/exec/$COMMAND_ID" || exit

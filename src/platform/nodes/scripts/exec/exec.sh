@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Returns a part of the result of a command. The answer has no parts while the command runs.
 packed=$OWN_DATA/exec/${COMMAND_ID:?}/result.json.gz
 if ((${PART:?} == 0)); then user_command run; fi

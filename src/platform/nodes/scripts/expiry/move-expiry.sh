@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Changes when this machine shuts itself down. Its timer reads the file at least once a minute.
 source lib/timer.sh
 : "${EXPIRES_AT:?}"

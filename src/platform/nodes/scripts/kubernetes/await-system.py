@@ -5,8 +5,10 @@ from __future__ import annotations
 import re
 import socket
 import time
+from contextlib import suppress
+from functools import partial
 
-from lib import charts, helm, kube, node, pods, web
+from lib import charts, helm, kube, node, pages, pods, web
 
 SYSTEM = 'namespaces/kube-system'
 JOBS = f'/apis/batch/v1/{SYSTEM}/jobs'
@@ -25,17 +27,11 @@ SNAPSHOT_PROBE = '8080/proxy/healthz/leader-election'
 # To list Helm's releases, the API server decrypts every chart.
 POLLS_PER_LISTING = 10
 
-
-def get(path: str) -> kube.Object:
-    """Empty if there is no such object. Raises KubeError."""
-    response = web.fetch_api(path, 10)
-    if response.status not in (200, 404):
-        raise kube.KubeError(str(response.error or f'status {response.status}'))
-    return response.json() if response.status == 200 else {}
+get = partial(pages.get, limit=10, missing_ok=True)
 
 
 def by_name(path: str) -> dict[str, kube.Object]:
-    return {item['metadata']['name']: item for item in get(path).get('items') or []}
+    return {item['metadata']['name']: item for item in pages.items(path, 10)}
 
 
 def is_ready(workload: kube.Object) -> bool:
@@ -191,7 +187,9 @@ def find_missing() -> list[str]:
 
 
 def explain(missing: list[str]) -> kube.Object:
-    found = web.fetch_api(f'/api/v1/{SYSTEM}/pods', 10).json().get('items') or []
+    found = []
+    with suppress(kube.KubeError):
+        found = pages.items(f'/api/v1/{SYSTEM}/pods', 10)
     awaited = [pod for pod in found if pod['metadata']['name'].startswith(tuple(missing))]
     if node.setting('EXPLAINS') == 'true':
         troubles = pods.troubles([pod for pod in awaited if pod['status'].get('phase') != 'Succeeded'])

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Deletes the Nodes of deleted machines, so that new machines can use their names: RKE2 stores a password for each Node, and rejects other
 # machines. The secret is deleted with the Node; a leftover one is deleted here.
 source lib/try-kubectl.sh

@@ -11,7 +11,7 @@ import time
 from contextlib import suppress
 from typing import NamedTuple
 
-from lib import kube, node, wait
+from lib import kube, node, pages
 
 NAME = node.setting('NODE')
 PAUSE_SECONDS = 1
@@ -51,7 +51,7 @@ def tolerates_cordon(pod: kube.Object) -> bool:
 def list_pods() -> list[kube.Object]:
     return [
         pod
-        for pod in wait.items(f'/api/v1/pods?fieldSelector=spec.nodeName%3D{NAME}')
+        for pod in pages.items(f'/api/v1/pods?fieldSelector=spec.nodeName%3D{NAME}')
         if controller_of(pod).get('kind') != 'DaemonSet'
         and 'kubernetes.io/config.mirror' not in (pod['metadata'].get('annotations') or {})
     ]
@@ -77,7 +77,7 @@ def is_last_ready(pod: kube.Object) -> bool:
     """Whether its controller has other pods, none of which is ready."""
     others = [
         one
-        for one in wait.items(f'/api/v1/namespaces/{pod["metadata"]["namespace"]}/pods')
+        for one in pages.items(f'/api/v1/namespaces/{pod["metadata"]["namespace"]}/pods')
         if controller_of(one).get('uid') == controller_of(pod)['uid'] and name_of(one) != name_of(pod)
     ]
     return bool(others) and not any(kube.is_ready(one) and not is_terminating(one) for one in others)
@@ -111,20 +111,11 @@ def evict(pod: kube.Object, progress: Progress) -> str:
     return 'still terminating'
 
 
-def fetch_node() -> kube.Object | None:
-    try:
-        return wait.get(f'/api/v1/nodes/{NAME}')
-    except kube.KubeError as error:
-        if error.reason == 'NotFound':
-            return None
-        raise
-
-
 def drain(unmanaged: set[str]) -> kube.Object:
     """Adds the pods that nothing starts again to `unmanaged`."""
     deadline = time.monotonic() + int(node.setting('WITHIN'))
     while True:
-        found = fetch_node()
+        found = pages.get(f'/api/v1/nodes/{NAME}', missing_ok=True)
         if not found:
             return {'gone': True}
         if not found.get('spec', {}).get('unschedulable'):

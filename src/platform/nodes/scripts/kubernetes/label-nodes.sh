@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Sets a label on nodes from a server, because a kubelet may not set its own role label. Names those that don't exist; kubectl labels the others all the
 # same.
 source lib/kube.sh

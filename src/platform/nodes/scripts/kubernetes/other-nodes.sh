@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Lists the Nodes that are not in NAMES. NAMES omits the common PREFIX.
 source lib/try-kubectl.sh
 : "${PREFIX?}" "${NAMES:?}"

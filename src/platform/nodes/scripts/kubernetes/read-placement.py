@@ -11,12 +11,9 @@ import re
 import sys
 from collections.abc import Iterator
 from pathlib import Path
-from urllib.parse import quote
 
-from lib import kube, node
+from lib import kube, node, pages
 
-# As kubectl does: the whole list of thousands of pods would take hundreds of megabytes.
-PAGE = 500
 SUFFIXES = {
     **{name: 1000.0**power for power, name in enumerate(['n', 'u', 'm', '', 'k', *'MGTPE'], -3)},
     **{f'{name}i': 1024.0**power for power, name in enumerate('KMGTPE', 1)},
@@ -25,19 +22,9 @@ REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution'
 STARTING = ('ContainerCreating', 'PodInitializing')
 
 
-def objects(path: str) -> Iterator[kube.Object]:
-    token = ''
-    while True:
-        page = kube.get(f'{path}?limit={PAGE}' + (f'&continue={quote(token)}' if token else ''))
-        yield from page.get('items') or []
-        token = page.get('metadata', {}).get('continue', '')
-        if not token:
-            return
-
-
 def objects_if_served(path: str) -> list[kube.Object]:
     try:
-        return list(objects(path))
+        return list(pages.each(path))
     except kube.KubeError as error:
         if error.reason == 'NotFound':
             return []
@@ -159,7 +146,7 @@ def read_volumes() -> Iterator[kube.Object]:
 def read_pods() -> list[kube.Object]:
     pods = [
         describe_pod(pod)
-        for pod in objects('/api/v1/pods')
+        for pod in pages.each('/api/v1/pods')
         if 'deletionTimestamp' not in pod['metadata']
         and pod.get('status', {}).get('phase') not in ('Succeeded', 'Failed')
     ]
@@ -187,7 +174,7 @@ def read_budgets() -> list[kube.Object]:
 def main() -> None:
     try:
         placement: kube.Object = {
-            'nodes': [describe_node(one) for one in objects('/api/v1/nodes')],
+            'nodes': [describe_node(one) for one in pages.each('/api/v1/nodes')],
             'volumes': list(read_volumes()),
         }
         if node.setting('WITH_PODS') == 'true':

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Restarts RKE2 and all pods on an agent whose Node was deleted. A kubelet registers only when it starts. The new Node gets another range for
 # pods (Kubernetes, nodeipam/ipam/cidrset), while a running Cilium and its pods would keep addresses that no other node routes to them.
 rke2-killall.sh 3>&- || fail 'rke2-killall.sh failed'

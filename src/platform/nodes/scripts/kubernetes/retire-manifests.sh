@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Moves the manifests of the cluster's creation out of RKE2's directory, once they are applied. RKE2 applies every file there at each start, whatever
 # was changed in the API since, and leaves the objects of a file that is missing (k3s, pkg/deploy/controller.go). GIVEN has names of the user's files.
 : "${GIVEN?}"

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Lets a server that was taken out of etcd, as by `kubectl delete node`, join again: stops RKE2 and moves its database aside. Does nothing unless
 # etcd (etcd-io/etcd, rafthttp: errMemberRemoved) or RKE2 has logged the removal. k3s does the same when it finds its file `tombstone`.
 shopt -s nullglob

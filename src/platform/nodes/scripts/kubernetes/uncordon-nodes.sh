@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Lets pods be scheduled again on the nodes that drain-node.py has cordoned.
 source lib/try-kubectl.sh
 : "${MARK:?}"

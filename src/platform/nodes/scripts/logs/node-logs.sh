@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # What you would check first on a failing node. Does not contain the token, as config.yaml is left out. If it is too long, the beginning is lost, so
 # the logs of pods come first.
 # Secrets are removed before a section is shortened, as the part that is cut off may be what identifies them.

@@ -1,4 +1,3 @@
-# shellcheck shell=bash source-path=SCRIPTDIR
 # Packs what node-logs.sh writes. Run Command keeps 24,000 characters of an answer. Compressed
 # logs have a tenth of their size. If they are still too long, the oldest lines are dropped.
 collect() {

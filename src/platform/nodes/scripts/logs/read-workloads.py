@@ -50,7 +50,7 @@ def seconds_left(most: int = 8) -> int:
 
 def each(name: str, path: str, accept: str = pages.WHOLE) -> Iterator[kube.Object]:
     try:
-        yield from pages.items(path, seconds_left, accept)
+        yield from pages.each(path, seconds_left, accept)
     except kube.KubeError as error:
         # The kind does not exist, as with another network plugin.
         if error.reason != 'NotFound':
@@ -73,7 +73,7 @@ def read_list(source: snapshot.Source) -> list[Any]:
 
 def read_pods() -> Iterator[kube.Object]:
     """Raises KubeError."""
-    for resource in pages.items('/api/v1/pods', seconds_left):
+    for resource in pages.each('/api/v1/pods', seconds_left):
         pod = snapshot.pod(resource)
         mirrored = resource['metadata'].get('annotations', {}).get('kubernetes.io/config.mirror')
         if mirrored:

@@ -1,4 +1,3 @@
-# shellcheck shell=bash source-path=SCRIPTDIR
 # Stops RKE2, and copies the data of etcd to COPY, with the token, the keys and the configuration. A snapshot would need a quorum. The directory
 # gets its name when it is complete, and is never changed again.
 source ./recovery.sh

@@ -1,4 +1,3 @@
-# shellcheck shell=bash source-path=SCRIPTDIR
 # Deletes the data of a former member of etcd, so that its server can join again. Its snapshots stay.
 source ./recovery.sh
 : "${COPY:?}"

@@ -1,4 +1,3 @@
-# shellcheck shell=bash source-path=SCRIPTDIR
 # Answers with what this server has of etcd. Changes nothing.
 source ./recovery.sh
 healthy=false

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Takes the lock of a recovery, and has what its scripts share. Needs ask-etcd.py as `ask_etcd`.
 source lib/ownership.sh
 refuse_other_rke2

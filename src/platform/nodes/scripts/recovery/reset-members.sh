@@ -1,4 +1,3 @@
-# shellcheck shell=bash source-path=SCRIPTDIR
 # Makes this server the only member of etcd, with the data that it has, and starts it. copy-data.sh has stopped it: if it runs, this is done already.
 source ./recovery.sh
 source lib/unit.sh

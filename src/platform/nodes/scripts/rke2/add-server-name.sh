@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Adds NAME to the certificates of this server. RKE2 renews them when it starts, and then replaces etcd and the API server, which both serve
 # the name (k3s, pkg/daemons/control/deps/deps.go; rke2, pkg/podtemplate/podtemplate.go). Other containers keep running.
 : "${NAME:?}"

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Waits until this agent is registered, for at most WITHIN seconds. Its unit is active exactly when it reaches the API and its Node
 # exists. `joined`: a server has ever accepted this machine. The password in /etc/rancher/node does not show that, as a rejected agent
 # has it too.

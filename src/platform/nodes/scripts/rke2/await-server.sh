@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Gives await-server.py what only the shell has. Needs the program as `await_server`.
 source lib/kubelet-exits.sh
 source lib/other-data.sh

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Starts to download RKE2 and does not wait for it, as user data does on EC2: while the first server starts, the other machines are idle.
 # The installation waits for the download, and reports any failure.
 source lib/install.sh

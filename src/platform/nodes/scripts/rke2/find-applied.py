@@ -6,7 +6,7 @@ import json
 import re
 from pathlib import Path
 
-from lib import kube, node
+from lib import node, pages
 
 
 def read(path: Path) -> str:
@@ -19,7 +19,7 @@ def read(path: Path) -> str:
 
 def find_versions() -> list[str]:
     try:
-        nodes = kube.items('/api/v1/nodes', seconds=8)
+        nodes = pages.items('/api/v1/nodes', 8)
     except OSError:
         return []
     return sorted({one['status']['nodeInfo']['kubeletVersion'] for one in nodes} - {''})

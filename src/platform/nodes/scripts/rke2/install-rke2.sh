@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Installs RKE2, unless user data has already done it at boot. Does not start it.
 source lib/check-image.sh
 source lib/install.sh

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Stores the administrator's kubeconfig, with ENDPOINT as its server, in Parameter Store.
 source lib/parameter-store.sh
 : "${ENDPOINT:?}" "${PARAMETER:?}" "${TAGS:?}"

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Answers with the tokens that this server accepts, encrypted with PUBLIC_KEY because Run Command keeps what a script prints. Both are empty on
 # a server that has never started.
 : "${PUBLIC_KEY:?}"

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Proves that commands reach this node and that it has Python, and returns its platform.
 source lib/json.sh
 source lib/python.sh

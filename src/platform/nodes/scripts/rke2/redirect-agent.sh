@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Makes sure that an agent finds one of SERVERS at its next start. If it would not, it gets the first of them, and is restarted. Its pods keep running.
 # An agent saves a list of servers, and drops that list when `server:` differs from the address it ran with (k3s, pkg/agent/loadbalancer/config.go).
 # So `server:` never changes without a restart.

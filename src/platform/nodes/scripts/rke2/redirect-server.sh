@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Replaces the `server:` of a server that has joined, unless it is one of SERVERS. At each start RKE2 asks that address first, and uses its own
 # data only after the request has timed out (k3s, pkg/cluster/bootstrap.go). The only server of a cluster needs none. Restarts nothing.
 : "${SERVERS:?}"

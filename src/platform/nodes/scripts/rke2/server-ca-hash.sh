@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # The SHA-256 hash of the cluster's CA, which is part of a full token and lets nodes verify the server. It is not secret. Waits for the CA for at
 # most WITHIN seconds. RKE2 writes the token after it.
 : "${WITHIN:?}"

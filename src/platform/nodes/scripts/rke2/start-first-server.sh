@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Starts the first server, which creates the cluster. Cilium's values must exist before its first start, so that the chart is installed with them.
 # Needs preset-charts.py as `preset_charts`.
 source lib/start-configured.sh

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Writes files. FILES has their paths, one per line, and TEXT_0, TEXT_1, … their texts in base64. Without a directory, they are manifests that RKE2
 # applies.
 : "${FILES:?}"

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Packs files with `pack_files`, and answers with one part. They are in memory, as the disk may be full.
 source lib/kube.sh
 : "${ID:?}" "${PART:?}"

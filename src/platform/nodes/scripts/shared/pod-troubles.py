@@ -5,4 +5,5 @@ import os
 import re
 import subprocess
 
+from lib import pages
 from lib.pods import last_words, trouble_of, troubles

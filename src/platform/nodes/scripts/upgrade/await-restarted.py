@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 
-from lib import kube, names, node, pods, wait
+from lib import kube, names, node, pages, pods, wait
 
 NAMES = names.names_in(json.loads(node.setting('NAMES')))
 
@@ -21,7 +21,7 @@ def missing_of(found: kube.Object | None) -> str:
 
 
 def missing_nodes() -> list[str]:
-    found = {one['metadata']['name']: one for one in wait.items('/api/v1/nodes', 8)}
+    found = {one['metadata']['name']: one for one in pages.items('/api/v1/nodes', 8)}
     missing = {name: missing_of(found.get(name)) for name in NAMES}
     return [f'{name} {what}' for name, what in missing.items() if what]
 
@@ -30,7 +30,7 @@ def missing_static_pods() -> list[str]:
     """RKE2 is ready even if a setting crashes the scheduler or a controller manager."""
     unready = [
         pod
-        for pod in wait.items('/api/v1/namespaces/kube-system/pods?labelSelector=tier%3Dcontrol-plane', 8)
+        for pod in pages.items('/api/v1/namespaces/kube-system/pods?labelSelector=tier%3Dcontrol-plane', 8)
         if pod['spec'].get('nodeName') in NAMES and not kube.is_ready(pod)
     ]
     return pods.troubles(unready) or [f'{pod["metadata"]["name"]} is not ready' for pod in unready]

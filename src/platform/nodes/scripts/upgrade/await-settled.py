@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-import json
 import re
 
-from lib import helm, kube, node, pods, wait, web
+from lib import helm, kube, node, pages, pods, wait
 
 SYSTEM = 'namespaces/kube-system'
 # A user's own chart may fail for ever.
@@ -17,18 +16,8 @@ def servers_differ() -> bool:
 
     A job on a server that is not upgraded yet fails with that, harmlessly, until its server follows.
     """
-    servers = wait.items('/api/v1/nodes?labelSelector=node-role.kubernetes.io%2Fcontrol-plane', 8)
+    servers = pages.items('/api/v1/nodes?labelSelector=node-role.kubernetes.io%2Fcontrol-plane', 8)
     return len({server['status']['nodeInfo']['kubeletVersion'] for server in servers}) > 1
-
-
-def find(path: str, kind: str, name: str) -> kube.Object:
-    response = web.fetch_api(f'{path}/{name}', 8)
-    if response.status == 200:
-        return response.json()
-    found: kube.Object = json.loads(
-        kube.kubectl('-n', 'kube-system', 'get', kind, name, '--ignore-not-found', '-o', 'json') or '{}'
-    )
-    return found
 
 
 def missing_chart() -> list[str]:
@@ -39,11 +28,13 @@ def missing_chart() -> list[str]:
     content = re.search(r'chartContent: *"?([^"\s]+)', bundled.read_text()) if bundled.exists() else None
     if not content:
         return []
-    chart = find(f'/apis/helm.cattle.io/v1/{SYSTEM}/helmcharts', 'helmcharts.helm.cattle.io', 'rke2-cilium')
+    chart = pages.get(f'/apis/helm.cattle.io/v1/{SYSTEM}/helmcharts/rke2-cilium', 8, missing_ok=True)
     if chart.get('spec', {}).get('chartContent') != content[1]:
         return ['RKE2 has not applied its Cilium chart yet']
     # The helm controller writes this together with the job. Until then, the job is that of the former chart.
-    files = find(f'/api/v1/{SYSTEM}/configmaps', 'configmap', 'chart-content-rke2-cilium').get('data')
+    files = pages.get(f'/api/v1/{SYSTEM}/configmaps/chart-content-rke2-cilium', 8, missing_ok=True).get(
+        'data'
+    )
     if files and content[1] not in files.values():
         return ['the Job for the new Cilium chart does not exist yet']
     return []
@@ -63,13 +54,13 @@ def failed_releases() -> list[str]:
 
 
 def pods_of(job: str) -> list[kube.Object]:
-    return wait.items(f'/api/v1/{SYSTEM}/pods?labelSelector=job-name%3D{job}', 8)
+    return pages.items(f'/api/v1/{SYSTEM}/pods?labelSelector=job-name%3D{job}', 8)
 
 
 def unfinished_jobs() -> list[str]:
     return [
         job['metadata']['name']
-        for job in wait.items(f'/apis/batch/v1/{SYSTEM}/jobs', 8)
+        for job in pages.items(f'/apis/batch/v1/{SYSTEM}/jobs', 8)
         if RKE2_JOB.match(job['metadata']['name']) and not job.get('status', {}).get('succeeded')
     ]
 
@@ -99,7 +90,7 @@ def running_jobs() -> list[str]:
     """A job runs for a while before its release becomes pending."""
     jobs = [
         pod['metadata']['labels']['job-name']
-        for pod in wait.items(f'/api/v1/{SYSTEM}/pods?labelSelector=job-name', 8)
+        for pod in pages.items(f'/api/v1/{SYSTEM}/pods?labelSelector=job-name', 8)
         if any('running' in one['state'] for one in pod.get('status', {}).get('containerStatuses') or [])
     ]
     return [f'{job} is running' for job in jobs if RKE2_JOB.match(job)]
@@ -115,14 +106,14 @@ def retry_jobs() -> None:
 
 
 def missing_cilium() -> list[str]:
-    daemons = wait.get(f'/apis/apps/v1/{SYSTEM}/daemonsets/cilium', 8)
+    daemons = pages.get(f'/apis/apps/v1/{SYSTEM}/daemonsets/cilium', 8)
     status = daemons.get('status', {})
     wanted = status.get('desiredNumberScheduled', 0)
     updated, available = status.get('updatedNumberScheduled', 0), status.get('numberAvailable', 0)
     is_current = status.get('observedGeneration', 0) >= daemons['metadata'].get('generation', 0)
     if is_current and updated == available == wanted:
         return []
-    agents = wait.items(f'/api/v1/{SYSTEM}/pods?labelSelector=k8s-app%3Dcilium', 8)
+    agents = pages.items(f'/api/v1/{SYSTEM}/pods?labelSelector=k8s-app%3Dcilium', 8)
     return [
         '; '.join([f'Cilium runs on {min(updated, available)} of {wanted} nodes', *pods.troubles(agents)])
     ]

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from lib import kube, node
+from lib import node, pages
 
 CONTROLLERS = ('ingress-nginx', 'traefik')
 
 
 def main() -> None:
     """Finds the ingress controller as RKE2 does without a setting (rke2, pkg/bootstrap/bootstrap.go)."""
-    charts = kube.items('/apis/helm.cattle.io/v1/namespaces/kube-system/helmcharts')
+    charts = pages.items('/apis/helm.cattle.io/v1/namespaces/kube-system/helmcharts')
     values = {chart['metadata']['name']: chart['spec'].get('set') or {} for chart in charts}
     ingress = [
         values[f'rke2-{name}'].get('global.systemDefaultIngressClass', name)

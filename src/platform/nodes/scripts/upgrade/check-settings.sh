@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Answers with the files in config.yaml.d that would override a key of CONFIG. Changes nothing.
 source lib/check-drop-ins.sh
 source lib/json.sh

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Downloads a version of RKE2 beside the one that runs, and lets the running RKE2 import the new images: as soon as the first server is upgraded, the new Cilium
 # starts on all nodes. Deletes the files of former versions first.
 source lib/install.sh

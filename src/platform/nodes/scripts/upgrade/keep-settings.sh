@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Keeps a copy of the settings that RKE2 runs with: config.yaml, and those of the FILES that exist.
 kept=$OWN_DATA/former-settings.tar
 files=("$CONFIG_FILE")

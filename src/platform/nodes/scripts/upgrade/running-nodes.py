@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from lib import etcd, kube, names, node
+from lib import etcd, names, node, pages
 
 
 def leads() -> bool:
@@ -14,7 +14,7 @@ def leads() -> bool:
 
 
 groups: dict[str, list[str]] = {}
-for one in kube.items('/api/v1/nodes'):
+for one in pages.items('/api/v1/nodes'):
     groups.setdefault(one['status']['nodeInfo']['kubeletVersion'], []).append(one['metadata']['name'])
 node.answer(
     {

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Restores the files that keep-settings.sh saved, and restarts UNIT. Without the copy, this script has run before.
 source lib/unit.sh
 kept=$OWN_DATA/former-settings.tar

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Installs a version of RKE2, changes its configuration, and restarts UNIT. ORDER differs for each requested restart, so that the restart happens
 # once, even if this script runs twice.
 source lib/edit-config.sh

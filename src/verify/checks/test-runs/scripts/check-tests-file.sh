@@ -1,4 +1,3 @@
-# shellcheck shell=bash source-path=SCRIPTDIR
 # Reads a part of a file of a test run. The first part fetches the file to this machine, and packs it.
 source ./check-tests-run.sh
 : "${FILE:?}" "${LOG=}" "${PART:?}"

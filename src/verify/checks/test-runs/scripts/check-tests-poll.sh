@@ -1,4 +1,3 @@
-# shellcheck shell=bash source-path=SCRIPTDIR
 # Waits for the end of the tests, for at most WITHIN seconds, and reports their progress. After their end it reports the summary of the log,
 # and deletes the run, unless its files are still needed: with KEEP, or after a failure.
 source ./check-tests-run.sh

@@ -8,7 +8,7 @@ import re
 from contextlib import suppress
 from pathlib import Path
 
-from lib import kube, node, pods
+from lib import kube, node, pages, pods
 
 PATTERNS = json.loads(node.setting('PATTERNS'))
 # An answer has room for 24,000 characters.
@@ -67,11 +67,11 @@ def find_pods() -> list[kube.Object]:
     for path in node.setting('ALSO').split():
         if re.fullmatch('/api/v1/namespaces/[^/]+', path):
             with suppress(OSError):
-                found += kube.items(f'{path}/pods', 5)
+                found += pages.items(f'{path}/pods', 5)
     label = os.environ.get('LABEL')
     with suppress(OSError):
-        pending = kube.items('/api/v1/pods?fieldSelector=status.phase%3DPending', 5) if label else []
-        namespaces = kube.items(f'/api/v1/namespaces?labelSelector={label}', 5) if pending else []
+        pending = pages.items('/api/v1/pods?fieldSelector=status.phase%3DPending', 5) if label else []
+        namespaces = pages.items(f'/api/v1/namespaces?labelSelector={label}', 5) if pending else []
         names = {one['metadata']['name'] for one in namespaces}
         found += [pod for pod in pending if pod['metadata']['namespace'] in names]
     return found

@@ -1,4 +1,3 @@
-# shellcheck shell=bash
 # Functions that the scripts of a test run share.
 : "${NAMESPACE:?}" "${POD:?}" "${ALSO=}" "${INTERRUPT=}"
 source lib/kube.sh

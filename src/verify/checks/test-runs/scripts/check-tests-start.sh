@@ -1,4 +1,3 @@
-# shellcheck shell=bash source-path=SCRIPTDIR
 # Creates a test run and waits for it, or deletes the leftovers of an earlier one. If IMAGE is set, an
 # earlier run with that image continues. After LONGEST seconds this server deletes the run, if nobody else has.
 source ./check-tests-run.sh

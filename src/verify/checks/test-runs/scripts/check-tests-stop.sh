@@ -1,4 +1,3 @@
-# shellcheck shell=bash source-path=SCRIPTDIR
 # Deletes a test run, without waiting for the end of the deletion.
 source ./check-tests-run.sh
 
