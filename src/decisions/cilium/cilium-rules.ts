@@ -14,7 +14,10 @@ const OBSOLETE: readonly [path: string, instead: string][] = [
   ['cilium', 'put the values at the top level, without the key cilium (ignored since chart 1.10)'],
   ['hostServices', 'use socketLB.enabled (hostServices was removed in Cilium 1.12)'],
   ['nativeRoutingCIDR', 'use ipv4NativeRoutingCIDR (nativeRoutingCIDR was removed in Cilium 1.12)'],
-  ['tunnel', 'use routingMode and tunnelProtocol (tunnel was removed in Cilium 1.15)'],
+  [
+    'tunnel',
+    'remove it, and set tunnelProtocol to vxlan or geneve: these clusters need a tunnel (tunnel was removed in Cilium 1.15)',
+  ],
   ['encryption.keyFile', 'use encryption.ipsec.keyFile'],
   ['encryption.mountPath', 'use encryption.ipsec.mountPath'],
   ['encryption.secretName', 'use encryption.ipsec.secretName'],
@@ -61,7 +64,9 @@ const requires =
 const bothSet =
   (other: string): Condition =>
   (value, values) =>
-    Boolean(value) && Boolean(at(values, other))
+    [value, at(values, other)].every((one) => (Array.isArray(one) ? one.length : one))
+
+const NEEDS_NATIVE = 'remove it: it needs native routing, and these clusters use a tunnel'
 
 /** Invalid values, by their path, after the user's values are merged with ours. What the chart rejects is taken from its templates. */
 const RULES: readonly [path: string, wrong: Condition, why: string][] = [
@@ -75,6 +80,22 @@ const RULES: readonly [path: string, wrong: Condition, why: string][] = [
     'routingMode',
     notOneOf('tunnel'),
     'must be tunnel or left out: pod addresses are not part of the VPC, so AWS does not route them between machines',
+  ],
+  // The agent exits with this pair. Without BPF masquerading it starts, but only works where the network routes the pods' addresses.
+  [
+    'enableIPv4Masquerade',
+    (value, values) => value === false && at(values, 'bpf.masquerade') === true,
+    'remove it: without masquerading, pods can’t reach the API on other machines',
+  ],
+  // Whoever gives up native routing still has these, with which the agent exits (cilium/cilium, daemon/cmd).
+  ['autoDirectNodeRoutes', enabled, NEEDS_NATIVE],
+  ['installNoConntrackIptablesRules', enabled, NEEDS_NATIVE],
+  [
+    'loadBalancer.mode',
+    (mode, values) =>
+      (mode === 'dsr' || mode === 'hybrid') &&
+      ['tunnelProtocol', 'loadBalancer.dsrDispatch'].some((path) => at(values, path) !== 'geneve'),
+    'in a tunnel it needs tunnelProtocol: geneve and loadBalancer.dsrDispatch: geneve',
   ],
   [
     'ipam.mode',
@@ -98,8 +119,9 @@ const RULES: readonly [path: string, wrong: Condition, why: string][] = [
   ['ipv6.enabled', enabled, 'remove it: the nodes and cluster-cidr only have IPv4 addresses'],
   [
     'encryption.type',
-    notOneOf('wireguard', 'ztunnel'),
-    'remove it to use WireGuard: IPsec needs a secret before the first start, and ESP, which is closed between the nodes',
+    (type, values) =>
+      at(values, 'encryption.enabled') === true && notOneOf('wireguard', 'ztunnel')(type, values),
+    'set it to wireguard: IPsec needs a secret before the first start, and ESP, which is closed between the nodes',
   ],
   [
     'k8sServiceHost',
@@ -117,7 +139,7 @@ const RULES: readonly [path: string, wrong: Condition, why: string][] = [
     'remove it: without the operator no node becomes ready',
   ]),
   // Rejected by the chart.
-  ['hubble.relay.enabled', requires('hubble.enabled'), 'the relay needs Hubble: set hubble: true'],
+  ['hubble.relay.enabled', requires('hubble.enabled'), 'the relay needs Hubble: set hubble.enabled: true'],
   [
     'hubble.ui.enabled',
     (value, values) =>

@@ -69,7 +69,7 @@ function baseValues(options: CiliumOptions): YamlObject {
     kubeProxyReplacement: true,
     k8sServiceHost: 'localhost',
     k8sServicePort: '6443',
-    bpf: { masquerade: true },
+    bpf: { masquerade: allowsBpfMasquerade(options.ciliumValues) },
     // RKE2's chart chains the portmap plugin by default, which needs iptables on the host. Amazon Linux 2023 has none, and without
     // kube-proxy Cilium serves host ports itself.
     cni: { chainingMode: 'none' },
@@ -87,6 +87,10 @@ function baseValues(options: CiliumOptions): YamlObject {
   }
   return merge(merge(values, impliedValues(options)), options.ciliumValues)
 }
+
+/** With these values and BPF masquerading, the agent exits (cilium/cilium, daemon/cmd/daemon.go). */
+const allowsBpfMasquerade = (own: YamlObject): boolean =>
+  !own['egressMasqueradeInterfaces'] && own['enableMasqueradeRouteSource'] !== true
 
 /** Values that the chart requires once the user has set certain others. */
 const impliedValues = ({ ciliumValues: own, clusterName }: CiliumOptions): YamlObject => ({

@@ -38,11 +38,13 @@ export function ingressFaults(serverSettings: Rke2Settings, version = ''): strin
     return [
       `"ingress-controller" is ingress-nginx, which RKE2 ${version} supports only alongside Traefik: use traefik, or [traefik, ingress-nginx]`,
     ]
+  // Whoever has chosen a controller may disable the other one too.
+  if ([serverSettings['ingress-controller'] ?? []].flat().length) return []
   const installed = chosen.map((name) => `rke2-${name}`)
   const disabled = [serverSettings['disable'] ?? []].flat().map(String)
   const left = installed.filter((chart) => CHARTS.includes(chart) && !disabled.includes(chart))
   return CHARTS.filter((chart) => !installed.includes(chart) && disabled.includes(chart) && left.length).map(
     (chart) =>
-      `"disable" has ${chart}, but RKE2 ${version} installs ${left.join(' and ')}: set ingress-controller: none`,
+      `"disable" has ${chart}, but RKE2 ${version} installs ${left.join(' and ')}: set ingress-controller: none, or ingress-controller: ${chosen.join()} to keep it`,
   )
 }

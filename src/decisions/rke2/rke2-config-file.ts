@@ -4,7 +4,14 @@ import type { Role } from '../state/nodes.ts'
 import { goScalar } from '../values/go-scalar.ts'
 import type { ScalarReader } from '../values/read-yaml.ts'
 import { isObject, yamlObject } from '../values/yaml-object.ts'
-import { type Rke2Settings, rke2Keys, rke2SettingFaults, splitItems, withoutPlus } from './rke2-settings.ts'
+import {
+  isRedundant,
+  type Rke2Settings,
+  rke2Keys,
+  rke2SettingFaults,
+  splitItems,
+  withoutPlus,
+} from './rke2-settings.ts'
 
 // The configuration travels in a command, which also needs room for the script.
 const MAX_BYTES = 8192
@@ -65,7 +72,8 @@ export const rke2ConfigFile = (role?: Role) =>
         context.addIssue(lines.fault)
         return {}
       }
-      for (const { key, value, place } of lines)
+      const needed = lines.filter(({ key, value }) => !isRedundant(key, value))
+      for (const { key, value, place } of needed)
         for (const fault of rke2SettingFaults(key, value, role)) context.addIssue(`${place}${fault}`)
-      return Object.fromEntries(lines.map(({ key, value }) => [key, convertValue(key, value)]))
+      return Object.fromEntries(needed.map(({ key, value }) => [key, convertValue(key, value)]))
     })

@@ -76,7 +76,7 @@ const REFUSED: Readonly<Record<string, string>> = {
   'bind-address': 'the load balancer and the other nodes must reach RKE2: remove it',
   'data-dir': 'RKE2 is installed in /var/lib/rancher/rke2: remove it, and use volume-size for a larger disk',
   'write-kubeconfig': 'rke2-action reads the kubeconfig from its usual place: remove it',
-  'private-registry': 'use the input registries instead',
+  'private-registry': 'remove it, and give that file to the input registries',
   'lb-server-port': 'Cilium reaches the API through the default port: remove it',
   'disable-agent': EVERY_SERVER,
   'disable-apiserver': EVERY_SERVER,
@@ -97,6 +97,19 @@ const REFUSED: Readonly<Record<string, string>> = {
   'kube-proxy-extra-env': NO_KUBE_PROXY,
   'kube-proxy-extra-mount': NO_KUBE_PROXY,
 }
+
+/** k3s-io/k3s, pkg/cli/cmds. Flags are false by default. */
+const RKE2_DEFAULTS: Readonly<Record<string, string>> = {
+  'bind-address': '0.0.0.0',
+  'data-dir': '/var/lib/rancher/rke2',
+  'lb-server-port': '6444',
+  'write-kubeconfig': '/etc/rancher/rke2/rke2.yaml',
+}
+
+/** Whether a setting that can't be changed only repeats RKE2's default. */
+export const isRedundant = (key: string, value: unknown): boolean =>
+  Object.hasOwn(REFUSED, key) &&
+  String(value) === (rke2Keys.get(key)?.type === 'flag' ? 'false' : RKE2_DEFAULTS[key])
 
 const TYPE_FAULTS: Readonly<Record<Type, (value: string) => string | undefined>> = {
   text: (value) => (value ? undefined : 'has no value: set one, or remove the line'),

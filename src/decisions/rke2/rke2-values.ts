@@ -63,7 +63,7 @@ function disabledFault(name: string): string | undefined {
   const full = `rke2-${name}`
   return DISABLED_AT_WILL.includes(full)
     ? `has ${name}, which is called ${full} in RKE2`
-    : `has ${name}, which is not an RKE2 component${didYouMean(name, DISABLED_AT_WILL)}`
+    : `has ${name}, which is not an RKE2 component${didYouMean(name, DISABLED_AT_WILL) || ': remove it'}`
 }
 
 /** What is wrong with a value, or with an item of a list, after the setting's name. RKE2 would end with an error, or ignore it. */
@@ -75,7 +75,9 @@ const FAULTS: Readonly<Record<string, FaultOf>> = {
   'pod-security-admission-config-file': absolutePathFault,
   'egress-selector-mode': oneOf('agent', 'cluster', 'pod', 'disabled'),
   'cloud-provider-name': (name) =>
-    name === 'aws' ? 'can’t be aws, which RKE2 no longer has: use the input cloud-provider: aws' : undefined,
+    name === 'aws'
+      ? 'can’t be aws, which RKE2 no longer has: remove it, and use the input cloud-provider: aws'
+      : undefined,
   'ingress-controller': each(oneOf('traefik', 'ingress-nginx', 'none')),
   'secrets-encryption-provider': oneOf('aescbc', 'secretbox'),
   'etcd-s3-bucket-lookup-type': oneOf('auto', 'dns', 'path'),

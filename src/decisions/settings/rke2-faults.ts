@@ -2,7 +2,7 @@ import { compact } from '../../runtime/compact.ts'
 import type { TextFiles } from '../../runtime/text-files.ts'
 import { at } from '../cilium/cilium-rules.ts'
 import { isOpenBetweenNodes } from '../network/ports-between-nodes.ts'
-import { ingressControllers, ingressFaults } from '../rke2/ingress-controllers.ts'
+import { dropsNginx, ingressControllers, ingressFaults } from '../rke2/ingress-controllers.ts'
 import { CHART_SINCE } from '../rke2/rke2-charts.ts'
 import { numbersOf } from '../rke2/rke2-releases.ts'
 import { type Rke2Settings, serverInput, tooNewSettings } from '../rke2/rke2-settings.ts'
@@ -12,6 +12,7 @@ import { chartConfigsIn } from './manifests.ts'
 import { allSettings, type Fault, type Settings } from './settings.ts'
 
 export const RKE2_FILES = ['rke2-config', 'rke2-server-config', 'rke2-agent-config'] as const
+const MAX_BYTES = 30_000
 
 /** Settings of RKE2 that don't fit the other inputs. */
 export function rke2Faults(settings: Partial<Settings>): Fault[] {
@@ -24,6 +25,12 @@ export function rke2Faults(settings: Partial<Settings>): Fault[] {
       input: serverInput(settings['rke2-server-config'], ...CHART_KEYS),
       message,
     })),
+    ...(['tls-san', ...RKE2_FILES] as const)
+      .filter((input) => JSON.stringify(settings[input] ?? '').length > MAX_BYTES)
+      .map((input) => ({
+        input,
+        message: `has more than ${MAX_BYTES} bytes, which don’t fit into a node’s command`,
+      })),
     ...dnsFaults(servers, settings),
     ...awsLoginFaults(settings),
     settings['cloud-provider'] === 'aws' &&
@@ -133,6 +140,9 @@ function whyNotInstalled(
     return 'which RKE2 does not install. Set cni: [multus, cilium]'
   const [, controller] = /^rke2-(ingress-nginx|traefik)(?:-crd)?$/.exec(chart) ?? []
   if (!controller || ingressControllers(servers, version).includes(controller)) return undefined
-  const choice = controller === 'ingress-nginx' && minor > 36 ? '[traefik, ingress-nginx]' : controller
+  // The advice keeps a controller that the user has chosen, as the default one.
+  const chosen = ['traefik', 'ingress-nginx'].find((one) => has('ingress-controller', one))
+  const first = chosen ?? (controller === 'ingress-nginx' && dropsNginx(version) && 'traefik')
+  const choice = first ? `[${first}, ${controller}]` : controller
   return `which RKE2 ${version} does not install. Set ingress-controller: ${choice}`
 }

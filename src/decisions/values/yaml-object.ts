@@ -11,10 +11,16 @@ export function yamlValue(
   const read = readYaml(text, readScalar)
   if ('fault' in read) return read
   const [first, second] = read.documents.filter(({ value }) => value !== null)
-  if (second)
-    return {
-      fault: `line ${second.line}: a second document begins here, but only one is allowed. Remove the ---`,
-    }
+  if (second) {
+    const kinds = read.documents.flatMap(({ value }) => (isObject(value) && value['kind']) || [])
+    const kept = kinds.includes('HelmChartConfig')
+      ? 'the HelmChartConfig of rke2-cilium'
+      : 'this setting’s own'
+    const advice = kinds.length
+      ? `Keep only ${kept}, and move the other objects to manifests`
+      : 'Remove the ---, and keep each key once'
+    return { fault: `line ${second.line}: a second document begins here, but only one is allowed. ${advice}` }
+  }
   // go-yaml reads the first document, even if it is empty.
   const isSameInGo = read.isSameInGo && [undefined, read.documents[0]].includes(first)
   return { ...read, isSameInGo, value: first?.value ?? null }

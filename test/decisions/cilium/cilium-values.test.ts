@@ -145,7 +145,11 @@ const faultsOf = (text: string, over: object = {}) =>
 
 // The charts of Cilium 1.17 to 1.20 reject the same values when merged with ours (helm template).
 test.each([
-  ['{hubble: {relay: {enabled: true}}}', /"hubble.relay.enabled".*set hubble: true/, { hubble: false }],
+  [
+    '{hubble: {relay: {enabled: true}}}',
+    /"hubble.relay.enabled".*set hubble.enabled: true/,
+    { hubble: false },
+  ],
   ['{hubble: {enabled: false, relay: {enabled: true}}}', /"hubble.relay.enabled"/],
   ['{hubble: {relay: {enabled: false}, ui: {enabled: true}}}', /"hubble.ui.enabled"/],
   ['{l7Proxy: false, ingressController: {enabled: true}}', /"ingressController.enabled".*l7Proxy/],
@@ -167,7 +171,7 @@ test.each([
 })
 
 test.each([
-  ['{routingMode: native, autoDirectNodeRoutes: true}', /not part of the VPC/],
+  ['{routingMode: native}', /not part of the VPC/],
   ['{ipam: {mode: eni}}', /may not create network interfaces/],
   ['{encryption: {type: ipsec}}', /ESP/],
   ['{ipam: {mode: cluster-pool}}', /10.0.0.0.8, overlaps service-cidr/],

@@ -37,7 +37,10 @@ const REFUSED = [
   ['write-kubeconfig: /root/config', '"write-kubeconfig" can’t be set'],
   ['disable-etcd: true', '"disable-etcd" can’t be set: every server runs'],
   ['datastore-endpoint: mysql://db', '"datastore-endpoint" can’t be set: the cluster keeps its data in etcd'],
-  ['private-registry: /etc/r.yaml', '"private-registry" can’t be set: use the input registries'],
+  [
+    'private-registry: /etc/r.yaml',
+    '"private-registry" can’t be set: remove it, and give that file to the input registries',
+  ],
   ['embedded-registry: true', 'needs port 5001 between nodes. Add 5001 to ports-between-nodes'],
   ['cluster-reset: true', '"cluster-reset" can’t be set: it is for repairing'],
   ['etcd-s3-secret-key: abc', 'name a Secret with all S3 settings in etcd-s3-config-secret'],

@@ -65,7 +65,7 @@ test.each([
   ['image', 'windows', /ubuntu-24\.04/],
   ['cilium-values', 'cilium: {debug: true}', /at the top level/],
   ['cilium-values', 'hostServices: {enabled: true}', /socketLB\.enabled/],
-  ['cilium-values', 'tunnel: vxlan', /routingMode/],
+  ['cilium-values', 'tunnel: vxlan', /tunnelProtocol/],
   ['cilium-values', 'kubeProxyReplacement: strict', /must be true/],
   ['cilium-values', '{', /not YAML/],
   ['service-cidr', '10.42.128.0/17', /overlaps cluster-cidr/],
@@ -125,7 +125,7 @@ test.each([
   ],
   [
     { hubble: 'false', 'cilium-values': 'hubble: {relay: {enabled: true}}' },
-    /cilium-values: .*set hubble: true/,
+    /cilium-values: .*set hubble.enabled: true/,
   ],
   [{ 'rke2-version': 'v1.35.7+rke2r1', 'cilium-values': 'preferIpv6: true' }, /this RKE2 version has 1\.19/],
 ])('%j can’t be combined', (given, words) => {
