@@ -153,7 +153,7 @@ const QUESTIONS = [
   {
     what: 'which cloud this is',
     pattern:
-      /currentAccount\(\)\.local\b|\blocal\b[^=\n]*\} = currentAccount\(\)|\b(readJobCloud|useLocalAdvice)\(/,
+      /currentAccount\(\)\.local\b|\blocal\b[^=\n]*\} = currentAccount\(\)|\b(jobFiles\.localCloud\.\w+|useLocalAdvice)\(/,
     // The entry points choose the cloud.
     askedIn: [
       /^platform\/aws\/cloud\.ts$|^runtime\/advice\.ts$|^features\/local\//,
@@ -181,6 +181,13 @@ export const yamlFaults = (file, text) =>
     ? [`src/${file} imports yaml: use yaml-object.ts, read-yaml.ts or write-yaml.ts of src/decisions/values`]
     : []
 
+/** A line if a phase sends its reader to the EC2 console, also where the cluster is not on AWS. */
+export const adviceFaults = (file, text) =>
+  file.includes('phases/') &&
+  /^(?!.*onAws\().*(EC2 console|get-console-output)/m.test(text.replaceAll('(\n', '('))
+    ? [`src/${file} advises the EC2 console on every cloud: use onAws of src/runtime/advice.ts`]
+    : []
+
 /** What is wrong with the imports of `src`, a line for each. Biome finds cycles. */
 export function importFaults() {
   const source = join(root, 'src')
@@ -188,7 +195,9 @@ export function importFaults() {
   return files.flatMap((file) => {
     const text = readFileSync(join(source, file), 'utf8')
     return file.endsWith('.ts')
-      ? [directionFaults, doorFaults, providerFaults, yamlFaults].flatMap((faults) => faults(file, text))
+      ? [directionFaults, doorFaults, providerFaults, yamlFaults, adviceFaults].flatMap((faults) =>
+          faults(file, text),
+        )
       : scriptFaults(file, text)
   })
 }

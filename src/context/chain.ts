@@ -1,22 +1,28 @@
+import { createHash } from 'node:crypto'
+import { describeSteps, isLate, stepOf } from '../decisions/settings/chain-steps.ts'
 import { unappliedChange } from '../decisions/settings/desired-settings.ts'
 import type { KnownSettings } from '../decisions/settings/kept-settings.ts'
-import { type Chain, readJobClusters } from '../platform/github/job-clusters.ts'
-import type { Env } from '../platform/github/job-files.ts'
+import { readJobClusters, updateJobCluster } from '../platform/github/job-clusters.ts'
+import type { Chain, JobCluster } from '../platform/github/job-files.ts'
+import type { Env } from '../platform/github/job-store.ts'
+import type { Kit } from '../runtime/define-action.ts'
+import { distinct } from '../runtime/distinct.ts'
 import { type Given, NOT_GIVEN } from '../runtime/inputs.ts'
-import type { ClusterRef, Context } from './context.ts'
-import type { Requested } from './read-spec.ts'
+import type { Context } from './context.ts'
 
-// A chain is the steps of one job from provision-nodes to verify-ha. Together they do what the root action does.
+// The six actions do together what the root action does. The cluster stores most settings, and the job passes on the rest.
 
-/** The chain that this job has begun on the cluster, if it has come exactly this far. */
-export function findChain(
-  { aws, spec }: Context<ClusterRef>,
-  env: Env,
-  stage: Chain['stage'],
-): Chain | undefined {
-  const { chain } = readJobClusters(env).find(({ name }) => name === spec.clusterName) ?? {}
-  return chain?.stage === stage && chain.region === aws.region ? chain : undefined
-}
+/** What earlier steps of this job have noted about the cluster. */
+export const findJobCluster = ({ aws, spec }: Context, env: Env): Partial<JobCluster> =>
+  readJobClusters(env).find(
+    ({ name, chain }) => name === spec.clusterName && (!chain || chain.region === aws.region),
+  ) ?? {}
+
+/** Stands for a setting with this value, which may be long or secret. */
+export const hashSetting = ([name, value]: [string, unknown]): string =>
+  createHash('sha256')
+    .update(JSON.stringify([name, value]))
+    .digest('hex')
 
 /** The cluster doesn't store these, and a later phase needs them. */
 const OF_THE_RUN = ['manifests', 'join', 'images', 'api-access']
@@ -24,21 +30,57 @@ const OF_THE_RUN = ['manifests', 'join', 'images', 'api-access']
 const OF_EACH_STEP = ['timeout', 'hold-on-failure']
 
 /**
- * The settings that later steps can't read from the cluster. Those that need a restart are among them: a running cluster stores them as
- * pending, and nodes that join in this run get them.
+ * Tells the job's next steps what they can't read from the cluster. That includes settings that need a restart: a running cluster stores them
+ * as pending, and nodes that join in this run get them.
  */
-export const settingsToPassOn = (chosen: KnownSettings, given: Given): KnownSettings =>
-  Object.fromEntries(
-    Object.entries(chosen).filter(
-      ([name]) =>
-        OF_THE_RUN.includes(name) ||
-        unappliedChange(name)?.restarts ||
-        (OF_EACH_STEP.includes(name) && (given[name] ?? NOT_GIVEN) === NOT_GIVEN),
-    ),
+export function passOnSettings(
+  context: Context,
+  env: Env,
+  { step, given, start }: { step: string; given: Given; start?: Partial<Chain> },
+): void {
+  const { aws, changes, clock, spec } = context
+  const { chain, seen = [] } = findJobCluster(context, env)
+  const isLast = step === 'install-cilium'
+  const chosen = changes?.chosen ?? {}
+  const isPassedOn = (name: string) =>
+    OF_EACH_STEP.includes(name)
+      ? (given[name] ?? NOT_GIVEN) === NOT_GIVEN
+      : !isLast && (OF_THE_RUN.includes(name) || unappliedChange(name)?.restarts)
+  const names = Object.keys(chosen)
+  const added = names.filter(
+    (name) =>
+      OF_THE_RUN.includes(name) && !seen.includes(hashSetting([name, chosen[name]])) && !isLate(name, step),
   )
+  updateJobCluster(env, spec.clusterName, {
+    seen: distinct([...seen, ...Object.entries(chosen).map(hashSetting)]),
+    chain: {
+      ...(chain ?? { ...CONTINUED, region: aws.region, startedAt: clock.now() }),
+      ...start,
+      ...(isLast && { stage: 'started', readyAt: chain?.readyAt ?? clock.now() }),
+      settings: { ...pick(chain?.settings ?? {}, OF_EACH_STEP), ...pick(chosen, names.filter(isPassedOn)) },
+      waiting: distinct([...(chain?.waiting ?? []), ...added]).filter((name) => stepOf(name) !== step),
+    },
+  })
+}
 
-/** Adds the settings of earlier steps to a step's own, which win. */
-export const withChainSettings = (requested: Requested, chain: Chain | undefined): Requested => ({
-  ...requested,
-  chosen: { ...chain?.settings, ...requested.chosen },
-})
+const CONTINUED = {
+  stage: 'provisioned',
+  isContinued: true,
+  isNew: false,
+  isRestored: false,
+  isLeftOnFailure: false,
+} as const
+
+const pick = (settings: KnownSettings, names: readonly string[]) =>
+  Object.fromEntries(Object.entries(settings).filter(([name]) => names.includes(name)))
+
+/** In a post step: warns once about settings that wait for a step which this job has not run. */
+export function endChain(cluster: string, { env, log }: Kit, hasSucceeded: boolean): void {
+  const { chain } = readJobClusters(env).find(({ name }) => name === cluster) ?? {}
+  if (!chain?.waiting?.length) return
+  if (hasSucceeded)
+    log.warning(
+      `this job has not applied ${chain.waiting.join(', ')}, which ${cluster} doesn’t store. In the job that continues, give ${describeSteps(chain.waiting)}`,
+    )
+  updateJobCluster(env, cluster, { chain: undefined })
+}

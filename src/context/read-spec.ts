@@ -13,6 +13,8 @@ export interface Requested {
   readonly chosen: KnownSettings
   /** All settings that the action has as inputs. */
   readonly names: readonly string[]
+  /** Settings that replace the stored ones as in a new cluster, because no node has started with those. */
+  readonly unused?: readonly string[]
   /** The snapshot that this run restores. */
   readonly restore?: Restore
   /** What the user gave that describes an invitation to a running cluster, and not the cluster. */

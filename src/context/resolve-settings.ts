@@ -1,9 +1,14 @@
 import { withEarlierSettings } from '../compat/context/earlier-settings.ts'
 import { changedCiliumValues } from '../decisions/cilium/cilium-settings.ts'
 import { type Desired, desiredSettings } from '../decisions/settings/desired-settings.ts'
-import { type KnownSettings, knownOf, parseStored } from '../decisions/settings/kept-settings.ts'
+import {
+  type KnownSettings,
+  knownOf,
+  parseStored,
+  withoutSettings,
+} from '../decisions/settings/kept-settings.ts'
 import { settingsError } from '../decisions/settings/settings.ts'
-import { type Applied, withoutLostPolicies } from '../decisions/state/applied.ts'
+import { type Applied, findLostPolicies } from '../decisions/state/applied.ts'
 import { type ClusterView, hasEverRun } from '../decisions/state/cluster-view.ts'
 import { requestedExpiry } from '../decisions/state/expiry.ts'
 import { names } from '../decisions/state/names.ts'
@@ -60,7 +65,7 @@ export interface SettingChanges extends Omit<Desired, 'spec' | 'faults'> {
  */
 export async function resolveSettings(
   context: Context,
-  { chosen, names: inputs }: Requested,
+  { chosen, names: inputs, unused = [] }: Requested,
   restarts = false,
 ): Promise<Context> {
   const { aws, clock } = context
@@ -84,7 +89,8 @@ export async function resolveSettings(
     progress === 'started' ? askServers(context, nodes, findApplied()) : [],
     withSetupDefaults(context, { stored: own, chosen, isNew }),
   ])
-  const stored = withoutLostPolicies(found, applied)
+  // The value that the user gives again for a lost policy is no change.
+  const stored = withoutSettings(found, [...findLostPolicies(found, applied), ...unused])
 
   const {
     spec: desired,
@@ -227,7 +233,10 @@ export async function storeSettings(context: Context, text = context.changes?.af
 }
 
 /** The context of a verification: the stored settings, and the version that runs. Warns about a change of settings that is unfinished. */
-export async function withStoredSettings(context: Context, { chosen }: Requested): Promise<Context> {
+export async function withStoredSettings(
+  context: Context,
+  { chosen }: Requested,
+): Promise<Context & { hasStoredSettings: boolean }> {
   // A role that only verifies may not read them. Then the defaults are expected.
   const text = await ignoreErrors(['AccessDenied'], readSettings(context.aws.ssm, context.spec.clusterName))
   const stored = parseStored(text)
@@ -237,5 +246,6 @@ export async function withStoredSettings(context: Context, { chosen }: Requested
     context.log.warning(
       `${spec.clusterName}: not all nodes have the new ${begun.join(', ')}. To finish the change, run ${step('upgrade')}`,
     )
-  return await withRunningVersions(text === undefined ? context : { ...context, spec })
+  const hasStoredSettings = text !== undefined
+  return await withRunningVersions({ ...context, ...(hasStoredSettings && { spec }), hasStoredSettings })
 }

@@ -36,13 +36,19 @@ export async function withRunningVersions<Reach extends Pick<Context, 'nodes' | 
   }
 }
 
-/** The answers of running servers. A machine that has not registered yet refuses the command. */
-export async function askServers<Answer>(
-  { runner }: Pick<Context, 'runner'>,
+export const askServers = <Answer>(
+  context: Pick<Context, 'runner'>,
   { servers }: ClusterNodes,
   script: Script<Answer>,
+): Promise<Answer[]> => askNodes(context, servers, script)
+
+/** The answers of running machines. One that has not registered yet refuses the command. */
+export async function askNodes<Answer>(
+  { runner }: Pick<Context, 'runner'>,
+  nodes: readonly ClusterNode[],
+  script: Script<Answer>,
 ): Promise<Answer[]> {
-  const running = servers.filter(({ state }) => state === 'running')
+  const running = nodes.filter(({ state }) => state === 'running')
   const outcomes = running.length ? await runner.run(script, running).catch(() => []) : []
   return outcomes.flatMap((outcome) => (outcome.ok ? [outcome.answer] : []))
 }

@@ -1,7 +1,7 @@
 import type { Context } from '../context/context.ts'
-import { type Phase, runPhases } from '../context/phase.ts'
+import { type Phase, type Phases, runPhases } from '../context/phase.ts'
 import { isIsolated } from '../decisions/settings/backups.ts'
-import type { ClusterNode } from '../decisions/state/nodes.ts'
+import type { ClusterNode, ClusterNodes } from '../decisions/state/nodes.ts'
 import { renewBackups } from '../features/backups/phases/take-backup.ts'
 import { runTogether } from '../platform/nodes/run-together.ts'
 import { bootstrapBeside } from './bootstrap-first-server.ts'
@@ -26,28 +26,34 @@ export const joinAll: Phase = {
       (own) => runPhases([joinAgents], own),
       endCordons,
     ])
-    await renewBackups(context)
-    await warnAboutEmptyVolumes(context)
   },
 }
+
+export async function afterJoins(context: Context): Promise<void> {
+  if (!isIsolated(context.spec)) await runPhases([renewBackups, warnAboutEmptyVolumes], context)
+}
+
+/** A single server has just answered. While it installs its charts, it may be too slow for another probe. */
+const seedOf = async (context: Context, { servers }: ClusterNodes) =>
+  (servers.length === 1 && servers[0]) || findSeed(context, servers)
 
 /** A `scale` or `upgrade` that has stopped may have left a node cordoned. A new cluster has no stored settings, and no such node. */
 export async function endCordons(context: Context): Promise<void> {
   if (context.changes?.stored === undefined) return
-  await uncordonNodes(context, await findSeed(context, (await context.nodes()).servers))
+  await uncordonNodes(context, await seedOf(context, await context.nodes()))
 }
 
 /** A machine that replaces a lost one has its name, but not its volumes. The check `restore` says the same of a restored cluster. */
-export async function warnAboutEmptyVolumes(context: Context): Promise<void> {
+async function warnAboutEmptyVolumes(context: Context): Promise<void> {
   if (context.changes?.stored === undefined) return
   const machines = await context.nodes()
-  const volumes = await findEmptyVolumes(context, machines, await findSeed(context, machines.servers))
+  const volumes = await findEmptyVolumes(context, machines, await seedOf(context, machines))
   const text = describeEmptyVolumes(volumes)
   if (text) context.log.warning(volumes.found.length ? `${text}. ${EMPTY_VOLUME_ADVICE}` : text)
 }
 
 /** Everything up to a working cluster; verify-ha proves that it is highly available. */
-export const clusterPhases: readonly Phase[] = [provisionNodes, bootstrapBeside(startOthers), joinAll]
+export const clusterPhases: Phases = [provisionNodes, bootstrapBeside(startOthers), joinAll, afterJoins]
 
 /**
  * Starts all other nodes of a new cluster as soon as its first server has created the CA. RKE2 itself waits until that server admits them: an

@@ -1,3 +1,4 @@
+import { assertLaunchable } from '../compat/context/earlier-settings.ts'
 import type { Context } from '../context/context.ts'
 import type { Phase } from '../context/phase.ts'
 import { agentGroups } from '../decisions/settings/agent-groups.ts'
@@ -20,8 +21,8 @@ export const joinAgents: Phase = {
   name: 'join-agents',
   async run(context) {
     const { servers, agents } = await settledNodes(context, ['server', 'agent'])
-    if (!agents.length) return context.log.info('the cluster has no agents', DETAIL)
     if (!servers.length) throw noMachines(context.spec.clusterName)
+    if (!agents.length) return context.log.info('the cluster has no agents', DETAIL)
     warnAboutTaints(context)
     const seed = await findSeed(context, servers)
     const missing = await findUnregistered(context, agents, 0)
@@ -59,6 +60,7 @@ async function join(context: Context, missing: readonly AgentProbe[], seed: Clus
   const agents = missing.map(({ node }) => node)
   const through = (await context.balancer())?.joinAddress ?? seed.privateIp
   const newMachines = missing.filter(isNewMachine).map(({ node }) => node.name)
+  if (newMachines.length) assertLaunchable(context)
   const [caHash] = await runTogether(context, [
     (own) => awaitCaHash(own, seed),
     (own) => installOn(own, agents),

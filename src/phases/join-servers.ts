@@ -1,3 +1,4 @@
+import { assertLaunchable } from '../compat/context/earlier-settings.ts'
 import type { Context } from '../context/context.ts'
 import { type LostMember, removeLostMember } from '../context/destroy.ts'
 import type { Phase } from '../context/phase.ts'
@@ -48,6 +49,7 @@ export const joinServers: Phase = {
     const lost = await findLostMembers(context, plan.remove, { servers, states })
     for (const member of lost) await removeStaleMember(context, plan.seed, member)
     if (plan.waves.length) {
+      if (probed.some(({ empty }) => empty)) assertLaunchable(context)
       const [caHash] = await runTogether(context, [
         (own) => awaitCaHash(own, plan.seed),
         (own) => deleteFormerNodes(own, plan, { states, lost }),

@@ -21,7 +21,13 @@ import { findForeignBalancers, warnAboutForeignBalancers } from './balancer/fore
 import { allKinds } from './leftovers/all-kinds.ts'
 import { buckets, describeUnknownBucket } from './leftovers/buckets.ts'
 import { findDependents } from './leftovers/dependents.ts'
-import { type Found, findAll, listNames, type NamesByKind, namesByKind } from './leftovers/find-resources.ts'
+import {
+  type Found,
+  findAll,
+  listResidue,
+  type NamesByKind,
+  namesByKind,
+} from './leftovers/find-resources.ts'
 import {
   findClusterStart,
   untaggedVolumes,
@@ -68,7 +74,7 @@ export async function planTeardown(context: Permitted): Promise<Teardown> {
   const search = await searchOf(context)
   await assertUnlocked(context, search)
   const removed = namesByKind(await findAll(context.aws, search, allKinds))
-  for (const line of listNames(removed)) context.log.info(`would delete ${line}`, { type: 'plan' })
+  for (const line of listResidue(removed)) context.log.info(`would delete ${line}`, { type: 'plan' })
   // After the check above, this can only be a machine that is offline.
   const obstacle = await findObstacle(context)
   if (obstacle) context.log.warning(`the deletion would be refused now, because ${obstacle.why}`)
@@ -138,7 +144,7 @@ async function deleteInRounds(
     const residue = namesByKind(left)
     const lasting = removed.failures.filter((failure) => !isRetryable(failure))
     // When nothing is left, errors of an outage don't matter.
-    if (!listNames(residue).length) return concludeTeardown(context, residue, { found, failures: lasting })
+    if (!listResidue(residue).length) return concludeTeardown(context, residue, { found, failures: lasting })
     // A machine that EC2 listed late may have blocked the deletion: the next round terminates it.
     const isFinal = lasting.length > 0 && !hasLateMachine(left, removed)
     if (isFinal || round === ROUNDS)
@@ -169,7 +175,7 @@ function concludeTeardown(
   residue: NamesByKind,
   { found, failures }: Removed,
 ): Teardown {
-  const left = listNames(residue)
+  const left = listResidue(residue)
   const all = left.length
     ? [
         ...failures,

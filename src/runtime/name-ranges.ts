@@ -94,6 +94,11 @@ const LINES = 20
 export const firstLines = (lines: readonly string[]): string[] =>
   lines.length > LINES ? [...lines.slice(0, LINES), `and ${lines.length - LINES} more lines`] : [...lines]
 
-/** The first lines as one, and how many more there are. */
-export const shorten = (lines: readonly string[], most = 4): string =>
-  lines.slice(0, most).join('; ') + (lines.length > most ? `; and ${lines.length - most} more` : '')
+/** The first items, and how many more there are. */
+export const shorten = (items: readonly (string | number)[], most = 4, separator = '; '): string =>
+  items.slice(0, most).join(separator) +
+  (items.length > most ? `${separator.replace(',', '')}and ${items.length - most} more` : '')
+
+/** The same for names, each once. */
+export const listNames = (names: readonly (string | number)[], most = 8): string =>
+  shorten([...new Set(names)], most, ', ')

@@ -2,6 +2,7 @@ import { rm } from 'node:fs/promises'
 import { runSteps } from '../context/phase.ts'
 import { allNodes } from '../decisions/state/nodes.ts'
 import { holdOnFailure } from '../phases/lifetime/hold.ts'
+import { states } from '../platform/github/job-files.ts'
 import { endsSoon, lastLinesOf, stopProcess } from '../runtime/background-process.ts'
 import type { Kit } from '../runtime/define-action.ts'
 import { UserError } from '../runtime/errors.ts'
@@ -9,7 +10,6 @@ import { step } from '../runtime/next-step.ts'
 import { waitFor } from '../runtime/wait-for.ts'
 import { publishReport, type ReportOutput } from './publish-report.ts'
 import type { Report } from './report/report.ts'
-import { VERIFICATION_STATE } from './start-verification.ts'
 import {
   findDirectories,
   logOf,
@@ -28,7 +28,7 @@ import {
 type ReportKit = Kit<ReportOutput>
 
 /** Whether the step has started a verification in the background that has no verdict yet. */
-export const awaitsVerdict = ({ state }: Pick<Kit, 'state'>): boolean => state.get(VERIFICATION_STATE) !== ''
+export const awaitsVerdict = (kit: Pick<Kit, 'state'>): boolean => Boolean(states.verification.get(kit))
 
 /**
  * Waits for the verification that the step has started in the background, and publishes its report. If its process was killed, the
@@ -37,7 +37,7 @@ export const awaitsVerdict = ({ state }: Pick<Kit, 'state'>): boolean => state.g
  */
 export async function finishVerification(given: ReportKit): Promise<void> {
   const kit = { ...given, log: given.log.scoped('verify-ha') }
-  const directory = kit.state.get(VERIFICATION_STATE)
+  const directory = states.verification.get(kit) ?? ''
   const request = readRequest(directory)
   try {
     if (!request)
@@ -93,14 +93,14 @@ const awaitOutcome = (
 
 /** Stops the verification, if it still runs, and deletes its files: a cancelled job has no verdict. */
 export async function stopVerification({ state }: Pick<Kit, 'state'>): Promise<void> {
-  const directory = state.get(VERIFICATION_STATE)
+  const directory = states.verification.get({ state })
   if (!directory) return
   const started = readProcess(directory)
   // On the command line the verification runs in this process, whose signal has already stopped it.
   if (started?.pid === process.pid) await endsSoon(() => 'ended' in progressOf(directory))
   else if (started) await stopProcess(started)
   await rm(directory, { recursive: true, force: true })
-  state.save(VERIFICATION_STATE, '')
+  states.verification.save({ state }, '')
 }
 
 /**

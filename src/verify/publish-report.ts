@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { noteVerdict } from '../platform/github/job-verdict.ts'
+import { jobFiles } from '../platform/github/job-files.ts'
 import type { Kit } from '../runtime/define-action.ts'
 import { UserError } from '../runtime/errors.ts'
 import { compare } from './report/changes.ts'
@@ -44,7 +44,14 @@ export async function publishReport(
   kit.output('skipped-gates', skippedGates(report).join(', '))
   const verdict = describeFailures(report)
   const hadDrill = report.findings.some(({ kind, status }) => kind === 'drill' && status !== 'skip')
-  noteVerdict(kit.env, report.cluster, { verdict: verdict || undefined, hadDrill })
+  const noted = jobFiles.verdict(report.cluster)
+  const earlier = noted.tryRead(kit.env)
+  // A pass replaces an earlier failure.
+  if (verdict || hadDrill || earlier)
+    noted.tryWrite(kit.env, {
+      verdict: verdict || undefined,
+      hadDrill: hadDrill || Boolean(earlier?.hadDrill),
+    })
   const { path, fault, faults } = await publishFiles(report, kit, paths)
   // The report may have gone to /dev/stdout, which can't be read again.
   const isFile = !fault && (await stat(path)).isFile()

@@ -3,6 +3,7 @@ import { once, setMaxListeners } from 'node:events'
 import { appendFileSync, closeSync, openSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { accountVariables } from '../platform/aws/account.ts'
+import { states } from '../platform/github/job-files.ts'
 import { systemClock } from '../runtime/clock.ts'
 import type { Kit } from '../runtime/define-action.ts'
 import { describeError, UserError } from '../runtime/errors.ts'
@@ -17,9 +18,6 @@ import type { Report } from './report/report.ts'
 import { createFiles, logOf, readRequest, writeOutcome, writeProcess } from './verification-files.ts'
 import { type VerificationRequest, verifyRequested } from './verification-request.ts'
 
-/** Passes the directory of the verification to the post step. */
-export const VERIFICATION_STATE = 'verification'
-
 /** dist/verification, next to the program of the action. */
 const verificationProgram = () => join(dirname(process.argv[1] ?? ''), '../verification/index.js')
 
@@ -32,7 +30,7 @@ export async function startVerification(
   const { cluster } = request
   const directory = await createFiles(request, kit.tempDirectory)
   // From now on the job can't succeed without a verdict.
-  kit.state.save(VERIFICATION_STATE, directory)
+  states.verification.save(kit, directory)
   kit.output('verdict', 'pending')
   if (kit.isWholeJob) await verifyHere(directory, kit)
   else await startProcess(directory, program)

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { providerFaults, yamlFaults } from '../../bin/lint-imports.mjs'
+import { adviceFaults, providerFaults, yamlFaults } from '../../bin/lint-imports.mjs'
 
 test.each([
   "if (spec.machines === 'own') return",
@@ -28,7 +28,7 @@ test.each(['sourceOf(node).hasTimers', 'currentCloud().hasPrices', 'const { endp
   (text) => expect(providerFaults('phases/tidy.ts', text)).toEqual([]),
 )
 
-test.each(['readJobCloud(env)', 'useLocalAdvice(true)', 'isLogBrief()'])(
+test.each(['jobFiles.localCloud.read(env)', 'useLocalAdvice(true)', 'isLogBrief()'])(
   'a phase may not call %s',
   (text) => {
     expect(providerFaults('phases/cluster.ts', text)).toEqual([expect.stringContaining('Cloud')])
@@ -39,4 +39,9 @@ test('only the reader and the writer may import the YAML library', () => {
   const text = "import { parse } from 'yaml'"
   expect(yamlFaults('decisions/settings/tidy.ts', text)).toEqual([expect.stringContaining('read-yaml.ts')])
   expect(yamlFaults('decisions/values/parse-yaml.ts', text)).toEqual([])
+})
+
+test('a phase may advise the EC2 console only on AWS', () => {
+  expect(adviceFaults('phases/a.ts', "hint: 'See the EC2 console.'")).toHaveLength(1)
+  expect(adviceFaults('phases/a.ts', "onAws(\n'See the EC2 console.')")).toEqual([])
 })

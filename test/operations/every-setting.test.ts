@@ -201,3 +201,13 @@ test('new registries are reported once, also by plan, and reach the next node', 
   expect((await ok(`up shop --config 'registries: ""'`)).text).toMatch(/registries: only nodes/)
   expect(account.readParameter('/rke2-action/shop/registries')).toBe('{}')
 })
+
+test.each([
+  ['tls-san: NAMES', 45_000, /tls-san: has more than 30000 bytes/],
+  ['rke2-config: {tls-san: "NAMES"}', 45_000, /tls-san: has more than 30000 bytes/],
+  ['tls-san: NAMES', 4500, /tls-san .* too long/],
+])('%s is refused with %i names', async (config, length, cause) => {
+  const names = Array.from({ length }, (_, at) => at.toString(36)).join()
+  const { text } = await (await start()).run(`plan shop --config '${config.replace('NAMES', names)}'`)
+  expect(text).toMatch(cause)
+})

@@ -25,7 +25,7 @@ export function parseLine(line: string): CommandLine {
   const [command = '', ...rest] = words.slice(0, end)
   const options: Record<string, string> = {}
   for (const [at, word] of rest.entries()) {
-    const [, name, value] = /^--([\w-]+)(?:=(.*))?$/s.exec(word) ?? []
+    const [, name, value] = /^--([\w:-]+)(?:=(.*))?$/s.exec(word) ?? []
     const next = rest[at + 1]
     if (name) options[name] = value ?? (next === undefined || next.startsWith('--') ? 'true' : next)
   }

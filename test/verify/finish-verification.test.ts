@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from '@jest/globals'
 import { runTeardown } from '../../src/operations/down/down.ts'
+import { states } from '../../src/platform/github/job-files.ts'
 import { processMark } from '../../src/runtime/process-mark.ts'
 import { finishVerification } from '../../src/verify/finish-verification.ts'
-import { VERIFICATION_STATE } from '../../src/verify/start-verification.ts'
 import { createFiles, logOf, writeOutcome, writeProcess } from '../../src/verify/verification-files.ts'
 import { startIdleProcess } from '../idle-process.ts'
 import { stepKit } from '../operations/step-kit.ts'
@@ -34,7 +34,7 @@ const REQUEST = {
 async function postStep() {
   const directory = await createFiles(REQUEST, tempDirectory)
   const { kit } = stepKit()
-  kit.state.save(VERIFICATION_STATE, directory)
+  states.verification.save(kit, directory)
   const clock = hurriedClock(0)
   return { directory, finish: () => finishVerification({ ...kit, clock, tempDirectory }) }
 }

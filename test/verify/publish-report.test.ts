@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from '@jest/globals'
-import { readJobVerdict } from '../../src/platform/github/job-verdict.ts'
+import { jobFiles } from '../../src/platform/github/job-files.ts'
 import { silentLog } from '../../src/runtime/log.ts'
 import { publishReport } from '../../src/verify/publish-report.ts'
 import { type Report, reportSchema } from '../../src/verify/report/report.ts'
@@ -123,16 +123,16 @@ test('the command line hides findings in the log only if it can print them from 
 test('the post step of the same job and cluster can read what has failed', async () => {
   const { kit } = publishing()
   await expect(publishReport(report('fail'), kit)).rejects.toFailWith('verification-failed')
-  expect(readJobVerdict(kit.env, 'pr-42')).toEqual({ verdict: 'etcd: quorum lost', hadDrill: false })
-  expect(readJobVerdict(kit.env, 'pr-43')).toBeUndefined()
-  expect(readJobVerdict({ ...kit.env, GITHUB_RUN_ID: '2' }, 'pr-42')).toBeUndefined()
+  expect(jobFiles.verdict('pr-42').read(kit.env)).toEqual({ verdict: 'etcd: quorum lost', hadDrill: false })
+  expect(jobFiles.verdict('pr-43').read(kit.env)).toBeUndefined()
+  expect(jobFiles.verdict('pr-42').read({ ...kit.env, GITHUB_RUN_ID: '2' })).toBeUndefined()
 })
 
 test('a later pass leaves no failure for the post step', async () => {
   const { kit } = publishing()
   await expect(publishReport(report('fail'), kit)).rejects.toFailWith('verification-failed')
   await publishReport(report('pass'), kit)
-  expect(readJobVerdict(kit.env, 'pr-42')).toBeUndefined()
+  expect(jobFiles.verdict('pr-42').read(kit.env)).toEqual({ hadDrill: false })
 })
 
 test.each([
@@ -143,7 +143,7 @@ test.each([
   const failed = report('fail')
   failed.findings.push({ ...failed.findings[0], kind: 'drill', name: 'lose-one-server', status })
   await expect(publishReport(failed, kit)).rejects.toFailWith('verification-failed')
-  expect(readJobVerdict(kit.env, 'pr-42')).toMatchObject({ hadDrill })
+  expect(jobFiles.verdict('pr-42').read(kit.env)).toMatchObject({ hadDrill })
 })
 
 test('the post step knows of a drill that passed, even after another verification', async () => {
@@ -152,5 +152,5 @@ test('the post step knows of a drill that passed, even after another verificatio
   drilled.findings.push({ ...drilled.findings[0], kind: 'drill', name: 'lose-one-server' })
   await publishReport(drilled, kit)
   await publishReport(report('pass'), kit)
-  expect(readJobVerdict(kit.env, 'pr-42')).toEqual({ hadDrill: true })
+  expect(jobFiles.verdict('pr-42').read(kit.env)).toEqual({ hadDrill: true })
 })

@@ -166,7 +166,7 @@ kubectl get --raw /api/v1/namespaces/default/services/shop:80/proxy/`
     async () => {
       const { exitCode, log } = await runForFork('test-failover')
       if (exitCode) throw new Error(log)
-      expect(log).toMatch(/lose-one-server: .*failed requests to your application: \d+/)
+      expect(log).toMatch(/lose-one-server: .*- Failed requests to your application: \d+/s)
     },
     LONGEST_MS,
   )

@@ -69,7 +69,7 @@ export function assertLaunchable({ spec, changes }: Context): void {
       `${spec.clusterName} was created by a release that did not store these settings, which new machines need: ${changes.unknown.join(', ')}`,
       {
         code: 'settings-unknown',
-        hint: `Nothing was launched. Run ${step('cluster')} once with the values that the cluster was created with.`,
+        hint: `No node was added. Run ${step('cluster')} once with the values that the cluster was created with.`,
       },
     )
 }

@@ -60,8 +60,7 @@ export function whyNotDrain(placement: Placement, agents: readonly ClusterNode[]
   // A pod that tolerates the cordon, as Cilium's operator does, can come back to the same node at once.
   const obstacles = findObstacles(placement, names, (pod) => tolerates(pod, CORDON))
   // Users know their own workloads better than RKE2's.
-  const isSystem = (text: string) => Number(text.includes(' kube-system/'))
-  const texts = obstacles.map(({ text }) => text).toSorted((a, b) => isSystem(a) - isSystem(b))
+  const texts = obstacles.toSorted((a, b) => Number(a.isSystem) - Number(b.isSystem)).map(({ text }) => text)
   return texts.length ? shorten(texts, 2) : undefined
 }
 

@@ -9,6 +9,7 @@ export type Cause = Mismatch | 'unmanaged' | 'failing' | 'budget'
 /** Why a drain would harm a workload, or never end. */
 export interface Obstacle {
   readonly workload: string
+  readonly isSystem: boolean
   readonly cause: Cause
   /** The pods that would not be ready again; none for a budget. */
   readonly pods: readonly Pod[]
@@ -38,7 +39,14 @@ export function findObstacles(
     if (!cause) continue
     const key = `${workload} ${cause}`
     const pods = [...(obstacles.get(key)?.pods ?? []), pod]
-    obstacles.set(key, { workload, cause, pods, text: `${workload} ${explain(cause, pods, failure)}` })
+    const isSystem = pods.some(({ namespace }) => namespace === 'kube-system')
+    obstacles.set(key, {
+      workload,
+      isSystem,
+      cause,
+      pods,
+      text: `${workload} ${explain(cause, pods, failure)}`,
+    })
   }
   return [...obstacles.values(), ...blockingBudgets(placement, evicted, unplaced)]
 }
@@ -94,7 +102,8 @@ function blockingBudgets(
       ? `covers the same pods as ${other.name}`
       : `needs ${pluralize(needed, 'ready pod')}, and a drain would leave ${Math.max(0, left)}`
     const text = `the PodDisruptionBudget ${budget.namespace}/${budget.name} of ${guarded.workload} ${why}`
-    return [{ workload: guarded.workload, cause: 'budget' as const, pods: [], text }]
+    const isSystem = budget.namespace === 'kube-system'
+    return [{ workload: guarded.workload, isSystem, cause: 'budget' as const, pods: [], text }]
   })
 }
 

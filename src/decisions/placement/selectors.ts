@@ -15,10 +15,14 @@ function meets(labels: Labels, { key, operator, values }: Requirement): boolean 
 }
 
 /** Without a selector nothing matches, and with an empty one everything. */
-export const matchesLabels = (labels: Labels, selector: LabelSelector | undefined): boolean =>
+export const matchesLabels = (
+  labels: Labels,
+  selector: LabelSelector | undefined,
+  labelOf = (key: string) => key,
+): boolean =>
   selector !== undefined &&
-  Object.entries(selector.matchLabels).every(([key, value]) => labels[key] === value) &&
-  selector.matchExpressions.every((one) => meets(labels, one))
+  Object.entries(selector.matchLabels).every(([key, value]) => labels[labelOf(key)] === value) &&
+  selector.matchExpressions.every((one) => meets(labels, { ...one, key: labelOf(one.key) }))
 
 /** Labels that a node only gets when it runs, and that may have any value. */
 const SET_LATER = /(^|\/)(arch|os|instance-type|zone|region)$/

@@ -1,7 +1,7 @@
 import { cidrFault } from '../values/cidr.ts'
 import { checked, choice, duration, httpUrl, list, serverNameFault } from '../values/values.ts'
 import { exposedPorts } from './exposed-ports.ts'
-import { NEW_CLUSTER, RESTART, SERVER_PHASES, type Setting } from './setting.ts'
+import { NEW_CLUSTER, RESTART, removesItems, SERVER_PHASES, type Setting } from './setting.ts'
 
 // In seconds.
 const SHORTEST_TIMEOUT = 600
@@ -12,7 +12,7 @@ export const RUNNER = 'runner'
 const clientRanges = list((item) => (item === RUNNER ? undefined : cidrFault(item)))
 
 const RANGES_ARE_ADDED = {
-  when: 'removed',
+  when: removesItems,
   advice:
     'new ranges are added. To remove old ranges, revoke their rules in the load balancer’s security group',
 } as const
@@ -26,6 +26,7 @@ export const accessSettings = {
     onChange: 'not-kept',
     actions: ['upgrade'],
     inCopy: 'free',
+    steps: ['install-cilium'],
   },
   balancer: {
     schema: choice('nlb', 'nginx', 'none').optional(),
@@ -81,7 +82,7 @@ export const accessSettings = {
     description:
       'TCP ports of applications that the load balancer forwards to the agents. 80 and 443 go to the ingress controller, others to a hostPort, or from 30000 to 32767 also to a NodePort. With cloud: local they answer on localhost, and 8080:80 chooses the port there.',
     onChange: {
-      when: 'removed',
+      when: removesItems,
       advice:
         'new ports are added. To close old ports, delete their listeners and target groups from the load balancer',
     },
@@ -92,7 +93,12 @@ export const accessSettings = {
   'expose-cidrs': {
     schema: clientRanges.prefault(''),
     description: 'Ranges outside the VPC that may reach the exposed ports. Default: allowed-cidrs.',
-    onChange: RANGES_ARE_ADDED,
+    onChange: {
+      ...RANGES_ARE_ADDED,
+      // Exposed ports without ranges of their own are open to `allowed-cidrs`.
+      when: (next, old, { expose = [], 'allowed-cidrs': allowed = [] }) =>
+        removesItems(next, old.length || ![expose].flat().length ? old : [allowed].flat()),
+    },
     actions: ['provision-nodes'],
     inCopy: 'public',
   },
@@ -105,7 +111,8 @@ export const accessSettings = {
   },
   'tls-san': {
     schema: list(serverNameFault).prefault(''),
-    description: 'Extra names and addresses for the API certificate, besides the load balancer’s.',
+    description:
+      'Extra names and addresses for the API certificate, besides the load balancer’s. At most 30 kB.',
     onChange: RESTART,
     actions: [...SERVER_PHASES, 'upgrade', 'local'],
     valueName: 'HOSTS',

@@ -1,7 +1,7 @@
 import { OWN_PATH } from '../state/names.ts'
 import { MAX_TAGS, tagFault } from '../state/user-tags.ts'
 import { count, pairList, text } from '../values/values.ts'
-import { NEW_CLUSTER, NEW_MACHINES, type Setting } from './setting.ts'
+import { NEW_CLUSTER, NEW_MACHINES, removesItems, type Setting } from './setting.ts'
 
 /** Settings that the rules of an AWS account may require. */
 export const accountSettings = {
@@ -11,7 +11,7 @@ export const accountSettings = {
       .prefault(''),
     description: 'Tags for all resources, as key=value.',
     onChange: {
-      when: 'added-or-removed',
+      when: (next, old) => removesItems(next, old) || removesItems(old, next),
       advice:
         'only new resources get the new tags. Change those of existing resources by hand, or create a new cluster',
     },
@@ -60,6 +60,8 @@ export const accountSettings = {
     onChange: NEW_CLUSTER,
     actions: ['invite-machines', 'provision-nodes', 'bake-image'],
     inCopy: 'free',
+    // Release 2e1b13ca stored none.
+    stored: { isUnusedIfMissing: true },
   },
   'metadata-hop-limit': {
     schema: count(1, 64, 'hops').prefault('1'),

@@ -102,3 +102,12 @@ export function agentGroups(requested: ClusterSpec): AgentGroup[] {
     taints: [...requested.agentTaints, ...(group.taints ?? [])],
   }))
 }
+
+/** Whether a group is to get other machines. Its count and its node-setup apply to existing ones. */
+export function editsMachines(next: NodeGroup[], old: NodeGroup[]): boolean {
+  const machineOf = (group: NodeGroup) =>
+    JSON.stringify({ ...group, count: undefined, 'node-setup': undefined })
+  return next.some((one) =>
+    old.some((former) => former.name === one.name && machineOf(former) !== machineOf(one)),
+  )
+}

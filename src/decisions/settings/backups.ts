@@ -15,6 +15,7 @@ export const backupSettings = {
     onChange: 'applied',
     actions: ['backup'],
     valueName: 'S3-URL',
+    steps: ['install-cilium'],
   },
   'backup-every': {
     schema: durationOrNone
@@ -23,12 +24,14 @@ export const backupSettings = {
     description: 'Backup interval, such as 6h, or 1d for midnight UTC. 0s turns it off. Requires backup-to.',
     onChange: 'applied',
     actions: ['backup'],
+    steps: ['install-cilium'],
   },
   'backup-keep': {
     schema: count(1, MOST_BACKUPS, 'backups').prefault('14'),
     description: 'Number of backups to keep in S3. Older ones are deleted once a new backup is verified.',
     onChange: 'applied',
     actions: ['backup'],
+    steps: ['install-cilium'],
   },
   'restore-from': {
     schema: checked((text) => (text.includes('://') ? s3UrlFault(text) : undefined)).optional(),

@@ -1,11 +1,13 @@
 import { backupFaults } from '../../features/backups/decisions/backup-faults.ts'
-import { agentsIn } from './agent-groups.ts'
 import { describeChange } from './describe-change.ts'
+import { groupFaults, withoutStaleAgents } from './group-changes.ts'
 import { findEntry } from './inputs.ts'
 import {
   isSame,
+  isSameSetting,
   type KnownSettings,
   keptNames,
+  knownOf,
   type StoredSettings,
   settingsText,
   UNKNOWN,
@@ -68,7 +70,7 @@ export function desiredSettings(
       .filter((name) => !immutable.includes(name))
       .map((name) => `${name}: ${describeChange(name, current[name], requested[name])}`),
     unapplied: changed.filter((name) => isUnapplied(name, requested, current) && !isAppliedByRestart(name)),
-    unknown: unknown.filter((name) => name !== 'ttl'),
+    unknown: unknown.filter((name) => !rulesOf(name).mayBeUnknown),
     pending: restart.names,
     formers: [{}, ...comparison.pending].map((values) =>
       toSpec({ ...settings, ...beforeRestart, ...values }),
@@ -106,24 +108,18 @@ function compareSettings(
       changed: [],
       immutable: [],
     }
-  // Clusters of release 2e1b13ca or earlier have stored no kms-key. That means that they have none, so setting one is a change.
-  const current: KnownSettings = { ...('kms-key' in chosen && { 'kms-key': undefined }), ...stored.settings }
+  const unused = Object.keys(chosen).filter((name) => rulesOf(name).isUnusedIfMissing)
+  const current: KnownSettings = { ...pick({}, unused), ...stored.settings }
   const requested: KnownSettings = {
     ...(restarts && stored.pending.at(-1)),
     ...(!isSameTopology && chosenMachines(chosen)),
     ...chosen,
   }
   const changed = Object.keys(requested).filter(
-    (name) => name in current && !isSame(requested[name], current[name]),
+    (name) => name in current && !isSameSetting(name, requested[name], current[name]),
   )
   const immutable = changed.filter((name) => unappliedChange(name)?.fixed)
   return { current, requested, pending: stored.pending, changed, immutable }
-}
-
-/** With node groups, their counts give the number of agents. A number that the user gives now stays, so that `groupFaults` can check it. */
-function withoutStaleAgents({ agents, ...others }: KnownSettings, chosen: KnownSettings): KnownSettings {
-  const isStale = groupsIn(others).length > 0 && !('agents' in chosen)
-  return agents === undefined || isStale ? others : { ...others, agents }
 }
 
 /** The settings that nodes only get with a restart of RKE2, and the pending changes once this run's is added. */
@@ -142,9 +138,9 @@ function valuesToStore(
   settings: KnownSettings,
   { exists, names }: Situation,
 ): KnownSettings {
-  // Without agents `spec` has no taints for servers, but existing servers keep theirs.
-  const keepsTaints = exists && 'server-taints' in settings
-  const verbatim = [...unknownIn(settings), ...(keepsTaints ? ['server-taints'] : [])]
+  const verbatim = Object.keys(settings).filter(
+    (name) => settings[name] === UNKNOWN || (exists && rulesOf(name).isVerbatim),
+  )
   return { ...valuesOf(spec, [...names, ...Object.keys(settings)]), ...pick(settings, verbatim) }
 }
 
@@ -156,36 +152,20 @@ function validateSettings(settings: KnownSettings, chosen: KnownSettings): Fault
 const pick = (settings: KnownSettings, names: readonly string[]): KnownSettings =>
   Object.fromEntries(names.map((name) => [name, settings[name]]))
 
-/** The spec of some settings. Nodes whose taints are unknown must not be expected to have the default one. */
-const toSpec = (settings: KnownSettings): ClusterSpec =>
-  specOf({
-    ...(settings['server-taints'] === UNKNOWN && { 'server-taints': [] }),
-    ...withoutUnknown(settings),
-  })
+const rulesOf = (name: string) => findEntry(name)?.stored ?? {}
 
-const valuesOf = (spec: ClusterSpec, names: readonly string[]): KnownSettings =>
+function toSpec(settings: KnownSettings): ClusterSpec {
+  const assumed = Object.fromEntries(unknownIn(settings).map((name) => [name, rulesOf(name).ifUnknown]))
+  return specOf({ ...knownOf(assumed), ...withoutUnknown(settings) })
+}
+
+/** What a cluster with this spec stores for some settings. */
+export const valuesOf = (spec: ClusterSpec, names: readonly string[]): KnownSettings =>
   Object.fromEntries(
     keptNames
       .filter((name) => names.includes(name) && !(name === 'agents' && spec.nodeGroups.length))
       .map((name) => [name, (spec as unknown as KnownSettings)[camelCase(name)]]),
   )
-
-const groupsIn = ({ 'node-groups': groups }: KnownSettings) =>
-  Array.isArray(groups) ? (groups as Settings['node-groups']) : []
-
-/** Refuses `agents` for a cluster with node groups: a number alone does not say which group it is for. */
-function groupFaults(chosen: KnownSettings, settings: KnownSettings): Fault[] {
-  const groups = groupsIn(settings)
-  if (
-    !groups.length ||
-    'node-groups' in chosen ||
-    [undefined, agentsIn(groups)].includes(chosen['agents'] as number)
-  )
-    return []
-  const counts = groups.map(({ name, count }) => `${name}: ${count}`).join(', ')
-  const message = `the cluster has node groups (${counts}). Set node-groups with different counts, or to [] to replace the groups`
-  return [{ input: 'agents', message }]
-}
 
 /** What a run does not apply to existing resources, and how the user can; undefined for what it applies. */
 export function unappliedChange(name: string): Unapplied | undefined {
@@ -195,29 +175,13 @@ export function unappliedChange(name: string): Unapplied | undefined {
 
 function isUnapplied(name: string, requested: KnownSettings, current: KnownSettings): boolean {
   const change = unappliedChange(name)
-  const [next, old] = [
-    itemsOf(requested[name]),
-    itemsOf(name === 'expose-cidrs' ? openRanges(current) : current[name]),
-  ]
+  const [next, old] = [itemsOf(requested[name]), itemsOf(current[name])]
   if (!change?.when || !Array.isArray(next) || !Array.isArray(old)) return change !== undefined
-  // A group's count and its node-setup apply to existing nodes, so an edit of those is no unapplied change.
-  const machineOf = (group: object) => ({ ...group, count: undefined, 'node-setup': undefined })
-  if (change.when === 'edited')
-    return next.some((one) =>
-      old.some((former) => former.name === one.name && !isSame(machineOf(former), machineOf(one))),
-    )
-  const removes = old.some((one) => !next.includes(one))
-  return removes || (change.when === 'added-or-removed' && next.some((one) => !old.includes(one)))
+  return change.when(next, old, current)
 }
 
 /** A flag counts as a list that has one item while it is set. */
 const itemsOf = (value: unknown) => (typeof value === 'boolean' ? [value].filter(Boolean) : value)
-
-const isEmpty = (list: unknown) => isSame(list ?? [], [])
-
-/** Exposed ports without ranges of their own are open to `allowed-cidrs`. */
-const openRanges = (current: KnownSettings) =>
-  current[isEmpty(current['expose-cidrs']) && !isEmpty(current['expose']) ? 'allowed-cidrs' : 'expose-cidrs']
 
 /** One line per setting, with the advice on how to apply it. */
 export const describeUnapplied = (cluster: string, names: readonly string[]): string =>

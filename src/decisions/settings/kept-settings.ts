@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { forEarlierReleases } from '../../compat/decisions/newer-settings.ts'
 import { asciiJson } from '../values/ascii-json.ts'
-import { entries } from './inputs.ts'
+import { entries, findEntry } from './inputs.ts'
 import { defaults, readSetting } from './spec.ts'
 
 /** The value of a setting that a cluster has, but that can't be found out: release 20440be9 stored only hashes, and 4597c52 nothing. */
@@ -89,3 +89,14 @@ const fromJson = (values: KnownSettings): KnownSettings =>
       return 'value' in setting ? [[name, setting.value]] : []
     }),
   )
+
+export const withoutSettings = (stored: StoredSettings, names: readonly string[]): StoredSettings => ({
+  ...stored,
+  settings: Object.fromEntries(Object.entries(stored.settings).filter(([name]) => !names.includes(name))),
+})
+
+/** Whether two values of a setting mean the same. */
+export function isSameSetting(name: string, one: unknown, other: unknown): boolean {
+  const { canonical = (value: unknown) => value } = findEntry(name) ?? {}
+  return isSame(canonical(one), canonical(other))
+}

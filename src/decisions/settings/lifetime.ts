@@ -21,6 +21,7 @@ export const lifetimeSettings = {
     actions: ['invite-machines', 'provision-nodes'],
     shortHelp: 7,
     inCopy: 'free',
+    stored: { mayBeUnknown: true },
   },
   protect: {
     schema: flag.optional(),
@@ -37,6 +38,7 @@ export const lifetimeSettings = {
     onChange: 'not-kept',
     actions: [...PHASES],
     inCopy: 'free',
+    steps: ['verify-ha'],
   },
   'logs-of': {
     schema: list((name) =>

@@ -1,11 +1,11 @@
 import * as z from 'zod'
 import { serversFault } from '../state/quorum.ts'
 import { checked, choice, cidr, count, flag, httpUrl, instanceTypes, text } from '../values/values.ts'
-import { capacityType, nodeGroups } from './agent-groups.ts'
+import { capacityType, editsMachines, nodeGroups } from './agent-groups.ts'
 import { clusterName } from './cluster-name.ts'
 import { imageFault } from './machine-image.ts'
 import { setupScript } from './node-setup.ts'
-import { NEW_CLUSTER, NEW_MACHINES, PHASES, SERVER_PHASES, type Setting } from './setting.ts'
+import { NEW_CLUSTER, NEW_MACHINES, PHASES, removesItems, SERVER_PHASES, type Setting } from './setting.ts'
 
 const servers = z
   .union([z.number(), z.string()], { error: 'must be 1, 3, 5 or 7' })
@@ -20,7 +20,7 @@ export const machineSettings = {
   'cluster-name': {
     schema: clusterName,
     description:
-      'Name of the cluster, and the tag on all its resources. Without a name, a GitHub job gets a temporary cluster, which its later steps use.',
+      'Name of the cluster, and the tag on all its resources. In a GitHub job, the root action and provision-nodes create a temporary cluster without it, and later steps use that one.',
     onChange: 'not-kept',
     actions: ['on-cluster', 'kubeconfig', 'node-logs'],
     inCopy: 'free',
@@ -138,7 +138,7 @@ export const machineSettings = {
     description:
       'Instance types for servers, with at least 8 GiB of memory. If AWS lacks capacity, the next is tried.',
     only: { machines: 'ec2' },
-    onChange: { ...NEW_MACHINES, when: 'removed' },
+    onChange: { ...NEW_MACHINES, when: removesItems },
     actions: ['provision-nodes', 'local'],
     inCopy: 'free',
   },
@@ -147,7 +147,7 @@ export const machineSettings = {
     description:
       'Instance types for agents, in order of preference. The architecture may differ from the servers’.',
     only: { machines: 'ec2' },
-    onChange: { ...NEW_MACHINES, when: 'removed' },
+    onChange: { ...NEW_MACHINES, when: removesItems },
     actions: ['provision-nodes', 'local'],
     inCopy: 'free',
   },
@@ -163,7 +163,7 @@ export const machineSettings = {
     description:
       'Groups of agents, instead of agents. A YAML list with name, count, and optionally instance-type, architecture, capacity-type, image, labels, taints and node-setup. Omitted keys come from the other inputs.',
     only: { machines: 'ec2' },
-    onChange: { ...NEW_MACHINES, when: 'edited' },
+    onChange: { ...NEW_MACHINES, when: editsMachines },
     actions: ['provision-nodes', 'join-agents', 'verify-ha', 'scale', 'local'],
     valueName: 'YAML',
   },
@@ -176,6 +176,7 @@ export const machineSettings = {
     actions: ['provision-nodes', 'scale', 'recover', 'local'],
     valueName: 'FILE|SCRIPT',
     shortHelp: 5,
+    steps: ['provision-nodes', ...SERVER_PHASES, 'join-agents'],
   },
   'volume-size': {
     schema: count(20, 16_384, 'GiB').prefault('30'),

@@ -2,7 +2,7 @@ import { portsBetweenNodes } from '../network/ports-between-nodes.ts'
 import { NETWORKS } from '../rke2/network-timeouts.ts'
 import { prefixLength } from '../values/cidr.ts'
 import { choice, cidr, count, flag, list, text } from '../values/values.ts'
-import { NEW_CLUSTER, NEW_MACHINES, RESTART, SERVER_PHASES, type Setting } from './setting.ts'
+import { NEW_CLUSTER, NEW_MACHINES, RESTART, removesItems, SERVER_PHASES, type Setting } from './setting.ts'
 
 // Each subnet is a sixteenth of the VPC. AWS allows VPCs up to /16, and subnets down to /28.
 const [LARGEST, SMALLEST] = [16, 24]
@@ -49,7 +49,7 @@ export const networkSettings = {
       'Extra ports to open between nodes, such as 9100, 7946/udp or 8000-8010. RKE2’s and Cilium’s ports and NodePorts are already open.',
     only: { machines: 'ec2' },
     onChange: {
-      when: 'removed',
+      when: removesItems,
       advice: 'new ports are opened. To close old ports, revoke their rules in the nodes’ security group',
     },
     actions: ['provision-nodes'],
@@ -80,7 +80,7 @@ export const networkSettings = {
     description:
       'Create VPC endpoints for the SSM agent, for subnets without internet access. They are deleted with the cluster.',
     only: { machines: 'ec2' },
-    onChange: { when: 'removed', advice: 'existing endpoints stay until the cluster is deleted' },
+    onChange: { when: removesItems, advice: 'existing endpoints stay until the cluster is deleted' },
     actions: ['provision-nodes', 'bake-image'],
     inCopy: 'network',
   },
@@ -113,11 +113,13 @@ export const networkSettings = {
     description: 'CIDR range for pods. Each node gets a /24, so a /16 fits 256 nodes.',
     onChange: NEW_CLUSTER,
     actions: ['provision-nodes', ...SERVER_PHASES, 'local'],
+    steps: ['bootstrap-first-server'],
   },
   'service-cidr': {
     schema: cidr.prefault('10.43.0.0/16'),
     description: 'CIDR range for services.',
     onChange: NEW_CLUSTER,
     actions: ['provision-nodes', ...SERVER_PHASES, 'local'],
+    steps: ['bootstrap-first-server'],
   },
 } as const satisfies Record<string, Setting>

@@ -1,3 +1,4 @@
+import { withRoundedMode } from '../../compat/decisions/rounded-mode.ts'
 import { ciliumScalar, valuesText } from '../cilium/cilium-values.ts'
 import { registriesInput, registriesScalar } from '../rke2/registries.ts'
 import { rke2ConfigFile, rke2Scalar } from '../rke2/rke2-config-file.ts'
@@ -38,6 +39,8 @@ export const rke2Settings = {
       'Taints for servers, key=value:Effect. Not applied without agents. RKE2’s install Jobs must tolerate them.',
     onChange: REGISTERED,
     actions: [...SERVER_PHASES, 'verify-ha', 'local'],
+    // Without agents `spec` has no taints, but existing servers keep theirs.
+    stored: { isVerbatim: true, ifUnknown: [] },
   },
   'server-labels': {
     schema: labels.prefault(''),
@@ -64,6 +67,7 @@ export const rke2Settings = {
       'RKE2’s config.yaml for all nodes, as YAML or a file path. Agents get only the agent keys. Unknown keys are rejected.',
     onChange: RESTART,
     actions: [...SERVER_PHASES, 'join-agents', 'upgrade', 'local'],
+    canonical: withRoundedMode,
   },
   'rke2-server-config': {
     schema: rke2ConfigFile('server').prefault(''),
@@ -71,6 +75,7 @@ export const rke2Settings = {
     description: 'RKE2 settings for servers only. They override rke2-config; key+ appends to a list.',
     onChange: RESTART,
     actions: [...SERVER_PHASES, 'upgrade', 'local'],
+    canonical: withRoundedMode,
   },
   'rke2-agent-config': {
     schema: rke2ConfigFile('agent').prefault(''),
@@ -90,6 +95,7 @@ export const rke2Settings = {
       storedApart: true,
     },
     actions: ['provision-nodes', ...SERVER_PHASES, 'join-agents', 'local'],
+    steps: ['bootstrap-first-server'],
   },
   'audit-policy': {
     schema: auditPolicy.prefault(''),
@@ -129,6 +135,7 @@ export const rke2Settings = {
       fixed: true,
     },
     actions: ['provision-nodes', 'bootstrap-first-server', 'local'],
+    steps: ['bootstrap-first-server'],
   },
   'cloud-provider': {
     schema: choice('none', 'aws').prefault('none'),
@@ -136,6 +143,7 @@ export const rke2Settings = {
       'none or aws. aws gives a new cluster a load balancer for each LoadBalancer Service. They are deleted with the cluster.',
     onChange: NEW_CLUSTER,
     actions: ['provision-nodes', 'bootstrap-first-server', 'local'],
+    steps: ['bootstrap-first-server'],
   },
   join: {
     schema: choice('parallel', 'serial').prefault('parallel'),
@@ -149,12 +157,14 @@ export const rke2Settings = {
     description: 'Enable Hubble, with relay and UI.',
     onChange: 'applied',
     actions: ['provision-nodes', 'bootstrap-first-server', 'install-cilium', 'local'],
+    steps: ['install-cilium'],
   },
   wireguard: {
     schema: flag.optional(),
     description: 'Encrypt pod traffic with WireGuard. Default: true, unless Tailscale already encrypts it.',
     onChange: 'applied',
     actions: ['provision-nodes', 'bootstrap-first-server', 'install-cilium', 'verify-ha'],
+    steps: ['install-cilium'],
   },
   'cilium-values': {
     schema: valuesText.prefault(''),
@@ -163,5 +173,6 @@ export const rke2Settings = {
       'Values or a HelmChartConfig for rke2-cilium, as YAML or a file path. Unknown keys and values that can’t work on AWS are rejected.',
     onChange: 'applied',
     actions: ['bootstrap-first-server', 'install-cilium', 'local'],
+    steps: ['install-cilium'],
   },
 } as const satisfies Record<string, Setting>

@@ -23,12 +23,29 @@ export interface Setting extends HelpFields {
   readonly onChange: OnChange
   /** The ids of the actions that accept it, and `local` for that command. The root action and `plan` have every setting. */
   readonly actions: readonly string[]
+  /** Those of the six actions that apply it, if `actions` doesn't tell. After the first of them, it is too late for a part of the cluster. */
+  readonly steps?: readonly string[]
+  /** For comparisons, if a value has several spellings. */
+  readonly canonical?: (value: unknown) => unknown
+  readonly stored?: StoredRules
   /**
    * How a copy of a saved cluster treats it. By default the copy must keep the saved value.
    * - `free`: the copy may have another value, because nothing on the disks depends on it.
    * - `network`, `public`: it describes the original's network, or who may reach it. The copy neither inherits nor accepts it.
    */
   readonly inCopy?: 'free' | 'network' | 'public'
+}
+
+/** Exceptions for the stored value of an existing cluster. */
+interface StoredRules {
+  /** Setting it is then a change. */
+  readonly isUnusedIfMissing?: true
+  /** New machines don't need it. */
+  readonly mayBeUnknown?: true
+  /** What to assume instead of the default. */
+  readonly ifUnknown?: unknown
+  /** It is stored as it was given, and not as `spec` has it. */
+  readonly isVerbatim?: true
 }
 
 /**
@@ -46,11 +63,14 @@ export interface Unapplied {
   readonly fixed?: true
   /** RKE2 reads it when it starts, so `upgrade` applies it, which needs it as an input. */
   readonly restarts?: true
-  /** For lists, and flags that add something: a run applies the other kinds of change. */
-  readonly when?: 'added-or-removed' | 'removed' | 'edited'
+  /** For lists, and flags that add something: whether a change is of this kind. A run applies the others. */
+  when?(next: unknown[], old: unknown[], stored: Readonly<Record<string, unknown>>): boolean
   /** It has a parameter of its own, and is not among the stored settings. */
   readonly storedApart?: true
 }
+
+export const removesItems = (next: unknown[], old: unknown[]): boolean =>
+  old.some((one) => !next.includes(one))
 
 export const NEW_MACHINES = {
   advice: 'existing machines are not changed. Only new machines get the new value',

@@ -1,4 +1,5 @@
 import { endOfLimit } from '../state/age-limit.ts'
+import { nodeNamesOf } from '../state/nodes.ts'
 import { type Budget, type Excess, excessOf, overrideOf, type Usage } from './budget.ts'
 import { BUDGET_PARAMETERS, type BudgetParameter } from './budget-template.ts'
 
@@ -71,7 +72,7 @@ export function describeUpdate(use: CurrentUse, region: string): string {
     ),
     ...excessOf(use, DEFAULT_BUDGET),
     ...loss(
-      old.map(({ name }) => name),
+      nodeNamesOf(old),
       `${old.map(({ name }) => name).join(', ')}, which the sweep would delete at an age of ${DEFAULT_BUDGET.hours} hours`,
       'PullRequestHours',
       '0',

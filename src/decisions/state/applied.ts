@@ -66,12 +66,3 @@ export const findLostPolicies = (
   [...new Set(servers.flatMap(({ policies }) => policies))].filter((name) =>
     [settings, ...pending].every((one) => !one[name]),
   )
-
-/** The settings without a default in the place of a lost policy, so that the value which the user gives again is no change. */
-export function withoutLostPolicies(stored: StoredSettings, servers: readonly Applied[]): StoredSettings {
-  const lost = findLostPolicies(stored, servers)
-  return {
-    ...stored,
-    settings: Object.fromEntries(Object.entries(stored.settings).filter(([name]) => !lost.includes(name))),
-  }
-}

@@ -1,3 +1,4 @@
+import { listNames } from '../../runtime/name-ranges.ts'
 import { type Dependency, dependenciesOf, isObserved, type Links, NO_LINKS } from './dependencies.ts'
 import {
   findService,
@@ -12,7 +13,6 @@ import {
   titleOf,
 } from './look-up.ts'
 import { evaluatePolicies, isOfRke2, isolating, OWN_NAMESPACE } from './network-policies.ts'
-import { listNames } from './problem.ts'
 import type { Pod, Service, Snapshot } from './snapshot.ts'
 
 /** A Deployment, or another owner of pods, that a request needs. */

@@ -1,3 +1,4 @@
+import { listNames } from '../../runtime/name-ranges.ts'
 import { settingOf } from '../../runtime/next-step.ts'
 import { errorsIn, logsOf } from './log-errors.ts'
 import { isAboutNetwork } from './logged-addresses.ts'
@@ -13,7 +14,7 @@ import {
 } from './look-up.ts'
 import { type Connection, evaluatePolicies, isOfRke2, isolating, OWN_NAMESPACE } from './network-policies.ts'
 import { isHarmed } from './pod-problems.ts'
-import { listNames, type Problem, type Scene } from './problem.ts'
+import type { Problem, Scene } from './problem.ts'
 import type { Route } from './routes.ts'
 import { type Drop, isComplete, type Pod, type Policy } from './snapshot.ts'
 

@@ -1,6 +1,7 @@
+import { listNames } from '../../runtime/name-ranges.ts'
 import { eventsOf, ownerOf, pathOf, subjectOf } from './look-up.ts'
 import { chooseClass } from './object-problems.ts'
-import { listNames, type Problem, type Scene, shortenMessage } from './problem.ts'
+import { type Problem, type Scene, shortenMessage } from './problem.ts'
 import { findFailedRelease } from './releases.ts'
 import { isComplete } from './snapshot.ts'
 

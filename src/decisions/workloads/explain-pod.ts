@@ -1,10 +1,12 @@
+import { listNames } from '../../runtime/name-ranges.ts'
+import { settingOf } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
-import { imageAdvice } from './image-advice.ts'
+import { fullImageName, shortImageName } from '../values/image-name.ts'
 import { errorsIn, logsOf, quote, quoteLogs } from './log-errors.ts'
 import { eventsOf, isActive, ownerOf, titleOf } from './look-up.ts'
 import { messageAdvice } from './message-advice.ts'
 import { isolating } from './network-policies.ts'
-import { listNames, type Scene, type Standing, shortenMessage } from './problem.ts'
+import { type Scene, type Standing, shortenMessage } from './problem.ts'
 import { schedulingAdvice, schedulingReasons } from './scheduling-advice.ts'
 import { type Container, type Event, isComplete, type Pod } from './snapshot.ts'
 
@@ -223,4 +225,22 @@ function explainKill(events: readonly Event[], container: string): Trouble | und
       `Check the probe’s port and path. If the program starts slowly, ${slow}.`,
     ],
   }
+}
+
+const repositoryOf = (name: string) =>
+  name
+    .replace(/@.*/, '')
+    .replace(/:[^/]*$/, '')
+    .split('/')
+    .at(-1)
+
+/** What to change for an image that can't be pulled. @param loaded full names of the images on the nodes */
+function imageAdvice(image: string, loaded: readonly string[]): string {
+  const full = fullImageName(image)
+  if (full && loaded.includes(full))
+    return `${shortImageName(full)} is loaded, but imagePullPolicy: Always, the default for the tag latest, asks a registry anyway. Set imagePullPolicy: IfNotPresent.`
+  const similar = loaded.filter((name) => repositoryOf(name) === repositoryOf(image)).map(shortImageName)
+  if (similar.length) return `Loaded: ${listNames(similar)}. Use exactly that name and tag in the chart.`
+  const others = loaded.length ? ` Loaded: ${listNames(loaded.map(shortImageName))}.` : ''
+  return `Check the name, the tag and imagePullSecrets. If the job builds this image, load it with ${settingOf('images', image)}.${others}`
 }

@@ -1,7 +1,8 @@
 import { advice } from '../../runtime/advice.ts'
+import { listNames } from '../../runtime/name-ranges.ts'
 import { settingOf } from '../../runtime/next-step.ts'
 import { isActive, nodesOf, ownerOf, pathOf, portsOf } from './look-up.ts'
-import { listNames, type Problem, type Scene } from './problem.ts'
+import type { Problem, Scene } from './problem.ts'
 import { isComplete } from './snapshot.ts'
 
 /** The ports of `expose` on which nothing listens. A Service behind one is followed with the other routes. */

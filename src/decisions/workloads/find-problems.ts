@@ -59,7 +59,7 @@ function withSuspect(symptom: Problem, all: readonly Problem[]): Problem {
   const suspect = others.find(({ standing, kind }) => standing === 'suspect' && kind !== 'warned')
   if (first !== symptom || !suspect) return symptom
   const lines = suspect.details.filter((line) => line && !symptom.details.includes(line))
-  if (suspect.kind === 'logged' && !lines.some((line) => line.startsWith('|'))) return symptom
+  if (suspect.quotedLogs?.every((line) => !lines.includes(line))) return symptom
   return {
     ...symptom,
     details: [...symptom.details, `Suspect: ${suspect.title}`, ...lines.map((line) => `  ${line}`)],

@@ -97,7 +97,8 @@ export function lastingErrors(scene: Scene, pod: Pod): string[] {
 
 /** The prefix keeps a line from being taken for ours, or for a command to the runner. */
 export const quote = (heading: string, lines: readonly string[]): string[] =>
-  lines.length ? [heading, ...lines.map((line) => `| ${line}`)] : []
+  lines.length ? [heading, ...lines.map(quoteLine)] : []
+export const quoteLine = (line: string): string => `| ${line}`
 
 /** Says which value of `logs-of` covers a namespace. One that a test tool deletes has a new name each time. */
 export function askForLogs({ history }: Scene, namespace: string): string {

@@ -1,4 +1,4 @@
-import { errorsIn, isWarning, lastingErrors, logsOf, quote, quoteLogs } from './log-errors.ts'
+import { errorsIn, isWarning, lastingErrors, logsOf, quote, quoteLine, quoteLogs } from './log-errors.ts'
 import { describeWrongAddress } from './logged-addresses.ts'
 import {
   isIngressController,
@@ -29,8 +29,12 @@ export const logProblems = (scene: Scene): Problem[] => [
     .flatMap((pod): Problem[] => {
       const errors = lastingErrors(scene, pod)
       if (!errors.length) return []
+      const quotedLogs = [pod, ...peersOf(scene, pod)]
+        .flatMap((one) => lastingErrors(scene, one))
+        .map(quoteLine)
       return [
         {
+          quotedLogs,
           kind: errors.every(isWarning) ? 'warned' : 'logged',
           standing: 'suspect',
           about: [subjectOf(pod)],
@@ -72,14 +76,15 @@ function quoteErrors(scene: Scene, pod: Pod, heading: string): string[] {
   ].filter(Boolean)
 }
 
-const firstQuotes = (quotes: readonly string[][]) =>
-  quotes
+/** The errors of the pods that a pod uses, also indirectly: a client often learns less than the server logs. */
+export const quotePeers = (scene: Scene, pod: Pod): string[] =>
+  peersOf(scene, pod)
+    .map((peer) => quoteErrors(scene, peer, `It uses ${ownerOf(peer)}, which logs:`))
     .filter((lines) => lines.length)
     .slice(0, MAX_PEERS)
     .flat()
 
-/** The errors of the pods that a pod uses, also indirectly: a client often learns less than the server logs. */
-export function quotePeers(scene: Scene, pod: Pod): string[] {
+function peersOf(scene: Scene, pod: Pod): Pod[] {
   if (!scene.logs.length) return []
   const reached = new Set([pod])
   for (const client of reached) {
@@ -87,8 +92,7 @@ export function quotePeers(scene: Scene, pod: Pod): string[] {
     for (const peer of servicesUsedBy(scene, client).flatMap((service) => podsOf(scene, service)))
       reached.add(peer)
   }
-  const peers = [...reached].slice(1, 2 * MAX_REACHED).filter(works)
-  return firstQuotes(peers.map((peer) => quoteErrors(scene, peer, `It uses ${ownerOf(peer)}, which logs:`)))
+  return [...reached].slice(1, 2 * MAX_REACHED).filter(works)
 }
 
 /** What the controllers of a custom resource log. Only their names and their logs show which pods those are. */

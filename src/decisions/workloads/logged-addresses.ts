@@ -1,7 +1,8 @@
+import { listNames } from '../../runtime/name-ranges.ts'
 import { dependenciesOf, NO_LINKS } from './dependencies.ts'
 import { errorsIn, logsOf } from './log-errors.ts'
 import { findService, pathOf, selects, serviceNamed } from './look-up.ts'
-import { listNames, type Scene } from './problem.ts'
+import type { Scene } from './problem.ts'
 import { isComplete, type Pod } from './snapshot.ts'
 
 /** Whether a line of a log is about reaching another program. */

@@ -1,3 +1,4 @@
+import { matchesLabels } from '../placement/selectors.ts'
 import type { Subject } from './problem.ts'
 import type { Event, Owner, Pod, Selector, Service, ServicePort, Snapshot } from './snapshot.ts'
 
@@ -39,17 +40,8 @@ export const isPartOfRke2 = ({ namespace, name }: Omit<Subject, 'kind'>): boolea
     ))
 
 /** Evaluates a label selector. Cilium's policies may put the label's source before a key. */
-export function matches({ matchLabels, matchExpressions }: Selector, labels: Labels): boolean {
-  const labelOf = (key: string) => labels[key.replace(/^(k8s|any):/, '')]
-  return (
-    Object.entries(matchLabels).every(([key, value]) => labelOf(key) === value) &&
-    matchExpressions.every(({ key, operator, values }) => {
-      const value = labelOf(key)
-      const isFound = value !== undefined && (operator.endsWith('In') ? values.includes(value) : true)
-      return isFound === (operator === 'In' || operator === 'Exists')
-    })
-  )
-}
+export const matches = (selector: Selector, labels: Labels): boolean =>
+  matchesLabels(labels, selector, (key) => key.replace(/^(k8s|any):/, ''))
 
 /** Whether the pod runs, or is yet to. */
 export const isActive = ({ phase, deletedAt }: Pod): boolean =>

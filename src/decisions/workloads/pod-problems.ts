@@ -1,3 +1,4 @@
+import { listNames } from '../../runtime/name-ranges.ts'
 import { explainClaim } from './claim-problems.ts'
 import { explainPod, type Trouble } from './explain-pod.ts'
 import { quotePeers } from './log-problems.ts'
@@ -16,7 +17,7 @@ import {
   servicesUsedBy,
   subjectOf,
 } from './look-up.ts'
-import { listNames, type Problem, type Scene, type Standing, weaker } from './problem.ts'
+import { type Problem, type Scene, type Standing, weaker } from './problem.ts'
 import { findFailedRelease } from './releases.ts'
 import { describeDeadlock } from './rollout-problems.ts'
 import type { Pod } from './snapshot.ts'

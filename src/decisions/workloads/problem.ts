@@ -48,6 +48,8 @@ export interface Problem {
   readonly title: string
   /** The evidence, and then what to change. Empty lines are left out. */
   readonly details: readonly string[]
+  /** If errors in logs are all of its evidence: those errors, as `details` quotes them. */
+  readonly quotedLogs?: readonly string[]
 }
 
 /** The likeliest cause first. */
@@ -79,12 +81,3 @@ export interface Scene extends Snapshot {
 /** Shortens a message in the middle, because the cause comes last. */
 export const shortenMessage = (message: string): string =>
   message.length > 400 ? `${message.slice(0, 120)} … ${message.slice(-280)}` : message
-
-const MAX_NAMES = 8
-
-/** `a, b and 3 more` */
-export function listNames(names: readonly (string | number)[]): string {
-  const all = [...new Set(names)]
-  const more = all.length - MAX_NAMES
-  return `${all.slice(0, MAX_NAMES).join(', ')}${more > 0 ? ` and ${more} more` : ''}`
-}

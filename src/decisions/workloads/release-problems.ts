@@ -1,12 +1,6 @@
+import { listNames } from '../../runtime/name-ranges.ts'
 import { isPartOfRke2, titleOf } from './look-up.ts'
-import {
-  listNames,
-  type Problem,
-  type Scene,
-  type Standing,
-  shortenMessage,
-  sortProblems,
-} from './problem.ts'
+import { type Problem, type Scene, type Standing, shortenMessage, sortProblems } from './problem.ts'
 import { hasFailed, isRolledBack, lastRevisions } from './releases.ts'
 import type { Release } from './snapshot.ts'
 

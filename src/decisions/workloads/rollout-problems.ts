@@ -1,7 +1,8 @@
+import { listNames } from '../../runtime/name-ranges.ts'
 import { describeCondition, judgeCondition } from './conditions.ts'
 import { quoteLogs } from './log-errors.ts'
 import { findOwner, isActive, isPartOfRke2, isSuperseded, ownerOf, titleOf } from './look-up.ts'
-import { listNames, type Problem, type Scene } from './problem.ts'
+import type { Problem, Scene } from './problem.ts'
 import { findFailedRelease } from './releases.ts'
 import type { Owner, Pod } from './snapshot.ts'
 

@@ -1,4 +1,5 @@
 import { advice } from '../../runtime/advice.ts'
+import { listNames } from '../../runtime/name-ranges.ts'
 import { suggestService } from './logged-addresses.ts'
 import {
   isActive,
@@ -13,7 +14,7 @@ import {
   targetOf,
 } from './look-up.ts'
 import { chooseClass } from './object-problems.ts'
-import { listNames, type Problem, type Scene } from './problem.ts'
+import type { Problem, Scene } from './problem.ts'
 import { hasFailingClient, isInUse, type Route } from './routes.ts'
 import { isComplete, type Pod, type Service, type ServicePort } from './snapshot.ts'
 

@@ -1,6 +1,6 @@
 import { advice } from '../../runtime/advice.ts'
+import { listNames } from '../../runtime/name-ranges.ts'
 import { settingOf } from '../../runtime/next-step.ts'
-import { listNames } from './problem.ts'
 import type { Snapshot } from './snapshot.ts'
 
 type Nodes = Snapshot['nodes']

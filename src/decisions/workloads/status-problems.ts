@@ -1,7 +1,8 @@
+import { listNames } from '../../runtime/name-ranges.ts'
 import { describeCondition, isGood, judgeCondition, judgePhase } from './conditions.ts'
 import { quoteControllers } from './log-problems.ts'
 import { isPartOfRke2, ownerOf, titleOf } from './look-up.ts'
-import { listNames, type Problem, type Scene, shortenMessage } from './problem.ts'
+import { type Problem, type Scene, shortenMessage } from './problem.ts'
 import type { Status } from './snapshot.ts'
 
 // The time that a controller gets to react.

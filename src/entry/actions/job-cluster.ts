@@ -1,7 +1,8 @@
 import type * as z from 'zod'
 import { type YamlObject, yamlObject } from '../../decisions/values/yaml-object.ts'
-import { IN_WORKFLOW_COMMAND, type JobCluster, readJobClusters } from '../../platform/github/job-clusters.ts'
-import { jobDirectory } from '../../platform/github/job-files.ts'
+import { IN_WORKFLOW_COMMAND, readJobClusters } from '../../platform/github/job-clusters.ts'
+import type { JobCluster } from '../../platform/github/job-files.ts'
+import { jobDirectory } from '../../platform/github/job-store.ts'
 import { newClusterName } from '../../platform/github/new-cluster-name.ts'
 import type { WithoutName } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
@@ -47,7 +48,7 @@ export function selectCluster(
   return filled({ 'cluster-name': cluster.name, ...(region && { 'aws-region': region }) })
 }
 
-/** The cluster may be one that lasts, so a command that deletes or restarts its machines still needs the name. */
+/** The cluster may be one that lasts, so a command that deletes or changes its machines for good still needs the name. */
 const USES_CLUSTER = ['load', 'exec', 'kubeconfig', 'verify', 'backup']
 
 /** The command of a reusable workflow is written for that workflow's cluster, and doesn't know its name. */

@@ -3,16 +3,14 @@ import { flag } from '../../decisions/values/values.ts'
 import {
   chooseCloud,
   parseLocalInputs,
-  STARTED,
-  SUCCEEDED,
   startJobCloud,
-  USED,
 } from '../../features/local/entry/step/cloud-of-step.ts'
 import { endOnCloud } from '../../features/local/entry/step/end-on-cloud.ts'
 import { withLocalProfile } from '../../features/local/entry/step/with-local-profile.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
 import { addProgramToPath } from '../../platform/github/add-program-to-path.ts'
 import { updateJobCluster } from '../../platform/github/job-clusters.ts'
+import { states } from '../../platform/github/job-files.ts'
 import { useLocalAdvice } from '../../runtime/advice.ts'
 import type { ActionDefinition, EndedStep, Kit } from '../../runtime/define-action.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
@@ -30,7 +28,7 @@ export const asStep = (action: ActionDefinition, env: NodeJS.ProcessEnv = proces
 })
 
 function endStep(post: NonNullable<ActionDefinition['post']>, kit: Kit<string>, step: EndedStep) {
-  useLocalAdvice(Boolean(kit.state.get(USED) || kit.state.get(STARTED)))
+  useLocalAdvice(Boolean(states.usedCloud.get(kit) || states.startedCloud.get(kit)))
   return endOnCloud(post, kit, step)
 }
 
@@ -67,13 +65,16 @@ async function runStep(action: ActionDefinition, kit: Kit<string>, env: NodeJS.P
     env['AWS_DEFAULT_REGION']
   updateJobCluster(env, name, {
     chain: undefined,
+    seen: [],
     ...(selected.isNew && { named: false }),
     ...(typeof region === 'string' && { region }),
   })
   kit.output('cluster-name', name)
   if (selected.isNew) kit.log.info(`cluster-name is not set, so this step creates a new cluster, ${name}`)
   if (cloud === 'start')
-    return action.run(await startJobCloud(parsed, kit), kit).then(() => kit.state.save(SUCCEEDED, 'true'))
+    return action
+      .run(await startJobCloud(parsed, kit), kit)
+      .then(() => states.hasClusterStarted.save(kit, true))
   return action.run(selected.isNew ? deletedWithJob(parsed, selected) : parsed, kit)
 }
 

@@ -1,3 +1,4 @@
+import { nodeNamesOf } from '../../decisions/state/nodes.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { inputGroups } from '../input-groups.ts'
 import type { Command } from './commands.ts'
@@ -139,10 +140,7 @@ function describeTopic(command: Command, topic: string, columns: number): string
   const named = options.filter((one) => one.name === topic && !group?.options.includes(one))
   const parts = [describe(named, columns), describeGroups(group ? [group] : [], columns)].filter(Boolean)
   if (parts.length) return parts.join('\n\n')
-  const suggestion = suggestOption(
-    topic,
-    options.map(({ name }) => name),
-  )
+  const suggestion = suggestOption(topic, nodeNamesOf(options))
   throw new UserError(`--help ${topic}: no such group or option${suggestion}`, {
     code: 'unknown-help-topic',
     hint: `--help takes all, an option without its dashes, or a group: ${groups.map(topicOf).join(', ')}.`,

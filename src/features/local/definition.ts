@@ -3,11 +3,11 @@ import * as z from 'zod'
 import { controlPlaneChoice, environmentOf, type Ready, startFlags } from '../../../local-cloud/client.ts'
 import { choice } from '../../decisions/values/values.ts'
 import { defineOperation } from '../../entry/define-operation.ts'
+import { jobFiles, states } from '../../platform/github/job-files.ts'
 import { useLocalAdvice } from '../../runtime/advice.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { startDetachedCloud } from './entry/detached-cloud.ts'
-import { readJobCloud } from './platform/job-cloud.ts'
 
 const REAL_CLUSTER = 'rke2: stable'
 
@@ -100,7 +100,7 @@ export const localCloud = defineOperation({
     )
   },
   post(kit) {
-    const pid = Number(kit.state.get('pid'))
+    const pid = states.simulation.get(kit)
     if (pid) stop(pid, kit)
     return Promise.resolve()
   },
@@ -109,7 +109,7 @@ export const localCloud = defineOperation({
 type Options = z.output<typeof localCloud.inputs>
 
 async function start(options: Options, kit: Kit): Promise<Ready> {
-  if (readJobCloud(kit.env))
+  if (jobFiles.localCloud.read(kit.env))
     throw new UserError('this job already has a local cloud, from a step with cloud: local', {
       code: 'local-cloud-exists',
       hint: 'Remove one of the two steps.',
@@ -124,7 +124,7 @@ async function start(options: Options, kit: Kit): Promise<Ready> {
       }),
       // It may have to download a release of RKE2, about 1.2 GB, or the upstream control plane first.
       withinSeconds: (options.rke2 ?? options.artifacts) ? 2_400 : 300,
-      onSpawn: ({ pid }) => kit.state.save('pid', String(pid)),
+      onSpawn: ({ pid }) => states.simulation.save(kit, pid),
     },
     kit,
   )

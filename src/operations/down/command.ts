@@ -1,3 +1,6 @@
+import { type ContextKit, openContext } from '../../context/open-context.ts'
+import type { Settings } from '../../decisions/settings/settings.ts'
+import { allNodes } from '../../decisions/state/nodes.ts'
 import { cancelledBySignals } from '../../entry/cli/cancel.ts'
 import type { Call } from '../../entry/cli/commands.ts'
 import { exitCodes } from '../../entry/cli/exit-codes.ts'
@@ -6,10 +9,11 @@ import { createKit } from '../../entry/cli/run-action.ts'
 import { runCommand } from '../../entry/cli/run-command.ts'
 import { newSession } from '../../entry/cli/run-with-end.ts'
 import { quietScreen } from '../../entry/cli/screen/screen.ts'
+import { surveyCluster } from '../../platform/aws/survey.ts'
 import { systemClock } from '../../runtime/clock.ts'
 import { parseInputs } from '../../runtime/inputs.ts'
+import { pluralize } from '../../runtime/pluralize.ts'
 import type { teardown } from './definition.ts'
-import { describeLongLived } from './describe-long-lived.ts'
 
 const GRACE_SECONDS = 10
 
@@ -37,4 +41,26 @@ export async function downCommand(action: typeof teardown, call: Call): Promise<
     }
   }
   return await runCommand(action, call)
+}
+
+const DAY = 86_400_000
+
+/**
+ * A sentence about a cluster that has more than a day left, and so is hardly a test's. Undefined for a protected one, whose deletion takes
+ * its own option, and after any error, which the deletion reports.
+ */
+async function describeLongLived(
+  { 'cluster-name': clusterName, 'aws-region': awsRegion }: Pick<Settings, 'cluster-name' | 'aws-region'>,
+  kit: ContextKit,
+): Promise<string | undefined> {
+  try {
+    const context = openContext({ clusterName, awsRegion }, kit)
+    const [machines, { view }] = await Promise.all([context.nodes(), surveyCluster(context.aws, clusterName)])
+    const nodes = allNodes(machines)
+    const days = (view.expiresAt - kit.clock.now()) / DAY
+    if (!(days > 1) || view.isProtected || !nodes.length) return undefined
+    return `${clusterName} has ${pluralize(nodes.length, 'machine')} and expires in ${pluralize(Math.floor(days), 'day')}.`
+  } catch {
+    return undefined
+  }
 }

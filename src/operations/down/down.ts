@@ -4,7 +4,7 @@ import { openAccount } from '../../context/open-context.ts'
 import type { Settings } from '../../decisions/settings/settings.ts'
 import { findSaves } from '../../features/saves/platform/saves.ts'
 import { describeMissingCluster } from '../../phases/known-clusters.ts'
-import { listNames } from '../../phases/leftovers/find-resources.ts'
+import { listResidue } from '../../phases/leftovers/find-resources.ts'
 import { warnAboutRemains } from '../../phases/leftovers/remains.ts'
 import { teardownUnlessKept } from '../../phases/teardown-unless-kept.ts'
 import { describeFailedCall, isUnexpectedRefusal, warnOfFallback } from '../../platform/aws/fallback.ts'
@@ -50,7 +50,7 @@ export async function runTeardown(
         await warnAboutRemains(context, error)
         throw error
       }))
-  if (!listNames(removed).length && !listNames(residue).length)
+  if (!listResidue(removed).length && !listResidue(residue).length)
     log.notice(await describeMissingCluster(context.aws, cluster), OUTCOME)
   await reportSaves(context, cluster)
   output('residue', JSON.stringify(residue))

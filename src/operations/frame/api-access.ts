@@ -4,24 +4,17 @@ import type { Context } from '../../context/context.ts'
 import { readApiAddress } from '../../context/progress.ts'
 import { type ApiAddress, formatKubeconfig } from '../../decisions/state/kubeconfig.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
+import { states } from '../../platform/github/job-files.ts'
 import { runIdentity } from '../../platform/github/run-identity.ts'
 import { findSource } from '../../platform/machines/find-machines.ts'
 import { findApiFault } from '../../platform/nodes/session/api-ready.ts'
 import { hasEvents, startSession } from '../../platform/nodes/session/start-session.ts'
-import {
-  type BackgroundProcess,
-  backgroundProcess,
-  isRunning,
-  lastLinesOf,
-  stopProcess,
-} from '../../runtime/background-process.ts'
+import { isRunning, lastLinesOf, stopProcess } from '../../runtime/background-process.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { describeError, UserError } from '../../runtime/errors.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
 import { writeTextFile } from '../../runtime/write-fault.ts'
 
-/** Passes the session to the post step. */
-const STATE_KEY = 'api-access'
 const READY_SECONDS = 30
 // A reachable load balancer answers at once.
 const BALANCER_MS = 2_000
@@ -108,7 +101,7 @@ async function openSession(
   { api }: KubeconfigFile,
   kit: AccessKit,
 ): Promise<string> {
-  const { log, signal, state, tempDirectory } = kit
+  const { log, signal, tempDirectory } = kit
   const { port, ...session } = await startSession(
     {
       cluster,
@@ -118,7 +111,7 @@ async function openSession(
     },
     { log: join(tempDirectory, `${cluster}.session.log`), signal },
   )
-  state.save(STATE_KEY, JSON.stringify(session))
+  states.session.save(kit, session)
   const server = `https://127.0.0.1:${port}`
   try {
     await waitFor({
@@ -142,15 +135,9 @@ async function openSession(
   return await writeLocalKubeconfig(cluster, { ...api, server }, kit)
 }
 
-/** The session that the step left open; undefined if there is none. */
-function savedSession({ state }: Pick<Kit, 'state'>): BackgroundProcess | undefined {
-  const saved = state.get(STATE_KEY)
-  return saved ? backgroundProcess.parse(JSON.parse(saved)) : undefined
-}
-
 /** Why the session that the step opened has ended by itself; undefined while it works, and without a session. */
 export function apiAccessFault(kit: Pick<Kit, 'state'>): string | undefined {
-  const session = savedSession(kit)
+  const session = states.session.get(kit)
   return session && !isRunning(session) ? lastLinesOf(session.log) : undefined
 }
 
@@ -159,7 +146,7 @@ export async function closeApiAccess(
   { log, state }: Pick<Kit, 'log' | 'state'>,
   jobStatus?: string,
 ): Promise<void> {
-  const session = savedSession({ state })
+  const session = states.session.get({ state })
   if (!session) return
   const showsLog = jobStatus !== 'success' && hasEvents(session)
   const events = showsLog ? `. Its log:\n${lastLinesOf(session.log)}` : ''
@@ -188,6 +175,10 @@ export async function writeKubeconfig(
   await writeTextFile(path, formatKubeconfig(api), 0o600)
   return { path, api }
 }
+
+/** Whether KUBECONFIG names a file that none of our steps has written. */
+export const hasOwnKubeconfig = ({ env: { KUBECONFIG: path }, tempDirectory }: Kit): boolean =>
+  Boolean(path && !(path.endsWith('.kubeconfig') && dirname(path) === tempDirectory))
 
 // Marks our own files: never change a user's kubeconfig.
 const LOCAL = '.local.kubeconfig'

@@ -11,7 +11,7 @@ import {
   findAll,
   formatCounts,
   isCharged,
-  listNames,
+  listResidue,
   namesByKind,
   tagFound,
 } from '../../phases/leftovers/find-resources.ts'
@@ -23,12 +23,11 @@ import { credentialHint } from '../../platform/aws/credential-hints.ts'
 import { credentialFault } from '../../platform/aws/errors.ts'
 import { callerIdentity } from '../../platform/aws/identity.ts'
 import { findInstances } from '../../platform/aws/instances.ts'
+import { type JobRecord, states } from '../../platform/github/job-files.ts'
 import { sourceFor } from '../../platform/machines/find-machines.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { describeError, JobFailure } from '../../runtime/errors.ts'
 import { step } from '../../runtime/next-step.ts'
-import type { JobRecord } from './job-record.ts'
-import { EXPIRY_STATE } from './outputs.ts'
 
 // GitHub gives a cancelled job 5 minutes, and kills its processes 15 seconds earlier (actions/runner, JobDispatcher).
 // The step itself may have taken 10 seconds to end; other post steps and the report still need time after this one.
@@ -70,7 +69,7 @@ export async function deleteWithJob(
           leavesRestToSweep: true,
         }),
     )
-    if (listNames(removed).length || !listNames(residue).length)
+    if (listResidue(removed).length || !listResidue(residue).length)
       log.info(`${cluster} is deleted (teardown: ${record.teardown})`, {
         type: 'deleted',
         cluster,
@@ -104,7 +103,7 @@ async function describeLeftovers(context: Context<ClusterRef>, attempt: Attempt,
 
 /** What happens to a cluster that can't be read any more. Nothing is promised, because a sweep may be refused. */
 function describeExpiry({ machines }: JobRecord, { state }: Pick<Kit, 'state'>): string {
-  const expiry = state.get(EXPIRY_STATE)
+  const expiry = states.expiry.get({ state }) ?? ''
   if (Date.parse(expiry) === NEVER)
     return `It is protected, so it doesn’t expire. To delete it with all of its data, run ${step('teardown', { protect: false })}.`
   const when = `at ${expiry || 'the end of its ttl'}`
@@ -150,7 +149,7 @@ export async function reportRunningCluster(
   const { clusterName: cluster } = spec
   const found = await findAll(aws, { cluster })
   const residue = namesByKind(found)
-  if (!listNames(residue).length) return log.info(`the run ${how}, and ${cluster} has no resources`)
+  if (!listResidue(residue).length) return log.info(`the run ${how}, and ${cluster} has no resources`)
   const latest = viewOf(cluster, found).expiresAt
   const to = latest || timeFrom(clock.now(), spec.ttl)
   const until = timeTag(to)

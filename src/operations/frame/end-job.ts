@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { endChain } from '../../context/chain.ts'
 import type { ClusterRef } from '../../context/context.ts'
 import type { LeaseContext } from '../../context/lease/acquire-lease.ts'
 import { hasLease, releaseLeases } from '../../context/lease/with-lease.ts'
@@ -14,6 +15,7 @@ import { awsClients } from '../../platform/aws/clients.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
 import { credentialFault } from '../../platform/aws/errors.ts'
 import { callerIdentity } from '../../platform/aws/identity.ts'
+import { type JobRecord, states } from '../../platform/github/job-files.ts'
 import { allowRenewal, mayRenew } from '../../platform/github/renew-credentials.ts'
 import { stopProcess } from '../../runtime/background-process.ts'
 import type { EndedStep, Kit } from '../../runtime/define-action.ts'
@@ -24,7 +26,6 @@ import { awaitsVerdict, finishVerification, stopVerification } from '../../verif
 import { closeApiAccess } from './api-access.ts'
 import { deleteWithJob, reportRunningCluster } from './delete-with-job.ts'
 import { explainFailure } from './explain-failure.ts'
-import { type JobRecord, readRecord } from './job-record.ts'
 import { stopHeartbeat, stopRecorders } from './recording.ts'
 
 /** At the end of the job: deletes the cluster if `teardown` says so, or reports what a cancel left, and releases the lease. @param undo rolls back the work of a cancelled step */
@@ -35,7 +36,7 @@ export async function endJob(
 ): Promise<void> {
   // A failure here must not prevent the deletion of machines.
   await closeApiAccess(kit, jobStatus).catch((error: unknown) => kit.log.warning(describeError(error)))
-  const record = readRecord(kit)
+  const record = states.record.get(kit)
   if (!record) return
   // In a container, the runner's signals reach only `docker exec`, and the step would go on creating machines.
   if (!ended && record.process.pid !== process.pid && lifeOf(record.process.mark) === 'living')
@@ -43,7 +44,7 @@ export async function endJob(
   await renewLostCredentials(record, kit)
   const lease = leaseContext(record, kit)
   const job = { ended, status: jobStatus }
-  const failure = await endVerification(job, kit)
+  const failure = await awaitVerdict(job, kit)
   try {
     await stopHeartbeat(record.clusterName, kit)
     if (!ended && record.heldLease) await undo?.(record)
@@ -62,6 +63,7 @@ export async function endJob(
     await stopRecorders(record.clusterName, kit)
   }
   if (failure) throw failure
+  if (!kit.isWholeJob) endChain(record.clusterName, kit, ended && !hasFailed({ ...job, ...record }))
 }
 
 type Ending = Pick<EndedJob, 'ended' | 'status'>
@@ -70,7 +72,7 @@ type Ending = Pick<EndedJob, 'ended' | 'status'>
  * With `wait-for: nodes` the verdict comes now, before the cluster is deleted. A cancelled job has no time for it, and is not green anyway.
  * @returns why the job fails, if it does. That is logged already, as the deletion may fail too
  */
-async function endVerification(job: Ending, kit: Kit<string>): Promise<JobFailure | undefined> {
+async function awaitVerdict(job: Ending, kit: Kit<string>): Promise<JobFailure | undefined> {
   if (!awaitsVerdict(kit)) return undefined
   if (!job.ended || isCancelled(job)) {
     await stopVerification(kit)

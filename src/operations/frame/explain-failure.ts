@@ -1,14 +1,12 @@
 import { openContext } from '../../context/open-context.ts'
 import type { Scene } from '../../decisions/workloads/problem.ts'
-import { noteClusterFailure } from '../../platform/github/cluster-failure.ts'
+import { type JobRecord, jobFiles } from '../../platform/github/job-files.ts'
 import { recordingOf } from '../../platform/github/job-recordings.ts'
-import { readJobVerdict } from '../../platform/github/job-verdict.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { firstLineOf, UserError } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import { logText, reportWorkloads, workloadSummary } from '../../verify/report/workload-report.ts'
-import type { JobRecord } from './job-record.ts'
 import { readScene } from './read-scene.ts'
 
 // Kept short, because the deletion of the cluster waits for this report.
@@ -19,7 +17,7 @@ export const QUERY = { maxLines: 200, maxPacked: 85_000, withinSeconds: 20 }
 /** After a failed job: names the cause, and prints the logs of `logs-of`. Takes at most 45 seconds, and never throws. */
 export async function explainFailure(record: JobRecord, kit: Kit): Promise<void> {
   const { clusterName: cluster, logsOf } = record
-  if (record.failed) noteClusterFailure(kit.env)
+  if (record.failed) jobFiles.clusterFailed.set(kit.env)
   if (!logsOf) return
   const log = kit.log.scoped('pods')
   const ended = new AbortController()
@@ -32,13 +30,13 @@ export async function explainFailure(record: JobRecord, kit: Kit): Promise<void>
   try {
     const scene = await Promise.race([readCluster(record, logsOf, { ...kit, signal }), deadline()])
     if (!scene) return
-    const report = reportWorkloads({ ...scene, ...readJobVerdict(kit.env, cluster) }, logsOf)
-    if (report.problems.some(({ kind }) => kind === 'node')) noteClusterFailure(kit.env)
+    const report = reportWorkloads({ ...scene, ...jobFiles.verdict(cluster).tryRead(kit.env) }, logsOf)
+    if (report.problems.some(({ kind }) => kind === 'node')) jobFiles.clusterFailed.set(kit.env)
     log[report.hasCause ? 'warning' : 'info'](report.first, OUTCOME)
     for (const line of [...report.lines, ...report.logs.map(logText)]) log.info(line, OUTCOME)
     await kit.summary(workloadSummary(cluster, report))
   } catch (error) {
-    noteClusterFailure(kit.env)
+    jobFiles.clusterFailed.set(kit.env)
     log.info(`the pods of ${cluster} could not be listed: ${firstLineOf(error)}`, OUTCOME)
   } finally {
     ended.abort()

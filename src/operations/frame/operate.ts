@@ -10,6 +10,7 @@ import { withExpiryExtended } from '../../phases/lifetime/ensure-expiry.ts'
 import { askEarly } from '../../phases/nodes/ask-early.ts'
 import { assertRolesExist, repairRoles } from '../../phases/provision/repair-roles.ts'
 import { callerIdentity } from '../../platform/aws/identity.ts'
+import type { JobRecord } from '../../platform/github/job-files.ts'
 import { noteUse } from '../../platform/github/job-leases.ts'
 import { runUrl } from '../../platform/github/run-url.ts'
 import { cacheProbes } from '../../platform/nodes/cache-probes.ts'
@@ -20,7 +21,7 @@ import { thisStep } from '../../runtime/next-step.ts'
 import { measureChange } from '../../verify/measure-change.ts'
 import { publishReport } from '../../verify/publish-report.ts'
 import { verifyRun } from '../../verify/verify-run.ts'
-import type { JobRecord } from './job-record.ts'
+import { endVerification } from './end-verification.ts'
 import { type Operation, type Plan, planOperation, type Work } from './operation.ts'
 import { setClusterOutputs } from './outputs.ts'
 import { prepareRecording, startRecording } from './recording.ts'
@@ -104,7 +105,10 @@ async function changeAndVerify(
   }
   // A change may have brought another version.
   const context = verify['wait-for'] ? given : await withRunningVersions(given)
-  await verifyRun(context, verify, { ...kit, log: kit.log.scoped('verify-ha') }, { startedAt, during })
+  await runSteps([
+    () => verifyRun(context, verify, { ...kit, log: kit.log.scoped('verify-ha') }, { startedAt, during }),
+    ...endVerification(context, verify, kit),
+  ])
 }
 
 /** What the post step needs to end the job. Says so before any work if another run created a cluster that this one may delete. */

@@ -20,7 +20,7 @@ import { step } from '../../runtime/next-step.ts'
 import type { Change } from '../../verify/measure-change.ts'
 import type { Finding } from '../../verify/report/report.ts'
 import type { Verification } from '../../verify/verify-run.ts'
-import type { Note } from './job-record.ts'
+import type { Note } from './with-cluster-lease.ts'
 
 /** What an operation would do. */
 export interface Plan {

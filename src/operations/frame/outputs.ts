@@ -4,12 +4,10 @@ import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { type Estimate, estimateCost } from '../../phases/plan/estimate-cost.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
+import { states } from '../../platform/github/job-files.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 
 export type ClusterOutput = 'cluster' | 'rke2-version' | 'expires-at'
-
-/** The cluster's expiry, for a post step that has no credentials to read it. */
-export const EXPIRY_STATE = 'expiry'
 
 /** Sets the outputs that are already known. */
 export async function setClusterOutputs(context: Context, kit: Kit<ClusterOutput>): Promise<void> {
@@ -42,7 +40,7 @@ export async function setClusterOutputs(context: Context, kit: Kit<ClusterOutput
   kit.output('rke2-version', node.rke2Version)
   if (Number.isNaN(node.expiresAt)) return
   kit.output('expires-at', timeTag(node.expiresAt))
-  kit.state.save(EXPIRY_STATE, timeTag(node.expiresAt))
+  states.expiry.save(kit, timeTag(node.expiresAt))
 }
 
 export type CostOutput = 'cost-estimate-usd'

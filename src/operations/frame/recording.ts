@@ -2,14 +2,8 @@ import { randomUUID } from 'node:crypto'
 import type { Context } from '../../context/context.ts'
 import { openContext } from '../../context/open-context.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
-import {
-  findRecording,
-  RECORDING,
-  RECORDING_STATE,
-  type Recording,
-  recordingOf,
-  shareRecording,
-} from '../../platform/github/job-recordings.ts'
+import { jobFiles, RECORDING, type Recording, states } from '../../platform/github/job-files.ts'
+import { recordingOf } from '../../platform/github/job-recordings.ts'
 import { stopRecorderScript } from '../../platform/nodes/recorder-scripts.ts'
 import { stopProcess } from '../../runtime/background-process.ts'
 import type { Kit } from '../../runtime/define-action.ts'
@@ -25,43 +19,70 @@ import {
 /** The heartbeats of commands, which need no process of their own, by the ids of their recordings. */
 const heartbeats = new Map<string, AbortController>()
 
-function save(recording: Recording, kit: Kit, isOwner = Boolean(kit.state.get(RECORDING_STATE))): void {
-  if (isOwner) kit.state.save(RECORDING_STATE, JSON.stringify(recording))
-  if (kit.isWholeJob) kit.exportVariable(RECORDING, JSON.stringify(recording))
-  else shareRecording(kit.env, recording)
+/** Where a recording is kept, and what keeps its recorders alive. */
+interface Keeper {
+  find(cluster: string): Recording | undefined
+  share(recording: Recording): void
+  /** Missing if the recorders end with the job's cloud. */
+  beat?(context: Context, recording: Recording): Promise<Recording['heartbeat']>
 }
+
+const inMemory = (kit: Kit): Keeper => ({
+  find: () => states.recording.get(kit),
+  share: (recording) => kit.exportVariable(RECORDING, JSON.stringify(recording)),
+  async beat(context, recording) {
+    const ended = new AbortController()
+    heartbeats.set(recording.id, ended)
+    keepRecording({ ...context, signal: ended.signal }, recording).catch(() => undefined)
+    return undefined
+  },
+})
+
+const inFiles = (kit: Kit): Keeper => ({
+  find: (cluster) => recordingOf(cluster, kit),
+  share: (recording) => jobFiles.recording(recording.clusterName).tryWrite(kit.env, recording),
+  ...(!currentCloud().endsWithJob && { beat: (_, recording) => startHeartbeat(recording) }),
+})
+
+const keeperOf = (kit: Kit) => (kit.isWholeJob ? inMemory : inFiles)(kit)
 
 /** Gives the job a recording. The first step to ask also ends it, because its post step runs last. */
 export function prepareRecording({ aws, spec }: Context, kit: Kit): void {
   const { clusterName, apiAccess } = spec
   // Without the user's command, `up` connects to no API, and nothing follows it.
   if (!kit.hasPostStep || (kit.isWholeJob && apiAccess === 'none')) return
-  const earlier = kit.isWholeJob ? undefined : findRecording(kit.env, clusterName)
+  const { find, share } = keeperOf(kit)
+  const earlier = find(clusterName)
   const logsOf = [...new Set([...(earlier?.logsOf ?? []), ...spec.logsOf])]
-  save({ id: randomUUID(), clusterName, awsRegion: aws.region, ...earlier, logsOf }, kit, !earlier)
+  const recording = { id: randomUUID(), clusterName, awsRegion: aws.region, ...earlier, logsOf }
+  if (!earlier) states.recording.save(kit, recording)
+  share(recording)
 }
-
-const endsWithCloud = ({ isWholeJob }: Kit) => currentCloud().endsWithJob && !isWholeJob
 
 /** Lets the servers record, if the job has a recording. Those that do already go on. Never throws. */
 export async function startRecording(context: Context, kit: Kit): Promise<void> {
-  const recording = recordingOf(context.spec.clusterName, kit)
-  if (!recording || (kit.isWholeJob && !kit.state.get(RECORDING_STATE))) return
-  const life = endsWithCloud(kit) ? { seconds: MAX_SECONDS } : {}
-  const starts = await renewRecorders(context, recording, life).catch(() => [])
+  const { find, share, beat } = keeperOf(kit)
+  const recording = find(context.spec.clusterName)
+  if (!recording) return
+  const starts = await renewRecorders(context, recording, beat ? {} : { seconds: MAX_SECONDS }).catch(
+    () => [],
+  )
   if (starts.length) recording.since ??= Math.max(...starts)
   else kit.log.info('no server has begun to record, so a failed job may be explained without deleted objects')
-  if (kit.isWholeJob) {
-    const ended = new AbortController()
-    heartbeats.set(recording.id, ended)
-    keepRecording({ ...context, signal: ended.signal }, recording).catch(() => undefined)
-  } else if (!endsWithCloud(kit))
-    recording.heartbeat ??= await startHeartbeat(recording).catch(() => undefined)
-  save(recording, kit)
+  recording.heartbeat ??= await beat?.(context, recording).catch(() => undefined)
+  if (states.recording.get(kit)) states.recording.save(kit, recording)
+  share(recording)
+}
+
+/** Restarts the recorders that a reboot has ended. Never throws. */
+export async function resumeRecording(context: Context, kit: Kit): Promise<void> {
+  const recording = recordingOf(context.spec.clusterName, kit)
+  const life = currentCloud().endsWithJob ? { seconds: MAX_SECONDS } : {}
+  if (recording?.since) await renewRecorders(context, recording, life).catch(() => [])
 }
 
 const ownRecording = (cluster: string, kit: Kit) =>
-  kit.state.get(RECORDING_STATE) && !endsWithCloud(kit) ? recordingOf(cluster, kit) : undefined
+  states.recording.get(kit) && keeperOf(kit).beat ? recordingOf(cluster, kit) : undefined
 
 /** In the post step. The recorders then live for at least another seven minutes. */
 export async function stopHeartbeat(cluster: string, kit: Kit): Promise<void> {

@@ -1,17 +1,18 @@
 import type { Context } from '../../context/context.ts'
 import { withLease } from '../../context/lease/with-lease.ts'
-import { openContext } from '../../context/open-context.ts'
+import { openContext, regionOf } from '../../context/open-context.ts'
 import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import { allNodes } from '../../decisions/state/nodes.ts'
 import { callerIdentity } from '../../platform/aws/identity.ts'
+import { type JobRecord, states } from '../../platform/github/job-files.ts'
 import { noteUse, readUse } from '../../platform/github/job-leases.ts'
 import { hasIdentityToken, jobRoleOf } from '../../platform/github/renew-credentials.ts'
 import type { Kit } from '../../runtime/define-action.ts'
+import { processMark } from '../../runtime/process-mark.ts'
 import { checkContextOf } from '../../verify/checks/probes/check-context-of.ts'
 import { awaitOtherDrill } from '../../verify/drills/other-drill.ts'
 import { awaitEarlierVerifications } from '../../verify/finish-verification.ts'
 import { leaseContext } from './end-job.ts'
-import { type Note, startRecord } from './job-record.ts'
 
 type LeaseKit = Kit & { readonly shares?: boolean | undefined }
 
@@ -56,4 +57,29 @@ function joinJob(cluster: string, { env, isWholeJob, shares = false }: LeaseKit)
     shared: shares && (earlier ?? 'shares') === 'shares',
     leavesLease: isWholeJob ? earlier !== undefined : earlier === 'deletes',
   }
+}
+
+/** Updates the record and saves it at once, as the step may be killed at any time. */
+export type Note = (more: Partial<JobRecord>) => void
+
+/** Creates the record of a step. @throws UserError when no region is set */
+export function startRecord(spec: ClusterSpec, { state, env }: Pick<Kit, 'state' | 'env'>): Note {
+  let record: JobRecord = {
+    clusterName: spec.clusterName,
+    awsRegion: regionOf(spec.awsRegion, env),
+    ttl: spec.ttl,
+    timeout: spec.timeout,
+    teardown: 'never',
+    hold: spec.holdOnFailure,
+    process: { pid: process.pid, mark: processMark() },
+    heldLease: false,
+    failed: false,
+    existedBefore: false,
+  }
+  const note: Note = (more) => {
+    record = { ...record, ...more }
+    states.record.save({ state }, record)
+  }
+  note({})
+  return note
 }

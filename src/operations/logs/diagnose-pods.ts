@@ -1,7 +1,7 @@
 import type { ClusterRef, Context } from '../../context/context.ts'
 import type { PodLog } from '../../decisions/workloads/snapshot.ts'
+import { jobFiles } from '../../platform/github/job-files.ts'
 import { findRecording } from '../../platform/github/job-recordings.ts'
-import { readJobVerdict } from '../../platform/github/job-verdict.ts'
 import type { CollectedFiles } from '../../platform/nodes/collect-files.ts'
 import type { Diagnosis } from '../../platform/nodes/diagnosis.ts'
 import type { Kit } from '../../runtime/define-action.ts'
@@ -36,7 +36,7 @@ export async function diagnosePods(
     const { clusterName } = context.spec
     const recording = findRecording(env, clusterName)
     const scene = await readScene(context, servers, { ...QUERY, logsOf, recording })
-    const report = reportWorkloads({ ...scene, ...readJobVerdict(env, clusterName) }, logsOf)
+    const report = reportWorkloads({ ...scene, ...jobFiles.verdict(clusterName).tryRead(env) }, logsOf)
     const files = report.logs.filter(({ fault }) => !fault).map((log) => [pathOf(log), log.text] as const)
     return {
       lines: [

@@ -80,7 +80,7 @@ export async function planCluster(context: Context): Promise<Plan> {
     version: 1,
     cluster: spec.clusterName,
     region: aws.region,
-    exists: resources.some(({ change, detail }) => change !== 'create' && detail !== 'your own'),
+    exists: resources.some(({ change, name }) => change !== 'create' && name !== spec.instanceProfile),
     rke2Version: choice.rke2Version,
     images: choice.pools.map(({ group, imageFound }) => ({ pool: group ?? 'servers', ...imageFound })),
     vpc: network.vpcId,

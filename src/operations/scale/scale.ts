@@ -37,7 +37,7 @@ export const scalePlanner: Planner<unknown, Plan & CheckedPlan> = {
     const { clusterName } = context.spec
     const { servers, agents } = await readSurvivingNodes(context)
     const plan = await planScale(context)
-    if (plan.add.servers + plan.add.agents) assertLaunchable(context)
+    if (isGrowing(plan)) assertLaunchable(context)
     if (!isGrowing(plan)) assertRemovable(context, plan.faults)
     const lifecycle = lifecycleFor(context.spec)
     await lifecycle.assertEnoughStay?.(context)

@@ -1,15 +1,17 @@
 import { withAllUnknown } from '../../compat/context/earlier-settings.ts'
-import { settingsToPassOn } from '../../context/chain.ts'
+import { passOnSettings } from '../../context/chain.ts'
 import type { Context } from '../../context/context.ts'
 import { runPhases } from '../../context/phase.ts'
+import { withBuiltImages } from '../../features/container-images/phases/with-images.ts'
 import { publishPorts } from '../../features/local/phases/on-runner.ts'
 import { undoInterruptedSave } from '../../features/saves/phases/resume-original.ts'
+import { afterJoins } from '../../phases/cluster.ts'
 import { holdOnFailure } from '../../phases/lifetime/hold.ts'
 import { storeRegistries } from '../../phases/nodes/install-on.ts'
 import { provisionNodes } from '../../phases/provision-nodes.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
-import { updateJobCluster } from '../../platform/github/job-clusters.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
+import { step } from '../../runtime/next-step.ts'
 import type { Operation } from '../frame/operation.ts'
 import { type CostOutput, estimateAndReportCost } from '../frame/outputs.ts'
 import { type UpPlan, upPlanner } from '../up/plan-up.ts'
@@ -26,8 +28,12 @@ export const beginChain: Operation<Inputs, UpPlan, CostOutput> = {
   tolerates: ['removal', 'settings'],
   repairsRoles: true,
   isShort: () => true,
-  plan: (context, inputs, requested) =>
-    upPlanner.plan(inputs.teardown ? context : withoutTeardown(context), inputs, requested),
+  async plan(given, inputs, requested) {
+    const context = await withBuiltImages(given, (fault) =>
+      given.log.info(`${fault}. Build it before ${step('install-cilium')}`),
+    )
+    return upPlanner.plan(inputs.teardown ? context : withoutTeardown(context), inputs, requested)
+  },
   work(plan, inputs, kit) {
     const startedAt = kit.clock.now()
     const mayDelete = plan.mayDelete && inputs.teardown !== undefined
@@ -38,23 +44,23 @@ export const beginChain: Operation<Inputs, UpPlan, CostOutput> = {
       phases: [
         // A restore and a copy have phases of their own. They all run here, and the next steps find their work done.
         ...(plan.restore || plan.copy
-          ? startPhases(plan)
+          ? [...startPhases(plan), afterJoins]
           : [undoInterruptedSave, provision, storeRegistries]),
-        ...(currentCloud().isOnThisMachine ? [publishPorts] : []),
+        publishPorts,
       ],
       duringPhases: (context) => estimateAndReportCost(context, kit),
-      onSuccess: async ({ aws, changes, spec }) =>
-        updateJobCluster(kit.env, spec.clusterName, {
-          chain: {
-            stage: 'provisioned',
-            region: aws.region,
-            settings: settingsToPassOn(changes?.chosen ?? {}, inputs.given),
-            startedAt,
-            isNew: changes?.progress !== 'started',
-            isRestored: plan.restore !== undefined,
-            isLeftOnFailure: changes?.progress === 'new' && (!mayDelete || spec.teardown === 'never'),
-          },
-        }),
+      async onSuccess(context) {
+        const { changes, spec } = context
+        const isLeftOnFailure = changes?.progress === 'new' && (!mayDelete || spec.teardown === 'never')
+        const start = {
+          startedAt,
+          isContinued: false,
+          isNew: plan.isNew,
+          isRestored: Boolean(plan.restore),
+          isLeftOnFailure,
+        }
+        passOnSettings(context, kit.env, { step: 'provision-nodes', given: inputs.given, start })
+      },
       onFailure: holdOnFailure,
       explainsFailure: true,
       mayDelete,
@@ -65,7 +71,7 @@ export const beginChain: Operation<Inputs, UpPlan, CostOutput> = {
 function withoutTeardown(context: Context): Context {
   const { log, spec } = context
   if (spec.teardown !== 'never' && !currentCloud().endsWithJob)
-    log.notice(
+    log.warning(
       `teardown: ${spec.teardown} in config does not apply to this step. To apply it, set the step’s input teardown to config`,
     )
   return { ...context, spec: { ...spec, teardown: 'never' } }

@@ -31,7 +31,7 @@ const phaseAction = <Name extends PhaseName>(metadata: {
     outputs: { ...clusterOutputs, ...metadata.outputs, ...failureOutput },
     run: async (given, kit): Promise<unknown> =>
       runInFrame(
-        (await import('./single-phase.ts')).singlePhase(metadata.id, kit.env),
+        (await import('./single-phase.ts')).singlePhase(metadata.id, given.given, kit.env),
         given,
         kit as Kit<string>,
       ),
@@ -103,8 +103,7 @@ export const joinServers = phaseAction({
 export const joinAgents = phaseAction({
   id: 'join-agents',
   name: 'Join RKE2 agents',
-  description:
-    'Joins all agents together and sets their role label. Can run while servers are still joining.',
+  description: 'Joins all agents together and sets their role label.',
   icon: 'users',
 })
 
@@ -116,6 +115,6 @@ export const installCilium = phaseAction({
   icon: 'share-2',
   outputs: {
     'kubeconfig-path':
-      'Path of the admin kubeconfig, if provision-nodes in this job had cloud: local, or api-access in config. Then KUBECONFIG is set too.',
+      'Path of the admin kubeconfig, with cloud: local, or if a step of this job had api-access in config. Then KUBECONFIG is set too.',
   },
 })

@@ -1,109 +1,126 @@
-import { findChain, settingsToPassOn, withChainSettings } from '../../context/chain.ts'
+import { findJobCluster, passOnSettings } from '../../context/chain.ts'
 import type { Context } from '../../context/context.ts'
 import { type Phases, runPhases } from '../../context/phase.ts'
+import { readRequest } from '../../context/read-spec.ts'
 import { storeSettings } from '../../context/resolve-settings.ts'
+import { settingsOfStep } from '../../context/step-settings.ts'
 import { isIsolated } from '../../decisions/settings/backups.ts'
-import { proveBackups, renewBackups } from '../../features/backups/phases/take-backup.ts'
+import { isUsedBy } from '../../decisions/settings/chain-steps.ts'
+import { parseSettings } from '../../decisions/settings/kept-settings.ts'
+import { RKE2_FILES } from '../../decisions/settings/rke2-faults.ts'
+import { specOf } from '../../decisions/settings/spec.ts'
+import { inheritBackupKeep } from '../../features/backups/phases/inherit-keep.ts'
 import { passOnImages } from '../../features/container-images/phases/load-images.ts'
-import { planImages } from '../../features/container-images/phases/with-images.ts'
-import { reportReady } from '../../features/local/phases/on-runner.ts'
+import { planImages, withBuiltImages } from '../../features/container-images/phases/with-images.ts'
 import { bootstrapFirstServer } from '../../phases/bootstrap-first-server.ts'
-import { endCordons, warnAboutEmptyVolumes } from '../../phases/cluster.ts'
+import { endCordons } from '../../phases/cluster.ts'
 import { installCilium } from '../../phases/install-cilium.ts'
 import { joinAgents } from '../../phases/join-agents.ts'
 import { joinServers } from '../../phases/join-servers.ts'
 import { holdOnFailure } from '../../phases/lifetime/hold.ts'
 import { storeRegistries } from '../../phases/nodes/install-on.ts'
+import { tryEnsurePolicies } from '../../phases/provision/ensure-policies.ts'
+import { provisionNodes } from '../../phases/provision-nodes.ts'
 import { finishRemovals } from '../../phases/remove-nodes.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
-import { type Chain, updateJobCluster } from '../../platform/github/job-clusters.ts'
-import type { Env } from '../../platform/github/job-files.ts'
+import type { Chain } from '../../platform/github/job-files.ts'
+import type { Env } from '../../platform/github/job-store.ts'
 import type { Kit } from '../../runtime/define-action.ts'
-import type { Parsed } from '../../runtime/inputs.ts'
+import type { Given, Parsed } from '../../runtime/inputs.ts'
 import { step } from '../../runtime/next-step.ts'
-import { openApiAccess } from '../frame/api-access.ts'
-import type { Operation, Plan } from '../frame/operation.ts'
-import { prepareWorkloads } from '../up/prepare-workloads.ts'
+import { hasOwnKubeconfig, openApiAccess } from '../frame/api-access.ts'
+import type { Operation, Plan, Work } from '../frame/operation.ts'
+import { finishStart } from '../up/finish-start.ts'
+import { assertJoined, findUnused, keepReplaceable } from './unstarted.ts'
 
-type PhaseKit = Kit<'kubeconfig-path'>
-
-/** The phases of each action. In a chain they include what `up` does between them. */
 const PHASES_OF = {
   // Some settings of the first server can't be changed later, so they are stored only once it has started with them.
-  'bootstrap-first-server': () => [bootstrapFirstServer, storeSettings],
-  'join-servers': (chain) => [
+  'bootstrap-first-server': [bootstrapFirstServer, storeSettings],
+  'join-servers': [storeIfStarted, finishRemovals, joinServers, endCordons, passOnImages('server')],
+  'join-agents': [storeIfStarted, joinAgents, passOnImages('agent')],
+  'install-cilium': [
+    assertJoined,
     storeIfStarted,
-    ...(chain && !chain.isNew ? [finishRemovals, joinServers, endCordons] : [joinServers]),
-    passOnImages('server'),
+    async (context) => isIsolated(context.spec) || runPhases([installCilium], context),
   ],
-  'join-agents': () => [storeIfStarted, joinAgents, passOnImages('agent')],
-  'install-cilium': (chain, kit) => [
-    storeIfStarted,
-    ...(chain
-      ? [(context: Context) => finishStart(context, chain, kit)]
-      : [installCilium, (context: Context) => prepareWorkloads(context, { isNew: false })]),
-  ],
-} satisfies Record<string, (chain: Chain | undefined, kit: PhaseKit) => Phases>
+} satisfies Record<string, Phases>
 
 export type PhaseName = keyof typeof PHASES_OF
+
+interface PhasePlan extends Plan {
+  readonly unused: readonly string[]
+  /** Set from this job's provision-nodes to its install-cilium. */
+  readonly start: Chain | undefined
+}
 
 /** A phase of `up` that follows provision-nodes, as an action. */
 export const singlePhase = (
   name: PhaseName,
+  given: Given,
   env: Env,
-): Operation<Parsed, Plan & { readonly chain: Chain | undefined }, 'kubeconfig-path'> => ({
+): Operation<Parsed, PhasePlan, 'kubeconfig-path'> => ({
   name,
   mayBeMissing: true,
-  finishes: ['creation'],
+  finishes: name === 'join-servers' ? ['creation', 'removal'] : ['creation'],
   tolerates: ['removal', 'drill', 'settings'],
   isShort: () => true,
-  prepare: async (context, requested) => withChainSettings(requested, findChain(context, env, 'provisioned')),
-  async plan(context) {
-    const { changes, log, spec } = context
-    const chain = findChain(context, env, 'provisioned')
-    if (spec.teardown !== 'never' && !chain)
-      log.notice(
-        `teardown: ${spec.teardown} does not apply to this step. Use actions/teardown to delete this cluster`,
-      )
-    if (!chain && spec.backupTo && changes?.changed.some((line) => line.startsWith('backup-')))
-      log.warning(
-        `this step only stores the settings of backups. To give them to the servers, run ${step('backup')}`,
-      )
-    return { steps: [], chain }
+  async prepare(context, own) {
+    const { timely, ...requested } = await settingsOfStep(context, own, { step: name, env })
+    const possible = await keepReplaceable(context, timely, { given, chosen: requested.chosen })
+    return inheritBackupKeep(context, { ...requested, unused: await findUnused(context, possible) })
   },
-  work: ({ chain }, { given }, kit) => ({
-    phases: [
-      // Only the post step that runs first still has the lease, so it is the one to say what a failure has left.
-      async () => chain && kit.note({ existedBefore: !chain.isLeftOnFailure }),
-      ...PHASES_OF[name](chain, kit),
-    ],
-    onSuccess: async ({ changes, clock, spec }) =>
-      chain &&
-      updateJobCluster(env, spec.clusterName, {
-        chain: {
-          ...chain,
-          settings: { ...chain.settings, ...settingsToPassOn(changes?.chosen ?? {}, given) },
-          ...(name === 'install-cilium' && { stage: 'started', readyAt: clock.now() }),
-        },
-      }),
-    startsRecording: name === 'install-cilium',
-    onFailure: holdOnFailure,
-  }),
+  async plan(context, _, { unused = [] }) {
+    const { chain } = findJobCluster(context, env)
+    const isStart = chain?.stage === 'provisioned' && !chain.isContinued
+    return { steps: [], unused, start: isStart ? chain : undefined }
+  },
+  work({ start, unused }, _, kit) {
+    const phases: Phases = [(context) => adaptResources(context, unused), ...PHASES_OF[name]]
+    const connect = (context: Context) => connectOnRequest(context, kit, { given, isStart: Boolean(start) })
+    const options = { withImages, isNew: Boolean(start?.isNew), waits: true, connect }
+    const work: Work = name === 'install-cilium' ? finishStart(phases, options, kit) : { phases }
+    // Only the post step that runs first still has the lease, so it is the one to say what a failure has left.
+    const noteAge = async () => start && kit.note({ existedBefore: !start.isLeftOnFailure })
+    const passOn = async (context: Context) => passOnSettings(context, env, { step: name, given })
+    return { ...work, phases: [noteAge, ...work.phases, passOn], onFailure: holdOnFailure }
+  },
 })
 
-/** Cilium, and all that `up` does from there to the verification. */
-async function finishStart(context: Context, { isNew }: Chain, kit: PhaseKit): Promise<void> {
+const withImages = (phases: Phases): Phases => [
+  async (context) => {
+    const built = await withBuiltImages(context, (fault) =>
+      context.log.warning(`${fault}, so it is not loaded. Build it, and run ${step('load-images')}`),
+    )
+    await runPhases((await planImages(built))(phases), context)
+  },
+]
+
+/** The network's checks, the roles and the health checks depend on some settings that this step has replaced. */
+async function adaptResources(context: Context, replaced: readonly string[]): Promise<void> {
   const { changes, spec } = context
-  const phases = isIsolated(spec)
-    ? []
-    : [installCilium, renewBackups, ...(isNew ? [] : [warnAboutEmptyVolumes])]
-  await runPhases(spec.images.length ? (await planImages(context))(phases) : phases, context)
-  await proveBackups(context)
-  const missing = await prepareWorkloads(context, { isNew })
-  const { endsWithJob } = currentCloud()
-  // On AWS only on request: a job's later steps may rely on a KUBECONFIG of their own.
-  if (endsWithJob || 'api-access' in (changes?.chosen ?? {})) await openApiAccess(context, kit)
-  if (endsWithJob) await reportReady(context, missing)
+  if (!replaced.some((name) => isUsedBy(name, 'provision-nodes') || RKE2_FILES.some((file) => file === name)))
+    return
+  if (changes?.progress !== 'new') return await tryEnsurePolicies(context)
+  // This step launches no further machines.
+  const { servers, agents } = specOf(parseSettings(changes.stored ?? '{}'))
+  await runPhases([provisionNodes], { ...context, spec: { ...spec, servers, agents } })
+}
+
+/** On AWS only with `api-access`: a job's later steps may rely on a KUBECONFIG of their own. */
+async function connectOnRequest(
+  context: Context,
+  kit: Kit<'kubeconfig-path'>,
+  { given, isStart }: { given: Given; isStart: boolean },
+): Promise<void> {
+  if (isStart && currentCloud().endsWithJob) return await openApiAccess(context, kit)
+  if (!('api-access' in (context.changes?.chosen ?? {}))) return
+  // Chains of release ebf14cc4 give all steps one config, and this step left KUBECONFIG alone.
+  const keeps = hasOwnKubeconfig(kit) && 'api-access' in readRequest(given).requested.chosen
+  const warn = () =>
+    kit.log.warning(
+      `api-access: the job has its own KUBECONFIG, which this step keeps. To use ${context.spec.clusterName}, add the action ${step('kubeconfig')}`,
+    )
+  await openApiAccess(context, keeps ? { ...kit, exportVariable: warn } : kit)
 }
 
 /** Stores the settings for the next step, which may not have the same inputs. Not without a server: a mistyped name must leave nothing. */

@@ -26,6 +26,8 @@ export interface UpPlan extends Plan {
   readonly copy?: CopySource | undefined
   /** Adds the loading of container images to phases. */
   readonly withImages: (phases: Phases) => Phases
+  /** Whether the cluster was not running before. */
+  readonly isNew: boolean
   readonly mayDelete: boolean
 }
 
@@ -55,7 +57,8 @@ export const upPlanner: Planner<unknown, UpPlan> = {
       log.warning(
         `nothing is restored, because ${spec.clusterName} was already restored from ${spec.restoreFrom} and keeps its current data`,
       )
-    return { steps: [], restore, copy, withImages: await planImages(context), mayDelete: !wasRestored }
+    const isNew = changes?.progress !== 'started'
+    return { steps: [], restore, copy, isNew, withImages: await planImages(context), mayDelete: !wasRestored }
   },
 }
 

@@ -1,17 +1,17 @@
+import { hashSetting } from '../../context/chain.ts'
 import type { Context } from '../../context/context.ts'
 import type { Phases } from '../../context/phase.ts'
 import { markReplaced } from '../../context/progress.ts'
 import { names } from '../../decisions/state/names.ts'
 import { restoreFirstServer } from '../../features/backups/phases/restore-first-server.ts'
-import { proveBackups } from '../../features/backups/phases/take-backup.ts'
-import { publishPorts, reportReady } from '../../features/local/phases/on-runner.ts'
+import { publishPorts } from '../../features/local/phases/on-runner.ts'
 import { undoInterruptedSave } from '../../features/saves/phases/resume-original.ts'
 import { startCopy } from '../../features/saves/phases/start-copy.ts'
 import { bootstrapBeside } from '../../phases/bootstrap-first-server.ts'
 import { joinAll, startOthers } from '../../phases/cluster.ts'
 import { holdOnFailure } from '../../phases/lifetime/hold.ts'
 import { provisionNodes } from '../../phases/provision-nodes.ts'
-import { currentCloud } from '../../platform/aws/cloud.ts'
+import { updateJobCluster } from '../../platform/github/job-clusters.ts'
 import { sourceFor } from '../../platform/machines/find-machines.ts'
 import { nodesAre } from '../../runtime/events.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
@@ -21,8 +21,8 @@ import type { Verification } from '../../verify/verify-run.ts'
 import { openApiAccess } from '../frame/api-access.ts'
 import type { Operation } from '../frame/operation.ts'
 import { type CostOutput, estimateAndReportCost } from '../frame/outputs.ts'
+import { finishStart } from './finish-start.ts'
 import { type UpPlan, upPlanner } from './plan-up.ts'
-import { prepareWorkloads } from './prepare-workloads.ts'
 
 /** The phases that end with a working cluster: from a backup, from a save, or from nothing. A second run repairs what is missing. */
 export function startPhases({ restore, copy }: Pick<UpPlan, 'restore' | 'copy'>): Phases {
@@ -38,26 +38,19 @@ export const up: Operation<Parsed<Verification>, UpPlan, CostOutput | 'kubeconfi
   repairsRoles: true,
   isShort: (inputs, kit) => !outlivesCredentials(verifyOptions(inputs, kit)),
   work(plan, inputs, kit) {
-    const { isOnThisMachine, endsWithJob } = currentCloud()
-    let missing: string[] | undefined
+    const noteSettings = async ({ changes, spec }: Context) =>
+      kit.isWholeJob ||
+      updateJobCluster(kit.env, spec.clusterName, {
+        seen: Object.entries(changes?.chosen ?? {}).map(hashSetting),
+      })
+    const connect = (context: Context) => openApiAccess(context, kit)
+    const start = { ...plan, waits: inputs['wait-for'] !== 'nodes', connect }
     return {
-      phases: [
-        announceNodes,
-        ...plan.withImages(startPhases(plan)),
-        proveBackups,
-        ...(isOnThisMachine ? [publishPorts] : []),
-        async (context) => {
-          const isNew = context.changes?.progress !== 'started'
-          missing = await prepareWorkloads(context, { isNew, waits: inputs['wait-for'] !== 'nodes' })
-        },
-        (context) => openApiAccess(context, kit),
-      ],
+      ...finishStart([noteSettings, announceNodes, ...startPhases(plan), publishPorts], start, kit),
       duringPhases: (context) => estimateAndReportCost(context, kit),
       verify: { ...inputs, restored: plan.restore !== undefined },
-      ...(endsWithJob && !kit.isWholeJob && { onSuccess: (context) => reportReady(context, missing) }),
       onFailure: holdOnFailure,
       explainsFailure: true,
-      startsRecording: true,
       mayDelete: plan.mayDelete,
     }
   },

@@ -4,13 +4,12 @@ import type { RunningNode } from '../../decisions/machines/upgrade-plan.ts'
 import { type ClusterNode, nodeNamesOf } from '../../decisions/state/nodes.ts'
 import { awaitRegistered } from '../../phases/nodes/await-agents.ts'
 import { awaitJoined, isDown, isUp, probeServers } from '../../phases/nodes/await-nodes.ts'
-import { summarizeNames } from '../../phases/nodes/await-ready.ts'
 import { runOnServer } from '../../phases/nodes/nodes-by-name.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { awaitRestarted, awaitSettled, runningNodes } from '../../platform/nodes/upgrade-scripts.ts'
 import { allOf } from '../../runtime/all-of.ts'
 import { UserError } from '../../runtime/errors.ts'
-import { formatNames } from '../../runtime/name-ranges.ts'
+import { formatNames, listNames } from '../../runtime/name-ranges.ts'
 import { step } from '../../runtime/next-step.ts'
 
 /** Options for `runOnServer`, with a timeout error that points to the logs. */
@@ -38,7 +37,7 @@ export async function awaitNodesReady(
   await (first?.role === 'server' ? awaitJoined(context, first) : awaitRegistered(context, nodes))
   const names = nodeNamesOf(nodes)
   const script = (withinSeconds: number) => awaitRestarted({ names, version, withinSeconds })
-  await runOnServer(context, script, waitOf(context, summarizeNames(names), seed))
+  await runOnServer(context, script, waitOf(context, listNames(names, 4), seed))
 }
 
 /**

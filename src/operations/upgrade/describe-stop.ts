@@ -82,7 +82,9 @@ export function isRepairable({ findings }: Report): boolean {
 
 /** The checks before the upgrade have failed. */
 export function stoppedBefore(report: Report): UserError {
-  const avoidable = report.findings.filter(({ name, undecided }) => undecided && NOT_IN_QUICK.includes(name))
+  const avoidable = report.findings.filter(
+    ({ name, undecided, follows }) => undecided && !follows && NOT_IN_QUICK.includes(name),
+  )
   const without = avoidable.length
     ? ` To upgrade without the checks that start pods, run ${thisStep()} again with ${settingOf('profile', 'quick')}.`
     : ''

@@ -9,7 +9,6 @@ import { type ClusterNode, nodeNamesOf, type Role } from '../../decisions/state/
 import { compareVersions } from '../../decisions/values/compare-versions.ts'
 import { artifactsUrl } from '../../decisions/values/version.ts'
 import { withoutTraffic } from '../../phases/balancer/out-of-balancer.ts'
-import { summarizeNames } from '../../phases/nodes/await-ready.ts'
 import { drainNode, handOverLeadership, uncordonNodes } from '../../phases/nodes/drain-node.ts'
 import { storePolicies } from '../../phases/nodes/install-on.ts'
 import { protectCharts } from '../../phases/nodes/protect-charts.ts'
@@ -21,6 +20,7 @@ import { downloadRke2, upgradeRke2 } from '../../platform/nodes/upgrade-scripts.
 import { anySignal } from '../../runtime/any-signal.ts'
 import type { DeferredAbort } from '../../runtime/defer-abort.ts'
 import { nodesAre, progressOf } from '../../runtime/events.ts'
+import { listNames } from '../../runtime/name-ranges.ts'
 import { thisStep } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { awaitNodesReady, awaitStable, awaitStillStable } from './await-settled.ts'
@@ -90,7 +90,7 @@ export async function upgradeNodes(
         () => upgradeStep(context, step, { version, serverVersions, config, drainSeconds, cancelled: given }),
         () =>
           log.notice(
-            `${summarizeNames(names)} is being upgraded: the run stops after that. If it is killed before, run ${thisStep()} again`,
+            `${listNames(names, 4)} is being upgraded: the run stops after that. If it is killed before, run ${thisStep()} again`,
           ),
       )
     } catch (error) {
@@ -116,7 +116,7 @@ async function saveSnapshots({ runner, log, nodes }: Context, version: string): 
   const { servers } = await nodes()
   const name = snapshotName(version)
   answersOf(await runner.run(permitSnapshot(name), servers))
-  log.info(`saved the etcd snapshot ${name} on ${summarizeNames(nodeNamesOf(servers))}`)
+  log.info(`saved the etcd snapshot ${name} on ${listNames(nodeNamesOf(servers), 4)}`)
 }
 
 /** Downloads the version on all nodes at once, beside the one that runs. @throws UserError that names each node without it */
@@ -139,7 +139,10 @@ async function upgradeStep(context: Context, step: UpgradeStep, options: StepOpt
   if ('server' in step) await upgradeServer(context, step.server, options)
   else if (seed) await upgradeAgents(context, step, { ...options, seed })
   context.log.info(
-    `${summarizeNames(nodesOf(step).map(({ name }) => name))}: RKE2 ${options.version}`,
+    `${listNames(
+      nodesOf(step).map(({ name }) => name),
+      4,
+    )}: RKE2 ${options.version}`,
     nodesAre('joined', nodesOf(step)),
   )
 }
@@ -166,7 +169,7 @@ async function upgradeAgents(
 ): Promise<void> {
   const { agents } = step
   const { cancelled, seed } = options
-  const names = summarizeNames(agents.map(({ name }) => name))
+  const names = listNames(nodeNamesOf(agents), 4)
   const withinSeconds = options.drainSeconds ?? Math.min(DRAIN_SECONDS, context.spec.timeout)
   const cancellable = { ...context, signal: anySignal(context.signal, cancelled) }
   const placement = await readPlacement(cancellable, seed)
@@ -218,7 +221,7 @@ async function restartNodes(
       // Hand over as late as this: a handover can fail Helm's writes, and any server may have become the leader meanwhile.
       await handOverLeadership(context, server, servers)
     }
-    log.info(`${summarizeNames(nodeNamesOf(nodes))}: restarting`, nodesAre('joining', nodes))
+    log.info(`${listNames(nodeNamesOf(nodes), 4)}: restarting`, nodesAre('joining', nodes))
     const script = upgradeRke2(`rke2-${role}`, {
       version,
       artifactsUrl: artifactsUrl(spec.artifactUrl, version),

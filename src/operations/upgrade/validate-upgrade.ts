@@ -12,9 +12,9 @@ import { versionFaults } from '../../phases/choose/validate-for-version.ts'
 import { sourceFor } from '../../platform/machines/find-machines.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { chartSettings, checkSettings, checkSpace } from '../../platform/nodes/upgrade-scripts.ts'
-import { advice } from '../../runtime/advice.ts'
 import { throwAll, UserError } from '../../runtime/errors.ts'
 import { firstLines, formatNames, groupLines } from '../../runtime/name-ranges.ts'
+import { makeSpace } from '../../verify/checks/disk.ts'
 
 interface Proposal {
   readonly running: readonly RunningNode[]
@@ -115,12 +115,6 @@ async function findFullDisks({ runner }: Context, { running, version }: Proposal
   )
   return firstLines(groupLines(remarks))
 }
-
-const makeSpace = () =>
-  advice({
-    aws: 'Enlarge these disks, or find out what is using the space: du -xh -d 3 /var | sort -h | tail.',
-    local: 'Free disk space on the runner before the cluster starts, or use fewer nodes.',
-  })
 
 function warnOfEffects({ spec, log }: Context, { running, version, config }: Proposal): void {
   const own = [spec.rke2Config, spec.rke2ServerConfig, spec.rke2AgentConfig, spec.ciliumValues]

@@ -1,14 +1,19 @@
-import { findChain, withChainSettings } from '../../context/chain.ts'
+import { findJobCluster } from '../../context/chain.ts'
 import type { Context } from '../../context/context.ts'
 import { openContext } from '../../context/open-context.ts'
-import { readRequest } from '../../context/read-spec.ts'
+import { runSteps } from '../../context/phase.ts'
+import { type Requested, readRequest } from '../../context/read-spec.ts'
 import { withStoredSettings } from '../../context/resolve-settings.ts'
+import { settingsOfStep } from '../../context/step-settings.ts'
 import { withRenewedCredentials } from '../../context/with-renewed-credentials.ts'
 import { timeFrom } from '../../decisions/state/expiry.ts'
 import { allNodes } from '../../decisions/state/nodes.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { formatAge } from '../../decisions/values/format-age.ts'
 import { assertClusterExists } from '../../phases/known-clusters.ts'
+import { withExpiryExtended } from '../../phases/lifetime/ensure-expiry.ts'
+import { holdOnFailure } from '../../phases/lifetime/hold.ts'
+import { updateJobCluster } from '../../platform/github/job-clusters.ts'
 import { sourceOf } from '../../platform/machines/find-machines.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
@@ -26,7 +31,8 @@ import {
   type VerifyInputs,
   verifyOptions,
 } from '../../verify/verify-inputs.ts'
-import { endChain } from './end-chain.ts'
+import { verifyRun } from '../../verify/verify-run.ts'
+import { endVerification } from '../frame/end-verification.ts'
 
 type Inputs = Parsed<VerifyInputs> & {
   'cluster-name'?: string | undefined
@@ -51,19 +57,39 @@ export async function runVerifyHa(inputs: Inputs, kit: Kit<ReportOutput>): Promi
       throw error
     })
   const verify = async () => {
-    const chain = isSelection ? undefined : findChain(context, kit.env, 'started')
-    const known = isSelection
-      ? context
-      : await withStoredSettings(context, withChainSettings(requested, chain))
-    // A role that only verifies can't read the settings, and may neither hold the cluster nor move its expiry.
-    if (chain && known.spec !== context.spec) return endChain(known, chain, inputs, { ...kit, log })
+    if (!isSelection) return verifyOwn(context, requested, inputs, { ...kit, log })
     await assertTimeLeft(context, options)
-    const report = await (isSelection
-      ? verifySelection(context, options, inputs)
-      : verifyCluster(known, options))
-    await publishReport(report, { ...kit, log }, inputs)
+    await publishReport(await verifySelection(context, options, inputs), { ...kit, log }, inputs)
   }
   await (outlivesCredentials(options) ? withRenewedCredentials(context, kit.env, verify) : verify())
+}
+
+/** After this job's start of the cluster it verifies as `up` would: with start-up times, and the comparison with a restored backup. */
+async function verifyOwn(
+  opened: Context,
+  given: Requested,
+  inputs: Inputs,
+  kit: Kit<ReportOutput>,
+): Promise<void> {
+  const { env } = kit
+  const requested = kit.isWholeJob ? given : await settingsOfStep(opened, given, { step: 'verify-ha', env })
+  const context = await withStoredSettings(opened, requested)
+  const { chain } = findJobCluster(context, env)
+  // A role that only verifies can't read the settings, and may neither hold the cluster nor move its expiry.
+  const { hasStoredSettings, spec } = context
+  const start = hasStoredSettings && chain?.stage === 'started' && !chain.isContinued && chain
+  const holds = start || (hasStoredSettings && spec.holdOnFailure !== undefined)
+  const ending = [...endVerification(context, inputs, kit), ...(holds ? holdOnFailure(context) : [])]
+  if (start) {
+    updateJobCluster(env, spec.clusterName, { chain: undefined })
+    const verification = { ...inputs, 'wait-for': 'verified', restored: start.isRestored } as const
+    return withExpiryExtended(context, () =>
+      runSteps([() => verifyRun(context, verification, kit, start), ...ending]),
+    )
+  }
+  const options = verifyOptions(inputs, kit)
+  await assertTimeLeft(context, options)
+  await runSteps([async () => publishReport(await verifyCluster(context, options), kit, inputs), ...ending])
 }
 
 const DRILL_SECONDS = 600

@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { writeYaml } from '../../decisions/values/write-yaml.ts'
+import { findImageSources } from '../../features/container-images/platform/image-sources.ts'
 import { configForRunner } from '../../features/local/decisions/config-for-runner.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { withPath } from '../../runtime/write-fault.ts'
@@ -14,9 +15,11 @@ const COMMAND_ENDS_MS = 55 * 60_000
 /** Sets what the later steps of a reusable workflow need, once its inputs are valid. */
 export async function prepareJob(
   { cloud, speed, config }: CallInputs,
-  { clock, log, output, tempDirectory }: Kit<'config' | 'logs-of' | 'deadline'>,
+  { clock, log, output, signal, tempDirectory }: Kit<'config' | 'logs-of' | 'deadline'>,
 ): Promise<void> {
   const { written, settings } = readCallConfig(config)
+  // No step of these workflows builds an image before install-cilium.
+  for (const source of await findImageSources(settings.images ?? [], { log, signal })) source.close()
   output('deadline', timeTag(clock.now() + COMMAND_ENDS_MS))
   output('logs-of', (settings['logs-of'] ?? []).join(', '))
   // Only cluster-local has a speed.

@@ -33,28 +33,28 @@ export async function checkNodeRights(context: Context): Promise<void> {
     log.notice(
       'instance-profile: the agents share it with the servers, so they can read the servers’ token and the kubeconfig',
     )
-  await check?.(context).catch((error: unknown) => skipCheck(context, error))
+  const finding = await check?.(context).catch((error: unknown) => skipCheck(context, error))
+  if (finding) throw finding
 }
 
-/** Logs that the check failed to run, which a cluster can do without. @throws `error` if it is the check's finding */
-function skipCheck(context: Context, error: unknown): void {
-  const isFinding = error instanceof UserError && error.cause === undefined
-  if (isFinding || !canFallBack(error, context.signal)) throw error
+/** Logs that the check failed to run, which a cluster can do without. @throws `error` after a cancellation, or without credentials */
+function skipCheck(context: Context, error: unknown): undefined {
+  if (!canFallBack(error, context.signal)) throw error
   const unchecked = `${context.spec.instanceProfile ? 'instance-profile' : 'permissions-boundary'} could not be checked`
   if (awsCode(error) === 'AccessDenied') context.log.info(`${unchecked}: ${messageOf(error)}`)
   else warnOfFallback(context, `${unchecked}, and is used as it is`, describeFailedCall(error))
 }
 
-async function checkProfile({ aws, spec, log }: Context): Promise<void> {
+async function checkProfile({ aws, spec, log }: Context): Promise<UserError | undefined> {
   const { instanceProfile: name = '' } = spec
   const role = await roleInProfile(aws.iam, name)
   if (role === undefined)
-    throw new UserError(`instance-profile: ${name} does not exist in this account`, {
+    return new UserError(`instance-profile: ${name} does not exist in this account`, {
       code: 'instance-profile-missing',
       hint: 'Choose one from aws iam list-instance-profiles, or remove the setting to have one created. Nothing was created.',
     })
   if (!role)
-    throw new UserError(`instance-profile: ${name} has no role`, {
+    return new UserError(`instance-profile: ${name} has no role`, {
       code: 'instance-profile-without-role',
       hint: `Add one: aws iam add-role-to-instance-profile --instance-profile-name ${name} --role-name ROLE. Nothing was created.`,
     })
@@ -63,11 +63,12 @@ async function checkProfile({ aws, spec, log }: Context): Promise<void> {
   )
   const denied = deniedOf(log, 'instance-profile', verdicts)
   if (denied)
-    throw new UserError(`instance-profile: the role ${role} does not allow ${denied}`, {
+    return new UserError(`instance-profile: the role ${role} does not allow ${denied}`, {
       code: 'node-role-insufficient',
       hint: `Attach ${policyFiles(spec)} to the role, and check that its permissions boundary allows it. Nothing was created.`,
     })
   await warnAboutProfile({ aws, spec, log }, role)
+  return undefined
 }
 
 async function warnAboutProfile(
@@ -90,11 +91,11 @@ async function warnAboutProfile(
     )
 }
 
-async function checkBoundary({ aws, spec, log }: Context): Promise<void> {
+async function checkBoundary({ aws, spec, log }: Context): Promise<UserError | undefined> {
   const { permissionsBoundary: arn = '' } = spec
   const boundary = await policyDocument(aws.iam, arn)
   if (boundary === undefined)
-    throw new UserError(`permissions-boundary: the policy ${arn} does not exist`, {
+    return new UserError(`permissions-boundary: the policy ${arn} does not exist`, {
       code: 'boundary-missing',
       hint: 'Choose one from aws iam list-policies. Nothing was created.',
     })
@@ -103,15 +104,15 @@ async function checkBoundary({ aws, spec, log }: Context): Promise<void> {
     simulateBoundary(aws.iam, { policy, boundary }, request),
   )
   const denied = deniedOf(log, 'permissions-boundary', verdicts)
-  if (!denied) return
+  if (!denied) return undefined
   // The stack's boundary is made from the nodes' policy, and the user can't choose another. So the simulator is more likely to be wrong.
   if (spec.cloudProvider !== 'aws' && (await findSetup(aws)).boundary === arn)
-    return warnOfFallback(
+    return void warnOfFallback(
       { aws, log },
       'the boundary of the stack is used as it is. If machines never respond, run setup and deploy the stack again',
       `IAM’s simulator says that ${arn} does not allow ${denied}`,
     )
-  throw new UserError(`permissions-boundary: ${arn} does not allow ${denied}, which nodes need`, {
+  return new UserError(`permissions-boundary: ${arn} does not allow ${denied}, which nodes need`, {
     code: 'boundary-insufficient',
     hint: `Add the permissions in ${policyFiles(spec)} to the boundary, or choose another boundary.${spec.cloudProvider === 'aws' ? ' The boundaries of rke2-action setup can’t allow cloud-provider: aws, see docs/aws-account.md.' : ''} Nothing was created.`,
   })

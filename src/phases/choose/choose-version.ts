@@ -7,8 +7,7 @@ import { isOlder } from '../../decisions/values/compare-versions.ts'
 import { excludes } from '../../decisions/values/version.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { settingOf, step } from '../../runtime/next-step.ts'
-import { assertStartFits } from './assert-start-fits.ts'
-import { assertCiliumStarts, assertSettingsKnown } from './validate-for-version.ts'
+import { assertCiliumStarts, assertSettingsKnown, assertStartFits } from './validate-for-version.ts'
 
 /**
  * The RKE2 version of the existing machines, or of `rke2-version` for a new cluster. It is resolved once per cluster, as a channel

@@ -73,7 +73,7 @@ export function namesByKind(found: readonly Found[]): NamesByKind {
 }
 
 /** `instances: pr-42-server-1 (i-…)`, a line for each resource. */
-export const listNames = (residue: NamesByKind): string[] =>
+export const listResidue = (residue: NamesByKind): string[] =>
   Object.entries(residue).flatMap(([kind, items]) => items.map((item) => `${kind}: ${item}`))
 
 /** `6 instances, 1 load balancer`, without the kinds that have none. */

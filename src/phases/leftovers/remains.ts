@@ -9,7 +9,7 @@ import { findInstances, type TaggedInstance } from '../../platform/aws/instances
 import { volumesBy } from '../../platform/aws/leftovers.ts'
 import { failuresOf, UserError } from '../../runtime/errors.ts'
 import { balancers, classicBalancers } from '../balancer/balancer-leftovers.ts'
-import { type Found, formatCounts, listNames, namesByKind, tryFindAll } from './find-resources.ts'
+import { type Found, formatCounts, listResidue, namesByKind, tryFindAll } from './find-resources.ts'
 import { resourceIds } from './kind.ts'
 import { findObstacle } from './locks.ts'
 import { machines, volumes } from './machines.ts'
@@ -40,7 +40,7 @@ export async function findRemains(
   )
   return {
     cluster: viewOf(cluster, found),
-    names: listNames(namesByKind(found)),
+    names: listResidue(namesByKind(found)),
     machines: (instances ?? []).map(({ id, state, node }) => ({
       isRunning: state === 'running' || state === 'pending',
       timerAt: timeOfTag(timers.get(id)),

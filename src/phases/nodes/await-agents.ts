@@ -2,12 +2,13 @@ import type { Context } from '../../context/context.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
 import { watchCrashes } from '../../decisions/failures/crash-loop.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { nodeNamesOf } from '../../decisions/state/nodes.ts'
 import { answersOf, crashFailure, nodeFailure } from '../../platform/nodes/node-failure.ts'
 import { type AgentStatus, awaitAgent } from '../../platform/nodes/scripts.ts'
 import { UserError } from '../../runtime/errors.ts'
+import { listNames } from '../../runtime/name-ranges.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { assertNoForeignData, isCrashing, kubeletCrashes, secondsToProbe } from './await-nodes.ts'
-import { summarizeNames } from './await-ready.ts'
 
 /** An agent and its last known status. */
 export interface AgentProbe {
@@ -30,7 +31,7 @@ export async function findUnregistered(
 /** @throws as soon as an agent keeps failing, else at the deadline; the first few errors include the agent's log */
 export async function awaitRegistered(context: Context, agents: readonly ClusterNode[]): Promise<void> {
   const { spec, log } = context
-  log.waiting('registered agents', summarizeNames(agents.map(({ name }) => name)))
+  log.waiting('registered agents', listNames(nodeNamesOf(agents), 4))
   let missing: AgentProbe[] = agents.map((node) => ({
     node,
     status: { unit: 'unknown', restarts: 0, joined: false, otherData: false, kubeletExits: 0, tail: '' },
@@ -51,7 +52,12 @@ export async function awaitRegistered(context: Context, agents: readonly Cluster
       const [crash] = findCertain(crashes())
       if (crash) throw crashFailure(crash, crash.id)
       if (!missing.length) return { done: undefined }
-      return { notYet: summarizeNames(missing.map(({ node }) => node.name)) }
+      return {
+        notYet: listNames(
+          missing.map(({ node }) => node.name),
+          4,
+        ),
+      }
     },
   })
 }

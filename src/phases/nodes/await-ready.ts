@@ -14,6 +14,7 @@ import { ready } from '../../platform/nodes/scripts.ts'
 import { onAws } from '../../runtime/advice.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { nodesAre } from '../../runtime/events.ts'
+import { listNames } from '../../runtime/name-ranges.ts'
 import { settingOf, step } from '../../runtime/next-step.ts'
 import { pluralize, pluralizeAll } from '../../runtime/pluralize.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
@@ -37,7 +38,12 @@ export async function awaitReady(
       const online = await onlineInstances(aws.ssm, idsOf(nodes))
       const missing = nodes.filter((node) => !online.has(node.instanceId))
       if (!missing.length) return { done: undefined }
-      return { notYet: summarizeNames(missing.map((node) => node.name)) }
+      return {
+        notYet: listNames(
+          missing.map((node) => node.name),
+          4,
+        ),
+      }
     },
   })
   const [first] = answersOf(await runner.run(ready(), nodes))
@@ -53,10 +59,6 @@ function describeBaked(images: readonly Image[]): string {
     ? `New machines start from ${ids.join(', ')}, created by bake-image. To try without the baked image, create a cluster with another cluster-name and ${settingOf('baked-image', false)}. `
     : ''
 }
-
-/** The first few names, and how many more. */
-export const summarizeNames = (names: readonly string[]) =>
-  names.length > 4 ? `${names.slice(0, 3).join(', ')} and ${names.length - 3} more` : names.join(', ')
 
 // EC2 lists newly launched or started machines a few seconds late.
 const CONSISTENCY_SECONDS = 20

@@ -7,10 +7,10 @@ import {
 } from '../../platform/nodes/drain-scripts.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { UserError } from '../../runtime/errors.ts'
+import { listNames } from '../../runtime/name-ranges.ts'
 import { settingOf, thisStep } from '../../runtime/next-step.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
 import { secondsToProbe } from './await-nodes.ts'
-import { summarizeNames } from './await-ready.ts'
 import { runOnServer } from './nodes-by-name.ts'
 
 interface Drain {
@@ -75,7 +75,7 @@ export async function uncordonNodes(context: Context, seed: ClusterNode): Promis
     what: 'the nodes to be uncordoned',
     seed,
   })
-  if (uncordoned.length) context.log.info(`uncordoned ${summarizeNames(uncordoned)}`)
+  if (uncordoned.length) context.log.info(`uncordoned ${listNames(uncordoned, 4)}`)
 }
 
 /**

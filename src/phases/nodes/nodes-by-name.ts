@@ -8,9 +8,9 @@ import { deleteNodes } from '../../platform/nodes/scripts.ts'
 import { allOf } from '../../runtime/all-of.ts'
 import { batches } from '../../runtime/batches.ts'
 import { UserError } from '../../runtime/errors.ts'
+import { listNames } from '../../runtime/name-ranges.ts'
 import type { Wait } from '../../runtime/wait-for.ts'
 import { isDown, secondsToProbe } from './await-nodes.ts'
-import { summarizeNames } from './await-ready.ts'
 
 const ROLE_LABEL = 'node-role.kubernetes.io/worker=true'
 
@@ -26,7 +26,7 @@ export async function labelAgents(
   const label = async (nodes: readonly ClusterNode[]) => {
     const answers = await allOf(
       batches(nodeNamesOf(nodes), BATCH).map((names) => {
-        const what = `role label of ${summarizeNames(names)}`
+        const what = `role label of ${listNames(names, 4)}`
         return runOnServer(context, () => labelNodes({ names, label: ROLE_LABEL }), { what, seed })
       }),
     )
@@ -36,12 +36,12 @@ export async function labelAgents(
   const deleted = agents.filter(({ name }) => absent.includes(name))
   if (!deleted.length) return
   context.log.warning(
-    `${summarizeNames(absent)}: the Node was deleted, but its machine still runs RKE2. Restarting RKE2 and its pods to register the Node again`,
+    `${listNames(absent, 4)}: the Node was deleted, but its machine still runs RKE2. Restarting RKE2 and its pods to register the Node again`,
   )
   answersOf(await context.runner.run(registerAgain(), deleted))
   const still = await label(deleted)
   if (still.length)
-    throw new UserError(`${summarizeNames(still)} did not register again`, {
+    throw new UserError(`${listNames(still, 4)} did not register again`, {
       code: 'node-not-registered',
       hint: 'Read journalctl -u rke2-agent there.',
     })
@@ -68,12 +68,12 @@ export async function deleteNodesByName(
 ): Promise<void> {
   const done = await allOf(
     batches(nodeNames, MAX_NAMES).map((names) => {
-      const what = `the old Nodes of ${summarizeNames(names)} to be deleted`
+      const what = `the old Nodes of ${listNames(names, 4)} to be deleted`
       return runOnServer(context, () => deleteNodes(names), { what, seed })
     }),
   )
   const deleted = done.flatMap((result) => result.deleted)
-  if (deleted.length) context.log.info(`deleted the Nodes of former machines: ${summarizeNames(deleted)}`)
+  if (deleted.length) context.log.info(`deleted the Nodes of former machines: ${listNames(deleted, 4)}`)
 }
 
 /** Runs a script on a server, and retries while something is missing, such as its API server. @param script gets how long it may wait itself */

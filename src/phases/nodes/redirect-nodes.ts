@@ -1,9 +1,10 @@
 import type { Context } from '../../context/context.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { nodeNamesOf } from '../../decisions/state/nodes.ts'
 import { answersOf, failureOf } from '../../platform/nodes/node-failure.ts'
 import { redirectAgent, redirectServer } from '../../platform/nodes/redirect-scripts.ts'
+import { listNames } from '../../runtime/name-ranges.ts'
 import { awaitRegistered } from './await-agents.ts'
-import { summarizeNames } from './await-ready.ts'
 
 const isRunning = ({ state, leaving }: ClusterNode) => state === 'running' && !leaving
 
@@ -19,7 +20,7 @@ export async function redirectAgents(context: Context, server: ClusterNode): Pro
   const answers = answersOf(await context.runner.run(redirectAgent(addresses, { repair: true }), running))
   const restarted = running.filter((_, at) => answers[at]?.restarted).map(({ name }) => name)
   if (restarted.length)
-    context.log.info(`${summarizeNames(restarted)} could not reach a server, so RKE2 was restarted`)
+    context.log.info(`${listNames(restarted, 4)} could not reach a server, so RKE2 was restarted`)
 }
 
 /**
@@ -43,7 +44,10 @@ export async function ensureLivingServers(context: Context, staying?: readonly C
   const restarted = agents.filter((_, at) => ofAgents[at]?.ok && ofAgents[at].answer.restarted)
   if (!restarted.length) return
   log.info(
-    `${summarizeNames(restarted.map(({ name }) => name))} knew none of the remaining servers, so RKE2 was restarted with ${addresses[0]}`,
+    `${listNames(
+      nodeNamesOf(restarted),
+      4,
+    )} knew none of the remaining servers, so RKE2 was restarted with ${addresses[0]}`,
   )
   await awaitRegistered(context, restarted)
 }

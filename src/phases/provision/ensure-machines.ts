@@ -8,8 +8,8 @@ import {
   nodeNamesOf,
 } from '../../decisions/state/nodes.ts'
 import { managedInstances } from '../../platform/aws/managed-nodes.ts'
+import { listNames } from '../../runtime/name-ranges.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
-import { summarizeNames } from '../nodes/await-ready.ts'
 import { awaitRunning, type LaunchSettings, launchMachines } from './launch-machines.ts'
 import { startStopped } from './switch-machines.ts'
 
@@ -49,7 +49,7 @@ async function terminateUnregistered(
   const replaced = await terminateLaunched(context, late, launched)
   if (replaced.length)
     context.log.warning(
-      `${summarizeNames(nodeNamesOf(replaced))}: the SSM agent has not registered since launch, so the machine is being replaced`,
+      `${listNames(nodeNamesOf(replaced), 4)}: the SSM agent has not registered since launch, so the machine is being replaced`,
     )
   return replaced.length > 0
 }
@@ -66,7 +66,7 @@ async function awaitRegistration(context: Context, nodes: readonly ClusterNode[]
     probe: async (secondsLeft) => {
       const missing = await findUnregistered(context, nodes)
       if (!missing.length || !secondsLeft) return { done: missing }
-      return { notYet: summarizeNames(nodeNamesOf(missing)) }
+      return { notYet: listNames(nodeNamesOf(missing), 4) }
     },
   })
 }

@@ -16,8 +16,8 @@ import { type Launch, launchInstances } from '../../platform/aws/launch-instance
 import { retry } from '../../platform/aws/retry.ts'
 import { onAws } from '../../runtime/advice.ts'
 import { messageOf, UserError } from '../../runtime/errors.ts'
+import { listNames } from '../../runtime/name-ranges.ts'
 import { thisStep } from '../../runtime/next-step.ts'
-import { summarizeNames } from '../nodes/await-ready.ts'
 
 // IAM is eventually consistent: EC2 knows a new instance profile after 5 to 10 s, rarely only after 2 minutes.
 const PROFILE_SECONDS = 180
@@ -101,7 +101,7 @@ export async function awaitStarted(context: Context, launched: readonly string[]
       const { terminated, starting } = launchProgress(left, named)
       if (terminated.length) throw launchError(terminated)
       left = starting
-      return left.length ? { notYet: summarizeNames(left) } : { done: undefined }
+      return left.length ? { notYet: listNames(left, 4) } : { done: undefined }
     },
   })
 }

@@ -13,9 +13,9 @@ import { instancesById } from '../../platform/aws/instances.ts'
 import { despiteOutages } from '../../platform/aws/retry.ts'
 import { onAws } from '../../runtime/advice.ts'
 import { UserError } from '../../runtime/errors.ts'
+import { listNames } from '../../runtime/name-ranges.ts'
 import { step, thisStep } from '../../runtime/next-step.ts'
 import { type Probe, waitFor } from '../../runtime/wait-for.ts'
-import { summarizeNames } from '../nodes/await-ready.ts'
 
 /** Checks as many machines as a deletion does, if the role may. @throws UserError with the commands that lift their stop protection */
 export async function assertStoppable({ aws }: Context, nodes: readonly ClusterNode[]): Promise<void> {
@@ -37,7 +37,7 @@ export async function stopMachines(context: Context, nodes: readonly ClusterNode
       const missing = [...(await statesOf(context, nodes))].flatMap(([{ name }, state]) =>
         state === 'stopped' ? [] : `${name} is ${state}`,
       )
-      return missing.length ? { notYet: summarizeNames(missing) } : { done: undefined }
+      return missing.length ? { notYet: listNames(missing, 4) } : { done: undefined }
     }),
   })
 }
@@ -68,7 +68,7 @@ export async function startMachines(context: Context, nodes: readonly ClusterNod
       const state = refusals.get(node) ?? states.get(node)
       return state === 'running' ? [] : `${node.name} is ${state}`
     })
-    return missing.length ? { notYet: summarizeNames(missing) } : { done: undefined }
+    return missing.length ? { notYet: listNames(missing, 4) } : { done: undefined }
   }
   const wait = waitOf(context, 'running')
   const timeoutError = (missing: string) =>
@@ -83,7 +83,12 @@ export async function startMachines(context: Context, nodes: readonly ClusterNod
 
 const noCapacity = (nodes: readonly ClusterNode[]) =>
   new UserError(
-    `EC2 has no capacity to start ${summarizeNames(nodes.map(({ name, instanceId, instanceType, zone }) => `${name} (${instanceId}, ${instanceType} in ${zone})`))}`,
+    `EC2 has no capacity to start ${listNames(
+      nodes.map(
+        ({ name, instanceId, instanceType, zone }) => `${name} (${instanceId}, ${instanceType} in ${zone})`,
+      ),
+      4,
+    )}`,
     {
       code: 'no-capacity',
       hint: `A stopped machine keeps its disk. Run ${step('cluster')} later, or first give the machine a similar type: aws ec2 modify-instance-attribute --instance-id ID --instance-type TYPE.`,

@@ -41,16 +41,6 @@ export async function fetchBucketTags(
   return Object.fromEntries(elements(xml, 'Tag').map((tag) => [textOf(tag, 'Key'), textOf(tag, 'Value')]))
 }
 
-/** The folder for objects in a cluster's bucket. Undefined without a bucket, and if the caller may not use it. Creates nothing. */
-export async function findClusterFolder(
-  context: S3Context,
-  cluster: string,
-): Promise<S3Location | undefined> {
-  const bucket = await locateBucket(context, cluster)
-  const tags = await ignoreErrors(['AccessDenied'], fetchBucketTags(context, bucket))
-  return tags?.[tagKeys.cluster] === cluster ? { ...bucket, key: BUCKET_FOLDER } : undefined
-}
-
 /**
  * Finds or creates the bucket of a cluster. S3 blocks public access to new buckets, and encrypts them.
  * @returns the folder for objects, or why there is none: not every role, account and region allows such a bucket

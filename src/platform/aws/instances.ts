@@ -74,39 +74,20 @@ export const instancesWithTags = (ec2: EC2Client, tags: readonly string[]): Prom
 export const MAX_VALUES = 190
 
 /** Existing instances that were launched from one of these images, whoever launched them. */
-export async function instancesOfImages(
-  ec2: EC2Client,
-  images: readonly string[],
-): Promise<TaggedInstance[]> {
-  const found: TaggedInstance[] = []
-  for (const Values of batches(images, MAX_VALUES))
-    found.push(...(await allInstances(ec2, [{ Name: 'image-id', Values }, inState(ALIVE)])))
-  return found
-}
+export const instancesOfImages = (ec2: EC2Client, images: readonly string[]): Promise<TaggedInstance[]> =>
+  instancesBy(ec2, 'image-id', images, [inState(ALIVE)])
 
 /** Existing instances with one of these private addresses, whoever launched them. A terminated one has none. */
-export async function instancesWithAddress(
-  ec2: EC2Client,
-  vpcId: string,
-  addresses: readonly string[],
-): Promise<TaggedInstance[]> {
-  const found: TaggedInstance[] = []
-  for (const Values of batches(addresses, MAX_VALUES))
-    found.push(
-      ...(await allInstances(ec2, [
-        { Name: 'vpc-id', Values: [vpcId] },
-        { Name: 'private-ip-address', Values },
-        inState(ALIVE),
-      ])),
-    )
-  return found
-}
+export const instancesWithAddress = (ec2: EC2Client, vpcId: string, addresses: readonly string[]) =>
+  instancesBy(ec2, 'private-ip-address', addresses, [{ Name: 'vpc-id', Values: [vpcId] }, inState(ALIVE)])
 
 /** Instances by id, in any state. Instances that EC2 does not show (yet) are left out. */
-export async function instancesById(ec2: EC2Client, ids: readonly string[]): Promise<TaggedInstance[]> {
+export const instancesById = (ec2: EC2Client, ids: readonly string[]) => instancesBy(ec2, 'instance-id', ids)
+
+async function instancesBy(ec2: EC2Client, Name: string, values: readonly string[], others: Filter[] = []) {
   const found: TaggedInstance[] = []
-  for (const Values of batches(ids, MAX_VALUES))
-    found.push(...(await allInstances(ec2, [{ Name: 'instance-id', Values }])))
+  for (const Values of batches(values, MAX_VALUES))
+    found.push(...(await allInstances(ec2, [{ Name, Values }, ...others])))
   return found
 }
 

@@ -1,8 +1,7 @@
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { jobDirectory } from './job-files.ts'
-
-const quote = (path: string) => `'${path.replaceAll("'", `'\\''`)}'`
+import { quote } from '../nodes/quote.ts'
+import { jobDirectory } from './job-store.ts'
 
 /**
  * Lets the later steps of a GitHub job run `rke2-action`, in the version of this action and with the runner's own Node.js, which a job

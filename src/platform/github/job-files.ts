@@ -1,47 +1,137 @@
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import * as z from 'zod'
-import { parseJson } from '../../runtime/parse-json.ts'
-import { writeFault } from '../../runtime/write-fault.ts'
+import { backgroundProcess } from '../../runtime/background-process.ts'
+import { account } from '../aws/account.ts'
+import { jobFile, jobFlag, stepState } from './job-store.ts'
 
-export type Env = Readonly<Record<string, string | undefined>>
+// All that a job remembers between its steps. A job may mix releases, so the files keep their formats.
 
-/** A directory that the steps of a GitHub job share, and that the runner empties after it. Undefined outside of such a job. */
-export const jobDirectory = (env: Env): string | undefined =>
-  env['GITHUB_RUN_ID'] && env['RUNNER_TEMP'] ? join(env['RUNNER_TEMP'], 'rke2-action') : undefined
+const chain = z.object({
+  /** `provisioned` after provision-nodes, `started` after install-cilium. */
+  stage: z.enum(['provisioned', 'started']),
+  region: z.string(),
+  /** Parsed settings that the cluster doesn't store. */
+  settings: z.record(z.string(), z.unknown()),
+  /** Milliseconds since the epoch. */
+  startedAt: z.number(),
+  readyAt: z.number().optional(),
+  /** Whether the cluster was not running before provision-nodes. */
+  isNew: z.boolean(),
+  isRestored: z.boolean(),
+  /** Whether a failure leaves a new cluster that no post step deletes. */
+  isLeftOnFailure: z.boolean(),
+  /** Whether this job has not run provision-nodes. */
+  isContinued: z.boolean().optional(),
+  /** Those of `settings` whose step has not run yet. */
+  waiting: z.array(z.string()).optional(),
+})
+/** What the six actions tell the job's next steps, up to verify-ha. */
+export type Chain = z.output<typeof chain>
 
-// A self-hosted runner that could not empty the directory must not pass a cluster on to its next job.
-export const jobOf = (env: Env) =>
-  ['REPOSITORY', 'RUN_ID', 'RUN_ATTEMPT', 'JOB'].map((name) => env[`GITHUB_${name}`]).join(' ')
+const jobCluster = z.object({
+  name: z.string(),
+  /** False if the step made the name up. Only such a cluster may be changed or deleted without its name. */
+  named: z.boolean(),
+  region: z.string().optional(),
+  chain: chain.optional(),
+  /** Hashes of the settings that its steps were given. */
+  seen: z.array(z.string()).optional(),
+})
+/** A cluster that a step of this GitHub job has brought up. */
+export type JobCluster = z.output<typeof jobCluster>
 
-/** What an earlier step of this job has written. Undefined outside of a job, or if the file can't be read. */
-export function readJobFile<Content>(
-  env: Env,
-  name: string,
-  schema: z.ZodType<Content>,
-): Content | undefined {
-  const directory = jobDirectory(env)
-  if (!directory) return undefined
-  try {
-    const content = parseJson(readFileSync(join(directory, name), 'utf8'))
-    return z.object({ job: z.string() }).parse(content).job === jobOf(env) ? schema.parse(content) : undefined
-  } catch {
-    return undefined
-  }
+/** What the servers of a cluster record for one job. */
+export const recordingSchema = z.object({
+  id: z.uuid(),
+  clusterName: z.string(),
+  awsRegion: z.string(),
+  logsOf: z.array(z.string()),
+  /** When the last server began, by its clock, in seconds since the epoch. Missing if none has. */
+  since: z.number().optional(),
+  /** The process that keeps the recorders alive. */
+  heartbeat: z.object({ pid: z.number(), mark: z.string() }).optional(),
+})
+export type Recording = z.output<typeof recordingSchema>
+
+/** Passes a recording to a child process: the heartbeat, or the user's command. It contains no secret. */
+export const RECORDING = 'RKE2_ACTION_RECORDING'
+
+/** What a step needs of a cluster until its job ends, the least first. With `deletes`, its post step may delete the cluster. */
+export const USES = ['shares', 'holds', 'deletes'] as const
+export type Use = (typeof USES)[number]
+
+const jobCloud = z.object({ process: backgroundProcess, account })
+/** The local cloud that a step with `cloud: local` has started. */
+export type JobCloud = z.output<typeof jobCloud>
+
+/** Files, for the job's later steps and commands. */
+export const jobFiles = {
+  clusters: jobFile('clusters.json', z.object({ clusters: z.array(jobCluster) })),
+  leases: jobFile('leases.json', z.object({ id: z.string(), uses: z.record(z.string(), z.enum(USES)) })),
+  /** Once it exists, the job never reaches AWS. Use `read`: unknown must not mean AWS. `cloud` is missing if that did not start. */
+  localCloud: jobFile('local-cloud.json', z.object({ cloud: jobCloud.optional() })),
+  recording: (cluster: string) => jobFile(`recording.${cluster}.json`, recordingSchema),
+  /** What the last verification failed with, such as `lose-one-server: Deployment shop/db, …`, and whether any had a drill. */
+  verdict: (cluster: string) =>
+    jobFile(
+      `verdict-${encodeURIComponent(cluster)}.json`,
+      z.object({ verdict: z.string().optional(), hadDrill: z.boolean() }),
+    ),
+  /** A cluster itself has failed, and not only what runs on it. */
+  clusterFailed: jobFlag('cluster-failed'),
 }
 
-/** Replaces a file for the later steps of this job. Does nothing outside of a job. @throws UserError if it can't be written */
-export function writeJobFile(env: Env, name: string, content: object): void {
-  const directory = jobDirectory(env)
-  if (!directory) return
-  const file = join(directory, name)
-  const draft = `${file}.${process.pid}`
-  try {
-    mkdirSync(directory, { recursive: true })
-    // The manifests of a chain may contain Secrets.
-    writeFileSync(draft, JSON.stringify({ job: jobOf(env), ...content }), { mode: 0o600 })
-    renameSync(draft, file)
-  } catch (error) {
-    throw writeFault(file, error)
-  }
+/**
+ * What a step saves for its post step. The post step can't read the inputs again: by then another step may have deleted the `config` file,
+ * or switched to another region or account.
+ */
+const jobRecord = z.object({
+  clusterName: z.string(),
+  awsRegion: z.string(),
+  ttl: z.number(),
+  timeout: z.number(),
+  teardown: z.enum(['never', 'on-failure', 'always']),
+  hold: z.number().optional(),
+  /** Set if the post step explains a failed job: the namespaces whose logs it prints. */
+  logsOf: z.array(z.string()).optional(),
+  /** The AWS account of the cluster, when the post step may delete it. */
+  account: z.string().optional(),
+  /** The source of the machines, which decides whether a leftover cluster costs money. */
+  machines: z.enum(['ec2', 'own']).optional(),
+  /** Assumed again when the job's credentials have expired. */
+  role: z.object({ roleArn: z.string(), sessionName: z.string(), audience: z.string() }).optional(),
+  /** The job's id in leases. */
+  job: z.string().optional(),
+  /** Whether the post step of an earlier step releases the lease. */
+  leavesLease: z.boolean().optional(),
+  /** The process of the step, which a cancellation may not reach. */
+  process: z.object({ pid: z.number(), mark: z.string() }),
+  /** See EndedJob for these three. */
+  heldLease: z.boolean(),
+  failed: z.boolean(),
+  existedBefore: z.boolean(),
+  /** Whether `existedBefore` is only assumed, because a server didn't answer. */
+  isAgeUnknown: z.boolean().optional(),
+})
+export type JobRecord = z.output<typeof jobRecord>
+
+/** States, for a step's own post step. runtime/main.ts adds whether the step has ended by itself. */
+export const states = {
+  /** Missing if the step ended before it used AWS. */
+  record: stepState('cluster', jobRecord),
+  /** For a post step that has no credentials to read it. */
+  expiry: stepState('expiry', z.string()),
+  session: stepState('api-access', backgroundProcess),
+  /** Only the step whose post step ends the recording has it. */
+  recording: stepState('recording', recordingSchema),
+  /** The directory of a verification in the background. */
+  verification: stepState('verification', z.string()),
+  usedCloud: stepState('local-cloud', jobCloud),
+  /** The local cloud that the step has started: when, in milliseconds since the epoch, and the runner's settings before. */
+  startedCloud: stepState(
+    'local-cloud-process',
+    z.object({ launcher: backgroundProcess, startedAt: z.number(), host: z.unknown() }),
+  ),
+  hasClusterStarted: stepState('local-cloud-succeeded', z.boolean()),
+  /** The process of the action local-cloud. */
+  simulation: stepState('pid', z.number()),
 }

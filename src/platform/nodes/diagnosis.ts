@@ -2,6 +2,7 @@ import { stripVTControlCharacters } from 'node:util'
 import { type Cause, findCause } from '../../decisions/failures/causes.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { plain, table } from '../../runtime/markdown-table.ts'
+import { listNames } from '../../runtime/name-ranges.ts'
 import { step } from '../../runtime/next-step.ts'
 import type { NodeLog } from './collect-logs.ts'
 
@@ -99,10 +100,7 @@ function groupNames(found: readonly Diagnosis[], textOf: (one: Diagnosis) => str
   }
   return [...groups]
     .toSorted(([, one], [, other]) => other.length - one.length)
-    .map(([text, names]) => {
-      const more = names.length - MOST_NAMES
-      return `${names.slice(0, MOST_NAMES).join(', ')}${more > 0 ? ` and ${more} more` : ''}: ${text}`
-    })
+    .map(([text, names]) => `${listNames(names, MOST_NAMES)}: ${text}`)
 }
 
 function nextStep(found: readonly Diagnosis[]): string {

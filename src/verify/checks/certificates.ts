@@ -14,15 +14,15 @@ export const certificates: Check = {
 }
 
 // RKE2 starts to warn this many days before a CA certificate expires (pkg/certmonitor of k3s).
-const AUTHORITY_DAYS = 365
+const WARNING_DAYS = { authority: 365, own: RENEW_DAYS }
 
 const DAY_SECONDS = 86_400
 
 export function evaluateCertificates(nodes: readonly NodeAnswer<NodeProbe>[]): Verdict {
-  const files = answers(nodes).flatMap(({ node: { name }, answer: { certificates: found } }) => [
-    { name, now: found.now, limit: RENEW_DAYS, ...found.own },
+  const files = answers(nodes).flatMap(({ node: { name }, answer: { certificates: found } }): Files[] => [
+    { name, now: found.now, kind: 'own', ...found.own },
     ...(found.authorities.count || found.authorities.broken.length
-      ? [{ name, now: found.now, limit: AUTHORITY_DAYS, ...found.authorities }]
+      ? [{ name, now: found.now, kind: 'authority' as const, ...found.authorities }]
       : []),
   ])
   const evidence = groupedEvidence(files.map((some) => ({ name: some.name, what: describe(some) })))
@@ -30,12 +30,12 @@ export function evaluateCertificates(nodes: readonly NodeAnswer<NodeProbe>[]): V
   if (faults[0]) return fail('certificate-invalid', summary(faults), faults[0].remedy, { evidence })
   const incomplete = noAnswer(nodes)
   if (incomplete) return incomplete
-  const soon = files.filter((some) => daysLeft(some) < some.limit)
+  const soon = files.filter((some) => daysLeft(some) < WARNING_DAYS[some.kind])
   if (soon.length)
     return warn(
       'certificate-expiring',
       summary(soon.map((some) => ({ name: some.name, what: expiry(some) }))),
-      soon.some(({ limit }) => limit === RENEW_DAYS)
+      soon.some(({ kind }) => kind === 'own')
         ? `${RESTART} If rke2-action created the cluster, run ${step('upgrade', { restart: true })}.`
         : REPLACE_AUTHORITIES,
       { evidence },
@@ -49,7 +49,7 @@ export function evaluateCertificates(nodes: readonly NodeAnswer<NodeProbe>[]): V
   })
 }
 
-type Files = CertificateFiles & { readonly name: string; readonly now: number; readonly limit: number }
+type Files = CertificateFiles & Readonly<{ name: string; now: number; kind: 'authority' | 'own' }>
 
 const daysLeft = ({ until, now }: Files) => Math.floor((until - now) / DAY_SECONDS)
 
@@ -69,7 +69,7 @@ const REPLACE_AUTHORITIES =
   'RKE2 never renews its CA certificates. Plan to replace them with rke2 certificate rotate-ca. See docs.rke2.io/security/certificates.'
 
 function faultOf(files: Files): (Remark & { remedy: string }) | undefined {
-  const { name, count, broken, next, until, since, now, limit } = files
+  const { name, count, broken, next, until, since, now, kind } = files
   if (broken.length)
     return {
       name,
@@ -86,7 +86,7 @@ function faultOf(files: Files): (Remark & { remedy: string }) | undefined {
     return {
       name,
       what: `${next}.crt has expired`,
-      remedy: limit === AUTHORITY_DAYS ? REPLACE_AUTHORITIES : RESTART,
+      remedy: kind === 'authority' ? REPLACE_AUTHORITIES : RESTART,
     }
   if (since > now)
     return {

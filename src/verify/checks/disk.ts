@@ -88,7 +88,7 @@ const describeLatency = (name: string, { latency }: ServerProbe) =>
 const describeSpace = ({ name, freePercent, path }: { name: string } & NodeProbe['disk']) =>
   `${name}: ${freePercent} % free at ${path}`
 
-const makeSpace = () =>
+export const makeSpace = () =>
   advice({
     aws: 'Enlarge the volume, or find out what is using the space: du -xh -d 3 /var | sort -h | tail. Pods are evicted below 5 %.',
     local:

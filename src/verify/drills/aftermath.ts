@@ -1,4 +1,4 @@
-import { listNames } from '../../decisions/workloads/problem.ts'
+import { listNames } from '../../runtime/name-ranges.ts'
 import { isOrAre } from '../../runtime/pluralize.ts'
 import type { Verdict } from '../checks/verdict/check.ts'
 import { type Absence, logsOf, type Traffic } from '../report/traffic.ts'
@@ -8,11 +8,13 @@ const BRIEF_SECONDS = 30
 
 /** Adds to a drill that has not failed what was still wrong after the machines had returned. */
 export function withAftermath(verdict: Verdict): Verdict {
-  const { traffic, status, detail } = verdict
+  const { traffic, status, facts = [] } = verdict
   if (!traffic?.absence || status === 'fail') return verdict
   const { absence } = traffic
-  const sentences = [detail, ...describeFailedReads(traffic, absence), ...describeStarting(absence)]
-  return { ...verdict, detail: sentences.join('. ') }
+  return {
+    ...verdict,
+    facts: [...facts, ...describeFailedReads(traffic, absence), ...describeStarting(absence)],
+  }
 }
 
 function describeFailedReads(traffic: Traffic, { until }: Absence): string[] {

@@ -4,7 +4,7 @@ import {
   type WeakPoint,
   weakPointsOf,
 } from '../../decisions/workloads/application.ts'
-import { listNames } from '../../decisions/workloads/problem.ts'
+import { listNames } from '../../runtime/name-ranges.ts'
 import { settingOf } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { fail, type Verdict, warn } from '../checks/verdict/check.ts'
@@ -27,7 +27,7 @@ export function evaluateApplication(verdict: Verdict, { application, servers }: 
   const { absence } = traffic
   const outage = outageOf(traffic, absence)
   const weak = application ? weakPointsOf(application) : []
-  const story = [describeHits(application, absence.nodes), outage.text].filter(Boolean).join('. ')
+  const story = [...describeHits(application, absence.nodes), outage.text]
   const all: Verdict = {
     ...verdict,
     ...(application && listParts(application, absence.nodes)),
@@ -50,15 +50,20 @@ export function evaluateApplication(verdict: Verdict, { application, servers }: 
   }
   if (!application?.parts.some((part) => podsOn(part, absence.nodes).length)) {
     const [what, remedy] = describeMiss(application, absence, servers)
-    return { ...all, ...warn('no-pod-hit', `${what}. ${verdict.detail}`, remedy), application: 'untested' }
+    return { ...all, ...warn('no-pod-hit', what, remedy), facts: [verdict.detail], application: 'untested' }
   }
-  const result = withWarning(
+  const facts = [...story, ...describeLimits(application), verdict.detail]
+  const loss = `the loss of ${listNames(absence.nodes, 3)}`
+  return withWarning(
     outage.hasEnded
-      ? { ...all, detail: story, application: 'survived' }
-      : { ...all, detail: `${story}. ${NOT_NOTICED}` },
+      ? { ...all, facts, detail: `your application survived ${loss}`, application: 'survived' }
+      : {
+          ...all,
+          facts: [NOT_NOTICED, ...facts],
+          detail: `it is unknown whether your application survives ${loss}`,
+        },
     application,
   )
-  return { ...result, detail: [result.detail, ...describeLimits(application), verdict.detail].join('. ') }
 }
 
 const listParts = ({ parts, others }: Application, nodes: readonly string[]) => ({
@@ -71,13 +76,13 @@ const listParts = ({ parts, others }: Application, nodes: readonly string[]) => 
   notTested: others.map(({ owner, node }) => ({ name: owner, node })),
 })
 
-function describeHits(application: Application | undefined, nodes: readonly string[]): string {
+function describeHits(application: Application | undefined, nodes: readonly string[]): string[] {
   const parts = (application?.parts ?? []).map((part) => ({ ...part, count: podsOn(part, nodes).length }))
   const lost = parts.flatMap(({ owner, pods, count }) =>
     count ? `${count} of ${pluralize(pods.length, 'pod')} of ${owner}` : [],
   )
   const spared = parts.flatMap(({ owner, count }) => (count ? [] : owner))
-  return [...sentenceOf('Lost', lost.join(', ')), ...sentenceOf('Not hit', spared.join(', '))].join('. ')
+  return [...sentenceOf('Lost', lost.join(', ')), ...sentenceOf('Not hit', spared.join(', '))]
 }
 
 const describeUnread = (application: Application | undefined) =>
@@ -99,14 +104,17 @@ function withWarning(verdict: Verdict, application: Application): Verdict {
   const weak = weakPointsOf(application)
   const { fault } = application.links
   const unknown = {
-    what: `it may have more parts, which could not be read: ${fault}`,
+    what: `Its parts could not be read: ${fault}`,
     remedy: 'Run the drill again.',
   }
   const doubts = fault ? [...weak, unknown] : weak
   if (!doubts.length) return verdict
-  const detail = `${verdict.detail}. But ${doubts.map(({ what }) => what).join('; ')}`
-  const code = weak.length ? 'single-point-of-failure' : 'parts-unknown'
-  return { ...verdict, ...warn(code, detail, doubts.map(({ remedy }) => remedy).join(' ')) }
+  const [code, doubt] = weak.length
+    ? (['single-point-of-failure', 'has a single point of failure'] as const)
+    : (['parts-unknown', 'may have more parts'] as const)
+  const remedy = doubts.map((one) => one.remedy).join(' ')
+  const facts = [...doubts.map(({ what }) => what), ...(verdict.facts ?? [])]
+  return { ...verdict, ...warn(code, `${verdict.detail}; it ${doubt}`, remedy), facts }
 }
 
 /** @param suspects workloads that were lost entirely, and are not known to be parts */
@@ -114,19 +122,20 @@ function blame(
   verdict: Verdict,
   causes: readonly WeakPoint[],
   suspects: readonly string[],
-  { story, hasEnded }: { story: string; hasEnded: boolean },
+  { story, hasEnded }: { story: string[]; hasEnded: boolean },
 ): Verdict {
-  const cause = causes.map(({ what }) => what).join('; ') || 'requests to your application failed'
-  const limit = verdict.status === 'fail' ? ` (${verdict.detail})` : ''
+  const limit = verdict.status === 'fail' ? [verdict.detail] : []
+  const [cause = '', ...others] = causes.length
+    ? [...causes.map(({ what }) => what), ...limit]
+    : [['requests to your application failed', ...limit].join(': ')]
   const example = listNames(suspects) || 'a database'
   const search = `Check what else the application needs from that machine, such as ${example}. ${SEE_LOG}`
   const remedy = causes.map((one) => one.remedy).join(' ') || (hasEnded ? UNTIL_NOTICED : search)
-  return fail('application-failed', `${cause}. ${story}${limit}`, remedy)
+  return fail('application-failed', cause, remedy, { facts: [...others, ...story] })
 }
 
 const SEE_LOG = 'The request log has the error of each request.'
-const NOT_NOTICED =
-  'In this drill Services went on using the lost pods, so it does not show whether the application serves without them'
+const NOT_NOTICED = 'In this drill Services went on using the lost pods'
 const UNTIL_NOTICED =
   'A Service uses the pods of a lost node until Kubernetes notices, which takes about a minute. More replicas on other nodes lower the share of failed requests; clients must retry the rest. Otherwise raise the limit.'
 

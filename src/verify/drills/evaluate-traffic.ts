@@ -52,7 +52,7 @@ export function evaluateTraffic(verdict: Verdict, traffic: Traffic, limits: Traf
     evidence: [...evidence, ...evidenceOf(traffic), ...unknown],
   }
   const found = exceeded.map(describeExcess)
-  if (verdict.status === 'fail') return { ...all, detail: [verdict.detail, ...found].join('; ') }
+  if (verdict.status === 'fail') return { ...all, facts: found }
   const remedies = [...new Set(exceeded.map(({ remedy }) => remedy))]
   const isApplication = remedies.length === 1 && remedies[0] === APPLICATION
   if (exceeded.length)

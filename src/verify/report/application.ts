@@ -13,7 +13,7 @@ const isAboutApplication = ({ kind, status, application, figures }: Finding) =>
 function narrow(finding: Finding, toApplication: boolean): Finding {
   const requests = finding.requests?.filter(({ what }) => what.includes('the application') === toApplication)
   const figures = finding.figures.filter((figure) => isOfProbe(figure) === toApplication)
-  return { ...finding, figures, ...(requests && { requests }) }
+  return { ...finding, figures, ...(!toApplication && { facts: undefined }), ...(requests && { requests }) }
 }
 
 /** The drills and changes that had a probe, with only the application's figures and requests. */

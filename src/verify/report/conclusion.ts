@@ -1,4 +1,4 @@
-import { listNames } from '../../decisions/workloads/problem.ts'
+import { listNames } from '../../runtime/name-ranges.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { describeSkippedGates } from './gates.ts'
 import { type Finding, ISOLATED, NOT_CHOSEN, type Report } from './report.ts'

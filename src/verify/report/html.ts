@@ -117,10 +117,13 @@ function timeBar({ startedAfter, seconds }: Finding, total: number): Markup {
 type Requests = NonNullable<Finding['requests']>[number]
 type Events = NonNullable<Finding['events']>
 
+const factsHtml = ({ facts }: Finding) =>
+  facts && html`<ul>${facts.map((fact) => html`<li>${short(fact, MAX_DETAIL)}</li>`)}</ul>`
+
 const applicationHtml = (finding: Finding) => html`
 <h2>${applicationTitle(finding)}${simulationMark(finding)}</h2>
 <div class="card problem ${finding.status}">
-<p>${mark(finding.status)} ${short(finding.detail, MAX_DETAIL)}</p>
+<p>${mark(finding.status)} ${short(finding.detail, MAX_DETAIL)}</p>${factsHtml(finding)}
 ${finding.remedy && html`<p><b>What to do:</b> ${short(finding.remedy, MAX_DETAIL)}</p>`}
 ${finding.parts?.map(partHtml)}
 <p class="dim">${short(describeUntested(finding), MAX_DETAIL)}</p>
@@ -134,7 +137,7 @@ ${placesOf(part).map(({ text, isLost }) => html`<span class="agent${isLost && ' 
 const drillHtml = (finding: Finding) => html`
 <div class="card ${finding.status}">
 <h3><b class="mark">${MARKS[finding.status]}</b> ${finding.name}${simulationMark(finding)}</h3>
-<p class="dim">${finding.claim}</p>
+<p class="dim">${finding.claim}</p>${factsHtml(finding)}
 ${measurementsHtml(finding)}
 </div>`
 

@@ -30,7 +30,13 @@ function testCase(cluster: string, finding: Finding): string[] {
   const { kind, name, claim, status, remedy, evidence, seconds } = finding
   // The simulation mark stays out of the name, by which tools follow a test from run to run.
   const detail = `${finding.detail}${simulationMark(finding)}`
-  const text = [detail, ...(remedy ? [`→ ${remedy}`] : []), `Expected: ${claim}`, ...evidence].join('\n')
+  const text = [
+    detail,
+    ...(finding.facts ?? []),
+    ...(remedy ? [`→ ${remedy}`] : []),
+    `Expected: ${claim}`,
+    ...evidence,
+  ].join('\n')
   const result = {
     pass: '',
     warn: '',

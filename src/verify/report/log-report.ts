@@ -44,11 +44,13 @@ const isRoutine = ({ kind, status, change, untested }: Finding) =>
   kind === 'check' && !change && !untested && (status === 'pass' || status === 'skip')
 
 function logFinding(finding: Finding, log: Log, event: RunEvent | undefined): void {
-  const { status, name, detail, remedy, figures } = finding
+  const { status, name, detail, remedy, figures, facts = [] } = finding
   if (detail === NOT_CHOSEN) return
   const probes = figures.find((figure) => figure.name === 'probes failed')
-  const requests = probes ? `; failed requests to your application: ${formatFigure(probes)}` : ''
-  const line = `${MARKS[status]} ${name}: ${detail}${simulationMark(finding)}${requests}`
+  const requests = probes ? [`Failed requests to your application: ${formatFigure(probes)}`] : []
+  const line = [`${MARKS[status]} ${name}: ${detail}${simulationMark(finding)}`, ...facts, ...requests].join(
+    '\n- ',
+  )
   if (status === 'fail') log.error(`${line}\n→ ${remedy ?? ''}`, event)
   else if (status === 'warn') log.warning(`${line}\n→ ${remedy ?? ''}`, event)
   else log.info(line, event)

@@ -1,3 +1,4 @@
+import { compact } from '../../runtime/compact.ts'
 import { plain, table } from '../../runtime/markdown-table.ts'
 import {
   applicationResults,
@@ -38,7 +39,9 @@ export function reportMarkdown(given: Report): string {
     ...otherProblems(report).map(problem),
     ...clusterResults(report)
       .filter(({ figures }) => figures.length)
-      .map((finding) => `### ${figuresTitle(finding)}\n\n${figuresTable(finding)}`),
+      .map((finding) =>
+        compact([`### ${figuresTitle(finding)}`, listFacts(finding), figuresTable(finding)]).join('\n\n'),
+      ),
     topologyTable(report),
     ...(report.startup ? [startupTable(report.startup)] : []),
     evidence(report.findings),
@@ -59,6 +62,7 @@ function applicationSection(finding: Finding): string[] {
   return [
     `### ${MARKS[status]} ${applicationTitle(finding)}${simulationMark(finding)}`,
     plainDetail(detail),
+    listFacts(finding),
     remedy ? `**What to do:** ${plainDetail(remedy)}` : '',
     rows.length ? table(['part', 'why', 'nodes', 'result'], rows) : '',
     plainDetail(describeUntested(finding)),
@@ -86,6 +90,8 @@ const changesList = (report: Report) =>
           .join('\n'),
       ]
     : []
+
+const listFacts = ({ facts = [] }: Finding) => facts.map((fact) => `- ${plainDetail(fact)}`).join('\n')
 
 const plainDetail = (text: string) => plain(short(text, MAX_DETAIL))
 

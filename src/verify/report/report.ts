@@ -74,13 +74,18 @@ const finding = z.object({
   claim: z.string().describe('What is true when it passes.'),
   status: z.enum(['pass', 'fail', 'warn', 'skip']).describe('The result.'),
   detail: z.string().describe('What was found, or why it was skipped.'),
+  summary: z.string().optional().describe('If `detail` of a drill has several sentences: its verdict.'),
+  facts: z.array(z.string()).optional().describe('The other sentences, one per line.'),
   simulated: z
     .array(z.string())
     .optional()
     .describe('The stand-ins that were tested instead of the real thing.'),
   remedy: z.string().optional().describe('What to do. Always set for `fail` and `warn`.'),
   reducesAvailability: z.boolean().optional().describe('The warning means reduced fault tolerance.'),
-  undecided: z.boolean().optional().describe('The check failed because it was inconclusive.'),
+  undecided: z
+    .boolean()
+    .optional()
+    .describe('The check was inconclusive: it fails, or `follows` from another.'),
   skippedUntil: z.string().optional().describe('Last day of `skip-checks`, in UTC. `detail` has the reason.'),
   follows: z
     .array(z.string())

@@ -14,7 +14,11 @@ export const simulationMark = ({ simulated }: Pick<Finding, 'simulated'>): strin
  * The report as its views show it. Below a real RKE2 they leave out what the simulated AWS made up, and only
  * the local cloud's own Cilium marks a result.
  */
-export function forDisplay(report: Report): Report {
+export function forDisplay(given: Report): Report {
+  const report = {
+    ...given,
+    findings: given.findings.map((one) => ({ ...one, detail: one.summary ?? one.detail })),
+  }
   if (!report.simulated?.length || simulationPrefix(report)) return report
   const { findings, topology, startup, changes } = report
   // The result of that drill names a zone.

@@ -26,13 +26,6 @@ const mocks = {
     hostSettings: z.any(),
     readHostSettings: () => ({}),
   },
-  '../../../src/features/local/entry/step/cloud-of-step.ts': {
-    HOST_BEFORE: 'host',
-    STARTED: 'started',
-    STARTED_AT: 'at',
-    SUCCEEDED: 'succeeded',
-    USED: 'used',
-  },
   '../../../src/features/local/entry/detached-cloud.ts': { programOfCloud: () => '' },
   '../../../src/platform/aws/account.ts': { account: z.any(), useAccount: () => {} },
   '../../../src/runtime/background-process.ts': {
@@ -69,11 +62,14 @@ test.each([
       RUNNER_TEMP: mkdtempSync(join(directory, 'job-')),
     }
     const { kit, lines, state } = stepKit(env)
-    state.set('used', JSON.stringify({ process: { pid: CLOUD }, account: {} }))
+    state.set('local-cloud', JSON.stringify({ process: { pid: CLOUD }, account: {} }))
     state
-      .set('started', JSON.stringify({ pid: LAUNCHER }))
-      .set('succeeded', succeeded)
-      .set('host', '{}')
+      .set(
+        'local-cloud-process',
+        JSON.stringify({ launcher: { pid: LAUNCHER }, startedAt: 100_500, host: {} }),
+      )
+      .set('local-cloud-succeeded', succeeded)
+
     readScene.mockImplementation(read)
     await explainFailure({ clusterName: 'c', failed }, stepKit(env).kit)
     await endOnCloud(() => explainFailure({ clusterName: 'c', logsOf: [] }, kit), kit, { ended: true })
@@ -89,11 +85,11 @@ test.each([
     'INPUT_JOB-STATUS': status,
     RUNNER_TEMP: mkdtempSync(join(directory, 'job-')),
   })
-  state.set('used', JSON.stringify({ process: { pid: CLOUD }, account: {} })).set('at', '100500')
+  state.set('local-cloud', JSON.stringify({ process: { pid: CLOUD }, account: {} }))
   state
-    .set('started', JSON.stringify({ pid: LAUNCHER }))
-    .set('succeeded', 'true')
-    .set('host', '{}')
+    .set('local-cloud-process', JSON.stringify({ launcher: { pid: LAUNCHER }, startedAt: 100_500, host: {} }))
+    .set('local-cloud-succeeded', 'true')
+
   await endOnCloud(async () => {}, kit, { ended: true })
   expect(lines.filter((line) => line.includes('AppArmor'))).toEqual(expected)
 })

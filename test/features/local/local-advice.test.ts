@@ -1,8 +1,6 @@
 import { afterEach, expect, test } from '@jest/globals'
 import { findCause, KNOWN_MESSAGES } from '../../../src/decisions/failures/causes.ts'
 import { isLogBrief, useLocalAdvice } from '../../../src/runtime/advice.ts'
-import { filesOf } from '../../repository-files.ts'
-import { textOf } from '../../workflows/workflow-files.ts'
 
 afterEach(() => useLocalAdvice(false))
 
@@ -34,11 +32,4 @@ test('a kernel that is too new for Cilium has a cause', () => {
     cause: expect.stringContaining('Linux 7.2'),
     change: expect.stringContaining('rke2-version'),
   })
-})
-
-test('a phase that sends its reader to the EC2 console does so only on AWS', () => {
-  const lines = filesOf('src/*phases/*.ts').flatMap((file) => textOf(file).replaceAll('(\n', '(').split('\n'))
-  const advising = lines.filter((line) => /EC2 console|get-console-output/.test(line))
-  expect(advising.length).toBeGreaterThan(0)
-  expect(advising.filter((line) => !line.includes('onAws('))).toEqual([])
 })

@@ -70,7 +70,7 @@ test.each([
 test.each([
   ['servers', 'default `1`'],
   ['volume-size', 'refused'],
-  ['vpc-id', 'refused at first'],
+  ['vpc-id', 'refused in the step that starts the local cloud'],
   ['teardown', '`never` is refused; `on-failure` is refused'],
   ['images', ''],
 ])('the manual marks %s', (input, mark) => {

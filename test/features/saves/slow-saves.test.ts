@@ -1,6 +1,5 @@
 import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
-import type { Context } from '../../../src/context/context.ts'
 import { runPhases } from '../../../src/context/phase.ts'
 import { sweepImages } from '../../../src/features/machine-images/sweep-images.ts'
 import { undoInterruptedSave } from '../../../src/features/saves/phases/resume-original.ts'
@@ -15,10 +14,18 @@ import { describeError } from '../../../src/runtime/errors.ts'
 import { stepKit } from '../../operations/step-kit.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { runningOf } from '../../simulator/nodes/machine.ts'
+import { skipWaits } from '../../simulator/skip-waits.ts'
 
 const SHOP = { name: 'shop', lifetime: 7 * 86_400 }
 const AND_START = { ...SHOP, restart: true }
-const HOUR = 3_600_000
+const MINUTE = 60_000
+const HOUR = 60 * MINUTE
+
+/** With a few polls at the end. */
+const passHours = (hours: number) =>
+  skipWaits()
+    .jump(hours * HOUR)
+    .then(() => systemClock.sleep(20_000))
 
 /** A cluster of one machine. `ec2.shows` keeps its images in an early state, and `ec2.onPoll` runs before each look at one. */
 async function original() {
@@ -46,24 +53,24 @@ async function original() {
   const first = await cluster.nextRun({ servers: 1, agents: 0, balancer: 'none' })
   await runPhases(clusterPhases, first)
   const context = await cluster.nextRun()
-  /** A run for which so many hours pass whenever it has found the images pending. */
-  const slow = (hours: number, then = () => {}): Context => {
-    let passed = 0
-    const waiting = (what: string, missing: string) => {
-      context.log.waiting(what, missing)
-      if (what !== 'images') return
-      passed += hours * HOUR
-      then()
-    }
-    const clock = { ...context.clock, now: () => Date.now() + passed }
-    return { ...context, clock, log: { ...context.log, waiting } }
+  /** Begins a save, and returns once it waits for its images. `ended` has its result or its error. */
+  const pendingSave = async (request: typeof SHOP, signal = context.signal) => {
+    ec2.shows ||= 'pending'
+    const ended = saveCluster({ ...context, signal }, request).catch(describeError)
+    await systemClock.sleep(MINUTE)
+    return { ended }
+  }
+  const timedOutSave = async (request: typeof SHOP) => {
+    const { ended } = await pendingSave(request)
+    await passHours(25)
+    expect(await ended).toMatch(/again to keep waiting/)
   }
   const killedSave = async () => {
     ec2.shows = 'no snapshots'
     const controller = new AbortController()
-    const waiting = (what: string) => /images|snapshots/.test(what) && controller.abort(new Error('killed'))
-    const killed = { ...context, signal: controller.signal, log: { ...context.log, waiting } }
-    await expect(saveCluster(killed, SHOP)).rejects.toThrow()
+    const { ended } = await pendingSave(SHOP, controller.signal)
+    controller.abort(new Error('killed'))
+    await ended
     ec2.shows = ''
   }
   const sweep = async (hours: number, unwanted: string[] = []) => {
@@ -75,7 +82,7 @@ async function original() {
   }
   const states = () => [...cluster.world.instances.values()].map(({ state }) => state)
   const saves = () => findSaves(context.aws)
-  return { ...cluster, context, ec2, slow, killedSave, sweep, states, saves }
+  return { ...cluster, context, ec2, pendingSave, timedOutSave, killedSave, sweep, states, saves }
 }
 
 async function down(cluster: string): Promise<string> {
@@ -85,57 +92,58 @@ async function down(cluster: string): Promise<string> {
   return lines.join('\n')
 }
 
-test('the cluster runs again while its images are pending, which may take longer than the timeout', async () => {
-  const { ec2, slow, states, lines, fleet, calls } = await original()
-  ec2.shows = 'pending'
-  const seen: unknown[] = []
-  const run = slow(1, () => {
-    if (seen.push([states(), runningOf(fleet).length, calls.get('DescribeParameters')]) === 3) ec2.shows = ''
-  })
-  expect(await saveCluster(run, AND_START)).toMatchObject({ images: [{ state: 'available' }] })
-  expect(seen[0]).toEqual([['running'], 1, expect.anything()])
-  expect(seen[2]).toEqual(seen[0])
-  expect(lines).toContainEqual(expect.stringContaining('0 of 1 ready, 37% copied, 120 min'))
+test('the cluster runs again while its images are pending', async () => {
+  const { pendingSave, states, fleet } = await original()
+  await pendingSave(AND_START)
+  expect([states(), runningOf(fleet).length]).toEqual([['running'], 1])
+})
+
+test('images may take longer than the timeout, and the wait shows their progress without listing parameters', async () => {
+  const { ec2, pendingSave, lines, calls } = await original()
+  const { ended } = await pendingSave(AND_START)
+  const listings = calls.get('DescribeParameters')
+  await passHours(2)
+  expect(lines).toContainEqual(expect.stringMatching(/0 of 1 ready, 37% copied, 12\d min/))
+  expect(calls.get('DescribeParameters')).toBe(listings)
+  ec2.shows = ''
+  expect(await ended).toMatchObject({ images: [{ state: 'available' }] })
 })
 
 test('a role of an earlier release saves without the percentage, and is denied only once', async () => {
-  const { ec2, slow, lines, failCall } = await original()
-  ec2.shows = 'pending'
-  let [denied, polls] = [0, 0]
+  const { ec2, pendingSave, lines, failCall } = await original()
+  let denied = 0
   failCall('DescribeSnapshots', () => new AwsFault('UnauthorizedOperation', `denial ${++denied}`))
-  const run = slow(1, () => ++polls === 3 && Object.assign(ec2, { shows: '' }))
-  expect(await saveCluster(run, AND_START)).toMatchObject({ complete: true })
-  expect(lines).toContainEqual(expect.stringContaining('0 of 1 ready, 120 min'))
+  const { ended } = await pendingSave(AND_START)
+  ec2.shows = ''
+  expect(await ended).toMatchObject({ complete: true })
+  expect(lines).toContainEqual(expect.stringContaining('0 of 1 ready, 0 min'))
   expect(denied).toBe(1)
 })
 
 test.each([
   ['running', AND_START],
   ['stopped', SHOP],
-])(
-  'after the time limit the cluster is %s, a sweep keeps the pending images, and the same command continues',
-  async (state, request) => {
-    const { ec2, slow, states, sweep, saves, world } = await original()
-    ec2.shows = 'pending'
-    expect(await saveCluster(slow(25), request).catch(describeError)).toMatch(/again to keep waiting/)
-    const images = [...world.images.keys()]
-    expect([states(), images.length, await saves()]).toMatchObject([[state], 1, [{ complete: false }]])
-    expect((await sweep(200)).said).toContain('stays')
-    await saveCluster(
-      slow(0, () => Object.assign(ec2, { shows: '' })),
-      request,
-    )
-    expect([[...world.images.keys()], await saves()]).toMatchObject([images, [{ complete: true }]])
-  },
-)
+])('after the time limit the cluster is %s, and the same command continues', async (state, request) => {
+  const { ec2, pendingSave, timedOutSave, states, saves, world } = await original()
+  await timedOutSave(request)
+  const images = [...world.images.keys()]
+  expect([states(), images.length, await saves()]).toMatchObject([[state], 1, [{ complete: false }]])
+  const { ended } = await pendingSave(request)
+  ec2.shows = ''
+  await ended
+  expect([[...world.images.keys()], await saves()]).toMatchObject([images, [{ complete: true }]])
+})
+
+test('a sweep keeps pending images', async () => {
+  const { timedOutSave, sweep, world } = await original()
+  await timedOutSave(SHOP)
+  expect([(await sweep(200)).said, world.images.size]).toEqual([expect.stringContaining('stays'), 1])
+})
 
 test('a pending save is not continued for a deletion if the cluster has run since', async () => {
-  const { ec2, slow, saves } = await original()
-  ec2.shows = 'pending'
-  await expect(saveCluster(slow(25), AND_START)).rejects.toFailWith('timeout')
-  // The id of a save has whole seconds.
-  await systemClock.sleep(1000)
-  await expect(saveCluster(slow(25), SHOP)).rejects.toFailWith('timeout')
+  const { timedOutSave, saves } = await original()
+  await timedOutSave(AND_START)
+  await timedOutSave(SHOP)
   expect(await saves()).toHaveLength(2)
 })
 
@@ -155,10 +163,11 @@ test('a save whose machine was started before its snapshots existed is never com
 })
 
 test('the wait ends when somebody deletes the pending images, and the save is not complete', async () => {
-  const { ec2, slow, world, saves } = await original()
-  ec2.shows = 'pending'
-  const run = slow(1, () => world.images.clear())
-  await expect(saveCluster(run, AND_START)).rejects.toFailWith('save-failed', 'no longer lists')
+  const { pendingSave, world, saves } = await original()
+  const { ended } = await pendingSave(AND_START)
+  world.images.clear()
+  await passHours(1)
+  expect(await ended).toContain('no longer lists')
   expect((await saves()).filter(({ complete }) => complete)).toEqual([])
 })
 
@@ -170,39 +179,57 @@ test('the images of an unfinished save stay until the original answers again', a
   expect(world.images.size).toBe(1)
 })
 
+async function saved() {
+  const cluster = await original()
+  await saveCluster(cluster.context, AND_START).then(() => undoInterruptedSave(cluster.context))
+  const [image] = cluster.world.images.values()
+  return { ...cluster, image, advice: `disable-image-deregistration-protection --image-id ${image.id}` }
+}
+
 test('a protected image is refused before anything is deleted or announced', async () => {
-  const { context, world, sweep, saves, failCall } = await original()
-  await saveCluster(context, AND_START).then(() => undoInterruptedSave(context))
-  const [image] = world.images.values()
-  const baked = { 'rke2-action:base-image': 'ubuntu-24.04', 'rke2-action:rke2-version': 'v1.35.4+rke2r1' }
-  const advice = `disable-image-deregistration-protection --image-id ${image.id}`
+  const { image, advice, sweep, saves } = await saved()
   image.protection = 'enabled-without-cooldown'
-  const named = await sweep(0, ['shop'])
-  expect(named).toEqual({
+  expect(await sweep(0, ['shop'])).toEqual({
     said: expect.not.stringContaining('is deleted'),
     failed: expect.stringContaining(advice),
   })
+  expect(await saves()).toMatchObject([{ complete: true }])
+})
+
+test('an expired save with a protected image stays', async () => {
+  const { image, advice, sweep, saves } = await saved()
+  image.protection = 'enabled-without-cooldown'
   expect(await sweep(200)).toEqual({ said: expect.stringMatching(`stays: .*${advice}`), failed: '' })
   expect(await saves()).toMatchObject([{ complete: true }])
+})
 
-  const { ec2 } = context.aws
-  await tagResources(ec2, [image.id], baked)
+test('a protected baked image stays', async () => {
+  const { context, image, advice, sweep } = await saved()
+  image.protection = 'enabled-without-cooldown'
+  const baked = { 'rke2-action:base-image': 'ubuntu-24.04', 'rke2-action:rke2-version': 'v1.35.4+rke2r1' }
+  await tagResources(context.aws.ec2, [image.id], baked)
   expect((await sweep(200)).said).toMatch(new RegExp(`${image.id} \\(RKE2.* stays: .*${advice}`))
+})
 
-  image.protection = undefined
+test('a deletion that EC2 refuses is not announced', async () => {
+  const { sweep, failCall } = await saved()
   failCall('DeregisterImage', () => new AwsFault('UnauthorizedOperation', 'not allowed'))
   expect((await sweep(200)).said).not.toContain('is deleted')
 })
 
-test('down names the unfinished save of the cluster, and a saved cluster of that name', async () => {
-  const { context, killedSave, saves, failCall } = await original()
+test('down names the unfinished save of the cluster, and no complete one', async () => {
+  const { context, killedSave, saves } = await original()
   await saveCluster(context, { ...AND_START, name: 'good' }).then(() => undoInterruptedSave(context))
   await killedSave()
   const unfinished = (await saves()).find(({ name }) => name === 'shop')
   const said = await down('pr-42')
   expect(said).toMatch(new RegExp(`${unfinished?.id} is incomplete.*delete-saved: shop`))
   expect(said).not.toContain('delete-saved: good')
-  expect(await down('good')).toMatch(/good is a saved cluster.*delete-saved: good/)
+})
+
+test('down names a saved cluster of that name, if the role may list it', async () => {
+  const { failCall } = await saved()
+  expect(await down('shop')).toMatch(/shop is a saved cluster.*delete-saved: shop/)
   failCall('DescribeImages', () => new AwsFault('UnauthorizedOperation', 'not allowed'))
-  expect(await down('good')).not.toContain('delete-saved')
+  expect(await down('shop')).not.toContain('delete-saved')
 })

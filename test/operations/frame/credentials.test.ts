@@ -1,8 +1,8 @@
 import { afterEach, expect, test } from '@jest/globals'
-import { readRecord } from '../../../src/operations/frame/job-record.ts'
 import { operate } from '../../../src/operations/frame/operate.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { renewNow } from '../../../src/platform/aws/account.ts'
+import { states } from '../../../src/platform/github/job-files.ts'
 import { assumePolicies } from '../../phases/role-session.ts'
 import { serveJobRole } from '../../platform/github/job-role.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
@@ -34,7 +34,7 @@ async function operateInJob(operation) {
   const { kit } = stepKit(process.env)
   const planned = { finishes: ['creation'], plan: async () => ({ steps: [] }), work: () => ({ phases: [] }) }
   await operate({ ...planned, ...operation }, { given: { 'cluster-name': 'pr-42' } }, kit)
-  return readRecord(kit)
+  return states.record.get(kit)
 }
 
 test('the role is recorded for the post step also without a teardown', async () => {

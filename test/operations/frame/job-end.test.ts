@@ -19,7 +19,6 @@ import { useAccount } from '../../../src/platform/aws/account.ts'
 import { JobFailure } from '../../../src/runtime/errors.ts'
 import { readInputs } from '../../../src/runtime/inputs.ts'
 import { processMark } from '../../../src/runtime/process-mark.ts'
-import { VERIFICATION_STATE } from '../../../src/verify/start-verification.ts'
 import { aScene } from '../../decisions/workloads/a-scene.ts'
 import { startIdleProcess } from '../../idle-process.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
@@ -234,7 +233,8 @@ test.each([
   const { end, standing } = await job({
     settings: { teardown: 'on-failure' },
     ...how,
-    meanwhile: ({ state }) => state.set(VERIFICATION_STATE, join(tmpdir(), `deleted-${randomUUID()}`)),
+    meanwhile: ({ state }) =>
+      state.set('verification', JSON.stringify(join(tmpdir(), `deleted-${randomUUID()}`))),
   })
   expect([end, standing]).toEqual([failure, NOTHING])
 })

@@ -125,7 +125,7 @@ test.each(['join-agents', 'verify-ha'])(
 
 test.each([
   ['{teardown: always, protect: true}', /protect: true keeps shop/],
-  ['images: missing.tar', /missing\.tar/],
+  ['images: package.json', /package\.json/],
   ['{servers: 4, jion: serial}', /servers: .* unknown key "jion"/],
 ])('%s is refused before anything is created', async (config, cause) => {
   const { run, names } = await start()

@@ -5,7 +5,7 @@ import { expect, test } from '@jest/globals'
 import { policySchema } from '../../../local-cloud/src/simulated-aws/world/policy.ts'
 import { bucketName } from '../../../src/decisions/state/bucket-name.ts'
 import { awsClients } from '../../../src/platform/aws/clients.ts'
-import { ensureClusterBucket, findClusterFolder } from '../../../src/platform/aws/cluster-bucket.ts'
+import { ensureClusterBucket } from '../../../src/platform/aws/cluster-bucket.ts'
 import { getObject, headObject, presignGet } from '../../../src/platform/aws/s3.ts'
 import { callS3 } from '../../../src/platform/aws/s3-request.ts'
 import { uploadObject } from '../../../src/platform/aws/s3-upload.ts'
@@ -19,7 +19,9 @@ test('the bucket is created once, with its tags, also by two runs at once', asyn
   expect(world.buckets.get(BUCKET)?.tags).toMatchObject(TAGS)
   const tags = { 'rke2-action:cluster': 'pr-1' }
   const [one, other] = await Promise.all([1, 2].map(() => ensureClusterBucket(context, 'pr-1', tags)))
-  expect([one, other]).toEqual(Array(2).fill({ folder: await findClusterFolder(context, 'pr-1') }))
+  expect([one, other]).toEqual(
+    Array(2).fill({ folder: expect.objectContaining({ bucket: bucketName('pr-1', world) }) }),
+  )
   expect(world.buckets.size).toBe(2)
   expect(bucketName('a'.repeat(27), { account: world.account, region: 'ap-southeast-1' })).toHaveLength(63)
 })
@@ -30,7 +32,6 @@ test('a role without rights is refused, and so is a bucket of that name without 
   expect(await ensureClusterBucket(context, 'shop', TAGS)).toEqual({
     refused: expect.stringMatching(/lacks the tag/),
   })
-  expect(await findClusterFolder(context, 'shop')).toBeUndefined()
   allowOnly('s3:CreateBucket')
   expect(await ensureClusterBucket(context, 'pr-1', TAGS)).toEqual({
     refused: expect.stringMatching(/s3:TagResource/),

@@ -26,6 +26,13 @@ const readRunnerFile = (file: string) => readOutputs(readFileSync(file, 'utf8'))
 const prefixed = (values: Variables, nameOf: (name: string) => string) =>
   Object.fromEntries(Object.entries(values).map(([name, value]) => [nameOf(name), value]))
 
+const optionsFor = (action: string, options: Variables) =>
+  Object.fromEntries(
+    Object.entries(options).flatMap(([name, value]) =>
+      name.startsWith(`${action}:`) ? [[name.slice(action.length + 1), value]] : [],
+    ),
+  )
+
 export const SIX = [
   'provision-nodes',
   'bootstrap-first-server',
@@ -38,6 +45,7 @@ export const SIX = [
 /**
  * Runs a job with one action, as GitHub's runner does: its main step, the next step, and its post step. `chain` stands for the six actions,
  * and `cluster+teardown` for those two. The first gets the options. So does a teardown, which also runs after a failure.
+ * `--join-agents:NAME` is an input of that step, `--all:NAME` one of every step, and `--env:NAME` a variable of the job.
  */
 export async function runJob(
   { command, cluster, options, program }: CommandLine,
@@ -50,7 +58,7 @@ export async function runJob(
     /** The user's own step, before the post steps. @returns whether the runner is lost */
     nextStep(): Promise<boolean>
   },
-): Promise<Ended & { outputs: Variables }> {
+): Promise<Ended & { outputs: Variables; variables: Variables }> {
   const actions = command === 'chain' ? SIX : command.split('+')
   const directory = mkdtempSync(join(job.directory, 'job-'))
   const names = ['GITHUB_OUTPUT', 'GITHUB_ENV', 'GITHUB_STEP_SUMMARY']
@@ -63,6 +71,8 @@ export async function runJob(
     const inputs = {
       ...metadata.inputs,
       ...((action === actions[0] || action === 'teardown') && options),
+      ...optionsFor('all', options),
+      ...optionsFor(action, options),
       ...(cluster && { 'cluster-name': cluster }),
       ...((step === 'post' || 'job-status' in metadata.inputs) && { 'job-status': status }),
     }
@@ -72,6 +82,7 @@ export async function runJob(
       ...{ GITHUB_ACTIONS: 'true', GITHUB_REPOSITORY: 'acme/shop', RUNNER_TEMP: directory },
       GITHUB_RUN_ID: String(job.runId),
       GITHUB_STATE: join(directory, action),
+      ...optionsFor('env', options),
       ...readRunnerFile(join(directory, 'GITHUB_ENV')),
       ...prefixed(inputs, (name) => `INPUT_${name.toUpperCase()}`),
       ...prefixed(readRunnerFile(join(directory, action)), (name) => `STATE_${name}`),
@@ -94,6 +105,7 @@ export async function runJob(
     text: ended.map(({ text }) => text).join(''),
     errors: ended.flatMap(({ errors }) => errors),
     outputs,
+    variables: readRunnerFile(join(directory, 'GITHUB_ENV')),
   }
 }
 

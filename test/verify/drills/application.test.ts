@@ -113,27 +113,29 @@ async function drill(nodes: string[], inputs = {}, answers = {}, arrange?: (shop
   }
 }
 
+const linesOf = ({ detail, summary = detail, facts = [] }) => [summary, ...facts].join('\n')
+
 test('one replica fails, wherever it runs: its server becomes the leader first, and the application is blamed', async () => {
   const { finding, headline, lost, leader } = await drill(['server-3'])
   expect([lost, leader.name]).toEqual([['pr-42-server-3'], 'pr-42-server-3'])
   expect(finding).toMatchObject({ status: 'fail', application: 'failed' })
-  expect(finding.detail).toMatch(
-    /^Deployment shop\/web has one replica, on pr-42-server-3\. Lost: 1 of 1 pod .*\. Requests failed .* kept failing/,
+  expect(linesOf(finding)).toMatch(
+    /^Deployment shop\/web has one replica, on pr-42-server-3\n(.*\n)?Lost: 1 of 1 pod .*\nRequests failed .* kept failing/,
   )
   expect(headline).toBe('pr-42 passed its checks, but your application failed: lose-one-server')
 })
 
 test('three replicas on one node fail', async () => {
   const { finding } = await drill(['server-2', 'server-2', 'server-2'])
-  expect(finding.detail).toMatch(/^Deployment shop\/web has all 3 replicas on pr-42-server-2/)
+  expect(linesOf(finding)).toMatch(/^Deployment shop\/web has all 3 replicas on pr-42-server-2/)
   expect(finding.remedy).toContain('topologySpreadConstraints')
 })
 
 test('spread replicas pass, after the server was away until they served without it', async () => {
   const { finding, headline, awaySeconds, scripts } = await drill(['server-1', 'server-2', 'server-3'])
   expect(finding).toMatchObject({ status: 'pass', application: 'survived' })
-  expect(finding.detail).toMatch(
-    /Lost: 1 of 3 pods .*Some requests failed for 50 s, and all succeeded again while pr-42-server-1 was still away\. /,
+  expect(linesOf(finding)).toMatch(
+    /^your application survived the loss of pr-42-server-1\nLost: 1 of 3 pods .*\nSome requests failed for 50 s, and all succeeded again while pr-42-server-1 was still away\n/,
   )
   expect(headline).toMatch(/, and your application survived lose-one-server$/)
   expect(awaySeconds).toBeGreaterThanOrEqual(60)
@@ -147,7 +149,7 @@ test('a single database that only connections lead to is hit, and named', async 
     connect(web, add('data/db', ['pr-42-server-3'])),
   )
   expect(finding).toMatchObject({ status: 'fail', application: 'failed' })
-  expect(finding.detail).toMatch(/^Deployment data\/db, which the application uses, has one replica/)
+  expect(linesOf(finding)).toMatch(/^Deployment data\/db, which the application uses, has one replica/)
   expect(finding.parts[1]).toEqual({
     name: 'Deployment data/db',
     foundBy: 'connection',
@@ -164,6 +166,7 @@ test('a part on one node that was not hit is in the headline', async () => {
   expect(finding).toMatchObject({
     status: 'warn',
     detail: expect.stringContaining('Not hit: Deployment shop/db'),
+    facts: expect.arrayContaining(['Not hit: Deployment shop/db']),
   })
   expect(headline).toMatch(
     /survived lose-one-server, but Deployment shop\/db runs on one node and was not hit$/,
@@ -180,7 +183,7 @@ test('the headline says if only a part behind the web pods was hit', async () =>
 test('another workload on one node is listed as not tested, without a warning', async () => {
   const { finding } = await drill(SPREAD, {}, {}, ({ add }) => add('shop/mail', ['pr-42-server-2']))
   expect(finding).toMatchObject({ status: 'pass', notTested: [{ name: 'Deployment shop/mail' }] })
-  expect(finding.detail).toMatch(/not tested: Deployment shop\/mail\. /)
+  expect(linesOf(finding)).toMatch(/not tested: Deployment shop\/mail\n/)
 })
 
 test('a failure without a known cause names the other workloads of the lost node', async () => {
@@ -219,7 +222,7 @@ test('an application on agents is not hit, which fails no job, and the right dri
     application: 'untested',
     remedy: expect.stringContaining('lose-agent'),
   })
-  expect(finding.detail).toMatch(/^no pod of your application was hit/)
+  expect(linesOf(finding)).toMatch(/^no pod of your application was hit/)
   expect([verdict, headline]).toEqual([
     'pass',
     expect.stringContaining('no drill is known to have hit your application'),
@@ -243,14 +246,14 @@ test('lose-zone takes the zone of the application, and the follower of lose-one-
 test('without a quorum, one replica fails although Kubernetes notices nothing', async () => {
   const { finding } = await drill(['server-1'], { drills: 'lose-quorum' }, NO_QUORUM)
   expect(finding).toMatchObject({ status: 'fail', application: 'failed' })
-  expect(finding.detail).toMatch(/^Deployment shop\/web has one replica/)
+  expect(linesOf(finding)).toMatch(/^Deployment shop\/web has one replica/)
 })
 
 test('without a quorum, spread replicas pass, but are not said to have survived', async () => {
   const all = ['server-1', 'server-2', 'server-3']
   const { finding, headline } = await drill(all, { drills: 'lose-quorum' }, NO_QUORUM)
   expect(finding.status).toBe('pass')
-  expect(finding.detail).toMatch(/kept failing .*Services went on using the lost pods/)
+  expect(linesOf(finding)).toMatch(/^it is unknown .*Services went on using the lost pods.*kept failing/s)
   expect(headline).not.toMatch(/survived|no drill is known/)
 })
 
@@ -271,7 +274,7 @@ test('a pod of kube-system that is slow to come back is named, without a warning
   const { finding } = await drill(['server-1', 'server-2'], {}, answers)
   expect(finding).toMatchObject({
     status: 'pass',
-    detail: expect.stringMatching(/rke2-metrics-server is not ready yet$/),
+    facts: expect.arrayContaining([expect.stringMatching(/rke2-metrics-server is not ready yet$/)]),
   })
 })
 

@@ -50,8 +50,8 @@ test.each([
 test('a lost write fails without a limit, and is named beside another failure', () => {
   const lost = trafficOf('0 write ok 9 1, 100 write ok 9 2, 100 write lost 0 1, 200 end')
   expect(evaluateTraffic(pass('fine'), lost, {}).status).toBe('fail')
-  expect(evaluateTraffic(fail('not-recovered', 'down', 'Look.'), lost, {}).detail).toMatch(
-    /^down; accepted writes lost: 1/,
+  expect(evaluateTraffic(fail('not-recovered', 'down', 'Look.'), lost, {}).facts[0]).toMatch(
+    /^accepted writes lost: 1/,
   )
 })
 

@@ -61,14 +61,19 @@ function applicationLines(finding: Finding, width: number): string {
 
 function findingLines(findings: readonly Finding[], width: number): string {
   // A check that got no answer because of another finding needs no line of its own.
-  const isBare = ({ follows, detail }: Finding) => follows !== undefined && !detail.includes(':')
+  const isBare = ({ follows, undecided }: Finding) => follows && undecided
   const chosen = findings.filter((finding) => finding.detail !== NOT_CHOSEN && !isBare(finding))
   const bare = findings.filter(isBare)
   const column = longest(chosen.map(({ name }) => name))
   const indent = column + 6
-  const lines = chosen.map(({ status, name, detail, remedy, simulated }) => {
-    const words = `${detail}${simulationMark({ simulated })}${remedy === undefined ? '' : ` → ${remedy}`}`
-    return `  ${MARKS[status]} ${name.padEnd(column)}  ${wrap(words, width - indent).join(`\n${' '.repeat(indent)}`)}`
+  const lines = chosen.map(({ status, name, detail, facts = [], remedy, simulated }) => {
+    const [verdict, advice] = [`${detail}${simulationMark({ simulated })}`, remedy ? [`→ ${remedy}`] : []]
+    const below = facts.length ? [...facts.map((fact) => `- ${fact}`), ...advice] : []
+    const text = [
+      ...wrap(facts.length ? verdict : [verdict, ...advice].join(' '), width - indent),
+      ...below.map((line) => wrap(line, width - indent - 2).join('\n  ')),
+    ]
+    return `  ${MARKS[status]} ${name.padEnd(column)}  ${text.join('\n').replaceAll('\n', `\n${' '.repeat(indent)}`)}`
   })
   const others = findings.filter(({ detail }) => detail === NOT_CHOSEN).length
   const unknown = `unknown until this is fixed: ${bare.map(({ name }) => name).join(', ')}`

@@ -16,14 +16,21 @@ export const snapshots: Check = {
     const probes = await servers()
     const verdict = evaluateSnapshots(probes)
     const hasBackups = answers(probes).some(({ answer }) => answer.snapshots.backup)
-    if (verdict.status === 'fail' || !hasBackups || !(await context.isBackupKeyLost?.())) return verdict
+    if (verdict.status === 'fail') return verdict
+    const evidence = [verdict.detail, ...(verdict.evidence ?? [])]
+    if (context.backupTo && !hasBackups)
+      return warn(
+        'backups-not-set-up',
+        `backup-to is ${context.backupTo}, but no server is set up for backups`,
+        `Run ${step('backup')}.`,
+        { evidence },
+      )
+    if (!hasBackups || !(await context.isBackupKeyLost?.())) return verdict
     return warn(
       'backup-key-lost',
       LOST_KEY,
       `Run ${step('backup')} now, to take one that can be restored. ${RESCUE}`,
-      {
-        evidence: [verdict.detail, ...(verdict.evidence ?? [])],
-      },
+      { evidence },
     )
   },
 }

@@ -17,6 +17,7 @@ export const containerImageSettings = {
     onChange: 'not-kept',
     actions: ['load-images', 'local'],
     shortHelp: 4,
+    steps: ['install-cilium'],
   },
   'images-bucket': {
     schema: checked(s3UrlFault).optional(),
@@ -24,5 +25,6 @@ export const containerImageSettings = {
       'Your own bucket for transferring images: s3://BUCKET/FOLDER. Default: a bucket that is deleted with the cluster.',
     onChange: 'applied',
     actions: ['load-images'],
+    steps: ['install-cilium'],
   },
 } as const satisfies Record<string, Setting>

@@ -5,6 +5,7 @@ import { silentLog } from '../../../runtime/log.ts'
 import { thisStep } from '../../../runtime/next-step.ts'
 import { waitFor } from '../../../runtime/wait-for.ts'
 import { choosePlatforms } from '../decisions/choose-platforms.ts'
+import { hasImageSource } from '../platform/image-sources.ts'
 import { checkPlatforms, openImages } from './check-images.ts'
 import { loadImages, PHASE_NAME, passOnImages, readSources } from './load-images.ts'
 import { createUploader } from './upload-image.ts'
@@ -54,3 +55,18 @@ const awaitFirstMachine = (context: Context) =>
     probe: async () =>
       (await context.nodes()).servers.length ? { done: true } : { notYet: 'none has been launched' },
   })
+
+/**
+ * Leaves out the images that this machine doesn't have. Between the six actions, a step may build them, and up to release ebf14cc4 these
+ * actions did not load them.
+ * @param report gets a line for each
+ */
+export async function withBuiltImages(context: Context, report: (fault: string) => void): Promise<Context> {
+  const { signal, spec } = context
+  const images: string[] = []
+  for (const item of spec.images) {
+    if (await hasImageSource(item, signal)) images.push(item)
+    else report(`images: ${item} was not found on this machine`)
+  }
+  return { ...context, spec: { ...spec, images } }
+}

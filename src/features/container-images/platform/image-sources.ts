@@ -1,4 +1,4 @@
-import { closeSync } from 'node:fs'
+import { closeSync, existsSync } from 'node:fs'
 import {
   fullImageName,
   hasTag,
@@ -39,6 +39,10 @@ interface Run {
 /** Finds the images in Docker or Podman, and reads the index of each archive. @throws UserError for each image that is missing or broken */
 export const findImageSources = (items: readonly string[], run: Run): Promise<ImageSource[]> =>
   allOf([...new Set(items)].map((item) => findSource(item, run)))
+
+/** Whether there is such a file, or such an image in Docker or Podman. */
+export const hasImageSource = async (item: string, signal: AbortSignal): Promise<boolean> =>
+  existsSync(item) || (!isArchivePath(item) && (await inspectImage(item, signal).then(Boolean, () => false)))
 
 /** A word such as `result` may be an image or a file. The image wins. */
 async function findSource(item: string, run: Run): Promise<ImageSource> {

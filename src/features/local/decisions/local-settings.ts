@@ -126,7 +126,7 @@ export function describeLocalInput(input: string): string {
   return compact([
     fallback && `default \`${fallback}\``,
     ...refusalsIn(REFUSED),
-    ...refusalsIn(REFUSED_AT_START, ' at first'),
+    ...refusalsIn(REFUSED_AT_START, ' in the step that starts the local cloud'),
     PARTLY_DIFFERENT[input],
   ]).join('; ')
 }
@@ -138,7 +138,7 @@ const PARTLY_DIFFERENT: Readonly<Record<string, string>> = {
   'node-groups': `no ${MACHINE_KEYS.map((key) => `\`${key}\``).join(', ')}`,
   'node-setup': 'no packages',
   'api-access': 'default `balancer`',
-  'restore-from': 'only a file at first',
+  'restore-from': 'only a file in the step that starts the local cloud',
   expose: 'also `8080:80`, which AWS refuses',
 }
 

@@ -4,6 +4,7 @@ import { exposedNodes } from '../../../decisions/settings/exposed-ports.ts'
 import { objectsIn } from '../../../decisions/settings/manifests.ts'
 import type { ClusterSpec } from '../../../decisions/settings/spec.ts'
 import { currentAccount } from '../../../platform/aws/account.ts'
+import { currentCloud } from '../../../platform/aws/cloud.ts'
 import { servicePool } from '../../../platform/nodes/system-scripts.ts'
 import { UserError } from '../../../runtime/errors.ts'
 import { pluralize } from '../../../runtime/pluralize.ts'
@@ -16,6 +17,7 @@ import { findRelays, findServiceRange, publishPort } from '../platform/local-clo
  * @throws UserError if the user has chosen a port that is taken
  */
 export async function publishPorts({ spec, log, balancer }: Context): Promise<void> {
+  if (!currentCloud().isOnThisMachine) return
   const [{ endpoint }, host] = [currentAccount(), (await balancer())?.host]
   if (!endpoint || !host) return
   for (const port of spec.expose) {

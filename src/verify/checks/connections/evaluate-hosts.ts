@@ -1,4 +1,4 @@
-import { firstLines, formatNames, groupRemarks } from '../../../runtime/name-ranges.ts'
+import { firstLines, formatNames, groupRemarks, shorten } from '../../../runtime/name-ranges.ts'
 import { isOrAre } from '../../../runtime/pluralize.ts'
 import { HOST_PEERS, type NodeProbe } from '../probes/node-script.ts'
 import { answers, type NodeAnswer } from '../probes/query-nodes.ts'
@@ -41,7 +41,7 @@ export function evaluateHosts(nodes: readonly NodeAnswer<NodeProbe>[], network: 
       )
     return fail(
       'pairs-unreached',
-      `${describeCause(unreached, network)}${reached} of ${pairs} pairs reached; ${shorten(routes.map(arrow))}`,
+      `${describeCause(unreached, network)}${reached} of ${pairs} pairs reached; ${shorten(routes.map(arrow), SHOWN)}`,
       remedyFor(unreached, nodes, network),
       { ...more, cause: 'pod' },
     )
@@ -92,6 +92,3 @@ const targetsAmong =
 const arrow = ({ names, what }: { names: string; what: string }) => `${names} → ${what}`
 
 const SHOWN = 6
-
-const shorten = (routes: readonly string[]) =>
-  routes.slice(0, SHOWN).join('; ') + (routes.length > SHOWN ? ` and ${routes.length - SHOWN} more` : '')

@@ -2,14 +2,14 @@ import { compact } from '../../../runtime/compact.ts'
 import { distinct } from '../../../runtime/distinct.ts'
 import { firstLines, formatNames, groupRemarks, shorten } from '../../../runtime/name-ranges.ts'
 import { pluralize } from '../../../runtime/pluralize.ts'
-import { describePath, type Path } from '../../report/paths.ts'
+import { describePath, PATH_NAMES, type Path } from '../../report/paths.ts'
+import type { Finding } from '../../report/report.ts'
 import { evaluatePods } from '../pods.ts'
 import { answers } from '../probes/query-nodes.ts'
 import { describeMissing } from '../test-pods/test-pods.ts'
 import { fail, noAnswer, pass, type Verdict, warn } from '../verdict/check.ts'
 import { diagnosePaths } from './diagnose-paths.ts'
 import { type PathFailure, POD_PEERS } from './path-scripts.ts'
-import { pathTable } from './path-table.ts'
 import { type Denials, policiesAgainst } from './policy-drops.ts'
 import { isBalanced, rootFailures } from './root-failures.ts'
 import { failuresOf, type TriedPaths } from './try-paths.ts'
@@ -189,4 +189,31 @@ function unreachedOf(roots: readonly PathFailure[]): Unreached[] {
     routes.set(`${from} ${why}`, { from, to: names, count: names.length, path: 'pod', why })
   }
   return [...routes.values()]
+}
+
+type Rows = NonNullable<Finding['paths']>
+
+/** The result of each path from each node. Nodes with the same results share a row. */
+function pathTable(
+  { pods, results }: TriedPaths,
+  failures: readonly (PathFailure & { deniedBy: string })[],
+): Rows {
+  const states = new Map<string, 'passed' | 'failed' | 'denied'>()
+  for (const { node, answer } of answers(results))
+    for (const path of answer.tried) states.set(`${node.name} ${path}`, 'passed')
+  for (const { from, path, deniedBy } of failures)
+    if (states.get(`${from} ${path}`) !== 'failed')
+      states.set(`${from} ${path}`, deniedBy ? 'denied' : 'failed')
+  const rows = new Map<string, Rows[number]>()
+  for (const name of [
+    ...pods.running.map(({ node }) => node.name),
+    ...pods.missing.flatMap(({ nodes }) => nodes),
+  ]) {
+    const having = (state: string) => PATH_NAMES.filter((path) => states.get(`${name} ${path}`) === state)
+    const result = { passed: having('passed'), failed: having('failed'), denied: having('denied') }
+    const row: Rows[number] = rows.get(JSON.stringify(result)) ?? { nodes: [], ...result }
+    row.nodes.push(name)
+    rows.set(JSON.stringify(result), row)
+  }
+  return [...rows.values()]
 }

@@ -23,6 +23,7 @@ export function checkContextOf(context: Context, wanted?: MachineCounts): CheckC
       const stored = await readSettings(context.aws.ssm, spec.clusterName).catch(() => undefined)
       return stored === undefined ? undefined : parseSettings(stored)
     },
+    backupTo: spec.backupTo,
     isBackupKeyLost: () => isKeyLost(context).catch(() => false),
     wanted,
     runner,

@@ -24,6 +24,8 @@ export interface CheckContext {
   readonly wireguard: boolean
   /** The network settings that the cluster was last set up with; undefined if unknown, as for a cluster that another tool created. */
   links?(): Promise<{ readonly mesh?: unknown; readonly wireguard?: unknown } | undefined>
+  /** Where the settings say that backups go. */
+  readonly backupTo?: string | undefined
   /** Whether the servers take backups that a restore would refuse. False if the role may not read the key. */
   isBackupKeyLost?(): Promise<boolean>
   /** How many machines there should be, if this run knows it. Otherwise their tags are used. */

@@ -39,6 +39,8 @@ interface Details
   > {
   /** What was found, in one sentence. */
   readonly detail: string
+  /** Shown below `detail`, one per line. */
+  readonly facts?: readonly string[]
   /** The facts behind it, one per line. */
   readonly evidence?: readonly string[]
   readonly figures?: readonly Figure[]

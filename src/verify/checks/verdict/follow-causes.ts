@@ -36,7 +36,7 @@ export function followCauses(results: readonly CheckResult[]): Explained[] {
     const because = `follows from ${follows.join(' and ')}`
     // A missing answer adds nothing to the deeper failure, so it moves to the evidence.
     const verdict = isUndecided(result.verdict)
-      ? { detail: because, evidence: [detail, ...evidence] }
+      ? { detail: because, undecided: true as const, evidence: [detail, ...evidence] }
       : { detail: `${because}: ${detail}`, evidence }
     return { ...result, follows, verdict: { status: 'skip', ...verdict, notes } }
   })

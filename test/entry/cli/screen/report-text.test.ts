@@ -87,8 +87,8 @@ test('checks that only lack an answer because of another one share a line', () =
   const because = { ...finding, kind: 'check', status: 'skip', follows: ['machines'] } as const
   const findings = [
     { ...because, name: 'etcd', detail: 'follows from machines: quorum lost' },
-    { ...because, name: 'leases', detail: 'follows from machines' },
-    { ...because, name: 'nodes', detail: 'follows from machines' },
+    { ...because, name: 'leases', detail: 'follows from machines', undecided: true },
+    { ...because, name: 'nodes', detail: 'follows from machines', undecided: true },
   ]
   const text = stripVTControlCharacters(reportText({ ...report, findings }, 80))
   expect(text).toContain(
@@ -116,4 +116,12 @@ test('nothing but names of machines is wider than the terminal', () => {
   const text = stripVTControlCharacters(reportText({ ...report, cluster, findings: [drill] }, 60))
   const [above] = text.split('  Topology')
   expect(above.split('\n').filter((line) => line.length > 60)).toEqual([])
+})
+
+test('a drill has its verdict in one line, and then a line for each fact', () => {
+  const findings = [
+    { ...finding, name: 'drill', summary: 'survived', facts: ['Lost: a', 'Not hit: b'], remedy: 'Add one.' },
+  ]
+  const text = stripVTControlCharacters(reportText({ ...report, findings }, 80))
+  expect(text).toMatch(/drill {2}survived\n {11}- Lost: a\n {11}- Not hit: b\n {11}→ Add one\./)
 })

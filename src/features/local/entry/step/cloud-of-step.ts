@@ -5,23 +5,15 @@ import { readRequest } from '../../../../context/read-spec.ts'
 import type { SelectedCluster } from '../../../../entry/actions/job-cluster.ts'
 import { useAccount } from '../../../../platform/aws/account.ts'
 import { readJobClusters, updateJobCluster } from '../../../../platform/github/job-clusters.ts'
+import { type JobCloud, jobFiles, states } from '../../../../platform/github/job-files.ts'
 import { normalText } from '../../../../runtime/decode-text.ts'
 import type { ActionDefinition, Kit } from '../../../../runtime/define-action.ts'
 import { UserError } from '../../../../runtime/errors.ts'
 import { DETAIL } from '../../../../runtime/events.ts'
 import { inputValue, NOT_GIVEN, type Parsed, parseInputs } from '../../../../runtime/inputs.ts'
 import { cloudInput, localDefaults, localFaults, unreachableMirrors } from '../../decisions/local-settings.ts'
-import { enterJobCloud, type JobCloud, readJobCloud, writeJobCloud } from '../../platform/job-cloud.ts'
+import { enterJobCloud, writeJobCloud } from '../../platform/job-cloud.ts'
 import { accountOf, programOfCloud, startDetachedCloud } from '../detached-cloud.ts'
-
-/** Keys of a step's state: the cloud that it has used, the process that it has started, and whether its cluster came up. */
-export const [USED, STARTED, SUCCEEDED] = ['local-cloud', 'local-cloud-process', 'local-cloud-succeeded']
-
-/** Key of a step's state: the runner's settings before the local cloud started. */
-export const HOST_BEFORE = 'local-cloud-host'
-
-/** Key of a step's state: when it started the local cloud, in ms. */
-export const STARTED_AT = 'local-cloud-start'
 
 /** Shortens the local cloud's simulated AWS delays, which only matter when testing programs against it. */
 const SPEED = 100
@@ -43,7 +35,7 @@ export function chooseCloud(
   // Also where it is not declared: GitHub would only warn, and the step would change the job's AWS account.
   const asked = normalText(inputValue('cloud', kit.env)).trim()
   if (!('cloud' in inputs.shape)) parseInputs(z.object(cloudInput), { cloud: asked })
-  if (asked === 'local' && !readJobCloud(kit.env)) {
+  if (asked === 'local' && !jobFiles.localCloud.read(kit.env)) {
     if (withoutName !== 'create')
       throw new UserError(
         'cloud: local is set, but no earlier step of this job has started a cluster with it',
@@ -60,7 +52,7 @@ export function chooseCloud(
   const cloud = enterJobCloud(kit.env)
   if (!cloud) return 'aws'
   if (asked === 'aws') throw bothClouds('has a local cloud')
-  kit.state.save(USED, JSON.stringify(cloud))
+  states.usedCloud.save(kit, cloud)
   kit.log.info('this job has a local cloud, so this step does not use AWS')
   return 'local'
 }
@@ -108,8 +100,7 @@ export async function startJobCloud<Inputs extends Parsed>(
   const { awsRegion: region, rke2Version: rke2 } = spec
   const planned = await (await import('../plan-local-cloud.ts')).planLocalCloud(spec, kit.signal)
   kit.log.scoped('local-cloud').info(`preparing RKE2 ${rke2} on this runner`)
-  kit.state.save(STARTED_AT, String(kit.clock.now()))
-  kit.state.save(HOST_BEFORE, JSON.stringify(readHostSettings()))
+  const before = { startedAt: kit.clock.now(), host: readHostSettings() }
   const { ready, process: started } = await startDetachedCloud(
     {
       program: programOfCloud(),
@@ -126,12 +117,12 @@ export async function startJobCloud<Inputs extends Parsed>(
       // The runner deletes this directory after the job.
       env: { XDG_CACHE_HOME: join(kit.tempDirectory, 'cache'), ...kit.env },
       withinSeconds: START_SECONDS,
-      onSpawn: (child) => kit.state.save(STARTED, JSON.stringify(child)),
+      onSpawn: (launcher) => states.startedCloud.save(kit, { launcher, ...before }),
     },
     { ...kit, log: kit.log.scoped('local-cloud') },
   )
   const cloud: JobCloud = { process: started, account: accountOf(ready, { sources, endsWithJob: true }) }
-  kit.state.save(USED, JSON.stringify(cloud))
+  states.usedCloud.save(kit, cloud)
   writeJobCloud(kit.env, cloud)
   updateJobCluster(kit.env, spec.clusterName, { region: ready.region })
   useAccount(cloud.account)

@@ -8,21 +8,13 @@ import {
   readHostSettings,
 } from '../../../../../local-cloud/client.ts'
 import { useAccount } from '../../../../platform/aws/account.ts'
-import { hasClusterFailed } from '../../../../platform/github/cluster-failure.ts'
-import {
-  type BackgroundProcess,
-  backgroundProcess,
-  isRunning,
-  lastLinesOf,
-} from '../../../../runtime/background-process.ts'
+import { jobFiles, states } from '../../../../platform/github/job-files.ts'
+import { type BackgroundProcess, isRunning, lastLinesOf } from '../../../../runtime/background-process.ts'
 import type { ActionDefinition, EndedStep, Kit } from '../../../../runtime/define-action.ts'
 import { JobFailure } from '../../../../runtime/errors.ts'
-import { required } from '../../../../runtime/required.ts'
 import { waitFor } from '../../../../runtime/wait-for.ts'
-import { jobCloud } from '../../platform/job-cloud.ts'
 import { programOfCloud } from '../detached-cloud.ts'
 import { describeDenials } from './apparmor-denials.ts'
-import { HOST_BEFORE, STARTED, STARTED_AT, SUCCEEDED, USED } from './cloud-of-step.ts'
 
 const run = promisify(execFile)
 
@@ -38,9 +30,8 @@ export async function endOnCloud(
   kit: Kit<string>,
   step: EndedStep,
 ): Promise<void> {
-  const [used, started] = [kit.state.get(USED), kit.state.get(STARTED)]
-  if (!used && !started) return post(kit, step)
-  const cloud = used ? jobCloud.parse(JSON.parse(used)) : undefined
+  const [cloud, started] = [states.usedCloud.get(kit), states.startedCloud.get(kit)]
+  if (!cloud && !started) return post(kit, step)
   let hasFailed = true
   try {
     if (!cloud) return
@@ -51,13 +42,13 @@ export async function endOnCloud(
     useAccount(cloud.account)
     await post(kit, step)
     // After a failed test on a healthy cluster, facts about the runner would only bury the cause.
-    hasFailed = !kit.state.get(SUCCEEDED) || hasClusterFailed(kit.env)
+    hasFailed = !states.hasClusterStarted.get(kit) || jobFiles.clusterFailed.isSet(kit.env)
   } finally {
     if (started) {
-      const launcher = backgroundProcess.parse(JSON.parse(started))
+      const { launcher, startedAt, host } = started
       if (hasFailed) await describeHost(launcher, kit)
-      else if (kit.env['INPUT_JOB-STATUS'] === 'failure') await reportDenials(kit)
-      await stopCloud(launcher, kit)
+      else if (kit.env['INPUT_JOB-STATUS'] === 'failure') await reportDenials(startedAt, kit)
+      await stopCloud(launcher, host, kit)
     }
   }
 }
@@ -86,13 +77,13 @@ async function describeHost(launcher: BackgroundProcess, kit: Kit): Promise<void
     log.info(`${what}:\n${(await outputOf(command)) || '(can’t be read)'}`)
 }
 
-async function reportDenials({ log, state }: Kit<string>): Promise<void> {
+async function reportDenials(since: number, { log }: Kit<string>): Promise<void> {
   const denials = await outputOf(`${KERNEL_LOG} | grep 'apparmor="DENIED"' | tail -n 1000`)
-  for (const line of describeDenials(denials, Number(state.get(STARTED_AT)))) log.warning(line)
+  for (const line of describeDenials(denials, since)) log.warning(line)
 }
 
 /** The local cloud restores the host by itself, also after a kill. `clean` does so if its helper processes were killed too. */
-async function stopCloud(launcher: BackgroundProcess, { clock, log, state }: Kit<string>): Promise<void> {
+async function stopCloud(launcher: BackgroundProcess, host: unknown, { clock, log }: Kit): Promise<void> {
   if (isRunning(launcher)) process.kill(launcher.pid, 'SIGTERM')
   try {
     await waitFor({
@@ -114,6 +105,6 @@ async function stopCloud(launcher: BackgroundProcess, { clock, log, state }: Kit
   }
   const left = hostResidue(launcher.pid, DISK_BASE, { hasUplink: true })
   if (left.length) return log.warning(`the local cloud left these on this runner: ${left.join(', ')}`)
-  const before = hostSettings.parse(JSON.parse(required(state.get(HOST_BEFORE), `the state ${HOST_BEFORE}`)))
+  const before = hostSettings.parse(host)
   log.info(describeCleanup('this runner', { before, after: readHostSettings(), hasUplink: true }))
 }

@@ -1,0 +1,117 @@
+import { expect, test } from '@jest/globals'
+import { after, ONE, running, start } from '../running.ts'
+
+const FIVE = 'provision-nodes+bootstrap-first-server+join-servers+join-agents+install-cilium'
+const REST = FIVE.replace('provision-nodes+', '')
+const provisioned = () => after('uses provision-nodes shop --agents 1')
+
+test('a late ttl is not stored, and the step names provision-nodes', async () => {
+  const { ok, account } = await provisioned()
+  const { text } = await ok("uses bootstrap-first-server shop --config '{ttl: 30d, protect: true}'")
+  expect(text).toMatch(/::warning.*Give ttl, protect to provision-nodes/)
+  expect(text).not.toContain('new setting')
+  expect(JSON.parse(account.readParameter('/rke2-action/settings.shop/1')).ttl).toBe('240m')
+})
+
+test('before a node has started, an input replaces config without an unfinished change', async () => {
+  const { ok, machines } = await start()
+  const { text } = await ok(
+    `uses ${FIVE} shop ${ONE} --config '{rke2-config: {debug: false}, agent-labels: a=1}' --bootstrap-first-server:rke2-config 'debug: true' --join-agents:agent-labels a=2`,
+  )
+  expect(text).not.toContain('::warning')
+  expect(machines()[0].config).toMatchObject({ debug: true, 'node-label': ['a=2'] })
+})
+
+test('a range on bootstrap-first-server is checked against the VPC, and a running cluster keeps its own', async () => {
+  const { ok, refused, machines } = await provisioned()
+  await refused('uses bootstrap-first-server shop --cluster-cidr 172.31.0.0/16', 'cidr-overlap')
+  await ok('uses bootstrap-first-server shop')
+  const { text } = await ok('uses bootstrap-first-server+join-servers shop --cluster-cidr 10.142.0.0/16')
+  expect(text).toContain('only applies to a new cluster')
+  expect(machines().at(-1).config['cluster-cidr']).toBe('10.42.0.0/16')
+})
+
+test('an image may be built after provision-nodes, or after install-cilium', async () => {
+  const { ok, directory, machines } = await start()
+  const config = `--all:config 'images: ${directory}/first.tar'`
+  expect((await ok(`uses ${FIVE} shop ${ONE} ${config}`)).text).toMatch(/::warning.*first.tar.*load-images/)
+  await ok("uses install-cilium shop --config '{ images: ./first.tar }'")
+  expect(machines().map(({ image }) => Boolean(image))).toEqual([true, true])
+})
+
+test('the reusable workflows refuse a missing image before anything is created', async () => {
+  await (await start()).refused("uses check-inputs --config 'images: missing.tar'", 'file-missing')
+})
+
+test.each([
+  ['all', undefined],
+  ['bootstrap-first-server', expect.stringContaining('shop')],
+])('with api-access on %s, the job’s own KUBECONFIG becomes %p', async (step, expected) => {
+  const { ok } = await provisioned()
+  const { variables, outputs } = await ok(
+    `uses ${REST} shop --env:KUBECONFIG /own --${step}:config 'api-access: balancer'`,
+  )
+  expect([variables.KUBECONFIG, outputs['kubeconfig-path']]).toEqual([
+    expected,
+    expect.stringContaining('shop'),
+  ])
+})
+
+test('without install-cilium, snapshots notices that backups were never set up', async () => {
+  const { ok } = await start()
+  await ok(`uses ${FIVE.replace('+install-cilium', '')} shop ${ONE} --config 'backup-to: s3://acme'`)
+  expect((await ok('uses verify-ha shop --checks snapshots')).text).toMatch(
+    /::warning.*no server is set up for backups/,
+  )
+  await ok('backup shop')
+  expect((await ok('uses verify-ha shop --checks snapshots')).text).not.toContain('set up for backups')
+})
+
+test('join-agents fails for a mistyped name', async () => {
+  expect((await (await running()).run('uses join-agents shpo')).exitCode).toBe(1)
+})
+
+test('install-cilium before the joins names them', async () => {
+  const { ok, refused } = await provisioned()
+  await ok('uses bootstrap-first-server shop')
+  await refused('uses install-cilium shop', 'nodes-not-joined', 'join-servers, then join-agents')
+})
+
+test('a mode that an earlier release has stored as 644 is no change', async () => {
+  const { ok } = await running(`${ONE} --rke2-config 'write-kubeconfig-mode: "644"'`)
+  const { text } = await ok(`uses ${FIVE} shop --all:config 'rke2-config: {write-kubeconfig-mode: 0644}'`)
+  expect(text).not.toMatch(/::warning|new setting/)
+})
+
+test('verify-ha after the root action restarts the recorders after a drill, and takes the same config in silence', async () => {
+  const { ok } = await start()
+  const { calls, text } = await ok(
+    "uses cluster+verify-ha shop --agents 1 --cluster:checks api --all:config 'join: serial' --verify-ha:drills lose-one-server",
+  )
+  expect(calls.lastIndexOf('SendCommand record-workloads')).toBeGreaterThan(calls.indexOf('StartInstances'))
+  expect(text).not.toContain('can’t apply')
+})
+
+test('no command joins a provisioned machine with defaults for what an earlier release did not store', async () => {
+  const { ok, refused, machines } = await start({ from: '20440be9-small' })
+  await ok('uses provision-nodes shop --agents 2')
+  for (const line of ['scale shop --dry-run', 'up shop', 'uses join-agents shop'])
+    await refused(line, 'settings-unknown')
+  await ok(
+    "uses join-agents shop --agent-labels team=web --rke2-config '{kubelet-arg: [max-pods=200], debug: true}'",
+  )
+  expect(machines()[1].config['node-label']).toEqual(['team=web'])
+})
+
+test('a shared config does not undo a range that an input of provision-nodes has overridden', async () => {
+  const { ok, machines } = await start()
+  await ok(`uses ${FIVE} shop ${ONE} --cluster-cidr 10.152.0.0/16 --all:config 'cluster-cidr: 10.142.0.0/16'`)
+  expect(machines().at(-1).config['cluster-cidr']).toBe('10.152.0.0/16')
+})
+
+test('another value on a later step warns, also if the cluster does not store the setting', async () => {
+  const { text } = await (await start()).ok(
+    `uses ${FIVE} shop ${ONE} --logs-of shop --join-agents:config 'logs-of: data'`,
+  )
+  expect(text).toContain('Give logs-of to provision-nodes')
+})
