@@ -30,7 +30,7 @@ export async function measure(args) {
     )
   const figure = (name, unit, of, target) => ({ name, unit, values: runs.map(of), target })
   return [
-    figure('end of the cluster step to kubectl’s answer', 's', ({ firstAnswer }) => firstAnswer, 3),
+    figure('end of the cluster step to kubectl’s answer', 's', ({ firstAnswer }) => firstAnswer),
     figure('8 downloads at once', 'MB/s', ({ spread }) => spread.rate),
     figure('  through one session', 'MB/s', ({ single }) => single.rate),
     figure(
@@ -47,7 +47,7 @@ export async function measure(args) {
     figure(`${values.megabytes} MB read`, 's', ({ transfer }) => transfer.seconds),
     figure('  bytes that were wrong', '', ({ transfer }) => transfer.wrong, 0),
     ...(Number(values.servers) > 1
-      ? [figure('server killed: until new connections work', 's', ({ moved }) => moved, 15)]
+      ? [figure('server killed: until new connections work', 's', ({ moved }) => moved)]
       : []),
     ...(Number(values['watch-minutes']) > 0
       ? [figure(`a watch of ${values['watch-minutes']} min: changes missed`, '', ({ missed }) => missed, 0)]

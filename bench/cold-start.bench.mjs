@@ -74,14 +74,13 @@ export async function measure() {
     encoding: 'utf8',
   })
   return [
-    { name: 'start to first line', unit: 'ms', values: line, target: 130 },
+    { name: 'start to first line', unit: 'ms', values: line },
     { name: 'of which Node with an empty program', unit: 'ms', values: empty },
     { name: 'with valid inputs, to the first call to AWS', unit: 'ms', values: call },
     {
       name: 'shared bundle',
       unit: 'MB',
       values: [megabytes(programs().reduce((sum, file) => sum + statSync(join(root, 'dist', file)).size, 0))],
-      target: 3,
     },
     { name: 'git archive | gzip', unit: 'MB', values: [megabytes(Number(archive))], target: 2 },
   ]

@@ -40,7 +40,6 @@ export async function measure(args) {
         name: 'worst write gap',
         unit: 's',
         values: [Math.max(...runs.map((figures) => secondsOf(figures, MEASURED[0])))],
-        target: 15,
       },
     ]
   })

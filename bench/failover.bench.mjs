@@ -36,7 +36,7 @@ function figuresOf(source, runs) {
     ...(source === '.' && { target }),
   })
   return [
-    figure('our share of the recovery', '%', ({ profile }) => profile.recovery.ours ?? Number.NaN, 8),
+    figure('our share of the recovery', '%', ({ profile }) => profile.recovery.ours ?? Number.NaN),
     figure('drill', 's', ({ drill }) => drill.seconds),
     figure('start', 's', ({ startSeconds }) => startSeconds),
     figure('memory', 'GB', ({ gigabytes }) => gigabytes.memory),

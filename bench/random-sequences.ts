@@ -17,9 +17,10 @@ function sampleOf(covered: ReadonlyMap<number, ReadonlySet<string>>, missing = O
 function printSummary(
   broken: ReadonlyMap<string, number[]>,
   covered: ReadonlyMap<number, Set<string>>,
+  finished: ReadonlySet<string>,
 ): void {
   for (const [rule, some] of broken) console.error(`✗ ${rule}: seeds ${some.join(', ')}`)
-  const missing = OPERATIONS.filter((one) => ![...covered.values()].some((names) => names.has(one)))
+  const missing = OPERATIONS.filter((one) => !finished.has(one))
   if (covered.size > SAMPLE.length)
     console.error(
       missing.length ? `never finished: ${missing.join(', ')}` : `a sample: ${sampleOf(covered).join(', ')}`,
@@ -35,12 +36,14 @@ export async function playSeeds(
   const [seconds, steps]: [number[], number[]] = [[], []]
   const broken = new Map<string, number[]>()
   const covered = new Map<number, Set<string>>()
+  const finished: string[] = []
   for (const seed of seeds) {
     const started = performance.now()
     const outcome = await checkSequence(sequenceOf(seed), program)
     seconds.push((performance.now() - started) / 1000)
     steps.push(outcome.transcript.length)
     if (steps.length % 50 === 0) console.error(`${steps.length} of ${seeds.length}`)
+    finished.push(...(outcome.finished ?? []))
     const rules = [...new Set(outcome.violations.map(([rule]) => rule))]
     // The sample of `npm test -- sequences` can't count on Git's history.
     if (!rules.length && !sequenceOf(seed).steps.some((step) => 'pinned' in step))
@@ -52,6 +55,6 @@ export async function playSeeds(
         `\n${describeFailure(seed, shrinks ? await shrink(seed, isNew, program) : outcome, lines)}`,
       )
   }
-  printSummary(broken, covered)
+  printSummary(broken, covered, new Set(finished))
   return { seconds, steps, failed: new Set([...broken.values()].flat()).size }
 }

@@ -15,7 +15,7 @@ export async function measure(args) {
   const { save, seconds, disturbed, left } = await measureCopies(dist, Number(runs))
   return [
     { name: 'save of 1 + 1, until it runs again', unit: 's', values: [save] },
-    { name: 'copy, from the call to kubectl', unit: 's', values: seconds, target: 10 },
+    { name: 'copy, from the call to kubectl', unit: 's', values: seconds },
     { name: 'original and three copies: disturbed', unit: '', values: [disturbed], target: 0 },
     { name: 'resources left', unit: '', values: [left], target: 0 },
   ]

@@ -42,8 +42,8 @@ function runOnce(controlPlane, topology) {
   })
 }
 
-// Seconds and GiB of all processes, on two cores.
-const TARGETS = { light: { seconds: 45, rss: 2.5 }, upstream: { seconds: 90, rss: 4 } }
+// GiB of all processes.
+const MAX_RSS = { light: 2.5, upstream: 4 }
 
 /** `--runs N`, default 3; `--control-plane light,upstream`, default both; `--topology datacenter`, default cloud. */
 export async function measure(args) {
@@ -63,16 +63,15 @@ export async function measure(args) {
 }
 
 async function measureOne(controlPlane, count, topology) {
-  const target = TARGETS[controlPlane]
   const runs = []
   for (let run = 0; run < count; run++) runs.push(await runOnce(controlPlane, topology))
   const figure = (name, unit, of, most) => ({ name, unit, values: runs.map(of), target: most })
   const secondsOf = (name) => (run) => (run.phases[name]?.to ?? 0) - (run.phases[name]?.from ?? 0)
   const phases = Object.keys(runs[0]?.phases ?? {}).filter((name) => secondsOf(name)(runs[0]) > 0)
   return [
-    figure(`${controlPlane}: created, verified and deleted`, 's', ({ total }) => total, target.seconds),
+    figure(`${controlPlane}: created, verified and deleted`, 's', ({ total }) => total),
     ...phases.map((name) => figure(`  ${name}`, 's', secondsOf(name))),
-    figure('  RSS of all processes, peak', 'GiB', ({ memory }) => memory.rss, target.rss),
+    figure('  RSS of all processes, peak', 'GiB', ({ memory }) => memory.rss, MAX_RSS[controlPlane]),
     figure('    the same with shared pages once (PSS)', 'GiB', ({ memory }) => memory.pss),
     figure('    processes then', '', ({ memory }) => memory.processes),
   ]

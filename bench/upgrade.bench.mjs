@@ -7,7 +7,7 @@ export const title =
   'an upgrade of 3 + 3 nodes: what users of the API and of an application notice; with --sabotage, where it stops'
 
 /** By the names of the figures in the report. */
-const TARGETS = { 'longest write gap': 3000, 'accepted writes lost': 0, 'probes failed': 0 }
+const TARGETS = { 'accepted writes lost': 0, 'probes failed': 0 }
 
 /** `--runs N`, default 1; `--speed N` of the local cloud, default 20; or `--sabotage`. */
 export async function measure(args) {

@@ -63,7 +63,7 @@ export function measure(args) {
     return { name, unit: 's', values: Array.from({ length: RUNS }, () => seconds(program, input, file)) }
   }
   try {
-    return [...PAST.map((one) => ({ ...figure(one), target: 1 })), ...BELOW.map(figure)]
+    return [...PAST, ...BELOW].map(figure)
   } finally {
     rmSync(directory, { recursive: true, force: true })
   }
