@@ -10,7 +10,7 @@ inputs:
     description: "aws or local. local runs real RKE2 on this runner until the job ends, without AWS. It requires Linux and sudo, and defaults to one server, no agents, profile: local and no WireGuard. Default: aws, unless an earlier step chose local."
     required: false
   cluster-name:
-    description: Name of the cluster, and the tag on all its resources. Without a name, a GitHub job gets a temporary cluster, which its later steps use.
+    description: Name of the cluster, and the tag on all its resources. In a GitHub job, the root action and provision-nodes create a temporary cluster without it, and later steps use that one.
     required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."
@@ -127,7 +127,7 @@ inputs:
     description: 'URL that returns this machine’s public IPv4 address, for "runner". Default: https://checkip.amazonaws.com.'
     required: false
   tls-san:
-    description: Extra names and addresses for the API certificate, besides the load balancer’s.
+    description: Extra names and addresses for the API certificate, besides the load balancer’s. At most 30 kB.
     required: false
   vpc-id:
     description: "VPC to use. Default: the VPC of subnet-ids, or the region’s default VPC."

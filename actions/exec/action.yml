@@ -7,7 +7,7 @@ branding:
   color: blue
 inputs:
   cluster-name:
-    description: Name of the cluster, and the tag on all its resources. Without a name, a GitHub job gets a temporary cluster, which its later steps use.
+    description: Name of the cluster, and the tag on all its resources. In a GitHub job, the root action and provision-nodes create a temporary cluster without it, and later steps use that one.
     required: false
   on:
     description: "Nodes to run on, separated by commas: all, servers, agents, a node group, or names such as demo-agent-1 or agent-1."

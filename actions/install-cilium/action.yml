@@ -7,7 +7,7 @@ branding:
   color: blue
 inputs:
   cluster-name:
-    description: Name of the cluster, and the tag on all its resources. Without a name, a GitHub job gets a temporary cluster, which its later steps use.
+    description: Name of the cluster, and the tag on all its resources. In a GitHub job, the root action and provision-nodes create a temporary cluster without it, and later steps use that one.
     required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."
@@ -47,7 +47,7 @@ outputs:
   expires-at:
     description: The cluster’s expiry in UTC, such as 2026-11-21T19:00:00Z. Year 9999 if protected.
   kubeconfig-path:
-    description: "Path of the admin kubeconfig, if provision-nodes in this job had cloud: local, or api-access in config. Then KUBECONFIG is set too."
+    description: "Path of the admin kubeconfig, with cloud: local, or if a step of this job had api-access in config. Then KUBECONFIG is set too."
   failure:
     description: "If the step fails: the action’s name and the cause in one line, for a commit status."
 runs:

@@ -1,13 +1,13 @@
 # Generated from src/ by `npm run bundle`. Edit the zod schema of the action instead.
 name: Join RKE2 agents
-description: Joins all agents together and sets their role label. Can run while servers are still joining.
+description: Joins all agents together and sets their role label.
 author: rke2-action
 branding:
   icon: users
   color: blue
 inputs:
   cluster-name:
-    description: Name of the cluster, and the tag on all its resources. Without a name, a GitHub job gets a temporary cluster, which its later steps use.
+    description: Name of the cluster, and the tag on all its resources. In a GitHub job, the root action and provision-nodes create a temporary cluster without it, and later steps use that one.
     required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."

@@ -7,7 +7,7 @@ branding:
   color: blue
 inputs:
   cluster-name:
-    description: Name of the cluster, and the tag on all its resources. Without a name, a GitHub job gets a temporary cluster, which its later steps use.
+    description: Name of the cluster, and the tag on all its resources. In a GitHub job, the root action and provision-nodes create a temporary cluster without it, and later steps use that one.
     required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."
@@ -31,7 +31,7 @@ inputs:
     description: "Timeout for each wait. A phase may have several. Default: 20m."
     required: false
   tls-san:
-    description: Extra names and addresses for the API certificate, besides the load balancer’s.
+    description: Extra names and addresses for the API certificate, besides the load balancer’s. At most 30 kB.
     required: false
   network:
     description: "Timeouts of etcd and Kubernetes. lan: RKE2’s defaults. wan: for several sites. edge: nodes may be offline for a minute. Default: edge with topology: edge, otherwise lan."

@@ -7,7 +7,7 @@ branding:
   color: blue
 inputs:
   cluster-name:
-    description: Name of the cluster, and the tag on all its resources. Without a name, a GitHub job gets a temporary cluster, which its later steps use.
+    description: Name of the cluster, and the tag on all its resources. In a GitHub job, the root action and provision-nodes create a temporary cluster without it, and later steps use that one.
     required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."
