@@ -51,7 +51,7 @@ export const REFUSALS = {
 }
 
 /** A `serve` for an API that answers as the fake kubectl does. */
-export const SERVE_BY_KUBECTL = `if body=$(kubectl --kubeconfig - --request-timeout=0 get --raw "\${1#6443}" 2>&1); then echo 200 "$body"
+const SERVE_BY_KUBECTL = `if body=$(kubectl --kubeconfig - --request-timeout=0 get --raw "\${1#6443}" 2>&1); then echo 200 "$body"
 else case $body in *NotFound*) echo 404 {} ;; *) echo 503 "{\\"message\\": \\"$body\\"}" ;; esac; fi`
 
 export const createServer = (fakes: Readonly<Record<string, string>>) =>
