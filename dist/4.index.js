@@ -2103,7 +2103,9 @@ def _seconds(limit: Limit) -> float:
 
 def _refusal(status: kube.Object, code: int) -> kube.KubeError:
     reason = str({404: 'NotFound', 410: 'Gone'}.get(code) or status.get('reason') or code)
-    return kube.KubeError(f'Error from server ({reason}): {status.get("message", "")}'[:400].rstrip(': '), reason)
+    return kube.KubeError(
+        f'Error from server ({reason}): {status.get("message", "")}'[:400].rstrip(': '), reason
+    )
 
 
 @contextmanager

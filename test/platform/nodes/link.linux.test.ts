@@ -46,7 +46,7 @@ node.answer({'length': len(node.setting('TEXT')), 'text': open('/var/log/text').
 })
 
 test('a traceback has the lines of the sources', () => {
-  const { code, stdout } = run(pythonProgram("from lib import kube\n\nkube.get('/')"), {
+  const { code, stdout } = run(pythonProgram("from lib import kube\n\nkube.kubectl('/')"), {
     kubectl: 'echo first >&2; echo refused >&2; exit 1',
   })
   expect(code).toBe(1)

@@ -8,6 +8,7 @@ import { CONNECTIVITY_TEST_RUNS } from '../../../src/verify/checks/test-runs/con
 import { evaluateConnectivityTest } from '../../../src/verify/checks/test-runs/evaluate-connectivity-test.ts'
 import { pollScript, stopScript } from '../../../src/verify/checks/test-runs/test-run-scripts.ts'
 import { applyKnownFailures } from '../../../src/verify/checks/verdict/known-failures.ts'
+import { createServer } from '../../platform/nodes/scripts/serving-machine.ts'
 import { ended, podApi } from './pod-api.ts'
 import { runScript } from './run-script.ts'
 
@@ -58,7 +59,7 @@ test('all tests pass', async () => {
   expect(answer.cleaned).toBe(true)
 })
 
-test('before the first test, a pod that it waits for is named', async () => {
+test('before the first test, a pod that it waits for is named', () => {
   const state = { waiting: { reason: 'ImagePullBackOff' } }
   const client = {
     metadata: { name: 'client-1' },
@@ -70,7 +71,8 @@ test('before the first test, a pod that it waits for is named', async () => {
     ...podApi(SMOKE, ended('Failed', 1), { log: 'timeout reached waiting for deployment client' }),
     kubectl,
   }
-  const { answer } = await runScript(pollScript(SMOKE, 0), programs)
+  const script = pollScript(SMOKE, 0)
+  const answer = script.answer.parse(createServer(programs).run(script).answer)
   expect(evaluateConnectivityTest(answer, SMOKE).evidence[0]).toBe('client-1 on a: ImagePullBackOff')
 })
 
