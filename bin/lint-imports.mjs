@@ -58,7 +58,6 @@ const DESTRUCTIVE = {
 const TIDY_UP = [
   'adapt-copy.sh', // The original's backups, on the disk of its copy.
   'check-balancer.sh',
-  'check-cluster.sh',
   'check-mesh.sh',
   'check-node.sh',
   'check-tests-poll.sh',

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto'
 import { describeSteps, isLate, stepOf } from '../decisions/settings/chain-steps.ts'
 import { unappliedChange } from '../decisions/settings/desired-settings.ts'
-import type { KnownSettings } from '../decisions/settings/kept-settings.ts'
-import { readJobClusters, updateJobCluster } from '../platform/github/job-clusters.ts'
+import { knownOf, pick } from '../decisions/settings/kept-settings.ts'
 import type { Chain, JobCluster } from '../platform/github/job-files.ts'
+import { readJobClusters, updateJobCluster } from '../platform/github/job-records.ts'
 import type { Env } from '../platform/github/job-store.ts'
 import type { Kit } from '../runtime/define-action.ts'
 import { distinct } from '../runtime/distinct.ts'
@@ -57,7 +57,10 @@ export function passOnSettings(
       ...(chain ?? { ...CONTINUED, region: aws.region, startedAt: clock.now() }),
       ...start,
       ...(isLast && { stage: 'started', readyAt: chain?.readyAt ?? clock.now() }),
-      settings: { ...pick(chain?.settings ?? {}, OF_EACH_STEP), ...pick(chosen, names.filter(isPassedOn)) },
+      settings: {
+        ...knownOf(pick(chain?.settings ?? {}, OF_EACH_STEP)),
+        ...pick(chosen, names.filter(isPassedOn)),
+      },
       waiting: distinct([...(chain?.waiting ?? []), ...added]).filter((name) => stepOf(name) !== step),
     },
   })
@@ -70,9 +73,6 @@ const CONTINUED = {
   isRestored: false,
   isLeftOnFailure: false,
 } as const
-
-const pick = (settings: KnownSettings, names: readonly string[]) =>
-  Object.fromEntries(Object.entries(settings).filter(([name]) => names.includes(name)))
 
 /** In a post step: warns once about settings that wait for a step which this job has not run. */
 export function endChain(cluster: string, { env, log }: Kit, hasSucceeded: boolean): void {

@@ -5,8 +5,7 @@ import type { AwsClients } from '../platform/aws/clients.ts'
 import type { Balancer } from '../platform/balancer/balancer.ts'
 import type { RunIdentity } from '../platform/github/run-identity.ts'
 import type { NodeRunner } from '../platform/nodes/node-runner.ts'
-import type { Clock } from '../runtime/clock.ts'
-import type { Log } from '../runtime/log.ts'
+import type { Waiter } from '../runtime/wait-for.ts'
 import type { SettingChanges } from './resolve-settings.ts'
 
 /** What a run needs to find a cluster, and to keep, report or delete it. */
@@ -17,13 +16,10 @@ export type ClusterRef = Pick<ClusterSpec, 'clusterName'>
  * So each phase also works alone, and after a crash.
  * `Spec` is what a function needs of the settings.
  */
-export interface Context<Spec extends ClusterRef = ClusterSpec> {
+export interface Context<Spec extends ClusterRef = ClusterSpec> extends Waiter {
   readonly spec: Spec
   readonly aws: AwsClients
   readonly runner: NodeRunner
-  readonly clock: Clock
-  readonly log: Log
-  readonly signal: AbortSignal
   /** What this run changes in the cluster's settings; `spec` has the result. Undefined for a run without settings. */
   readonly changes?: SettingChanges
   /** The saved cluster that this one is a copy of, until it has started for the first time. */

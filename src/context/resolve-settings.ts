@@ -69,17 +69,8 @@ export async function resolveSettings(
   restarts = false,
 ): Promise<Context> {
   const { aws, clock } = context
-  const {
-    stored: own,
-    text,
-    nodes,
-    exists,
-    progress,
-    mayHaveRun,
-    copy,
-    view,
-    lost,
-  } = await readStored(context, chosen)
+  const { own, text, nodes, exists, copy, lost, ...state } = await readStored(context, chosen)
+  const { progress, view } = state
   // A workflow gives all settings in each run, and a person shows that by giving the size.
   const areLost =
     lost !== undefined && !lost.readBack && !('servers' in chosen && inputs.includes('server-instance-type'))
@@ -118,13 +109,11 @@ export async function resolveSettings(
       ...changes,
       unapplied: [...changes.unapplied, ...(lacksRegistries ? ['registries'] : [])],
       chosen,
-      progress,
-      mayHaveRun,
+      ...state,
       applied,
       stored: text,
       // The other steps of a chain have inputs for the rest.
       unknown: changes.unknown.filter((name) => !inputs.includes('config') || inputs.includes(name)),
-      view,
       areLost,
       isComplete: !changes.unknown.length && (!exists || text !== undefined || lost?.readBack !== undefined),
       wasProtected: view.isProtected,
@@ -182,17 +171,8 @@ async function readStored(context: Context, chosen: KnownSettings) {
   // After a run that failed before there were machines, the next one may leave out what made it fail. Invited machines may exist already.
   else if (progress === 'new' && !sourceFor(stored.settings).isInvited) stored = parseStored()
   const copy = await findCopySource(context, chosen, exists ? stored.settings : undefined)
-  return {
-    stored: copy && !exists ? parseStored(copy.settings) : stored,
-    text,
-    nodes,
-    exists,
-    progress,
-    mayHaveRun,
-    copy,
-    view,
-    lost,
-  }
+  const own = copy && !exists ? parseStored(copy.settings) : stored
+  return { own, text, nodes, exists, progress, mayHaveRun, copy, view, lost }
 }
 
 /** A cluster without a stored kubeconfig may not be new: somebody may have deleted that. */

@@ -1,15 +1,11 @@
 import type { AwsClients } from '../platform/aws/clients.ts'
-import type { Clock } from '../runtime/clock.ts'
-import type { Log } from '../runtime/log.ts'
+import type { Waiter } from '../runtime/wait-for.ts'
 import type { Permit, Reason } from './destroy.ts'
 
 /** Deleting a cluster needs its name and nothing else: no spec, no runner, no output of an earlier step. */
-export interface TeardownContext {
+export interface TeardownContext extends Waiter {
   readonly cluster: string
   readonly aws: AwsClients
-  readonly clock: Clock
-  readonly log: Log
-  readonly signal: AbortSignal
   /** Seconds for all waits together. */
   readonly timeout: number
   readonly reason: Reason

@@ -27,7 +27,7 @@ import { pluralizeAll } from '../runtime/pluralize.ts'
 import { awaitJoined, probeServers, secondsToProbe } from './nodes/await-nodes.ts'
 import { settledNodes } from './nodes/await-ready.ts'
 import { deleteOrphanedNodes } from './nodes/lost-machines.ts'
-import { retireManifests } from './nodes/retire-manifests.ts'
+import { retireManifests } from './nodes/prepare-restart.ts'
 
 /**
  * Applies the Cilium values to a running cluster; a new cluster got them before its first start.
@@ -118,14 +118,14 @@ async function awaitRollout(
       if (status?.done) return { done: status.desired }
       if (status && status.desired > nodeCount)
         nodeCount = machines + (await deleteOrphanedNodes(context, server)).length
-      if (status?.unready.some((line) => NEVER.test(line)))
+      if (status?.unready.some(({ line }) => NEVER.test(line)))
         throw rolloutFailure('cannot run on these machines', status)
       const certain = findCertain(status?.crashes ?? []).find(stopsPods)
       if (certain) throw crashFailure(certain)
       // With `abort`, a chart that failed by chance, such as while a server joined etcd, is only tried again on request.
       if (failurePolicy(versions) === 'abort')
         await runner.run(chartPolicy({ objects: chartsWithPolicy(spec), policy: 'abort' }), [server])
-      const crash = status?.unready.find((line) => CRASH.test(line))
+      const crash = status?.unready.find(({ kind }) => kind !== 'waiting')?.line
       return { notYet: [progressOf(status, nodeCount), crash].filter(Boolean).join('; ') }
     },
     timeoutError: () =>
@@ -135,9 +135,6 @@ async function awaitRollout(
 
 /** Waiting longer does not help: the kernel lacks WireGuard, or is Linux 7.2, which rejects a probe of older releases of Cilium. */
 const NEVER = /WireGuard not supported by the Linux kernel|detect support for FnSetRetval/
-
-/** Pod states that are worth reporting during the wait. Other pods are only slow. */
-const CRASH = / crashed \(| was killed |ErrImage|ImagePullBackOff/
 
 function progressOf(status: CiliumRollout | undefined, nodeCount: number): string {
   if (!status) return 'no answer'
@@ -155,7 +152,7 @@ const rolloutFailure = (what: string, status: CiliumRollout | undefined) =>
   nodeFailure({
     node: 'Cilium',
     what: status?.applied || status?.apiError ? what : `${what}. Last lines of its Helm Job’s log`,
-    log: status?.applied ? status.unready.join('\n') : (status?.tail ?? ''),
+    log: status?.applied ? status.unready.map(({ line }) => line).join('\n') : (status?.tail ?? ''),
   })
 
 /** RKE2 only logs that it can't apply a manifest, and tries again: it may need a kind of object that another one installs. */

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import * as z from 'zod'
+import { attempt } from './attempt.ts'
 import { systemClock } from './clock.ts'
 import { mayBeRunning } from './process-mark.ts'
 
@@ -32,11 +33,7 @@ type Process = Omit<BackgroundProcess, 'log'>
 
 export function isRunning({ pid, mark }: Process): boolean {
   if (mark) return mayBeRunning(mark)
-  try {
-    return process.kill(pid, 0)
-  } catch {
-    return false
-  }
+  return attempt(() => process.kill(pid, 0)) ?? false
 }
 
 // The last calls to AWS of a stopping process take up to 4 s. A cancelled job only has a few seconds, and other things to do.
@@ -57,9 +54,6 @@ export async function endsSoon(hasEnded: () => boolean): Promise<boolean> {
 }
 
 function kill(target: Process, signal: 'SIGTERM' | 'SIGKILL'): void {
-  try {
-    if (isRunning(target)) process.kill(target.pid, signal)
-  } catch {
-    // It has ended in the meantime.
-  }
+  // It may end in the meantime.
+  if (isRunning(target)) attempt(() => process.kill(target.pid, signal))
 }

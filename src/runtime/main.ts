@@ -3,6 +3,7 @@ import { appendFile, stat } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import * as core from '@actions/core'
 import { advice } from './advice.ts'
+import { attempt } from './attempt.ts'
 import { systemClock } from './clock.ts'
 import type { ActionDefinition, Kit } from './define-action.ts'
 import { briefOf, describeError, JobFailure, summarizeError, UserError } from './errors.ts'
@@ -44,11 +45,8 @@ const MAX_FAILURE = 1_000
 
 function setFailureOutput({ id }: ActionDefinition, error: unknown, kit: Kit<string>): void {
   const cause = secrets.redact(briefOf(error)).replace(/\s+/g, ' ')
-  try {
-    kit.output('failure', `${id}: ${cause}`.slice(0, MAX_FAILURE))
-  } catch {
-    // The runner's disk is full, which the step has just reported.
-  }
+  // The runner's disk may be full, which the step has just reported.
+  attempt(() => kit.output('failure', `${id}: ${cause}`.slice(0, MAX_FAILURE)))
 }
 
 /** An error of a post step is reported as a warning, and fails the job only when it is a JobFailure. */

@@ -102,3 +102,9 @@ export const shorten = (items: readonly (string | number)[], most = 4, separator
 /** The same for names, each once. */
 export const listNames = (names: readonly (string | number)[], most = 8): string =>
   shorten([...new Set(names)], most, ', ')
+
+/** A few of these nodes, for a line of the log. */
+export function listNodes(nodes: readonly { name: string }[]): string {
+  const names = nodes.map(({ name }) => name)
+  return listNames(names, 4)
+}

@@ -1,8 +1,3 @@
+import { attempt } from './attempt.ts'
 /** The value of a JSON text; undefined if it is not valid. */
-export function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
-  }
-}
+export const parseJson = (text: string): unknown => attempt(() => JSON.parse(text))

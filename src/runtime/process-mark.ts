@@ -1,4 +1,5 @@
 import { readFileSync, readlinkSync } from 'node:fs'
+import { attempt } from './attempt.ts'
 import { startTimeOf } from './start-time.ts'
 
 /**
@@ -6,13 +7,9 @@ import { startTimeOf } from './start-time.ts'
  * that has ended, and on systems without /proc.
  */
 export function processMark(pid: number = process.pid): string {
-  try {
-    const boot = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim()
-    const started = startTimeOf(pid)
-    return started === undefined ? '' : [boot, readlinkSync('/proc/self/ns/pid'), pid, started].join('/')
-  } catch {
-    return ''
-  }
+  const boot = attempt(() => readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim())
+  const parts = [boot, attempt(() => readlinkSync('/proc/self/ns/pid')), pid, startTimeOf(pid)]
+  return parts.includes(undefined) ? '' : parts.join('/')
 }
 
 /** `unknown` for a process of another machine or container. */

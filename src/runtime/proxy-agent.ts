@@ -4,6 +4,7 @@ import { Agent as HttpsAgent } from 'node:https'
 import * as tls from 'node:tls'
 import { getProxyUrl } from '@actions/http-client/lib/proxy'
 import { HttpsProxyAgent } from 'https-proxy-agent'
+import { attempt } from './attempt.ts'
 import { messageOf, UserError } from './errors.ts'
 
 // Keep connections open: waits poll every few seconds.
@@ -78,9 +79,5 @@ function defaultAuthorities(): readonly string[] {
 /** Node.js ignores a file that it can't read. */
 function extraAuthorities(): string[] {
   const file = process.env['NODE_EXTRA_CA_CERTS']
-  try {
-    return file ? [readFileSync(file, 'latin1')] : []
-  } catch {
-    return []
-  }
+  return attempt(() => (file ? [readFileSync(file, 'latin1')] : [])) ?? []
 }

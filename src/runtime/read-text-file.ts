@@ -1,5 +1,6 @@
 import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs'
 import { isAbsolute } from 'node:path'
+import { attempt } from './attempt.ts'
 import { decodeText, type TextRead } from './decode-text.ts'
 
 const MIB = 1024 * 1024
@@ -31,13 +32,7 @@ export function readTextFile(path: string, limit = SETTINGS): TextRead {
 }
 
 /** False also for a text that can't be a path, because it is too long, for example. */
-export function isFile(path: string): boolean {
-  try {
-    return !statSync(path).isDirectory()
-  } catch {
-    return false
-  }
-}
+export const isFile = (path: string): boolean => attempt(() => !statSync(path).isDirectory()) ?? false
 
 /** Whether a word names a file in the working directory or the job's workspace. Other absolute paths may exist on any machine. */
 export function isJobFile(word: string): boolean {

@@ -4,6 +4,13 @@ import type { Log } from './log.ts'
 
 export type Probe<T> = { done: T } | { notYet: string }
 
+/** What every context has, so that its work can wait. */
+export interface Waiter {
+  readonly clock: Clock
+  readonly log: Log
+  readonly signal: AbortSignal
+}
+
 export interface Wait<T> {
   /** What the run waits for, as a noun phrase: "three voters". */
   what: string

@@ -29,7 +29,7 @@ import { observeApplication } from './drills/find-application.ts'
 import { awaitOtherDrill, healKilledDrill } from './drills/other-drill.ts'
 import { failIfUnanswered } from './drills/run-safely.ts'
 import { withStandIns } from './mark-stand-ins.ts'
-import { type Finding, NOT_CHOSEN, type Report, verdictOf } from './report/report.ts'
+import { type Finding, type Report, verdictOf } from './report/report.ts'
 import { trafficCsv } from './report/traffic.ts'
 import { writeText } from './report/write-views.ts'
 import type { TrafficOptions } from './traffic-inputs.ts'
@@ -205,7 +205,7 @@ const toSkipped = (check: Check, skipped: SkippedCheck | undefined): Finding =>
         ...toFinding('check', check, skip(`until ${skipped.until}: ${skipped.reason}`), 0),
         skippedUntil: skipped.until,
       }
-    : toFinding('check', check, skip(NOT_CHOSEN), 0)
+    : toFinding('check', check, { ...skip('not chosen'), skipReason: 'not-chosen' }, 0)
 
 function toFinding(
   kind: Finding['kind'],
@@ -221,6 +221,7 @@ function toFinding(
     status,
     detail: redactSecrets([detail, ...(verdict.facts ?? [])].join('. ')),
     ...(verdict.facts?.length && { summary: redactSecrets(detail), facts: verdict.facts.map(redactSecrets) }),
+    ...('skipReason' in verdict && { skipReason: verdict.skipReason }),
     ...('remedy' in verdict ? { remedy: verdict.remedy } : {}),
     ...('undecided' in verdict && verdict.undecided ? { undecided: true } : {}),
     ...(status === 'warn' && verdict.reducesAvailability ? { reducesAvailability: true } : {}),

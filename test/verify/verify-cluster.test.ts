@@ -223,7 +223,13 @@ test('a node that starts late is waited for, and only failed checks are retried'
   const context = aContext(
     except('check-node', (answer: object, node) =>
       node === 'pr-42-agent-3' && rounds++ < 3
-        ? { ...answer, agent: '', error: 'no cilium-agent container is running here', reached: 0 }
+        ? {
+            ...answer,
+            agent: '',
+            isStopped: true,
+            error: 'no cilium-agent container is running here',
+            reached: 0,
+          }
         : answer,
     ),
   )

@@ -43,7 +43,7 @@ const PROGRAM_FILES = [
   'share/rke2/rke2-cis-sysctl.conf',
 ]
 
-/** What check-cluster.sh and cilium-rollout.sh ask for. */
+/** What fetch-cluster.py and cilium-rollout.py ask for. */
 const CILIUM_OBJECTS = ['DaemonSet/cilium', 'Deployment/cilium-operator', 'ConfigMap/cilium-config']
 
 /** Archives that install.sh imports. */

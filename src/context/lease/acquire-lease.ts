@@ -14,19 +14,14 @@ import { createLease, deleteLeases, readLeases } from '../../platform/aws/leases
 import { retryOutage } from '../../platform/aws/retry.ts'
 import { isByHand, type RunIdentity } from '../../platform/github/run-identity.ts'
 import { runUrl } from '../../platform/github/run-url.ts'
-import type { Clock } from '../../runtime/clock.ts'
 import { UserError } from '../../runtime/errors.ts'
-import type { Log } from '../../runtime/log.ts'
 import { settingOf } from '../../runtime/next-step.ts'
 import { lifeOf, processMark } from '../../runtime/process-mark.ts'
-import { waitFor } from '../../runtime/wait-for.ts'
+import { type Waiter, waitFor } from '../../runtime/wait-for.ts'
 
-export interface LeaseContext {
+export interface LeaseContext extends Waiter {
   readonly cluster: string
   readonly aws: Pick<AwsClients, 'ssm'>
-  readonly clock: Clock
-  readonly log: Log
-  readonly signal: AbortSignal
   readonly run: RunIdentity
   /** The user's tags. A company's policy may require them on every parameter. */
   readonly tags?: Tags

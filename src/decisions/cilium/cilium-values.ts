@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto'
-import * as z from 'zod'
 import { readTextFile } from '../../runtime/read-text-file.ts'
 import type { FailurePolicy } from '../rke2/failure-policy.ts'
 import type { Rke2Settings } from '../rke2/rke2-settings.ts'
 import { goScalar } from '../values/go-scalar.ts'
 import type { ScalarReader } from '../values/read-yaml.ts'
+import { textOrMapping } from '../values/values.ts'
 import { canonicalYaml, writeYaml } from '../values/write-yaml.ts'
 import { isObject, type YamlObject, yamlObject, yamlValue } from '../values/yaml-object.ts'
 import { chartKeyFaults, chartMinors } from './cilium-chart.ts'
@@ -208,14 +208,12 @@ function readValues(given: string): ReturnType<typeof yamlObject> {
 }
 
 /** The input `cilium-values`: YAML text, the path of a file or, in a config file, a mapping. Its values are validated together with the other settings. */
-export const valuesText = z
-  .union([z.string(), z.record(z.string(), z.unknown())], {
-    error: 'must be YAML with the chart’s values at the top level',
-  })
-  .transform((value, context): YamlObject => {
+export const valuesText = textOrMapping('must be YAML with the chart’s values at the top level').transform(
+  (value, context): YamlObject => {
     const parsed = typeof value === 'string' ? readValues(value) : { value }
     const values = 'fault' in parsed ? parsed : unwrapChartConfig(parsed.value)
     if ('value' in values) return values.value
     context.addIssue(values.fault)
     return {}
-  })
+  },
+)

@@ -7,7 +7,10 @@ export interface Cause {
   readonly message?: string
 }
 
-interface KnownMessage extends Cause {
+interface KnownMessage {
+  readonly cause: string
+  /** A function if it names a step, whose words depend on the entry point. */
+  readonly change: string | (() => string) | Parameters<typeof advice>[0]
   readonly pattern: RegExp
   /** The cause refers to the line of the log, so the user must see that line. */
   readonly quotesLog?: true
@@ -20,21 +23,17 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
     // curl only says that it could not write.
     pattern: /no space left on device|disk quota exceeded|curl: \(23\)/i,
     cause: 'the disk is full',
-    get change() {
-      return advice({
-        aws: 'increase volume-size, or free space below /var/lib/rancher',
-        local: 'free disk space on the runner before the cluster starts, or use fewer nodes',
-      })
+    change: {
+      aws: 'increase volume-size, or free space below /var/lib/rancher',
+      local: 'free disk space on the runner before the cluster starts, or use fewer nodes',
     },
   },
   {
     pattern: /nodes need Python 3\.6 or later|python3: command not found/,
     cause: 'the machine has no python3, or a version before 3.6',
-    get change() {
-      return advice({
-        aws: 'install Python 3.6 or later as python3 on the machine, or in its image',
-        local: 'install Python 3.6 or later as python3 on the runner',
-      })
+    change: {
+      aws: 'install Python 3.6 or later as python3 on the machine, or in its image',
+      local: 'install Python 3.6 or later as python3 on the runner',
     },
   },
   {
@@ -47,9 +46,8 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
     pattern: /(Get|Put)Parameter \S+: ThrottlingException/,
     cause:
       'Parameter Store kept throttling the node. All programs in this account and region share its limits',
-    get change() {
-      return `run ${thisStep()} again. If other programs use Parameter Store heavily, turn on higher throughput in its settings, for which AWS charges`
-    },
+    change: () =>
+      `run ${thisStep()} again. If other programs use Parameter Store heavily, turn on higher throughput in its settings, for which AWS charges`,
   },
   {
     pattern: /cannot read the Tailscale key in the parameter/,
@@ -98,11 +96,9 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
   {
     pattern: /the kernel \S+ has no WireGuard/,
     cause: 'Cilium should encrypt pod traffic with WireGuard, which this kernel does not support',
-    get change() {
-      return advice({
-        aws: 'set wireguard: false, or use an image whose kernel has the wireguard module',
-        local: 'set wireguard: false, because the nodes share the runner’s kernel',
-      })
+    change: {
+      aws: 'set wireguard: false, or use an image whose kernel has the wireguard module',
+      local: 'set wireguard: false, because the nodes share the runner’s kernel',
     },
   },
   {
@@ -114,9 +110,8 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
   {
     pattern: /token CA hash does not match the Cluster CA certificate hash/,
     cause: 'the token belongs to another cluster, or the first server was replaced',
-    get change() {
-      return `run ${thisStep()} again, which writes the token of this cluster; on a machine of your own, also check that it was not a node of another cluster`
-    },
+    change: () =>
+      `run ${thisStep()} again, which writes the token of this cluster; on a machine of your own, also check that it was not a node of another cluster`,
   },
   {
     pattern: /bootstrap data already found and encrypted with different token/,
@@ -140,36 +135,28 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
   {
     pattern: /token is required to join a cluster|--token is required/,
     cause: 'the node has no token',
-    get change() {
-      return advice({
-        aws: 'check that the instance profile may read the token parameter of this cluster',
-        local: 'see the local cloud’s log, which the post step prints',
-      })
+    change: {
+      aws: 'check that the instance profile may read the token parameter of this cluster',
+      local: 'see the local cloud’s log, which the post step prints',
     },
   },
   {
     pattern: /--server is required/,
     cause: 'the configuration does not say which server to join',
-    get change() {
-      return `check server: in /etc/rancher/rke2/config.yaml, or run ${thisStep()} again`
-    },
+    change: () => `check server: in /etc/rancher/rke2/config.yaml, or run ${thisStep()} again`,
   },
   {
     pattern: /failed to get CA certs: Unauthorized/,
     cause: 'the node joins through port 6443 instead of 9345',
-    get change() {
-      return `correct server: in /etc/rancher/rke2/config.yaml, or run ${thisStep()} again`
-    },
+    change: () => `correct server: in /etc/rancher/rke2/config.yaml, or run ${thisStep()} again`,
   },
   {
     pattern:
       /failed to get CA certs.*(no route to host|connection refused|timeout|deadline exceeded|timed out)|Failed to validate connection to cluster at/s,
     cause: 'port 9345 of the first server cannot be reached from this node',
-    get change() {
-      return advice({
-        aws: 'open TCP 9345 between the nodes (security group, network ACL), and check that the first server is running',
-        local: 'check that the first server is running, and that the runner has free memory',
-      })
+    change: {
+      aws: 'open TCP 9345 between the nodes (security group, network ACL), and check that the first server is running',
+      local: 'check that the first server is running, and that the runner has free memory',
     },
   },
   {
@@ -186,9 +173,8 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
   {
     pattern: /Node password rejected, duplicate hostname|duplicate node name found/,
     cause: 'another machine was previously registered under this node name',
-    get change() {
-      return `if that machine still runs, give one of the two another name; if it no longer exists, run ${thisStep()} again, which removes its Node`
-    },
+    change: () =>
+      `if that machine still runs, give one of the two another name; if it no longer exists, run ${thisStep()} again, which removes its Node`,
   },
   {
     pattern: /unknown 'kubernetes\.io' or 'k8s\.io' labels/,
@@ -198,11 +184,9 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
   {
     pattern: /configured to not run on a host using cgroup v1/,
     cause: 'the machine uses cgroup v1, which the kubelet rejects since Kubernetes 1.35',
-    get change() {
-      return advice({
-        aws: 'use a newer image, or restart the machine with systemd.unified_cgroup_hierarchy=1 on the kernel’s command line',
-        local: 'use a runner with cgroup v2',
-      })
+    change: {
+      aws: 'use a newer image, or restart the machine with systemd.unified_cgroup_hierarchy=1 on the kernel’s command line',
+      local: 'use a runner with cgroup v2',
     },
   },
   {
@@ -236,9 +220,8 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
   {
     pattern: /etcdserver: unhealthy cluster/,
     cause: 'etcd accepts no new member while another one is down, or port 2380 is closed between servers',
-    get change() {
-      return `start that server again, and open TCP 2379 and 2380 between the servers; if its machine no longer exists, run ${step('join-servers')} again, which removes the member`
-    },
+    change: () =>
+      `start that server again, and open TCP 2379 and 2380 between the servers; if its machine no longer exists, run ${step('join-servers')} again, which removes the member`,
   },
   {
     pattern: /too many learner members in cluster/,
@@ -263,17 +246,15 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
   {
     pattern: /yaml: line \d+/,
     cause: 'the configuration file on the node is not valid YAML',
-    get change() {
-      return `check the files in config.yaml.d of your image; to rewrite config.yaml, run ${step('cluster')}`
-    },
+    change: () =>
+      `check the files in config.yaml.d of your image; to rewrite config.yaml, run ${step('cluster')}`,
   },
   {
     pattern: /don't meet the specifications of the schema|execution error at \(rke2-cilium\//,
     cause: 'the Cilium chart rejects the value named in the message',
     quotesLog: true,
-    get change() {
-      return `correct cilium-values, also in the cluster’s config file, and run ${step('install-cilium')}`
-    },
+    change: () =>
+      `correct cilium-values, also in the cluster’s config file, and run ${step('install-cilium')}`,
   },
   {
     pattern: /Still waiting for Cilium Operator to register CRDs/,
@@ -283,11 +264,9 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
   {
     pattern: /WireGuard not supported by the Linux kernel/,
     cause: 'the kernel does not support WireGuard',
-    get change() {
-      return advice({
-        aws: 'set wireguard: false, or use an image whose kernel supports it',
-        local: 'set wireguard: false, because the nodes share the runner’s kernel',
-      })
+    change: {
+      aws: 'set wireguard: false, or use an image whose kernel supports it',
+      local: 'set wireguard: false, because the nodes share the runner’s kernel',
     },
   },
   {
@@ -298,29 +277,24 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
   {
     pattern: /Out of memory: Killed process/,
     cause: 'the machine has too little memory',
-    get change() {
-      return advice({
-        aws: 'choose a larger instance type, or set memory limits for the pods on it',
-        local: 'use fewer nodes or a larger runner, or set memory limits for the pods',
-      })
+    change: {
+      aws: 'choose a larger instance type, or set memory limits for the pods on it',
+      local: 'use fewer nodes or a larger runner, or set memory limits for the pods',
     },
   },
   {
     pattern: /Kernel panic - not syncing/,
     cause: 'the kernel of the machine has crashed',
-    get change() {
-      return advice({
-        aws: 'read its console.log, and try another image',
-        local: 'see the kernel’s log, which the post step prints',
-      })
+    change: {
+      aws: 'read its console.log, and try another image',
+      local: 'see the kernel’s log, which the post step prints',
     },
   },
   {
     pattern: /failed to wait for API server to become ready/,
     cause: 'the API server or etcd on this node fails to start',
-    get change() {
-      return `read the logs of its pods: run ${step('node-logs')}. The usual reason is too little memory${advice({ aws: ': servers need 8 GiB', local: ' on the runner' })}`
-    },
+    change: () =>
+      `read the logs of its pods: run ${step('node-logs')}. The usual reason is too little memory${advice({ aws: ': servers need 8 GiB', local: ' on the runner' })}`,
   },
   {
     pattern: /"reason":"RAFT NO LEADER"/,
@@ -336,11 +310,9 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
   {
     pattern: /too many open files/,
     cause: 'the machine’s inotify limits are too low',
-    get change() {
-      return advice({
-        aws: 'raise fs.inotify.max_user_instances to 1024 in the image',
-        local: 'raise fs.inotify.max_user_instances to 1024 on the runner',
-      })
+    change: {
+      aws: 'raise fs.inotify.max_user_instances to 1024 in the image',
+      local: 'raise fs.inotify.max_user_instances to 1024 on the runner',
     },
   },
   {
@@ -356,11 +328,9 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
   {
     pattern: /cannot download/,
     cause: 'the node can’t download RKE2',
-    get change() {
-      return advice({
-        aws: 'check that rke2-version exists at artifact-url, and that the subnets have internet access (a NAT gateway) or can reach a mirror',
-        local: 'see the local cloud’s log, which the post step prints',
-      })
+    change: {
+      aws: 'check that rke2-version exists at artifact-url, and that the subnets have internet access (a NAT gateway) or can reach a mirror',
+      local: 'see the local cloud’s log, which the post step prints',
     },
   },
   {
@@ -389,12 +359,18 @@ function sinceStart(log: string): string {
   return [log.slice(0, section), ...others, log.slice(started)].join('\n')
 }
 
+export function changeOf({ change }: KnownMessage): string {
+  if (typeof change === 'string') return change
+  return typeof change === 'function' ? change() : advice(change)
+}
+
 /** The root cause of a failure, if the node's log has a known message. */
 export function findCause(log: string): Cause | undefined {
   const current = sinceStart(log)
   const known = KNOWN_MESSAGES.find(({ pattern }) => pattern.test(current))
   if (!known) return undefined
-  const { cause, change, pattern, quotesLog } = known
+  const { cause, pattern, quotesLog } = known
+  const change = changeOf(known)
   if (!quotesLog) return { cause, change }
   const at = current.search(pattern)
   return { cause, change, message: current.slice(at, at + 300).split('\n', 1)[0] ?? '' }

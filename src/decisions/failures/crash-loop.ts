@@ -21,6 +21,11 @@ export const crashList = z
 /** A container of the cluster itself that has ended with an error, and is not ready. */
 export type Crash = z.output<typeof crashList>[number]
 
+/** Why pods are not ready, each with a line for people. `refused` is a program that ends with an error of its command line. */
+export const podTroubles = z.array(
+  z.object({ kind: z.enum(['refused', 'crashed', 'unpulled', 'restarted', 'waiting']), line: z.string() }),
+)
+
 const RUNS = 3
 
 /**

@@ -1,8 +1,8 @@
 import * as z from 'zod'
-import { textOrFile } from '../../runtime/read-text-file.ts'
 import { goScalar } from '../values/go-scalar.ts'
 import type { ScalarReader } from '../values/read-yaml.ts'
 import { expressionFault } from '../values/unevaluated-expression.ts'
+import { yamlText } from '../values/values.ts'
 import { writeYaml } from '../values/write-yaml.ts'
 import { yamlObject } from '../values/yaml-object.ts'
 
@@ -83,18 +83,7 @@ function describe(issue: z.core.$ZodIssue, place: (path: readonly PropertyKey[])
 }
 
 /** A registries.yaml: the path of a file, YAML, or a mapping in a config file. Its text reaches the nodes unchanged, if RKE2 can read it. */
-export const registriesInput = z
-  .union([z.string(), z.record(z.string(), z.unknown())], {
-    error: 'must be an RKE2 registries.yaml, or its path',
-  })
-  .transform((given, context): string => {
-    if (given === '') return ''
-    const file = typeof given === 'string' ? textOrFile(given) : { text: writeYaml(given) }
-    const read =
-      'fault' in file ? { text: '', faults: [file.fault] } : readFile(file.text, typeof given === 'string')
-    for (const fault of read.faults) context.addIssue(fault)
-    return read.text
-  })
+export const registriesInput = yamlText('must be an RKE2 registries.yaml, or its path', readFile)
 
 export type Registries = z.output<typeof registriesFile>
 

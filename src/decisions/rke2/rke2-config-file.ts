@@ -1,8 +1,8 @@
-import * as z from 'zod'
 import { textOrFile } from '../../runtime/read-text-file.ts'
 import type { Role } from '../state/nodes.ts'
 import { goScalar } from '../values/go-scalar.ts'
 import type { ScalarReader } from '../values/read-yaml.ts'
+import { textOrMapping } from '../values/values.ts'
 import { isObject, yamlObject } from '../values/yaml-object.ts'
 import {
   isRedundant,
@@ -50,30 +50,26 @@ const convertValue = (key: string, value: unknown): Rke2Settings[string] => {
   return type === 'number' ? Number(value) : String(value)
 }
 
+function readFile(given: string) {
+  const file = given ? textOrFile(given) : { text: '' }
+  return 'fault' in file ? file : readLines(file.text)
+}
+
 /**
  * A config.yaml of RKE2: the path of a file, YAML, or a mapping in a config file. Every fault is reported, with its line.
  * @param role whose file it is; undefined for all nodes
  */
 export const rke2ConfigFile = (role?: Role) =>
-  z
-    .union([z.string(), z.record(z.string(), z.unknown())], {
-      error: 'must be an RKE2 config.yaml, or its path',
-    })
-    .transform((given, context): Rke2Settings => {
-      const file = typeof given === 'string' && given ? textOrFile(given) : { text: '' }
-      if ('fault' in file) {
-        context.addIssue(file.fault)
-        return {}
-      }
-      const lines = isObject(given)
-        ? Object.entries(given).map(([key, value]) => ({ key, value, place: '' }))
-        : readLines(file.text)
-      if ('fault' in lines) {
-        context.addIssue(lines.fault)
-        return {}
-      }
-      const needed = lines.filter(({ key, value }) => !isRedundant(key, value))
-      for (const { key, value, place } of needed)
-        for (const fault of rke2SettingFaults(key, value, role)) context.addIssue(`${place}${fault}`)
-      return Object.fromEntries(needed.map(({ key, value }) => [key, convertValue(key, value)]))
-    })
+  textOrMapping('must be an RKE2 config.yaml, or its path').transform((given, context): Rke2Settings => {
+    const lines = isObject(given)
+      ? Object.entries(given).map(([key, value]) => ({ key, value, place: '' }))
+      : readFile(given)
+    if ('fault' in lines) {
+      context.addIssue(lines.fault)
+      return {}
+    }
+    const needed = lines.filter(({ key, value }) => !isRedundant(key, value))
+    for (const { key, value, place } of needed)
+      for (const fault of rke2SettingFaults(key, value, role)) context.addIssue(`${place}${fault}`)
+    return Object.fromEntries(needed.map(({ key, value }) => [key, convertValue(key, value)]))
+  })

@@ -8,6 +8,7 @@ import {
   type KnownSettings,
   keptNames,
   knownOf,
+  pick,
   type StoredSettings,
   settingsText,
   UNKNOWN,
@@ -148,9 +149,6 @@ function validateSettings(settings: KnownSettings, chosen: KnownSettings): Fault
   const known = withoutUnknown(settings) as Partial<Settings>
   return [...groupFaults(chosen, settings), ...validateCombinations(known), ...backupFaults(known)]
 }
-
-const pick = (settings: KnownSettings, names: readonly string[]): KnownSettings =>
-  Object.fromEntries(names.map((name) => [name, settings[name]]))
 
 const rulesOf = (name: string) => findEntry(name)?.stored ?? {}
 

@@ -100,3 +100,7 @@ export function isSameSetting(name: string, one: unknown, other: unknown): boole
   const { canonical = (value: unknown) => value } = findEntry(name) ?? {}
   return isSame(canonical(one), canonical(other))
 }
+
+/** These settings, a missing one as undefined. */
+export const pick = (settings: KnownSettings, names: readonly string[]): KnownSettings =>
+  Object.fromEntries(names.map((name) => [name, settings[name]]))

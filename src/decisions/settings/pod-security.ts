@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { isFile } from '../../runtime/read-text-file.ts'
 import { goScalar } from '../values/go-scalar.ts'
 import type { ScalarReader } from '../values/read-yaml.ts'
+import { textOrMapping } from '../values/values.ts'
 import { writeYaml } from '../values/write-yaml.ts'
 import { oneOf, policyText, texts } from './policy-text.ts'
 
@@ -92,20 +93,18 @@ const admissionText = policyText({
 })
 
 /** The name of a Pod Security Standard, or the text of an admission file. */
-export const podSecurity = z
-  .union([z.string(), z.record(z.string(), z.unknown())], {
-    error: 'must be privileged, baseline, restricted or an admission file',
-  })
-  .transform((given, context): string => {
-    if (isStandard(given)) return given
-    const isWord = typeof given === 'string' && /^[\w-]*$/.test(given) && !isFile(given)
-    const read = isWord ? undefined : admissionText.safeParse(given)
-    const faults = read
-      ? (read.error?.issues.map(({ message }) => message) ?? [])
-      : ['must be privileged, baseline, restricted or an admission file']
-    for (const fault of faults) context.addIssue(fault)
-    return read?.data ?? ''
-  })
+export const podSecurity = textOrMapping(
+  'must be privileged, baseline, restricted or an admission file',
+).transform((given, context): string => {
+  if (isStandard(given)) return given
+  const isWord = typeof given === 'string' && /^[\w-]*$/.test(given) && !isFile(given)
+  const read = isWord ? undefined : admissionText.safeParse(given)
+  const faults = read
+    ? (read.error?.issues.map(({ message }) => message) ?? [])
+    : ['must be privileged, baseline, restricted or an admission file']
+  for (const fault of faults) context.addIssue(fault)
+  return read?.data ?? ''
+})
 
 /** The file for a value of `pod-security`. */
 export const admissionFile = (value: string): string =>

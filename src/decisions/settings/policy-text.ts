@@ -1,7 +1,7 @@
 import * as z from 'zod'
-import { textOrFile } from '../../runtime/read-text-file.ts'
 import type { ScalarReader } from '../values/read-yaml.ts'
-import { textForKubernetes, writeYaml } from '../values/write-yaml.ts'
+import { yamlText } from '../values/values.ts'
+import { textForKubernetes } from '../values/write-yaml.ts'
 import { yamlObject } from '../values/yaml-object.ts'
 
 export const texts = z.array(z.string(), { error: 'must be a list of strings' }).optional()
@@ -33,16 +33,6 @@ function readPolicy(given: string, { schema, readScalar, noun }: PolicyFormat) {
   return { text, faults }
 }
 
-/** A file for the API server: its path, YAML, or a mapping in a config file. Its text reaches the servers unchanged, if they can read it. */
+/** A file for the API server. Its text reaches the servers unchanged, if they can read it. */
 export const policyText = (format: PolicyFormat) =>
-  z
-    .union([z.string(), z.record(z.string(), z.unknown())], {
-      error: `must be ${format.noun}, or the path of one`,
-    })
-    .transform((given, context): string => {
-      if (given === '') return ''
-      const file = typeof given === 'string' ? textOrFile(given) : { text: writeYaml(given) }
-      const read = 'fault' in file ? { text: '', faults: [file.fault] } : readPolicy(file.text, format)
-      for (const fault of read.faults) context.addIssue(fault)
-      return read.text
-    })
+  yamlText(`must be ${format.noun}, or the path of one`, (text) => readPolicy(text, format))

@@ -1,5 +1,6 @@
 import { X509Certificate } from 'node:crypto'
 import * as z from 'zod'
+import { attempt } from '../../runtime/attempt.ts'
 import { goScalar } from '../values/go-scalar.ts'
 import { writeYaml } from '../values/write-yaml.ts'
 import { yamlValue } from '../values/yaml-object.ts'
@@ -77,12 +78,8 @@ export const RENEW_DAYS = 120
  * Also undefined if the certificate is unreadable: the code that connects with it reports that.
  */
 export function impendingExpiry({ cert }: Pick<ApiAddress, 'cert'>, now: number): number | undefined {
-  try {
-    const endsAt = Date.parse(new X509Certificate(cert).validTo)
-    return endsAt - now < RENEW_DAYS * 86_400_000 ? endsAt : undefined
-  } catch {
-    return undefined
-  }
+  const endsAt = attempt(() => Date.parse(new X509Certificate(cert).validTo)) ?? Infinity
+  return endsAt - now < RENEW_DAYS * 86_400_000 ? endsAt : undefined
 }
 
 export interface KubeconfigOptions {

@@ -1,6 +1,8 @@
 import * as z from 'zod'
+import { textOrFile } from '../../runtime/read-text-file.ts'
 import { cidrFault, leadingZeros } from './cidr.ts'
 import { labelFault, taintFault } from './labels.ts'
+import { writeYaml } from './write-yaml.ts'
 import { isObject, yamlValue } from './yaml-object.ts'
 
 // Building blocks for inputs. Each accepts the text of an action's input, the lists and mappings of a YAML file, and the typed values of stored settings.
@@ -146,3 +148,20 @@ export const httpUrl = text(
   /^https?:\/\/[^\s/]+/,
   'must be a URL that starts with https:// (or http:// for your own mirror)',
 ).transform((url) => url.replace(/\/+$/, ''))
+
+/** YAML, the path of a file, or a mapping in a config file. */
+export const textOrMapping = (error: string) =>
+  z.union([z.string(), z.record(z.string(), z.unknown())], { error })
+
+type ReadText = (text: string, isOwnText: boolean) => { text: string; faults: readonly string[] }
+
+/** The same as text, for a file that nodes get. */
+export const yamlText = (error: string, readText: ReadText) =>
+  textOrMapping(error).transform((given, context): string => {
+    if (given === '') return ''
+    const isOwnText = typeof given === 'string'
+    const file = isOwnText ? textOrFile(given) : { text: writeYaml(given) }
+    const read = 'fault' in file ? { text: '', faults: [file.fault] } : readText(file.text, isOwnText)
+    for (const fault of read.faults) context.addIssue(fault)
+    return read.text
+  })

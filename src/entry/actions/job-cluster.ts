@@ -1,7 +1,7 @@
 import type * as z from 'zod'
 import { type YamlObject, yamlObject } from '../../decisions/values/yaml-object.ts'
-import { IN_WORKFLOW_COMMAND, readJobClusters } from '../../platform/github/job-clusters.ts'
 import type { JobCluster } from '../../platform/github/job-files.ts'
+import { IN_WORKFLOW_COMMAND, readJobClusters } from '../../platform/github/job-records.ts'
 import { jobDirectory } from '../../platform/github/job-store.ts'
 import { newClusterName } from '../../platform/github/new-cluster-name.ts'
 import type { WithoutName } from '../../runtime/define-action.ts'

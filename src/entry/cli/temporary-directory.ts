@@ -1,6 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { attempt } from '../../runtime/attempt.ts'
 import { mayBeRunning, processMark } from '../../runtime/process-mark.ts'
 import { writeFault } from '../../runtime/write-fault.ts'
 
@@ -25,11 +26,9 @@ export function makeTemporaryDirectory(base = tmpdir()): string {
 
 /** A killed process could not delete its files. */
 function deleteIfOrphaned(directory: string): void {
-  try {
-    if (!mayBeRunning(readFileSync(join(directory, OWNER), 'utf8'))) deletePrivateFiles(directory)
-  } catch {
-    // The directory has no owner file, or belongs to another user.
-  }
+  // The directory may have no owner file, or belong to another user.
+  const owner = attempt(() => readFileSync(join(directory, OWNER), 'utf8'))
+  if (owner !== undefined && !mayBeRunning(owner)) deletePrivateFiles(directory)
 }
 
 export function deletePrivateFiles(directory: string): void {

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { relative } from 'node:path'
 import * as z from 'zod'
 import { quote } from '../../platform/nodes/quote.ts'
+import { attempt } from '../../runtime/attempt.ts'
 
 /** How this program was started. */
 export interface Start {
@@ -54,10 +55,8 @@ const npxDirectory = z.object({ _npx: z.object({ packages: z.array(z.string()) }
 function npxPackageOf(program: string): string | undefined {
   const [, directory] = /^(.*\/_npx\/[0-9a-f]+)\/node_modules\//.exec(program) ?? []
   if (directory === undefined) return undefined
-  try {
-    return npxDirectory.parse(JSON.parse(readFileSync(`${directory}/package.json`, 'utf8')))._npx.packages[0]
-  } catch {
-    // Older versions of npm don't record the package.
-    return undefined
-  }
+  // Older versions of npm don't record the package.
+  return attempt(
+    () => npxDirectory.parse(JSON.parse(readFileSync(`${directory}/package.json`, 'utf8')))._npx.packages[0],
+  )
 }

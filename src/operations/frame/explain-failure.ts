@@ -1,7 +1,7 @@
 import { openContext } from '../../context/open-context.ts'
 import type { Scene } from '../../decisions/workloads/problem.ts'
 import { type JobRecord, jobFiles } from '../../platform/github/job-files.ts'
-import { recordingOf } from '../../platform/github/job-recordings.ts'
+import { recordingOf } from '../../platform/github/job-records.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { firstLineOf, UserError } from '../../runtime/errors.ts'

@@ -1,7 +1,7 @@
 import type { ClusterRef, Context } from '../../context/context.ts'
 import type { PodLog } from '../../decisions/workloads/snapshot.ts'
 import { jobFiles } from '../../platform/github/job-files.ts'
-import { findRecording } from '../../platform/github/job-recordings.ts'
+import { findRecording } from '../../platform/github/job-records.ts'
 import type { CollectedFiles } from '../../platform/nodes/collect-files.ts'
 import type { Diagnosis } from '../../platform/nodes/diagnosis.ts'
 import type { Kit } from '../../runtime/define-action.ts'

@@ -1,9 +1,9 @@
 import type { Context } from '../../context/context.ts'
 import { policyFiles } from '../../decisions/settings/server-policies.ts'
-import { type ClusterNode, nodeNamesOf, type Role } from '../../decisions/state/nodes.ts'
+import type { ClusterNode, Role } from '../../decisions/state/nodes.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { backUpSettings, rollBackSettings } from '../../platform/nodes/upgrade-scripts.ts'
-import { listNames } from '../../runtime/name-ranges.ts'
+import { listNodes } from '../../runtime/name-ranges.ts'
 
 /** Nodes did not start with new settings, and run with their former ones again. `cause` is the failure. */
 export class RolledBackError extends Error {}
@@ -36,9 +36,7 @@ export async function withRollback(
     await awaitRestart(bounded)
   } catch (cause) {
     if (signal.aborted) throw cause
-    log.warning(
-      `${listNames(nodeNamesOf(nodes), 4)}: RKE2 failed to start with the new settings, rolling back`,
-    )
+    log.warning(`${listNodes(nodes)}: RKE2 failed to start with the new settings, rolling back`)
     try {
       answersOf(await runner.run(rollBackSettings(`rke2-${role}`), nodes))
       await awaitRestart(bounded)

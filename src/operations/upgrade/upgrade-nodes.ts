@@ -5,22 +5,21 @@ import { type AgentStep, whyNotDrain } from '../../decisions/machines/agent-step
 import { nodesOf, type RunningNode, type UpgradeStep } from '../../decisions/machines/upgrade-plan.ts'
 import { type ConfigChange, changeText } from '../../decisions/node-config/config-change.ts'
 import { readyWorkloads } from '../../decisions/placement/ready-workloads.ts'
-import { type ClusterNode, nodeNamesOf, type Role } from '../../decisions/state/nodes.ts'
+import type { ClusterNode, Role } from '../../decisions/state/nodes.ts'
 import { compareVersions } from '../../decisions/values/compare-versions.ts'
 import { artifactsUrl } from '../../decisions/values/version.ts'
 import { withoutTraffic } from '../../phases/balancer/out-of-balancer.ts'
 import { drainNode, handOverLeadership, uncordonNodes } from '../../phases/nodes/drain-node.ts'
 import { storePolicies } from '../../phases/nodes/install-on.ts'
-import { protectCharts } from '../../phases/nodes/protect-charts.ts'
+import { protectCharts, retireManifests } from '../../phases/nodes/prepare-restart.ts'
 import { awaitWorkloads, readPlacement, readWorkloads } from '../../phases/nodes/read-placement.ts'
-import { retireManifests } from '../../phases/nodes/retire-manifests.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { runForEach } from '../../platform/nodes/run-together.ts'
 import { downloadRke2, upgradeRke2 } from '../../platform/nodes/upgrade-scripts.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
 import type { DeferredAbort } from '../../runtime/defer-abort.ts'
 import { nodesAre, progressOf } from '../../runtime/events.ts'
-import { listNames } from '../../runtime/name-ranges.ts'
+import { listNames, listNodes } from '../../runtime/name-ranges.ts'
 import { thisStep } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { awaitNodesReady, awaitStable, awaitStillStable } from './await-settled.ts'
@@ -116,7 +115,7 @@ async function saveSnapshots({ runner, log, nodes }: Context, version: string): 
   const { servers } = await nodes()
   const name = snapshotName(version)
   answersOf(await runner.run(permitSnapshot(name), servers))
-  log.info(`saved the etcd snapshot ${name} on ${listNames(nodeNamesOf(servers), 4)}`)
+  log.info(`saved the etcd snapshot ${name} on ${listNodes(servers)}`)
 }
 
 /** Downloads the version on all nodes at once, beside the one that runs. @throws UserError that names each node without it */
@@ -138,13 +137,7 @@ async function upgradeStep(context: Context, step: UpgradeStep, options: StepOpt
   const [seed] = servers
   if ('server' in step) await upgradeServer(context, step.server, options)
   else if (seed) await upgradeAgents(context, step, { ...options, seed })
-  context.log.info(
-    `${listNames(
-      nodesOf(step).map(({ name }) => name),
-      4,
-    )}: RKE2 ${options.version}`,
-    nodesAre('joined', nodesOf(step)),
-  )
+  context.log.info(`${listNodes(nodesOf(step))}: RKE2 ${options.version}`, nodesAre('joined', nodesOf(step)))
 }
 
 async function upgradeServer(context: Context, server: ClusterNode, options: StepOptions): Promise<void> {
@@ -169,7 +162,7 @@ async function upgradeAgents(
 ): Promise<void> {
   const { agents } = step
   const { cancelled, seed } = options
-  const names = listNames(nodeNamesOf(agents), 4)
+  const names = listNodes(agents)
   const withinSeconds = options.drainSeconds ?? Math.min(DRAIN_SECONDS, context.spec.timeout)
   const cancellable = { ...context, signal: anySignal(context.signal, cancelled) }
   const placement = await readPlacement(cancellable, seed)
@@ -221,7 +214,7 @@ async function restartNodes(
       // Hand over as late as this: a handover can fail Helm's writes, and any server may have become the leader meanwhile.
       await handOverLeadership(context, server, servers)
     }
-    log.info(`${listNames(nodeNamesOf(nodes), 4)}: restarting`, nodesAre('joining', nodes))
+    log.info(`${listNodes(nodes)}: restarting`, nodesAre('joining', nodes))
     const script = upgradeRke2(`rke2-${role}`, {
       version,
       artifactsUrl: artifactsUrl(spec.artifactUrl, version),

@@ -1,7 +1,8 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { IN_WORKFLOW_COMMAND } from '../../platform/github/job-clusters.ts'
+import { IN_WORKFLOW_COMMAND } from '../../platform/github/job-records.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
+import { attempt } from '../../runtime/attempt.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
 
@@ -53,9 +54,6 @@ export async function runUntil(
 }
 
 function killGroup(pid: number | undefined, signal: NodeJS.Signals): void {
-  try {
-    if (pid) process.kill(-pid, signal)
-  } catch {
-    // All of its processes have ended.
-  }
+  // All of its processes may have ended.
+  if (pid) attempt(() => process.kill(-pid, signal))
 }

@@ -12,7 +12,7 @@ import { thisStep } from '../../runtime/next-step.ts'
 import { readyServers } from '../nodes/await-nodes.ts'
 import { passToJoined } from '../nodes/pass-to-joined.ts'
 import { allTargets, awaitHealthyTarget, awaitNoTraffic } from './await-traffic.ts'
-import { watchHealthChecks } from './watch-health-checks.ts'
+import { watchHealthChecks } from './health-checks.ts'
 
 /** How one kind of load balancer takes a server out and puts it back. */
 interface Detachment {

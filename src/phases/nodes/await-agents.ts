@@ -2,11 +2,10 @@ import type { Context } from '../../context/context.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
 import { watchCrashes } from '../../decisions/failures/crash-loop.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
-import { nodeNamesOf } from '../../decisions/state/nodes.ts'
 import { answersOf, crashFailure, nodeFailure } from '../../platform/nodes/node-failure.ts'
 import { type AgentStatus, awaitAgent } from '../../platform/nodes/scripts.ts'
 import { UserError } from '../../runtime/errors.ts'
-import { listNames } from '../../runtime/name-ranges.ts'
+import { listNodes } from '../../runtime/name-ranges.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { assertNoForeignData, isCrashing, kubeletCrashes, secondsToProbe } from './await-nodes.ts'
 
@@ -31,7 +30,7 @@ export async function findUnregistered(
 /** @throws as soon as an agent keeps failing, else at the deadline; the first few errors include the agent's log */
 export async function awaitRegistered(context: Context, agents: readonly ClusterNode[]): Promise<void> {
   const { spec, log } = context
-  log.waiting('registered agents', listNames(nodeNamesOf(agents), 4))
+  log.waiting('registered agents', listNodes(agents))
   let missing: AgentProbe[] = agents.map((node) => ({
     node,
     status: { unit: 'unknown', restarts: 0, joined: false, otherData: false, kubeletExits: 0, tail: '' },
@@ -52,12 +51,7 @@ export async function awaitRegistered(context: Context, agents: readonly Cluster
       const [crash] = findCertain(crashes())
       if (crash) throw crashFailure(crash, crash.id)
       if (!missing.length) return { done: undefined }
-      return {
-        notYet: listNames(
-          missing.map(({ node }) => node.name),
-          4,
-        ),
-      }
+      return { notYet: listNodes(missing.map(({ node }) => node)) }
     },
   })
 }

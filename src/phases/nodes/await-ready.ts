@@ -14,7 +14,7 @@ import { ready } from '../../platform/nodes/scripts.ts'
 import { onAws } from '../../runtime/advice.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { nodesAre } from '../../runtime/events.ts'
-import { listNames } from '../../runtime/name-ranges.ts'
+import { listNodes } from '../../runtime/name-ranges.ts'
 import { settingOf, step } from '../../runtime/next-step.ts'
 import { pluralize, pluralizeAll } from '../../runtime/pluralize.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
@@ -38,12 +38,7 @@ export async function awaitReady(
       const online = await onlineInstances(aws.ssm, idsOf(nodes))
       const missing = nodes.filter((node) => !online.has(node.instanceId))
       if (!missing.length) return { done: undefined }
-      return {
-        notYet: listNames(
-          missing.map((node) => node.name),
-          4,
-        ),
-      }
+      return { notYet: listNodes(missing) }
     },
   })
   const [first] = answersOf(await runner.run(ready(), nodes))

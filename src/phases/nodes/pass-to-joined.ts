@@ -1,7 +1,6 @@
 import type { Context } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
-import { updateHealthChecks } from '../balancer/update-health-checks.ts'
-import { watchHealthChecks } from '../balancer/watch-health-checks.ts'
+import { updateHealthChecks, watchHealthChecks } from '../balancer/health-checks.ts'
 import { probeServers } from './await-nodes.ts'
 
 /**

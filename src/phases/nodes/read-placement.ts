@@ -8,10 +8,10 @@ import {
   readyWorkloads,
 } from '../../decisions/placement/ready-workloads.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { placementPart } from '../../platform/nodes/drain-scripts.ts'
 import { readFileParts } from '../../platform/nodes/file-parts.ts'
 import type { NodeAddress } from '../../platform/nodes/node-runner.ts'
 import { parseNodeJson, unpack } from '../../platform/nodes/node-text.ts'
-import { placementPart } from '../../platform/nodes/placement-scripts.ts'
 import { messageOf, UserError } from '../../runtime/errors.ts'
 import { shorten } from '../../runtime/name-ranges.ts'
 import { thisStep } from '../../runtime/next-step.ts'

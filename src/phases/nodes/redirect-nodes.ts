@@ -1,9 +1,8 @@
 import type { Context } from '../../context/context.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
-import { nodeNamesOf } from '../../decisions/state/nodes.ts'
 import { answersOf, failureOf } from '../../platform/nodes/node-failure.ts'
-import { redirectAgent, redirectServer } from '../../platform/nodes/redirect-scripts.ts'
-import { listNames } from '../../runtime/name-ranges.ts'
+import { redirectAgent, redirectServer } from '../../platform/nodes/repair-scripts.ts'
+import { listNames, listNodes } from '../../runtime/name-ranges.ts'
 import { awaitRegistered } from './await-agents.ts'
 
 const isRunning = ({ state, leaving }: ClusterNode) => state === 'running' && !leaving
@@ -44,10 +43,7 @@ export async function ensureLivingServers(context: Context, staying?: readonly C
   const restarted = agents.filter((_, at) => ofAgents[at]?.ok && ofAgents[at].answer.restarted)
   if (!restarted.length) return
   log.info(
-    `${listNames(
-      nodeNamesOf(restarted),
-      4,
-    )} knew none of the remaining servers, so RKE2 was restarted with ${addresses[0]}`,
+    `${listNodes(restarted)} knew none of the remaining servers, so RKE2 was restarted with ${addresses[0]}`,
   )
   await awaitRegistered(context, restarted)
 }

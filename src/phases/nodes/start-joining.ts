@@ -4,7 +4,6 @@ import { agentConfig, configText } from '../../decisions/node-config/rke2-config
 import { type AgentGroup, agentGroups, DEFAULT_GROUP } from '../../decisions/settings/agent-groups.ts'
 import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
-import { nodeNamesOf } from '../../decisions/state/nodes.ts'
 import { answersOf, nodeAnswersOf } from '../../platform/nodes/node-failure.ts'
 import { BATCH, type Outcome, type Script } from '../../platform/nodes/node-runner.ts'
 import { runForEach } from '../../platform/nodes/run-together.ts'
@@ -12,7 +11,7 @@ import { joinAgent, joinServer, serverCaHash } from '../../platform/nodes/script
 import { batches } from '../../runtime/batches.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { nodesAre } from '../../runtime/events.ts'
-import { listNames } from '../../runtime/name-ranges.ts'
+import { listNodes } from '../../runtime/name-ranges.ts'
 import { thisStep } from '../../runtime/next-step.ts'
 import { secondsToProbe } from './await-nodes.ts'
 import { secretParameters, serverConfigText } from './install-on.ts'
@@ -45,7 +44,7 @@ export function runStartScript<Answer>(
   servers: readonly ClusterNode[],
 ): Promise<Outcome<Answer>[]> {
   return awaitWithinTimeout(context, {
-    what: `the start of RKE2 on ${listNames(nodeNamesOf(servers), 4)}`,
+    what: `the start of RKE2 on ${listNodes(servers)}`,
     next: `A former start may still be under way: read journalctl -u rke2-server there. Then run ${thisStep()} again, with a longer timeout.`,
     probe: async (_, { runner }) => ({ done: await runner.run(script, servers) }),
   })
@@ -98,10 +97,7 @@ function reportStarted(
     .map(({ node }) => node)
   if (started.length)
     log.info(
-      `${listNames(
-        nodeNamesOf(started),
-        4,
-      )} ${started.length === 1 ? 'joins' : 'join'} through ${through}:9345`,
+      `${listNodes(started)} ${started.length === 1 ? 'joins' : 'join'} through ${through}:9345`,
       nodesAre('joining', started),
     )
 }

@@ -1,12 +1,13 @@
 import type { Context } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import { readKubeconfig } from '../../context/progress.ts'
-import { type ApiAddress, impendingExpiry, parseKubeconfig } from '../../decisions/state/kubeconfig.ts'
+import { impendingExpiry, parseKubeconfig } from '../../decisions/state/kubeconfig.ts'
 import { names } from '../../decisions/state/names.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { tagParameter } from '../../platform/aws/parameters.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { publishKubeconfig } from '../../platform/nodes/scripts.ts'
+import { attempt } from '../../runtime/attempt.ts'
 import { DETAIL } from '../../runtime/events.ts'
 
 /** Stores the server's kubeconfig if none is stored, or if the stored one is invalid or ends soon. RKE2 renews only its own copy. */
@@ -14,17 +15,9 @@ export async function ensureKubeconfig(context: Context, server: ClusterNode): P
   const stored = await readKubeconfig(context)
   // The server may have stored it before, if somebody has deleted the parameter.
   if (!stored) return storeKubeconfig(context, server, { replace: true })
-  const api = validAddress(stored)
+  const api = attempt(() => parseKubeconfig(stored))
   if (!api || impendingExpiry(api, context.clock.now()))
     await storeKubeconfig(context, server, { replace: !api })
-}
-
-function validAddress(stored: string): ApiAddress | undefined {
-  try {
-    return parseKubeconfig(stored)
-  } catch {
-    return undefined
-  }
 }
 
 /** Stores the kubeconfig with the address of the load balancer or, without one, of this server. @param options replace: also if the server has stored the same before */

@@ -1,14 +1,8 @@
 import type { Context } from '../../context/context.ts'
 import { terminateLaunched } from '../../context/destroy.ts'
-import {
-  allNodes,
-  type ClusterNode,
-  type ClusterNodes,
-  idsOf,
-  nodeNamesOf,
-} from '../../decisions/state/nodes.ts'
+import { allNodes, type ClusterNode, type ClusterNodes, idsOf } from '../../decisions/state/nodes.ts'
 import { managedInstances } from '../../platform/aws/managed-nodes.ts'
-import { listNames } from '../../runtime/name-ranges.ts'
+import { listNodes } from '../../runtime/name-ranges.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
 import { awaitRunning, type LaunchSettings, launchMachines } from './launch-machines.ts'
 import { startStopped } from './switch-machines.ts'
@@ -49,7 +43,7 @@ async function terminateUnregistered(
   const replaced = await terminateLaunched(context, late, launched)
   if (replaced.length)
     context.log.warning(
-      `${listNames(nodeNamesOf(replaced), 4)}: the SSM agent has not registered since launch, so the machine is being replaced`,
+      `${listNodes(replaced)}: the SSM agent has not registered since launch, so the machine is being replaced`,
     )
   return replaced.length > 0
 }
@@ -66,7 +60,7 @@ async function awaitRegistration(context: Context, nodes: readonly ClusterNode[]
     probe: async (secondsLeft) => {
       const missing = await findUnregistered(context, nodes)
       if (!missing.length || !secondsLeft) return { done: missing }
-      return { notYet: listNames(nodeNamesOf(missing), 4) }
+      return { notYet: listNodes(missing) }
     },
   })
 }

@@ -50,7 +50,7 @@ export async function ensureClusterBucket(
   context: S3Context & { readonly signal: AbortSignal },
   cluster: string,
   tags: Tags,
-): Promise<{ folder: S3Location } | { refused: string }> {
+): Promise<{ folder: S3Location } | { refused: string; error?: unknown }> {
   try {
     const bucket = await locateBucket(context, cluster)
     const found = (await fetchBucketTags(context, bucket)) ?? (await createTagged(context, bucket, tags))
@@ -58,7 +58,7 @@ export async function ensureClusterBucket(
     return { refused: `the bucket ${bucket.bucket} exists, but lacks the tag ${tagKeys.cluster}=${cluster}` }
   } catch (error) {
     if (!canFallBack(error, context.signal)) throw error
-    return { refused: describeFailedCall(error) }
+    return { refused: describeFailedCall(error), error }
   }
 }
 

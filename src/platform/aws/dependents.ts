@@ -14,7 +14,7 @@ import type { Leftover } from './leftover.ts'
 import { describeInterfaces } from './leftovers.ts'
 import { allPages } from './pages.ts'
 import { groupsBy, toLeftoverGroup } from './security-groups.ts'
-import { tagsOf } from './tag-list.ts'
+import { tagsOf, toFilters } from './tag-list.ts'
 
 export interface Blocker extends Dependent {
   /** Ids of the cluster's resources that it keeps from being deleted. */
@@ -39,7 +39,7 @@ export async function interfacesIn(
 
 /** The security groups in a VPC, except the default one, which is deleted with it. */
 export async function groupsIn(client: EC2Client, vpcId: string): Promise<Leftover[]> {
-  const found = await groupsBy(client, [{ Name: 'vpc-id', Values: [vpcId] }])
+  const found = await groupsBy(client, toFilters({ 'vpc-id': vpcId }))
   return found.filter(({ GroupName }) => GroupName !== 'default').map(toLeftoverGroup)
 }
 
@@ -49,7 +49,7 @@ export async function findReferencingRules(
   groupIds: readonly string[],
 ): Promise<Blocker[]> {
   if (!groupIds.length) return []
-  const found = await groupsBy(client, [{ Name: 'ip-permission.group-id', Values: [...groupIds] }])
+  const found = await groupsBy(client, toFilters({ 'ip-permission.group-id': groupIds }))
   return found
     .filter(({ GroupId = '' }) => !groupIds.includes(GroupId))
     .flatMap(({ GroupId, GroupName, IpPermissions = [] }) =>

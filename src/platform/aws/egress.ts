@@ -10,11 +10,11 @@ import {
 import type { Endpoint, GatewayEndpoint, RouteTable } from '../../decisions/network/egress.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
 import { fetchIngressRules } from './ingress-rules.ts'
-import { tagsOf } from './tag-list.ts'
+import { tagsOf, toFilters } from './tag-list.ts'
 
 /** All route tables of a VPC. */
 export async function routeTablesOf(ec2: EC2Client, vpcId: string): Promise<RouteTable[]> {
-  const Filters = [{ Name: 'vpc-id', Values: [vpcId] }]
+  const Filters = toFilters({ 'vpc-id': vpcId })
   const { RouteTables = [] } = await ec2.send(new DescribeRouteTablesCommand({ Filters }))
   return RouteTables.map(({ Associations = [], RouteTableId: id = '', ...table }) => ({
     id,
@@ -58,10 +58,7 @@ async function endpointsOf(
   vpcId: string,
   kind: 'Gateway' | 'Interface',
 ): Promise<VpcEndpoint[]> {
-  const Filters = [
-    { Name: 'vpc-id', Values: [vpcId] },
-    { Name: 'vpc-endpoint-type', Values: [kind] },
-  ]
+  const Filters = toFilters({ 'vpc-id': vpcId, 'vpc-endpoint-type': kind })
   const { VpcEndpoints = [] } = await ec2.send(new DescribeVpcEndpointsCommand({ Filters }))
   return VpcEndpoints.filter(({ State }) => !/^delet/i.test(State ?? ''))
 }

@@ -14,7 +14,7 @@ import { ignoreErrors, isDeleted } from './errors.ts'
 import { MAX_VALUES } from './instances.ts'
 import { hasOwnerTag, type Leftover, leftoverOf, type Search, searchEc2, withOurTag } from './leftover.ts'
 import { allPages } from './pages.ts'
-import { tagList, tagsOf } from './tag-list.ts'
+import { tagList, tagsOf, toFilters } from './tag-list.ts'
 
 const PAGE = 500
 
@@ -53,16 +53,16 @@ export async function volumesBy(
 
 /** Unattached volumes that an EBS CSI driver created, without a tag that says which cluster they belong to. */
 export async function findUnownedVolumes(ec2: EC2Client): Promise<Leftover[]> {
-  const found = await findExistingVolumes(ec2, [
-    { Name: 'tag-key', Values: ['ebs.csi.aws.com/cluster'] },
-    { Name: 'status', Values: ['available'] },
-  ])
+  const found = await findExistingVolumes(
+    ec2,
+    toFilters({ 'tag-key': 'ebs.csi.aws.com/cluster', status: 'available' }),
+  )
   return found.map(toLeftoverVolume).filter(({ tags }) => !hasOwnerTag(tags))
 }
 
 /** Ids of the account's snapshots that have the Kubernetes tag of the cluster, with any value. */
 export async function findSnapshots(client: EC2Client, cluster: string): Promise<string[]> {
-  const Filters = [{ Name: 'tag-key', Values: [kubernetesTag(cluster).key] }]
+  const Filters = toFilters({ 'tag-key': kubernetesTag(cluster).key })
   const pages = paginateDescribeSnapshots({ client }, { OwnerIds: ['self'], Filters, MaxResults: PAGE })
   return (await allPages(pages, 'Snapshots'))
     .filter(({ Tags }) => (tagsOf(Tags)[tagKeys.cluster] ?? cluster) === cluster)

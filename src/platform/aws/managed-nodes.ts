@@ -23,16 +23,11 @@ export async function managedInstances(
   ssm: SSMClient,
   instanceIds: readonly string[],
 ): Promise<Map<string, { online: boolean }>> {
-  const known = new Map<string, { online: boolean }>()
-  await Promise.all(
-    batches(instanceIds, PAGE).map(async (Values) => {
-      for (const { InstanceId: id, PingStatus } of await describeManaged(ssm, [
-        { Key: 'InstanceIds', Values },
-      ]))
-        if (id) known.set(id, { online: PingStatus === 'Online' })
-    }),
+  const describe = (Values: string[]) => describeManaged(ssm, [{ Key: 'InstanceIds', Values }])
+  const found = (await Promise.all(batches(instanceIds, PAGE).map(describe))).flat()
+  return new Map(
+    found.map(({ InstanceId: id = '', PingStatus }) => [id, { online: PingStatus === 'Online' }]),
   )
-  return known
 }
 
 export const describeManaged = (client: SSMClient, Filters: InstanceInformationStringFilter[]) =>

@@ -17,7 +17,7 @@ import {
 import { isDeleted } from './errors.ts'
 import { type Leftover, leftoverOf, type Search, withOurTag } from './leftover.ts'
 import { allPages } from './pages.ts'
-import { ofCluster } from './tag-list.ts'
+import { ofCluster, toFilters } from './tag-list.ts'
 
 /** Only finds resources with our tag. Kubernetes creates no networks, so one with only its tag belongs to the user. */
 const ours = (search: Search) => ({ Filters: [withOurTag(search)] })
@@ -84,7 +84,7 @@ export async function deleteGateway(ec2: EC2Client, id: string): Promise<boolean
 }
 
 async function attachedTo(client: EC2Client, id: string): Promise<string | undefined> {
-  const Filters = [{ Name: 'internet-gateway-id', Values: [id] }]
+  const Filters = toFilters({ 'internet-gateway-id': id })
   for await (const page of paginateDescribeInternetGateways({ client }, { Filters }))
     for (const { Attachments } of page.InternetGateways ?? []) return Attachments?.[0]?.VpcId
   return undefined
@@ -99,7 +99,7 @@ const detach = (ec2: EC2Client, InternetGatewayId: string, VpcId: string) =>
  * @throws Error with the endpoints that EC2 refuses to delete
  */
 export async function deleteEndpoints(ec2: EC2Client, ids: readonly string[]): Promise<string[]> {
-  const Filters = [{ Name: 'vpc-endpoint-id', Values: [...ids] }]
+  const Filters = toFilters({ 'vpc-endpoint-id': ids })
   const { VpcEndpoints = [] } = await ec2.send(new DescribeVpcEndpointsCommand({ Filters }))
   const existing = VpcEndpoints.filter(({ State }) => !/^delet/i.test(State ?? ''))
   if (existing.length) await deleteAll(ec2, idsOf(existing))

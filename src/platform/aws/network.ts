@@ -12,6 +12,7 @@ import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { routeTablesOf } from './egress.ts'
 import { ignoreErrors } from './errors.ts'
+import { toFilters } from './tag-list.ts'
 
 export interface Network {
   readonly vpcId: string
@@ -69,7 +70,7 @@ async function chooseFrom(
 }
 
 async function findVpc(ec2: EC2Client, id: string | undefined): Promise<Vpc> {
-  const request = id ? { VpcIds: [id] } : { Filters: [{ Name: 'is-default', Values: ['true'] }] }
+  const request = id ? { VpcIds: [id] } : { Filters: toFilters({ 'is-default': 'true' }) }
   const found = await ignoreErrors(
     ['InvalidVpcID.NotFound', 'InvalidVpcID.Malformed'],
     ec2.send(new DescribeVpcsCommand(request)),
@@ -120,11 +121,11 @@ export const toSubnet = (subnet: Ec2Subnet): Subnet => ({
 
 /** The Availability Zones of the region, without Local Zones and zones that need an opt-in. */
 export async function findZones(ec2: EC2Client): Promise<string[]> {
-  const Filters = [
-    { Name: 'state', Values: ['available'] },
-    { Name: 'zone-type', Values: ['availability-zone'] },
-    { Name: 'opt-in-status', Values: ['opt-in-not-required'] },
-  ]
+  const Filters = toFilters({
+    state: 'available',
+    'zone-type': 'availability-zone',
+    'opt-in-status': 'opt-in-not-required',
+  })
   const { AvailabilityZones = [] } = await ec2.send(new DescribeAvailabilityZonesCommand({ Filters }))
   return AvailabilityZones.flatMap(({ ZoneName }) => ZoneName ?? [])
 }

@@ -11,6 +11,7 @@ import {
 import type { Tags } from '../../decisions/state/tags.ts'
 import { batches } from '../../runtime/batches.ts'
 import { hasStaleTags, ignoreErrors } from './errors.ts'
+import { allPages } from './pages.ts'
 import { tagList, tagsOf } from './tag-list.ts'
 
 interface NewParameter {
@@ -90,20 +91,13 @@ interface ListedParameter {
 
 /** All parameters below a path. Does not read their values. */
 export async function listParameters(ssm: SSMClient, path: string): Promise<ListedParameter[]> {
-  const found: ListedParameter[] = []
   const ParameterFilters = [{ Key: 'Path', Option: 'Recursive', Values: [path] }]
-  for await (const page of paginateDescribeParameters(
-    { client: ssm, pageSize: PAGE_SIZE },
-    { ParameterFilters },
-  ))
-    for (const { Name: name, LastModifiedDate: writtenAt, KeyId } of page.Parameters ?? [])
-      if (name)
-        found.push({
-          name,
-          writtenAt: writtenAt?.getTime() ?? Number.NaN,
-          kmsKey: KeyId === 'alias/aws/ssm' ? undefined : KeyId,
-        })
-  return found
+  const pages = paginateDescribeParameters({ client: ssm, pageSize: PAGE_SIZE }, { ParameterFilters })
+  return (await allPages(pages, 'Parameters')).map(({ Name: name = '', LastModifiedDate, KeyId }) => ({
+    name,
+    writtenAt: LastModifiedDate?.getTime() ?? Number.NaN,
+    kmsKey: KeyId === 'alias/aws/ssm' ? undefined : KeyId,
+  }))
 }
 
 /** Names of all parameters below a path. */

@@ -3,16 +3,14 @@ import {
   type EC2Client,
   ReplaceIamInstanceProfileAssociationCommand,
 } from '@aws-sdk/client-ec2'
+import { toFilters } from './tag-list.ts'
 
 /**
  * Gives a running instance another instance profile. An instance refers to its profile by id, so a new profile with the name of a deleted one
  * needs this too. EC2 refuses it for a stopped instance (aws/aws-cli, issue 5251).
  */
 export async function replaceProfile(ec2: EC2Client, instanceId: string, Name: string): Promise<void> {
-  const Filters = [
-    { Name: 'instance-id', Values: [instanceId] },
-    { Name: 'state', Values: ['associated'] },
-  ]
+  const Filters = toFilters({ 'instance-id': instanceId, state: 'associated' })
   const found = await ec2.send(new DescribeIamInstanceProfileAssociationsCommand({ Filters }))
   for (const { AssociationId } of found.IamInstanceProfileAssociations ?? [])
     await ec2.send(

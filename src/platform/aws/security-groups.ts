@@ -1,7 +1,6 @@
 import {
   CreateSecurityGroupCommand,
   DeleteSecurityGroupCommand,
-  DescribeSecurityGroupsCommand,
   type EC2Client,
   type Filter,
   type IpPermission,
@@ -12,7 +11,7 @@ import type { Tags } from '../../decisions/state/tags.ts'
 import { ignoreErrors, isDeleted } from './errors.ts'
 import { type Leftover, leftoverOf, type Search, searchEc2 } from './leftover.ts'
 import { allPages } from './pages.ts'
-import { tagSpecifications } from './tag-list.ts'
+import { tagSpecifications, toFilters } from './tag-list.ts'
 
 /** Security groups of one cluster, or of all clusters. */
 export const findSecurityGroups = (ec2: EC2Client, search: Search): Promise<Leftover[]> =>
@@ -28,12 +27,9 @@ export const toLeftoverGroup = ({ GroupId, GroupName, Tags }: SecurityGroup): Le
 
 /** Other groups with rules that refer to this one, which prevents its deletion. */
 export async function groupsReferencing(ec2: EC2Client, groupId: string): Promise<string[]> {
-  const { SecurityGroups = [] } = await ec2.send(
-    new DescribeSecurityGroupsCommand({ Filters: [{ Name: 'ip-permission.group-id', Values: [groupId] }] }),
-  )
-  return SecurityGroups.filter((group) => group.GroupId !== groupId).map(
-    (group) => `${group.GroupId} (${group.GroupName})`,
-  )
+  const groups = await groupsBy(ec2, toFilters({ 'ip-permission.group-id': groupId }))
+  const others = groups.filter(({ GroupId }) => GroupId !== groupId)
+  return others.map(({ GroupId, GroupName }) => `${GroupId} (${GroupName})`)
 }
 
 /** An existing group, with its inbound rules. */
@@ -74,12 +70,7 @@ export async function findGroupsByName(
   vpcId: string,
   names: readonly string[],
 ): Promise<SecurityGroup[]> {
-  const Filters = [
-    { Name: 'group-name', Values: [...names] },
-    { Name: 'vpc-id', Values: [vpcId] },
-  ]
-  const { SecurityGroups = [] } = await ec2.send(new DescribeSecurityGroupsCommand({ Filters }))
-  return SecurityGroups
+  return await groupsBy(ec2, toFilters({ 'group-name': names, 'vpc-id': vpcId }))
 }
 
 async function findGroup(
@@ -93,9 +84,7 @@ async function findGroup(
 /** Groups that no longer exist are left out. */
 export async function fetchGroups(ec2: EC2Client, ids: readonly string[]): Promise<SecurityGroup[]> {
   if (!ids.length) return []
-  const Filters = [{ Name: 'group-id', Values: [...new Set(ids)] }]
-  const { SecurityGroups = [] } = await ec2.send(new DescribeSecurityGroupsCommand({ Filters }))
-  return SecurityGroups
+  return await groupsBy(ec2, toFilters({ 'group-id': [...new Set(ids)] }))
 }
 
 /** @returns whether the group is deleted; false while a network interface still uses it, which ends by itself */

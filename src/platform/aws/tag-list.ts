@@ -19,3 +19,7 @@ export const ofCluster = (cluster: string) => ({
 export const tagSpecifications = (type: ResourceType, name: string, tags: Tags) => [
   { ResourceType: type, Tags: tagList({ Name: name, ...tags }) },
 ]
+
+/** EC2's filters, from their values by name. A resource must match all of them. */
+export const toFilters = (values: Readonly<Record<string, string | readonly string[]>>) =>
+  Object.entries(values).map(([Name, value]) => ({ Name, Values: [value].flat() }))

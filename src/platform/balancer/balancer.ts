@@ -1,8 +1,7 @@
 import type { TargetHealth } from '../../decisions/balancer/target-health.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import type { Tags } from '../../decisions/state/tags.ts'
-import type { Clock } from '../../runtime/clock.ts'
-import type { Log } from '../../runtime/log.ts'
+import type { Waiter } from '../../runtime/wait-for.ts'
 import type { AwsClients } from '../aws/clients.ts'
 import type { NodeRunner } from '../nodes/node-runner.ts'
 import type { TargetGroup } from './network-balancer.ts'
@@ -26,12 +25,9 @@ export interface Balancer {
 }
 
 /** What `passTo` needs. */
-export interface BalancerReach {
+export interface BalancerReach extends Waiter {
   readonly aws: AwsClients
   readonly runner: NodeRunner
-  readonly clock: Clock
-  readonly log: Log
-  readonly signal: AbortSignal
   readonly cluster: string
   /** Tags for new AWS resources. */
   readonly tags: Tags

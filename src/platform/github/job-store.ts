@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as z from 'zod'
+import { attempt } from '../../runtime/attempt.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { parseJson } from '../../runtime/parse-json.ts'
 import { writeFault } from '../../runtime/write-fault.ts'
@@ -32,14 +33,6 @@ function writeText(env: Env, name: string, text: string, draft = `${name}.${proc
     renameSync(join(directory, draft), join(directory, name))
   } catch (error) {
     throw writeFault(join(directory, name), error)
-  }
-}
-
-function attempt<Result>(work: () => Result): Result | undefined {
-  try {
-    return work()
-  } catch {
-    return undefined
   }
 }
 

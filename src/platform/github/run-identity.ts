@@ -1,5 +1,6 @@
 import { hostname, userInfo } from 'node:os'
-import { readJobId } from './job-leases.ts'
+import { attempt } from '../../runtime/attempt.ts'
+import { readJobId } from './job-records.ts'
 
 /** The repository of a run outside of CI. */
 const NO_REPOSITORY = 'none'
@@ -45,14 +46,8 @@ function buildOf(env: NodeJS.ProcessEnv): [url?: string | undefined, project?: s
   return []
 }
 
-function userAtHost(): string {
-  try {
-    return `${userInfo().username}@${hostname()}`
-  } catch {
-    // A container may run as a user without a name.
-    return `uid ${process.getuid?.()}@${hostname()}`
-  }
-}
+// A container may run as a user without a name.
+const userAtHost = () => `${attempt(() => userInfo().username) ?? `uid ${process.getuid?.()}`}@${hostname()}`
 
 // All AWS services accept the other characters in the value of a tag.
 const REFUSED = /[^\p{L}\p{N} _.:/=+@-]/gu

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { crashList } from '../../decisions/failures/crash-loop.ts'
+import { crashList, podTroubles } from '../../decisions/failures/crash-loop.ts'
 import type { FailurePolicy } from '../../decisions/rke2/failure-policy.ts'
 import { defineScript, pythonProgram } from './define-script.ts'
 import { unpack } from './node-text.ts'
@@ -69,7 +69,7 @@ const rolloutAnswer = z.object({
   operators: z.number(),
   operatorsWanted: z.number(),
   /** Why pods are not ready, after the values were applied: `cilium-x on pr-42-agent-1 and 2 more: cilium-agent crashed …`. */
-  unready: z.array(z.string()),
+  unready: podTroubles,
   /** The end of the helm job's log, until the values are applied. */
   tail: z.string(),
   crashes: crashList,

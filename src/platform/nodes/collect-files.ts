@@ -4,15 +4,13 @@ import * as z from 'zod'
 import type { Clock } from '../../runtime/clock.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
 import { runOnEach } from './collect-logs.ts'
-import { defineScript, pythonFunction } from './define-script.ts'
-import { filePart, type NodeFile, readFileParts } from './file-parts.ts'
+import { type NodeFile, packScript, readFileParts } from './file-parts.ts'
 import type { NodeAddress, NodeRunner } from './node-runner.ts'
 import { parseNodeJson, unpack } from './node-text.ts'
 import { REDACT_IN_PYTHON, SECRET_PATTERNS } from './redact-secrets.ts'
 import packCluster from './scripts/logs/pack-cluster.py'
 import packFilesPython from './scripts/logs/pack-files.py'
 import packNode from './scripts/logs/pack-node.py'
-import packFiles from './scripts/shared/pack-files.sh'
 
 /** Whole logs and state, without secrets. */
 export interface CollectedFiles {
@@ -60,20 +58,11 @@ async function collectFiles(
   if (!nodes.length) return []
   const deadline = clock.now() + COPY_SECONDS * 1000
   const id = randomUUID()
+  const body = [REDACT_IN_PYTHON, packFilesPython, program].join('\n')
+  const first = { settings: { SECRETS: SECRET_PATTERNS }, timeoutSeconds: 150 }
   const run = (part: number, some: readonly NodeAddress[]) =>
-    runOnEach(runner, packScript(name, program, id, part), some)
+    runOnEach(runner, packScript(id, part, { name, body, ...(part ? { timeoutSeconds: 30 } : first) }), some)
   return (await readFileParts(run, nodes, () => signal.aborted || clock.now() > deadline)).map(unpackFiles)
-}
-
-const packScript = (name: string, program: string, id: string, part: number) => {
-  const pack = part === 0 ? pythonFunction('pack_files', REDACT_IN_PYTHON, packFilesPython, program) : ''
-  return defineScript({
-    name,
-    body: `${pack}${packFiles}`,
-    settings: { ID: id, PART: String(part), ...(part === 0 && { SECRETS: SECRET_PATTERNS }) },
-    answer: filePart,
-    timeoutSeconds: part === 0 ? 150 : 30,
-  })
 }
 
 // The path comes from a node, and must not lead out of the directory for its files.

@@ -7,7 +7,7 @@ import type { Script } from './node-runner.ts'
 const QUICK_SECONDS = 120
 
 type Defaulted = 'settings' | 'timeoutSeconds'
-type Definition<Answer> = Omit<Script<Answer>, Defaulted> &
+export type Definition<Answer> = Omit<Script<Answer>, Defaulted> &
   Partial<Pick<Script<Answer>, Defaulted>> & { siblings?: Siblings }
 
 /** A script for nodes, with the type of its answer taken from its schema. By default it has no settings, and may take two minutes. */

@@ -23,13 +23,8 @@ export function diagnoses(
 ): Diagnosis[] {
   const logOf = new Map(logs.map((log) => [log.node.instanceId, log]))
   return machines.map((machine) => {
-    const {
-      log = '',
-      pods = '',
-      fault,
-    } = logOf.get(machine.instanceId) ?? {
-      fault: `the machine is ${machine.state}`,
-    }
+    const silent = { log: '', pods: '', fault: `the machine is ${machine.state}` }
+    const { log, pods, fault } = logOf.get(machine.instanceId) ?? silent
     return { machine, log, pods, console: consoles.get(machine.instanceId) ?? '', fault }
   })
 }

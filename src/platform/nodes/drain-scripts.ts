@@ -1,10 +1,13 @@
 import * as z from 'zod'
 import { CORDON_MARK } from '../../decisions/placement/placement.ts'
 import { defineScript, pythonProgram } from './define-script.ts'
+import { packScript } from './file-parts.ts'
 import drainNodeBody from './scripts/kubernetes/drain-node.py'
 import findLeaderBody from './scripts/kubernetes/find-leader.py'
 import handOverLeadershipBody from './scripts/kubernetes/hand-over-leadership.py'
+import inspectVolumesProgram from './scripts/kubernetes/inspect-volumes.py'
 import leaveEtcdBody from './scripts/kubernetes/leave-etcd.py'
+import readPlacementProgram from './scripts/kubernetes/read-placement.py'
 import setAsideMemberBody from './scripts/kubernetes/set-aside-member.sh'
 import uncordonNodesBody from './scripts/kubernetes/uncordon-nodes.sh'
 
@@ -99,4 +102,23 @@ export const setAsideMember = () =>
     body: setAsideMemberBody,
     answer: z.object({ moved: z.string() }),
     timeoutSeconds: 180,
+  })
+
+/** One part of a packed `Placement`. Part 0 reads it from the API. Runs on a server. */
+export const placementPart = ({ id, part, withPods }: { id: string; part: number; withPods: boolean }) =>
+  packScript(id, part, {
+    name: 'read-placement',
+    body: readPlacementProgram,
+    settings: { WITH_PODS: String(withPods) },
+    keepsProbes: true,
+  })
+
+/** Which of these directories are missing or empty on a node, by their indexes. At most 200 fit into a command. */
+export const inspectVolumes = (paths: readonly string[]) =>
+  defineScript({
+    name: 'inspect-volumes',
+    body: pythonProgram(inspectVolumesProgram),
+    settings: { PATHS: JSON.stringify(paths) },
+    answer: z.object({ missing: z.array(z.number()), empty: z.array(z.number()) }),
+    keepsProbes: true,
   })

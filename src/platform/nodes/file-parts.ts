@@ -1,7 +1,8 @@
 import * as z from 'zod'
-import { end } from './define-script.ts'
+import { type Definition, defineScript, end, pythonFunction } from './define-script.ts'
 import type { NodeAddress, Outcome } from './node-runner.ts'
 import { describeFailure } from './outcome.ts'
+import packFiles from './scripts/shared/pack-files.sh'
 
 /** The answer of scripts that end with `file-part.sh`. */
 export const filePart = z.object({
@@ -10,6 +11,15 @@ export const filePart = z.object({
   part: z.base64(),
   end,
 })
+
+/** The script for one part of the file `id`. For part 0, its body, which is Python, writes that file. */
+export const packScript = (id: string, part: number, script: Omit<Definition<unknown>, 'answer'>) =>
+  defineScript({
+    ...script,
+    body: `${part ? '' : pythonFunction('pack_files', script.body)}${packFiles}`,
+    settings: { ...script.settings, ID: id, PART: String(part) },
+    answer: filePart,
+  })
 
 /** A packed file of one node. */
 export interface NodeFile {

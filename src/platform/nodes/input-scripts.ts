@@ -1,6 +1,7 @@
 import { createCipheriv, createPublicKey, pbkdf2Sync, publicEncrypt, randomBytes } from 'node:crypto'
 import { gzipSync } from 'node:zlib'
 import * as z from 'zod'
+import { attempt } from '../../runtime/attempt.ts'
 import { defineScript } from './define-script.ts'
 import type { NodeAddress } from './node-runner.ts'
 import body from './scripts/exec/exec-input.sh'
@@ -11,13 +12,9 @@ import body from './scripts/exec/exec-input.sh'
 // A part of this size fits into a command after it is encoded in base64 twice.
 const PART_BYTES = 30_000
 
-function isRsaKey(key: string): boolean {
-  try {
-    const { asymmetricKeyType, asymmetricKeyDetails } = createPublicKey(key)
-    return asymmetricKeyType === 'rsa' && asymmetricKeyDetails?.modulusLength === 2048
-  } catch {
-    return false
-  }
+function isRsaKey(text: string): boolean {
+  const key = attempt(() => createPublicKey(text))
+  return key?.asymmetricKeyType === 'rsa' && key.asymmetricKeyDetails?.modulusLength === 2048
 }
 
 const step = <Answer>(name: string, id: string, answer: z.ZodType<Answer>, settings = {}) =>

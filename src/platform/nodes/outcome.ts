@@ -1,3 +1,4 @@
+import { attempt } from '../../runtime/attempt.ts'
 import { printableText } from '../../runtime/printable-text.ts'
 import type { NodeAddress, Outcome, Script } from './node-runner.ts'
 import { parseNodeJson } from './node-text.ts'
@@ -50,13 +51,8 @@ export function outcomeOf<Answer>(
 }
 
 /** Undefined if the answer is not valid. A schema that unpacks the answer may throw, which must not end the run for the other nodes. */
-function parseAnswer<Answer>(script: Script<Answer>, line: string): { answer: Answer } | undefined {
-  try {
-    return { answer: script.answer.parse(parseNodeJson(line)) }
-  } catch {
-    return undefined
-  }
-}
+const parseAnswer = <Answer>(script: Script<Answer>, line: string) =>
+  attempt(() => ({ answer: script.answer.parse(parseNodeJson(line)) }))
 
 const MEANINGS: Readonly<Record<string, string>> = {
   DeliveryTimedOut: 'the SSM agent on the node does not respond',

@@ -1,12 +1,10 @@
 import { randomUUID } from 'node:crypto'
 import { type Links, linksSchema, NO_LINKS } from '../../decisions/workloads/dependencies.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
-import { defineScript, pythonFunction } from './define-script.ts'
-import { filePart, readFileParts } from './file-parts.ts'
+import { packScript, readFileParts } from './file-parts.ts'
 import type { NodeAddress, NodeRunner } from './node-runner.ts'
 import { unpack } from './node-text.ts'
 import program from './scripts/kubernetes/read-links.py'
-import packFiles from './scripts/shared/pack-files.sh'
 
 interface LinkQuery {
   /** Where the search begins. Empty stands for all but kube-system. */
@@ -22,18 +20,12 @@ export async function readLinks(
   { namespaces, withinSeconds }: LinkQuery,
   signal: AbortSignal,
 ): Promise<Links> {
-  const settings = { ID: randomUUID(), NAMESPACES: namespaces.join(' '), WITHIN: String(withinSeconds) }
-  const scriptOf = (part: number) =>
-    defineScript({
-      name: 'read-links',
-      body: `${part ? '' : pythonFunction('pack_files', program)}${packFiles}`,
-      settings: { ...settings, PART: String(part) },
-      answer: filePart,
-      timeoutSeconds: withinSeconds + 15,
-    })
+  const id = randomUUID()
+  const settings = { NAMESPACES: namespaces.join(' '), WITHIN: String(withinSeconds) }
+  const script = { name: 'read-links', body: program, settings, timeoutSeconds: withinSeconds + 15 }
   try {
     const [file] = await readFileParts(
-      (part, nodes) => runner.run(scriptOf(part), nodes, signal),
+      (part, nodes) => runner.run(packScript(id, part, script), nodes, signal),
       servers.slice(0, 1),
     )
     if (!file || file.fault) return { ...NO_LINKS, fault: file?.fault ?? 'no server is running' }

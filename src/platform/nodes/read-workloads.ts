@@ -3,14 +3,13 @@ import { type Snapshot, snapshotSchema } from '../../decisions/workloads/snapsho
 import { anySignal } from '../../runtime/any-signal.ts'
 import { type Clock, systemClock } from '../../runtime/clock.ts'
 import { UserError } from '../../runtime/errors.ts'
-import { compressPython, defineScript, pythonFunction } from './define-script.ts'
-import { filePart, readFileParts } from './file-parts.ts'
+import { compressPython } from './define-script.ts'
+import { packScript, readFileParts } from './file-parts.ts'
 import type { NodeAddress, NodeRunner } from './node-runner.ts'
 import { unpack } from './node-text.ts'
 import { RECORDING_SERVERS } from './recorder-scripts.ts'
 import { USER_SECRET_PATTERNS } from './redact-secrets.ts'
 import program from './scripts/logs/read-workloads.py'
-import packFiles from './scripts/shared/pack-files.sh'
 
 export interface WorkloadQuery {
   /** Namespaces whose logs are read; `*` stands for all. */
@@ -33,12 +32,10 @@ export const workloadsScript = (
   id: string,
   part: number,
 ) =>
-  defineScript({
+  packScript(id, part, {
     name: 'read-workloads',
-    body: `${part ? '' : pythonFunction('pack_files', compressPython(program))}${packFiles}`,
+    body: part ? '' : compressPython(program),
     settings: {
-      ID: id,
-      PART: String(part),
       LOGS_OF: logsOf.join(' '),
       MAX_LINES: String(maxLines),
       MAX_PACKED: String(maxPacked),
@@ -47,7 +44,6 @@ export const workloadsScript = (
       RECORDER: recording?.id ?? '',
       SECRETS: USER_SECRET_PATTERNS,
     },
-    answer: filePart,
     timeoutSeconds: withinSeconds + 15,
   })
 

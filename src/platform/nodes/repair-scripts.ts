@@ -3,8 +3,10 @@ import { defineScript, pythonProgram } from './define-script.ts'
 import addServerNameBody from './scripts/rke2/add-server-name.sh'
 import findRecordsBody from './scripts/rke2/find-records.py'
 import readTokensBody from './scripts/rke2/read-tokens.sh'
+import redirectAgentBody from './scripts/rke2/redirect-agent.sh'
+import redirectServerBody from './scripts/rke2/redirect-server.sh'
 
-// For a cluster that has lost something in AWS. All run on servers.
+// For a cluster that has lost a server, or something in AWS.
 
 /** Answers with the tokens in RSA-OAEP, or empty ones if the server has never started. */
 export const readServerTokens = (publicKey: string) =>
@@ -38,4 +40,25 @@ export const addServerName = (name: string) =>
     settings: { NAME: name },
     answer: z.object({ isStarted: z.boolean() }),
     timeoutSeconds: 300,
+  })
+
+// `addresses` are those of living servers, or of a load balancer through which nodes join. A node that needs a new one gets the first.
+
+/** Restarts an agent with a new address if it would find no server at its next start; with `repair` also if it reaches no API now. */
+export const redirectAgent = (addresses: readonly string[], { repair }: { repair: boolean }) =>
+  defineScript({
+    name: 'redirect-agent',
+    body: redirectAgentBody,
+    settings: { SERVERS: addresses.join(' '), REPAIR: repair ? 'true' : '' },
+    answer: z.object({ restarted: z.boolean() }),
+    timeoutSeconds: 180,
+  })
+
+/** Replaces the address that a server asks at its start, if that is no longer one of these. */
+export const redirectServer = (addresses: readonly string[]) =>
+  defineScript({
+    name: 'redirect-server',
+    body: redirectServerBody,
+    settings: { SERVERS: addresses.join(' ') },
+    answer: z.object({ changed: z.boolean() }),
   })

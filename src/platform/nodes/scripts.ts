@@ -2,6 +2,8 @@ import * as z from 'zod'
 import { crashList } from '../../decisions/failures/crash-loop.ts'
 import { LIFETIME_KEYS, type Tags } from '../../decisions/state/tags.ts'
 import { compressPython, defineScript, pythonFunction, pythonProgram } from './define-script.ts'
+import { linkShell } from './lib/link.ts'
+import { withoutComments } from './lib/parameter-store.ts'
 import type { NodeAddress } from './node-runner.ts'
 import { preparationFor } from './prepare-machine.ts'
 import deleteNodesBody from './scripts/kubernetes/delete-nodes.sh'
@@ -136,7 +138,7 @@ export const startFirstServer = (options: FirstServer) =>
   defineScript({
     name: 'start-first-server',
     // Compressed, as users' settings get the rest of this command.
-    body: `${pythonFunction('preset_charts', compressPython(presetCharts))}${startFirstServerBody}`,
+    body: `${pythonFunction('preset_charts', compressPython(presetCharts))}${withoutComments(linkShell(startFirstServerBody))}`,
     answer: started,
     settings: {
       ...configuredSettings([options.node], options),

@@ -43,7 +43,7 @@ export function evaluateCilium(
   const evidence = [
     `DaemonSet cilium: ${rollout(daemonset)}`,
     `Deployment cilium-operator: ${rollout(operator)}`,
-    ...unready,
+    ...unready.map(({ line }) => line),
     ...groupedEvidence([
       ...unhealthy.map(({ name, agent }) => ({ name, what: agent })),
       ...unknown.map(({ name, error }) => ({ name, what: error || 'the Cilium agent timed out' })),
@@ -90,10 +90,11 @@ const isComplete = (one: Rollout) =>
 const rollout = (one: Rollout) =>
   one ? `${one.updated} of ${one.desired} updated, ${one.available} available` : 'does not exist'
 
-function remedyFor(unready: readonly string[]): string {
-  if (unready.some((line) => line.includes('CriticalAddonsOnly')))
+function remedyFor(unready: ClusterProbe['cilium']['unready']): string {
+  // Only the scheduler's message names the taint.
+  if (unready.some(({ line }) => line.includes('CriticalAddonsOnly')))
     return `The operator does not tolerate the servers’ CriticalAddonsOnly taint. Run ${step('install-cilium')} to set its tolerations.`
-  if (unready.some((line) => line.includes('Pull')))
+  if (unready.some(({ kind }) => kind === 'unpulled'))
     return 'Nodes can’t pull Cilium’s images. Check their internet access, or the mirror in registries.yaml.'
   return 'Run kubectl -n kube-system describe pod -l k8s-app=cilium, and read the log of the Job helm-install-rke2-cilium.'
 }

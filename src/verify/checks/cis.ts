@@ -3,7 +3,7 @@ import { firstLines, shorten } from '../../runtime/name-ranges.ts'
 import { isOrAre, pluralize } from '../../runtime/pluralize.ts'
 import readReport from './scripts/check-cis-report.py'
 import { runTests, type TestRun } from './test-runs/test-run.ts'
-import { LABELS, longestLife, privilegedNamespace } from './test-runs/test-run-manifest.ts'
+import { LABELS, privilegedNamespace, testPod } from './test-runs/test-run-manifest.ts'
 import type { TestProgress } from './test-runs/test-run-scripts.ts'
 import { type Check, fail, noServers, pass, type Verdict } from './verdict/check.ts'
 
@@ -78,42 +78,32 @@ export function cisManifest(run: TestRun, role: Role, image: string) {
     privilegedNamespace(namespace),
     // The namespace's default ServiceAccount may not exist yet when the pod is created.
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata },
-    {
-      apiVersion: 'v1',
-      kind: 'Pod',
-      metadata,
-      spec: {
-        serviceAccountName: name,
-        automountServiceAccountToken: false,
-        hostPID: true,
-        restartPolicy: 'Never',
-        activeDeadlineSeconds: longestLife(run),
-        terminationGracePeriodSeconds: 1,
-        tolerations: [{ operator: 'Exists' }],
-        affinity: {
-          nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [nodes] } },
-        },
-        containers: [
-          {
-            name,
-            image,
-            imagePullPolicy: 'IfNotPresent',
-            command: [
-              'kube-bench',
-              'run',
-              `--benchmark=${BENCHMARK}`,
-              `--targets=${TARGETS[role]}`,
-              `--skip=${FAULTY_CONTROL}`,
-              '--json',
-            ],
-            // Without this type, SELinux hides RKE2's files.
-            securityContext: { seLinuxOptions: { type: 'spc_t' } },
-            volumeMounts: [{ name: 'rke2', mountPath: '/var/lib/rancher', readOnly: true }],
-          },
-        ],
-        volumes: [{ name: 'rke2', hostPath: { path: '/var/lib/rancher' } }],
+    testPod(run, {
+      automountServiceAccountToken: false,
+      hostPID: true,
+      affinity: {
+        nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [nodes] } },
       },
-    },
+      containers: [
+        {
+          name,
+          image,
+          imagePullPolicy: 'IfNotPresent',
+          command: [
+            'kube-bench',
+            'run',
+            `--benchmark=${BENCHMARK}`,
+            `--targets=${TARGETS[role]}`,
+            `--skip=${FAULTY_CONTROL}`,
+            '--json',
+          ],
+          // Without this type, SELinux hides RKE2's files.
+          securityContext: { seLinuxOptions: { type: 'spc_t' } },
+          volumeMounts: [{ name: 'rke2', mountPath: '/var/lib/rancher', readOnly: true }],
+        },
+      ],
+      volumes: [{ name: 'rke2', hostPath: { path: '/var/lib/rancher' } }],
+    }),
   ]
 }
 

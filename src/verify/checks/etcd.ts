@@ -71,7 +71,7 @@ function withoutMembers(servers: readonly NodeAnswer<ServerProbe>[], views: read
   const on = servers.map(({ node }) => node.name)
   const more = { on, cause: 'etcd', breaks: on } as const
   const isRunning = servers.some(({ node }) => node.state === 'running')
-  const isUnknown = views.every(({ etcd }) => etcd.errors.some(isTimeout))
+  const isUnknown = views.every(({ etcd }) => Object.values(etcd.errors).some(isTimeout))
   if (servers.length && isRunning && isUnknown)
     return fail('etcd-query-timeout', `the etcd query timed out on ${formatNames(on)}`, BRING_BACK, {
       ...more,

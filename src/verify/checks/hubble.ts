@@ -30,17 +30,15 @@ export function evaluateHubble(
   if (!enabled) return skip('Hubble is turned off')
   if (!relay) return skip('Hubble has no relay')
   // A new relay first needs its image, and then the flows of the nodes.
-  const hasCrashed = unready.some(
-    (line) => / crashed \(Error, exit code 1\): Error: /.test(line) && !mayPass(line),
-  )
+  const hasCrashed = unready.some(({ kind, line }) => kind === 'refused' && !mayPass(line))
   const options = {
-    evidence: [...unready, ...(error ? [error] : [])],
+    evidence: [...unready.map(({ line }) => line), ...(error ? [error] : [])],
     ...(!hasCrashed && { temporary: true as const }),
   }
   if (!answers)
     return warn(
       'relay-down',
-      `the relay does not respond: ${unready[0] ?? (error || 'no reason given')}`,
+      `the relay does not respond: ${unready[0]?.line ?? (error || 'no reason given')}`,
       remedyForRelay(nodes),
       { ...options, on: nodes.length ? [nodes] : agents },
     )

@@ -35,11 +35,11 @@ export const loadScript = () =>
   defineScript({ name: 'check-load', body, answer: loadProbe, timeoutSeconds: 60 })
 
 /** The error of the request to a node's Cilium agent. No answer counts as a timeout, except if the agent's container is missing: then RKE2 is stopped, not slow. */
-const ciliumErrorOf = ({ agent, error }: NodeProbe) =>
-  agent || error.startsWith('no cilium-agent container') ? error : 'timed out'
+const ciliumErrorOf = ({ agent, error, isStopped }: NodeProbe) => (agent || isStopped ? error : 'timed out')
 
-/** Whether the error is from a request that an etcd member answers without its peers. */
-const isLocal = (error: string) => /^(health|status): (?!etcdserver)/.test(error)
+/** The errors of the requests that an etcd member answers without its peers. */
+const localErrorsOf = ({ errors: { health = '', status = '' } }: ServerProbe['etcd']) =>
+  [health, status].filter((error) => !error.startsWith('etcdserver'))
 
 /** Running machines that did not answer, or on which a request timed out. */
 export function slowNodes(
@@ -51,9 +51,7 @@ export function slowNodes(
   const slow = [
     ...nodes.filter((one) => isSlow(one, ...('answer' in one ? [ciliumErrorOf(one.answer)] : []))),
     // Without a quorum, other requests to etcd and the API time out too.
-    ...servers.filter((one) =>
-      isSlow(one, ...('answer' in one ? one.answer.etcd.errors.filter(isLocal) : [])),
-    ),
+    ...servers.filter((one) => isSlow(one, ...('answer' in one ? localErrorsOf(one.answer.etcd) : []))),
   ].map(({ node }) => node.name)
   return nodes.map(({ node }) => node).filter(({ name }) => slow.includes(name))
 }

@@ -3,15 +3,22 @@ import type { Finding, Report } from './report.ts'
 
 export type Part = NonNullable<Finding['parts']>[number]
 
-// Other figures end with the name of a node, which may contain any word.
-const isOfProbe = ({ name }: Finding['figures'][number]) => /(^| )probes?( |$)/.test(name)
+/** A figure's name is its key: `compare-with` matches figures by it too. */
+const OF_PROBE = [
+  'longest probe gap',
+  'probes answered',
+  'probes failed',
+  'probes failed for',
+  'slowest 1 % of probes',
+]
+const isOfProbe = ({ name }: Finding['figures'][number]) => OF_PROBE.includes(name)
 
 /** A failure of the cluster must not appear under the application's heading. */
 const isAboutApplication = ({ kind, status, application, figures }: Finding) =>
   kind === 'drill' && figures.some(isOfProbe) && (status !== 'fail' || application === 'failed')
 
 function narrow(finding: Finding, toApplication: boolean): Finding {
-  const requests = finding.requests?.filter(({ what }) => what.includes('the application') === toApplication)
+  const requests = finding.requests?.filter((one) => Boolean(one.toApplication) === toApplication)
   const figures = finding.figures.filter((figure) => isOfProbe(figure) === toApplication)
   return { ...finding, figures, ...(!toApplication && { facts: undefined }), ...(requests && { requests }) }
 }

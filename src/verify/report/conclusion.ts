@@ -1,7 +1,7 @@
 import { listNames } from '../../runtime/name-ranges.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { describeSkippedGates } from './gates.ts'
-import { type Finding, ISOLATED, NOT_CHOSEN, type Report } from './report.ts'
+import type { Finding, Report } from './report.ts'
 import { simulationPrefix } from './simulation.ts'
 
 export const MARKS = { pass: '✓', warn: '!', fail: '✗', skip: '-' } as const
@@ -86,7 +86,7 @@ function healthOf(report: Report): string {
 
 /** The checks that the user has left out. */
 const leftOut = (findings: readonly Finding[]) =>
-  namesOf(findings, ({ detail, skippedUntil }) => detail === NOT_CHOSEN || skippedUntil !== undefined)
+  namesOf(findings, (one) => one.skipReason === 'not-chosen' || one.skippedUntil !== undefined)
 
 /** Any other warning is advice. */
 const seriousWarnings = (findings: readonly Finding[]) =>
@@ -112,7 +112,7 @@ function describePass(report: Report): string {
   const caveats = caveatsOf(report)
   const servers = topology.filter(({ role }) => role === 'server').length
   const isWhole = !leftOut(findings).length && !seriousWarnings(findings).length
-  if (isWhole && findings.some(({ detail }) => detail === ISOLATED))
+  if (isWhole && findings.some(({ skipReason }) => skipReason === 'isolated'))
     return withCaveats('has a healthy control plane', ['isolated: no workloads', ...caveats])
   if (isWhole && servers === 1)
     return withCaveats('is healthy', ['one server: no fault tolerance', ...caveats])

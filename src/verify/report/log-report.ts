@@ -5,7 +5,7 @@ import { pluralize } from '../../runtime/pluralize.ts'
 import { changesTitle, describeChanges } from './changes.ts'
 import { formatFigure, headlineOf, MARKS } from './conclusion.ts'
 import { skippedGates } from './gates.ts'
-import { type Finding, NOT_CHOSEN, type Report } from './report.ts'
+import type { Finding, Report } from './report.ts'
 import { describeSimulation, forDisplay, isOnSandboxes, simulationMark } from './simulation.ts'
 
 /**
@@ -45,7 +45,7 @@ const isRoutine = ({ kind, status, change, untested }: Finding) =>
 
 function logFinding(finding: Finding, log: Log, event: RunEvent | undefined): void {
   const { status, name, detail, remedy, figures, facts = [] } = finding
-  if (detail === NOT_CHOSEN) return
+  if (finding.skipReason === 'not-chosen') return
   const probes = figures.find((figure) => figure.name === 'probes failed')
   const requests = probes ? [`Failed requests to your application: ${formatFigure(probes)}`] : []
   const line = [`${MARKS[status]} ${name}: ${detail}${simulationMark(finding)}`, ...facts, ...requests].join(

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { withCurrentFields } from '../../compat/verify/earlier-report.ts'
 import { parseJson } from '../../runtime/parse-json.ts'
 import { readTextFile } from '../../runtime/read-text-file.ts'
 import { type Report, reportSchema } from './report.ts'
@@ -10,7 +11,7 @@ const LIMIT = { mebibytes: 64, of: 'reports' }
 export const reportFile = z.string().transform((path, context): { path: string; report: Report } => {
   const read = readTextFile(path, LIMIT)
   const parsed = 'fault' in read ? undefined : reportSchema.safeParse(parseJson(read.text))
-  if (parsed?.success) return { path, report: parsed.data }
+  if (parsed?.success) return { path, report: withCurrentFields(parsed.data) }
   const [issue] = parsed?.error.issues ?? []
   context.addIssue(
     'fault' in read

@@ -28,6 +28,7 @@ const paths = z.object({
 
 const requests = z.object({
   what: z.string().describe('What was requested, such as `writes`.'),
+  toApplication: z.boolean().optional().describe('These are the requests of `probe`.'),
   stepSeconds: z.number().describe('Length of each interval.'),
   answered: z.array(z.number()).describe('Successes per interval.'),
   failed: z.array(z.number()).describe('Failures per interval.'),
@@ -86,6 +87,10 @@ const finding = z.object({
     .boolean()
     .optional()
     .describe('The check was inconclusive: it fails, or `follows` from another.'),
+  skipReason: z
+    .enum(['not-chosen', 'isolated'])
+    .optional()
+    .describe('The check was not selected, or needs pods in an isolated cluster.'),
   skippedUntil: z.string().optional().describe('Last day of `skip-checks`, in UTC. `detail` has the reason.'),
   follows: z
     .array(z.string())
@@ -186,14 +191,8 @@ export type Report = z.output<typeof reportSchema>
 export type Finding = Report['findings'][number]
 export type Changes = z.output<typeof changes>
 
-/** Why a check that was not selected was skipped. */
-export const NOT_CHOSEN = 'not chosen'
-
 /** Fails when a finding has failed, or when nothing was checked. */
 export function verdictOf(findings: readonly Pick<Finding, 'status'>[]): Report['verdict'] {
   const wasChecked = findings.some(({ status }) => status === 'pass' || status === 'warn')
   return wasChecked && findings.every(({ status }) => status !== 'fail') ? 'pass' : 'fail'
 }
-
-/** Why checks that need pods are skipped in a restored cluster. */
-export const ISOLATED = 'the cluster is isolated: only its control plane is checked'

@@ -53,7 +53,7 @@ function withoutAws({ simulated, ...finding }: Finding): Finding {
     return { ...finding, status: 'skip', detail: 'all machines share one host', evidence: [] }
   const figures = finding.figures.filter(isMeasured).map((figure) => {
     const { expected: _, source: _source, ...bare } = figure
-    return figure.name.includes('load balancer') ? bare : figure
+    return figure.name === 'failed requests through the load balancer' ? bare : figure
   })
   return { ...finding, figures, ...(simulated?.includes('Cilium') && { simulated }) }
 }

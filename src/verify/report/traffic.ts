@@ -112,7 +112,11 @@ const MAX_GAPS = 10
 /** How each kind of request went over time. @param since in ms since the epoch */
 export const curvesOf = (traffic: Traffic, since: number): NonNullable<Finding['requests']> =>
   request.shape.kind.options.flatMap((kind) =>
-    logsOf(traffic, kind).map((log) => ({ what: TITLES[kind](log.node), ...curveOf(log, since) })),
+    logsOf(traffic, kind).map((log) => ({
+      what: TITLES[kind](log.node),
+      ...(kind === 'probe' && { toApplication: true }),
+      ...curveOf(log, since),
+    })),
   )
 
 function curveOf(log: RequestLog, since: number) {

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
-import { KNOWN_MESSAGES } from '../../../src/decisions/failures/causes.ts'
+import { changeOf, KNOWN_MESSAGES } from '../../../src/decisions/failures/causes.ts'
 
 // Whoever follows such advice on a guess loses a healthy cluster.
 const DESTRUCTIVE =
@@ -19,7 +19,7 @@ test('only one file gives advice that gives up members, machines or data, and it
   expect(found).toEqual([ONLY])
 })
 
-test.each(KNOWN_MESSAGES.map(({ cause, change }) => [cause, change]))(
+test.each(KNOWN_MESSAGES.map((known) => [known.cause, changeOf(known)]))(
   'a line in a log is no proof that a cluster is lost: %s',
   (_, change) => expect(change).not.toMatch(/teardown|create (it|the cluster) again/),
 )

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from '@jest/globals'
-import { findCause, KNOWN_MESSAGES } from '../../../src/decisions/failures/causes.ts'
+import { changeOf, findCause, KNOWN_MESSAGES } from '../../../src/decisions/failures/causes.ts'
 import { isLogBrief, useLocalAdvice } from '../../../src/runtime/advice.ts'
 
 afterEach(() => useLocalAdvice(false))
@@ -12,7 +12,7 @@ test('no known message of a node’s log advises what cloud: local refuses or la
   const reachable = KNOWN_MESSAGES.filter(
     ({ pattern }) => !/another node|unknown user etcd/.test(pattern.source),
   )
-  expect(reachable.map(({ change }) => change).filter((change) => forAws.test(change))).toEqual([])
+  expect(reachable.map(changeOf).filter((change) => forAws.test(change))).toEqual([])
 })
 
 test('a full disk has a remedy for each cloud', () => {

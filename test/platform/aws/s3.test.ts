@@ -33,7 +33,7 @@ test('a role without rights is refused, and so is a bucket of that name without 
     refused: expect.stringMatching(/lacks the tag/),
   })
   allowOnly('s3:CreateBucket')
-  expect(await ensureClusterBucket(context, 'pr-1', TAGS)).toEqual({
+  expect(await ensureClusterBucket(context, 'pr-1', TAGS)).toMatchObject({
     refused: expect.stringMatching(/s3:TagResource/),
   })
   expect(world.buckets.size).toBe(1)

@@ -118,7 +118,7 @@ function checkServer({ fleet, machine }: OnMachine) {
         quota: 2 ** 31,
       },
       ...(machine.rke2 && machine.disk.member ? { status, members } : { status: null, members: null }),
-      ...{ alarms: [], errors: [] },
+      ...{ alarms: [], errors: {} },
     },
     snapshots: { ...noSnapshots, ...(machine.disk.backup && { backup: backupStatus(machine.disk.backup) }) },
     encryption: encrypted,

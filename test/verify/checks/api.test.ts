@@ -22,7 +22,7 @@ const api = (
       status: null,
       members: null,
       alarms: [],
-      errors: [],
+      errors: {},
     },
     api: { ready: true, parts: 37, failed: [], error: '', ...change },
     snapshots: noSnapshots,

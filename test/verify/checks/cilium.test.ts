@@ -74,7 +74,10 @@ cases('cilium', [
 
 test('cilium: the remedy names the taint that the operator does not tolerate', () => {
   const unready = [
-    'cilium-operator-x on no node: 0/3 nodes are available: 3 node(s) had untolerated taint {CriticalAddonsOnly: true}.',
+    {
+      kind: 'waiting',
+      line: 'cilium-operator-x on no node: 0/3 nodes are available: 3 node(s) had untolerated taint {CriticalAddonsOnly: true}.',
+    },
   ]
   expect(
     evaluateCilium({ ...rolled, operator: { desired: 2, updated: 2, available: 0 }, unready }, three()),

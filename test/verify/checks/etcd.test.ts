@@ -44,7 +44,7 @@ const healthy = (index: number, count: number): Etcd => ({
   },
   members: members(count),
   alarms: [],
-  errors: [],
+  errors: {},
 })
 
 const servers = (count: number, change: Change = () => ({})): NodeAnswer<ServerProbe>[] =>
@@ -87,7 +87,7 @@ const late: Change = () => ({
   isLeader: false,
   status: null,
   alarms: null,
-  errors: ['health: curl: (28) Operation timed out', 'status: curl: (28) Operation timed out'],
+  errors: { health: 'curl: (28) Operation timed out', status: 'curl: (28) Operation timed out' },
 })
 
 /** The process does not run. */
@@ -98,7 +98,7 @@ const dead: Change = () => ({
   status: null,
   members: null,
   alarms: null,
-  errors: ['health: curl: (7) Failed to connect'],
+  errors: { health: 'curl: (7) Failed to connect' },
 })
 
 const withStatus = (etcd: Etcd, change: Partial<NonNullable<Etcd['status']>>) => ({
@@ -226,7 +226,7 @@ test.each<[string, NodeAnswer<ServerProbe>[], string, RegExp, number?]>([
   [
     'alarms that could not be read',
     servers(3, (_, index) =>
-      index === 2 ? { alarms: null, errors: ['status: x', 'alarms: etcdserver: request timed out'] } : {},
+      index === 2 ? { alarms: null, errors: { status: 'x', alarms: 'etcdserver: request timed out' } } : {},
     ),
     'fail: alarms-unknown',
     /: pr-42-server-2: etcdserver: request timed out$/,
@@ -234,7 +234,7 @@ test.each<[string, NodeAnswer<ServerProbe>[], string, RegExp, number?]>([
   [
     'without a quorum no member can list alarms',
     off(
-      servers(3, (etcd, index) => ({ ...noLeader(etcd, index), alarms: null, errors: ['alarms: x'] })),
+      servers(3, (etcd, index) => ({ ...noLeader(etcd, index), alarms: null, errors: { alarms: 'x' } })),
       2,
       3,
     ),
@@ -244,7 +244,9 @@ test.each<[string, NodeAnswer<ServerProbe>[], string, RegExp, number?]>([
   [
     'a dead member lists no alarms either',
     servers(3, (_, index) =>
-      index === 2 ? { healthy: false, status: null, members: null, alarms: null, errors: ['alarms: x'] } : {},
+      index === 2
+        ? { healthy: false, status: null, members: null, alarms: null, errors: { alarms: 'x' } }
+        : {},
     ),
     'fail: voters-unhealthy',
     /2 of 3/,
@@ -376,13 +378,13 @@ test('once the machines of a majority no longer exist, the remedy is a recovery'
 })
 
 const REFUSED = '[Errno 111] Connection refused'
-const withoutHealthPort = () => ({ healthy: false, reason: REFUSED, errors: [`health: ${REFUSED}`] })
+const withoutHealthPort = () => ({ healthy: false, reason: REFUSED, errors: { health: REFUSED } })
 
 test.each([
   ['port 2381 of the only server', servers(1, withoutHealthPort)],
   ['port 2381 of all servers', servers(3, withoutHealthPort)],
   ['port 2381 of one server', servers(3, (_, index) => (index === 2 ? withoutHealthPort() : {}))],
-  ['the client port', servers(1, () => ({ status: null, members: null, errors: [`status: ${REFUSED}`] }))],
+  ['the client port', servers(1, () => ({ status: null, members: null, errors: { status: REFUSED } }))],
 ])('an etcd that runs is not judged if %s refuses connections', (_, results) => {
   const verdict = evaluateEtcd(results)
   expect(verdict).toMatchObject({ status: 'fail', code: 'etcd-not-asked', undecided: true })

@@ -244,7 +244,10 @@ test('the CIS profile may hide Hubble’s relay, but not that it is down', async
     })
     return (await verify({ 'check-cluster': change })).of('hubble').status
   }
-  expect([await statusWith([]), await statusWith(['hubble-relay-x: Pending'])]).toEqual(['skip', 'warn'])
+  expect([
+    await statusWith([]),
+    await statusWith([{ kind: 'waiting', line: 'hubble-relay-x: Pending' }]),
+  ]).toEqual(['skip', 'warn'])
 })
 
 test('DNS on one node of several reduces availability', async () => {

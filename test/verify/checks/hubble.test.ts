@@ -13,7 +13,11 @@ test.each([
   ['without a relay', { ...noHubble, enabled: true }, 'skip', /no relay/],
   [
     'a relay without a node',
-    { ...WORKING, answers: false, unready: ['hubble-relay-x on no node: Unschedulable'] },
+    {
+      ...WORKING,
+      answers: false,
+      unready: [{ kind: 'waiting', line: 'hubble-relay-x on no node: Unschedulable' }],
+    },
     'warn: relay-down',
     /: hubble-relay-x on no node: Unschedulable$/,
   ],

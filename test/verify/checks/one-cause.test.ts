@@ -21,6 +21,7 @@ const NONE = { count: 0, medianMs: 0, p99Ms: 0 }
 const LATE = 'curl: (28) Operation timed out after 6000 milliseconds'
 const NO_AGENT = {
   agent: '',
+  isStopped: true,
   error: 'no cilium-agent container is running here',
   reached: 0,
   encryption: { mode: '', peers: 0 },
@@ -160,7 +161,7 @@ test.each([
           isLeader: false,
           status: null,
           alarms: null,
-          errors: [`health: ${LATE}`],
+          errors: { health: LATE },
         },
         api: { ready: false, parts: 0, failed: [], error: LATE },
         latency: { fsync: NONE, commit: NONE, peers: NONE },

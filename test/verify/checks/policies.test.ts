@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals'
 import { parseAllDocuments } from 'yaml'
 import { evaluatePolicies, policies } from '../../../src/verify/checks/policies.ts'
 import { gatherFacts } from '../../../src/verify/checks/probes/facts.ts'
-import { ISOLATION_POLICY } from '../../../src/verify/checks/probes/isolation-policy.ts'
+import { ISOLATION_POLICY } from '../../../src/verify/checks/probes/policies-script.ts'
 import { runCheck } from '../../../src/verify/checks/verdict/run-checks.ts'
 import { aContext, healthy } from './a-context.ts'
 

@@ -8,7 +8,7 @@ import { reportHtml } from '../../../src/verify/report/html.ts'
 import { reportJunit } from '../../../src/verify/report/junit.ts'
 import { logReport } from '../../../src/verify/report/log-report.ts'
 import { reportMarkdown } from '../../../src/verify/report/markdown.ts'
-import { type Finding, NOT_CHOSEN, type Report, verdictOf } from '../../../src/verify/report/report.ts'
+import { type Finding, type Report, verdictOf } from '../../../src/verify/report/report.ts'
 
 const finding = (change: Partial<Finding> = {}): Finding => ({
   kind: 'check',
@@ -100,8 +100,8 @@ test.each<[string, Partial<Finding>[], string]>([
   [
     'checks that were not selected',
     [
-      { name: 'etcd', status: 'skip', detail: NOT_CHOSEN },
-      { name: 'api', status: 'skip', detail: NOT_CHOSEN },
+      { name: 'etcd', status: 'skip', skipReason: 'not-chosen' },
+      { name: 'api', status: 'skip', skipReason: 'not-chosen' },
     ],
     'not checked: quorum, etcd, api',
   ],
@@ -176,14 +176,14 @@ test('failures and warnings become annotations, with what to do', () => {
 })
 
 test('without the check etcd, a failure says nothing about high availability', () => {
-  const other = finding({ status: 'skip', detail: NOT_CHOSEN })
+  const other = finding({ status: 'skip', skipReason: 'not-chosen' })
   expect(reportMarkdown(report([FAILED, other]))).toMatch(
     /^## ❌ `pr-42` failed the selected checks: connectivity$/m,
   )
 })
 
 test('many checks that were not chosen are counted in the title', () => {
-  const others = Array.from({ length: 18 }, () => finding({ status: 'skip', detail: NOT_CHOSEN }))
+  const others = Array.from({ length: 18 }, () => finding({ status: 'skip', skipReason: 'not-chosen' }))
   expect(reportMarkdown(report([finding(), ...others]))).toMatch(
     /passed the selected checks \(not checked: quorum, conformance, connectivity, 18 others\)$/m,
   )

@@ -103,7 +103,7 @@ test('Cilium connects two nodes, reports a closed port, and changes to WireGuard
       let seen = rollout(encrypted, 20)
       const hasCrashed = () => {
         seen = rollout(encrypted, 1)
-        return seen.unready.some((line) => line.includes('crashed'))
+        return seen.unready.some(({ kind }) => kind === 'crashed')
       }
       await until(hasCrashed, 'a crash', 40, () => JSON.stringify(seen))
       expect(seen).toMatchObject({
@@ -111,9 +111,11 @@ test('Cilium connects two nodes, reports a closed port, and changes to WireGuard
         applied: true,
         tail: '',
         unready: [
-          expect.stringMatching(
-            /^cilium-\w+ on n2: cilium-agent crashed \(Error, exit code 1\): .*WireGuard not supported by the Linux kernel/,
-          ),
+          {
+            line: expect.stringMatching(
+              /^cilium-\w+ on n2: cilium-agent crashed \(Error, exit code 1\): .*WireGuard not supported by the Linux kernel/,
+            ),
+          },
         ],
       })
       n2.bash('rm /run/modprobe.d/hardened.conf')

@@ -17,7 +17,7 @@ import {
   formatFigure,
   headlineOf,
 } from '../../../verify/report/conclusion.ts'
-import { type Finding, NOT_CHOSEN, type Report } from '../../../verify/report/report.ts'
+import type { Finding, Report } from '../../../verify/report/report.ts'
 import { describeSimulation, forDisplay, simulationMark } from '../../../verify/report/simulation.ts'
 import { wrap } from './wrap.ts'
 
@@ -62,7 +62,7 @@ function applicationLines(finding: Finding, width: number): string {
 function findingLines(findings: readonly Finding[], width: number): string {
   // A check that got no answer because of another finding needs no line of its own.
   const isBare = ({ follows, undecided }: Finding) => follows && undecided
-  const chosen = findings.filter((finding) => finding.detail !== NOT_CHOSEN && !isBare(finding))
+  const chosen = findings.filter((finding) => finding.skipReason !== 'not-chosen' && !isBare(finding))
   const bare = findings.filter(isBare)
   const column = longest(chosen.map(({ name }) => name))
   const indent = column + 6
@@ -75,7 +75,7 @@ function findingLines(findings: readonly Finding[], width: number): string {
     ]
     return `  ${MARKS[status]} ${name.padEnd(column)}  ${text.join('\n').replaceAll('\n', `\n${' '.repeat(indent)}`)}`
   })
-  const others = findings.filter(({ detail }) => detail === NOT_CHOSEN).length
+  const others = findings.filter(({ skipReason }) => skipReason === 'not-chosen').length
   const unknown = `unknown until this is fixed: ${bare.map(({ name }) => name).join(', ')}`
   return [
     ...lines,

@@ -6,16 +6,13 @@ import signRequest from '../../../platform/nodes/scripts/shared/sign-request.py'
 import ssmEndpoint from '../../../platform/nodes/scripts/shared/ssm-endpoint.py'
 import backupFiles from './scripts/backup-files.py'
 import installBody from './scripts/install-backup.sh'
-import listObjects from './scripts/list-objects.py'
 import s3Client from './scripts/s3-client.py'
 import saveSnapshotBody from './scripts/save-snapshot.sh'
 import snapshots from './scripts/snapshots.py'
 import takeBackupBody from './scripts/take-backup.py'
 
 export const backupProgram = () =>
-  linkPython(
-    [ssmEndpoint, signRequest, s3Client, backupFiles, snapshots, listObjects, takeBackupBody].join('\n'),
-  )
+  linkPython([ssmEndpoint, signRequest, s3Client, backupFiles, snapshots, takeBackupBody].join('\n'))
 
 /** Long enough for a database of several gigabytes. */
 export const SNAPSHOT_SECONDS = 3600

@@ -16,7 +16,6 @@ import {
   type Verdict,
   warn,
 } from '../../../verify/checks/verdict/check.ts'
-import { ISOLATED } from '../../../verify/report/report.ts'
 import { type Comparison, compareRestored, digestObjects } from '../platform/restore-scripts.ts'
 
 /**
@@ -68,11 +67,14 @@ const CONTROL_PLANE_CHECKS = [
   'secrets',
 ]
 
+const ISOLATED: Verdict = {
+  ...notRun('the cluster is isolated: only its control plane is checked', 'Restore it with isolate: false.'),
+  skipReason: 'isolated',
+}
+
 /** An isolated cluster has no node for pods and can't pull their images. */
 export const ifWithoutPods = (check: Check): Check =>
-  CONTROL_PLANE_CHECKS.includes(check.name)
-    ? check
-    : { ...check, run: async () => notRun(ISOLATED, 'Restore it with isolate: false.') }
+  CONTROL_PLANE_CHECKS.includes(check.name) ? check : { ...check, run: async () => ISOLATED }
 
 /** @param digests each server's digest of all objects */
 export function evaluateRestore(found: Comparison, digests: readonly string[]): Verdict {

@@ -76,13 +76,13 @@ async function chooseFolder(context: Context): Promise<{ folder: S3Location } | 
   const folder = parseS3Url(context.spec.imagesBucket ?? '')
   if (folder) return { folder }
   const own = await ensureClusterBucket(context, context.spec.clusterName, await ownerTags(context))
-  return 'folder' in own ? own : refusal(context, own.refused)
+  return 'folder' in own ? own : refusal(context, own.refused, own.error)
 }
 
-const refusal = ({ spec }: Context, cause: string) => ({
+const refusal = ({ spec }: Context, cause: string, error: unknown) => ({
   refused: spec.imagesBucket
     ? `${cause}. The role needs policies/images-bucket.json`
-    : `${cause}. ${cause.includes('AccessDenied') ? 'Give the role policies/images.json, or set' : 'To use a bucket of your own, set'} ${settingOf('images-bucket', 's3://BUCKET/FOLDER')}`,
+    : `${cause}. ${isDenied(error) ? 'Give the role policies/images.json, or set' : 'To use a bucket of your own, set'} ${settingOf('images-bucket', 's3://BUCKET/FOLDER')}`,
 })
 
 async function uploadImage(
@@ -109,6 +109,6 @@ async function uploadImage(
     // A bucket that the user has named must work, unless the role lacks a right.
     const isOptional = !context.spec.imagesBucket && canFallBack(error, context.signal)
     if (isUnreadable || !(isOptional || isDenied(error))) throw error
-    return refusal(context, describeFailedCall(error))
+    return refusal(context, describeFailedCall(error), error)
   }
 }

@@ -1,26 +1,13 @@
 import type { Settings } from '../../../decisions/settings/settings.ts'
 import { isObject, type YamlObject, yamlValue } from '../../../decisions/values/yaml-object.ts'
 import { distinct } from '../../../runtime/distinct.ts'
-import { localFaults, MACHINE_KEYS } from './local-settings.ts'
+import { localFaults, MACHINE_KEYS, OF_ACCESS, OF_ACCOUNT, OF_SIZE } from './local-settings.ts'
 
 /** These size and place machines, or say who reaches them and for how long. Workloads can't tell that they are missing. */
 const OF_MACHINES: readonly string[] = [
-  'server-instance-type',
-  'agent-instance-type',
-  'agent-capacity-type',
-  'volume-size',
-  'image',
-  'vpc-id',
-  'subnet-ids',
-  'security-group-ids',
-  'instance-profile',
-  'permissions-boundary',
-  'kms-key',
-  'images-bucket',
-  'load-balancer',
-  'allowed-cidrs',
-  'expose-cidrs',
-  'address-url',
+  ...OF_SIZE,
+  ...OF_ACCOUNT,
+  ...OF_ACCESS,
   'api-access',
   'teardown',
   'hold-on-failure',

@@ -50,19 +50,31 @@ export const preinstallFaults = (spec: ClusterSpec): Fault[] =>
     })),
   )
 
+export const OF_SIZE = [
+  'server-instance-type',
+  'agent-instance-type',
+  'agent-capacity-type',
+  'volume-size',
+  'image',
+] as const
+export const OF_ACCOUNT = [
+  'vpc-id',
+  'subnet-ids',
+  'security-group-ids',
+  'instance-profile',
+  'permissions-boundary',
+  'kms-key',
+  'images-bucket',
+] as const
+export const OF_ACCESS = ['load-balancer', 'allowed-cidrs', 'expose-cidrs', 'address-url'] as const
+
 /** Why inputs can't apply, and those inputs. `name=value` refuses only that value. */
 type Refusals = Readonly<Record<string, readonly (keyof Settings | `${keyof Settings}=${string}`)[]>>
 
 /** Refused only in the step that starts the local cloud. Later steps can create such resources in it first. */
 const REFUSED_AT_START: Refusals = {
   'the local cloud starts empty, and has nothing of your AWS account': [
-    'vpc-id',
-    'subnet-ids',
-    'security-group-ids',
-    'instance-profile',
-    'permissions-boundary',
-    'kms-key',
-    'images-bucket',
+    ...OF_ACCOUNT,
     'from',
     'backup-to',
     'backup-every',
@@ -73,14 +85,11 @@ const REFUSED_AT_START: Refusals = {
 const SHARED = 'the nodes share this runner’s CPU, memory, disk and operating system'
 
 const REFUSED: Refusals = {
-  [SHARED]: ['server-instance-type', 'agent-instance-type', 'agent-capacity-type', 'volume-size', 'image'],
+  [SHARED]: OF_SIZE,
   'only this runner reaches the cluster, through the local cloud’s load balancer': [
     'api-access=session',
     'balancer=none',
-    'load-balancer',
-    'allowed-cidrs',
-    'expose-cidrs',
-    'address-url',
+    ...OF_ACCESS,
   ],
   'the cluster always ends with the job': [
     'teardown=never',

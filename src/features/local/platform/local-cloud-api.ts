@@ -11,23 +11,16 @@ const listeners = z.array(z.object({ names: z.array(z.string()), port: z.int(), 
  * @param host the load balancer's DNS name
  */
 export async function findRelays(endpoint: string, host: string): Promise<Record<number, string>> {
-  const { text } = await httpRequest(`${endpoint}/_local-cloud/balancers`, {
-    method: 'GET',
-    timeoutMs: 30_000,
-  })
-  const own = listeners.parse(JSON.parse(text)).filter(({ names }) => names.includes(host))
+  const own = listeners.parse(await call(endpoint, 'balancers')).filter(({ names }) => names.includes(host))
   return Object.fromEntries(own.map((listener) => [listener.port, listener.endpoint]))
 }
 
-async function post(
-  url: string,
-  request: object,
-  more: { timeoutMs?: number; signal?: AbortSignal } = {},
-): Promise<unknown> {
-  const { text } = await httpRequest(url, {
-    method: 'POST',
+/** A POST, or without a request a GET. */
+async function call(endpoint: string, path: string, request?: object, more = {}): Promise<unknown> {
+  const options = request ? { method: 'POST', body: JSON.stringify(request) } : { method: 'GET' }
+  const { text } = await httpRequest(`${endpoint}/_local-cloud/${path}`, {
+    ...options,
     timeoutMs: 30_000,
-    body: JSON.stringify(request),
     ...more,
   })
   return JSON.parse(text)
@@ -41,8 +34,7 @@ export const publishPort = async (
   endpoint: string,
   request: { host: string; port: number; hostPort: number },
 ): Promise<string | undefined> =>
-  z.object({ error: z.string().optional() }).parse(await post(`${endpoint}/_local-cloud/ports`, request))
-    .error
+  z.object({ error: z.string().optional() }).parse(await call(endpoint, 'ports', request)).error
 
 /**
  * A CIDR that this machine routes to one of the cluster's nodes; undefined if it has no route to them.
@@ -52,18 +44,15 @@ export const findServiceRange = async (
   endpoint: string,
   request: { cluster: string; through: readonly string[] },
 ): Promise<string | undefined> =>
-  z
-    .object({ range: z.cidrv4().optional() })
-    .parse(await post(`${endpoint}/_local-cloud/service-ranges`, request)).range
+  z.object({ range: z.cidrv4().optional() }).parse(await call(endpoint, 'service-ranges', request)).range
 
 /** The address of the node that gets the requests for that range; undefined if the cluster has none. */
 export async function findEntryAddress(endpoint: string, cluster: string): Promise<string | undefined> {
-  const { text } = await httpRequest(`${endpoint}/_local-cloud/service-ranges`, {
-    method: 'GET',
-    timeoutMs: 30_000,
-  })
-  return z.record(z.string(), z.string()).parse(JSON.parse(text))[cluster]
+  return z.record(z.string(), z.string()).parse(await call(endpoint, 'service-ranges'))[cluster]
 }
+
+export const countMachines = async (endpoint: string): Promise<number> =>
+  z.array(z.unknown()).parse(await call(endpoint, 'machines')).length
 
 const added = z.union([z.object({ version: z.string() }), z.object({ error: z.string() })])
 
@@ -78,11 +67,7 @@ const DOWNLOAD_MS = 90 * 60_000
  */
 export async function addRelease(endpoint: string, requested: string, signal: AbortSignal): Promise<string> {
   const answer = added.parse(
-    await post(
-      `${endpoint}/_local-cloud/releases`,
-      { version: requested },
-      { timeoutMs: DOWNLOAD_MS, signal },
-    ),
+    await call(endpoint, 'releases', { version: requested }, { timeoutMs: DOWNLOAD_MS, signal }),
   )
   if ('version' in answer) return answer.version
   throw new UserError(`rke2-version: ${answer.error.replace(/^--rke2: /, '')}`, {

@@ -13,10 +13,10 @@ import { architectureOf } from '../../../decisions/settings/machine-image.ts'
 import { type Tags, tagKeys } from '../../../decisions/state/tags.ts'
 import { ignoreErrors, isDeleted } from '../../../platform/aws/errors.ts'
 import { allPages } from '../../../platform/aws/pages.ts'
-import { tagList, tagsOf } from '../../../platform/aws/tag-list.ts'
+import { tagList, tagsOf, toFilters } from '../../../platform/aws/tag-list.ts'
 import { type BakedImage, bakedImageOf } from '../decisions/baked-image.ts'
 
-const withTag = (key: string): Filter[] => [{ Name: 'tag-key', Values: [key] }]
+const withTag = (key: string): Filter[] => toFilters({ 'tag-key': key })
 
 /** A new image names its snapshots only after a while. */
 const hasSnapshots = ({ BlockDeviceMappings: disks = [] }: Image) =>

@@ -11,8 +11,7 @@ import pauseNodeBody from './scripts/pause-node.sh'
 import resume from './scripts/resume.sh'
 import resumeNodeBody from './scripts/resume-node.sh'
 
-const withPods = (program: string) =>
-  `source lib/kube.sh\n${pythonFunction('look', troubles, lastingPods, program)}look >&3`
+const withPods = (program: string) => `${pythonFunction('look', troubles, lastingPods, program)}look >&3`
 
 /** What a cluster with these nodes has besides their disks. Runs on the first server. */
 export const findBelongings = (names: readonly string[]) =>

@@ -5,7 +5,7 @@ RKE2 starts both at once. The chart then fails, and the kubelet doubles the paus
 
 from __future__ import annotations
 
-from lib import node, web
+from lib import node, pages, web
 
 PATH = '/apis/helm.cattle.io/v1/namespaces/kube-system/helmcharts'
 # A HelmChart with this annotation gets no Job (k3s-io/helm-controller, shouldManage).
@@ -20,11 +20,10 @@ def has_crd_chart(name: str) -> bool:
 
 
 def release(name: str) -> bool:
-    """Ends our hold, but no user's. Returns whether the chart has its Job, or is not about to get one."""
-    response = web.fetch_api(f'{PATH}/{name}', 10)
-    if response.status != 200:
-        return response.status == 404
-    chart = response.json()
+    """Ends our hold, but no user's. Returns whether the chart has its Job, or is not about to get one. Raises KubeError."""
+    chart = pages.get(f'{PATH}/{name}', 10, missing_ok=True)
+    if not chart:
+        return True
     holder = chart['metadata'].get('annotations', {}).get(UNMANAGED)
     if holder == HOLDER:
         patch = {'metadata': {'annotations': {UNMANAGED: None}}}

@@ -20,11 +20,8 @@ LOG_BYTES = 200_000
 
 
 def _crictl(*words: str) -> str:
-    environment = {**os.environ, 'CRI_CONFIG_FILE': str(node.DATA / 'agent/etc/crictl.yaml')}
     try:
-        done = subprocess.run(
-            ['crictl', *words], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=8, env=environment
-        )
+        done = subprocess.run(['crictl', *words], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=8)
     except (OSError, subprocess.TimeoutExpired):
         return ''
     return done.stdout.decode(errors='replace')

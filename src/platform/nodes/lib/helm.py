@@ -9,7 +9,7 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import NamedTuple
 
-from lib import kube, pages, pods, web
+from lib import kube, pages, pods
 
 SYSTEM = '/api/v1/namespaces/kube-system'
 # The rows of a table have only metadata, so the data of Helm's Secrets stays in the API server.
@@ -55,8 +55,8 @@ def read_error(release: Release) -> str:
     """Helm's error in the log of the current Job; empty before Helm has ended, and once that Job is replaced."""
     with suppress(kube.KubeError):
         for pod in pages.items(f'{SYSTEM}/pods?labelSelector=job-name%3D{job_of(release)}', 3):
-            log = web.fetch_api(f'{SYSTEM}/pods/{pod["metadata"]["name"]}/log?tailLines=20', 3)
-            reason = pods.crash_reason(log.body)
+            log = pages.chunks(f'{SYSTEM}/pods/{pod["metadata"]["name"]}/log?tailLines=20', 3)
+            reason = pods.crash_reason(b''.join(log).decode(errors='replace'))
             if reason.startswith('Error: '):
                 return reason
     return ''

@@ -169,7 +169,7 @@ class History:
         # The kubelet stops the sidecars of a pod that has done its work.
         if pod.get('status', {}).get('phase') == 'Succeeded':
             return known
-        for status in snapshot.container_statuses(pod):
+        for status in kube.container_statuses(pod):
             names = {'namespace': metadata['namespace'], 'pod': metadata['name'], 'container': status['name']}
             for field in ('lastState', 'state'):
                 end, previous = snapshot.end(status.get(field, {}).get('terminated')), field == 'lastState'

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import calendar
 import re
 import subprocess
 from typing import Any, Dict
 
 KUBECONFIG = '/etc/rancher/rke2/rke2.yaml'
+TIME = r'([12]\d{3})-(0[1-9]|1[0-2])-(\d\d)[T ](\d\d):(\d\d):(\d\d)(\.\d+)?(?:([+-])(\d\d):(\d\d))?'
 
 Object = Dict[str, Any]
 
@@ -52,6 +54,21 @@ def condition(resource: Object, kind: str) -> Object:
 def is_ready(resource: Object) -> bool:
     """Whether a Node or a Pod is Ready."""
     return condition(resource, 'Ready').get('status') == 'True'
+
+
+def container_statuses(pod: Object) -> list[Object]:
+    status = pod.get('status', {})
+    return [*(status.get('initContainerStatuses') or []), *(status.get('containerStatuses') or [])]
+
+
+def parse_time(stamp: object) -> float:
+    """Seconds since the epoch, of a time such as 2026-01-02T03:04:05.678Z or one with an offset; 0 for anything else."""
+    found = re.match(TIME, stamp) if isinstance(stamp, str) else None
+    if not found:
+        return 0
+    *parts, fraction, sign, hours, minutes = found.groups('0')
+    offset = int(sign + hours) * 3600 + int(sign + minutes) * 60
+    return calendar.timegm(tuple(map(int, parts))) + float(fraction) - offset
 
 
 def owner_of(pod: Object) -> dict[str, str]:

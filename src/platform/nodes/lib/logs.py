@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Collection
 
-from lib import kube, pages, redaction, snapshot
+from lib import kube, pages, redaction
 
 # This limit cuts the end off, so it only protects the server from lines that never end.
 MAX_READ = 20000000
@@ -23,7 +23,7 @@ def of_pod(resource: kube.Object) -> list[kube.Object]:
     names = {'namespace': resource['metadata']['namespace'], 'pod': resource['metadata']['name']}
     return [
         {**names, 'container': status['name'], 'previous': field == 'lastState'}
-        for status in snapshot.container_statuses(resource)
+        for status in kube.container_statuses(resource)
         for field in ('lastState', 'state')
         if {'terminated', 'running'} & set(status.get(field, {}))
     ]

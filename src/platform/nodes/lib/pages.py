@@ -85,18 +85,22 @@ def _with_query(path: str, query: kube.Object) -> str:
     return path + ('&' if '?' in path else '?') + urlencode(query)
 
 
-def read(path: str, limit: Limit, accept: str = WHOLE, size: int = 500) -> Iterator[kube.Object]:
+def read(
+    path: str, limit: Limit, accept: str = WHOLE, size: int = 500, *, missing_ok: bool = False
+) -> Iterator[kube.Object]:
     """A list in pages, so that a large cluster does not fill the server's memory. Raises KubeError."""
     query: kube.Object = {'limit': size}
     while query.get('continue', True):
-        page = get(_with_query(path, query), limit, accept)
+        page = get(_with_query(path, query), limit, accept, missing_ok=missing_ok)
         yield page
         query['continue'] = page.get('metadata', {}).get('continue')
 
 
-def each(path: str, limit: Limit = 20, accept: str = WHOLE) -> Iterator[kube.Object]:
+def each(
+    path: str, limit: Limit = 20, accept: str = WHOLE, *, missing_ok: bool = False
+) -> Iterator[kube.Object]:
     """The objects of a long list. Raises KubeError."""
-    for page in read(path, limit, accept):
+    for page in read(path, limit, accept, missing_ok=missing_ok):
         yield from page.get('items') or []
 
 

@@ -87,12 +87,16 @@ def _end_of(status: kube.Object) -> kube.Object:
 
 def _crash(pod: kube.Object) -> tuple[str, kube.Object] | None:
     """The first container that failed, with its exit state. After a restart that is its last state."""
-    status = pod.get('status', {})
-    for one in status.get('initContainerStatuses', []) + status.get('containerStatuses', []):
+    for one in kube.container_statuses(pod):
         end = _end_of(one)
         if end.get('exitCode'):
             return one['name'], end
     return None
+
+
+def _waiting_reasons(pod: kube.Object) -> list[str]:
+    states = [one.get('state', {}) for one in kube.container_statuses(pod)]
+    return list(dict.fromkeys(state['waiting'].get('reason', '') for state in states if 'waiting' in state))
 
 
 def trouble_of(pod: kube.Object) -> str:
@@ -110,10 +114,7 @@ def trouble_of(pod: kube.Object) -> str:
         return (
             f'{name} crashed ({reason}, exit code {end["exitCode"]}): {last_words(end.get("message") or "")}'
         )
-    status = pod.get('status', {})
-    states = [one.get('state', {}) for one in status.get('containerStatuses', [])]
-    waiting = [state['waiting'].get('reason', '') for state in states if 'waiting' in state]
-    return ', '.join(waiting) or str(status.get('phase', 'Pending'))
+    return ', '.join(_waiting_reasons(pod)) or str(pod.get('status', {}).get('phase', 'Pending'))
 
 
 def _explain(pod: kube.Object, trouble: str) -> str:
@@ -130,19 +131,35 @@ def _explain(pod: kube.Object, trouble: str) -> str:
     return trouble
 
 
-def troubles(pods: list[kube.Object]) -> list[str]:
-    """One line for each problem, at most five. The problem with the most pods comes first."""
+def _kind_of(pod: kube.Object) -> str:
+    """As `podTroubles` in src/decisions/failures/crash-loop.ts lists them."""
+    crash = _crash(pod)
+    if crash:
+        is_refusal = last_words(crash[1].get('message') or '').startswith('Error: ')
+        return 'refused' if is_refusal and crash[1]['exitCode'] == 1 else 'crashed'
+    if any('ImagePull' in reason or 'ErrImage' in reason for reason in _waiting_reasons(pod)):
+        return 'unpulled'
+    return 'restarted' if any(map(_end_of, pod.get('status', {}).get('containerStatuses', []))) else 'waiting'
+
+
+def find_troubles(pods: list[kube.Object]) -> list[dict[str, str]]:
+    """The kind and a line for each problem, at most five. The problem with the most pods comes first."""
     groups: dict[str, list[kube.Object]] = {}
     for pod in pods:
         trouble = trouble_of(pod)
         if trouble:
             groups.setdefault(trouble, []).append(pod)
-    lines = []
+    found = []
     for trouble, (first, *others) in sorted(groups.items(), key=lambda group: -len(group[1]))[:5]:
         more = f' and {len(others)} more' if others else ''
         place = first['spec'].get('nodeName', 'no node')
-        lines.append(f'{first["metadata"]["name"]} on {place}{more}: {_explain(first, trouble)}')
-    return lines
+        line = f'{first["metadata"]["name"]} on {place}{more}: {_explain(first, trouble)}'
+        found.append({'kind': _kind_of(first), 'line': line})
+    return found
+
+
+def troubles(pods: list[kube.Object]) -> list[str]:
+    return [trouble['line'] for trouble in find_troubles(pods)]
 
 
 def _name_of(pod: kube.Object) -> str:
@@ -165,8 +182,7 @@ def crashes(pods: list[kube.Object]) -> list[kube.Object]:
     """The three containers that have crashed most often, one for each owner, as src/decisions/failures/crash-loop.ts describes them."""
     found: dict[str, tuple[int, kube.Object, kube.Object, kube.Object]] = {}
     for pod in pods:
-        status = pod.get('status', {})
-        for one in status.get('initContainerStatuses', []) + status.get('containerStatuses', []):
+        for one in kube.container_statuses(pod):
             end = _end_of(one)
             # The kubelet's signals after a failed probe say nothing about the reason: the machine may be busy.
             if is_own_exit(end) and not one.get('ready') and not pod['metadata'].get('deletionTimestamp'):

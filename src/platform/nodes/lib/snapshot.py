@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import calendar
 import json
 import re
 from functools import partial
@@ -12,7 +11,6 @@ from lib import hosts, kube
 
 SECRET_NAME = re.compile('(PASS|SECRET|TOKEN|KEY)(?!.*_(URL|HOST|HOSTNAME|ADDR)$)', re.IGNORECASE)
 SERVICE_NAME = re.compile(r'[a-z][a-z0-9-]*(\.[a-z0-9-]*|[a-z0-9.-]*\.svc[a-z0-9.-]*)?')
-TIME = re.compile(r'([12]\d{3})-(0[1-9]|1[0-2])-(\d\d)[T ](\d\d):(\d\d):(\d\d)[.\d]*(?:([+-])(\d\d):(\d\d))?')
 # The kinds that create pods, with their groups.
 OWNERS = {
     **dict.fromkeys(('Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet'), 'apps/v1'),
@@ -24,12 +22,7 @@ ODD_SHAPE = (LookupError, TypeError, AttributeError, ValueError)
 
 
 def seconds(stamp: object) -> int:
-    """Since the epoch; 0 for anything but a time."""
-    found = TIME.match(stamp) if isinstance(stamp, str) else None
-    if not found:
-        return 0
-    *parts, sign, hours, minutes = found.groups('0')
-    return calendar.timegm(tuple(map(int, parts))) - int(sign + hours) * 3600 - int(sign + minutes) * 60
+    return int(kube.parse_time(stamp))
 
 
 def within(most: int, items: Iterable[kube.Object]) -> list[kube.Object]:
@@ -125,18 +118,13 @@ def _container(spec: kube.Object, status: kube.Object, is_init: bool) -> kube.Ob
     }
 
 
-def container_statuses(resource: kube.Object) -> list[kube.Object]:
-    status = resource.get('status', {})
-    return [*status.get('initContainerStatuses', []), *status.get('containerStatuses', [])]
-
-
 def is_calm(reduced: kube.Object) -> bool:
     return bool(reduced['ready'] and not any(container['restarts'] for container in reduced['containers']))
 
 
 def pod(resource: kube.Object) -> kube.Object:
     metadata, spec, status = resource['metadata'], resource['spec'], resource.get('status', {})
-    statuses = {container['name']: container for container in container_statuses(resource)}
+    statuses = {container['name']: container for container in kube.container_statuses(resource)}
     readiness = [gate['conditionType'] for gate in spec.get('readinessGates', [])]
     closed = [gate for gate in readiness if kube.condition(resource, gate).get('status') != 'True']
     scheduled = kube.condition(resource, 'PodScheduled')

@@ -4,8 +4,21 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable
+from typing import TypeVar
 
 from lib import kube, node
+
+State = TypeVar('State')
+
+
+def poll(probe: Callable[[], State], is_done: Callable[[State], object], pause: float) -> State:
+    """The first state that is done, or the last one after the WITHIN seconds of the settings."""
+    deadline = time.monotonic() + int(node.setting('WITHIN'))
+    while True:
+        state = probe()
+        if is_done(state) or time.monotonic() >= deadline:
+            return state
+        time.sleep(pause)
 
 
 def answer_missing(find_missing: Callable[[], list[str]], looks: int = 1) -> None:

@@ -168,9 +168,6 @@ export function warnings(views: readonly View[], members: readonly Member[]): Ve
   return undefined
 }
 
-// check-server.py starts the reason with this.
-const ALARMS = 'alarms: '
-
 /** Must come before the rule for the quorum: with an alarm, members report that they are unhealthy. */
 export function noAlarm(views: readonly View[]): Verdict | undefined {
   const alarms = distinct(views.flatMap(({ etcd }) => etcd.alarms ?? []))
@@ -195,8 +192,7 @@ export function noAlarm(views: readonly View[]): Verdict | undefined {
 export function alarmsKnown(views: readonly View[]): Verdict | undefined {
   const silent = views.filter(({ etcd }) => etcd.alarms === null)
   if (!silent.length) return undefined
-  const why = ({ node, etcd }: View) =>
-    `${node.name}: ${etcd.errors.find((error) => error.startsWith(ALARMS))?.slice(ALARMS.length) ?? 'no answer'}`
+  const why = ({ node, etcd }: View) => `${node.name}: ${etcd.errors.alarms ?? 'no answer'}`
   return fail(
     'alarms-unknown',
     `could not read etcd’s alarms: ${silent.map(why).join('; ')}`,

@@ -15,7 +15,7 @@ export interface View {
 /** One line of evidence. */
 export function describeView({ node, etcd }: View): string {
   const { status } = etcd
-  if (!status) return `${node.name}: no answer (${etcd.errors[0] ?? etcd.reason})`
+  if (!status) return `${node.name}: no answer (${etcd.reason || etcd.errors.status})`
   const health = etcd.healthy
     ? 'healthy'
     : `${isPartial(etcd) ? 'health unknown' : 'unhealthy'} (${etcd.reason || status.errors[0] || 'no reason given'})`
@@ -72,7 +72,7 @@ function stateOf(server: NodeAnswer<ServerProbe>): VoterState {
   const { healthy, status, reason, errors } = server.answer.etcd
   if (healthy && status?.leader) return 'healthy'
   if (status?.leader === '') return 'unhealthy'
-  if (isTimeout(reason) || (!status && errors.some(isTimeout))) return 'silent'
+  if (isTimeout(reason) || (!status && Object.values(errors).some(isTimeout))) return 'silent'
   if (isPartial(server.answer.etcd)) return 'unasked'
   return status ? 'unhealthy' : 'down'
 }

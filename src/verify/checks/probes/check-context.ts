@@ -5,12 +5,11 @@ import type { Application } from '../../../decisions/workloads/application.ts'
 import type { StandIn } from '../../../platform/aws/stand-ins.ts'
 import type { BalancerState } from '../../../platform/balancer/balancer.ts'
 import type { NodeRunner } from '../../../platform/nodes/node-runner.ts'
-import type { Clock } from '../../../runtime/clock.ts'
-import type { Log } from '../../../runtime/log.ts'
+import type { Waiter } from '../../../runtime/wait-for.ts'
 import type { ConformanceMode, ConnectivityTestMode } from './test-modes.ts'
 
 /** What checks and drills can read of a cluster, and the two changes that a drill can make. */
-export interface CheckContext {
+export interface CheckContext extends Waiter {
   readonly cluster: string
   readonly region: string
   /** Whether another tool may have created it, with other names, labels and another network plugin. */
@@ -43,9 +42,6 @@ export interface CheckContext {
   /** How long the user lets that URL go unanswered, in ms. */
   readonly longestProbeGap?: number | undefined
   readonly runner: NodeRunner
-  readonly clock: Clock
-  readonly log: Log
-  readonly signal: AbortSignal
   /** The URL or name of this run, shown to other runs that find its drill. */
   readonly runUrl: string
   /** What to do while another run has a drill on this cluster. The timeout is in seconds. */

@@ -1,12 +1,11 @@
 import * as z from 'zod'
+import { podTroubles } from '../../../decisions/failures/crash-loop.ts'
 import type { ExpectedNodes, LabelsAndTaints } from '../../../decisions/settings/labels-and-taints.ts'
-import { defineScript, end, pythonFunction } from '../../../platform/nodes/define-script.ts'
-import ranges from '../../../platform/nodes/lib/names.py'
+import { compressPython, defineScript, end, pythonProgram } from '../../../platform/nodes/define-script.ts'
 import troubles from '../../../platform/nodes/scripts/shared/pod-troubles.py'
 import { nameRanges, rangesOfNames } from '../../../runtime/name-ranges.ts'
 import report from '../scripts/check-cluster.py'
-import body from '../scripts/check-cluster.sh'
-import readFetched from '../scripts/read-fetched.py'
+import fetchCluster from '../scripts/fetch-cluster.py'
 
 const nodeGroup = z.object({
   /** Nodes that have all of the following in common. */
@@ -57,7 +56,7 @@ const clusterProbe = z.object({
     daemonset: z.object({ desired: z.number(), updated: z.number(), available: z.number() }).nullable(),
     operator: z.object({ desired: z.number(), updated: z.number(), available: z.number() }).nullable(),
     /** Why agent or operator pods are not ready, one line per reason: `cilium-operator-x on no node: Unschedulable …`. */
-    unready: z.array(z.string()),
+    unready: podTroubles,
     /** Whether agents encrypt, which decides which port carries the pod network. */
     wireguard: z.boolean(),
     ipsec: z.boolean(),
@@ -71,7 +70,7 @@ const clusterProbe = z.object({
       /** Whether there is a relay, on which nodes its pods are, and why they are not ready. */
       relay: z.boolean(),
       nodes: z.array(z.string()),
-      unready: z.array(z.string()),
+      unready: podTroubles,
       answers: z.boolean(),
       /** Number of flows that the relay can show. */
       flows: z.number(),
@@ -94,6 +93,9 @@ export const describeLabelsAndTaints = ({ labels, taints }: LabelsAndTaints): st
   ...taints.map((taint) => `the taint ${taint}`),
 ]
 
+// Compressed, as the expected labels and taints get the rest of this command.
+const PROGRAM = `${pythonProgram(compressPython([fetchCluster, troubles, report].join('\n')))} >&3`
+
 /** @param atOnce leaves out what takes seconds: whether leaders renew their leases, and Hubble's relay */
 export const clusterScript = (
   expected: readonly ExpectedNodes[],
@@ -101,7 +103,7 @@ export const clusterScript = (
 ) =>
   defineScript({
     name: 'check-cluster',
-    body: `${pythonFunction('report', ranges, troubles, readFetched, report)}${body}`,
+    body: PROGRAM,
     settings: {
       LEASES: EXPECTED_LEASES.join(' '),
       AT_ONCE: atOnce ? 'true' : '',

@@ -8,7 +8,6 @@ import certificates from '../scripts/certificates.py'
 import report from '../scripts/check-node.py'
 import body from '../scripts/check-node.sh'
 import ports from '../scripts/ports.py'
-import readFetched from '../scripts/read-fetched.py'
 
 const certificateFiles = z.object({
   count: z.number(),
@@ -25,6 +24,8 @@ export type CertificateFiles = z.output<typeof certificateFiles>
 const nodeProbe = z.object({
   /** Output of `cilium-dbg status --brief`: OK, or the reason. */
   agent: z.string(),
+  /** Whether the agent's container is missing. */
+  isStopped: z.boolean().optional(),
   /** Why this node could not probe the others; empty if it did. */
   error: z.string(),
   /** Number of other nodes that answered at both of their addresses. */
@@ -70,7 +71,7 @@ export const HOST_PEERS = 100
 export const nodeScript = (expected: readonly ClusterNode[]) =>
   defineScript({
     name: 'check-node',
-    body: `${pythonFunction('report', ranges, certificates, ports, readFetched, report)}${body}`,
+    body: `${pythonFunction('report', ranges, certificates, ports, report)}${body}`,
     settings: {
       EXPECTED: JSON.stringify(rangesOfNames(expected.map(({ name }) => name))),
       SERVERS: JSON.stringify(

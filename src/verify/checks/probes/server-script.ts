@@ -42,7 +42,7 @@ const serverProbe = z.object({
     /** Name of the alarm and id of the member: `NOSPACE 1160…`. Null if they could not be read. */
     alarms: z.array(z.string()).nullable(),
     /** Why a request failed. */
-    errors: z.array(z.string()),
+    errors: z.partialRecord(z.enum(['health', 'status', 'members', 'alarms']), z.string()),
   }),
   /** This server's own snapshots of etcd, and the settings for them. */
   snapshots: z.object({

@@ -1,19 +1,11 @@
-# Reduces what check-cluster.sh fetched, as `report`.
-import calendar, collections, json, os, re, time
+# Reduces what fetch-cluster.py has read, as 6 nodes already have 60 kB.
+import collections, json, os
 
 def load(name):
-    text = read(name)
-    return json.loads(text) if text else None
+    return fetched[name] or None
 
 def millis(text):
-    """2026-11-21T11:44:19.160957Z"""
-    if not text:
-        return 0
-    seconds = calendar.timegm(time.strptime(text[:19], '%Y-%m-%dT%H:%M:%S'))
-    fraction = re.search(r'\.(\d+)', text)
-    return seconds * 1000 + (int((fraction.group(1) + '000')[:3]) if fraction else 0)
-
-first_at, second_at = int(os.environ['FIRST_AT']), int(os.environ['SECOND_AT'])
+    return int(kube.parse_time(text) * 1000)
 
 def is_fresh(lease):
     spec = lease.get('spec', {})
@@ -24,7 +16,6 @@ leases = load('leases').get('items', [])
 heartbeats = {l['metadata']['name']: l for l in leases if l['metadata']['namespace'] == 'kube-node-lease'}
 system = [l for l in leases if l['metadata']['namespace'] == 'kube-system']
 identities = [l for l in system if 'apiserver.kubernetes.io/identity' in l['metadata'].get('labels', {})]
-again = {l['metadata']['name']: l for l in load('leases-again').get('items', [])}
 
 def reading(lease):
     spec = lease.get('spec', {})
@@ -97,12 +88,12 @@ taints = collections.Counter(tuple(blocking_taints(node)) for node in nodes)
 
 def hubble(config):
     """The status of the relay. 64-bit numbers are strings, and zeros are omitted (api/v1/observer/observer.proto)."""
-    relays, status = load('relays').get('items', []), load('relay') or {}
-    return {'enabled': config.get('enable-hubble') == 'true', 'relay': bool(relays), 'unready': troubles(relays),
+    relays, status = load('relays').get('items', []), json.loads(relay.get('status') or '{}')
+    return {'enabled': config.get('enable-hubble') == 'true', 'relay': bool(relays), 'unready': find_troubles(relays),
             'nodes': sorted({pod['spec']['nodeName'] for pod in relays if 'nodeName' in pod['spec']}),
-            'answers': bool(status), 'flows': int(status.get('num_flows', 0)) if '"flow"' in read('flow') else 0,
+            'answers': bool(status), 'flows': int(status.get('num_flows', 0)) if '"flow"' in relay.get('flow', '') else 0,
             'connected': status.get('num_connected_nodes', 0), 'unavailable': status.get('unavailable_nodes', []),
-            'error': (read('relay-error').splitlines() or [''])[-1][:200]}
+            'error': (relay.get('error', '').strip().splitlines() or [''])[-1][:200]}
 
 def has_argument(text):
     """RKE2 writes its arguments on each node, those of its configuration files included."""
@@ -123,7 +114,7 @@ print(json.dumps({
                              'updatedNumberScheduled', 'numberAvailable'),
         'operator': rollout(load('operator'), lambda workload: workload['spec'].get('replicas', 1),
                             'updatedReplicas', 'availableReplicas'),
-        'unready': troubles(pods),
+        'unready': find_troubles(pods),
         'wireguard': config.get('enable-wireguard') == 'true', 'ipsec': config.get('enable-ipsec') == 'true',
         'enforces': config.get('enable-policy') != 'never' and config.get('policy-audit-mode') != 'true',
         'routing': 'native' if config.get('routing-mode') == 'native' else config.get('tunnel-protocol', 'vxlan'),

@@ -10,6 +10,13 @@ AT_ONCE = 500
 # Keeps the answer below 2,500 bytes, however many nodes fail.
 GROUPS, RANGES = 6, 5
 
+def read(name):
+    try:
+        with open(os.path.join(os.environ['DIR'], name), errors='replace') as file:
+            return file.read().strip()
+    except OSError:
+        return ''
+
 def last_line(text):
     return (text.splitlines() or [''])[-1][:200]
 
@@ -128,7 +135,7 @@ slowest = max(((took, name) for (name, path, *_), (_, took) in zip(paths, answer
               default=(0, ''))
 groups = sorted(failed.items(), key=lambda group: -len(group[1]))[:GROUPS]
 print(json.dumps({
-    'agent': last_line(read('status')), 'error': error,
+    'agent': last_line(read('status')), 'error': error, 'isStopped': not os.environ['AGENT'],
     'reached': 0 if error else len(others) - len(broken),
     'failed': [{'path': path, 'why': why, 'count': len(names), 'to': ranges(names)[:RANGES]} for (path, why), names in groups],
     'listening': sorted(open_here.intersection(sum(needed.values(), []))),

@@ -1,6 +1,5 @@
 # Checks Cilium's agent on this node, and whether this machine can reach every other node and its pods now. `cilium-health status --probe`
 # does not help: it reports the last round of Cilium's own probes, which may be minutes old.
-export CRI_CONFIG_FILE=$RKE2_DATA/agent/etc/crictl.yaml
 : "${EXPECTED:?}"
 
 dir=$(mktemp -d)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import calendar
 import json
 import os
 import re
@@ -15,7 +14,7 @@ from contextlib import closing
 from http.client import HTTPException
 from typing import Any, TypeVar
 
-from lib import etcd, managers, netns, node, probes, web
+from lib import etcd, kube, managers, netns, node, probes, web
 
 Result = TypeVar('Result')
 
@@ -94,16 +93,6 @@ def fetch_readiness() -> dict[str, object]:
     }
 
 
-def parse_time(text: str) -> float:
-    """Seconds since the epoch, of 2026-12-19T21:49:44.510971442Z or a time with an offset such as +01:00."""
-    found = re.match(r'(.{19})(\.\d+)?(?:Z|([+-])(\d\d):(\d\d))', text)
-    if not found:
-        raise ValueError(f'{text} is no time')
-    date, fraction, sign, hours, minutes = found.groups('0')
-    offset = (int(hours) * 3600 + int(minutes) * 60) * (-1 if sign == '-' else 1)
-    return calendar.timegm(time.strptime(date, '%Y-%m-%dT%H:%M:%S')) + float(fraction) - offset
-
-
 def clock_of(peer: str) -> int | str:
     """How far the clock of another member is ahead of this server's, in ms. etcd compares clocks by the same endpoint.
 
@@ -113,9 +102,9 @@ def clock_of(peer: str) -> int | str:
         with closing(web.connect(peer, 2380, PEER, seconds=3)) as connection:
             sent = time.time()
             connection.request('GET', '/raft/probing')
-            now = json.loads(connection.getresponse().read())['Now']
+            now = kube.parse_time(json.loads(connection.getresponse().read())['Now'])
             middle = (sent + time.time()) / 2
-        return round((parse_time(now) - middle) * 1000)
+        return round((now - middle) * 1000) if now else ''
     except (OSError, ValueError, KeyError, HTTPException) as error:
         return probes.describe(error)[:120] if re.search('CERTIFICATE|UNKNOWN_CA', str(error)) else ''
 
@@ -139,12 +128,12 @@ def read_unit() -> str:
         return ''
 
 
-def result_of(name: str, request: Future[Result], errors: list[str]) -> Result | None:
+def result_of(name: str, request: Future[Result], errors: dict[str, str]) -> Result | None:
     """None if the request has failed. Then the reason is added to `errors`."""
     try:
         return request.result()
     except etcd.EtcdError as error:
-        errors.append(f'{name}: {error.reason}'[:160])
+        errors[name] = error.reason[:152]
         return None
 
 
@@ -159,7 +148,7 @@ def report(read_snapshots: Callable[[float], object], read_encryption: Callable[
         asked_alarms, asked_api = pool.submit(fetch_alarms), pool.submit(fetch_readiness)
         asked_managers = pool.submit(dict if os.environ.get('AT_ONCE') else managers.find_faults)
         reason, metrics = asked_health.result()[:152], asked_metrics.result()
-        errors = [f'health: {reason}'] if reason else []
+        errors = {'health': reason} if reason else {}
         status = result_of('status', asked_status, errors)
         members = result_of('members', asked_members, errors)
         alarms = result_of('alarms', asked_alarms, errors)

@@ -78,7 +78,7 @@ def create_pod(name: str, on: str, labels: dict[str, str]) -> State | None:
 def state_of(pod: kube.Object, warning: str) -> State:
     """`starting` and `failing` may still change."""
     status = pod.get('status', {})
-    containers = status.get('initContainerStatuses', []) + status.get('containerStatuses', [])
+    containers = kube.container_statuses(pod)
     states = [state for one in containers for state in one.get('state', {}).values()]
     said = [': '.join(filter(None, [one.get('reason'), one.get('message')])) for one in [status, *states]]
     why = next((one for one in said if one and one != 'Completed'), '')

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import re
 import subprocess
 
@@ -14,7 +13,6 @@ DROP = re.compile(
 )
 MOST_DROPS = 200
 
-os.environ['CRI_CONFIG_FILE'] = str(node.DATA / 'agent/etc/crictl.yaml')
 running = ['--label', 'io.kubernetes.container.name=cilium-agent', '--state', 'Running', '--quiet']
 agents = subprocess.check_output(['crictl', 'ps', *running], encoding='utf-8', timeout=15).split()
 monitor = ['timeout', node.setting('WITHIN'), 'cilium-dbg', 'monitor', '--type', 'drop']

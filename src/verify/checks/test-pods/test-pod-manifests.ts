@@ -1,4 +1,4 @@
-import { ISOLATION_POLICY } from '../probes/isolation-policy.ts'
+import { ISOLATION_POLICY } from '../probes/policies-script.ts'
 import { RESTRICTED } from '../probes/restricted.ts'
 import { LABELS } from '../test-runs/test-run-manifest.ts'
 

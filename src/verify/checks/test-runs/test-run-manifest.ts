@@ -32,23 +32,28 @@ export function testRunManifest(
       roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'cluster-admin' },
       subjects: [{ kind: 'ServiceAccount', name, namespace }],
     },
-    {
-      apiVersion: 'v1',
-      kind: 'Pod',
-      metadata,
-      spec: {
-        serviceAccountName: name,
-        restartPolicy: 'Never',
-        activeDeadlineSeconds: longestLife(run),
-        // The default is 30 s, and nothing in the pod needs a clean shutdown.
-        terminationGracePeriodSeconds: 1,
-        tolerations: [{ operator: 'Exists' }],
-        containers: [{ name, ...container, ...SHARED }, ...(lasting ? [KEEPER] : [])],
-        volumes: [{ name: 'results', emptyDir: {} }],
-      },
-    },
+    testPod(run, {
+      containers: [{ name, ...container, ...SHARED }, ...(lasting ? [KEEPER] : [])],
+      volumes: [{ name: 'results', emptyDir: {} }],
+    }),
   ]
 }
+
+/** The pod of a test run. Its ServiceAccount has the same name. */
+export const testPod = (run: TestRun, spec: object) => ({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name: run.suite.name, namespace: run.namespace, labels: LABELS },
+  spec: {
+    serviceAccountName: run.suite.name,
+    restartPolicy: 'Never',
+    activeDeadlineSeconds: longestLife(run),
+    // The default is 30 s, and nothing in the pod needs a clean shutdown.
+    terminationGracePeriodSeconds: 1,
+    tolerations: [{ operator: 'Exists' }],
+    ...spec,
+  },
+})
 
 const SHARED = {
   imagePullPolicy: 'IfNotPresent',

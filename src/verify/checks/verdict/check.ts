@@ -110,7 +110,7 @@ interface Problem extends Details {
 /** `skip` needs a reason, which is its detail. */
 export type Verdict =
   | (Details & { readonly status: 'pass' })
-  | (Details & { readonly status: 'skip'; readonly wayOut?: string })
+  | (Details & Pick<Finding, 'skipReason'> & { readonly status: 'skip'; readonly wayOut?: string })
   | (Problem & FailOptions & { readonly status: 'fail' })
   | (Problem & WarnOptions & { readonly status: 'warn' })
 
@@ -118,10 +118,12 @@ type More = Omit<Details, 'detail'>
 
 export const pass = (detail: string, more: More = {}): Verdict => ({ status: 'pass', detail, ...more })
 
-export const skip = (reason: string): Verdict => ({ status: 'skip', detail: reason })
+type Skipped = Extract<Verdict, { status: 'skip' }>
+
+export const skip = (reason: string): Skipped => ({ status: 'skip', detail: reason })
 
 /** Something that is no fault prevents the test. If the user has named the check, it fails, with `wayOut` as the remedy. */
-export const notRun = (reason: string, wayOut: string): Verdict => ({
+export const notRun = (reason: string, wayOut: string): Skipped => ({
   status: 'skip',
   detail: reason,
   wayOut,

@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 import json
-import time
 from collections import Counter
 from contextlib import suppress
 
-from lib import kube, node, pages
+from lib import kube, node, pages, wait
 
 PARTS: dict[str, int] = json.loads(node.setting('PARTS'))
 
@@ -24,9 +23,5 @@ def find_missing() -> list[str]:
     return [owner for owner, count in PARTS.items() if ready[owner] < count]
 
 
-deadline = time.monotonic() + int(node.setting('WITHIN'))
-missing = find_missing()
-while missing and time.monotonic() < deadline:
-    time.sleep(2)
-    missing = find_missing()
+missing = wait.poll(find_missing, lambda found: not found, 2)
 node.answer({'missing': missing[:5]})

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import calendar
 import itertools
 import threading
 import time
 from functools import partial
 from typing import Any
 
-from lib import api, background, etcd, node
+from lib import api, background, etcd, kube, node
 
 NAME = node.setting('CONFIG_MAP')
 CONFIG_MAPS = '/api/v1/namespaces/kube-system/configmaps'
@@ -110,12 +109,6 @@ def read_through_balancer() -> bool:
     return succeeded
 
 
-def parse_time(stamp: str) -> float:
-    """Seconds since the epoch, of a time such as 2026-01-02T03:04:05.678901Z."""
-    date, _, fraction = stamp.rstrip('Z').partition('.')
-    return calendar.timegm(time.strptime(date, '%Y-%m-%dT%H:%M:%S')) + float('0.' + (fraction or '0'))
-
-
 seen: dict[str, Any] = {}
 
 
@@ -129,7 +122,8 @@ def watch_lease(name: str) -> bool:
         return False
     before, seen[name] = seen.get(name), spec
     if before and before['holderIdentity'] != spec['holderIdentity']:
-        idle = parse_time(spec.get('acquireTime') or spec['renewTime']) - parse_time(before['renewTime'])
+        acquired = kube.parse_time(spec.get('acquireTime') or spec['renewTime'])
+        idle = acquired - kube.parse_time(before['renewTime'])
         log.note('lease', name, max(0, round(idle * 1000)))
     return True
 

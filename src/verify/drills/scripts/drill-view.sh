@@ -1,6 +1,5 @@
 # Answers with what a user of kubectl sees on this server, and with how many containers run here.
 source lib/kube.sh
-export CRI_CONFIG_FILE=$RKE2_DATA/agent/etc/crictl.yaml
 seen=$(kube --request-timeout=10s get nodes 2>&1 | tail -n 1 | tr -d '[:cntrl:]\042\134' | cut -c 1-300) || true
 containers=$(timeout 15 crictl ps --state Running --quiet | grep -c .) || true
 answer "{\"kubectl\":\"$seen\",\"containers\":${containers:-0},\"end\":true}"

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import time
-
-from lib import kube, node, pages
+from lib import kube, node, pages, wait
 
 
 def count_ready() -> int:
@@ -13,9 +11,5 @@ def count_ready() -> int:
     )
 
 
-deadline = time.monotonic() + int(node.setting('WITHIN'))
-ready = count_ready()
-while ready != int(node.setting('WANTED')) and time.monotonic() < deadline:
-    time.sleep(1)
-    ready = count_ready()
+ready = wait.poll(count_ready, lambda count: count == int(node.setting('WANTED')), 1)
 node.answer({'ready': ready, 'end': True})

@@ -77,7 +77,7 @@ test('a report as text: aligned, and as wide as the terminal', () => {
 })
 
 test('checks that were not chosen share one line', () => {
-  const other = { ...finding, kind: 'check', status: 'skip', detail: 'not chosen' } as const
+  const other = { ...finding, kind: 'check', status: 'skip', skipReason: 'not-chosen' } as const
   const findings = [...report.findings.slice(0, 1), { ...other, name: 'api' }, { ...other, name: 'nodes' }]
   const text = stripVTControlCharacters(reportText({ ...report, findings }, 80))
   expect(text).toContain('  ✓ etcd  3 voters, one leader\n  - 2 other checks not selected\n')

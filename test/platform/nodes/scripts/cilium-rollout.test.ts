@@ -134,10 +134,13 @@ test('crashing agents are reported once per reason, without the log of the helm 
   )
   expect(look(halfDone, operatorIs(), { pods })).toMatchObject({
     unready: [
-      `cilium-1 on pr-42-agent-1 and 2 more: cilium-agent crashed (Error, exit code 1): ${fatal}`.slice(
-        0,
-        400,
-      ),
+      {
+        kind: 'crashed',
+        line: `cilium-1 on pr-42-agent-1 and 2 more: cilium-agent crashed (Error, exit code 1): ${fatal}`.slice(
+          0,
+          400,
+        ),
+      },
     ],
     tail: '',
   })
@@ -148,9 +151,28 @@ test('the log is read if a crashed agent has no termination message', () => {
     look(halfDone, operatorIs(), { pods: [crashed(0, { exitCode: 137, reason: 'OOMKilled' })] }),
   ).toMatchObject({
     unready: [
-      'cilium-0 on pr-42-agent-0: cilium-agent crashed (OOMKilled, exit code 137): level=fatal msg="said in the log only"',
+      {
+        kind: 'crashed',
+        line: 'cilium-0 on pr-42-agent-0: cilium-agent crashed (OOMKilled, exit code 137): level=fatal msg="said in the log only"',
+      },
     ],
   })
+})
+
+test('an image that an init container can’t pull is named as the cause', () => {
+  const waiting = (reason) => [{ name: 'c', state: { waiting: { reason } } }]
+  const status = {
+    initContainerStatuses: waiting('ImagePullBackOff'),
+    containerStatuses: waiting('PodInitializing'),
+  }
+  expect(look(halfDone, operatorIs(), { pods: [{ ...crashed(0, {}), status }] })).toMatchObject({
+    unready: [{ kind: 'unpulled', line: 'cilium-0 on pr-42-agent-0: ImagePullBackOff, PodInitializing' }],
+  })
+})
+
+test('a program that rejects its arguments is told from one that crashes', () => {
+  const pods = [crashed(0, { message: 'Error: unknown flag: --x' })]
+  expect(look(halfDone, operatorIs(), { pods })).toMatchObject({ unready: [{ kind: 'refused' }] })
 })
 
 test('a rollout without workloads is not complete', () => {
@@ -174,20 +196,27 @@ test('the phase names what crashes during the wait', async () => {
   await runPhases(clusterPhases, context)
 
   const unready = [
-    'cilium-operator-x on pr-42-server-1: ContainerCreating',
-    'cilium-1 on pr-42-agent-1: mount-cgroup crashed (Error, exit code 127): sh: not found',
+    { kind: 'waiting', line: 'cilium-operator-x on pr-42-server-1: ContainerCreating' },
+    {
+      kind: 'crashed',
+      line: 'cilium-1 on pr-42-agent-1: mount-cgroup crashed (Error, exit code 127): sh: not found',
+    },
   ]
   amend('cilium-rollout', () => ({ done: false, available: 0, operators: 0, unready }))
   await expect(installCilium.run(context)).rejects.toThrow('mount-cgroup crashed')
   expect(lines.join('\n')).toContain(
-    `agents: 0 of 2 available, 2 up to date; operators: 0 of 1; ${unready[1]}`,
+    `agents: 0 of 2 available, 2 up to date; operators: 0 of 1; ${unready[1].line}`,
   )
 })
 
 test('the phase fails at once if the kernel has no WireGuard, and says what to set', async () => {
   const { context, amend } = await fakeCluster({ servers: 1, agents: 1, timeout: 600 })
   await runPhases(clusterPhases, context)
-  amend('cilium-rollout', () => ({ done: false, available: 0, unready: [`cilium-1 on x: ${fatal}`] }))
+  amend('cilium-rollout', () => ({
+    done: false,
+    available: 0,
+    unready: [{ kind: 'crashed', line: `cilium-1 on x: ${fatal}` }],
+  }))
   const failure = await installCilium.run(context).then(
     () => undefined,
     (error: Error & { hint?: string }) => error,

@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto'
 import { expect, test } from '@jest/globals'
 import { readyWorkloads } from '../../../../src/decisions/placement/ready-workloads.ts'
 import { probePlacement } from '../../../../src/phases/nodes/read-placement.ts'
+import { inspectVolumes } from '../../../../src/platform/nodes/drain-scripts.ts'
 import { outcomeOf } from '../../../../src/platform/nodes/outcome.ts'
-import { inspectVolumes } from '../../../../src/platform/nodes/placement-scripts.ts'
 import { readiness, serverWith } from './fake-api.ts'
 
 /** Reads these objects as an operation does. An answer is cut off as Run Command does. */

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { expect, test } from '@jest/globals'
-import { redirectAgent, redirectServer } from '../../../../src/platform/nodes/redirect-scripts.ts'
+import { redirectAgent, redirectServer } from '../../../../src/platform/nodes/repair-scripts.ts'
 import { createMachine, FAKE_SYSTEMCTL } from './machine.ts'
 
 const CONFIG = '/etc/rancher/rke2/config.yaml'

@@ -82,7 +82,7 @@ test('an API that fails is missing', () => {
 test.each(['v2', 'v2alpha1'])('the pool is created with a Cilium that serves %s', (version) => {
   const { run } = createServingMachine([6443], {
     serve: `case "$1 $2" in
-*/${version}/*'pools ' | */${version}/*'cilium.io/${version}"'*172.31.255.0/24*) echo 200 {};;
+*/${version}/*'pools ' | */${version}/*'cilium.io/${version}"'*172.31.255.0/24*) echo 200 '{"items":[]}';;
 *) ${NOTHING};;
 esac`,
   })

@@ -4,9 +4,9 @@ import type { ExpectedNodes } from '../../../../src/decisions/settings/labels-an
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
 import { evaluateLeases } from '../../../../src/verify/checks/leases.ts'
 import { clusterScript } from '../../../../src/verify/checks/probes/cluster-script.ts'
-import { inVirtualTime } from '../../../platform/nodes/scripts/virtual-clock.ts'
+import { createServer } from '../../../platform/nodes/scripts/serving-machine.ts'
+import { withPythonSetUp } from '../../../platform/nodes/scripts/virtual-clock.ts'
 import { noHubble } from '../../../simulator/nodes/check-scripts.ts'
-import { runScript } from '../run-script.ts'
 
 interface Lease {
   metadata: { name: string; namespace: string }
@@ -56,23 +56,12 @@ const PENDING = {
   ],
 }
 
-/** A fake curl. The first key that is part of the URL selects the answer. */
-function curlOf(answers: Readonly<Record<string, unknown>>): string {
-  const cases = Object.entries(answers).map(([path, body]) =>
-    body === undefined
-      ? `*${path}*) echo 404; echo '{"message":"not found"}' >"$out";;`
-      : `*${path}*) echo 200; cat >"$out" <<'BODY'\n${JSON.stringify(body)}\nBODY\n;;`,
+/** A fake API. The first key that is part of the URL selects the answer. */
+function apiOf(answers: Readonly<Record<string, unknown>>): string {
+  const cases = Object.entries(answers).map(
+    ([path, body]) => `*${path}*) cat <<'BODY'\n${body ? 200 : 404} ${JSON.stringify(body ?? {})}\nBODY\n;;`,
   )
-  return `while (($#)); do
-  if [ "$1" = -o ]; then
-    out=$2
-    case "$3" in
-${cases.join('\n')}
-*) echo "no answer for $3" >&2; exit 1;;
-esac
-  fi
-  shift
-done`
+  return `case "$1" in\n${cases.join('\n')}\nesac`
 }
 
 /** Path of the second reading. */
@@ -80,8 +69,8 @@ const AGAIN = 'namespaces/kube-system/leases'
 
 type Answers = Readonly<Record<string, unknown>>
 
-const curl = (answers: Answers = {}) =>
-  curlOf({
+const api = (answers: Answers = {}) =>
+  apiOf({
     [AGAIN]: leases(0),
     '/v1/leases': leases(2_000),
     '/api/v1/nodes': fixture('nodes.json'),
@@ -95,12 +84,21 @@ const curl = (answers: Answers = {}) =>
     ...answers,
   })
 
-function run(body: string, expected: readonly ExpectedNodes[] = []) {
-  const script = inVirtualTime(clusterScript(expected), RECORDED_AT)
-  return runScript({ ...script, settings: { ...script.settings, LEASES: 'kube-scheduler' } }, { curl: body })
+const CLOCK = `import time\ntime.time = lambda: ${RECORDED_AT / 1000} + time.monotonic()`
+
+async function run(serve: string, script = clusterScript([]), crictl = 'exit 1') {
+  // The server sets up virtual time before this clock.
+  const timed = withPythonSetUp(
+    { ...script, settings: { ...script.settings, LEASES: 'kube-scheduler' } },
+    CLOCK,
+  )
+  const { code, stdout, answer } = createServer({ serve, crictl }).run(timed)
+  if (code) throw new Error(stdout)
+  return { answer: script.answer.parse(answer), bytes: Buffer.byteLength(stdout) }
 }
 
-const ask = (answers: Answers = {}, expected: readonly ExpectedNodes[] = []) => run(curl(answers), expected)
+const ask = (answers: Answers = {}, expected: readonly ExpectedNodes[] = []) =>
+  run(api(answers), clusterScript(expected))
 
 /** The recorded node with other names, labels and taints. */
 const nodesWith = (names: readonly string[], labels: object = {}, taints: readonly object[] = []) =>
@@ -109,15 +107,6 @@ const nodesWith = (names: readonly string[], labels: object = {}, taints: readon
     const metadata = { ...node?.metadata, name, labels: { ...node?.metadata.labels, ...labels } }
     return { ...node, metadata, spec: { ...node?.spec, taints } }
   })
-
-test('leases are fresh with the date of uutils 0.8, which ignores a width', async () => {
-  const script = inVirtualTime(clusterScript([]), RECORDED_AT)
-  const { answer } = await runScript(
-    { ...script, settings: { ...script.settings, LEASES: 'kube-scheduler' } },
-    { curl: curl({}), date: '[ "$1" != +%s%3N ] || set -- +%s%N; exec /bin/date "$@"' },
-  )
-  expect(evaluateLeases(answer, ['n1', 'n2', 'n3'])).toMatchObject({ status: 'pass' })
-})
 
 test('nodes and leases as recorded from RKE2', async () => {
   const { answer, bytes } = await ask()
@@ -190,9 +179,10 @@ test('an API server that has not renewed its identity for a minute does not coun
 async function evaluateAfterRenewal(seconds: number, leaseDurationSeconds: number) {
   const then = leases(0)
   for (const { spec } of then.items) spec.leaseDurationSeconds = leaseDurationSeconds
-  const isLate = `((SLEPT_MS < ${seconds * 1000}))`
-  const before = curl({ '/v1/leases': then, [AGAIN]: then })
-  const after = curl({ '/v1/leases': then, [AGAIN]: leases(-500) })
+  // The script reads the leases every 0.4 s.
+  const isLate = `[[ $1 = *${AGAIN} ]] && echo >>/var/log/readings && (($(wc -l </var/log/readings) * 4 < ${seconds * 10}))`
+  const before = api({ '/v1/leases': then, [AGAIN]: then })
+  const after = api({ '/v1/leases': then, [AGAIN]: leases(-500) })
   const { answer } = await run(`if ${isLate}; then\n${before}\nelse\n${after}\nfi`)
   return evaluateLeases(answer, ['n1', 'n2', 'n3']).detail
 }
@@ -209,11 +199,11 @@ test('pods of Cilium that are not ready are reported with the scheduler’s reas
   const { answer } = await ask({ 'daemonsets/cilium': undefined, 'io.cilium': PENDING })
   expect(answer.cilium).toMatchObject({
     daemonset: null,
-    unready: [expect.stringMatching(/on no node: .*CriticalAddonsOnly/)],
+    unready: [{ kind: 'waiting', line: expect.stringMatching(/on no node: .*CriticalAddonsOnly/) }],
   })
 })
 
-// A pod as the API writes it for curl, and Hubble's answers as its client prints them (api/v1/observer/observer.pb.json.go).
+// A pod as the API writes it, and Hubble's answers as its client prints them (api/v1/observer/observer.pb.json.go).
 const RELAY = {
   items: [
     {
@@ -227,20 +217,8 @@ const STATUS =
   '{"num_flows":"8190","max_flows":"8190","uptime_ns":"9","num_connected_nodes":2,"num_unavailable_nodes":1,"unavailable_nodes":["n3"]}'
 const FLOW =
   '{"flow":{"verdict":"FORWARDED","node_name":"n1"},"node_name":"n1","time":"2026-11-21T11:44:26Z"}'
-const withHubble = (crictl: string) =>
-  runScript(
-    {
-      ...inVirtualTime(clusterScript([]), RECORDED_AT),
-      settings: { LEASES: 'kube-scheduler', EXPECTED: '[]' },
-    },
-    {
-      curl: curl({
-        'hubble-relay': RELAY,
-        'configmaps/cilium-config': { data: { 'enable-hubble': 'true' } },
-      }),
-      crictl,
-    },
-  )
+const HUBBLE = { 'hubble-relay': RELAY, 'configmaps/cilium-config': { data: { 'enable-hubble': 'true' } } }
+const withHubble = (crictl: string) => run(api(HUBBLE), clusterScript([]), crictl)
 
 test('a client that hangs, and outlives SIGTERM, is not waited for', async () => {
   const { answer } = await withHubble(`case "$*" in
@@ -373,14 +351,11 @@ test('a thousand agents in twenty groups with different labels fit into a comman
 })
 
 test('long tests learn at once where pods can run, without a second reading of the leases', async () => {
-  const { answer } = await runScript(clusterScript([], { atOnce: true }), {
-    curl: curl({ [AGAIN]: undefined }),
-  })
+  const { answer } = await run(`[[ $1 != *${AGAIN} ]] || exit\n${api()}`, clusterScript([], { atOnce: true }))
   expect(answer.taints).toEqual([[]])
   expect(answer.cilium.enforces).toBe(true)
 })
 
 test('an API that does not answer is an error with its message', async () => {
-  const refused = runScript(clusterScript([]), { curl: 'echo "connection refused" >&2; exit 7' })
-  await expect(refused).rejects.toThrow(/connection refused/)
+  await expect(run(`echo 503 '{"message":"etcdserver: no leader"}'`)).rejects.toThrow(/nodes: .*no leader/)
 })

@@ -152,6 +152,7 @@ test('without a running agent only the servers are probed', () => {
   expect(none.answer).toMatchObject({
     agent: '',
     encryption: { mode: '', peers: 0 },
+    isStopped: true,
     error: 'no cilium-agent container is running here',
     reached: 0,
     failed: [],

@@ -101,7 +101,7 @@ test('a leader of three, as recorded from etcd 3.5', () => {
       term: '2',
     },
     members: [{ id: '5195945279798712450', peer: '127.0.0.1' }, {}, { id: '17265005902704969454' }],
-    errors: [],
+    errors: {},
   })
   expect(answer).toMatchObject({ hostname: hostname(), unit: 'inactive' })
   expect(answer.api).toEqual({ ready: true, parts: 37, failed: [], error: '' })
@@ -128,7 +128,7 @@ test('without port 2381 the leader is still known, and etcd and disk are undecid
 test('a dead member and a dead API server', () => {
   const { answer } = ask('1down-m1', REFUSED)
   expect(answer.etcd).toMatchObject({ healthy: false, status: null, members: null, isLeader: false })
-  expect(answer.etcd.errors).toContain('health: [Errno 111] Connection refused')
+  expect(answer.etcd.errors.health).toBe('[Errno 111] Connection refused')
   expect(answer.api).toMatchObject({ ready: false, failed: [], error: expect.stringMatching(/refused/) })
 })
 
@@ -154,7 +154,7 @@ test('no alarm and no answer are different', () => {
   const timedOut = { http: '503', body: '{"code":14,"message":"etcdserver: request timed out"}' }
   const { answer } = ask('3up-m1', READY, timedOut)
   expect(answer.etcd.alarms).toBeNull()
-  expect(answer.etcd.errors).toEqual(['alarms: etcdserver: request timed out'])
+  expect(answer.etcd.errors).toEqual({ alarms: 'etcdserver: request timed out' })
 })
 
 test('metrics as recorded from RKE2', () => {

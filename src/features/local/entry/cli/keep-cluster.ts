@@ -11,23 +11,19 @@ import { typedCommand } from '../../../../entry/cli/typed-command.ts'
 import { accountVariables } from '../../../../platform/aws/account.ts'
 import { awsClients } from '../../../../platform/aws/clients.ts'
 import { currentCloud } from '../../../../platform/aws/cloud.ts'
-import { quote } from '../../../../platform/nodes/quote.ts'
+import { exportLines } from '../../../../platform/nodes/quote.ts'
 import { UserError } from '../../../../runtime/errors.ts'
 import { silentLog } from '../../../../runtime/log.ts'
+import { countMachines, findRelays } from '../../platform/local-cloud-api.ts'
 import type { Stage } from './local-step.ts'
 import { FIRST_MACHINE } from './own-machines.ts'
 import { realClusterHint } from './real-cluster-hint.ts'
 
-const balancers = z.array(z.object({ port: z.int(), endpoint: z.string() }))
 const exposedPorts = z.object({ exposed: z.record(z.string(), z.string()).optional() })
-const machines = z.array(z.unknown())
-
-const ask = async (endpoint: string, what: 'balancers' | 'machines'): Promise<unknown> =>
-  (await fetch(`${endpoint}/_local-cloud/${what}`)).json()
 
 /** Whether there is anything to look at: a run may fail before it has created a machine. */
 export const hasMachines = async ({ cloud }: Stage): Promise<boolean> =>
-  machines.parse(await ask(cloud.ready.endpoint, 'machines')).length > 0
+  (await countMachines(cloud.ready.endpoint)) > 0
 
 /** Keeps the cluster until Ctrl-C, also one that failed, and prints how to use it. */
 export async function keepCluster(
@@ -45,7 +41,7 @@ export async function keepCluster(
     AWS_DEFAULT_REGION: cloud.ready.region,
     ...(currentCloud().isOnThisMachine && accountVariables()),
   }
-  writeFileSync(environment, exports(variables), { mode: 0o600 })
+  writeFileSync(environment, exportLines(variables), { mode: 0o600 })
   const { name } = options
   const { exposed = {} } = currentCloud().isOnThisMachine ? exposedPorts.parse(JSON.parse(cluster)) : {}
   for (const [port, address] of Object.entries(exposed)) print(call, `Port ${port} answers at ${address}.`)
@@ -60,18 +56,13 @@ export async function keepCluster(
   if (ended instanceof UserError) throw ended
 }
 
-const exports = (variables: Readonly<Record<string, string>>) =>
-  Object.entries(variables)
-    .map(([name, value]) => `export ${name}=${quote(value)}\n`)
-    .join('')
-
 /** @returns the path of a kubeconfig that works on this machine; undefined if the cluster has no API yet */
 async function writeKubeconfig({ cloud, directory, options }: Stage): Promise<string | undefined> {
   const { endpoint, region } = cloud.ready
   const reach = { aws: awsClients(region), spec: { clusterName: options.name } }
   const stored = await readApiAddress(reach, silentLog)
   if (!stored) return undefined
-  const api = balancers.parse(await ask(endpoint, 'balancers')).find(({ port }) => port === 6443)?.endpoint
+  const api = (await findRelays(endpoint, new URL(stored.server).hostname))[6443]
   const kubeconfig = join(directory, 'kubeconfig')
   writeFileSync(kubeconfig, reachable(stored, endpoint, api), { mode: 0o600 })
   return kubeconfig

@@ -1,5 +1,4 @@
 # Checks how this node reaches others through the tailnet, and whether large packets arrive at their pods.
-export CRI_CONFIG_FILE=$RKE2_DATA/agent/etc/crictl.yaml
 : "${PEERS:?}"
 
 dir=$(mktemp -d)

@@ -1,7 +1,6 @@
 # Cuts this machine off from the other nodes for AWAY seconds: Tailscale is suspended, so packets get lost as on a dead link. AWS still reaches
 # the machine. Answers with how many containers ran before, and how many of them still do.
 : "${AWAY:?}"
-export CRI_CONFIG_FILE=$RKE2_DATA/agent/etc/crictl.yaml
 containers() { timeout 15 crictl ps --state Running --quiet | sort; }
 
 process=$(systemctl show tailscaled --property MainPID --value)

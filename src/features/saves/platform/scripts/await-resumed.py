@@ -5,7 +5,7 @@ import json, os, time
 SINCE = time.strftime('%Y-%m-%dT%H:%M:%SZ', time.gmtime(int(os.environ['SINCE'])))
 
 def missing_nodes():
-    ready = {name_of(node): ready_of(node) for node in items('/api/v1/nodes')}
+    ready = {name_of(node): kube.condition(node, 'Ready') for node in items('/api/v1/nodes')}
     silent = [name for name in NAMES if (ready.get(name, {}).get('lastHeartbeatTime') or '') < SINCE]
     return [name + ' has sent no new heartbeat' for name in silent] or [name + ' is not Ready' for name in NAMES if ready[name]['status'] != 'True']
 
@@ -18,13 +18,4 @@ def missing_pods():
     pods = [pod for pod in lasting_pods() if owner_of(pod)['uid'] not in ignored]
     return troubles(pods) or [name_of(pod) + ' has not started again' for pod in pods if not has_restarted(pod)]
 
-deadline = time.monotonic() + int(os.environ['WITHIN'])
-while True:
-    try:
-        missing = missing_nodes() or missing_pods()
-    except SystemExit as error:
-        missing = [str(error)]
-    if not missing or time.monotonic() >= deadline:
-        break
-    time.sleep(0.5)
-print(json.dumps({'missing': ', '.join(few(missing))[:1200]}, ensure_ascii=False))
+wait.answer_missing(lambda: missing_nodes() or missing_pods())

@@ -8,7 +8,10 @@ def is_ebs(volume):
 def has_aws_balancer(one):
     return any('.amazonaws.com' in at.get('hostname', '') for at in one.get('status', {}).get('loadBalancer', {}).get('ingress', []))
 
-nodes, pods = items('/api/v1/nodes'), lasting_pods()
+try:
+    nodes, pods = items('/api/v1/nodes'), lasting_pods()
+except kube.KubeError as error:
+    raise SystemExit('the API does not answer: %s' % error)
 remote = [one for one in items('/api/v1/persistentvolumes') if not {'hostPath', 'local'} & set(one['spec'])]
 unready = [pod for pod in pods if trouble_of(pod)]
 with open(UNREADY_FILE, 'w') as file:
@@ -22,5 +25,5 @@ found = {
     'unreadyPods': unready,
 }
 answer = {kind: few([name_of(one) for one in some]) for kind, some in found.items()}
-ready = [name_of(node) for node in nodes if ready_of(node).get('status') == 'True']
+ready = [name_of(node) for node in nodes if kube.condition(node, 'Ready').get('status') == 'True']
 print(json.dumps({**answer, 'unreadyNodes': few([name for name in NAMES if name not in ready])}, separators=(',', ':')))

@@ -5,10 +5,7 @@ NAMES = os.environ['NAMES'].split()
 UNREADY_FILE = os.environ['OWN_DATA'] + '/unready-owners'
 
 def items(path):
-    try:
-        return pages.items(path, 10, missing_ok=True)
-    except OSError as error:
-        raise SystemExit('the API does not answer: %s' % error)
+    return pages.items(path, 10, missing_ok=True)
 
 def name_of(one):
     return '/'.join(filter(None, [one['metadata'].get('namespace'), one['metadata']['name']]))
@@ -21,9 +18,6 @@ def lasting_pods():
     return [pod for pod in items('/api/v1/pods')
             if pod['spec'].get('restartPolicy', 'Always') == 'Always' and pod.get('status', {}).get('phase') not in ('Succeeded', 'Failed')
             and 'deletionTimestamp' not in pod['metadata'] and 'kubernetes.io/config.mirror' not in pod['metadata'].get('annotations', {})]
-
-def ready_of(node):
-    return next((c for c in node.get('status', {}).get('conditions', []) if c['type'] == 'Ready'), {})
 
 def few(names):
     return names[:5] + ['%d more' % (len(names) - 5)] if len(names) > 6 else names

@@ -7,11 +7,10 @@ a failure.
 
 from __future__ import annotations
 
-import time
 from contextlib import suppress
 from typing import Any
 
-from lib import kube, node, pages, pods
+from lib import kube, node, pages, pods, wait
 
 NODE_COUNT = int(node.setting('NODE_COUNT'))
 PODS = '/api/v1/namespaces/kube-system/pods'
@@ -64,9 +63,10 @@ def probe() -> dict[str, Any]:
         return {**describe({}, {}), 'apiError': str(error)[:200]}
 
 
-def list_troubles() -> list[str]:
+def list_troubles() -> list[dict[str, str]]:
     selectors = ('k8s-app%3Dcilium', 'io.cilium%2Fapp%3Doperator')
-    return pods.troubles([pod for one in selectors for pod in pages.items(f'{PODS}?labelSelector={one}', 4)])
+    found = [pod for one in selectors for pod in pages.items(f'{PODS}?labelSelector={one}', 4)]
+    return pods.find_troubles(found)[:4]
 
 
 def list_crashes() -> list[kube.Object]:
@@ -87,11 +87,7 @@ def read_helm_log() -> str:
     return '\n'.join(line[:250] for line in lines[-15:])[-1400:]
 
 
-deadline = time.monotonic() + int(node.setting('WITHIN'))
-state = probe()
-while not state['done'] and not state['more'] and time.monotonic() < deadline:
-    time.sleep(0.5)
-    state = probe()
+state = wait.poll(probe, lambda found: found['done'] or found['more'], 0.5)
 tail = '' if state['applied'] or 'apiError' in state else read_helm_log()
 unready, crashes = [], []
 with suppress(kube.KubeError):

@@ -23,12 +23,7 @@ STARTING = ('ContainerCreating', 'PodInitializing')
 
 
 def objects_if_served(path: str) -> list[kube.Object]:
-    try:
-        return list(pages.each(path))
-    except kube.KubeError as error:
-        if error.reason == 'NotFound':
-            return []
-        raise
+    return list(pages.each(path, missing_ok=True))
 
 
 def name_of(metadata: kube.Object) -> str:
@@ -73,9 +68,7 @@ def failure_of(pod: kube.Object) -> str:
     scheduled = kube.condition(pod, 'PodScheduled')
     if scheduled.get('status') == 'False':
         return str(scheduled.get('message') or 'not scheduled')[:200]
-    status = pod.get('status', {})
-    containers = (status.get('initContainerStatuses') or []) + (status.get('containerStatuses') or [])
-    reasons = [one.get('state', {}).get('waiting', {}).get('reason') for one in containers]
+    reasons = [one.get('state', {}).get('waiting', {}).get('reason') for one in kube.container_statuses(pod)]
     return next((reason for reason in reasons if reason and reason not in STARTING), '')
 
 

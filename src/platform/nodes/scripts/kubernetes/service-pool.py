@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from lib import node, web
+from lib import node, pages, web
 
 NAME = 'rke2-action'
 
 
 def apply_pool(version: str) -> bool:
     pools = f'/apis/cilium.io/{version}/ciliumloadbalancerippools'
-    if web.fetch_api(pools, 20).status == 404:
+    if not pages.get(pools, missing_ok=True):
         return False
     pool = {
         'apiVersion': f'cilium.io/{version}',

@@ -19,7 +19,6 @@ pod_logs() {
 
 inside_cilium() { crictl exec "$(crictl ps --label io.kubernetes.container.name=cilium-agent --quiet | head -n 1)" "$@"; }
 
-export CRI_CONFIG_FILE=$RKE2_DATA/agent/etc/crictl.yaml
 pod_logs || true
 printf '\n%s\n' "$NODE_MARK" >&3
 

@@ -1,7 +1,6 @@
 # Whole logs of this node, and what Cilium's own tool for bug reports says about it.
 import glob, json, os, re, subprocess, sys, tarfile
 data = os.environ['RKE2_DATA']
-os.environ['CRI_CONFIG_FILE'] = data + '/agent/etc/crictl.yaml'
 
 # cilium-bugtool runs the commands of a configuration file instead of its own list, which takes minutes, has files of many megabytes, and before
 # Cilium 1.17.15, 1.18.9 and 1.19.3 copies the private key of WireGuard.

@@ -50,11 +50,10 @@ def seconds_left(most: int = 8) -> int:
 
 def each(name: str, path: str, accept: str = pages.WHOLE) -> Iterator[kube.Object]:
     try:
-        yield from pages.each(path, seconds_left, accept)
+        # The kind may not exist, as with another network plugin.
+        yield from pages.each(path, seconds_left, accept, missing_ok=True)
     except kube.KubeError as error:
-        # The kind does not exist, as with another network plugin.
-        if error.reason != 'NotFound':
-            unread[name] = str(error)
+        unread[name] = str(error)
 
 
 def limited(name: str, found: list[Any], most: int = MAX_OBJECTS) -> list[Any]:

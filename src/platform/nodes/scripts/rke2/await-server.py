@@ -13,7 +13,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
-from lib import containers, etcd, kube, node, web
+from lib import containers, etcd, kube, node, pages, web
 
 
 class Probe(NamedTuple):
@@ -40,6 +40,13 @@ def read_name() -> str:
     return ''
 
 
+def is_voter(name: str, seconds: float) -> bool:
+    with suppress(kube.KubeError):
+        own = pages.get(f'/api/v1/nodes/{name}', seconds)
+        return kube.condition(own, 'EtcdIsVoter').get('status') == 'True'
+    return False
+
+
 def probe(name: str) -> Probe:
     shown = output_of('systemctl', 'show', '-p', 'ActiveState', '-p', 'NRestarts', 'rke2-server')
     properties = dict(re.findall(r'^(\w+)=(.*)', shown, re.M))
@@ -48,8 +55,7 @@ def probe(name: str) -> Probe:
     seconds = 10 if unit == 'active' else 4
     healthy = not etcd.health_fault(seconds)
     ready = healthy and web.fetch_api('/readyz', seconds).status == 200
-    own = web.fetch_api(f'/api/v1/nodes/{name}', seconds) if ready else web.Response(0)
-    voter = own.status == 200 and kube.condition(own.json(), 'EtcdIsVoter').get('status') == 'True'
+    voter = ready and is_voter(name, seconds)
     return Probe(unit, int(properties.get('NRestarts') or 0), healthy, ready, voter)
 
 

@@ -12,9 +12,10 @@ from __future__ import annotations
 import json
 import time
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from pathlib import Path
 
-from lib import charts, node, web
+from lib import charts, kube, node, pages, web
 
 JOBS = '/apis/batch/v1/namespaces/kube-system/jobs'
 START_SECONDS = 900
@@ -38,8 +39,8 @@ def create_chart(name: str, values: object) -> bool:
 
 
 def lacks_crds(name: str) -> bool:
-    job = web.fetch_api(f'{JOBS}/helm-install-{name}-crd', 5)
-    return charts.has_crd_chart(name) and not (job.status == 200 and job.json()['status'].get('succeeded'))
+    job = pages.get(f'{JOBS}/helm-install-{name}-crd', 5, missing_ok=True)
+    return charts.has_crd_chart(name) and not job.get('status', {}).get('succeeded')
 
 
 def may_go_on() -> bool:
@@ -50,7 +51,9 @@ def may_go_on() -> bool:
 deadline = time.monotonic() + START_SECONDS
 left = json.loads(node.setting('CHART_VALUES'))
 while left and may_go_on():
-    if web.fetch_api(f'{charts.PATH}?limit=1', 5).status == 200:
+    with suppress(kube.KubeError):
+        # This fails until the CRD exists.
+        pages.get(f'{charts.PATH}?limit=1', 5)
         # The API server delays each request for a new CRD by 2 s (k8s.io/apiextensions-apiserver, customresource_handler.go).
         with ThreadPoolExecutor(len(left)) as pool:
             created = list(pool.map(create_chart, left, left.values()))
@@ -59,5 +62,6 @@ while left and may_go_on():
 held_until = time.monotonic() + HOLD_SECONDS
 while held and may_go_on():
     time.sleep(1)
-    due = [name for name in held if time.monotonic() > held_until or not lacks_crds(name)]
-    held -= {name for name in due if charts.release(name)}
+    with suppress(kube.KubeError):
+        due = [name for name in held if time.monotonic() > held_until or not lacks_crds(name)]
+        held -= {name for name in due if charts.release(name)}

@@ -1,9 +1,5 @@
 # Included before programs that are joined from fragments, which use these names without importing them.
 # ruff: noqa: F401
-import json
-import os
-import re
-import subprocess
-
-from lib import pages
-from lib.pods import last_words, trouble_of, troubles
+from lib import kube, pages, wait
+from lib.names import names_in, ranges
+from lib.pods import find_troubles, trouble_of, troubles

@@ -9,6 +9,7 @@ umask 077
 cd /
 
 export RKE2_DATA=/var/lib/rancher/rke2
+export CRI_CONFIG_FILE=$RKE2_DATA/agent/etc/crictl.yaml
 export CONFIG_FILE=/etc/rancher/rke2/config.yaml
 export OWN_DATA=/var/lib/rke2-action
 # Otherwise kubectl leaves its cache in the home directory of root.

@@ -32,9 +32,8 @@ def missing_chart() -> list[str]:
     if chart.get('spec', {}).get('chartContent') != content[1]:
         return ['RKE2 has not applied its Cilium chart yet']
     # The helm controller writes this together with the job. Until then, the job is that of the former chart.
-    files = pages.get(f'/api/v1/{SYSTEM}/configmaps/chart-content-rke2-cilium', 8, missing_ok=True).get(
-        'data'
-    )
+    written = pages.get(f'/api/v1/{SYSTEM}/configmaps/chart-content-rke2-cilium', 8, missing_ok=True)
+    files = written.get('data')
     if files and content[1] not in files.values():
         return ['the Job for the new Cilium chart does not exist yet']
     return []

@@ -87,8 +87,7 @@ def awaited_images(found: list[kube.Object]) -> list[tuple[str, str]]:
     states = [
         (container.get('image', ''), container.get('state', {}).get('waiting', {}))
         for pod in found
-        for kind in ('initContainerStatuses', 'containerStatuses')
-        for container in pod.get('status', {}).get(kind, [])
+        for container in kube.container_statuses(pod)
     ]
     return [
         (image, state.get('message') or state['reason'])

@@ -1,23 +1,27 @@
 import type { Context } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import { retryUntilVisible } from '../../context/retry-until-visible.ts'
+import { healthProtocol } from '../../decisions/balancer/health-protocol.ts'
 import type { TargetHealth } from '../../decisions/balancer/target-health.ts'
 import { TARGETS_HEALTHY_SECONDS } from '../../decisions/failures/expected-time.ts'
 import { isBalanced } from '../../decisions/network/port-matrix.ts'
 import { names } from '../../decisions/state/names.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
-import { describeFailedCall, warnOfFallback } from '../../platform/aws/fallback.ts'
-import { writeSecret } from '../../platform/aws/parameters.ts'
+import { currentCloud } from '../../platform/aws/cloud.ts'
+import { awsCode } from '../../platform/aws/errors.ts'
+import { canFallBack, describeFailedCall, warnOfFallback } from '../../platform/aws/fallback.ts'
+import { readSecret, writeSecret } from '../../platform/aws/parameters.ts'
 import type { Balancer } from '../../platform/balancer/balancer.ts'
 import { setHealthProtocol, targetHealth } from '../../platform/balancer/target-groups.ts'
+import { messageOf } from '../../runtime/errors.ts'
+import { DETAIL } from '../../runtime/events.ts'
 import { formatNames } from '../../runtime/name-ranges.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
 import { readyServers } from '../nodes/await-nodes.ts'
 
 // Nobody has seen AWS's checker talk to RKE2, whose certificates have only ECDSA keys. So HTTPS checks are on trial.
 
-export const TCP_ONLY =
-  'TCP health checks, which pass even if a server accepts connections but never responds'
+const TCP_ONLY = 'TCP health checks, which pass even if a server accepts connections but never responds'
 
 // Two checks at 10 s change a verdict, and the last one may take its timeout of 10 s.
 const VERDICT_SECONDS = 35
@@ -40,7 +44,7 @@ async function readTargets(context: Context, balancer: Balancer): Promise<Target
 }
 
 /** Records a switch to HTTPS, because for a while the verdicts are still those of TCP. */
-export async function noteSwitch(context: Context, balancer: Balancer): Promise<void> {
+async function noteSwitch(context: Context, balancer: Balancer): Promise<void> {
   const healthy = (await readTargets(context, balancer)).filter(isHealthy).map(keyOf)
   switches.set(context.aws, { at: context.clock.now(), healthy })
 }
@@ -138,4 +142,33 @@ async function storeDecision(context: Context): Promise<string> {
   } catch (error) {
     return `. The next run tries HTTPS again, because ${describeFailedCall(error)}`
   }
+}
+
+const DECIDING = ['health-check', 'rke2-config', 'rke2-server-config']
+
+/**
+ * Gives the target groups of the servers the health check that fits the settings. Target groups are created with TCP, which always works:
+ * so a role that may not change a check never ends up with one that a later setting would fail.
+ * @throws the error of AWS if a check can't go back to TCP
+ */
+export async function updateHealthChecks(context: Context, balancer: Balancer): Promise<void> {
+  const { aws, changes, log, spec } = context
+  if (changes?.unknown.some((name) => DECIDING.includes(name))) return
+  const protocol = healthProtocol([spec, ...(changes?.formers ?? [])])
+  const outdated = (balancer.targetGroups ?? []).filter(
+    // Slow checks are those of `classic`, also where no stored setting says so.
+    (group) => isBalanced(group) && !group.healthySeconds && group.healthProtocol !== protocol,
+  )
+  if (!outdated.length) return
+  try {
+    if (protocol === 'HTTPS' && (await readSecret(aws.ssm, names.tcpChecks(spec.clusterName)))) return
+    await Promise.all(outdated.map(({ arn }) => setHealthProtocol(aws.elb, arn, protocol)))
+  } catch (error) {
+    if (protocol === 'TCP' || !canFallBack(error, context.signal)) throw error
+    const keeps = `the load balancer keeps its ${TCP_ONLY}`
+    if (awsCode(error) !== 'AccessDenied') return warnOfFallback(context, keeps, describeFailedCall(error))
+    return log.notice(`${keeps}. HTTPS checks need this release’s policies/deploy.json: ${messageOf(error)}`)
+  }
+  log.info(`the load balancer checks the API servers with ${protocol}`, DETAIL)
+  if (protocol === 'HTTPS' && currentCloud().hasUnprovenHealthChecks) await noteSwitch(context, balancer)
 }

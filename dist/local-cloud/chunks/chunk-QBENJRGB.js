@@ -1,2 +1,2 @@
 import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);
-function r(n){try{return JSON.parse(n)}catch{return}}export{r as a};
+function e(t){try{return t()}catch{return}}export{e as a};

@@ -1,0 +1,77 @@
+"""Reads nodes, leases (twice) and Cilium's rollout, and asks Hubble's relay for flows. check-cluster.py follows."""
+
+from __future__ import annotations
+
+import subprocess
+import time
+from concurrent.futures import ThreadPoolExecutor
+
+from lib import kube, node, pages
+
+SYSTEM = 'namespaces/kube-system'
+PATHS = {
+    'nodes': '/api/v1/nodes',
+    'leases': '/apis/coordination.k8s.io/v1/leases',
+    'daemonset': f'/apis/apps/v1/{SYSTEM}/daemonsets/cilium',
+    'operator': f'/apis/apps/v1/{SYSTEM}/deployments/cilium-operator',
+    'config': f'/api/v1/{SYSTEM}/configmaps/cilium-config',
+    'pods': f'/api/v1/{SYSTEM}/pods?labelSelector=k8s-app%3Dcilium',
+    'operators': f'/api/v1/{SYSTEM}/pods?labelSelector=io.cilium%2Fapp%3Doperator',
+    'ingress-classes': '/apis/networking.k8s.io/v1/ingressclasses',
+    'relays': f'/api/v1/{SYSTEM}/pods?labelSelector=k8s-app%3Dhubble-relay',
+}
+
+
+def fetch(path: str) -> kube.Object:
+    try:
+        return pages.get(path, 8, missing_ok=True)
+    except kube.KubeError as error:
+        node.fail(f'{path}: {error}')
+
+
+def crictl(words: str) -> subprocess.CompletedProcess[str]:
+    """crictl exec outlives SIGTERM while the relay hangs."""
+    command = ['timeout', '-s', 'KILL', '8', 'crictl', *words.split()]
+    return subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, errors='replace')
+
+
+def ask_relay(address: str) -> dict[str, str]:
+    """Cilium's container on this server has the client. The chart's own setting for the relay is plain gRPC."""
+    agents = crictl('ps --label io.kubernetes.container.name=cilium-agent --state Running --quiet')
+    if not agents.stdout.strip():
+        return {'error': agents.stderr or 'no cilium-agent container is running on the server that asks'}
+    client = f'exec {agents.stdout.split()[0]} hubble'
+    for flags in '', '--tls --tls-allow-insecure':
+        status = crictl(f'{client} status --server {address}:4245 {flags} -o json')
+        if not status.returncode:
+            flow = crictl(f'{client} observe --server {address}:4245 {flags} --last 1 -o json')
+            return {'status': status.stdout, 'flow': flow.stdout, 'error': flow.stderr}
+    return {'error': status.stderr}
+
+
+def system_leases(listed: kube.Object) -> dict[str, kube.Object]:
+    leases = listed.get('items', [])
+    return {one['metadata']['name']: one for one in leases if one['metadata']['namespace'] == 'kube-system'}
+
+
+def may_yet_renew(name: str, waited: float) -> bool:
+    """Leaders give up after two thirds of the lease duration (10 of 15 s), and may need several attempts."""
+    then, now = (leases.get(name, {}).get('spec', {}) for leases in (first, again))
+    seconds: float = then.get('leaseDurationSeconds', 0) * 2 / 3
+    return then.get('renewTime') == now.get('renewTime') and waited < seconds
+
+
+first_at = second_at = round(time.time() * 1000)
+fetched = {name: fetch(path) for name, path in PATHS.items()}
+first = again = system_leases(fetched['leases'])
+relay: dict[str, str] = {}
+if not node.setting('AT_ONCE'):
+    # Nodes may not resolve the names of Services.
+    addresses = [pod['status'].get('podIP') for pod in fetched['relays'].get('items', [])]
+    asked = ThreadPoolExecutor(1).map(ask_relay, list(filter(None, addresses))[:1])
+    started = time.monotonic()
+    while any(may_yet_renew(name, time.monotonic() - started) for name in node.setting('LEASES').split()):
+        time.sleep(0.4)
+        second_at = round(time.time() * 1000)
+        again = system_leases(fetch(f'/apis/coordination.k8s.io/v1/{SYSTEM}/leases'))
+    relay = next(asked, {})
