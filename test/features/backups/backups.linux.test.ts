@@ -21,8 +21,8 @@ const onServer = (expression: string) =>
 
 test('a snapshot of the real etcd has the list that a server makes of the same objects', async () => {
   const kinds = onServer(`summarize({
-    **{'/registry/configmaps/default/c%d' % n: hex_hash(b'x' * 100) for n in range(100)},
-    '/registry/cert-manager.io/issuers/default/large': hex_hash(b'y' * 20000)})`)
+    **{'/registry/configmaps/default/c%d' % n: hashlib.sha256(b'x' * 100).hexdigest() for n in range(100)},
+    '/registry/cert-manager.io/issuers/default/large': hashlib.sha256(b'y' * 20000).hexdigest()})`)
   expect(Object.keys(kinds)).toEqual(['configmaps', 'issuers.cert-manager.io'])
   expect(await inspect(REAL, 102)).toMatchObject({ content: { kinds } })
   expect(await inspect(REAL, 103)).not.toMatchObject({ content: { kinds } })
