@@ -163,9 +163,13 @@ def is_required(webhook: kube.Object) -> bool:
     return webhook.get('failurePolicy') != 'Ignore' and not is_narrow
 
 
-def find_conversions() -> dict[str, str]:
-    """Each conversion webhook as JSON, with one of its CRDs. Whole CRDs have megabytes, so managedFields choose them."""
-    conversions: dict[str, str] = {}
+def try_list(name: str, path: str) -> None:
+    """Without objects, the API server never calls a conversion webhook."""
+    note('extension', probes.fault_of(partial(call, f'{path}?limit=1')), name=name)
+
+
+def find_conversions() -> Iterator[tuple[str, str]]:
+    """Each CRD with a webhook, and the path of each version. Whole CRDs have megabytes, so managedFields choose them."""
     path = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions'
     definitions = []
     with suppress(kube.KubeError):
@@ -174,12 +178,9 @@ def find_conversions() -> dict[str, str]:
         name = one['metadata']['name']
         has_webhook = '"f:webhook"' in json.dumps(one['metadata'].get('managedFields'))
         spec = pages.get(f'{path}/{name}', 8, missing_ok=True).get('spec', {}) if has_webhook else {}
-        is_converted = any(
-            version['served'] and not version['storage'] for version in spec.get('versions', [])
-        )
-        if is_converted and spec['conversion']['strategy'] == 'Webhook':
-            conversions.setdefault(json.dumps(spec['conversion']['webhook']['clientConfig']), name)
-    return conversions
+        for version in spec.get('versions', []):
+            if version['served'] and spec['conversion']['strategy'] == 'Webhook':
+                yield name, f'/apis/{spec["group"]}/{version["name"]}/{spec["names"]["plural"]}'
 
 
 def all_probes() -> Iterator[Callable[[], None]]:
@@ -197,8 +198,8 @@ def all_probes() -> Iterator[Callable[[], None]]:
         if pod['spec']['nodeName'] in answering:
             yield partial(try_kubelet, pod)
             yield partial(try_pod, pod)
-    for config, name in find_conversions().items():
-        yield partial(try_extension, f'the conversion webhook of {name}', json.loads(config))
+    for name, path in find_conversions():
+        yield partial(try_list, f'the conversion webhook of {name}', path)
 
 
 with ThreadPoolExecutor(32) as pool:

@@ -80,16 +80,6 @@ test('an API server fails for a kubelet and for a required webhook, but not for 
   const machine = withApi({
     '*env%3Dother*': listOf(running),
     '*/log?*': [500, { message: 'Get "https://10.9.0.1:10250/x": 502 Bad Gateway' }],
-    '*/customresourcedefinitions/a*': [
-      200,
-      {
-        spec: {
-          versions: [{ served: true, storage: false }],
-          conversion: { strategy: 'Webhook', webhook: webhook('gone').webhooks[0] },
-        },
-      },
-    ],
-    '*/customresourcedefinitions*': listOf({ metadata: { name: 'a', managedFields: [{ 'f:webhook': {} }] } }),
     '*/proxy/*': [200, {}],
     '*/validatingwebhook*': listOf(
       webhook('gone'),
@@ -110,11 +100,27 @@ test('an API server fails for a kubelet and for a required webhook, but not for 
     failed: [
       { name: 'ValidatingWebhookConfiguration closed', why: 'connection refused' },
       { name: 'ValidatingWebhookConfiguration gone', why: 'its Service shop/gone does not exist' },
-      { name: 'the conversion webhook of a' },
       { path: 'kubelet', to: 'n1', why: '502 Bad Gateway' },
     ],
     down: ['ValidatingWebhookConfiguration crashing: its Service shop/crashing has no ready pod'],
   })
+})
+
+test.each([
+  ['passes without objects, as in RKE2’s snapshot chart', listOf(), []],
+  ['fails if they can’t be listed', [500, { message: 'no converter' }], [{ why: 'no converter' }]],
+])('a CRD whose conversion webhook is missing %s', (_name, listed, failed) => {
+  const clientConfig = { service: { namespace: 'default', name: 'gone' } }
+  const spec = {
+    ...{ group: 'shop', names: { plural: 'a' }, versions: [{ name: 'v2', served: true, storage: false }] },
+    conversion: { strategy: 'Webhook', webhook: { clientConfig } },
+  }
+  const machine = withApi({
+    '*/customresourcedefinitions/a*': [200, { spec }],
+    '*/customresourcedefinitions*': listOf({ metadata: { name: 'a', managedFields: [{ 'f:webhook': {} }] } }),
+    '*/apis/shop/v2/a*': listed,
+  })
+  expect(machine.run(fromApiScript(NAMESPACE, [])).answer).toMatchObject({ failed, down: [] })
 })
 
 test('only what a policy drops of our own probes counts', () => {
