@@ -1,4 +1,4 @@
-# Compares the current releases of RKE2 with what this repository knows, creates a real cluster with each, and keeps one issue about it.
+# Compares the current releases of RKE2 and the oldest supported minor with what this repository knows, creates a real cluster with each, and keeps one issue about it.
 name: upstream
 
 on:
@@ -28,7 +28,7 @@ jobs:
       - id: compare
         run: |
           code=0
-          npm run --silent upstream -- stable latest >report.md || code=$?
+          npm run --silent upstream -- v1.33 stable latest >report.md || code=$?
           cat report.md
           cat report.md >>"$GITHUB_STEP_SUMMARY"
           case $code in
@@ -53,8 +53,15 @@ jobs:
     with:
       rke2: latest
 
+  oldest:
+    permissions:
+      contents: read
+    uses: $/.github/workflows/real-cluster.yml
+    with:
+      rke2: v1.33
+
   issue:
-    needs: [compare, stable, latest]
+    needs: [compare, oldest, stable, latest]
     if: ${{ !cancelled() && needs.compare.result == 'success' }} # otherwise nothing is known
     runs-on: ubuntu-24.04
     timeout-minutes: 5

@@ -10,6 +10,7 @@ export interface Known {
   readonly charts: readonly string[]
   /** Without these a cluster does not become ready. */
   readonly neededCharts: readonly string[]
+  readonly gatedObjects: readonly string[]
   readonly cilium: {
     /** Minors of Cilium that this release may have. */
     readonly minors: readonly [first: number, last: number]
@@ -51,6 +52,7 @@ export interface Finding {
     | 'settings'
     | 'ingress-controller'
     | 'charts'
+    | 'objects'
     | 'Cilium'
     | 'images'
     | 'ports'
@@ -73,6 +75,7 @@ export const compareRelease = (release: Release, known: Known): Finding[] => [
   ...settingFindings(release, known),
   ...ingressFindings(release, known),
   ...chartFindings(release, known),
+  ...objectFindings(release, known),
   ...ciliumFindings(release, known),
   ...imageFindings(release, known),
   ...portFindings(release, known),
@@ -96,6 +99,12 @@ const differences = (
   ...each(missingIn(theirs, ours), { ...about, change: 'new', ...meanings.new }),
   ...each(missingIn(ours, theirs), { ...about, change: 'gone', ...meanings.gone }),
 ]
+
+const objectFindings = ({ gatedObjects }: Release, known: Known): Finding[] =>
+  each(missingIn(gatedObjects, known.gatedObjects), {
+    ...{ part: 'objects', change: 'new', effect: 'differs', fix: 'bin/build/upstream/gated-objects.ts' },
+    why: 'the checks have never met it. List it once a real cluster with it passes without a warning',
+  })
 
 function releaseFindings({ version }: Release, { newestPatch }: Known): Finding[] {
   const patch = Number(/^v\d+\.\d+\.(\d+)/.exec(version)?.[1])

@@ -11,6 +11,7 @@ import { rke2Keys } from '../../../src/decisions/rke2/rke2-settings.ts'
 import type { YamlObject } from '../../../src/decisions/values/yaml-object.ts'
 import { treeOfMinor } from './chart-keys.ts'
 import type { Known } from './compare.ts'
+import { VERIFIED_OBJECTS } from './gated-objects.ts'
 import { linesOf, nameOfImage } from './read-release.ts'
 import type { Setting } from './release.ts'
 
@@ -79,6 +80,7 @@ export function knownRelease(version: string, arch: string, standIn: StandIn): K
       sourceMinor: SOURCE_MINOR,
       objects: CILIUM_OBJECTS,
     },
+    gatedObjects: VERIFIED_OBJECTS,
     archives: ARCHIVES,
     ports: [
       ...INGRESS_RULES.flatMap(({ protocol, ports }) => (protocol === 'tcp' ? [ports] : [])),

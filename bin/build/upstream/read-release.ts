@@ -142,6 +142,7 @@ function readRendered(charts: readonly Chart[], version: string, options: ReadOp
       rendered: Object.fromEntries(rendered),
     },
     unrendered: Object.fromEntries(unrendered),
+    gatedObjects: [...new Set(done.flatMap(({ gated }) => gated))],
     chartImages: [...new Set(done.flatMap(({ images }) => images.map(nameOfImage)))],
     ports: [...new Set(done.flatMap(({ ports }) => ports))],
   }

@@ -18,6 +18,8 @@ export interface Release {
   readonly unrendered: Readonly<Record<string, string>>
   /** Images of the charts that a new cluster gets, without registry and tag. */
   readonly chartImages: readonly string[]
+  /** Their CRDs, webhooks, APIServices, policies and workloads. */
+  readonly gatedObjects: readonly string[]
   /** Ports that those charts open on the machines. */
   readonly ports: readonly number[]
   /** Files of the release, from its checksum list. */

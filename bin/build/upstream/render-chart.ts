@@ -4,6 +4,7 @@ import { parse, parseAllDocuments, stringify } from 'yaml'
 import { at } from '../../../src/decisions/cilium/cilium-rules.ts'
 import { isObject, type YamlObject } from '../../../src/decisions/values/yaml-object.ts'
 import { UserError } from '../../../src/runtime/errors.ts'
+import { gatedNames } from './gated-objects.ts'
 import { run } from './run.ts'
 
 /** A chart in RKE2's runtime image. */
@@ -55,6 +56,8 @@ const GLOBAL = {
 export interface RenderedChart {
   /** `DaemonSet/cilium` */
   readonly objects: readonly string[]
+  /** As `gatedNames` lists them. */
+  readonly gated: readonly string[]
   readonly images: readonly string[]
   /** Ports of machines, not of pods. */
   readonly ports: readonly number[]
@@ -71,12 +74,13 @@ export function renderChart(
   writeFileSync(own, stringify({ ...values, global: GLOBAL }, { version: '1.1' }))
   const text = run(helm, [
     ...['template', name, file ?? '', '--namespace', 'kube-system', '--values', own],
-    ...['--kube-version', version.replace(/\+.*$/, '')],
+    ...['--include-crds', '--kube-version', version.replace(/\+.*$/, '')],
   ])
   const objects = parseAllDocuments(text).map((one) => one.toJS() as YamlObject | null)
   const containers = objects.flatMap((one) => containersIn(one))
   return {
     objects: objects.flatMap((one) => (one ? `${one['kind']}/${at(one, 'metadata.name')}` : [])),
+    gated: objects.flatMap((one) => (one ? gatedNames(one) : [])),
     images: [...new Set(containers.flatMap(({ image }) => (typeof image === 'string' ? image : [])))],
     ports: [...new Set(containers.flatMap(hostPortsOf))],
   }
