@@ -61,12 +61,14 @@ const TIDY_UP = [
   'check-mesh.sh',
   'check-node.sh',
   'check-tests-poll.sh',
+  'collect-drops.py',
   'copy-data.sh', // A copy that is incomplete.
   'download-rke2.sh', // Downloads of former versions.
   'drill-watch.py',
   'drill-writer.sh',
   'drill-writer-stop.sh',
   'exec.py',
+  'watch-drops.py',
   'install.sh', // Archives of former versions.
   'namespaces.py', // The timer of the test pods.
   'pack-files.sh',

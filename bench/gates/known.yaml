@@ -38,6 +38,48 @@ prelude: |
       except OSError: lost += 1
   sys.exit(f"{lost} of 20 lost" if lost else 0)'; }
   agent() { crictl exec "$(crictl ps -q --name '^cilium-agent$')" "$@"; }
+  webhook() { # webhook SUBJECT_OF_CA EXTENSIONS…: admits every Deployment.
+    local D=/var/lib/gates-hook NAME=hook.default.svc KEY='-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes'
+    mkdir -p $D; cd $D; openssl req -x509 $KEY -subj /CN=$1 -keyout ca.key -out ca.crt 2>/dev/null
+    printf '%s\n' "${@:2}" >ext
+    openssl req -new $KEY -subj /CN=$NAME -keyout tls.key 2>/dev/null | openssl x509 -req -CA ca.crt -CAkey ca.key -extfile ext -out tls.crt 2>/dev/null
+    cat >hook.py <<E
+  import http.server, json, ssl
+  class Allow(http.server.BaseHTTPRequestHandler):
+      def do_POST(self):
+          review = json.loads(self.rfile.read(int(self.headers['content-length'])))
+          review['response'] = {'uid': review.pop('request')['uid'], 'allowed': True}
+          body = json.dumps(review).encode()
+          self.send_response(200); self.send_header('content-type', 'application/json'); self.send_header('content-length', len(body)); self.end_headers(); self.wfile.write(body)
+  tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER); tls.load_cert_chain('/hook/tls.crt', '/hook/tls.key')
+  server = http.server.ThreadingHTTPServer(('', 8443), Allow); server.socket = tls.wrap_socket(server.socket, server_side=True, do_handshake_on_connect=False); server.serve_forever()
+  E
+    kubectl create service clusterip hook --tcp=443:8443; kubectl apply -f - <<E && kubectl wait --for=condition=Ready --timeout=60s pod/hook && sleep 2
+  apiVersion: v1
+  kind: Pod
+  metadata: { name: hook, labels: { app: hook } }
+  spec:
+    nodeName: $me
+    terminationGracePeriodSeconds: 0
+    volumes: [{ name: a, hostPath: { path: /usr } }, { name: b, hostPath: { path: /usr/lib } }, { name: c, hostPath: { path: /usr/lib64 } }, { name: d, hostPath: { path: $D } }]
+    containers:
+      - { name: hook, image: "$(pause)", command: [/usr/bin/python3, /hook/hook.py],
+          securityContext: { runAsUser: 0 }, readinessProbe: { tcpSocket: { port: 8443 }, periodSeconds: 1 },
+          volumeMounts: [{ name: a, mountPath: /usr, readOnly: true }, { name: b, mountPath: /lib, readOnly: true }, { name: c, mountPath: /lib64, readOnly: true }, { name: d, mountPath: /hook }] }
+  ---
+  apiVersion: admissionregistration.k8s.io/v1
+  kind: ValidatingWebhookConfiguration
+  metadata: { name: hook }
+  webhooks:
+    - { name: hook.shop.example, admissionReviewVersions: [v1], sideEffects: None, clientConfig: { service: { namespace: default, name: hook }, caBundle: $(base64 -w0 ca.crt) },
+        rules: [{ apiGroups: [apps], apiVersions: [v1], operations: [CREATE], resources: [deployments] }] }
+  E
+  }
+  orphan() { # orphan GROUP RESOURCE [FIELDS]: a webhook whose Service doesn't exist.
+    echo "{ apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: { name: $2, labels: { gate: a } }, webhooks: [{ name: $2.shop.example, ${3-}
+      admissionReviewVersions: [v1], sideEffects: None, clientConfig: { service: { namespace: default, name: gone } },
+      rules: [{ apiGroups: ['$1'], apiVersions: ['*'], operations: [CREATE, UPDATE], resources: [$2] }] }] }" | sed '1i ---' | kubectl apply -f -
+  }
 prepare: prepare
 cases:
   cni-binary-gone:
@@ -281,3 +323,74 @@ cases:
       try DNS lookups
     undo: |
       on 3 && kubectl uncordon "$me" && kubectl delete validatingadmissionpolicybinding,validatingadmissionpolicy gate
+  ok-same-subject-webhook:
+    about: "Healthy: a webhook's certificate has the same subject as its CA, as in Knative and Tekton."
+    ends: pass
+    break: |
+      on 1 && webhook hook.default.svc subjectAltName=DNS:hook.default.svc authorityKeyIdentifier=none subjectKeyIdentifier=none
+    prove: |
+      try "a Deployment is admitted" kubectl create deployment x --image=x --dry-run=server
+    undo: |
+      on 1 && kubectl delete validatingwebhookconfiguration/hook service/hook pod/hook
+  webhook-common-name:
+    about: "A webhook's certificate has its name only as Common Name, which the API server rejects. No Deployment can be created."
+    ends: fail
+    names: ["ValidatingWebhookConfiguration hook", "Common Name"]
+    break: |
+      on 1 && webhook ca basicConstraints=CA:FALSE
+    prove: |
+      try "a Deployment is admitted" kubectl create deployment x --image=x --dry-run=server
+    undo: |
+      on 1 && kubectl delete validatingwebhookconfiguration/hook service/hook pod/hook
+  ok-unused-conversion:
+    about: "Healthy: a CRD without objects names a conversion webhook that isn't installed, as RKE2's own snapshot chart does in 18 releases."
+    ends: pass
+    break: |
+      on 1 && kubectl apply -f - <<E
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: { name: parcels.shop.example }
+      spec:
+        group: shop.example
+        scope: Cluster
+        names: { kind: Parcel, plural: parcels }
+        conversion: { strategy: Webhook, webhook: { conversionReviewVersions: [v1], clientConfig: { service: { namespace: default, name: converter } } } }
+        versions:
+          - { name: v1beta1, served: true, storage: false, schema: { openAPIV3Schema: { type: object } } }
+          - { name: v1beta2, served: true, storage: true, schema: { openAPIV3Schema: { type: object } } }
+      E
+    prove: |
+      try "list both versions" kubectl get parcels.v1beta1.shop.example,parcels.v1beta2.shop.example 2>&1 | grep -v "resource type\|could not find"
+    undo: |
+      on 1 && kubectl delete crd parcels.shop.example
+  audit-mode:
+    about: "Cilium's audit mode was left on, here on server 2 alone. No policy protects its pods. After rwlove/home-ops#11464."
+    ends: fail
+    names: ["denied connection", "gates-server-2"]
+    break: |
+      on 2 && agent cilium-dbg config PolicyAuditMode=Enabled
+    prove: |
+      on 1 && { kubectl -n gates create -f - <<<'{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"deny"},"spec":{"podSelector":{},"policyTypes":["Ingress"]}}'; sleep 3
+            for n in 3 2; do get -I "$(address $n):8080/bash" 2>/dev/null && echo "HARM: pod $n is reached despite deny-all" || echo "fine: pod $n is protected"; done
+            kubectl -n gates delete networkpolicy deny; }
+    undo: |
+      on 2 && agent cilium-dbg config PolicyAuditMode=Disabled
+  ok-unused-webhooks:
+    about: "Healthy: an uninstalled operator and injector have left webhooks that no object needs."
+    ends: pass
+    break: |
+      on 1 && { orphan snapshot.storage.k8s.io volumesnapshots; orphan '' pods 'namespaceSelector: { matchLabels: { inject: enabled } },'; }
+    prove: |
+      try "a pod is admitted" kubectl run x --image=x --dry-run=server
+    undo: |
+      on 1 && kubectl delete validatingwebhookconfiguration -l gate
+  operator-webhook-gone:
+    about: "The webhook for a custom resource is gone, so its objects can't be changed."
+    ends: fail
+    names: ["updating helmchartconfigs", "default/gone"]
+    break: |
+      on 1 && orphan helm.cattle.io helmchartconfigs
+    prove: |
+      try "an update" kubectl -n kube-system label helmchartconfig rke2-cilium a=b --dry-run=server
+    undo: |
+      on 1 && kubectl delete validatingwebhookconfiguration -l gate

@@ -36,7 +36,7 @@ import type { TrafficOptions } from './traffic-inputs.ts'
 
 export interface VerifyOptions
   extends Selection,
-    Pick<CheckContext, 'conformance' | 'connectivityTest' | 'cisImage'> {
+    Pick<CheckContext, 'conformance' | 'connectivityTest' | 'cisImage' | 'expectsEncryption'> {
   readonly knownFailures: readonly KnownFailure[]
   /** Names of drills; empty is none. */
   readonly drills: readonly string[]
@@ -86,7 +86,11 @@ export async function verifyWith(
   const { selected, left, startsPods } = selectChecks(options, checks, startedAt)
   context.log.info(`running checks: ${selected.map(({ name }) => name).join(', ') || 'none'}`, DETAIL)
   const results = followCauses(
-    await runUndisturbed({ ...context, startsPods }, selected, options.settleTime),
+    await runUndisturbed(
+      { ...context, startsPods, expectsEncryption: options.expectsEncryption },
+      selected,
+      options.settleTime,
+    ),
   ).toSorted(lostQuorumFirst)
   for (const note of results.flatMap(({ verdict }) => verdict.notes ?? [])) context.log.warning(note)
   const findings = [
@@ -100,7 +104,7 @@ export async function verifyWith(
   for (const drill of await selectDrills(drillsOf(options, nodes.servers.length)))
     findings.push({
       startedAfter: (context.clock.now() - startedAt) / 1000,
-      ...(await runDrill(context, drill, findings, options)),
+      ...(await runDrill(context, drill, { findings, nodes }, options)),
     })
   return reportOf(context, nodes, findings, startedAt)
 }
@@ -141,12 +145,12 @@ export function reportOf(
 async function runDrill(
   context: CheckContext,
   drill: Drill,
-  findings: readonly Finding[],
+  { findings, nodes }: { findings: readonly Finding[]; nodes: ClusterNodes },
   { longestWriteGap, traffic }: VerifyOptions,
 ): Promise<Finding> {
   const startedAt = context.clock.now()
   let application: Application | undefined
-  const verdict = notStarted(findings) ?? (await run())
+  const verdict = notStarted(findings, nodes) ?? (await run())
   const servers =
     verdict.traffic && traffic?.probe ? (await context.nodes()).servers.map(({ name }) => name) : []
   return measuredFinding(context, { ...drill, verdict, startedAt }, traffic, (measured) =>
@@ -188,9 +192,16 @@ export async function measuredFinding(
 }
 
 /** Why a drill must not start on a cluster with these findings; undefined if it may. */
-function notStarted(findings: readonly Finding[]): Verdict | undefined {
+function notStarted(findings: readonly Finding[], { servers }: ClusterNodes): Verdict | undefined {
   const failed = findings.filter(({ status }) => status === 'fail').map(({ name }) => name)
   if (failed.length) return skip(`not started, because these failed: ${failed.join(', ')}`)
+  if (servers.some(({ lacks }) => lacks))
+    return fail(
+      'split-roles',
+      'not started: drills need etcd and the API server on every server',
+      'Leave the drills out for this cluster.',
+      { undecided: true },
+    )
   if (findings.find(({ name }) => name === 'etcd')?.status !== 'skip') return undefined
   return fail(
     'etcd-unchecked',
@@ -232,7 +243,7 @@ function toFinding(
     ...(verdict.paths && { paths: verdict.paths }),
     ...(verdict.untested?.length && { untested: verdict.untested.map(redactSecrets) }),
     ...(verdict.application && { application: verdict.application }),
-    ...(verdict.parts && { parts: verdict.parts, notTested: verdict.notTested }),
+    ...(verdict.parts && { parts: verdict.parts, notTested: verdict.bystanders }),
     ...(requests && { requests }),
     ...(events && { events: events.map((event) => ({ ...event, what: redactSecrets(event.what) })) }),
   }

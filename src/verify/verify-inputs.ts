@@ -142,7 +142,7 @@ const SUITES = ['conformance', 'connectivity-test'] as const
 
 /** @param tempDirectory of the job, for files whose path is not set */
 export function verifyOptions(
-  given: VerifyInputs,
+  given: VerifyInputs & Pick<VerifyOptions, 'expectsEncryption'>,
   { tempDirectory }: { tempDirectory: string },
 ): VerifyOptions {
   const { 'report-path': report = join(tempDirectory, 'ha-report.json') } = given
@@ -150,6 +150,7 @@ export function verifyOptions(
   return {
     checks: withSuites(given.checks, suites),
     profile: given.profile,
+    ...(given.expectsEncryption && { expectsEncryption: true }),
     skipChecks: given['skip-checks'],
     knownFailures: given['known-failures'],
     drills: given.drills,

@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals'
+import { podScripts } from '../simulator/nodes/pod-scripts.ts'
 import { ONE, running } from './running.ts'
 
 const NO_DNS = { path: 'dns', to: '', address: '169.254.20.10', port: 53, protocol: 'UDP', why: 'no answer' }
@@ -49,4 +50,27 @@ test('an old fault does not excuse another path that scale breaks', async () => 
     end: true,
   })
   expect(await run('scale shop --agents 2')).toFailWith('verification-failed', 'connectivity')
+})
+
+test('an old fault does not excuse a new node that starts no pod', async () => {
+  const { run, account } = await withoutDns(() => true)
+  account.scripts['check-pods-start'] = (on) => {
+    const started = podScripts['check-pods-start'](on)
+    const missing = [{ state: 'failed', why: 'no plugin', nodes: [['shop-agent-2']] }]
+    return started.addresses.length < 3
+      ? started
+      : { ...started, addresses: started.addresses.with(2, ''), missing }
+  }
+  expect(await run('scale shop --agents 2')).toFailWith('verification-failed', 'connectivity')
+})
+
+test('a check that could not run before scale is tried again, and excuses nothing', async () => {
+  const { run, account } = await withoutDns(() => true)
+  let tries = 0
+  account.scripts['check-pods-start'] = (on) => {
+    const started = podScripts['check-pods-start'](on)
+    return started.addresses.length < 3 ? { tries: ++tries } : started
+  }
+  expect(await run('scale shop --agents 2')).toFailWith('verification-failed', 'connectivity')
+  expect(tries).toBeGreaterThan(1)
 })

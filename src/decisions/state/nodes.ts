@@ -5,6 +5,8 @@ export type Role = 'server' | 'agent'
 export type MachineRole = Role | 'balancer'
 export const MACHINE_ROLES: readonly MachineRole[] = ['server', 'agent', 'balancer']
 
+export type ServerPart = 'etcd' | 'apiserver'
+
 export interface MachineCounts {
   readonly servers: number
   readonly agents: number
@@ -23,6 +25,8 @@ export interface ClusterNode {
   readonly instanceId: string
   readonly name: string
   readonly role: Role
+  /** What this server doesn't run. Only other tools give etcd and the API separate servers. */
+  readonly lacks?: ServerPart | undefined
   /** From 1. Server 1 is the first server. */
   readonly index: number
   /** Empty until EC2 has assigned one. */

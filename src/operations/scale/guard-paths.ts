@@ -1,56 +1,74 @@
 import type { Context } from '../../context/context.ts'
 import { isIsolated } from '../../decisions/settings/backups.ts'
 import { allNodes, type ClusterNode, clusterNodes } from '../../decisions/state/nodes.ts'
+import {
+  evaluateConnectivity,
+  type FindExcuses,
+} from '../../verify/checks/connections/evaluate-connectivity.ts'
+import { failedBefore } from '../../verify/checks/connections/former-failures.ts'
+import { isFailed, type Observation } from '../../verify/checks/connections/observation.ts'
+import { observeConnectivity } from '../../verify/checks/connections/observe-connectivity.ts'
+import { connectivity } from '../../verify/checks/connectivity.ts'
+import { checkContextOf } from '../../verify/checks/probes/check-context-of.ts'
+import { type Check, pass } from '../../verify/checks/verdict/check.ts'
 import type { Finding } from '../../verify/report/report.ts'
-import { verifyCluster } from '../../verify/verify-cluster.ts'
+import { verifyWith } from '../../verify/verify-cluster.ts'
 
 const SETTLE_SECONDS = 60
 
 /**
- * Tries the paths of pods before and after a change. If one was broken before, the change may be part of a repair, so only a path
- * that worked from all nodes can fail it.
+ * Tries the paths of pods before and after a change. If one was broken before, the change may be part of a repair, so only
+ * a new failure fails it.
  * @param leaving nodes whose state does not matter
  */
 export function guardPaths(leaving: readonly ClusterNode[]) {
-  let former: Finding | undefined
+  let former: readonly Observation[] = []
   const stays = ({ name, state }: ClusterNode) =>
     state === 'running' && !leaving.some((node) => node.name === name)
   return {
     async before(context: Context): Promise<void> {
       const staying = clusterNodes(allNodes(await context.nodes()).filter(stays))
-      former = (await findBroken({ ...context, nodes: async () => staying }, 0))[0]
+      await verify({ ...context, nodes: async () => staying }, async (facts) => {
+        const observed = await observeConnectivity(facts)
+        former = observed.observations
+        // Only a round with missing answers is tried again.
+        const isUndecided = former.some(
+          (one) => isFailed(one) && (one.path === 'check' || one.path === 'probe'),
+        )
+        return isUndecided ? evaluateConnectivity(observed) : pass('')
+      })
     },
     /** @returns the findings that fail the change */
     async after(context: Context): Promise<Finding[]> {
-      const isNew = (finding: Finding) => !former || breaksMore(finding, former)
-      const atOnce = former && (await findBroken(context, 0))
-      const broken = atOnce && !atOnce.some(isNew) ? atOnce : await findBroken(context, SETTLE_SECONDS)
-      if (broken.some(isNew)) return broken
-      for (const { name, detail, remedy } of broken)
-        context.log.warning(`${name}: ${detail}. Pods had a fault before this change too.\n→ ${remedy}`)
-      return []
+      const excuses: FindExcuses = () => ({
+        has: failedBefore(former),
+        title: 'pods had a fault before this change too',
+      })
+      const findings = await verify(context, async (facts) =>
+        evaluateConnectivity(await observeConnectivity(facts), excuses),
+      )
+      if (former.some(isFailed))
+        for (const { name, detail, remedy } of findings.filter(({ status }) => status === 'warn'))
+          context.log.warning(`${name}: ${detail}\n→ ${remedy}`)
+      return findings.filter(({ status }) => status === 'fail')
     },
   }
 }
 
-const pathsThat = (result: 'passed' | 'failed', { paths = [] }: Finding) =>
-  paths.flatMap((row) => row[result])
-
-const breaksMore = (after: Finding, before: Finding) =>
-  pathsThat('failed', after).some(
-    (path) => pathsThat('passed', before).includes(path) && !pathsThat('failed', before).includes(path),
-  )
-
-async function findBroken(context: Context, settleTime: number): Promise<Finding[]> {
+async function verify(context: Context, run: Check['run']): Promise<Finding[]> {
   if (isIsolated(context.spec)) return []
-  const { findings } = await verifyCluster(context, {
-    checks: ['connectivity'],
-    profile: 'standard',
-    skipChecks: [],
-    knownFailures: [],
-    drills: [],
-    longestWriteGap: 0,
-    settleTime,
-  })
-  return findings.filter(({ status }) => status === 'fail')
+  const { findings } = await verifyWith(
+    checkContextOf(context),
+    {
+      checks: ['connectivity'],
+      profile: 'standard',
+      skipChecks: [],
+      knownFailures: [],
+      drills: [],
+      longestWriteGap: 0,
+      settleTime: SETTLE_SECONDS,
+    },
+    [{ ...connectivity, run }],
+  )
+  return findings
 }

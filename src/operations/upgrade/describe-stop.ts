@@ -3,6 +3,7 @@ import { compareVersions } from '../../decisions/values/compare-versions.ts'
 import { messageOf, UserError } from '../../runtime/errors.ts'
 import { formatNames } from '../../runtime/name-ranges.ts'
 import { settingOf, step, thisStep } from '../../runtime/next-step.ts'
+import type { Check } from '../../verify/checks/verdict/check.ts'
 import { headlineOf } from '../../verify/report/conclusion.ts'
 import type { Report } from '../../verify/report/report.ts'
 
@@ -69,26 +70,25 @@ export const rolledBackAt = (names: readonly string[], stop: Stop, isPending: bo
   })
 }
 
-const NOT_IN_QUICK = ['pods', 'policies', 'conformance']
-
-/** A wrong setting or a stuck node can fail these. None of them makes a restart unsafe for etcd. */
-const REPAIRABLE = [...NOT_IN_QUICK, 'connectivity', 'connectivity-test', 'leases', 'hubble', 'ingress']
-
 /** Whether an upgrade may go on despite these failures. What follows from one counts too: etcd does if a server is cut off. */
-export function isRepairable({ findings }: Report): boolean {
+export function isRepairable({ findings }: Report, checks: readonly Check[]): boolean {
   const affected = findings.filter(({ status, follows }) => status === 'fail' || follows)
-  return affected.length > 0 && affected.every(({ name }) => REPAIRABLE.includes(name))
+  return (
+    affected.length > 0 &&
+    affected.every(({ name }) => checks.some((check) => check.name === name && check.repairable))
+  )
 }
 
 /** The checks before the upgrade have failed. */
-export function stoppedBefore(report: Report): UserError {
+export function stoppedBefore(report: Report, checks: readonly Check[]): UserError {
+  const notInQuick = checks.flatMap(({ name, slow, onRequest }) => (slow && !onRequest ? name : []))
   const avoidable = report.findings.filter(
-    ({ name, undecided, follows }) => undecided && !follows && NOT_IN_QUICK.includes(name),
+    ({ name, undecided, follows }) => undecided && !follows && notInQuick.includes(name),
   )
   const without = avoidable.length
     ? ` To upgrade without the checks that start pods, run ${thisStep()} again with ${settingOf('profile', 'quick')}.`
     : ''
-  const repair = isRepairable(report)
+  const repair = isRepairable(report, checks)
     ? ` If the new version is meant to repair this, add ${settingOf('restart', true)}.`
     : ''
   return new UserError(`${headlineOf(report)}. Nothing was upgraded.`, {

@@ -21,6 +21,7 @@ import { tryEnsurePolicies } from '../../phases/provision/ensure-policies.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import type { ChangeLimitInputs } from '../../verify/change-limits.ts'
+import { loadChecks } from '../../verify/checks/all-checks.ts'
 import { publishReport, type ReportOutput } from '../../verify/publish-report.ts'
 import { verifyCluster } from '../../verify/verify-cluster.ts'
 import { type VerifyInputs, verifyOptions } from '../../verify/verify-inputs.ts'
@@ -144,7 +145,9 @@ async function assertHealthy(context: Context, inputs: Inputs, kit: Kit<ReportOu
   const report = await verifyCluster(context, options, context.spec)
   if (report.verdict === 'pass') return
   const isRepair = inputs.restart || Boolean(context.changes?.pending.length)
-  if (!isRepair || !isRepairable(report)) return publishReport(report, kit, inputs, stoppedBefore)
+  const checks = await loadChecks()
+  if (!isRepair || !isRepairable(report, checks))
+    return publishReport(report, kit, inputs, (failed) => stoppedBefore(failed, checks))
   for (const { name, detail } of report.findings.filter(({ status }) => status === 'fail'))
     context.log.warning(
       `${name}: ${detail}. The upgrade goes on, because it may repair this. The check must pass afterwards`,

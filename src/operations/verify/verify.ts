@@ -40,9 +40,10 @@ type Inputs = Parsed<VerifyInputs> & {
   'instance-tags': readonly string[]
 }
 
-export async function runVerifyHa(inputs: Inputs, kit: Kit<ReportOutput>): Promise<void> {
+export async function runVerifyHa(parsed: Inputs, kit: Kit<ReportOutput>): Promise<void> {
   const log = kit.log.scoped('verify-ha')
-  const { spec, requested } = readRequest(inputs.given)
+  const { spec, requested } = readRequest(parsed.given)
+  const inputs = { ...parsed, expectsEncryption: requested.chosen['wireguard'] === true }
   const context = openContext(spec, { ...kit, log })
   const options = verifyOptions(inputs, kit)
   await awaitEarlierVerifications(context.spec.clusterName, { ...kit, log })

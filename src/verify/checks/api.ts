@@ -2,6 +2,7 @@ import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { formatNames, groupedEvidence } from '../../runtime/name-ranges.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { answers, missingAnswers, type NodeAnswer } from './probes/query-nodes.ts'
+import { warnIfSingle } from './probes/server-parts.ts'
 import type { ServerProbe } from './probes/server-script.ts'
 import { BRING_BACK, type Check, fail, pass, type Verdict } from './verdict/check.ts'
 
@@ -9,7 +10,10 @@ export const api: Check = {
   name: 'api',
   claim: 'RKE2 is running and the API server is ready on every server.',
   settles: true,
-  run: async (facts) => evaluateApi(await facts.servers()),
+  onHosts: true,
+  worksIsolated: true,
+  run: async (facts) =>
+    warnIfSingle(evaluateApi(await facts.servers('apiserver')), 'apiserver', await facts.nodes()),
 }
 
 /** etcd and the API server keep running when RKE2 stops, so only its systemd unit shows that it has. */

@@ -7,6 +7,7 @@ import { step } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { firewalls } from './connections/pod-network.ts'
 import type { BalancerProbe } from './probes/balancer-script.ts'
+import { serversWith } from './probes/server-parts.ts'
 import { type Check, fail, pass, skip, type Verdict } from './verdict/check.ts'
 
 export const balancer: Check = {
@@ -14,15 +15,16 @@ export const balancer: Check = {
   claim:
     'Every server is a healthy load balancer target, receives connections, and serves a ready API with a valid certificate.',
   settles: true,
+  worksIsolated: true,
   async run(facts) {
-    const [state, { servers }] = await Promise.all([facts.balancer(), facts.nodes()])
+    const [state, nodes] = await Promise.all([facts.balancer(), facts.nodes()])
     if (!state)
       return skip(
         facts.context.isForeign
           ? 'no AWS Network Load Balancer forwards to port 6443 on these servers'
           : 'this cluster has no load balancer',
       )
-    return evaluateBalancer(state, await facts.throughBalancer(state), servers)
+    return evaluateBalancer(state, await facts.throughBalancer(state), serversWith('apiserver', nodes))
   },
 }
 

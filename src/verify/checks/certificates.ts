@@ -10,6 +10,8 @@ export const certificates: Check = {
   name: 'certificates',
   claim: 'RKE2’s certificates are valid on every node, and none expires soon.',
   settles: true,
+  onHosts: true,
+  worksIsolated: true,
   run: async (facts) => evaluateCertificates(await facts.network()),
 }
 

@@ -4,12 +4,13 @@ import { pluralize } from '../../runtime/pluralize.ts'
 import type { ClusterProbe } from './probes/cluster-script.ts'
 import type { NodeProbe } from './probes/node-script.ts'
 import { answers, missingAnswers, type NodeAnswer } from './probes/query-nodes.ts'
-import { type Check, fail, pass, type Verdict } from './verdict/check.ts'
+import { type Check, fail, pass, type Verdict, warn } from './verdict/check.ts'
 
 export const cilium: Check = {
   name: 'cilium',
   claim: 'Cilium is running and healthy on every node.',
   settles: true,
+  needsCilium: true,
   async run(facts) {
     const [probe, agents] = await Promise.all([facts.cluster(), facts.network()])
     const machines = new Set(agents.map(({ node }) => node.name))
@@ -54,14 +55,22 @@ export function evaluateCilium(
     daemonset?.desired === agents.length
       ? ''
       : `the DaemonSet wants ${pluralize(daemonset?.desired ?? 0, 'agent')} for ${pluralize(agents.length, 'node')}`,
-    isComplete(daemonset) ? '' : `agents: ${rollout(daemonset)}`,
-    isComplete(operator) ? '' : `operator: ${rollout(operator)}`,
+    isAvailable(daemonset) ? '' : `agents: ${rollout(daemonset)}`,
+    // Operators need a node each, and the chart asks for two even of a single node.
+    isAvailable(operator, agents.length) ? '' : `operator: ${rollout(operator)}`,
     unhealthy.length ? `unhealthy on ${formatNames(unhealthy.map(({ name }) => name))}` : '',
     unknown.length
       ? `the Cilium agent does not respond on ${formatNames(unknown.map(({ name }) => name))}`
       : '',
     silent.length ? `no answer from ${pluralize(silent.length, 'node')}` : '',
   ].filter(Boolean)
+  if (!faults.length && [daemonset, operator].some((one) => one && one.updated < one.desired))
+    return warn(
+      'rollout-unfinished',
+      `Cilium is healthy, but not all of its pods are updated. Agents: ${rollout(daemonset)}; operator: ${rollout(operator)}`,
+      'Run kubectl -n kube-system describe daemonset/cilium deployment/cilium-operator. With the update strategy OnDelete, pods are updated when you delete them.',
+      { evidence, temporary: true },
+    )
   if (!faults.length)
     return pass(
       `${pluralize(agents.length, 'agent')} and ${pluralize(operator?.available ?? 0, 'operator')} available, all OK`,
@@ -84,8 +93,8 @@ export function evaluateCilium(
 
 type Rollout = ClusterProbe['cilium']['daemonset']
 
-const isComplete = (one: Rollout) =>
-  one !== null && one.desired > 0 && one.updated === one.desired && one.available === one.desired
+const isAvailable = (one: Rollout, most = Number.POSITIVE_INFINITY) =>
+  one !== null && one.available > 0 && one.available >= Math.min(one.desired, most)
 
 const rollout = (one: Rollout) =>
   one ? `${one.updated} of ${one.desired} updated, ${one.available} available` : 'does not exist'

@@ -162,7 +162,7 @@ function combine(verdicts: readonly Verdict[]): Verdict {
     figures: verdicts.flatMap(({ figures = [] }) => figures),
   }
   const describe = (some: readonly Verdict[]) => [...new Set(some.map(({ detail }) => detail))].join('; ')
-  if (!failed[0]) return pass(describe(verdicts), more)
+  if (!failed[0]) return verdicts.find(({ status }) => status === 'skip') ?? pass(describe(verdicts), more)
   const failures = failed.flatMap((one) => one.failures ?? [])
   const areAllListed = failed.every((one) => one.failures)
   return fail(failed[0].code, describe(failed), [...new Set(failed.map(({ remedy }) => remedy))].join(' '), {

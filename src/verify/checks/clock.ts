@@ -8,8 +8,10 @@ export const clock: Check = {
   name: 'clock',
   claim: 'All node clocks agree to within a second.',
   settles: true,
+  onHosts: true,
+  worksIsolated: true,
   async run(facts) {
-    const [servers, nodes] = await Promise.all([facts.servers(), facts.network()])
+    const [servers, nodes] = await Promise.all([facts.servers('etcd'), facts.network()])
     return evaluateClock(servers, nodes)
   },
 }
@@ -24,7 +26,7 @@ export function evaluateClock(
   nodes: readonly NodeAnswer<NodeProbe>[],
 ): Verdict {
   if (nodes.length === 1) return skip('there is only one node')
-  const agents = nodes.filter(({ node }) => node.role === 'agent')
+  const agents = nodes.filter(({ node }) => node.role === 'agent' || node.lacks === 'etcd')
   const ofServers = servers.map(({ node }) => ({
     name: node.name,
     ms: aheadOfOthers(node.privateIp, servers),

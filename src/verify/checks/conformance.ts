@@ -1,26 +1,35 @@
+import { listPolicies } from './connections/policy-drops.ts'
+import { serversWith } from './probes/server-parts.ts'
 import { permanentTaints, untolerated } from './probes/startup-taints.ts'
 import { CONFORMANCE_RUNS, type ConformanceRun } from './test-runs/conformance-modes.ts'
 import { evaluateConformance } from './test-runs/evaluate-conformance.ts'
+import { findDeniedPaths } from './test-runs/find-denied-paths.ts'
 import { withOneNodeCaveat } from './test-runs/one-node.ts'
+import { EXEMPT_TESTS } from './test-runs/refused-tests.ts'
 import { runTests } from './test-runs/test-run.ts'
 import { testRunManifest } from './test-runs/test-run-manifest.ts'
-import { type Check, noServers } from './verdict/check.ts'
+import { type Check, noServers, notRun } from './verdict/check.ts'
 
 export const conformance: Check = {
   name: 'conformance',
   claim: 'The selected Kubernetes conformance tests pass.',
   slow: true,
   pullsImages: true,
-  async run({ context, nodes, clusterAtOnce }) {
-    const { servers } = await nodes()
+  repairable: true,
+  async run({ context, nodes, clusterAtOnce, targets }) {
+    const servers = serversWith('apiserver', await nodes())
     const version = kubernetesVersion(servers[0]?.rke2Version ?? '')
     if (!version) return noServers()
-    const probe = await clusterAtOnce()
+    const [probe, { policies }] = await Promise.all([clusterAtOnce(), targets()])
     const taints = permanentTaints(probe.taints)
     if (taints.everywhere) return untolerated(taints.keys)
+    // The tests bring a policy that allows their traffic, but a deny rule wins over it.
+    const denying = policies.filter(({ denies }) => denies)
+    const denied = denying.length && context.startsPods ? await findDeniedPaths(context) : []
+    if (denied.length) return notRun(`not tested: ${denied.join('; ')}`, EXEMPT_TESTS)
     const run = CONFORMANCE_RUNS[context.conformance?.mode ?? 'smoke']
     const image = conformanceImage(version)
-    return await runTests({
+    const verdict = await runTests({
       context,
       run,
       servers,
@@ -29,6 +38,9 @@ export const conformance: Check = {
       directory: context.conformance?.directory,
       evaluate: (progress) => withOneNodeCaveat(evaluateConformance(progress, run), probe),
     })
+    return verdict.status === 'fail' && denying.length
+      ? { ...verdict, remedy: `${verdict.remedy} Also check the deny rules of ${listPolicies(denying)}.` }
+      : verdict
   },
 }
 

@@ -14,6 +14,8 @@ export const connectivityTest: Check = {
   name: 'connectivity-test',
   claim: 'Cilium’s connectivity test passes.',
   onRequest: true,
+  needsCilium: true,
+  repairable: true,
   async run({ context, nodes, clusterAtOnce }) {
     const { servers } = await nodes()
     if (!servers.length) return noServers()

@@ -9,8 +9,10 @@ export const disk: Check = {
   name: 'disk',
   claim: 'etcd has low disk and peer latency, and no node is low on disk space.',
   settles: true,
+  onHosts: true,
+  worksIsolated: true,
   async run(facts) {
-    const [servers, nodes] = await Promise.all([facts.servers(), facts.network()])
+    const [servers, nodes] = await Promise.all([facts.servers('etcd'), facts.network()])
     return evaluateDisk(servers, nodes)
   },
 }

@@ -4,16 +4,23 @@ import { pluralize } from '../../runtime/pluralize.ts'
 import type { ClusterProbe } from './probes/cluster-script.ts'
 import type { NodeProbe } from './probes/node-script.ts'
 import { answers, type NodeAnswer } from './probes/query-nodes.ts'
-import { type Check, fail, noAnswer, pass, skip, type Verdict } from './verdict/check.ts'
+import { type Check, fail, noAnswer, pass, skip, type Verdict, warn } from './verdict/check.ts'
 
 export const encryption: Check = {
   name: 'encryption',
   claim: 'If encryption is on, Cilium encrypts pod traffic between every pair of nodes.',
   settles: true,
+  needsCilium: true,
   async run(facts) {
     const [{ cilium }, nodes] = await Promise.all([facts.cluster(), facts.network()])
     const isOff = !cilium.wireguard && !cilium.ipsec
     const links = isOff ? await facts.context.links?.() : undefined
+    if (isOff && facts.context.expectsEncryption && links?.wireguard !== true && links?.mesh !== 'tailscale')
+      return warn(
+        'encryption-off',
+        `${settingOf('wireguard', true)} expects encryption, but Cilium’s is turned off`,
+        `A verification changes nothing. To encrypt, run ${step('install-cilium', { wireguard: true })}.`,
+      )
     return evaluateEncryption(cilium, nodes, links?.wireguard === true && links.mesh !== 'tailscale')
   },
 }

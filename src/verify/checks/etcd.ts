@@ -22,6 +22,7 @@ import {
   type View,
 } from './etcd/etcd-view.ts'
 import { answers, missingAnswers, type NodeAnswer } from './probes/query-nodes.ts'
+import { warnIfSingle } from './probes/server-parts.ts'
 import type { ServerProbe } from './probes/server-script.ts'
 import { BRING_BACK, type Check, fail, pass, type Verdict } from './verdict/check.ts'
 
@@ -29,8 +30,12 @@ export const etcd: Check = {
   name: 'etcd',
   claim: 'Every requested server is a healthy voter in a single etcd cluster with one leader.',
   settles: true,
-  run: async (facts) =>
-    evaluateEtcd(await facts.servers(), (await facts.wanted())?.servers, facts.context.isForeign),
+  onHosts: true,
+  worksIsolated: true,
+  async run({ servers, wanted, nodes, context }) {
+    const verdict = evaluateEtcd(await servers('etcd'), (await wanted())?.servers, context.isForeign)
+    return warnIfSingle(verdict, 'etcd', await nodes())
+  },
 }
 
 /**

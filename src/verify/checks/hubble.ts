@@ -7,6 +7,8 @@ export const hubble: Check = {
   name: 'hubble',
   claim: 'If Hubble is on, its relay responds and shows flows from every node.',
   settles: true,
+  needsCilium: true,
+  repairable: true,
   async run(facts) {
     const { cilium, nodes, hardened } = await facts.cluster()
     const { relay, answers, unready } = cilium.hubble
@@ -54,7 +56,7 @@ export function evaluateHubble(
     return warn(
       'no-flows',
       connected ? 'the relay shows no flows' : 'the relay is not connected to any node',
-      'Restart Hubble: kubectl -n kube-system rollout restart daemonset/cilium deployment/hubble-relay.',
+      'Workloads don’t need Hubble. kubectl -n kube-system logs deployment/hubble-relay may show the cause. Network policies must let the relay reach DNS, and TCP 4244 on every node.',
       options,
     )
   return pass(`the relay shows ${pluralize(flows, 'flow')} from ${pluralize(connected, 'node')}`)

@@ -10,6 +10,7 @@ export const ingress: Check = {
   name: 'ingress',
   claim: 'If port 80 or 443 is exposed, an ingress controller responds on that port.',
   settles: true,
+  repairable: true,
   async run(facts) {
     const [state, { servers, agents }] = await Promise.all([facts.balancer(), facts.nodes()])
     if (!state?.exposed?.length) return skip('no ports are exposed')

@@ -1,8 +1,15 @@
 import { groupRemarks } from '../../runtime/name-ranges.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { MISSING_SERVERS } from './etcd/missing-machines.ts'
-import { type ClusterProbe, EXPECTED_LEASES, type LeaseProbe } from './probes/cluster-script.ts'
+import {
+  type ClusterProbe,
+  EXPECTED_LEASES,
+  type LeaseProbe,
+  LONGEST_LEASE_SECONDS,
+} from './probes/cluster-script.ts'
+import { findElections } from './probes/find-elections.ts'
 import { answers, type NodeAnswer } from './probes/query-nodes.ts'
+import { serversWith } from './probes/server-parts.ts'
 import type { ServerProbe } from './probes/server-script.ts'
 import { type Check, fail, pass, type Verdict, warn } from './verdict/check.ts'
 
@@ -11,25 +18,53 @@ export const leases: Check = {
   claim:
     'The scheduler and both controller managers each have one leader, which renews its lease, and every server could take over.',
   settles: true,
+  onHosts: true,
+  worksIsolated: true,
+  repairable: true,
   async run(facts) {
-    const [probe, { servers }, fromServers] = await Promise.all([
+    const [probe, fromServers, nodes] = await Promise.all([
       facts.cluster(),
+      facts.servers('apiserver'),
       facts.nodes(),
-      facts.servers(),
     ])
+    const servers = serversWith('apiserver', nodes)
     const answered = fromServers.flatMap((one) =>
       'answer' in one ? [[one.answer.hostname, one.node.name] as const] : [],
     )
     // The host name of a server that did not answer is unknown, and a user's selection may leave out servers.
     const isComplete = answered.length === servers.length && !facts.context.isForeign
     const serverNames = servers.map(({ name }) => name)
-    const verdict = evaluateLeases(probe, serverNames, { names: new Map(answered), isComplete })
+    const elections = findElections(probe.leases, fromServers)
+    const verdict = evaluateLeases(
+      probe,
+      serverNames,
+      { names: new Map(answered), isComplete },
+      elections.flatMap((one) => one.leases),
+    )
     if (verdict.status === 'fail') return verdict
-    // The simulated RKE2 has no such programs, and its results are marked.
-    if (showsNoManager(fromServers) && !facts.context.standIns?.().includes('RKE2'))
-      return { ...verdict, detail: `${verdict.detail}; not tested: ${NO_MANAGER}`, untested: [NO_MANAGER] }
-    return evaluateStandbys(fromServers) ?? verdict
+    const untested = [
+      // The simulated RKE2 has no such programs, and its results are marked.
+      ...(showsNoManager(fromServers) && !facts.context.standIns?.().includes('RKE2') ? [NO_MANAGER] : []),
+      ...elections.flatMap(({ elsewhere }) =>
+        elsewhere.map((lease) => `the lease ${lease}, which is outside kube-system`),
+      ),
+    ]
+    const result = evaluateStandbys(fromServers, probe.leases.disabled) ?? severalActive(elections) ?? verdict
+    return untested.length
+      ? { ...result, detail: `${result.detail}; not tested: ${untested.join('; ')}`, untested }
+      : result
   },
+}
+
+function severalActive(elections: ReturnType<typeof findElections>): Verdict | undefined {
+  const names = elections.flatMap(({ component, active }) => (active > 1 ? component : []))
+  if (!names.length) return undefined
+  return warn(
+    'no-election',
+    `the servers elect no single leader for ${names.join(' and ')} (leader-elect), so there is no failover: several copies act at once, and may overfill nodes or create pods twice`,
+    'With more than one server, remove leader-elect=false from the arguments of that component, and give it the same lease everywhere.',
+    { reducesAvailability: true },
+  )
 }
 
 const NO_MANAGER = 'whether every server could take over, because none runs these programs'
@@ -38,12 +73,18 @@ const showsNoManager = (servers: readonly NodeAnswer<ServerProbe>[]) =>
   answers(servers).every(({ answer: { managers } }) => managers && !Object.keys(managers).length)
 
 /** Fails unless every server could take each lease. A program that no server runs is elsewhere, as its lease is renewed. */
-export function evaluateStandbys(servers: readonly NodeAnswer<ServerProbe>[]): Verdict | undefined {
+export function evaluateStandbys(
+  servers: readonly NodeAnswer<ServerProbe>[],
+  disabled: ClusterProbe['leases']['disabled'] = {},
+): Verdict | undefined {
   const all = answers(servers).map(({ node: { name }, answer: { managers = {} } }) => ({ name, managers }))
+  // A server may do without a component, as long as another one could take over.
+  const isExempt = (lease: string, name: string) =>
+    disabled[lease]?.includes(name) && all.filter(({ managers }) => managers[lease] === '').length > 1
   const faults = EXPECTED_LEASES.filter((lease) => all.some(({ managers }) => lease in managers)).flatMap(
     (lease) =>
       all.flatMap(({ name, managers: { [lease]: fault = 'does not run' } }) =>
-        fault ? { name, what: `${lease} ${fault}` } : [],
+        fault && !isExempt(lease, name) ? { name, what: `${lease} ${fault}` } : [],
       ),
   )
   if (!faults.length) return undefined
@@ -71,8 +112,9 @@ export function evaluateLeases(
   { leases: read }: Pick<ClusterProbe, 'leases'>,
   servers: readonly string[],
   hosts: Hosts = { names: new Map(), isComplete: true },
+  expected: readonly string[] = EXPECTED_LEASES,
 ): Verdict {
-  const leases = EXPECTED_LEASES.map((name) => ({ name, ...evaluateLease(read, name, servers, hosts) }))
+  const leases = expected.map((name) => ({ name, ...evaluateLease(read, name, servers, hosts) }))
   const evidence = [
     ...leases.map(({ name, fault, holder }) => `${name}: ${fault ?? `held and renewed by ${holder}`}`),
     `API servers with a current identity lease: ${read.apiServers.join(', ') || 'none'}`,
@@ -92,7 +134,8 @@ export function evaluateLeases(
   const nameOf = (host: string) => hosts.names.get(host) ?? host
   const present = read.apiServers.map(nameOf)
   const remedy = 'Check the API server on the server that is missing from the evidence.'
-  if (read.apiServers.length < servers.length)
+  // There is none without the feature gate APIServerIdentity.
+  if (read.apiServers.length > 0 && read.apiServers.length < servers.length)
     return warn('api-server-missing', registered, remedy, {
       evidence,
       on: servers.filter((name) => !present.includes(name)),
@@ -106,7 +149,10 @@ export function evaluateLeases(
       'A deleted server is listed for another minute. If it persists, check that no old server is still running.',
       { evidence, on: [MISSING_SERVERS] },
     )
-  return pass(leases.map(({ name, holder }) => `${name} on ${holder}`).join(', '), { evidence })
+  return pass(
+    leases.map(({ name, holder }) => `${name} on ${holder}`).join(', ') || 'no component needs a lease',
+    { evidence },
+  )
 }
 
 function evaluateLease(
@@ -129,7 +175,7 @@ function evaluateLease(
 }
 
 function staleness(
-  { duration, first, second }: LeaseProbe,
+  { name, duration, first, second }: LeaseProbe,
   firstAt: number,
   secondAt: number,
 ): string | undefined {
@@ -139,7 +185,9 @@ function staleness(
   if (!second) return 'disappeared between two readings'
   if (second.holder !== first.holder || second.transitions !== first.transitions)
     return 'changed hands between two readings'
-  if (second.renewed <= first.renewed) return `was not renewed for ${seconds(secondAt - first.renewed)}`
+  const wasAwaited = EXPECTED_LEASES.includes(name) && duration <= LONGEST_LEASE_SECONDS
+  if (wasAwaited && second.renewed <= first.renewed)
+    return `was not renewed for ${seconds(secondAt - first.renewed)}`
   return undefined
 }
 

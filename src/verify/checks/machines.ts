@@ -15,6 +15,7 @@ export const machines: Check = {
   name: 'machines',
   claim: 'Every machine is running, responds to commands, and is not overloaded.',
   settles: true,
+  worksIsolated: true,
   async run(facts) {
     const [nodes, servers] = await Promise.all([facts.network(), facts.servers()])
     const late = slowNodes(nodes, servers)

@@ -14,6 +14,7 @@ export const nodes: Check = {
   claim:
     'Every requested machine is a Ready node with the expected roles, labels, taints and version, and there are no other nodes.',
   settles: true,
+  onHosts: true,
   async run(facts) {
     const [probe, machines, wanted] = await Promise.all([facts.cluster(), facts.nodes(), facts.wanted()])
     const expected = expectedNodes(facts.context.labelsAndTaints, machines)
@@ -225,19 +226,21 @@ function absenceOf({ ready, stale }: NodeGroup, { state }: ClusterNode): Fault[]
 
 function faultsOf(
   group: NodeGroup,
-  { role }: ClusterNode,
+  { role, lacks }: ClusterNode,
   agentRoles: readonly string[],
   expected: readonly string[] = [],
 ): Fault[] {
   const faults: Fault[] = []
   const add = (what: string, remedy: Remedy = 'describe') => faults.push({ what, remedy })
   const server = role === 'server'
-  const roles = (server ? SERVER_ROLES : agentRoles).filter((name) => !group.roles.includes(name))
+  const serverRoles = lacks ? [lacks === 'etcd' ? 'control-plane' : 'etcd'] : SERVER_ROLES
+  const roles = (server ? serverRoles : agentRoles).filter((name) => !group.roles.includes(name))
   if (roles.length) add(`lacks the role ${roles.join(', ')}`, server ? 'describe' : 'joinAgents')
   if (!server && group.roles.some((name) => SERVER_ROLES.includes(name)))
     add('is an agent with a server’s role')
   if (group.lacks.length) add(`lacks ${group.lacks.map((index) => expected[index]).join(', ')}`, 'label')
-  if (server && group.voter !== 'True') add(`is not an etcd voter (EtcdIsVoter ${group.voter || 'missing'})`)
+  if (server && lacks !== 'etcd' && group.voter !== 'True')
+    add(`is not an etcd voter (EtcdIsVoter ${group.voter || 'missing'})`)
   if (group.problems.length) add(`has ${group.problems.join(', ')}`)
   return faults
 }

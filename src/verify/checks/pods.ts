@@ -9,10 +9,11 @@ export const pods: Check = {
   claim: 'A new pod starts on every node, including tainted and cordoned ones.',
   slow: true,
   settles: true,
+  repairable: true,
   run: async (facts) => evaluatePods(await facts.testPods()),
 }
 
-const REMEDIES = {
+export const POD_REMEDIES = {
   failed:
     'These are the kubelet’s words. Read /var/lib/rancher/rke2/agent/logs/kubelet.log and agent/containerd/containerd.log on that node. If they name the network or a CNI plugin, restart Cilium’s pod there, which installs the plugin again.',
   'not-created':
@@ -27,7 +28,7 @@ export function evaluatePods({ running, missing }: Pick<TestPods, 'running' | 'm
   const broken = missing.filter(({ state }) => !isHarmless(state))
   if (broken[0]) {
     const nodes = broken.flatMap((group) => group.nodes)
-    return fail('pods-not-started', shorten(broken.map(describeMissing), 2), REMEDIES[broken[0].state], {
+    return fail('pods-not-started', shorten(broken.map(describeMissing), 2), POD_REMEDIES[broken[0].state], {
       evidence,
       cause: 'pod',
       breaks: nodes,
@@ -38,7 +39,7 @@ export function evaluatePods({ running, missing }: Pick<TestPods, 'running' | 'm
     })
   }
   if (!missing[0]) return pass(`a pod started on ${pluralizeAll(running.length, 'node')}`)
-  const [detail, remedy] = [shorten(evidence, 2), REMEDIES[missing[0].state]]
+  const [detail, remedy] = [shorten(evidence, 2), POD_REMEDIES[missing[0].state]]
   return running.length
     ? warn('not-tested', `not tested: ${detail}`, remedy, { evidence, untested: evidence })
     : notRun(detail, remedy)

@@ -1,25 +1,26 @@
+import { formatNames } from '../../runtime/name-ranges.ts'
+import { pluralize } from '../../runtime/pluralize.ts'
 import type { Targets } from './connections/path-scripts.ts'
 import { listPolicies } from './connections/policy-drops.ts'
 import { evaluatePods } from './pods.ts'
 import type { Facts } from './probes/facts.ts'
-import { type PoliciesProbe, policiesScript, ROUTES } from './probes/policies-script.ts'
-import { queryAnyNode } from './probes/query-nodes.ts'
-import type { TestPods } from './test-pods/test-pods.ts'
-import { type Check, fail, notRun, pass, type Verdict } from './verdict/check.ts'
+import { enforcementScript, type PoliciesProbe, policiesScript, ROUTES } from './probes/policies-script.ts'
+import { answers, queryAnyNode } from './probes/query-nodes.ts'
+import { queryPods, type TestPods } from './test-pods/test-pods.ts'
+import { type Check, fail, notApplicable, notRun, pass, type Verdict } from './verdict/check.ts'
 
 export const policies: Check = {
   name: 'policies',
   claim: 'Cilium enforces network policies, so isolated pods can reach only each other.',
   slow: true,
   settles: true,
+  needsCilium: true,
+  repairable: true,
   async run(facts) {
     const { cilium } = await facts.cluster()
     return cilium.enforces
       ? measure(facts, await facts.testPods())
-      : notRun(
-          'Cilium’s policies are turned off',
-          'Turn them on in Cilium’s values, or leave this check out.',
-        )
+      : notApplicable('Cilium’s policies are turned off')
   },
 }
 
@@ -32,11 +33,31 @@ async function measure(facts: Facts, pods: TestPods): Promise<Verdict> {
     'production-2': second,
     other: other.address,
   })
-  return evaluatePolicies(
-    await queryAnyNode(facts.context, script, [other.node]),
-    (await facts.targets()).policies,
-  )
+  const rest = pods.deniesPort ? pods.running.filter((pod) => pod !== other) : []
+  const [isolation, enforcement, targets] = await Promise.all([
+    queryAnyNode(facts.context, script, [other.node]),
+    queryPods(facts.context, rest, (addresses) =>
+      enforcementScript(facts.namespace, addresses, other.address),
+    ),
+    facts.targets(),
+  ])
+  const verdict = evaluatePolicies(isolation, targets.policies, other.node.name)
+  const open = answers(enforcement).flatMap(({ node, answer }) => (answer.denied ? node.name : []))
+  const evidence = [`on ${other.node.name}: ${verdict.detail}`, ...(verdict.evidence ?? [])]
+  if (open.length)
+    return fail('denied-connected', `a denied connection succeeded on ${formatNames(open)}`, NOT_ENFORCED, {
+      evidence,
+    })
+  // The connectivity check says why.
+  const unknown = enforcement.flatMap((one) => ('answer' in one && one.answer.allowed ? [] : one.node.name))
+  if (verdict.status !== 'pass') return verdict
+  const untested = unknown.length ? [`${formatNames(unknown)}, where an allowed connection failed too`] : []
+  const scope = `${verdict.detail}; enforced on ${pluralize(1 + rest.length - unknown.length, 'node')}`
+  return { ...verdict, detail: [scope, ...untested].join('; not tested: '), untested }
 }
+
+const NOT_ENFORCED =
+  'Cilium does not enforce policies there. In its pod on that node, cilium-dbg config shows whether PolicyAuditMode is on or PolicyEnforcement is off. Otherwise read that pod’s log.'
 
 function withoutPods({ isolated, isolatedOn, missing }: TestPods): Verdict {
   const nodes = [isolatedOn || 'any node']
@@ -52,7 +73,11 @@ function withoutPods({ isolated, isolatedOn, missing }: TestPods): Verdict {
 }
 
 /** @param others the user's policies. Those of all namespaces add to what ours allows, and their deny rules win over it */
-export function evaluatePolicies({ connected }: PoliciesProbe, others: Targets['policies'] = []): Verdict {
+export function evaluatePolicies(
+  { connected }: PoliciesProbe,
+  others: Targets['policies'] = [],
+  node = '',
+): Verdict {
   const routes = ROUTES.map(({ from, to, allowed }, at) => ({
     name: `${from} → ${to}`,
     allowed,
@@ -76,8 +101,8 @@ export function evaluatePolicies({ connected }: PoliciesProbe, others: Targets['
   if (open.length)
     return fail(
       'denied-connected',
-      `a denied connection succeeded: ${namesOf(open)}`,
-      'Cilium does not enforce its policies. Restart it: kubectl -n kube-system rollout restart daemonset/cilium. Then read the log of its agent.',
+      `a denied connection succeeded${node && ` on ${node}`}: ${namesOf(open)}`,
+      NOT_ENFORCED,
       { evidence },
     )
   if (blocked.length)

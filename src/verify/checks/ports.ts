@@ -44,7 +44,9 @@ export function evaluatePorts(nodes: readonly NodeAnswer<NodeProbe>[]): Verdict 
   if (incomplete) return incomplete
   const idle = answers(nodes).filter(
     ({ node, answer }) =>
-      node.role === 'server' && !NEEDED_PORTS['on servers'].every((port) => answer.listening.includes(port)),
+      node.role === 'server' &&
+      node.lacks !== 'apiserver' &&
+      !NEEDED_PORTS['on servers'].every((port) => answer.listening.includes(port)),
   )
   if (idle.length)
     return fail(

@@ -7,7 +7,9 @@ export const secrets: Check = {
   name: 'secrets',
   claim: 'Secrets are encrypted in etcd, and every server has the same keys.',
   settles: true,
-  run: async (facts) => evaluateSecrets(await facts.servers()),
+  onHosts: true,
+  worksIsolated: true,
+  run: async (facts) => evaluateSecrets(await facts.servers('apiserver')),
 }
 
 // When RKE2 starts, it fetches the newest keys from etcd.

@@ -2,12 +2,14 @@ import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { quorumOf } from '../../decisions/state/quorum.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { MISSING_SERVERS } from './etcd/missing-machines.ts'
+import { serversWith } from './probes/server-parts.ts'
 import { type Check, fail, pass, skip, type Verdict, warn } from './verdict/check.ts'
 
 export const zones: Check = {
   name: 'zones',
   claim: 'Servers are spread over zones so that etcd survives the loss of any one zone.',
-  run: async (facts) => evaluateZones((await facts.nodes()).servers),
+  worksIsolated: true,
+  run: async (facts) => evaluateZones(serversWith('etcd', await facts.nodes())),
 }
 
 export function evaluateZones(servers: readonly ClusterNode[]): Verdict {

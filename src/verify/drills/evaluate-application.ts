@@ -43,7 +43,7 @@ export function evaluateApplication(verdict: Verdict, { application, servers }: 
   const causes = weak.filter(({ node }) => absence.nodes.includes(node))
   const isCertain = absence.isNoticed || causes.some(({ isGuess }) => !isGuess)
   if (verdict.status === 'fail' || (!outage.hasEnded && isCertain)) {
-    const suspects = (all.notTested ?? []).flatMap(({ name, node }) =>
+    const suspects = (all.bystanders ?? []).flatMap(({ name, node }) =>
       absence.nodes.includes(node) ? name : [],
     )
     return { ...all, ...blame(verdict, causes, suspects, { story, ...outage }), application: 'failed' }
@@ -73,7 +73,7 @@ const listParts = ({ parts, others }: Application, nodes: readonly string[]) => 
     singleNode: onlyNode !== undefined,
     pods: pods.map((pod) => ({ ...pod, lost: nodes.includes(pod.node) })),
   })),
-  notTested: others.map(({ owner, node }) => ({ name: owner, node })),
+  bystanders: others.map(({ owner, node }) => ({ name: owner, node })),
 })
 
 function describeHits(application: Application | undefined, nodes: readonly string[]): string[] {

@@ -86,3 +86,11 @@ test('the backup that a new cluster takes has its settings', async () => {
   await ok(`${REPLACE} --servers 1 --balancer none`)
   expect(machines().flatMap(({ role, type }) => (role === 'agent' ? type : []))).toEqual(['m7i.large'])
 })
+
+test('an isolated restore passes with a named check that needs pods, and names the gap', async () => {
+  const { ok } = await lost()
+  const { text } = await ok(
+    `up b ${ONE.replace('agents 1', 'agents 0')} --restore-from s3://acme/shop --checks etcd,api,nodes`,
+  )
+  expect(text).toMatch(/nodes.*isolated/)
+})

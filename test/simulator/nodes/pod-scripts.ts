@@ -24,6 +24,7 @@ export const podScripts: Scripts = {
       missing: nodes.length ? [{ state: 'away', why: 'the node is not Ready', nodes }] : [],
       isolated: [11, 12].map((host) => ['running', podAddress(0, host)]),
       isolatedOn: usable.at(-1),
+      deniesPort: Boolean(settings['OBJECTS']?.includes('"denial"')),
       service: {
         address: '10.43.7.7',
         nodePort: 31_000,
@@ -61,6 +62,8 @@ export const podScripts: Scripts = {
   })),
   'check-paths': allWork(false),
   'check-api-paths': withApi(allWork(true)),
-  'check-drops': () => ({ drops: [], end: true }),
+  'check-drops-start': () => ({ end: true }),
+  'check-drops': () => ({ drops: [], addresses: [], end: true }),
+  'check-enforcement': () => ({ allowed: true, denied: false, end: true }),
   'check-policies': () => ({ connected: [true, false, false], end: true }),
 }

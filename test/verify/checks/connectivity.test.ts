@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals'
-import { evaluateHosts } from '../../../src/verify/checks/connections/evaluate-hosts.ts'
 import type { Verdict } from '../../../src/verify/checks/verdict/check.ts'
 import { aCluster, aNode } from './a-cluster.ts'
 import { probe, three } from './a-probe.ts'
+import { evaluateHosts } from './evaluate-hosts.ts'
 import { cases } from './verdict-cases.ts'
 
 const unreached = (path: 'host' | 'pod' | 'unknown', why = 'no answer', to = ['pr-42-server-1']) => ({
@@ -42,7 +42,6 @@ cases('connectivity', [
     /4 of 6/,
   ],
   ['one node', () => evaluateHosts([probe('server', 1)], { wireguard: true }), 'skip', /only one node/],
-  ['no node', () => evaluateHosts([], { wireguard: true }), 'fail: no-nodes'],
 ])
 
 test.each([

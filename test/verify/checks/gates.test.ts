@@ -1,39 +1,17 @@
 import { expect, test } from '@jest/globals'
-import * as z from 'zod'
 import { commandLine } from '../../../src/platform/nodes/script.ts'
 import { useLocalAdvice } from '../../../src/runtime/advice.ts'
-import { describeFailures, headlineOf } from '../../../src/verify/report/conclusion.ts'
-import { skippedGates } from '../../../src/verify/report/gates.ts'
+import { headlineOf } from '../../../src/verify/report/conclusion.ts'
 import { reportHtml } from '../../../src/verify/report/html.ts'
 import { verifyWith } from '../../../src/verify/verify-cluster.ts'
-import { verifyInputs, verifyOptions } from '../../../src/verify/verify-inputs.ts'
 import { answersOf } from '../../simulator/nodes/running-nodes.ts'
 import { aCluster } from './a-cluster.ts'
-import { aContext, healthy } from './a-context.ts'
-
-/** @param changes by script, or by `script node`: fields of the answer, or a function of the answer that returns them */
-async function verify(changes = {}, inputs = {}, more = {}) {
-  const context = aContext((script, node) => {
-    const answer = healthy(script, node)
-    const change = changes[`${script.name} ${node.name.replace('pr-42-', '')}`] ?? changes[script.name]
-    return change ? { ...answer, ...(typeof change === 'function' ? change(answer) : change) } : answer
-  }, more)
-  const report = await verifyWith(context, optionsOf(inputs))
-  const of = (check) => report.findings.find(({ name }) => name === check)
-  return {
-    report,
-    of,
-    scripts: context.scripts,
-    failure: describeFailures(report),
-    gates: skippedGates(report),
-  }
-}
-
-const optionsOf = (inputs) =>
-  verifyOptions(z.object(verifyInputs).parse({ 'settle-time': '0s', ...inputs }), { tempDirectory: '' })
+import { aContext } from './a-context.ts'
+import { knowing, optionsOf, verify } from './verify-changed.ts'
 
 const broken = (path, to = '', more = {}) => ({
-  ...{ path, to: to && `pr-42-${to}`, address: '10.42.1.53', port: 53, protocol: 'UDP', why: 'no answer' },
+  ...{ path, to: to && `pr-42-${to}`, port: 53, protocol: 'UDP', why: 'no answer' },
+  address: to ? '10.42.1.53' : '10.43.0.10',
   ...more,
 })
 const fromAgent = (...failed) => ({ 'check-paths agent-1': { failed } })
@@ -50,9 +28,10 @@ const POLICY = {
     ],
   },
 }
-const dropping = (port) => ({
+const dropping = (port, source = '10.42.3.10', address = '10.42.1.53') => ({
+  'check-drops agent-1': { addresses: ['10.42.3.1'] },
   'check-drops': {
-    drops: [{ address: '10.42.1.53', port, protocol: 'UDP', isByDenyRule: true, isForwarded: false }],
+    drops: [{ sources: [source], address, port, protocol: port === 53 ? 'UDP' : 'TCP', isByDenyRule: true }],
   },
 })
 const NO_TUNNEL = {
@@ -160,10 +139,6 @@ test('a known failure between two nodes also covers the paths of their pods', as
   expect(of('connectivity').status).toBe('warn')
 })
 
-const knowing = (pattern) => ({
-  'known-failures': `- { check: connectivity, pattern: "${pattern}", reason: x, until: 2099-01-01 }`,
-})
-
 test('a known failure hides neither a path that does not depend on it, nor one that was not tried', async () => {
   const known = knowing('*agent-1 → *agent-3 (pod)')
   const cut = broken('pod', 'agent-3')
@@ -212,7 +187,7 @@ test('a policy excuses only what Cilium was seen to drop', async () => {
 })
 
 test('a policy that hides Cilium’s health endpoints does not matter if pods connect', async () => {
-  const scene = { ...NO_TUNNEL, ...POLICY, ...dropping(4240) }
+  const scene = { ...NO_TUNNEL, ...POLICY, ...dropping(4240, '10.42.3.1') }
   expect(await verify(scene)).toMatchObject({ failure: undefined, gates: [] })
   expect((await verify(scene, { profile: 'quick' })).of('connectivity')).toMatchObject({
     status: 'skip',
@@ -334,4 +309,94 @@ test('with a thousand agents, a command has one batch of pods and their peers', 
   const plans = [...sent.keys()].flatMap(({ settings }) => (settings.PLAN ? JSON.parse(settings.PLAN) : []))
   expect(plans.map(({ pods }) => pods.length)).toEqual([...new Array(20).fill(60), 13])
   expect(() => [...sent.keys()].map(commandLine)).not.toThrow()
+})
+
+test.each([
+  ['this pod’s packet to an endpoint', dropping(6443, undefined, '172.31.0.11'), 'no answer', 'warn'],
+  ['another pod’s packet', dropping(6443, '10.42.1.10', '172.31.0.11'), 'no answer', 'fail'],
+  ['a packet to another address', dropping(6443, undefined, '172.31.0.99'), 'no answer', 'fail'],
+  [
+    'a packet, while another was refused',
+    dropping(6443, undefined, '172.31.0.11'),
+    'connection refused',
+    'fail',
+  ],
+])('the API’s Service fails, and a policy drops %s', async (_name, drops, why, status) => {
+  const failure = broken('api-service', '', { address: '10.43.0.1', port: 443, protocol: 'TCP', why })
+  expect((await verify({ ...fromAgent(failure), ...POLICY, ...drops })).of('connectivity').status).toBe(
+    status,
+  )
+})
+
+test('drops are watched from before the probes until after them', async () => {
+  const { scripts } = await verify({ ...fromAgent(broken('dns')), ...POLICY }, { checks: 'connectivity' })
+  const order = scripts.filter((name) => /drops|check-paths/.test(name))
+  expect(order).toEqual(['check-paths', 'check-drops-start', 'check-paths', 'check-drops'])
+})
+
+const extension = (more) => ({
+  'check-api-paths': {
+    extensions: [
+      {
+        kind: 'admission',
+        name: 'hook',
+        service: 'shop/hook',
+        error: 'x509',
+        pods: 'other',
+        finding: '',
+        to: '',
+        address: '',
+        port: 0,
+        ...more,
+      },
+    ],
+  },
+})
+
+test.each([
+  ['a request has failed', {}, 'fail'],
+  ['a request has failed, as its pods crash', { pods: 'unready' }, 'fail'],
+  ['only our own connection has failed', { error: '', finding: 'no answer' }, 'warn'],
+  ['an aggregated API has no Service', { kind: 'api' }, 'fail'],
+  ['the pods of an aggregated API are not ready', { kind: 'api', pods: 'unready' }, 'warn'],
+  ['RKE2’s own pods are starting', { service: 'kube-system/rke2-ingress-nginx', pods: 'starting' }, 'pass'],
+  [
+    'taints leave RKE2’s ingress no node',
+    { service: 'kube-system/rke2-ingress-nginx', pods: 'none' },
+    'warn',
+  ],
+])('an extension of the API: %s', async (_name, found, status) => {
+  expect((await verify(extension(found))).of('connectivity').status).toBe(status)
+})
+
+test('a pattern for a webhook’s missing Service still matches', async () => {
+  const gone = extension({ finding: 'its Service shop/hook does not exist' })
+  expect((await verify(gone, knowing('→ hook (extension): its Service'))).of('connectivity').status).toBe(
+    'warn',
+  )
+})
+
+test('every warning is reported', async () => {
+  const { of } = await verify({
+    ...extension({ kind: 'api', pods: 'unready' }),
+    'check-targets': ({ dns }) => ({ dns: { ...dns, endpoints: dns.endpoints.slice(1) } }),
+    'check-node agent-1': {
+      reached: 4,
+      failed: [{ path: 'host', why: 'no answer', count: 1, to: [['pr-42-server-1']] }],
+    },
+  })
+  expect(of('connectivity').detail).toMatch(/DNS runs only.*hook.*4240/)
+})
+
+test('a dead health endpoint only warns, if pods and API servers reach the pods of its node', async () => {
+  const dead = { reached: 4, failed: [{ path: 'pod', why: 'no answer', count: 1, to: [['pr-42-agent-3']] }] }
+  const scene = { 'check-node': dead, 'check-node agent-3': {} }
+  expect((await verify(scene)).of('connectivity').status).toBe('warn')
+  expect((await verify(scene, { profile: 'quick' })).of('connectivity').status).toBe('fail')
+})
+
+test('a cluster without nodes fails', async () => {
+  expect(
+    (await verify({}, { checks: 'connectivity' }, { nodes: async () => aCluster(0, 0) })).failure,
+  ).toContain('no nodes')
 })

@@ -11,7 +11,6 @@ import {
 } from '../../../../src/platform/nodes/cilium-scripts.ts'
 import type { Script } from '../../../../src/platform/nodes/node-runner.ts'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
-import { evaluateHosts } from '../../../../src/verify/checks/connections/evaluate-hosts.ts'
 import { evaluateEncryption } from '../../../../src/verify/checks/encryption.ts'
 import { evaluatePolicies } from '../../../../src/verify/checks/policies.ts'
 import { type NodeProbe, nodeScript } from '../../../../src/verify/checks/probes/node-script.ts'
@@ -21,6 +20,7 @@ import {
   startPodsScript,
 } from '../../../../src/verify/checks/test-pods/test-pods-script.ts'
 import { aNode } from '../../../../test/verify/checks/a-cluster.ts'
+import { evaluateHosts } from '../../../../test/verify/checks/evaluate-hosts.ts'
 import { step } from '../step.ts'
 import { isUp } from './requests.ts'
 import { createSandbox, type Sandbox, type SandboxNode, until } from './sandbox.ts'

@@ -10,7 +10,7 @@ import { pluralize, pluralizeAll } from '../../../runtime/pluralize.ts'
 import {
   type Check,
   fail,
-  notRun,
+  notApplicable,
   pass,
   skip,
   type Verdict,
@@ -54,27 +54,14 @@ function withVolumes(verdict: Verdict, volumes: EmptyVolumes, isIsolated: boolea
   return { ...named, status: 'warn', code: 'volumes-empty', remedy: advice }
 }
 
-const CONTROL_PLANE_CHECKS = [
-  'machines',
-  'etcd',
-  'api',
-  'balancer',
-  'leases',
-  'zones',
-  'certificates',
-  'clock',
-  'disk',
-  'secrets',
-]
-
 const ISOLATED: Verdict = {
-  ...notRun('the cluster is isolated: only its control plane is checked', 'Restore it with isolate: false.'),
+  ...notApplicable('the cluster is isolated: only its control plane is checked'),
   skipReason: 'isolated',
 }
 
 /** An isolated cluster has no node for pods and can't pull their images. */
 export const ifWithoutPods = (check: Check): Check =>
-  CONTROL_PLANE_CHECKS.includes(check.name) ? check : { ...check, run: async () => ISOLATED }
+  check.worksIsolated ? check : { ...check, run: async () => ISOLATED, runKnowing: async () => ISOLATED }
 
 /** @param digests each server's digest of all objects */
 export function evaluateRestore(found: Comparison, digests: readonly string[]): Verdict {

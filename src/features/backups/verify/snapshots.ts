@@ -12,8 +12,9 @@ export const snapshots: Check = {
   name: 'snapshots',
   claim: 'etcd has a readable snapshot that is as recent as its schedule requires.',
   settles: true,
+  onHosts: true,
   async run({ servers, context }) {
-    const probes = await servers()
+    const probes = await servers('etcd')
     const verdict = evaluateSnapshots(probes)
     const hasBackups = answers(probes).some(({ answer }) => answer.snapshots.backup)
     if (verdict.status === 'fail') return verdict

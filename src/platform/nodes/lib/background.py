@@ -57,6 +57,11 @@ def detach(log: Log) -> None:
     if child:
         (log.directory / 'pid').write_text(str(child))
         os._exit(0)
+    leave_session()
+
+
+def leave_session() -> None:
+    """For a forked process: Run Command waits for whoever holds its output, and kills its process group."""
     os.setsid()
     nowhere = os.open(os.devnull, os.O_RDWR)
     for descriptor in (0, 1, 2, node.ANSWER_DESCRIPTOR):

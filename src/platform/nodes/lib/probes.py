@@ -23,15 +23,15 @@ PATIENCE_SECONDS = 5.0
 NO_ANSWER = 'no answer'
 
 
-def describe(error: Exception) -> str:
+def describe(error: Exception, longest: int = 240) -> str:
     if isinstance(error, socket.timeout):
         return NO_ANSWER
     if isinstance(error, OSError) and error.errno and not isinstance(error, ssl.SSLError):
         return os.strerror(error.errno).lower()
-    return re.sub(r'^\[SSL.*?\] | \(_ssl.*', '', str(error))[:240] or type(error).__name__
+    return re.sub(r'^\[SSL.*?\] | \(_ssl.*', '', str(error))[:longest] or type(error).__name__
 
 
-def fault_of(probe: Callable[[], object], *, once: bool = False) -> str:
+def fault_of(probe: Callable[[], object], *, once: bool = False, longest: int = 240) -> str:
     """Why a probe keeps failing; empty as soon as it succeeds."""
     deadline = time.monotonic() + PATIENCE_SECONDS
     while True:
@@ -40,7 +40,7 @@ def fault_of(probe: Callable[[], object], *, once: bool = False) -> str:
             return ''
         except (OSError, ValueError, HTTPException) as error:
             if once or time.monotonic() > deadline:
-                return describe(error)
+                return describe(error, longest)
         time.sleep(SECONDS / 8)
 
 

@@ -146,7 +146,9 @@ def fetch_api(path: str, seconds: float) -> Response:
     return fetch(6443, path, ADMINISTRATOR, seconds=seconds)
 
 
-def send_api(method: str, path: str, body: object, kind: str = 'json') -> Response:
+def send_api(method: str, path: str, body: object, kind: str = 'json', seconds: float = 20) -> Response:
     """Writes through this server's own API server. `kind` ends the content type, such as merge-patch+json."""
     headers = {'Content-Type': f'application/{kind}'}
-    return fetch(6443, path, ADMINISTRATOR, seconds=20, body=json.dumps(body), headers=headers, method=method)
+    return fetch(
+        6443, path, ADMINISTRATOR, seconds=seconds, body=json.dumps(body), headers=headers, method=method
+    )

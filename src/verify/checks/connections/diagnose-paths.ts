@@ -2,26 +2,57 @@ import { distinct } from '../../../runtime/distinct.ts'
 import { formatNames, shorten } from '../../../runtime/name-ranges.ts'
 import { step } from '../../../runtime/next-step.ts'
 import { PATH_NAMES, type Path } from '../../report/paths.ts'
+import { answers } from '../probes/query-nodes.ts'
+import { type FailOptions, fail, type Problem } from '../verdict/check.ts'
+import { commonNode } from './observation.ts'
 import type { PathFailure, Targets } from './path-scripts.ts'
 import { firewalls } from './pod-network.ts'
-import { commonNode } from './root-failures.ts'
+import type { TriedPaths } from './try-paths.ts'
 
-export interface Diagnosis {
+interface Diagnosis extends Pick<FailOptions, 'isFinal' | 'settlesWithin'> {
   readonly detail: string
   readonly remedy: string
-  /** A setting is wrong, so a retry won't help. */
-  readonly isFinal?: boolean
 }
 
 /** What the API says. `lacksEndpoints` is about the test's Service. */
 type Known = Targets & { readonly lacksEndpoints: boolean }
 
-/** One diagnosis for each path that has failed. @param failures without those that others explain */
-export const diagnosePaths = (failures: readonly PathFailure[], targets: Known): Diagnosis[] =>
-  PATH_NAMES.flatMap((path) => {
+/** Without these, the pods of a node work so badly that other checks fail too. */
+const ESSENTIAL: readonly Path[] = ['pod', 'service', 'dns-pod', 'dns']
+
+/** A webhook's new pod may still be pulling its image. */
+const STARTING_SECONDS = 120
+
+/** One problem for each path that has failed. @param failures without those that others explain */
+export function diagnosePaths(
+  failures: readonly PathFailure[],
+  { targets, pods, results }: TriedPaths,
+): Problem[] {
+  const known = {
+    ...targets,
+    lacksEndpoints: answers(results).some(({ answer }) => answer.hasEndpoints === false),
+  }
+  const endpoints = distinct([
+    ...results.flatMap(({ node }) => (node.role === 'server' ? node.name : [])),
+    ...(pods.service?.backends ?? []),
+    ...targets.dns.endpoints.map(({ node }) => node),
+  ])
+  return PATH_NAMES.flatMap((path) => {
     const all = failures.filter((failure) => failure.path === path)
-    return all.length ? DIAGNOSES[path](summarize(all), targets) : []
+    if (!all.length) return []
+    const { detail, remedy, ...options } = DIAGNOSES[path](summarize(all), known)
+    return fail('paths-broken', detail, remedy, {
+      ...options,
+      cause: 'pod',
+      on: all.map((one) => [one.from, ...(isBalanced(one) ? endpoints : [one.to])]),
+      breaks: ESSENTIAL.includes(path) ? distinct(all.map(({ from }) => from)) : [],
+    })
   })
+}
+
+/** Whether the endpoint may have been on any node. */
+const isBalanced = ({ path, to, address }: PathFailure): boolean =>
+  path === 'node-port' || (path === 'extension' ? Boolean(to) && !address : !to)
 
 const inOrder = (names: readonly string[]) =>
   distinct(names.filter(Boolean)).toSorted((one, other) => one.localeCompare(other, 'en', { numeric: true }))
@@ -113,7 +144,8 @@ const DIAGNOSES: Readonly<Record<Path, (summary: Summary, targets: Known) => Dia
     remedy:
       'Check that server’s routes to the pod range (ip route), its firewall, egress-selector-mode, and that NO_PROXY has the pod range.',
   }),
-  extension: ({ from, list }) => ({
+  extension: ({ all, from, list }) => ({
+    ...(all.some(({ isStarting }) => isStarting) && { settlesWithin: STARTING_SECONDS }),
     detail: `the API server on ${from} can’t call ${list(({ name, to, address, why }) => `${name}${address && ` at ${address}`}${to && ` on ${to}`}: ${why}`, 2)}`,
     remedy:
       'Requests that need it fail. Check its Service, pods, certificate and network policies. kubectl describe shows where the object points.',

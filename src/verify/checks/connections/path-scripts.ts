@@ -1,13 +1,15 @@
 import * as z from 'zod'
-import { defineScript, end, pythonProgram } from '../../../platform/nodes/define-script.ts'
+import { compressPython, defineScript, end, pythonProgram } from '../../../platform/nodes/define-script.ts'
 import { rangesOfNames } from '../../../runtime/name-ranges.ts'
 import { PATH_NAMES } from '../../report/paths.ts'
 import answerBody from '../scripts/answer-in-pod.py'
+import dropsBody from '../scripts/collect-drops.py'
 import targetsBody from '../scripts/find-targets.py'
 import fromApiBody from '../scripts/probe-from-api.py'
 import fromPodBody from '../scripts/probe-from-pod.py'
-import dropsBody from '../scripts/watch-drops.py'
+import watchBody from '../scripts/watch-drops.py'
 import { POD_SECONDS, TEST_PORT } from '../test-pods/test-pod-manifests.ts'
+import { sampleObjects } from './sample-objects.ts'
 
 const service = z.object({
   /** Empty if there is no such Service. */
@@ -71,16 +73,39 @@ const failure = z.object({
   /** Whether the port accepts connections, so that the fault is behind it. */
   isOpen: z.boolean().optional(),
   worksFromNode: z.boolean().optional(),
+  /** Whether every connection to a Service fails, and not only some. */
+  isTotal: z.boolean().optional(),
 })
-export type PathFailure = z.output<typeof failure> & { readonly from: string }
+export type PathFailure = z.output<typeof failure> & {
+  readonly from: string
+  /** Whether the pods of a webhook are new, and not ready yet. */
+  readonly isStarting?: boolean
+}
+
+/** A webhook or an aggregated API with which something is wrong. */
+const extension = z.object({
+  kind: z.enum(['admission', 'conversion', 'api']),
+  name: z.string(),
+  /** `namespace/name`; empty for a URL. */
+  service: z.string(),
+  /** Why the API server's request has failed; empty if it has not, or if no request needs it. */
+  error: z.string(),
+  /** What the script has found by itself at the Service, or at the endpoint with `address`. */
+  finding: z.string(),
+  ...failure.pick({ to: true, address: true, port: true }).shape,
+  /** Why its Service has no endpoint, if its pods are the reason. */
+  pods: z.enum(['none', 'starting', 'unready', 'other']),
+})
+export type Extension = z.output<typeof extension>
 
 const pathProbe = z.object({
   tried: z.array(z.enum(PATH_NAMES)),
   failed: z.array(failure),
   /** Whether the API lists endpoints for the test's Service. */
   hasEndpoints: z.boolean().optional(),
-  /** Webhooks and aggregated APIs whose pods are not ready. */
-  down: z.array(z.string()).optional(),
+  extensions: z.array(extension).optional(),
+  /** Whether so much has failed that the rest was not tried, or is not listed. */
+  isCutShort: z.boolean().optional(),
   end,
 })
 export type PathProbe = z.output<typeof pathProbe>
@@ -112,8 +137,13 @@ export const fromPodScript = (namespace: string, plan: ProbePlan) =>
 export const fromApiScript = (namespace: string, nodes: readonly string[]) =>
   defineScript({
     name: 'check-api-paths',
-    body: pythonProgram(fromApiBody),
-    settings: { NAMESPACE: namespace, PORT: String(TEST_PORT), NODES: JSON.stringify(rangesOfNames(nodes)) },
+    body: pythonProgram(compressPython(fromApiBody)),
+    settings: {
+      NAMESPACE: namespace,
+      PORT: String(TEST_PORT),
+      NODES: JSON.stringify(rangesOfNames(nodes)),
+      SAMPLES: JSON.stringify(sampleObjects(namespace)),
+    },
     answer: pathProbe,
     timeoutSeconds: 120 + Math.floor(nodes.length / 5),
   })
@@ -122,19 +152,33 @@ const drop = z.object({
   ...failure.pick({ address: true, port: true, protocol: true }).shape,
   /** Otherwise no rule has allowed it. */
   isByDenyRule: z.boolean(),
-  /** Whether a DNS pod sent it to its upstream. */
-  isForwarded: z.boolean(),
+  sources: z.array(z.string()),
 })
 export type Drop = z.output<typeof drop>
 
 export const HEALTH_PORT = 4240
 
-/** Watches for about as long as a failing probe is retried. @param resolvers the addresses of DNS pods */
-export const dropsScript = (resolvers: readonly string[]) =>
+/** Returns once Cilium's monitor listens. It ends with `dropsScript`, or by itself. @param resolvers the addresses of DNS pods */
+export const watchDropsScript = (namespace: string, resolvers: readonly string[]) =>
+  defineScript({
+    name: 'check-drops-start',
+    body: pythonProgram(watchBody),
+    settings: {
+      NAMESPACE: namespace,
+      WITHIN: '180',
+      PORTS: `${HEALTH_PORT} ${TEST_PORT}`,
+      RESOLVERS: resolvers.join(' '),
+    },
+    answer: z.object({ end }),
+    timeoutSeconds: 40,
+  })
+
+/** Ends the watch. `addresses` are the node's own. */
+export const dropsScript = (namespace: string) =>
   defineScript({
     name: 'check-drops',
     body: pythonProgram(dropsBody),
-    settings: { WITHIN: '7', PORTS: `${HEALTH_PORT} ${TEST_PORT}`, RESOLVERS: resolvers.join(' ') },
-    answer: z.object({ drops: z.array(drop), end }),
+    settings: { NAMESPACE: namespace, HEALTH_PORT: String(HEALTH_PORT) },
+    answer: z.object({ drops: z.array(drop), addresses: z.array(z.string()), end }),
     timeoutSeconds: 40,
   })

@@ -1,19 +1,36 @@
 import { allNodes } from '../../../decisions/state/nodes.ts'
-import type { Path } from '../../report/paths.ts'
+import { groupBy } from '../../../runtime/group-by.ts'
+import { sourceOfPath } from '../../report/paths.ts'
 import type { Facts } from '../probes/facts.ts'
 import { answers, queryNodes } from '../probes/query-nodes.ts'
 import { TEST_PORT } from '../test-pods/test-pod-manifests.ts'
-import { type Drop, dropsScript, HEALTH_PORT, type PathFailure, type Targets } from './path-scripts.ts'
+import { isFailed, isUnanswered, type Observation, type Observed } from './observation.ts'
+import {
+  type Drop,
+  dropsScript,
+  HEALTH_PORT,
+  type PathFailure,
+  type Targets,
+  watchDropsScript,
+} from './path-scripts.ts'
+import type { TriedPaths } from './try-paths.ts'
 
-// That a policy exists proves nothing, and would hide every real fault. So a path counts as denied only if Cilium was seen to drop it.
+// That a policy exists proves nothing, and would hide every real fault. So a request counts as denied only if Cilium was seen to drop it.
 
-/** The user's policies, and what they have dropped. Without Cilium, the drops are unknown. */
-export interface Denials {
+/** The user's policies, and what each node has dropped because of one. Without Cilium, the drops are unknown. */
+interface Denials {
   readonly policies: Targets['policies']
-  readonly drops?: readonly Drop[]
+  readonly nodes?: readonly { name: string; addresses: readonly string[]; drops: readonly Drop[] }[]
 }
 
-export const NO_DENIALS: Denials = { policies: [], drops: [] }
+/** A policy that keeps the API server from a kubelet or a webhook does real harm, and no policy depends on a packet's size. */
+export const mayBeDenied = (one: Observation): boolean =>
+  isFailed(one) &&
+  (one.request
+    ? !['full-size', 'kubelet', 'extension'].includes(one.path)
+    : ['health-host', 'health-pod'].includes(one.path)) &&
+  // A DNS pod that can't reach its upstream still answers.
+  (isUnanswered(one) || one.path === 'outside-name')
 
 /** Watches all nodes while the probes run again, if the cluster has a policy that could matter. */
 export async function findDenials(
@@ -21,62 +38,94 @@ export async function findDenials(
   hasCilium: boolean,
   tryAgain: () => Promise<unknown>,
 ): Promise<Denials> {
+  const { context, namespace } = facts
   // Without the API, the failures stand.
-  const targets = await facts.targets().catch(() => undefined)
-  if (!targets?.policies.length) return NO_DENIALS
-  const { policies, dns } = targets
-  if (!hasCilium) return { policies }
-  const script = dropsScript(dns.endpoints.map(({ address }) => address))
-  const [watched] = await Promise.all([
-    queryNodes(facts.context, script, allNodes(await facts.nodes())),
-    tryAgain(),
-  ])
-  const drops = answers(watched).flatMap(({ answer }) => answer.drops)
-  return { policies, drops: [...new Map(drops.map((drop) => [JSON.stringify(drop), drop])).values()] }
-}
-
-/** Policies see a Service's endpoint, so only its port can be compared. */
-const ENDPOINT_PORTS: Partial<Record<Path, number>> = {
-  service: TEST_PORT,
-  'node-port': TEST_PORT,
-  'api-service': 6443,
-  dns: 53,
-  'outside-name': 53,
-}
-
-function isDropOf({ path, address, port, protocol }: PathFailure, drop: Drop): boolean {
-  if (drop.isForwarded) return path === 'outside-name'
-  const endpointPort = ENDPOINT_PORTS[path]
-  const isSameTarget = endpointPort
-    ? drop.port === endpointPort
-    : drop.address === address && drop.port === port
-  return isSameTarget && drop.protocol === protocol
-}
-
-/** The policies that may have denied this path, as text; empty if none has. */
-export function policiesAgainst(failure: PathFailure, { policies, drops }: Denials): string {
-  const isToSystem = ['dns', 'dns-pod', 'outside-name'].includes(failure.path)
-  const possible = policies.filter(({ isForSystem }) => isToSystem || !isForSystem)
-  if (drops)
-    return blame(
-      possible,
-      drops.find((drop) => isDropOf(failure, drop)),
-    )
-  // The policies of RKE2's CIS profile allow DNS, and no policy depends on a packet's size.
-  const own = possible.filter(({ name }) => !name.includes('kube-system/default-network-'))
-  return ['full-size', 'kubelet', 'extension'].includes(failure.path) ? '' : listPolicies(own)
-}
-
-/** The same for Cilium's health checks, at the addresses of nodes or of their health endpoints. */
-export function policiesAgainstHealth(
-  isTarget: (address: string) => boolean,
-  { policies, drops }: Denials,
-): string {
-  const drop = drops?.find(({ port, address }) => port === HEALTH_PORT && isTarget(address))
-  return blame(
-    policies.filter(({ isForSystem }) => !isForSystem),
-    drop,
+  const { policies = [], dns } = (await facts.targets().catch(() => undefined)) ?? {}
+  if (!dns || !policies.length || !hasCilium) return { policies }
+  const all = allNodes(await facts.nodes())
+  const watching = await queryNodes(
+    context,
+    watchDropsScript(
+      namespace,
+      dns.endpoints.map(({ address }) => address),
+    ),
+    all,
   )
+  await tryAgain()
+  const watched = await queryNodes(
+    context,
+    dropsScript(namespace),
+    answers(watching).map(({ node }) => node),
+  )
+  return { policies, nodes: answers(watched).map(({ node: { name }, answer }) => ({ name, ...answer })) }
+}
+
+/** The observations, with `denied` for each failure that a policy has caused. */
+export function markDenied(observed: Observed, { policies, nodes }: Denials): Observation[] {
+  const findDrop = nodes && dropFinder(observed, nodes)
+  return observed.observations.map((one) => {
+    if (!mayBeDenied(one)) return one
+    const isToSystem = ['dns', 'dns-pod', 'outside-name'].includes(one.path)
+    const possible = policies.filter(({ isForSystem }) => isToSystem || !isForSystem)
+    const deniedBy = findDrop
+      ? blame(possible, findDrop(one))
+      : // The policies of RKE2's CIS profile allow DNS.
+        listPolicies(possible.filter(({ name }) => !name.includes('kube-system/default-network-')))
+    return deniedBy ? { ...one, outcome: 'denied', deniedBy } : one
+  })
+}
+
+/** A pod's packet to another node may arrive with the address of its own node. */
+const MASQUERADED = ['api', 'api-service', 'node', 'node-port']
+
+/** @returns a function for the drop with the source and the target of an observation */
+function dropFinder({ hosts, tried }: Observed, nodes: NonNullable<Denials['nodes']>) {
+  const drops = nodes.flatMap(({ name, drops }) =>
+    drops.flatMap((drop) => drop.sources.map((source) => ({ ...drop, source, on: name }))),
+  )
+  const bySource = groupBy(drops, ({ source }) => source)
+  const ofNode = new Map(nodes.map(({ name, addresses }) => [name, addresses]))
+  const ofPod = new Map(tried?.pods.running.map(({ node, address }) => [node.name, [address]]))
+  const hostAt = new Map(hosts.map(({ node }) => [node.privateIp, node.name]))
+  const sentBy = (addresses: readonly string[] = []) => addresses.flatMap((one) => bySource.get(one) ?? [])
+  return ({ from, to, path, request }: Observation): Drop | undefined => {
+    const byNode = sentBy(ofNode.get(from))
+    if (!request || !tried)
+      return byNode.find(
+        ({ port, address, on }) =>
+          port === HEALTH_PORT &&
+          (path === 'health-host'
+            ? hostAt.get(address) === to
+            : !hostAt.has(address) && [from, to].includes(on)),
+      )
+    const sent =
+      sourceOfPath(request.path) === 'pod'
+        ? [...sentBy(ofPod.get(from)), ...(MASQUERADED.includes(path) ? byNode : [])]
+        : byNode
+    const targets = [request, ...endpointsOf(request, tried)]
+    const forwarded = path === 'outside-name' ? sentBy(targets.map(({ address }) => address)) : []
+    // The pods of a DNS cache are not known.
+    const isCached = tried.targets.hasDnsCache && !to && ['dns', 'outside-name'].includes(path)
+    return (
+      sent.find(
+        ({ address, port, protocol }) =>
+          protocol === request.protocol &&
+          targets.some((one) => one.port === port && (isCached || one.address === address)),
+      ) ?? forwarded[0]
+    )
+  }
+}
+
+/** Policies see the endpoint that a Service has chosen. */
+function endpointsOf(
+  { path, address }: PathFailure,
+  { pods, targets }: TriedPaths,
+): { address: string; port: number }[] {
+  if (path === 'service' || path === 'node-port')
+    return pods.running.flatMap((pod) =>
+      pods.service?.backends.includes(pod.node.name) ? { address: pod.address, port: TEST_PORT } : [],
+    )
+  return [targets.api, targets.dns].find((service) => service.address === address)?.endpoints ?? []
 }
 
 function blame(policies: Targets['policies'], drop: Drop | undefined): string {

@@ -1,65 +1,89 @@
-import type { Path } from '../../report/paths.ts'
-import type { PathFailure } from './path-scripts.ts'
-
-/** These cross the pod network, so they fail between two nodes whose pods can't connect. */
-const OVER_POD_NETWORK: readonly Path[] = [
-  'full-size',
-  'service',
-  'node-port',
-  'dns-pod',
-  'dns',
-  'outside-name',
-  'from-api',
-  'extension',
-]
-
-/** A path fails as a consequence if one of these has failed from the same node. */
-const NEEDS: Partial<Record<Path, readonly Path[]>> = {
-  'node-port': ['service'],
-  'api-service': ['api'],
-  dns: ['dns-pod'],
-  'outside-name': ['dns-pod', 'dns'],
-  extension: ['full-size'],
-}
-
-type Pair = Pick<PathFailure, 'from' | 'to'>
-
-const keyOf = ({ from, to }: Pair) => (from < to ? `${from} ${to}` : `${to} ${from}`)
+import { isFailed, isUnanswered, type Observation, type Observed, pairKey } from './observation.ts'
 
 /**
- * Leaves out the failures that others explain.
- * @param reported pairs of nodes that are already reported as not connected
- * @param backends the nodes behind the Services of some paths. Those of other Services may be anywhere
+ * The failures that are not known to follow from another one. A consequence shares the fate of its cause, and so its excuse.
+ * So each rule needs evidence about both requests: that a cause is likely is not enough.
  */
-export function rootFailures(
-  all: readonly PathFailure[],
-  reported: readonly Pair[],
-  backends: Partial<Record<Path, readonly string[]>>,
-): PathFailure[] {
-  const cut = [...reported, ...all.filter(({ path }) => path === 'pod')]
-  const [reportedPairs, cutPairs] = [new Set(reported.map(keyOf)), new Set(cut.map(keyOf))]
-  const cutNodes = new Set(cut.flatMap(({ from, to }) => [from, to]))
-  const failing = new Set(all.map(({ from, path }) => `${from} ${path}`))
-  const hasBadReplica = all.some(({ path, to }) => path === 'outside-name' && to)
-  function isExplained(failure: PathFailure): boolean {
-    const { path, from, to } = failure
-    if (path === 'pod') return reportedPairs.has(keyOf(failure))
-    if (path === 'outside-name' && !to && hasBadReplica) return true
-    if (NEEDS[path]?.some((needed) => failing.has(`${from} ${needed}`))) return true
-    if (!OVER_POD_NETWORK.includes(path)) return false
-    if (!isBalanced(failure)) return cutPairs.has(keyOf(failure))
-    return backends[path]?.some((node) => cutPairs.has(keyOf({ from, to: node }))) ?? cutNodes.has(from)
-  }
-  return all.filter((failure) => !isExplained(failure))
+export function rootFailures({ observations, tried }: Observed): Observation[] {
+  const failed = observations.filter(isFailed)
+  const seen = { ...indexFailures(failed), tried }
+  return failed.filter((one) => !FOLLOWS[one.path]?.(one, seen))
 }
 
-/** Whether the endpoint may have been on any node. */
-export const isBalanced = ({ path, to, address }: PathFailure): boolean =>
-  path === 'node-port' || (path === 'extension' ? Boolean(to) && !address : !to)
+function indexFailures(failed: readonly Observation[]) {
+  const requests = new Set(
+    failed.map(({ path, from, to, request }) => `${path} ${from} ${to} ${request?.protocol}`),
+  )
+  const links = new Set(
+    failed.flatMap((one) => [`${one.path} ${pairKey(one)}`, `${one.path} ${pairKey(one)} ${one.why}`]),
+  )
+  /** Whether one of these paths loses packets between the two nodes, or fails there in the same words. */
+  const crosses = (paths: readonly Observation['path'][], one: Observation, to = one.to) =>
+    paths.some((path) =>
+      links.has(`${path} ${pairKey({ from: one.from, to })}${isUnanswered(one) ? '' : ` ${one.why}`}`),
+    )
+  return {
+    crosses,
+    isCut: (one: Observation, to = one.to) => crosses(['pod', 'health-pod'], one, to),
+    /** Whether the same source has failed on another path too, in the same protocol. */
+    alsoFails: (path: Observation['path'], { from, request }: Observation, to = '') =>
+      requests.has(`${path} ${from} ${to} ${request?.protocol}`),
+    withoutService: new Set(
+      failed.flatMap(({ path, from, request }) =>
+        path === 'service' && request?.protocol === 'TCP' && request.isTotal ? from : [],
+      ),
+    ),
+    unreachedExtensions: new Set(
+      failed.flatMap(({ path, request }) => (path === 'extension' && request?.address ? request.name : [])),
+    ),
+  }
+}
 
-/** The one node that is an end of all these connections; undefined if there is none, or there are two. */
-export function commonNode(pairs: readonly Pair[]): string | undefined {
-  const ends = pairs.slice(0, 1).flatMap(({ from, to }) => [from, to])
-  const common = ends.filter((name) => pairs.every(({ from, to }) => from === name || to === name))
-  return common.length === 1 ? common[0] : undefined
+type Seen = ReturnType<typeof indexFailures> & Pick<Observed, 'tried'>
+type Rule = (one: Observation, seen: Seen) => boolean
+
+/** One bad backend explains why some connections to a Service fail, but not why all do. */
+const byBackends = (
+  { request }: Observation,
+  isBad: (node: string) => boolean,
+  nodes: readonly string[] = [],
+) => nodes.some(isBad) && (!request?.isTotal || nodes.every(isBad))
+
+const nodesOf = (service: 'api' | 'dns', { tried }: Seen) =>
+  tried?.targets[service].endpoints.map(({ node }) => node)
+
+const isCut: Rule = (one, seen) => seen.isCut(one)
+
+const hasCutBackend: Rule = (one, seen) =>
+  byBackends(one, (node) => seen.isCut(one, node), seen.tried?.pods.service?.backends)
+
+const isBadReplica = (one: Observation, seen: Seen, node: string) =>
+  seen.alsoFails('dns-pod', one, node) || seen.isCut(one, node)
+
+const FOLLOWS: Partial<Record<Observation['path'], Rule>> = {
+  pod: (one, seen) => seen.crosses(['health-pod'], one),
+  'full-size': isCut,
+  'dns-pod': isCut,
+  'from-api': isCut,
+  service: hasCutBackend,
+  'node-port': (one, seen) =>
+    hasCutBackend(one, seen) ||
+    seen.withoutService.has(one.from) ||
+    (!one.request?.isTotal && seen.alsoFails('service', one)),
+  'api-service': (one, seen) =>
+    byBackends(one, (node) => seen.alsoFails('api', one, node), nodesOf('api', seen)),
+  dns(one, seen) {
+    const { dns, hasDnsCache = false } = seen.tried?.targets ?? {}
+    const leadsToReplicas = hasDnsCache || one.request?.address === dns?.address
+    return leadsToReplicas && byBackends(one, (node) => isBadReplica(one, seen, node), nodesOf('dns', seen))
+  },
+  'outside-name': (one, seen) =>
+    one.to
+      ? isBadReplica(one, seen, one.to)
+      : seen.alsoFails('dns', one) ||
+        byBackends(one, (node) => seen.alsoFails('outside-name', one, node), nodesOf('dns', seen)),
+  // An API server that can't reach an aggregated API marks it as unavailable for all others.
+  extension: (one, seen) =>
+    seen.crosses(['pod', 'health-pod', 'full-size'], one) ||
+    (!one.request?.address && seen.unreachedExtensions.has(one.request?.name)),
 }

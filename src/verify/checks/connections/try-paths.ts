@@ -5,7 +5,8 @@ import { batches } from '../../../runtime/batches.ts'
 import { compact } from '../../../runtime/compact.ts'
 import type { Facts } from '../probes/facts.ts'
 import { answers, type NodeAnswer, queryNodes } from '../probes/query-nodes.ts'
-import type { TestPod, TestPods } from '../test-pods/test-pods.ts'
+import { serversWith } from '../probes/server-parts.ts'
+import { queryPods, type TestPod, type TestPods } from '../test-pods/test-pods.ts'
 import {
   answerScript,
   fromApiScript,
@@ -35,13 +36,15 @@ export async function tryPaths(facts: Facts): Promise<TriedPaths & { tryAgain():
   const { context, namespace } = facts
   // If another read fails first, the pods must not be left starting.
   await Promise.allSettled([facts.testPods(), facts.targets()])
-  const [pods, targets, { servers }, outside] = await Promise.all([
+  const [pods, targets, machines, outside] = await Promise.all([
     facts.testPods(),
     facts.targets(),
     facts.nodes(),
     findOutside(facts),
   ])
-  const listening = await startAnswering(facts, pods.running)
+  const servers = serversWith('apiserver', machines)
+  // A command of its own, because Run Command starts a script on some nodes seconds later than on others.
+  const listening = await queryPods(context, pods.running, (addresses) => answerScript(namespace, addresses))
   const answering = pods.running.flatMap((pod, at) => {
     const result = listening[at]
     return result && 'answer' in result ? { ...pod, mtu: result.answer.mtu } : []
@@ -50,12 +53,13 @@ export async function tryPaths(facts: Facts): Promise<TriedPaths & { tryAgain():
   const bare = answers(listening).flatMap(({ node, answer }) => (answer.hasContainer ? [] : node.name))
   const isSimulated = isStandIn || (bare.length > 0 && bare.length === answering.length)
   const names = answering.map(({ node }) => node.name)
+  const api = withServers(targets.api, servers)
   const plan = isSimulated
     ? {}
     : {
         ...outside,
         service: serviceOf(pods, targets, names),
-        api: withServers(targets.api, servers),
+        api,
         dns: targets.dns.endpoints,
       }
   const tryAgain = () =>
@@ -66,17 +70,14 @@ export async function tryPaths(facts: Facts): Promise<TriedPaths & { tryAgain():
       queryNodes(context, fromApiScript(namespace, names), isSimulated ? [] : servers),
     ])
   const results = [...listening.filter((one) => 'reason' in one), ...(await tryAgain()).flat()]
-  return { pods, targets, results, isSimulated, withoutContainer: isStandIn ? [] : bare, tryAgain }
-}
-
-/** A command of its own, because Run Command starts a script on some nodes seconds later than on others. */
-async function startAnswering({ context, namespace }: Facts, pods: readonly TestPod[]) {
-  const started = batches(pods, BATCH).map((some) => {
-    const addresses = some.map(({ address }) => address)
-    const nodes = some.map(({ node }) => node)
-    return queryNodes(context, answerScript(namespace, addresses), nodes)
-  })
-  return (await Promise.all(started)).flat()
+  return {
+    pods,
+    targets: { ...targets, api },
+    results,
+    isSimulated,
+    withoutContainer: isStandIn ? [] : bare,
+    tryAgain,
+  }
 }
 
 /** Each command has only its own pods and the next ones, so its size does not grow with the cluster. */
@@ -124,7 +125,3 @@ async function findOutside(facts: Facts): Promise<Pick<ProbePlan, 'balancer' | '
   ])
   return { balancer: found && { name, addresses: isIP(name) ? [name] : found.addresses }, outsideName }
 }
-
-/** Every failed path, with the node that tried it. */
-export const failuresOf = ({ results }: Pick<TriedPaths, 'results'>) =>
-  answers(results).flatMap(({ node, answer }) => answer.failed.map((one) => ({ ...one, from: node.name })))

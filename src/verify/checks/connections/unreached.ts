@@ -57,12 +57,8 @@ export function endsOf(routes: readonly Unreached[]): (readonly string[])[] {
   )
 }
 
-/** The connections that were tried and have failed, as far as they are listed. */
-export const pairsOf = (routes: readonly Unreached[]) =>
-  routes.flatMap(({ from, to, path }) => (path === 'unknown' ? [] : to.map((name) => ({ from, to: name }))))
-
 // The reasons that check-node.py gives.
-export const NO_ANSWER = 'no answer'
+const NO_ANSWER = 'no answer'
 export const NO_ADDRESS = 'Cilium reports no address'
 
 /**

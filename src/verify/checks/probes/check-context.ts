@@ -21,6 +21,8 @@ export interface CheckContext extends Waiter {
   /** Labels and taints that nodes should have. */
   readonly labelsAndTaints: RequestedLabelsAndTaints
   readonly wireguard: boolean
+  /** Whether the user gave this step `wireguard: true`, which may also be a default. */
+  readonly expectsEncryption?: boolean | undefined
   /** The network settings that the cluster was last set up with; undefined if unknown, as for a cluster that another tool created. */
   links?(): Promise<{ readonly mesh?: unknown; readonly wireguard?: unknown } | undefined>
   /** Where the settings say that backups go. */

@@ -49,6 +49,8 @@ const clusterProbe = z.object({
     firstAt: z.number(),
     secondAt: z.number(),
     list: z.array(leaseProbe),
+    /** By lease, the servers on which a setting turns that component off. */
+    disabled: z.record(z.string(), z.array(z.string())).optional(),
     /** Host names of API servers that have renewed their identity lease in the last minute. */
     apiServers: z.array(z.string()),
   }),
@@ -87,6 +89,9 @@ export type ClusterProbe = z.output<typeof clusterProbe>
 /** The leader leases of the essential components. */
 export const EXPECTED_LEASES = ['kube-scheduler', 'kube-controller-manager', 'rke2-cloud-controller-manager']
 
+/** The script doesn't wait for the renewal of a longer lease. */
+export const LONGEST_LEASE_SECONDS = 60
+
 /** The expected labels and taints as text, in the order that the script uses. */
 export const describeLabelsAndTaints = ({ labels, taints }: LabelsAndTaints): string[] => [
   ...labels.map((label) => `the label ${label}`),
@@ -106,6 +111,7 @@ export const clusterScript = (
     body: PROGRAM,
     settings: {
       LEASES: EXPECTED_LEASES.join(' '),
+      LONGEST_LEASE: String(LONGEST_LEASE_SECONDS),
       AT_ONCE: atOnce ? 'true' : '',
       EXPECTED: JSON.stringify(
         expected.map(({ names, labels, taints }) => ({ labels, taints, names: rangesOfNames(names) })),

@@ -5,6 +5,7 @@ import {
   type ClusterNode,
   type ClusterNodes,
   type MachineCounts,
+  type ServerPart,
   wantedOf,
 } from '../../../decisions/state/nodes.ts'
 import type { BalancerState } from '../../../platform/balancer/balancer.ts'
@@ -16,6 +17,7 @@ import type { CheckContext } from './check-context.ts'
 import { type ClusterProbe, clusterScript } from './cluster-script.ts'
 import { type NodeProbe, nodeScript } from './node-script.ts'
 import { answers, type NodeAnswer, queryAnyNode, queryNodes, readCluster } from './query-nodes.ts'
+import { serversWith } from './server-parts.ts'
 import { type ServerProbe, serverScript } from './server-script.ts'
 
 /** Facts about a cluster for all checks. Each is fetched once per round, when the first check needs it. */
@@ -24,8 +26,8 @@ export interface Facts {
   nodes(): Promise<ClusterNodes>
   /** How many machines there should be; undefined if unknown, as for clusters from before release 4597c52. */
   wanted(): Promise<MachineCounts | undefined>
-  /** Each server's own etcd member and own API server. */
-  servers(): Promise<NodeAnswer<ServerProbe>[]>
+  /** Each server's own etcd member and own API server. @param part leaves out the servers that aren't meant to run it */
+  servers(part?: ServerPart): Promise<NodeAnswer<ServerProbe>[]>
   /** Each node's own Cilium agent. */
   network(): Promise<NodeAnswer<NodeProbe>[]>
   /** Nodes, leases and Cilium's rollout, from the Kubernetes API. @throws UserError if no server answers */
@@ -56,7 +58,7 @@ export function gatherFacts(
   const isReady = async ({ name }: ClusterNode) =>
     answers(await servers()).some(({ node, answer }) => node.name === name && answer.api.ready)
   const askApi = async <Answer>(script: Script<Answer>) =>
-    readCluster(context, script, (await nodes()).servers, isReady)
+    readCluster(context, script, serversWith('apiserver', await nodes()), isReady)
   const cluster = async (options: { atOnce: boolean }) =>
     askApi(
       clusterScript(expectedNodes(context.labelsAndTaints, await nodes()).map(withRoundedLabels), options),
@@ -65,7 +67,7 @@ export function gatherFacts(
     context,
     nodes,
     wanted: async () => context.wanted ?? wantedOf(await nodes()),
-    servers,
+    servers: async (part) => (await servers()).filter(({ node }) => !part || node.lacks !== part),
     network: once(async () => {
       const all = allNodes(await nodes())
       return queryNodes(context, nodeScript(all), all)
@@ -77,7 +79,7 @@ export function gatherFacts(
     targets: once(() => askApi(targetsScript(namespace.name))),
     balancer: once(() => context.balancer()),
     throughBalancer: async (state) => {
-      const { servers, agents } = await nodes()
+      const [servers, { agents }] = [serversWith('apiserver', await nodes()), await nodes()]
       const script = balancerScript(state, {
         servers: servers.length,
         connections: servers.length * CONNECTIONS_PER_SERVER,

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { defineScript, end, pythonProgram } from '../../../platform/nodes/define-script.ts'
+import enforcementBody from '../scripts/check-enforcement.py'
 import body from '../scripts/check-policies.py'
 /** A network policy: pods with this label reach one another in their namespace, and nothing else. actions/verify-ha/README.md has it too. */
 export const ISOLATION_POLICY = {
@@ -38,5 +39,35 @@ export const policiesScript = (namespace: string, addresses: Record<(typeof ROUT
       ALLOWED: JSON.stringify(ROUTES.map(({ allowed }) => allowed)),
     },
     answer: policiesProbe,
+    timeoutSeconds: 40,
+  })
+
+// Nothing listens on either, so a connection that passes is refused.
+const [ALLOWED_PORT, DENIED_PORT] = ['61081', '61082']
+
+/** Each node enforces it for its own test pod. As a deny rule, it wins over the user's policies. */
+export const PORT_POLICY = {
+  apiVersion: 'cilium.io/v2',
+  kind: 'CiliumNetworkPolicy',
+  spec: {
+    endpointSelector: { matchLabels: { env: 'other' } },
+    enableDefaultDeny: { egress: false, ingress: false },
+    egressDeny: [{ toEntities: ['all'], toPorts: [{ ports: [{ port: DENIED_PORT, protocol: 'TCP' }] }] }],
+  },
+}
+
+/** Runs on nodes, each of which has a test pod with one of `addresses`. It answers which of the two ports that pod has reached at `target`. */
+export const enforcementScript = (namespace: string, addresses: readonly string[], target: string) =>
+  defineScript({
+    name: 'check-enforcement',
+    body: pythonProgram(enforcementBody),
+    settings: {
+      NAMESPACE: namespace,
+      ADDRESSES: addresses.join(' '),
+      TARGET: target,
+      ALLOWED_PORT,
+      DENIED_PORT,
+    },
+    answer: z.object({ allowed: z.boolean(), denied: z.boolean(), end }),
     timeoutSeconds: 40,
   })

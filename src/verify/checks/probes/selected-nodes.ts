@@ -41,7 +41,7 @@ const withoutOurTaint = (wanted: RequestedLabelsAndTaints): RequestedLabelsAndTa
   servers: { ...wanted.servers, taints: wanted.servers.taints.filter((taint) => taint !== OUR_TAINT) },
 })
 
-type Identity = Pick<ClusterNode, 'name' | 'role' | 'rke2Version'>
+type Identity = Pick<ClusterNode, 'name' | 'role' | 'rke2Version' | 'lacks'>
 
 /**
  * Finds out which machines are nodes, and their roles. Machines that don't answer are looked up in the API of the others. Each machine is
@@ -88,8 +88,11 @@ async function identifyMachines(
 ): Promise<string[]> {
   const results = await queryNodes(context, identifyNode(), machines)
   for (const { node, answer } of answers(results)) {
-    const { role, name, version } = answer
-    known.set(node.instanceId, role ? { role, name: name || node.name, rke2Version: version } : undefined)
+    const { role, name, version, lacks } = answer
+    known.set(
+      node.instanceId,
+      role ? { role, name: name || node.name, rke2Version: version, lacks } : undefined,
+    )
     if (!role) context.log.warning(`${node.name} is skipped because RKE2 is not installed on it`)
   }
   return missingAnswers(results).map(({ name, what }) => `${name}: ${what}`)
@@ -123,6 +126,7 @@ const identity = z.object({
   /** Its node name in Kubernetes; empty if it has never joined. */
   name: nodeName,
   version: reportedVersion,
+  lacks: z.enum(['etcd', 'apiserver']).optional(),
 })
 
 /** Reads the role and the node name of a machine. */

@@ -93,6 +93,8 @@ const serverProbe = z.object({
   }),
   /** For the scheduler and each controller manager that runs here, by its lease: why it could not take over, or nothing. */
   managers: z.record(z.string(), z.string()).optional(),
+  /** For the same: the lease that it uses, as `namespace/name`; empty without leader election. */
+  elections: z.record(z.string(), z.string()).optional(),
   api: z.object({ ready: z.boolean(), parts: z.number(), failed: z.array(z.string()), error: z.string() }),
   /** How far the clocks of the other members are ahead of this server's. Members that don't answer are missing. */
   clocks: z.array(z.object({ of: z.string(), aheadMs: z.number() })),

@@ -1,6 +1,8 @@
 # Reduces what fetch-cluster.py has read, as 6 nodes already have 60 kB.
 import collections, json, os
 
+fetched, first_at, again, second_at, relay = read_cluster()
+
 def load(name):
     return fetched[name] or None
 
@@ -108,6 +110,7 @@ print(json.dumps({
     'taints': sorted(taints),
     'taintCounts': [taints[keys] for keys in sorted(taints)],
     'leases': {'firstAt': first_at, 'secondAt': second_at, 'list': [lease_of(l) for l in system if l not in identities],
+               'disabled': find_disabled(nodes),
                'apiServers': sorted(l['metadata']['labels'].get('kubernetes.io/hostname', '') for l in identities if is_running(l))},
     'cilium': {
         'daemonset': rollout(load('daemonset'), lambda workload: workload.get('status', {}).get('desiredNumberScheduled', 0),

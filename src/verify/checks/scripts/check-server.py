@@ -146,7 +146,7 @@ def report(read_snapshots: Callable[[float], object], read_encryption: Callable[
         )
         asked_status, asked_members = pool.submit(fetch_status), pool.submit(fetch_members)
         asked_alarms, asked_api = pool.submit(fetch_alarms), pool.submit(fetch_readiness)
-        asked_managers = pool.submit(dict if os.environ.get('AT_ONCE') else managers.find_faults)
+        asked_managers = pool.submit(lambda: ({}, {}) if os.environ.get('AT_ONCE') else managers.find())
         reason, metrics = asked_health.result()[:152], asked_metrics.result()
         errors = {'health': reason} if reason else {}
         status = result_of('status', asked_status, errors)
@@ -156,6 +156,7 @@ def report(read_snapshots: Callable[[float], object], read_encryption: Callable[
         if status and members and not os.environ.get('AT_ONCE'):
             peers = [member['peer'] for member in members if member['id'] != status['memberId']]
         clocks = list(zip(peers, pool.map(clock_of, peers)))
+    faults, elections = asked_managers.result()
     names_itself = bool(status and status['leader'] == status['memberId'])
     listed = [one['peer'] for one in members or [] if status and one['id'] == status['memberId']]
     node.answer(
@@ -181,7 +182,8 @@ def report(read_snapshots: Callable[[float], object], read_encryption: Callable[
                 'commit': latency(metrics, 'etcd_disk_backend_commit_duration_seconds'),
                 'peers': latency(metrics, 'etcd_network_peer_round_trip_time_seconds'),
             },
-            'managers': asked_managers.result(),
+            'managers': faults,
+            'elections': elections,
             'api': asked_api.result(),
             'clocks': [{'of': peer, 'aheadMs': ahead} for peer, ahead in clocks if isinstance(ahead, int)],
             'end': True,

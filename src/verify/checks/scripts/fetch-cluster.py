@@ -1,7 +1,8 @@
-"""Reads nodes, leases (twice) and Cilium's rollout, and asks Hubble's relay for flows. check-cluster.py follows."""
+"""Reads nodes, leases (twice) and Cilium's rollout, and asks Hubble's relay for flows. check-cluster.py calls `read_cluster`."""
 
 from __future__ import annotations
 
+import re
 import subprocess
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -54,24 +55,50 @@ def system_leases(listed: kube.Object) -> dict[str, kube.Object]:
     return {one['metadata']['name']: one for one in leases if one['metadata']['namespace'] == 'kube-system'}
 
 
-def may_yet_renew(name: str, waited: float) -> bool:
+def may_yet_renew(first: kube.Object, again: kube.Object, waited: float) -> bool:
     """Leaders give up after two thirds of the lease duration (10 of 15 s), and may need several attempts."""
-    then, now = (leases.get(name, {}).get('spec', {}) for leases in (first, again))
-    seconds: float = then.get('leaseDurationSeconds', 0) * 2 / 3
-    return then.get('renewTime') == now.get('renewTime') and waited < seconds
+    then, now = first.get('spec', {}), again.get('spec', {})
+    duration: int = then.get('leaseDurationSeconds', 0)
+    is_watched = duration <= int(node.setting('LONGEST_LEASE'))
+    return is_watched and then.get('renewTime') == now.get('renewTime') and waited < duration * 2 / 3
 
 
-first_at = second_at = round(time.time() * 1000)
-fetched = {name: fetch(path) for name, path in PATHS.items()}
-first = again = system_leases(fetched['leases'])
-relay: dict[str, str] = {}
-if not node.setting('AT_ONCE'):
+def find_disabled(nodes: list[kube.Object]) -> dict[str, list[str]]:
+    """The nodes whose arguments turn a component off, by its lease. Another cloud provider replaces RKE2's."""
+    patterns = {
+        'kube-scheduler': '"--disable-scheduler"(?!,"false")',
+        'kube-controller-manager': '"--disable-controller-manager"(?!,"false")',
+        'rke2-cloud-controller-manager': '"--disable-cloud-controller"(?!,"false")|"--cloud-provider-name"',
+    }
+    arguments = {
+        one['metadata']['name']: one['metadata'].get('annotations', {}).get('rke2.io/node-args', '')
+        for one in nodes
+    }
+    return {
+        lease: [
+            name
+            for name, text in arguments.items()
+            if text.startswith('["server"') and re.search(pattern, text)
+        ]
+        for lease, pattern in patterns.items()
+    }
+
+
+def read_cluster() -> tuple[kube.Object, int, kube.Object, int, dict[str, str]]:
+    """The objects of PATHS and their time, the leases again and their time, and the relay's answers. Times are in ms."""
+    first_at = second_at = round(time.time() * 1000)
+    fetched = {name: fetch(path) for name, path in PATHS.items()}
+    first = again = system_leases(fetched['leases'])
+    if node.setting('AT_ONCE'):
+        return fetched, first_at, again, second_at, {}
     # Nodes may not resolve the names of Services.
     addresses = [pod['status'].get('podIP') for pod in fetched['relays'].get('items', [])]
     asked = ThreadPoolExecutor(1).map(ask_relay, list(filter(None, addresses))[:1])
-    started = time.monotonic()
-    while any(may_yet_renew(name, time.monotonic() - started) for name in node.setting('LEASES').split()):
+    started, names = time.monotonic(), node.setting('LEASES').split()
+    while any(
+        may_yet_renew(first.get(one, {}), again.get(one, {}), time.monotonic() - started) for one in names
+    ):
         time.sleep(0.4)
         second_at = round(time.time() * 1000)
         again = system_leases(fetch(f'/apis/coordination.k8s.io/v1/{SYSTEM}/leases'))
-    relay = next(asked, {})
+    return fetched, first_at, again, second_at, next(asked, {})

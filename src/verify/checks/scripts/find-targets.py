@@ -54,7 +54,8 @@ def describe_policy(kind: str, policy: kube.Object) -> kube.Object:
         'name': f'{kind} ' + '/'.join(filter(None, [metadata.get('namespace'), metadata['name']])),
         # An empty rule allows nothing in Cilium's kinds, and everything in a NetworkPolicy.
         'allows': any(allowed) if kind.startswith('Cilium') else bool(allowed),
-        'denies': any(rule.get('ingressDeny') or rule.get('egressDeny') for rule in rules),
+        'denies': any(rule.get('ingressDeny') or rule.get('egressDeny') for rule in rules)
+        or any(one.get('action') == 'Deny' for one in allowed),
         'isForSystem': metadata.get('namespace') == 'kube-system',
     }
 

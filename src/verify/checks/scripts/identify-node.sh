@@ -14,4 +14,10 @@ subject=$(openssl x509 -noout -subject -in "$RKE2_DATA/agent/client-kubelet.crt"
 name='' version=''
 if [[ $subject =~ system:node:([a-z0-9.-]+) ]]; then name=${BASH_REMATCH[1]}; fi
 if [[ $(rke2 --version) =~ (v[0-9][0-9a-z.+-]*) ]]; then version=${BASH_REMATCH[1]}; fi
-answer "{\"role\":\"$role\",\"name\":\"$name\",\"version\":\"$version\"}"
+# Later files win. Rancher writes them as JSON.
+lacks=
+for part in etcd apiserver; do
+  setting=$(grep -hsoE "^[^#]*disable-$part\"?: *\"?(true|false)" /etc/rancher/rke2/config.yaml /etc/rancher/rke2/config.yaml.d/*.y*ml) || true
+  if [[ $role == server && $setting == *true ]]; then lacks=",\"lacks\":\"$part\""; fi
+done
+answer "{\"role\":\"$role\",\"name\":\"$name\",\"version\":\"$version\"$lacks}"

@@ -54,9 +54,14 @@ def largest_packet(target: probes.Target, mtu: int) -> int:
         return max((size for size, why in zip(sizes, faults) if not why), default=0)
 
 
-def some_pass(probe: Callable[[], object]) -> bool:
-    with ThreadPoolExecutor(4) as pool:
-        return not all(pool.map(lambda _: from_pod(probe, once=True), range(4)))
+def some_pass(probe: Callable[[], object], tries: int = 4) -> bool:
+    with ThreadPoolExecutor(tries) as pool:
+        return not all(pool.map(lambda _: from_pod(probe, once=True), range(tries)))
+
+
+def is_total(why: str, probe: Callable[[], object]) -> bool:
+    """Whether no endpoint of a Service answers. One that works among three is missed once in 17,000 times."""
+    return bool(why) and not some_pass(probe, 24)
 
 
 def try_peer(peer: Any, protocol: str) -> None:
@@ -74,7 +79,9 @@ def try_peer(peer: Any, protocol: str) -> None:
 
 
 def try_service(path: str, to: str, target: probes.Target, protocol: str) -> None:
-    note(path, to, target, protocol, from_pod(lambda: probes.repeat(lambda: ECHOES[protocol](target))))
+    echo = partial(ECHOES[protocol], target)
+    why = from_pod(partial(probes.repeat, echo))
+    note(path, to, target, protocol, why, isTotal=is_total(why, echo))
 
 
 def ask_api(root: Path, target: probes.Target) -> None:
@@ -99,7 +106,8 @@ def try_api(root: Path, path: str, to: str, target: probes.Target) -> None:
         why = why or from_pod(partial(probes.repeat, connect))
     is_open = bool(why) and not from_pod(connect, once=True)
     is_pod_only = bool(why) and not probes.fault_of(lambda: ask_api(root, target), once=True)
-    note(path, to, target, 'TCP', why, isOpen=is_open, worksFromNode=is_pod_only)
+    total = path == 'api-service' and is_total(why, partial(ask_api, root, target))
+    note(path, to, target, 'TCP', why, isOpen=is_open, worksFromNode=is_pod_only, isTotal=total)
 
 
 def try_dns(root: Path, path: str, endpoint: Any, protocol: str) -> None:
@@ -115,7 +123,11 @@ def try_dns(root: Path, path: str, endpoint: Any, protocol: str) -> None:
             raise OSError('it knows old Services but not a new one, as when it has lost the API') from error
 
     why = from_pod(partial(probes.repeat, resolve) if path == 'dns' and protocol == 'UDP' else resolve)
-    note(path, endpoint['node'], server, protocol, why, name=endpoint['pod'])
+    # One query, because each query of a lookup may go to another pod.
+    total = path == 'dns' and is_total(
+        why, partial(dns.query, server, 'kubernetes.default.' + ''.join(search[1:2]), protocol)
+    )
+    note(path, endpoint['node'], server, protocol, why, name=endpoint['pod'], isTotal=total)
 
 
 def try_outside(

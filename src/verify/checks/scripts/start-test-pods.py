@@ -10,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from typing import Tuple
 
-from lib import kube, names, namespaces, node, pages, web
+from lib import admission, kube, names, namespaces, node, pages, web
 
 NAME = node.setting('NAMESPACE')
 HOME = f'{namespaces.ALL}/{NAME}'
@@ -39,14 +39,14 @@ def pause_image() -> str:
 
 
 def create(path: str, body: kube.Object) -> State | None:
-    """None if the object exists afterwards. Admission refuses with a status below 500, and fails with one above."""
+    """None if the object exists afterwards."""
     response = web.send_api('POST', path, body)
     if response.status in (201, 409):
         return None
     if not response.status:
         node.fail(f'creating a {body["kind"]}: {response.error}')
     message = re.sub(r'^\w+ "[^"]+" is forbidden: ', '', response.json().get('message', response.body))
-    is_refused = response.status in (400, 403, 404, 422, 501)
+    is_refused = response.status in (400, 403, 404, 422, 501) or admission.is_denial(response)
     return 'refused' if is_refused else 'not-created', ' '.join(message.split())[:350]
 
 
@@ -141,6 +141,8 @@ def start_all() -> tuple[dict[str, State], kube.Object]:
     nodes = pages.items('/api/v1/nodes', 8)
     ready = {one['metadata']['name'] for one in nodes if kube.is_ready(one)}
     usable = {pod_name(name): name for name in NODES if name in ready}
+    if node.setting('ON_ONE_NODE'):
+        usable = dict(list(usable.items())[-1:])
     fault = create(namespaces.ALL, OBJECTS['namespace']) or create(
         f'{HOME}/serviceaccounts', OBJECTS['account']
     )
@@ -153,8 +155,10 @@ def start_all() -> tuple[dict[str, State], kube.Object]:
         for at, (pod, name) in enumerate(usable.items())
     }
     states: dict[str, State] = {}
+    policies = f'/apis/cilium.io/v2/namespaces/{NAME}/ciliumnetworkpolicies'
+    denies_port = 'denial' in OBJECTS and not create(policies, OBJECTS['denial'])
     if 'isolation' in OBJECTS and usable:
-        fault = create(f'/apis/cilium.io/v2/namespaces/{NAME}/ciliumnetworkpolicies', OBJECTS['isolation'])
+        fault = create(policies, OBJECTS['isolation'])
         if fault:
             states = dict.fromkeys(ISOLATED, fault)
         else:
@@ -162,7 +166,11 @@ def start_all() -> tuple[dict[str, State], kube.Object]:
     states.update(start_pods(wanted))
     backends = [name for pod, name in list(usable.items())[:BACKENDS] if states[pod][0] == 'running']
     beside = wanted[ISOLATED[0]][0] if ISOLATED[0] in wanted else ''
-    return states, {'service': {**service, 'backends': backends}, 'isolatedOn': beside}
+    return states, {
+        'service': {**service, 'backends': backends},
+        'isolatedOn': beside,
+        'deniesPort': denies_port,
+    }
 
 
 def delete_abandoned() -> None:

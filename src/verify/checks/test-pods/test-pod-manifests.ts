@@ -1,6 +1,6 @@
-import { ISOLATION_POLICY } from '../probes/policies-script.ts'
+import { ISOLATION_POLICY, PORT_POLICY } from '../probes/policies-script.ts'
 import { RESTRICTED } from '../probes/restricted.ts'
-import { LABELS } from '../test-runs/test-run-manifest.ts'
+import { allowAll, LABELS } from '../test-runs/test-run-manifest.ts'
 
 /** Where test pods answer, in TCP and UDP. It is unusual, so that Cilium's drops show which packets were ours. */
 export const TEST_PORT = 61080
@@ -10,13 +10,23 @@ export const POD_SECONDS = 3600
 
 const metadataOf = (name: string) => ({ name, labels: LABELS })
 
+export interface TestPodOptions {
+  /** Adds two isolated pods on one node. */
+  readonly testsPolicy: boolean
+  /** Adds a policy that the pod of every node must obey. */
+  readonly deniesPort?: boolean
+  /** Leaves out the pods of all other nodes. */
+  readonly onOneNode?: boolean
+}
+
 /** What start-test-pods.py creates. It adds each pod's name, node, image and labels. */
-export const testPodManifests = (namespace: string, { testsPolicy }: { testsPolicy: boolean }) => ({
+export const testPodManifests = (namespace: string, { testsPolicy, deniesPort }: TestPodOptions) => ({
   namespace: { apiVersion: 'v1', kind: 'Namespace', metadata: metadataOf(namespace) },
   account: { apiVersion: 'v1', kind: 'ServiceAccount', metadata: metadataOf('test') },
   service: SERVICE,
-  allowAll: ALLOW_ALL,
+  allowAll: allowAll({ matchLabels: { env: 'other' } }),
   pod: sleepingPod(namespace),
+  ...(deniesPort && { denial: { ...PORT_POLICY, metadata: metadataOf('denied-port') } }),
   ...(testsPolicy && {
     isolation: { ...ISOLATION_POLICY, metadata: metadataOf(ISOLATION_POLICY.metadata.name) },
   }),
@@ -29,19 +39,6 @@ const SERVICE = {
   spec: {
     selector: { backend: 'true' },
     ports: ['TCP', 'UDP'].map((protocol) => ({ name: protocol.toLowerCase(), protocol, port: TEST_PORT })),
-  },
-}
-
-/** Where everything is denied by default, each application brings such a policy. Deny rules still win. */
-const ALLOW_ALL = {
-  apiVersion: 'networking.k8s.io/v1',
-  kind: 'NetworkPolicy',
-  metadata: metadataOf('test'),
-  spec: {
-    podSelector: { matchLabels: { env: 'other' } },
-    policyTypes: ['Ingress', 'Egress'],
-    ingress: [{}],
-    egress: [{}],
   },
 }
 

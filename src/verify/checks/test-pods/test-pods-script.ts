@@ -3,7 +3,7 @@ import { defineScript, end, pythonProgram } from '../../../platform/nodes/define
 import { nameRanges, rangesOfNames } from '../../../runtime/name-ranges.ts'
 import deleteBody from '../scripts/delete-test-pods.py'
 import startBody from '../scripts/start-test-pods.py'
-import { testPodManifests } from './test-pod-manifests.ts'
+import { type TestPodOptions, testPodManifests } from './test-pod-manifests.ts'
 
 /**
  * Why a node has no running test pod:
@@ -22,6 +22,8 @@ const startedPods = z.object({
   /** The two further pods of the policies check, each with its address or the reason, and their node. */
   isolated: z.array(z.tuple([z.enum(['running', ...STATES]), z.string()])),
   isolatedOn: z.string().optional(),
+  /** Whether the policy that denies a port exists. */
+  deniesPort: z.boolean().optional(),
   service: z
     .object({
       /** Empty, or 0, if there is none. `why` has the API's reason. */
@@ -45,11 +47,7 @@ export const isHarmless = (state: string): boolean => state === 'full' || state 
 export const LIFETIME_SECONDS = 600
 
 /** Runs on a server, and again in each round. @param names of all nodes */
-export function startPodsScript(
-  namespace: string,
-  names: readonly string[],
-  options: { testsPolicy: boolean },
-) {
+export function startPodsScript(namespace: string, names: readonly string[], options: TestPodOptions) {
   const withinSeconds = 45 + Math.floor(names.length / 10)
   return defineScript({
     name: 'check-pods-start',
@@ -58,6 +56,7 @@ export function startPodsScript(
       NAMESPACE: namespace,
       NODES: JSON.stringify(rangesOfNames(names)),
       OBJECTS: JSON.stringify(testPodManifests(namespace, options)),
+      ON_ONE_NODE: options.onOneNode ? 'true' : '',
       WITHIN: String(withinSeconds),
       LIFETIME: String(LIFETIME_SECONDS),
     },

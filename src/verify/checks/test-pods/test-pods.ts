@@ -1,10 +1,11 @@
 import { randomBytes } from 'node:crypto'
 import { allNodes, type ClusterNode, type ClusterNodes } from '../../../decisions/state/nodes.ts'
-import type { Script } from '../../../platform/nodes/node-runner.ts'
+import { BATCH, type Script } from '../../../platform/nodes/node-runner.ts'
+import { batches } from '../../../runtime/batches.ts'
 import { firstLineOf } from '../../../runtime/errors.ts'
 import { formatNames, namesInRanges, rangesOfNames } from '../../../runtime/name-ranges.ts'
 import type { CheckContext } from '../probes/check-context.ts'
-import { queryAnyNode } from '../probes/query-nodes.ts'
+import { type NodeAnswer, queryAnyNode, queryNodes } from '../probes/query-nodes.ts'
 import { deletePodsScript, LIFETIME_SECONDS, type StartedPods, startPodsScript } from './test-pods-script.ts'
 
 export interface TestPod {
@@ -29,7 +30,7 @@ export interface TestNamespace {
 const CANCELLED_SECONDS = 20
 
 /** Creates nothing yet. */
-export function testNamespace(context: CheckContext, options = { testsPolicy: true }): TestNamespace {
+export function testNamespace(context: CheckContext, { testsPolicy } = { testsPolicy: true }): TestNamespace {
   const name = `rke2-action-test-${randomBytes(4).toString('hex')}`
   let servers: readonly ClusterNode[] = []
   let hasStarted = false
@@ -40,7 +41,12 @@ export function testNamespace(context: CheckContext, options = { testsPolicy: tr
       const usable = allNodes(nodes).filter(({ state }) => state === 'running')
       const stopped = allNodes(nodes).flatMap((node) => (node.state === 'running' ? [] : node.name))
       const names = namesInRanges(rangesOfNames(usable.map((node) => node.name)))
-      const { addresses, missing, ...started } = await ask(startPodsScript(name, names, options))
+      const onOneNode = context.startsPods === false
+      // The simulated Cilium has no rules for ports.
+      const deniesPort = testsPolicy && !onOneNode && !context.standIns?.().includes('Cilium')
+      const { addresses, missing, ...started } = await ask(
+        startPodsScript(name, names, { testsPolicy, deniesPort, onOneNode }),
+      )
       hasStarted = true
       const addressOf = new Map(names.map((node, at) => [node, addresses[at]]))
       const off = { state: 'away', why: 'the machine does not run', nodes: stopped } as const
@@ -64,6 +70,19 @@ export function testNamespace(context: CheckContext, options = { testsPolicy: tr
       )
     },
   }
+}
+
+/** Runs a script on the nodes of these pods. Each command has only the addresses of its own batch. */
+export async function queryPods<Answer>(
+  context: CheckContext,
+  pods: readonly TestPod[],
+  scriptFor: (addresses: string[]) => Script<Answer>,
+): Promise<NodeAnswer<Answer>[]> {
+  const results = batches(pods, BATCH).map((some) => {
+    const nodes = some.map(({ node }) => node)
+    return queryNodes(context, scriptFor(some.map(({ address }) => address)), nodes)
+  })
+  return (await Promise.all(results)).flat()
 }
 
 /** `no pod can start on pr-42-agent-1: Failed to create pod sandbox …` */

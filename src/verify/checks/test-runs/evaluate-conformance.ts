@@ -1,7 +1,9 @@
+import { compact } from '../../../runtime/compact.ts'
 import { shorten } from '../../../runtime/name-ranges.ts'
 import { fail, pass, type Verdict, warn } from '../verdict/check.ts'
 import type { ConformanceRun } from './conformance-modes.ts'
 import { describePulls, notPulled, PULL_REMEDY } from './pull-failure.ts'
+import { refusedTests } from './refused-tests.ts'
 import type { TestProgress } from './test-run-scripts.ts'
 
 const RAN = /^Ran (\d+) of \d+ Specs in ([\d.]+) seconds/
@@ -30,10 +32,11 @@ export function evaluateConformance(
     ...causes.map(({ line }) => line),
   ]
   const summary = readSummary(lines)
+  const cause = causes[0]?.line.replace(/^\[\w+\] /, '')
   if (!summary)
     return fail(
       'tests-not-run',
-      `could not run: pod ${phase}${because.replace(':', ',')}`,
+      compact([`could not run: pod ${phase}${because.replace(':', ',')}`, cause]).join(': '),
       remedyFor(reason),
       { evidence, undecided: true },
     )
@@ -44,9 +47,10 @@ export function evaluateConformance(
   ]
   const expected = summary.names.filter((name) => HOST_PORT_TEST.test(name)).length
   if (failedWithoutImage && failedWithoutImage + expected >= failed) return notPulled(unpulled, evidence)
+  if (progress.refused && progress.refused + expected >= failed) return refusedTests(progress)
   if (failed || phase !== 'Succeeded') {
     const areAllListed = summary.names.length === failed && passed + failed >= Math.max(leastTests, total)
-    return failedTests({ ...summary, cause: causes[0]?.line.replace(/^\[\w+\] /, '') }, areAllListed, {
+    return failedTests({ ...summary, cause }, areAllListed, {
       evidence,
       figures,
     })

@@ -74,3 +74,11 @@ export const privilegedNamespace = (name: string) => ({
   kind: 'Namespace',
   metadata: { name, labels: { ...LABELS, 'pod-security.kubernetes.io/enforce': 'privileged' } },
 })
+
+/** Where everything is denied by default, each application brings such a policy. Deny rules still win. */
+export const allowAll = (podSelector: object) => ({
+  apiVersion: 'networking.k8s.io/v1',
+  kind: 'NetworkPolicy',
+  metadata: { name: 'test', labels: LABELS },
+  spec: { podSelector, policyTypes: ['Ingress', 'Egress'], ingress: [{}], egress: [{}] },
+})

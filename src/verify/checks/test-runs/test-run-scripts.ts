@@ -1,8 +1,9 @@
 import * as z from 'zod'
 import { crashList } from '../../../decisions/failures/crash-loop.ts'
-import { defineScript, end, pythonFunction } from '../../../platform/nodes/define-script.ts'
+import { compressPython, defineScript, end, pythonFunction } from '../../../platform/nodes/define-script.ts'
 import { filePart } from '../../../platform/nodes/file-parts.ts'
 import type { Script } from '../../../platform/nodes/node-runner.ts'
+import allowTests from './scripts/allow-tests.py'
 import readFile from './scripts/check-tests-file.sh'
 import pollBody from './scripts/check-tests-poll.sh'
 import reportProgress from './scripts/check-tests-progress.py'
@@ -10,10 +11,10 @@ import functions from './scripts/check-tests-run.sh'
 import start from './scripts/check-tests-start.sh'
 import stop from './scripts/check-tests-stop.sh'
 import type { TestRun } from './test-run.ts'
-import { longestLife } from './test-run-manifest.ts'
+import { allowAll, longestLife } from './test-run-manifest.ts'
 
 const progress = z.object({
-  /** The pod's phase; Missing if there is no pod, Leftover while an earlier run is being deleted: then start again. */
+  /** The pod's phase; Missing if there is no pod, Leftover while an earlier run is being deleted: then start again. Refused if admission forbids the run. */
   phase: z.string(),
   /** Why the pod does not run: ImagePullBackOff, Unschedulable …; empty if it runs. */
   reason: z.string(),
@@ -32,6 +33,9 @@ const progress = z.object({
   unpulled: z.array(z.object({ image: z.string(), cause: z.string() })).default([]),
   /** How many of the failed tests lacked an image. */
   failedWithoutImage: z.number().default(0),
+  /** How many of them failed because the user's admission rules refused an object, and the first such messages. */
+  refused: z.number().default(0),
+  refusals: z.array(z.string()).default([]),
   /** The last failed attempt of a test that is still trying; else empty. */
   retry: z.string().default(''),
   /** Before the first test: the tests' own pods that are not ready, and why. */
@@ -45,9 +49,12 @@ const progress = z.object({
 })
 export type TestProgress = z.output<typeof progress>
 
+/** How the API server words the refusal of a webhook, a policy, a quota and Pod Security. For both grep -E and Python. */
+const REFUSAL = `(admission webhook [^ ]+ denied the request|ValidatingAdmissionPolicy '.+ denied request|(exceeded|failed) quota: |violates PodSecurity ).*`
+
 const TIMEOUT_SECONDS = 60
 
-const poll = `${pythonFunction('report_progress', reportProgress)}${pollBody}`
+const poll = () => `${pythonFunction('report_progress', compressPython(reportProgress))}${pollBody}`
 
 // kubectl reads a stream of JSON objects.
 const documentsOf = (objects: readonly object[]) => objects.map((object) => JSON.stringify(object)).join('\n')
@@ -63,7 +70,7 @@ const script = <Answer>(
   defineScript({
     name: `check-${suite.name}-${name}`,
     body: `${suite.readLog ? pythonFunction('read_log', suite.readLog) : ''}${body}`,
-    siblings: { 'check-tests-run': functions, 'check-tests-poll': poll },
+    siblings: { 'check-tests-run': functions, 'check-tests-poll': poll() },
     settings: {
       NAMESPACE: namespace,
       POD: suite.name,
@@ -80,6 +87,7 @@ const waiting = ({ suite, lasting }: TestRun, withinSeconds: number) => ({
   WITHIN: String(withinSeconds),
   KEEP: lasting ? 'true' : '',
   LABEL: suite.namespaceLabel ?? '',
+  REFUSAL,
   PATTERNS: JSON.stringify(suite.log),
 })
 
@@ -93,8 +101,9 @@ export const startScript = (
   script(
     run,
     'start',
-    start,
+    `${run.suite.namespaceLabel ? pythonFunction('allow_tests', compressPython(allowTests)) : ''}${start}`,
     {
+      POLICY: JSON.stringify(allowAll({})),
       ...waiting(run, withinSeconds),
       MANIFEST: documentsOf(manifest),
       IMAGE: run.lasting ? image : '',
@@ -106,7 +115,7 @@ export const startScript = (
 
 /** Waits for the end of the run. */
 export const pollScript = (run: TestRun, withinSeconds: number) =>
-  script(run, 'poll', poll, waiting(run, withinSeconds), progress, TIMEOUT_SECONDS + withinSeconds)
+  script(run, 'poll', poll(), waiting(run, withinSeconds), progress, TIMEOUT_SECONDS + withinSeconds)
 
 /** Reads a part of a file of a run, packed by gzip. Part 0 must be read first, and all parts on the same server. */
 export const fileScript = (run: TestRun, file: string, part: number) =>

@@ -10,6 +10,7 @@ import { withPath, writeTextFile } from '../../../runtime/write-fault.ts'
 import type { CheckContext } from '../probes/check-context.ts'
 import { queryAnyNode } from '../probes/query-nodes.ts'
 import { fail, type Verdict } from '../verdict/check.ts'
+import { refusedTests } from './refused-tests.ts'
 import { longestLife } from './test-run-manifest.ts'
 import { fileScript, pollScript, startScript, stopScript, type TestProgress } from './test-run-scripts.ts'
 import { describeProgress, watchRun } from './watch-run.ts'
@@ -88,6 +89,7 @@ export async function runTests(options: Options): Promise<Verdict> {
   let isKept = false
   try {
     last = await startRun(options)
+    if (last.phase === 'Refused') return refusedTests(last)
     if (last.continued) context.log.info(`an earlier run of the ${title} is still there, and continues`)
     isKept = run.lasting
     const { stopped, last: final } = await waitForEnd(options, last)

@@ -2,6 +2,7 @@ import { describeCrash, watchCrashes } from '../../../decisions/failures/crash-l
 import type { CheckContext } from '../probes/check-context.ts'
 import { fail, type Verdict } from '../verdict/check.ts'
 import { describePulls, longestFailing, notPulled, PULL_REMEDY } from './pull-failure.ts'
+import { refusedTests } from './refused-tests.ts'
 import type { TestRun } from './test-run.ts'
 import type { TestProgress } from './test-run-scripts.ts'
 
@@ -13,7 +14,10 @@ export function watchRun({ clock, log }: CheckContext, { suite, lasting }: TestR
   const findCertain = watchCrashes()
   const [failedTests, namedImages] = [new Set<string>(), new Set<string>()]
   let firstSeen = new Map<string, number>()
-  return ({ failedNames, unpulled, crashes, retry, done }: TestProgress): Verdict | undefined => {
+  return (progress: TestProgress): Verdict | undefined => {
+    const { failedNames, unpulled, crashes, retry, done, failed, refused } = progress
+    // The other tests would wait minutes for pods that are refused too.
+    if (!lasting && refused && refused === failed) return refusedTests(progress)
     for (const name of failedNames.filter((one) => !failedTests.has(one))) {
       failedTests.add(name)
       log.info(`${suite.name}: failed: ${name}`)

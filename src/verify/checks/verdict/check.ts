@@ -3,6 +3,7 @@ import type { Finding } from '../../report/report.ts'
 import type { Traffic } from '../../report/traffic.ts'
 import type { Facts } from '../probes/facts.ts'
 import { missingAnswers, type NodeAnswer } from '../probes/query-nodes.ts'
+import type { KnownFailure } from './known-failures.ts'
 
 /**
  * A check of a cluster. It reads what it needs from `facts`, which fetches each thing once
@@ -25,6 +26,16 @@ export interface Check {
   readonly onRequest?: true
   /** The profile `full` includes the check too, for clusters with `profile: cis`. */
   readonly ifHardened?: true
+  /** The check is skipped in a cluster with another network plugin. */
+  readonly needsCilium?: true
+  /** What it checks works without the pod network, so a fault of pods never explains its failure. */
+  readonly onHosts?: true
+  /** The check also runs in an isolated restore, which has only a control plane. */
+  readonly worksIsolated?: true
+  /** A wrong setting or a stuck node can fail it, and that makes no restart unsafe for etcd. So `upgrade` may try a repair. */
+  readonly repairable?: true
+  /** Replaces `run` in a check that applies `known-failures` itself, before it has a verdict. */
+  runKnowing?(facts: Facts, known: readonly KnownFailure[]): Promise<Verdict>
 }
 
 /** A measured number, for reports. */
@@ -32,10 +43,7 @@ export type Figure = Readonly<Finding['figures'][number]>
 
 interface Details
   extends Partial<
-    Pick<
-      Finding,
-      'unreached' | 'requests' | 'events' | 'application' | 'parts' | 'notTested' | 'paths' | 'untested'
-    >
+    Pick<Finding, 'unreached' | 'requests' | 'events' | 'application' | 'parts' | 'paths' | 'untested'>
   > {
   /** What was found, in one sentence. */
   readonly detail: string
@@ -44,6 +52,8 @@ interface Details
   /** The facts behind it, one per line. */
   readonly evidence?: readonly string[]
   readonly figures?: readonly Figure[]
+  /** Workloads on one node that a drill's application was not seen to use. The report calls them `notTested`. */
+  readonly bystanders?: Finding['notTested']
   /** Every request that a drill has sent. */
   readonly traffic?: Traffic
   /** Other warnings for the log, such as outdated settings of the check. */
@@ -101,7 +111,7 @@ interface WarnOptions extends Origin, ListedFailures {
   readonly reducesAvailability?: true
 }
 
-interface Problem extends Details {
+interface WithRemedy extends Details {
   /** Names the kind of problem in kebab-case, such as `quorum-lost`. It outlasts changes of wording, and is not part of the report. */
   readonly code: Lowercase<string>
   readonly remedy: string
@@ -111,8 +121,11 @@ interface Problem extends Details {
 export type Verdict =
   | (Details & { readonly status: 'pass' })
   | (Details & Pick<Finding, 'skipReason'> & { readonly status: 'skip'; readonly wayOut?: string })
-  | (Problem & FailOptions & { readonly status: 'fail' })
-  | (Problem & WarnOptions & { readonly status: 'warn' })
+  | Problem
+
+export type Problem =
+  | (WithRemedy & FailOptions & { readonly status: 'fail' })
+  | (WithRemedy & WarnOptions & { readonly status: 'warn' })
 
 type More = Omit<Details, 'detail'>
 
@@ -121,6 +134,9 @@ export const pass = (detail: string, more: More = {}): Verdict => ({ status: 'pa
 type Skipped = Extract<Verdict, { status: 'skip' }>
 
 export const skip = (reason: string): Skipped => ({ status: 'skip', detail: reason })
+
+/** The cluster does without what the check tests. That is a caveat, even if the user has named the check. */
+export const notApplicable = (reason: string): Skipped => ({ ...skip(reason), untested: [reason] })
 
 /** Something that is no fault prevents the test. If the user has named the check, it fails, with `wayOut` as the remedy. */
 export const notRun = (reason: string, wayOut: string): Skipped => ({
@@ -135,7 +151,7 @@ export function fail(
   detail: string,
   remedy: string,
   more?: More & FailOptions,
-): Verdict {
+): Problem {
   return { status: 'fail', code, detail, remedy, ...more }
 }
 
@@ -144,7 +160,7 @@ export function warn(
   detail: string,
   remedy: string,
   more?: More & WarnOptions,
-): Verdict {
+): Problem {
   return { status: 'warn', code, detail, remedy, ...more }
 }
 

@@ -42,16 +42,13 @@ export function followCauses(results: readonly CheckResult[]): Explained[] {
   })
 }
 
-/** What these check works without the pod network. */
-const ON_HOSTS = ['etcd', 'api', 'leases', 'nodes', 'certificates', 'clock', 'disk', 'snapshots', 'secrets']
-
 /** The fewest deeper failures that together explain every part of a finding, the deepest first; none if they don't. */
 function explainedBy({ check, verdict }: CheckResult, causes: readonly CheckResult[]): CheckResult[] {
   let left = originOf(verdict)?.on ?? []
   const used: CheckResult[] = []
   const deeper = causes
     .filter((cause) => depthOf(cause.verdict) < depthOf(verdict))
-    .filter((cause) => originOf(cause.verdict)?.cause !== 'pod' || !ON_HOSTS.includes(check.name))
+    .filter((cause) => originOf(cause.verdict)?.cause !== 'pod' || !check.onHosts)
     .toSorted((one, other) => depthOf(one.verdict) - depthOf(other.verdict))
   for (const cause of deeper) {
     const broken = new Set(brokenBy(cause))

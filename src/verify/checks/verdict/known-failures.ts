@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { dayFault, isOver } from '../../../decisions/values/last-day.ts'
 import { checked } from '../../../decisions/values/values.ts'
 import { yamlValue } from '../../../decisions/values/yaml-object.ts'
+import { firstLines } from '../../../runtime/name-ranges.ts'
 import { textOrFile } from '../../../runtime/read-text-file.ts'
 import { type Check, pass, type Verdict, warn } from './check.ts'
 
@@ -54,7 +55,9 @@ export function withKnownFailures(check: Check, all: readonly KnownFailure[]): C
   return known.length
     ? {
         ...check,
-        run: async (facts) => applyKnownFailures(await check.run(facts), known, facts.context.clock.now()),
+        run: async (facts) =>
+          check.runKnowing?.(facts, known) ??
+          applyKnownFailures(await check.run(facts), known, facts.context.clock.now()),
       }
     : check
 }
@@ -63,30 +66,38 @@ export function applyKnownFailures(verdict: Verdict, known: readonly KnownFailur
   // Without a complete list, some of the failures may be new.
   const failures = verdict.status === 'pass' ? [] : 'failures' in verdict ? verdict.failures : undefined
   if (!failures) return verdict
-  const matching = known.map((one) => ({ one, matched: failures.filter(matcherOf(one.pattern)) }))
-  const valid = matching.filter(({ one, matched }) => matched.length && !isOver(one.until, now))
-  const notes = matching.flatMap(({ one, matched }) => noteOn(one, matched.length > 0, now) ?? [])
-  const explained = new Set(valid.flatMap(({ matched }) => matched))
-  const others = failures.filter((failure) => !explained.has(failure))
-  const evidence = [
-    ...(valid.length ? others.map((failure) => `not known: ${failure}`) : []),
-    ...valid.map(({ one }) => `known until ${one.until}: ${one.pattern} (${one.reason})`),
-    ...(verdict.evidence ?? []),
-  ]
+  const { others, notes, ...matched } = matchKnown(failures, known, now)
+  const evidence = [...matched.evidence, ...(verdict.evidence ?? [])]
   const more = { ...verdict, evidence, notes }
-  if (!('remedy' in verdict) || others.length) return more
-  const detail = `known failures only: ${verdict.detail}`
+  if (!('remedy' in verdict) || others.size) return more
+  const detail = `${ONLY_KNOWN}: ${verdict.detail}`
   const kept = {
     evidence,
     notes,
     ...(verdict.figures && { figures: verdict.figures }),
-    ...(verdict.unreached && { unreached: verdict.unreached }),
-    ...(verdict.paths && { paths: verdict.paths }),
     ...(verdict.untested && { untested: verdict.untested }),
   }
   return verdict.status === 'warn'
     ? pass(detail, kept)
     : warn('known-failures', detail, verdict.remedy, { ...kept, reducesAvailability: true })
+}
+
+export const ONLY_KNOWN = 'known failures only'
+
+/** @param now in ms since the epoch. @returns the failures that no valid entry matches, and what to say about the entries */
+export function matchKnown(failures: readonly string[], known: readonly KnownFailure[], now: number) {
+  const matching = known.map((one) => ({ one, matched: failures.filter(matcherOf(one.pattern)) }))
+  const valid = matching.filter(({ one, matched }) => matched.length && !isOver(one.until, now))
+  const explained = new Set(valid.flatMap(({ matched }) => matched))
+  const others = new Set(failures.filter((failure) => !explained.has(failure)))
+  return {
+    others,
+    notes: matching.flatMap(({ one, matched }) => noteOn(one, matched.length > 0, now) ?? []),
+    evidence: [
+      ...(valid.length ? firstLines([...others].map((failure) => `not known: ${failure}`)) : []),
+      ...valid.map(({ one }) => `known until ${one.until}: ${one.pattern} (${one.reason})`),
+    ],
+  }
 }
 
 function noteOn({ pattern, until }: KnownFailure, fails: boolean, now: number): string | undefined {

@@ -5,12 +5,12 @@ import type { CheckContext } from '../probes/check-context.ts'
 import { type Facts, gatherFacts } from '../probes/facts.ts'
 import { NoAnswerError } from '../probes/query-nodes.ts'
 import { testNamespace } from '../test-pods/test-pods.ts'
-import { type Check, fail, type Verdict } from './check.ts'
+import { type Check, fail, type Problem, type Verdict } from './check.ts'
 import { followCauses } from './follow-causes.ts'
 
 /** A check, and its result. */
 export interface CheckResult {
-  readonly check: Pick<Check, 'name' | 'claim'>
+  readonly check: Pick<Check, 'name' | 'claim' | 'onHosts'>
   readonly verdict: Verdict
   /** When the check began, in ms since the epoch. */
   readonly startedAt: number
@@ -102,7 +102,7 @@ export async function runCheck(check: Check, facts: Facts): Promise<CheckResult>
 }
 
 /** The verdict of a check that has thrown. @throws the reason, if the run was cancelled */
-export function couldNotRun(error: unknown, { signal }: CheckContext): Verdict {
+export function couldNotRun(error: unknown, { signal }: CheckContext): Problem {
   signal.throwIfAborted()
   const on = error instanceof NoAnswerError ? { on: error.nodes } : {}
   return fail('could-not-run', `could not run: ${firstLineOf(error)}`, hintOf(error) || NO_RESULT, {

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { dayFault, isOver } from '../../../decisions/values/last-day.ts'
-import { type Check, fail, notRun, skip } from './check.ts'
+import { type Check, fail, notApplicable, notRun, skip } from './check.ts'
 
 export const PROFILES = ['quick', 'local', 'standard', 'full'] as const
 
@@ -84,8 +84,6 @@ const withNote = (check: Check, expired: SkippedCheck | undefined): Check =>
       }
     : check
 
-const CILIUM_CHECKS = ['cilium', 'encryption', 'hubble', 'policies', 'connectivity-test']
-
 export const WITHOUT_CILIUM = notRun(
   'this cluster uses a network plugin other than Cilium',
   'Leave this check out. With checks: pods, connectivity, the paths of pods are tested with any plugin.',
@@ -93,12 +91,13 @@ export const WITHOUT_CILIUM = notRun(
 
 /** Skips a check if the cluster was created by another tool and has no Cilium: RKE2's default is Canal. */
 export const ifApplicable = (check: Check): Check =>
-  CILIUM_CHECKS.includes(check.name)
+  check.needsCilium
     ? {
         ...check,
         run: async (facts) => {
           const { cilium } = await facts.cluster()
-          return cilium.daemonset ? await check.run(facts) : WITHOUT_CILIUM
+          if (cilium.daemonset) return await check.run(facts)
+          return check.onRequest ? WITHOUT_CILIUM : notApplicable(WITHOUT_CILIUM.detail)
         },
       }
     : check

@@ -28,3 +28,17 @@ END`
     { address: '10.0.0.10', name: 'ten', role: 'agent' },
   ])
 })
+
+test.each([
+  ['{ "disable-apiserver": true, "disable-etcd": false }', 'apiserver'],
+  ['disable-etcd: true', 'etcd'],
+  ['# disable-etcd: true', undefined],
+])('identify-node on a server with %s', async (config, lacks) => {
+  const script = identifyNode()
+  const body = `echo '${config}' >/etc/rancher/rke2/config.yaml\n${script.body}`
+  const { answer } = await runScript(
+    { ...script, body },
+    { ...programs, systemctl: '[[ $2 == rke2-server ]] && echo active' },
+  )
+  expect(answer.lacks).toBe(lacks)
+})

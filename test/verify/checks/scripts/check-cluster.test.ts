@@ -359,3 +359,12 @@ test('long tests learn at once where pods can run, without a second reading of t
 test('an API that does not answer is an error with its message', async () => {
   await expect(run(`echo 503 '{"message":"etcdserver: no leader"}'`)).rejects.toThrow(/nodes: .*no leader/)
 })
+
+test.each([
+  ['--disable-cloud-controller', 'true', 1],
+  ['--disable-cloud-controller', 'false', 0],
+  ['--cloud-provider-name', 'external', 1],
+])('%s %s turns RKE2’s cloud controller off on %i servers', async (name, value, count) => {
+  const { leases } = (await ask(startedWith(name, value))).answer
+  expect(leases.disabled['rke2-cloud-controller-manager']).toHaveLength(count)
+})

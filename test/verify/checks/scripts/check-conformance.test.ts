@@ -444,3 +444,46 @@ FAIL! -- 4 Passed | 1 Failed`
 test('a test that ignores an interruption does not use up the time for the cleanup', () => {
   expect(JSON.stringify(MANIFEST)).toContain('--grace-period=3s')
 })
+
+test.each([
+  ['team.example', 'skip'],
+  ['deny-unwanted-configmap-data.k8s.io', 'fail'],
+])('a test that the webhook %s has refused', async (webhook, status) => {
+  const log = `Will run 5 of 9 specs
+• [FAILED] [1 seconds]
+  [FAILED] Error creating Pod: admission webhook "${webhook}" denied the request: no owner
+Ran 5 of 9 Specs in 3.0 seconds
+FAIL! -- 4 Passed | 1 Failed`
+  expect(evaluateConformance(await poll(machine(ended('Failed', 1), { log })), SMOKE).status).toBe(status)
+})
+
+test('a rule that refuses the tests’ own pod is quoted', async () => {
+  const rule = 'admission webhook "team" denied the request: no owner'
+  const programs = podApi(SMOKE, undefined, { created: `echo 'Error from server: ${rule}'; exit 1` })
+  expect((await runScript(startScript(SMOKE, MANIFEST, IMAGE, 0), programs)).answer).toMatchObject({
+    phase: 'Refused',
+    refusals: [rule],
+  })
+})
+
+test('only the namespaces of this run get a policy that allows their traffic', () => {
+  const created = (name, year) =>
+    JSON.stringify({ metadata: { name, uid: name, creationTimestamp: `${year}` } })
+  const server = createServer({
+    ...podApi(SMOKE, ended('Succeeded', 0)),
+    serve: `case $1 in
+      */networkpolicies) echo "$1" >>"$FAKE/calls"; echo 201 {} ;;
+      */pods/conformance) if grep -qs networkpolicies "$FAKE/calls"; then touch "$FAKE/over"; echo 404 {}; else echo 200 '${created('run', 2021)}'; fi ;;
+      *e2e-framework*) echo 200 '{"items":[${created('older', 2020)},${created('newer', 2022)}]}' ;;
+      *) echo 200 {} ;;
+    esac`,
+  })
+  const script = startScript(SMOKE, MANIFEST, IMAGE, 0)
+  server.run({ ...script, body: `${script.body}\nuntil [ -e "$FAKE/over" ]; do /bin/sleep 0.05; done` })
+  expect(
+    server
+      .calls()
+      .match(/[\w-]+(?=.networkpolicies)/g)
+      .toSorted(),
+  ).toEqual(['newer', SMOKE.namespace])
+})

@@ -87,10 +87,13 @@ test('one protocol, the pod’s own name server and its token fail, but an air g
     'service 10.43.7.7 UDP',
   ])
   expect(failed[0]).toMatchObject({ why: expect.stringContaining('rejects the token'), isOpen: true })
+  expect(failed.at(-1).isTotal).toBe(true)
   expect(tried).not.toContain('outside')
 })
 
 test('one bad backend of the API’s Service fails, although each API server answers', () => {
   const rule = 'ip daddr 10.43.0.1 tcp dport 443 numgen inc mod 3 == 2 dnat to 10.9.0.1:9'
-  expect(probe(`nft insert rule ip test services '${rule}'`).lines).toEqual(['api-service 10.43.0.1 TCP'])
+  expect(probe(`nft insert rule ip test services '${rule}'`).failed).toMatchObject([
+    { path: 'api-service', isTotal: false },
+  ])
 })

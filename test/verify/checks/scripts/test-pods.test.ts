@@ -3,6 +3,7 @@ import {
   dropsScript,
   fromApiScript,
   targetsScript,
+  watchDropsScript,
 } from '../../../../src/verify/checks/connections/path-scripts.ts'
 import { startPodsScript } from '../../../../src/verify/checks/test-pods/test-pods-script.ts'
 import { createMachine } from '../../../platform/nodes/scripts/machine.ts'
@@ -19,12 +20,12 @@ const pod = (nodeName, status) => ({
 const running = pod('n1', { phase: 'Running', podIP: '10.42.0.7', hostIP: '10.9.0.1' })
 
 /** Afterwards the time runs out, and the process that the script has left behind deletes the namespace. */
-function start(routes) {
+function start(routes, options = { testsPolicy: false }) {
   const machine = withApi({
     "*'/nodes '": listOf(...NAMES.slice(0, 5).map((name) => ({ metadata: { name }, status: ready }))),
     ...routes,
   })
-  const script = startPodsScript(NAMESPACE, NAMES, { testsPolicy: false })
+  const script = startPodsScript(NAMESPACE, NAMES, options)
   const body = `${script.body}\necho 1 >"$OWN_DATA/$NAMESPACE/until"\nwhile [ -e "$OWN_DATA/$NAMESPACE" ]; do /bin/sleep 0.05; done`
   const { answer, stdout } = machine.run({ ...script, body })
   return { ...script.answer.parse(answer ?? stdout), calls: machine.calls() }
@@ -72,55 +73,26 @@ test('of other namespaces, only those of long lost runs are deleted', () => {
   expect(calls).not.toMatch(/0000000c|conformance/)
 })
 
-test('an API server fails for a kubelet and for a required webhook, but not for an optional one', () => {
-  const webhook = (name, more = {}) => ({
-    metadata: { name },
-    webhooks: [{ rules: [{}], clientConfig: { service: { namespace: 'shop', name } }, ...more }],
-  })
+test('a webhook’s denial is a refusal, whatever its status', () => {
+  const { missing } = start({ '*on-n*': [500, { message: 'admission webhook "team" denied the request' }] })
+  expect(missing[0].state).toBe('refused')
+})
+
+test('without the pods check, policies starts only its three pods', () => {
+  const { calls } = start({}, { testsPolicy: true, onOneNode: true })
+  expect(calls.match(/"nodeName": "\w+"/g)).toEqual(new Array(3).fill('"nodeName": "n5"'))
+})
+
+test('an API server fails for a kubelet', () => {
   const machine = withApi({
     '*env%3Dother*': listOf(running),
     '*/log?*': [500, { message: 'Get "https://10.9.0.1:10250/x": 502 Bad Gateway' }],
     '*/proxy/*': [200, {}],
-    '*/validatingwebhook*': listOf(
-      webhook('gone'),
-      webhook('closed', { clientConfig: { url: 'https://127.0.0.1:9/' } }),
-      webhook('open', { clientConfig: { url: 'https://127.0.0.1:6443/' } }),
-      webhook('crashing'),
-      webhook('ignored', { failurePolicy: 'Ignore' }),
-      webhook('opt-in', { namespaceSelector: { matchLabels: { a: 'b' } } }),
-    ),
-    '*/services/crashing*': [
-      200,
-      { metadata: { namespace: 'shop', name: 'crashing' }, spec: { selector: { a: 'b' } } },
-    ],
-    '*/shop/pods*': listOf({ metadata: { creationTimestamp: '2020-01-01T00:00:00Z' } }),
   })
   expect(machine.run(fromApiScript(NAMESPACE, ['n1'])).answer).toMatchObject({
-    tried: ['extension', 'from-api', 'kubelet'],
-    failed: [
-      { name: 'ValidatingWebhookConfiguration closed', why: 'connection refused' },
-      { name: 'ValidatingWebhookConfiguration gone', why: 'its Service shop/gone does not exist' },
-      { path: 'kubelet', to: 'n1', why: '502 Bad Gateway' },
-    ],
-    down: ['ValidatingWebhookConfiguration crashing: its Service shop/crashing has no ready pod'],
+    tried: ['from-api', 'kubelet'],
+    failed: [{ path: 'kubelet', to: 'n1', why: '502 Bad Gateway' }],
   })
-})
-
-test.each([
-  ['passes without objects, as in RKE2’s snapshot chart', listOf(), []],
-  ['fails if they can’t be listed', [500, { message: 'no converter' }], [{ why: 'no converter' }]],
-])('a CRD whose conversion webhook is missing %s', (_name, listed, failed) => {
-  const clientConfig = { service: { namespace: 'default', name: 'gone' } }
-  const spec = {
-    ...{ group: 'shop', names: { plural: 'a' }, versions: [{ name: 'v2', served: true, storage: false }] },
-    conversion: { strategy: 'Webhook', webhook: { clientConfig } },
-  }
-  const machine = withApi({
-    '*/customresourcedefinitions/a*': [200, { spec }],
-    '*/customresourcedefinitions*': listOf({ metadata: { name: 'a', managedFields: [{ 'f:webhook': {} }] } }),
-    '*/apis/shop/v2/a*': listed,
-  })
-  expect(machine.run(fromApiScript(NAMESPACE, [])).answer).toMatchObject({ failed, down: [] })
 })
 
 test('only what a policy drops of our own probes counts', () => {
@@ -134,8 +106,9 @@ test('only what a policy drops of our own probes counts', () => {
       line('Stale or unroutable IP', '10.42.0.7:61234 -> 10.42.3.53:53 udp'),
     ].join('\n'),
   })
-  expect(machine.run(dropsScript([])).answer).toMatchObject({
-    drops: [{ address: '10.42.1.53', port: 53, protocol: 'UDP', isByDenyRule: true, isForwarded: false }],
+  expect(machine.run(watchDropsScript(NAMESPACE, [])).answer).toEqual({ end: true })
+  expect(machine.run(dropsScript(NAMESPACE)).answer).toMatchObject({
+    drops: [{ address: '10.42.1.53', port: 53, protocol: 'UDP', isByDenyRule: true, sources: ['10.42.0.7'] }],
   })
 })
 

@@ -114,6 +114,17 @@ def describe_pulls(failures: list[tuple[str, str]]) -> list[kube.Object]:
     ][:3]
 
 
+def refusal_of(test: str) -> str:
+    """The user's admission rule that a test's error names, or that kept a controller from creating its pods."""
+    lines = [*matching('cause', test)[:1], *re.findall('FailedCreate: .*', test)]
+    found = re.search(node.setting('REFUSAL'), '\n'.join(lines))
+    # Some tests have rules of their own.
+    is_own = found and re.search(
+        r'\.k8s\.io"|validating-admission-policy-|quota: (test-quota|condition-test)', found[0]
+    )
+    return found[0][:300] if found and not is_own else ''
+
+
 def name_of(test: str) -> str:
     found = re.search(PATTERNS.get('name', '(.*)'), test)
     return found[1].replace(' [It]', '')[:200] if found else ''
@@ -129,11 +140,13 @@ def main() -> None:
     total = re.search(PATTERNS['total'], log)
     tests = re.split(PATTERNS['next'], log[total.end() :]) if total else ['']
     failed = [test for test in tests[1:] if re.search(PATTERNS['failed'], test)]
-    causes = [(test.partition('\n')[0], matching('cause', test)) for test in failed[:8]]
+    # Before the first test comes the setup of the suite, which may fail too.
+    causes = [(test.partition('\n')[0], matching('cause', test)) for test in failed[:8] or tests[:1]]
     has_ended = phase in ('Succeeded', 'Failed')
     created = [] if has_ended and total else find_pods()
     lacked = [lacked_images(test) for test in failed]
     unpulled = [one for some in lacked for one in some] if has_ended else awaited_images([pod, *created])
+    refusals = list(filter(None, map(refusal_of, failed)))
     node.answer(
         {
             'phase': phase,
@@ -146,6 +159,8 @@ def main() -> None:
             'failedNames': [] if has_ended else list(filter(None, map(name_of, failed[-40:]))),
             'unpulled': describe_pulls(unpulled),
             'failedWithoutImage': sum(bool(describe_pulls(some)) for some in lacked),
+            'refused': len(refusals),
+            'refusals': list(dict.fromkeys(refusals))[:2],
             'causes': [{'test': test[:120], 'line': shorten(lines[0])} for test, lines in causes if lines],
             'retry': shorten(['', *matching('retry', tests[-1])][-1]),
             **({} if total else explain_setup(created)),

@@ -1,7 +1,8 @@
 # Creates a test run and waits for it, or deletes the leftovers of an earlier one. If IMAGE is set, an
 # earlier run with that image continues. After LONGEST seconds this server deletes the run, if nobody else has.
 source ./check-tests-run.sh
-: "${MANIFEST:?}" "${IMAGE=}" "${LONGEST:?}"
+source lib/json.sh
+: "${MANIFEST:?}" "${IMAGE=}" "${LONGEST:?}" "${LABEL=}" "${REFUSAL:?}"
 
 create() { kube create --validate=false -f - <<<"$MANIFEST" 2>&1; }
 
@@ -14,8 +15,9 @@ is_being_deleted() {
   return 1
 }
 
-answer_leftover() {
-  answer '{"phase":"Leftover","reason":"","node":"","lines":[],"done":0,"total":0,"failed":0,"continued":false,"cleaned":false,"end":true}'
+# answer_early PHASE [REFUSAL as JSON]
+answer_early() {
+  answer '{"phase":"'"$1"'","refusals":['"${2-}"'],"reason":"","node":"","lines":[],"done":0,"total":0,"failed":0,"continued":false,"cleaned":false,"end":true}'
   exit 0
 }
 
@@ -43,16 +45,20 @@ delete_later() {
 
 export CONTINUED=false
 if is_being_deleted; then
-  answer_leftover
+  answer_early Leftover
 elif continues; then
   CONTINUED=true
 elif ! output=$(create); then
+  if [[ $output != *AlreadyExists* ]] && refusal=$(grep -Eom 1 "$REFUSAL" <<<"$output"); then
+    answer_early Refused "$(json_string "${refusal:0:300}")"
+  fi
   # Any other error does not mean that there is an earlier run.
   [[ $output == *AlreadyExists* ]] || fail "$output"
   [[ ! $INTERRUPT ]] || interrupt_tests
   delete_run || true
-  answer_leftover
+  answer_early Leftover
 else
   delete_later
 fi
+if [[ $LABEL ]]; then allow_tests || true; fi
 source ./check-tests-poll.sh

@@ -1,0 +1,119 @@
+import { compact } from '../../../runtime/compact.ts'
+import { distinct } from '../../../runtime/distinct.ts'
+import { groupRemarks, shorten } from '../../../runtime/name-ranges.ts'
+import { pluralize } from '../../../runtime/pluralize.ts'
+import { describePath } from '../../report/paths.ts'
+import { notRun, pass, skip, type Verdict, warn } from '../verdict/check.ts'
+import { joinProblems } from '../verdict/join-problems.ts'
+import { diagnoseFailures, diagnoseWarnings } from './find-problems.ts'
+import { healthPathOf, isSpecific, type Observation, type Observed } from './observation.ts'
+import { peersOf } from './observe-hosts.ts'
+import { ALLOW_TESTS } from './observe-paths.ts'
+import { haveHostsPassed, reportFields } from './report-fields.ts'
+import { rootFailures } from './root-failures.ts'
+
+/** Which observations are accepted, and what the result says about that. */
+interface Excuses {
+  has(one: Observation): boolean
+  /** Precedes the accepted failures, if there are no others. */
+  readonly title: string
+  readonly evidence?: readonly string[]
+  readonly notes?: readonly string[]
+}
+
+/** @param faults the failed and degraded observations that may be excused */
+export type FindExcuses = (faults: readonly Observation[]) => Excuses
+
+/** The one verdict on a round: it fails if a failure is left that neither follows from another nor is excused. */
+export function evaluateConnectivity(observed: Observed, findExcuses?: FindExcuses): Verdict {
+  const roots = rootFailures(observed)
+  const degraded = observed.observations.filter(({ outcome }) => outcome === 'degraded')
+  const excuses = findExcuses?.([...roots, ...degraded].filter(isSpecific))
+  const stands = (one: Observation) => !(isSpecific(one) && excuses?.has(one))
+  const failures = diagnoseFailures(roots.filter(stands), observed)
+  const warnings = diagnoseWarnings(degraded.filter(stands), observed)
+  const gaps = findGaps(observed)
+  function withoutFailures(): Verdict {
+    const accepted = joinProblems(diagnoseFailures(roots, observed))
+    const known =
+      accepted &&
+      warn('known-failures', `${excuses?.title}: ${accepted.detail}`, accepted.remedy, {
+        reducesAvailability: true,
+      })
+    return joinProblems(compact([known, ...warnings])) ?? withoutProblems(observed, gaps)
+  }
+  const verdict = joinProblems(failures) ?? withoutFailures()
+  const untested = gaps.map(({ why }) => why)
+  const namesGaps = untested.length > 0 && (verdict.status === 'pass' || verdict.status === 'warn')
+  const { evidence, ...fields } = reportFields(observed, roots)
+  return {
+    ...verdict,
+    ...fields,
+    detail: namesGaps ? `${verdict.detail}; not tested: ${shorten(untested, 3)}` : verdict.detail,
+    evidence: [
+      ...(excuses?.evidence ?? []),
+      ...evidence,
+      ...(verdict.evidence ?? []),
+      ...(failures.length ? warnings.map(({ detail }) => `warning: ${detail}`) : []),
+      ...untested.map((line) => `not tested: ${line}`),
+    ],
+    notes: excuses?.notes ?? [],
+    untested,
+  }
+}
+
+type Gap = Pick<Observation, 'why' | 'wayOut'>
+
+/** `pod → a Service: denied by NetworkPolicy a/b` */
+export const describeDenied = (observations: readonly Observation[]): string[] =>
+  groupRemarks(
+    observations.flatMap(({ request, deniedBy }) =>
+      request && deniedBy ? { name: describePath(request.path), what: deniedBy } : [],
+    ),
+  ).map(({ names, what }) => `${names}: denied by ${what}`)
+
+function findGaps({ observations, tried }: Observed): Gap[] {
+  const gaps = observations.filter(({ outcome }) => outcome === 'untried' || outcome === 'denied')
+  // What only hides Cilium's health checks does not matter once pods have tried the real paths.
+  const ofHosts = tried?.pods.running.length ? [] : gaps.filter(healthPathOf)
+  return [
+    ...distinct(
+      ofHosts.map(({ why, deniedBy }) =>
+        deniedBy ? `Cilium’s health checks are denied by ${deniedBy}` : why,
+      ),
+    ).map((why) => ({
+      why,
+      wayOut: 'Select the pods check too, so that test pods try the paths.',
+    })),
+    ...describeDenied(gaps).map((why) => ({ why, wayOut: ALLOW_TESTS })),
+    ...gaps.filter((one) => one.outcome === 'untried' && !healthPathOf(one)),
+  ]
+}
+
+function withoutProblems(observed: Observed, gaps: readonly Gap[]): Verdict {
+  const pairs = observed.hosts.length * peersOf(observed.hosts)
+  const passed = compact([
+    haveHostsPassed(observed) && `${pairs} of ${pairs} node pairs reachable`,
+    describePods(observed),
+  ]).join('; ')
+  const { why = '', wayOut } = gaps.find((gap) => gap.wayOut) ?? {}
+  if (wayOut)
+    return passed ? warn('not-tested', 'the paths that could be tried work', wayOut) : notRun(why, wayOut)
+  return passed ? pass(passed) : skip('there is only one node')
+}
+
+function describePods({ tried, observations }: Observed): string {
+  if (!tried?.pods.running.length) return ''
+  const passed = new Set(observations.flatMap(({ path, outcome }) => (outcome === 'passed' ? path : [])))
+  const reached = compact([
+    passed.has('pod') && 'each other',
+    passed.has('service') && 'Services',
+    passed.has('dns') && 'DNS',
+    passed.has('api-service') && 'the API',
+    passed.has('outside') && 'the outside',
+  ])
+  const success = reached.length
+    ? `pods on ${pluralize(tried.pods.running.length, 'node')} reach ${reached.join(', ')}`
+    : 'the node reaches its pod'
+  return `${success}; ${tried.isSimulated ? 'a simulation can’t show Services, DNS or the API’s paths' : 'API servers reach kubelets and pods'}`
+}

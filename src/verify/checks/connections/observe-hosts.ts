@@ -1,0 +1,70 @@
+import { groupBy } from '../../../runtime/group-by.ts'
+import { HOST_PEERS, type NodeProbe } from '../probes/node-script.ts'
+import { answers, type NodeAnswer } from '../probes/query-nodes.ts'
+import { isFailed, type Observation, pairKey } from './observation.ts'
+import { NO_ADDRESS, unreachedFrom } from './unreached.ts'
+
+type Hosts = readonly NodeAnswer<NodeProbe>[]
+
+/** How many others each host tries. */
+export const peersOf = (hosts: Hosts): number => Math.min(hosts.length - 1, HOST_PEERS)
+
+/** The requests of each host to Cilium's health checks on the others. A pair that a node did not report has failed. */
+export function observeHosts(hosts: Hosts): Observation[] {
+  if (hosts.length < 2) return []
+  const all = hosts.flatMap((one) => observeHost(one, hosts))
+  const lacksEndpoints = answers(hosts).every(
+    ({ answer }) => !answer.reached && answer.failed.some(({ why }) => why === NO_ADDRESS),
+  )
+  return all.map((one) =>
+    lacksEndpoints && one.why === (one.path === 'health-host' ? 'connection refused' : NO_ADDRESS)
+      ? { ...one, outcome: 'untried', why: 'Cilium’s health endpoints are turned off' }
+      : one,
+  )
+}
+
+function observeHost(host: Hosts[number], hosts: Hosts): Observation[] {
+  const base = { from: host.node.name, to: '', outcome: 'failed' } as const
+  const failed = unreachedFrom(host, hosts).flatMap(({ path, why, count, to }): Observation[] => {
+    const one = { ...base, path: `health-${path}`, why } as const
+    const named = to.slice(0, HOST_PEERS)
+    const unnamed = Math.min(count, HOST_PEERS) - named.length
+    return [...named.map((name) => ({ ...one, to: name })), ...(unnamed > 0 ? [{ ...one, unnamed }] : [])]
+  })
+  const count = (some: readonly Observation[]) =>
+    new Set(some.flatMap(({ to }) => to || [])).size + some.reduce((sum, { unnamed = 0 }) => sum + unnamed, 0)
+  const unnamed = peersOf(hosts) - ('answer' in host ? host.answer.reached : 0) - count(failed)
+  if (unnamed > 0) failed.push({ ...base, path: 'health-unknown', why: 'for other reasons', unnamed })
+  const passed = (['health-host', 'health-pod', 'health-unknown'] as const)
+    .filter(
+      (path) => count(failed.filter((one) => [path, 'health-unknown'].includes(one.path))) < peersOf(hosts),
+    )
+    .map((path): Observation => ({ ...base, path, outcome: 'passed', why: '' }))
+  return [...failed, ...passed]
+}
+
+/** Applications don't need Cilium's health checks. A failed one is only degraded if the real paths between its two nodes work. */
+export function compareWithPods(all: readonly Observation[]): Observation[] {
+  const failed = (path: Observation['path']) => all.filter((one) => one.path === path && isFailed(one))
+  const pairs = (path: Observation['path']) => new Set(failed(path).map(pairKey))
+  const passing = (path: Observation['path']) =>
+    new Set(all.flatMap((one) => (one.path === path && one.outcome === 'passed' ? one.from : [])))
+  const [connected, calling] = [passing('pod'), passing('from-api')]
+  const [cut, uncalled, unhealthy] = [pairs('pod'), pairs('from-api'), pairs('health-pod')]
+  // No host reaches such an endpoint, although an API server reaches a pod beside it, by the same route.
+  const deadEndpoints = new Set(
+    [...groupBy(failed('health-pod'), ({ to }) => to)].flatMap(([to, some]) =>
+      some.length >= Math.min(connected.size - 1, HOST_PEERS) &&
+      some.some((one) => calling.has(one.from) && !uncalled.has(pairKey(one)))
+        ? to
+        : [],
+    ),
+  )
+  function isHarmless(one: Observation): boolean {
+    const pair = pairKey(one)
+    if (!connected.has(one.from) || !connected.has(one.to) || cut.has(pair)) return false
+    const isDead = deadEndpoints.has(one.to) && !uncalled.has(pair)
+    return one.path === 'health-host' ? isDead || !unhealthy.has(pair) : one.path === 'health-pod' && isDead
+  }
+  return all.map((one) => (isFailed(one) && isHarmless(one) ? { ...one, outcome: 'degraded' } : one))
+}

@@ -1,0 +1,21 @@
+import { distinct } from '../../../runtime/distinct.ts'
+import type { Problem } from './check.ts'
+
+/** One verdict for several failures, or for several warnings; undefined for none. The first gives its code and its kind of cause. */
+export function joinProblems(all: readonly Problem[]): Problem | undefined {
+  // What could not be found out adds little to a fault that was, so it moves to the evidence.
+  const decided = all.filter((one) => !(one.status === 'fail' && one.undecided))
+  const shown = decided.length ? decided : all
+  const [first] = shown
+  if (!first) return undefined
+  const withCause = shown.filter(({ cause }) => cause && cause === first.cause)
+  return {
+    // Flags such as `temporary` hold for the whole if they hold for a part.
+    ...Object.assign({}, ...shown.toReversed()),
+    detail: shown.map(({ detail }) => detail).join('. Also, '),
+    remedy: distinct(shown.map(({ remedy }) => remedy)).join(' '),
+    evidence: all.flatMap((one) => [...(shown.includes(one) ? [] : [one.detail]), ...(one.evidence ?? [])]),
+    on: shown.every(({ on }) => on?.length) ? shown.flatMap(({ on = [] }) => on) : [],
+    breaks: distinct(withCause.flatMap(({ on = [], breaks }) => breaks ?? on.flat())),
+  }
+}
