@@ -400,3 +400,14 @@ test('a cluster without nodes fails', async () => {
     (await verify({}, { checks: 'connectivity' }, { nodes: async () => aCluster(0, 0) })).failure,
   ).toContain('no nodes')
 })
+
+test.each([
+  [{ error: 'context deadline exceeded', nodes: ['pr-42-agent-1', 'pr-42-agent-2'] }, 'warn'],
+  [{ error: 'x509: expired', finding: 'no answer', to: 'pr-42-agent-2', address: '10.42.4.7' }, 'fail'],
+])('a known cut before one of a webhook’s pods explains only a timeout, %#', async (found, status) => {
+  const scene = {
+    'check-paths server-1': { failed: [broken('pod', 'agent-2')] },
+    'check-api-paths server-1': extension(found)['check-api-paths'],
+  }
+  expect((await verify(scene, knowing('(pod)'))).of('connectivity').status).toBe(status)
+})

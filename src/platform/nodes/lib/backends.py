@@ -26,6 +26,7 @@ class Backend(NamedTuple):
     to: str = ''
     address: str = ''
     port: int = 0
+    nodes: tuple[str, ...] = ()
 
 
 def _connect(target: probes.Target, host: str, bundle: str) -> None:
@@ -48,7 +49,9 @@ def _try_endpoints(endpoints: list[services.Endpoint], host: str, bundle: str) -
         why = probes.fault_of(partial(_connect, one[:2], host, bundle))
         if why:
             return Backend(why, to=one.node, address=one.address, port=one.port)
-    return Backend(to=endpoints[0].node)
+    # It is unknown which of several the API server has chosen.
+    nodes = tuple(sorted({one.node for one in endpoints})[:10])
+    return Backend(to=nodes[0] if len(nodes) == 1 else '', nodes=nodes)
 
 
 def _without_endpoints(title: str, service: kube.Object, port: int) -> Backend:

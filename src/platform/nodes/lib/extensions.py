@@ -74,11 +74,13 @@ def _find_conversions() -> list[Extension]:
     return list(found.values())
 
 
-def _read(path: str) -> None:
+def _read(kind: str, path: str) -> None:
     response = web.fetch_api(path, SECONDS)
     # While a cache fills, the status is 429. If a conversion keeps it from filling, the message says so.
     is_busy = response.status == 429 and 'webhook' not in response.body
-    if response.status != 200 and not is_busy:
+    # A CRD that is not established, or was just deleted.
+    is_absent = response.status == 404 and kind == 'conversion'
+    if response.status != 200 and not is_busy and not is_absent:
         raise response.error or OSError(
             response.json().get('message') or response.body.strip() or f'status {response.status}'
         )
@@ -90,7 +92,7 @@ def _first_error(requests: Requests) -> str:
 
 
 def _call(samples: kube.Object, namespaces: list[kube.Object], one: Extension) -> str:
-    reads: Requests = [partial(_read, path) for path in one.paths]
+    reads: Requests = [partial(_read, one.kind, path) for path in one.paths]
     return _first_error(admission.find_requests(one.webhook, samples, namespaces) if one.webhook else reads)
 
 

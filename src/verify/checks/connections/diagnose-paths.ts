@@ -44,7 +44,11 @@ export function diagnosePaths(
     return fail('paths-broken', detail, remedy, {
       ...options,
       cause: 'pod',
-      on: all.map((one) => [one.from, ...(isBalanced(one) ? endpoints : [one.to])]),
+      on: all.map((one) => [
+        one.from,
+        ...(one.extension?.nodes ?? []),
+        ...(isBalanced(one) ? endpoints : [one.to]),
+      ]),
       breaks: ESSENTIAL.includes(path) ? distinct(all.map(({ from }) => from)) : [],
     })
   })
@@ -145,7 +149,7 @@ const DIAGNOSES: Readonly<Record<Path, (summary: Summary, targets: Known) => Dia
       'Check that server’s routes to the pod range (ip route), its firewall, egress-selector-mode, and that NO_PROXY has the pod range.',
   }),
   extension: ({ all, from, list }) => ({
-    ...(all.some(({ isStarting }) => isStarting) && { settlesWithin: STARTING_SECONDS }),
+    ...(all.some(({ extension }) => extension?.pods === 'starting') && { settlesWithin: STARTING_SECONDS }),
     detail: `the API server on ${from} can’t call ${list(({ name, to, address, why }) => `${name}${address && ` at ${address}`}${to && ` on ${to}`}: ${why}`, 2)}`,
     remedy:
       'Requests that need it fail. Check its Service, pods, certificate and network policies. kubectl describe shows where the object points.',

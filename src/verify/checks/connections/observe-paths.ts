@@ -95,7 +95,7 @@ function observeExtension(from: string, extension: Extension): Observation[] {
     {
       ...seen,
       outcome,
-      request: { ...seen, name, address, port, protocol: 'TCP', isStarting: pods === 'starting' },
+      request: { ...seen, name, address, port, protocol: 'TCP', extension },
     },
   ]
 }

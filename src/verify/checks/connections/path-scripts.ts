@@ -78,8 +78,7 @@ const failure = z.object({
 })
 export type PathFailure = z.output<typeof failure> & {
   readonly from: string
-  /** Whether the pods of a webhook are new, and not ready yet. */
-  readonly isStarting?: boolean
+  readonly extension?: Extension
 }
 
 /** A webhook or an aggregated API with which something is wrong. */
@@ -93,6 +92,8 @@ const extension = z.object({
   /** What the script has found by itself at the Service, or at the endpoint with `address`. */
   finding: z.string(),
   ...failure.pick({ to: true, address: true, port: true }).shape,
+  /** The nodes of its endpoints, if all of them accept connections. */
+  nodes: z.array(z.string()).default([]),
   /** Why its Service has no endpoint, if its pods are the reason. */
   pods: z.enum(['none', 'starting', 'unready', 'other']),
 })

@@ -82,8 +82,12 @@ const FOLLOWS: Partial<Record<Observation['path'], Rule>> = {
       ? isBadReplica(one, seen, one.to)
       : seen.alsoFails('dns', one) ||
         byBackends(one, (node) => seen.alsoFails('outside-name', one, node), nodesOf('dns', seen)),
-  // An API server that can't reach an aggregated API marks it as unavailable for all others.
-  extension: (one, seen) =>
-    seen.crosses(['pod', 'health-pod', 'full-size'], one) ||
-    (!one.request?.address && seen.unreachedExtensions.has(one.request?.name)),
+  extension(one, seen) {
+    const { kind, name, address, error = '', nodes = [] } = one.request?.extension ?? {}
+    // An API server that can't reach an aggregated API marks it as unavailable for all others.
+    const isUnavailable = kind === 'api' && error.includes('unavailable')
+    if (isUnavailable && !address && seen.unreachedExtensions.has(name)) return true
+    const request = isUnavailable ? one : { ...one, why: error }
+    return [one.to, ...nodes].some((node) => seen.crosses(['pod', 'health-pod', 'full-size'], request, node))
+  },
 }

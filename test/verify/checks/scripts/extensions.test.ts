@@ -104,6 +104,7 @@ test.each([
 
 test.each([
   ['passes without objects, as in RKE2’s snapshot chart', listOf(), []],
+  ['passes if it is not established', [404, {}], []],
   ['passes while its cache fills', [429, { message: 'storage is (re)initializing' }], []],
   ['fails if they can’t be listed', [500, { message: 'no converter' }], [{ error: 'no converter' }]],
 ])('a CRD whose conversion webhook is missing %s', (_name, listed, found) => {
