@@ -99,6 +99,8 @@ function describeSweep({ cluster, unlisted, hasFailed }: Remains, now: number): 
     return 'No sweep finds it, because nothing with rke2-action’s tags is left.'
   if (cluster.unreadableHold !== undefined)
     return 'No sweep deletes it while its hold-until tag is not a date.'
+  if (cluster.unreadableExpiry !== undefined)
+    return 'No sweep deletes it while its expires-at tag is not a date.'
   const does = hasFailed ? 'tries again' : 'deletes it'
   const from = latestTime(cluster.expiresAt, cluster.heldUntil)
   if (Number.isNaN(from)) return `A later sweep ${does}.`

@@ -50,7 +50,7 @@ export const isPastLimit = (origin: Origin, limit: AgeLimit, now: number): boole
 
 /** The decision to delete a cluster whatever its tags say; undefined if they decide. */
 export function decideByAge(
-  { expiresAt, heldUntil, markedAt, unreadableHold }: FoundCluster,
+  { expiresAt, heldUntil, markedAt, unreadableHold, unreadableExpiry }: FoundCluster,
   origin: Origin,
   { limit, now }: { limit: AgeLimit; now: number },
 ): SweepDecision | undefined {
@@ -63,7 +63,7 @@ export function decideByAge(
     }
   // Security groups, for example, have no time of creation. If their tags expire within the limit, that is soon enough.
   const isKeptLonger =
-    unreadableHold !== undefined ||
+    (unreadableHold ?? unreadableExpiry) !== undefined ||
     [expiresAt, heldUntil, markedAt].some((time) => time > endOfLimit(now, limit))
   return isKeptLonger
     ? { decision: 'remove', why: `it has no machines, disks or roles, and ${order}` }

@@ -1,3 +1,4 @@
+import { readTime } from './read-time.ts'
 import { type Tags, tagKeys, timeOfTag, timeTag } from './tags.ts'
 
 /** A cluster, as its tags describe it for the sweep. Times are in milliseconds since the epoch, NaN if there is no such tag. */
@@ -9,6 +10,8 @@ export interface FoundCluster {
   readonly heldUntil: number
   /** The value of a hold tag that is not a date. */
   readonly unreadableHold: string | undefined
+  /** The same for an expiry tag. */
+  readonly unreadableExpiry?: string | undefined
   /** When an earlier sweep marked it because it has no expiry; not finite unless all of its resources are marked. */
   readonly markedAt: number
   /** The run and repository that created it; empty if no tag says it. */
@@ -34,13 +37,14 @@ export function clustersIn(resources: readonly Tagged[]): FoundCluster[] {
 }
 
 function clusterOf(name: string, { tags, takesTags = true }: Tagged): FoundCluster {
-  const hold = tags[tagKeys.holdUntil]
-  const heldUntil = timeOfTag(hold)
+  const [hold, expiry] = [readTime(tags[tagKeys.holdUntil]), readTime(tags[tagKeys.expiresAt])]
   return {
     name,
     expiresAt: timeOfTag(tags[tagKeys.expiresAt]),
-    heldUntil,
-    unreadableHold: hold !== undefined && Number.isNaN(heldUntil) ? hold : undefined,
+    // A guess, as for `Jan 10 2027`, may keep machines running longer. It never allows a deletion.
+    heldUntil: hold.state === 'unreadable' ? Date.parse(hold.text) : timeOfTag(tags[tagKeys.holdUntil]),
+    unreadableHold: hold.state === 'unreadable' ? hold.text : undefined,
+    unreadableExpiry: expiry.state === 'unreadable' ? expiry.text : undefined,
     markedAt: takesTags ? timeOfTag(tags[tagKeys.markedAt]) : Number.NEGATIVE_INFINITY,
     run: tags[tagKeys.run] ?? '',
     repository: tags[tagKeys.repository] ?? '',
@@ -55,6 +59,7 @@ function mergeClusters(a: FoundCluster | undefined, b: FoundCluster): FoundClust
     expiresAt: latestTime(a.expiresAt, b.expiresAt),
     heldUntil: latestTime(a.heldUntil, b.heldUntil),
     unreadableHold: a.unreadableHold ?? b.unreadableHold,
+    unreadableExpiry: a.unreadableExpiry ?? b.unreadableExpiry,
     // A resource without the mark was created after the sweep that marked the others, so the cluster is in use.
     markedAt: Math.max(a.markedAt, b.markedAt),
     run: a.run || b.run,
@@ -120,12 +125,21 @@ export interface ImageDecision {
 /** How long a cluster without an expiry is kept after it was marked. */
 export const GRACE_MS = 30 * 60_000
 
+/** Quotes a tag that keeps the cluster because it is no time; undefined without one. */
+export function describeUnreadable({ unreadableHold, unreadableExpiry }: FoundCluster): string | undefined {
+  const [key, text] =
+    unreadableHold === undefined ? ['expires-at', unreadableExpiry] : ['hold-until', unreadableHold]
+  return text === undefined
+    ? undefined
+    : `its ${key} tag says "${text}", which is not a date such as 2027-03-01 or 2027-03-01T19:00:00Z`
+}
+
 /** Decides by the tags alone. A cluster without an expiry is marked first, and deleted by a later sweep. */
 export function decideSweep(cluster: FoundCluster, now: number): SweepDecision {
-  const { expiresAt, heldUntil, unreadableHold, markedAt } = cluster
+  const { expiresAt, heldUntil, markedAt } = cluster
   if (expiresAt === NEVER) return { decision: 'keep', why: 'it is protected' }
-  if (unreadableHold !== undefined)
-    return { decision: 'keep', why: `its hold-until tag says "${unreadableHold}", which is not a date` }
+  const unreadable = describeUnreadable(cluster)
+  if (unreadable) return { decision: 'keep', why: unreadable }
   if (heldUntil > now) return { decision: 'keep', why: `held until ${timeTag(heldUntil)}` }
   if (expiresAt > now) return { decision: 'keep', why: `expires-at ${timeTag(expiresAt)}` }
   if (!Number.isNaN(expiresAt)) return { decision: 'remove', why: `expires-at ${timeTag(expiresAt)}` }

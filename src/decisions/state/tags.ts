@@ -1,5 +1,6 @@
 import { names } from './names.ts'
 import { type ClusterNode, type MachineCounts, PROTECTIONS, type Role } from './nodes.ts'
+import { readTime } from './read-time.ts'
 
 /** Tag keys. Without `/`, which EC2 does not allow if instance metadata shows tags. */
 export const tagKeys = {
@@ -142,7 +143,10 @@ export const kubernetesTags = (cluster: string) => [kubernetesTag(cluster), cont
 export const timeTag = (time: number) => new Date(time).toISOString().replace(/\.\d+Z$/, 'Z')
 
 /** Milliseconds since the epoch; NaN if the tag is missing or not a time. */
-export const timeOfTag = (tag: string | undefined) => Date.parse(tag ?? '')
+export function timeOfTag(tag: string | undefined): number {
+  const time = readTime(tag)
+  return time.state === 'time' ? time.at : Number.NaN
+}
 
 type Tagged = Omit<ClusterNode, 'instanceId' | 'privateIp' | 'zone' | 'instanceType' | 'state'>
 

@@ -12,6 +12,7 @@ import { type ClusterView, viewOf } from '../../decisions/state/cluster-view.ts'
 import {
   clustersIn,
   decideSweep,
+  describeUnreadable,
   type FoundCluster,
   isHeldLonger,
   type SweepDecision,
@@ -147,7 +148,17 @@ async function sweepOne(
   const view = viewOf(name, found)
   const { exists, isProtected, expiresAt, heldUntil, unreadableHold, markedAt, run, repository, resources } =
     view
-  const cluster = { name, expiresAt, heldUntil, unreadableHold, markedAt, run, repository, resources }
+  const cluster = {
+    name,
+    expiresAt,
+    heldUntil,
+    unreadableHold,
+    unreadableExpiry: view.unreadableExpiry,
+    markedAt,
+    run,
+    repository,
+    resources,
+  }
   if (!exists) {
     // After a failed search something may still exist.
     if (!failedSearches.length) await sweepLeases(context, name, results)
@@ -264,15 +275,13 @@ async function deleteCluster(
   }
 }
 
-function reportDecision(
-  { log, dryRun }: SweepContext,
-  { name, decision, why, unreadableHold, spent }: SweptCluster,
-): void {
+function reportDecision({ log, dryRun }: SweepContext, cluster: SweptCluster): void {
+  const { name, decision, why, spent } = cluster
   const cost = spent ? `; cost so far, in USD: ${spentText(spent)}` : ''
   const suffix = dryRun ? ' (dry run: not done)' : ''
-  if (decision === 'keep' && unreadableHold !== undefined)
+  if (decision === 'keep' && describeUnreadable(cluster))
     log.warning(
-      `${name} stays: ${why}. Its machines still shut down at expires-at, because their timers require a date.`,
+      `${name} stays: ${why}. Correct the tag, because its machines still shut down by their timers. To keep it for good, run ${step('cluster', { protect: true })}.`,
     )
   else if (decision === 'keep') log.info(`${name} stays: ${why}${cost}`, OUTCOME)
   else if (decision === 'mark') log.warning(`${name} is marked${suffix}: ${why}. A later sweep deletes it.`)

@@ -31,7 +31,7 @@ test.each([
   ['of the last resource', [{ 'expires-at': past }, { 'expires-at': future }], 'keep'],
   ['of one resource only', [{}, { 'expires-at': past }], 'remove'],
   ['nowhere', [{}, {}], 'mark'],
-  ['unreadable', [{ 'expires-at': 'soon' }], 'mark'],
+  ['unreadable', [{ 'expires-at': 'soon' }], 'keep'],
   ['nowhere, marked now', [{ 'marked-at': past }], 'keep'],
   ['nowhere, marked long ago', [{ 'marked-at': iso(now - GRACE_MS) }], 'remove'],
   ['nowhere, marked but for one', [{ 'marked-at': iso(now - GRACE_MS) }, {}], 'mark'],

@@ -14,7 +14,6 @@ import { runPhases } from '../../../src/context/phase.ts'
 import { sweepMarkdown } from '../../../src/operations/sweep/sweep.ts'
 import { sweep } from '../../../src/operations/sweep/sweep-clusters.ts'
 import { clusterPhases } from '../../../src/phases/cluster.ts'
-import { findAll, tagFound } from '../../../src/phases/leftovers/find-resources.ts'
 import { terminateInstances } from '../../../src/platform/aws/instances.ts'
 import { findSecurityGroups } from '../../../src/platform/aws/security-groups.ts'
 import type { Clock } from '../../../src/runtime/clock.ts'
@@ -70,12 +69,9 @@ test('load balancers that Kubernetes created are deleted with the cluster, and r
 })
 
 test('a cluster without an expiry is marked first, and deleted by a later sweep', async () => {
-  const { context } = await fakeCluster({ servers: 1, agents: 0 })
+  const { context, world } = await fakeCluster({ servers: 1, agents: 0 })
   await runPhases(clusterPhases, context)
-  // A tag that is not a date.
-  await tagFound(context.aws, await findAll(context.aws, { cluster: 'pr-42' }), {
-    'rke2-action:expires-at': 'when I am back',
-  })
+  for (const [id, { 'rke2-action:expires-at': _, ...tags }] of world.tags) world.tags.set(id, tags)
   expect(decisions(await sweepOf(context, { later: 100 * HOUR, dryRun: true }))).toEqual(['pr-42 mark'])
   const marked = await sweepOf(context)
   expect(decisions(marked)).toEqual(['pr-42 mark'])
