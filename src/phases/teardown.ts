@@ -7,11 +7,10 @@ import {
   type TeardownContext,
   withDeadline,
 } from '../context/teardown-context.ts'
-import { kubernetesTag } from '../decisions/state/tags.ts'
 import { restoreMachines } from '../features/own-machines/phases/restore-machines.ts'
 import type { Blocker } from '../platform/aws/dependents.ts'
 import { isRetryable } from '../platform/aws/errors.ts'
-import { findConflictingInstances, type TaggedInstance } from '../platform/aws/instances.ts'
+import type { TaggedInstance } from '../platform/aws/instances.ts'
 import type { Search } from '../platform/aws/leftover.ts'
 import { retryOutage } from '../platform/aws/retry.ts'
 import { throwAll, UserError } from '../runtime/errors.ts'
@@ -38,6 +37,7 @@ import {
 } from './leftovers/kept-volumes.ts'
 import { assertUnlocked, findObstacle, terminateUnchecked } from './leftovers/locks.ts'
 import { findLeftovers, hasLateMachine, type Removed, removeAll } from './leftovers/remove-all.ts'
+import { searchOf } from './leftovers/search-of.ts'
 
 // Kubernetes may create resources while its last machine shuts down, EC2 may list a machine late, or AWS may have an outage.
 const ROUNDS = 3
@@ -158,16 +158,6 @@ export interface Teardown {
   readonly removed: NamesByKind
   /** What is left, by kind: empty lists. */
   readonly residue: NamesByKind
-}
-
-/** What to search for. Resources that Kubernetes created have only the cluster's name as a tag, so they are left out if another cluster has that name. */
-async function searchOf({ aws, cluster, log }: TeardownContext): Promise<Search> {
-  const conflicting = await findConflictingInstances(aws.ec2, cluster)
-  if (!conflicting.length) return { cluster, fromKubernetes: true }
-  log.warning(
-    `${conflicting.join(', ')} have the tag ${kubernetesTag(cluster).key} but were not created by rke2-action: another cluster has the same name, so resources that Kubernetes created under this name are not deleted`,
-  )
-  return { cluster, fromKubernetes: false }
 }
 
 function concludeTeardown(

@@ -11,8 +11,8 @@ import { endpoints, gateways, interfaces, routeTables, securityGroups, subnets, 
  */
 export const deletionRows: readonly (readonly Kind[])[] = [
   [machines, balancers, classicBalancers, activations, endpoints],
-  [balancers, classicBalancers],
-  [targetGroups, securityGroups, volumes, hybridNodes, parameters, roles, buckets],
+  [balancers, classicBalancers, volumes],
+  [targetGroups, securityGroups, hybridNodes, parameters, roles, buckets],
   [gateways, subnets],
   [routeTables],
   [vpcs],

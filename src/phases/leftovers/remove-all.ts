@@ -6,12 +6,13 @@ import {
 import type { Blocker } from '../../platform/aws/dependents.ts'
 import { credentialFault, isRetryable } from '../../platform/aws/errors.ts'
 import { errorHint } from '../../platform/aws/explain-error.ts'
-import type { Leftover, Search } from '../../platform/aws/leftover.ts'
+import { hasOurTag, type Leftover, type Search } from '../../platform/aws/leftover.ts'
 import { retryOutage } from '../../platform/aws/retry.ts'
 import { AttachedError } from '../../platform/aws/role-attachments.ts'
 import { messageOf, UserError } from '../../runtime/errors.ts'
 import { step } from '../../runtime/next-step.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
+import { roles } from './access.ts'
 import { allKinds, deletionRows, heldBy } from './all-kinds.ts'
 import { commandsIn } from './dependents.ts'
 import { type Found, findAll } from './find-resources.ts'
@@ -35,7 +36,10 @@ export async function removeAll(
   const stays = new Map<Kind, boolean>()
   const isStuckIn = (kind: Kind, { id }: Leftover) =>
     blocked.has(id) || (heldBy.get(kind) ?? []).some((holder) => stays.get(holder))
-  for (const row of deletionRows) {
+  for (const kinds of deletionRows) {
+    // A sweep finds what Kubernetes has created only through something with our tag, and the roles also show when the cluster began.
+    const needsRoles = found.some(({ kind, resources }) => stays.get(kind) && !resources.every(hasOurTag))
+    const row = kinds.filter((kind) => !(needsRoles && kind === roles))
     const ofRow = await Promise.all(
       row.map((kind) => removeKind(context, kind, search, (leftover) => isStuckIn(kind, leftover))),
     )

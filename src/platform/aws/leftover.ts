@@ -11,6 +11,8 @@ export interface Leftover {
   readonly tags: Tags
   /** In milliseconds since the epoch, if known. */
   readonly createdAt?: number | undefined
+  /** Of a security group, a load balancer or a target group. */
+  readonly vpcId?: string | undefined
 }
 
 /** Which resources to search for. */
@@ -19,6 +21,8 @@ export interface Search {
   readonly cluster?: string | undefined
   /** Whether to include what Kubernetes' controllers created inside the cluster, which have tags of their own. */
   readonly fromKubernetes?: boolean
+  /** Chooses among those, since another cluster may have the same name. Default: all. */
+  readonly isOurs?: (one: Leftover) => boolean
 }
 
 /** A resource of EC2, which users know by its id. */
@@ -45,8 +49,14 @@ export async function searchEc2(
   ]
   const found = new Map<string, Leftover>()
   for (const filter of filters) for (const one of await find(filter)) found.set(one.id, one)
-  return [...found.values()].filter(({ tags }) => matchesSearch(tags, search))
+  return [...found.values()].filter((one) => belongsTo(one, search))
 }
+
+export const hasOurTag = ({ tags }: Leftover): boolean => Boolean(tags[tagKeys.cluster])
+
+/** Whether the search finds this resource. */
+export const belongsTo = (one: Leftover, search: Search): boolean =>
+  matchesSearch(one.tags, search) && (hasOurTag(one) || (search.isOurs?.(one) ?? true))
 
 /** Whether a resource with these tags matches. Tags with the prefix aws: mean that it belongs to CloudFormation or EKS. */
 export function matchesSearch(tags: Tags, { cluster, fromKubernetes }: Search): boolean {

@@ -20,9 +20,10 @@ export const findSecurityGroups = (ec2: EC2Client, search: Search): Promise<Left
 export const groupsBy = (client: EC2Client, Filters: Filter[]): Promise<SecurityGroup[]> =>
   allPages(paginateDescribeSecurityGroups({ client }, { Filters, MaxResults: 1000 }), 'SecurityGroups')
 
-export const toLeftoverGroup = ({ GroupId, GroupName, Tags }: SecurityGroup): Leftover => ({
+export const toLeftoverGroup = ({ GroupId, GroupName, Tags, VpcId }: SecurityGroup): Leftover => ({
   ...leftoverOf(GroupId, Tags),
   name: GroupName ?? '',
+  vpcId: VpcId,
 })
 
 /** Other groups with rules that refer to this one, which prevents its deletion. */

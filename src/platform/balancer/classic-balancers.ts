@@ -14,7 +14,12 @@ export async function findClassicBalancers(
   search: Search,
 ): Promise<Leftover[]> {
   const found = await allPages(paginateDescribeLoadBalancers({ client }, {}), 'LoadBalancerDescriptions')
-  const all = found.map(({ LoadBalancerName: id = '' }) => ({ id, name: id }))
+  const all = found.map(({ LoadBalancerName: id = '', CreatedTime, VPCId: vpcId }) => ({
+    id,
+    name: id,
+    createdAt: CreatedTime?.getTime(),
+    vpcId,
+  }))
   return filterByTags(all, search, async (LoadBalancerNames) => {
     const { TagDescriptions = [] } = await client.send(new DescribeTagsCommand({ LoadBalancerNames }))
     return TagDescriptions.map(({ LoadBalancerName: id, Tags }) => ({ id, Tags }))

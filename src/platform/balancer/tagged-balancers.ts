@@ -9,7 +9,7 @@ import {
 import type { Tags } from '../../decisions/state/tags.ts'
 import { batches } from '../../runtime/batches.ts'
 import { ignoreErrors } from '../aws/errors.ts'
-import { type Leftover, matchesSearch, type Search } from '../aws/leftover.ts'
+import { belongsTo, type Leftover, type Search } from '../aws/leftover.ts'
 import { allPages } from '../aws/pages.ts'
 import { tagList, tagsOf } from '../aws/tag-list.ts'
 
@@ -34,6 +34,7 @@ export async function findTaggedBalancers(
     id: one.LoadBalancerArn ?? '',
     name: one.LoadBalancerName ?? '',
     createdAt: one.CreatedTime?.getTime(),
+    vpcId: one.VpcId,
   }))
   return filterByTags(all, search, tagsByArn(elb))
 }
@@ -43,7 +44,11 @@ export async function findTaggedTargetGroups(
   search: Search,
 ): Promise<Leftover[]> {
   const found = await allPages(paginateDescribeTargetGroups({ client: elb }, {}), 'TargetGroups')
-  const all = found.map((one) => ({ id: one.TargetGroupArn ?? '', name: one.TargetGroupName ?? '' }))
+  const all = found.map((one) => ({
+    id: one.TargetGroupArn ?? '',
+    name: one.TargetGroupName ?? '',
+    vpcId: one.VpcId,
+  }))
   return filterByTags(all, search, tagsByArn(elb))
 }
 
@@ -59,9 +64,7 @@ export async function filterByTags(
 ): Promise<Leftover[]> {
   const found: Leftover[] = []
   for (const batch of batches(all, AT_ONCE)) found.push(...(await withTags(batch, fetchTags)))
-  return found.filter(({ tags }) =>
-    typeof search === 'function' ? search(tags) : matchesSearch(tags, search),
-  )
+  return found.filter((one) => (typeof search === 'function' ? search(one.tags) : belongsTo(one, search)))
 }
 
 /** If a resource was deleted in the meantime, the whole call fails: then the tags are fetched separately. */

@@ -176,10 +176,9 @@ test('down does not wait for what a load balancer holds that it may not delete',
   expect(text).toContain('Costs continue for 1 load balancer until shop is deleted')
 })
 
-test('no sweep is announced for what has only the tags of Kubernetes', async () => {
-  const { fail, run, ok, world } = await running()
-  addVolume(world, 'vol-0aaaaaaaaaaaaaaa1', { 'kubernetes.io/cluster/shop': 'owned' })
+test('a sweep is announced for what has only the tags of Kubernetes, as the roles stay', async () => {
+  const { fail, run, world, time } = await running()
+  addVolume(world, 'vol-0aaaaaaaaaaaaaaa1', { 'kubernetes.io/cluster/shop': 'owned' }, undefined, time.now())
   fail('ec2', 'DeleteVolume', 'UnauthorizedOperation')
-  expect((await run('down shop')).text).toContain('for 1 volume until shop is deleted. No sweep finds it')
-  expect((await ok('sweep')).text).toContain('no clusters were found')
+  expect((await run('down shop')).text).toMatch(/for 1 volume until shop is deleted.*sweep tries again/)
 })
