@@ -402,6 +402,7 @@ test('a cluster without nodes fails', async () => {
 })
 
 test.each([
+  [{ error: 'proxy error while dialing 10.42.4.7:8443, code 502', to: 'pr-42-agent-2' }, 'warn'],
   [{ error: 'context deadline exceeded', nodes: ['pr-42-agent-1', 'pr-42-agent-2'] }, 'warn'],
   [{ error: 'x509: expired', finding: 'no answer', to: 'pr-42-agent-2', address: '10.42.4.7' }, 'fail'],
 ])('a known cut before one of a webhook’s pods explains only a timeout, %#', async (found, status) => {

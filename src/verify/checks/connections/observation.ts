@@ -76,9 +76,9 @@ export function describeObservation(one: Observation): string {
   return targetOf(one) ? `${one.from} → ${describeTarget(one)}` : one.why
 }
 
-/** Whether lost packets can explain it, unlike a refusal or a wrong answer. The words are those of probes.py, the kernel and Go. */
+/** Whether lost packets can explain it, unlike a refusal or a wrong answer. The words are those of probes.py, the kernel, Go, and RKE2's tunnel, which gives no reason. */
 export const isUnanswered = ({ why }: Observation): boolean =>
-  /no answer|time(d )?out|deadline|no route|unreachable/i.test(why)
+  /no answer|time(d )?out|deadline|no route|unreachable|while dialing/i.test(why)
 
 type Pair = Pick<Observation, 'from' | 'to'>
 
