@@ -322,7 +322,7 @@ test('a short conformance run needs only one command', async () => {
   const context = aContext(except('check-conformance-start', (answer: object) => ({ ...answer, ...quick })))
   const report = await verify(context, { ...OPTIONS, checks: ['conformance'] })
   expect(statuses(report)).toMatchObject({ conformance: 'pass' })
-  expect(context.scripts).toEqual(['check-cluster', 'check-conformance-start'])
+  expect(context.scripts).toEqual(['check-targets', 'check-cluster', 'check-conformance-start'])
 })
 
 test('conformance waits until an earlier run is deleted', async () => {

@@ -11,9 +11,9 @@ import { endpoints, gateways, interfaces, routeTables, securityGroups, subnets, 
  */
 export const deletionRows: readonly (readonly Kind[])[] = [
   [machines, balancers, classicBalancers, activations, endpoints],
-  [balancers, classicBalancers, volumes],
-  [targetGroups, securityGroups, hybridNodes, parameters, roles, buckets],
-  [gateways, subnets],
+  [balancers, classicBalancers],
+  [targetGroups, securityGroups, volumes, hybridNodes, parameters, buckets],
+  [roles, gateways, subnets],
   [routeTables],
   [vpcs],
 ]

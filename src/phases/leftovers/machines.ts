@@ -50,6 +50,5 @@ async function terminateRunning({ ec2 }: AwsClients, cluster: string, permit: Pe
 export const volumes: Kind = {
   ...sources.volumes,
   remove: oneByOne((_, { id }, permit) => permit.deleteVolume(id)),
-  heldByMachines: true,
   tag: tagInEc2,
 }

@@ -10,6 +10,7 @@ import type { NodeAddress, Script } from '../../../src/platform/nodes/node-runne
 import { deferAbort } from '../../../src/runtime/defer-abort.ts'
 import { describeError, UserError } from '../../../src/runtime/errors.ts'
 import { silentLog } from '../../../src/runtime/log.ts'
+import { loadChecks } from '../../../src/verify/checks/all-checks.ts'
 import { answersOf, runnerOf } from '../../simulator/nodes/running-nodes.ts'
 import { hurriedClock } from '../../simulator/virtual-time.ts'
 
@@ -221,15 +222,19 @@ test('a Helm job that starts late holds back the handover and the restart', asyn
   expect(error).toFailWith('timeout', missing)
 })
 
-test('failed checks say that nothing was upgraded, and name the profile quick only if that helps', () => {
+test('failed checks say that nothing was upgraded, and name the profile quick only if that helps', async () => {
+  const checks = await loadChecks()
   const errorOf = (name: string) =>
     describeError(
-      stoppedBefore({
-        cluster: 'a',
-        verdict: 'fail',
-        topology: [],
-        findings: [{ name, status: 'fail', undecided: true }],
-      }),
+      stoppedBefore(
+        {
+          cluster: 'a',
+          verdict: 'fail',
+          topology: [],
+          findings: [{ name, status: 'fail', undecided: true }],
+        },
+        checks,
+      ),
     )
   expect(errorOf('conformance')).toMatch(
     /could not be verified: conformance. Nothing was upgraded.*profile.*quick/s,
