@@ -1416,25 +1416,16 @@ def leadership(seconds: float = 20) -> Leadership:
     return Leadership(own=str(status['header']['member_id']), leader='' if leader == '0' else leader)
 
 
-def _fetch_page(path: str, seconds: float) -> web.Response:
-    ''
-    response = web.fetch(METRICS_PORT, path, seconds=seconds)
-    for port in PORTS:
-        if isinstance(response.error, ConnectionRefusedError):
-            response = web.fetch(port, path, CLIENT, seconds=seconds)
-    return response
-
-
 def health_fault(seconds: float) -> str:
     ''
-    response = _fetch_page('/health', seconds)
+    response = web.fetch(METRICS_PORT, '/health', seconds=seconds)
     healthy = response.status == 200 and response.json().get('health') == 'true'
     return '' if healthy else EtcdError('health', response).reason
 
 
 def metrics(seconds: float) -> str:
     ''
-    response = _fetch_page('/metrics', seconds)
+    response = web.fetch(METRICS_PORT, '/metrics', seconds=seconds)
     return response.body if response.status == 200 else ''
 `,events=`''
 

@@ -83,23 +83,14 @@ def leadership(seconds: float = 20) -> Leadership:
     return Leadership(own=str(status['header']['member_id']), leader='' if leader == '0' else leader)
 
 
-def _fetch_page(path: str, seconds: float) -> web.Response:
-    """`listen-metrics-urls` may move the port for metrics. The port for clients has the same pages."""
-    response = web.fetch(METRICS_PORT, path, seconds=seconds)
-    for port in PORTS:
-        if isinstance(response.error, ConnectionRefusedError):
-            response = web.fetch(port, path, CLIENT, seconds=seconds)
-    return response
-
-
 def health_fault(seconds: float) -> str:
     """Why this server's member is not healthy; empty if it has a quorum and no alarm."""
-    response = _fetch_page('/health', seconds)
+    response = web.fetch(METRICS_PORT, '/health', seconds=seconds)
     healthy = response.status == 200 and response.json().get('health') == 'true'
     return '' if healthy else EtcdError('health', response).reason
 
 
 def metrics(seconds: float) -> str:
     """The metrics of this server's member, in the text format of Prometheus; empty if it does not answer."""
-    response = _fetch_page('/metrics', seconds)
+    response = web.fetch(METRICS_PORT, '/metrics', seconds=seconds)
     return response.body if response.status == 200 else ''

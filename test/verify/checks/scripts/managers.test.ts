@@ -15,7 +15,6 @@ test('a server reports which managers could take over, and a peer address that i
     'cloud-controller-manager': PROGRAM,
     serve: `case $1 in
       */leases/kube-controller-manager) echo 401 {} ;;
-      2382/health) echo 200 '{"health":"true"}' ;;
       */status) echo 200 '{"header":{"cluster_id":"1","member_id":"7"}}' ;;
       */member/list) echo 200 '{"members":[{"ID":"7","peerURLs":["https://10.9.0.250:2380"]}]}' ;;
       *) echo 200 {} ;;
@@ -26,8 +25,7 @@ test('a server reports which managers could take over, and a peer address that i
   const start = `start() { mkfifo "$FAKE/bin/$1.started"; exec {input}> >(exec "$@" --kubeconfig=/var/lib/kubeconfig); read -r <"$FAKE/bin/$1.started"; }
     start kube-scheduler --secure-port=0 --leader-elect=false; start kube-controller-manager --secure-port=0; start cloud-controller-manager --leader-elect-resource-name=own\n`
   expect(machine.run({ ...script, body: start + script.body }).answer).toMatchObject({
-    // Nothing listens on the port for metrics.
-    etcd: { healthy: true, wrongAddress: '10.9.0.250' },
+    etcd: { wrongAddress: '10.9.0.250' },
     elections: { 'kube-scheduler': '', 'rke2-cloud-controller-manager': 'kube-system/own' },
     managers: {
       'kube-scheduler': '',
