@@ -177,6 +177,8 @@ export function remedyOf(one: Trouble): string {
     return 'Check the image’s name, and that nodes reach its registry or a mirror.'
   if (waitsForLaterStep(one)) return 'This is expected if a later step adds what it lacks.'
   if (one.state === 'unscheduled') return 'Give it a node that meets what the scheduler lists.'
+  // It may have no pod at all.
+  if (one.state === 'blocked') return 'For its events, run kubectl -n kube-system events --types=Warning.'
   return isJob(one)
     ? `For Helm’s whole output, run kubectl -n kube-system logs job/${one.name}.`
     : `For its events and log, run kubectl -n kube-system describe pod ${one.name}, and kubectl logs.`

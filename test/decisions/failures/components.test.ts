@@ -4,6 +4,7 @@ import {
   configuredBy,
   findLasting,
   isRequired,
+  remedyOf,
 } from '../../../src/decisions/failures/components.ts'
 import { aTrouble, FAILED_CHART, withTroubles } from './a-trouble.ts'
 
@@ -67,4 +68,9 @@ test('settings ask for a named ingress controller, and for the parts of Cilium t
 
 test.each(['unready', 'denied'])('a pod that is %s concerns the pod network too', (state) => {
   expect(concernsOf(aTrouble({ state }))).toEqual(expect.arrayContaining(['policies', 'rke2-cilium']))
+})
+
+test.each([FAILED_CHART, aTrouble()])('$name, whose pod can’t be created, has events but no log', (one) => {
+  const blocked = { ...one, state: 'blocked', why: 'Error creating: failed calling webhook' }
+  expect(remedyOf(blocked)).toMatch(/^For its events, run kubectl -n kube-system events --types=Warning/)
 })
