@@ -10,7 +10,7 @@ import { type Check, fail, notRun, pass, type Verdict, warn } from './verdict/ch
 export const pods: Check = {
   name: 'pods',
   claim:
-    'A new pod starts on every node, including tainted and cordoned ones, and a Deployment gets a running pod.',
+    'A new pod starts on every node, including tainted and cordoned ones, and one of them takes a Deployment’s pod.',
   slow: true,
   settles: true,
   repairable: true,

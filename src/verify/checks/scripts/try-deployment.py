@@ -75,12 +75,26 @@ def state_of(pod: kube.Object) -> State:
     return ('failed', why) if why else ('starting', pod['spec']['nodeName'])
 
 
+def is_about_to_run(pod: kube.Object) -> bool:
+    """Whether the kubelet has admitted it, on a node that has just started a test pod.
+
+    Waiting for the rest would prove nothing new, and a Cilium that has just started lets a pod through only every 10 s or so: its
+    limit `endpoint-create` adjusts to the slow first ones.
+    """
+    beside = f'{HOME}/pods?fieldSelector=spec.nodeName%3D{pod["spec"]["nodeName"]}'
+    return bool(kube.container_statuses(pod)) and any(
+        one.get('status', {}).get('phase') == 'Running' for one in pages.items(beside, 8)
+    )
+
+
 def await_pod() -> State:
     started = time.monotonic()
     while True:
         found = [pod for pod in pages.items(PODS, 8) if not pod['metadata'].get('deletionTimestamp')]
         state, detail = state_of(found[0]) if found else without_pod()
         waited = time.monotonic() - started
+        if state == 'starting' and is_about_to_run(found[0]):
+            return 'running', detail
         if state == 'starting' and waited > STARTS_WITHIN:
             late = f'its pod on {detail} has not started after {STARTS_WITHIN} s'
             return 'failed', ': '.join(filter(None, [late, pods.last_warning(found[0])]))

@@ -5,7 +5,7 @@ import { deploymentManifests } from './test-pod-manifests.ts'
 
 const triedDeployment = z.object({
   /**
-   * - running: `why` is its node
+   * - running: it runs, or is starting beside a test pod that does. `why` is its node
    * - uncreated: no controller has created its pod
    * - unscheduled: no scheduler has answered
    * - unschedulable: it fits on no node, and no other application does

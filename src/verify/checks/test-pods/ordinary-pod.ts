@@ -28,7 +28,7 @@ function notTested(why: string, remedy: string): Problem {
   return warn('not-tested', `not tested: ${gap}`, remedy, { untested: [gap] })
 }
 
-/** Tries one Deployment, because the other test pods bypass the controllers and the scheduler. @returns undefined if its pod has run */
+/** Tries one Deployment, because the other test pods bypass the controllers and the scheduler. @returns undefined if its pod can run */
 export async function tryOrdinaryPod(facts: Facts): Promise<Problem | undefined> {
   const { state, why } = await facts.deployment()
   if (state === 'running') return undefined

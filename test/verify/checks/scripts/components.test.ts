@@ -183,3 +183,10 @@ test('if it never does, the error has the kubelet’s last warning', () => {
     why: 'its pod on a has not started after 150 s: no IP left',
   })
 })
+
+test.each([
+  ['running', CREATING],
+  ['failed', {}],
+])('beside a test pod that runs, it counts as %s with the status %j', (state, status) => {
+  expect(tryPod({ pods: [...onNode(status), ...onNode({ phase: 'Running' })] }).state).toBe(state)
+})
