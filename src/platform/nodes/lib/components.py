@@ -67,6 +67,11 @@ def _changed(one: kube.Object, condition: str) -> float:
     return kube.parse_time(kube.condition(one, condition).get('lastTransitionTime'))
 
 
+def _placed(pod: kube.Object) -> float:
+    """With tainted servers, RKE2's pods may have waited minutes for the first agent."""
+    return _changed(pod, 'PodScheduled') or _created(pod)
+
+
 def _time_of(event: kube.Object) -> float:
     return kube.parse_time(event.get('lastTimestamp') or event.get('eventTime'))
 
@@ -83,12 +88,12 @@ def _container_state(pod: kube.Object, container: kube.Object, now: float) -> St
     waiting, end = container.get('state', {}).get('waiting', {}), pods.end_of(container)
     if waiting.get('reason') in (*UNPULLED, *BLOCKED):
         state = 'unpulled' if waiting['reason'] in UNPULLED else 'blocked'
-        return State(state, waiting.get('message') or waiting['reason'], _created(pod), now)
+        return State(state, waiting.get('message') or waiting['reason'], _placed(pod), now)
     if container.get('ready') or not pods.is_own_exit(end) or pods.probe_kill(pod, container['name'], end):
         return None
     why = pods.read_reason(pod, container, end) or f'exit code {end.get("exitCode")}'
     runs = container.get('restartCount', 0) + ('running' not in container['state'])
-    return State('crashing', why, _created(pod), kube.parse_time(end.get('finishedAt')), runs)
+    return State('crashing', why, _placed(pod), kube.parse_time(end.get('finishedAt')), runs)
 
 
 def _last_line(pod: kube.Object, container: kube.Object) -> str:
@@ -119,7 +124,9 @@ def _pod_state(pod: kube.Object, scene: Scene) -> State:
         return State('unready', why, kube.parse_time(probes[0].get('firstTimestamp')), scene.now)
     has_sandbox = kube.condition(pod, 'PodReadyToStartContainers').get('status') == 'True'
     obstacles = [one for one in events if one.get('reason') != 'FailedScheduling' and not has_sandbox]
-    return _repeated(obstacles) or State('starting', pods.trouble_of(pod), _created(pod), scene.now)
+    # Only a Job's pod gets here although it is ready.
+    why = pods.trouble_of(pod) or 'Helm is still running'
+    return _repeated(obstacles) or State('starting', why, _placed(pod), scene.now)
 
 
 def _describe_peer(drop: kube.Object) -> str:

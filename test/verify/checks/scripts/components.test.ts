@@ -69,6 +69,18 @@ test.each([
   expect(Math.round(trouble.seconds / 100)).toBe(3)
 })
 
+test('a Helm Job that has long waited for its node has only just begun, and says so', () => {
+  const name = 'helm-install-rke2-traefik'
+  const conditions = ['PodScheduled', 'Ready'].map((type) => ({
+    ...{ type, status: 'True' },
+    lastTransitionTime: ago(5),
+  }))
+  const objects = { jobs: [{ metadata: { name } }], pods: [pod(name, { phase: 'Running', conditions })] }
+  const [trouble] = ask(componentsScript([]), objects).troubles
+  expect(trouble).toMatchObject({ state: 'starting', why: 'Helm is still running' })
+  expect(trouble.age).toBeLessThan(180)
+})
+
 test('a pod without a readiness probe makes no progress by restarting', () => {
   const restarted = readySince(1)
   Object.assign(restarted.status, inState({ running: {} }, { restartCount: 2 }))
