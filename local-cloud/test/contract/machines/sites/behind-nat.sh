@@ -27,7 +27,11 @@ link set weak up
 route add default dev weak table 9
 rule add iif lan to $sites table 9
 ROUTER
-router() { nsenter --net=/run/netns/router "$@"; }
+# Cilium gives its own MTU to the interfaces of every namespace in /run/netns (cilium/cilium, pkg/mtu/endpoint_updater.go).
+touch /run/router
+mount --bind /run/netns/router /run/router
+ip netns delete router
+router() { nsenter --net=/run/router "$@"; }
 router sysctl -q net.ipv4.ip_forward=1 net.ipv4.conf.{all,weak}.rp_filter=0
 # A packet is translated when it comes back from the weak link.
 router nft -f - <<RULES
