@@ -117,5 +117,8 @@ export function evaluateMesh(nodes: readonly NodeAnswer<MeshProbe>[]): Verdict {
       'Run tailscale netcheck on both machines. If it says "UDP: false", allow outbound UDP from port 41641 to any port. Otherwise, the routers may not permit a direct connection.',
       { evidence },
     )
-  return pass(`all ${direct} paths are direct, and packets of ${bytes} bytes arrive at pods`, { evidence })
+  const arrival = bytes
+    ? `and packets of ${bytes} bytes arrive at pods`
+    : 'but no pod answered, so large packets are not tested'
+  return pass(`all ${direct} paths are direct, ${arrival}`, { evidence })
 }

@@ -9,6 +9,17 @@ def is_in_pod_network(endpoint):
     route = subprocess.run(['ip', 'route', 'get', endpoint.rpartition(':')[0].strip('[]')], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
     return b' dev cilium_host ' in route.stdout
 
+def find_looped():
+    """The addresses of the peers whose path leads through the pod network. A ping may not show it: the relay answers, too."""
+    try:
+        done = subprocess.run(['tailscale', 'status', '--json'], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, timeout=10)
+        known = (json.loads(done.stdout.decode()).get('Peer') or {}).values()
+    except (OSError, ValueError, subprocess.TimeoutExpired):
+        return set()
+    own = set(peers.values())
+    return {address for peer in known for address in own.intersection(peer.get('TailscaleIPs') or [])
+            if peer.get('CurAddr') and is_in_pod_network(peer['CurAddr'])}
+
 def path_to(address):
     """`direct`, `relay`, `loop`, or empty without an answer. Tailscale needs some packets until it finds a direct path."""
     try:
@@ -65,10 +76,10 @@ try:
                 for node in json.load(file)}
 except (OSError, ValueError, KeyError):
     pass
-found = {}
+found, in_loop = {}, find_looped()
 
 def measure(name, address):
-    way, pod = path_to(address), pods.get(name)
+    way, pod = 'loop' if address in in_loop else path_to(address), pods.get(name)
     size, whole = 0, None
     if way and pod:
         try:
@@ -77,7 +88,8 @@ def measure(name, address):
             whole = echoes(pod, size) if echoes(pod, 84) else None
         except OSError:
             pass
-    found[name] = (way, size, whole)
+    # Without a route to the pod, the size is that of the default route.
+    found[name] = (way, 0 if whole is None else size, whole)
 
 threads = [threading.Thread(target=measure, args=peer) for peer in peers.items()]
 for thread in threads:
