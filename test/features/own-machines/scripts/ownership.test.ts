@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import { beforeAll, expect, test } from '@jest/globals'
 import {
   checkMachine,
@@ -121,6 +122,43 @@ test('our RKE2 goes with its data and Cilium’s programs, and what was there be
   expect(machine.has('/var/lib/rancher')).toBe(false)
   expect(machine.calls()).toMatch(/rke2-killall[\s\S]*deregistered/)
   expect(machine.calls().match(/^tc filter del .*/gm)).toEqual(['tc filter del dev lo ingress pref 1'])
+})
+
+test.each([
+  ['the kernel has it', 'true'],
+  ['the owner has moved it', 'ip rule add pref 32765 lookup local; ip rule del pref 0'],
+])('Cilium’s links and routing rules go, and the one for local addresses is back as %s', (_, own) => {
+  const machine = ownMachine()
+  machine.run(installRke2(release))
+  const list = (file) => `{ ip -d rule; ip -brief link; ip route show table all; } >/var/lib/${file}`
+  const cilium = `ip rule add pref 100 lookup local protocol kernel; ip rule del pref 0 || true
+    ip rule add pref 9 fwmark 0x200/0xf00 lookup 2004 protocol kernel; ip route add local default dev lo table 2004
+    ip link add lxc3809c6e64b03 type veth peer name pod`
+  const script = restoreMachine()
+  machine.run(
+    { ...script, body: `${script.body}\n${list('after')}` },
+    `ip link set lo up; ${own}; ${list('before')}; ${cilium}`,
+  )
+  const [before, after] = ['before', 'after'].map((file) =>
+    readFileSync(machine.disk(`/var/lib/${file}`), 'utf8'),
+  )
+  expect(after).toBe(before)
+})
+
+test('the state of RKE2’s containers goes, and that of another containerd stays', () => {
+  const runc = '/run/containerd/runc/k8s.io'
+  const machine = ownMachine()
+  machine.run(installRke2(release))
+  const state = `mount -t tmpfs run /run; mkdir -p ${runc}/{ours,other} /run/k3s/containerd /run/netns; touch /run/k3s/containerd/a /run/netns/{cni-1,own}
+    echo '"bundle=/run/k3s/containerd/a"' >${runc}/ours/state.json; echo '"bundle=/run/containerd/b"' >${runc}/other/state.json`
+  const script = restoreMachine()
+  machine.run(
+    { ...script, body: `${script.body}\nfind /run/{k3s,containerd,netns} -type f >/var/lib/left` },
+    state,
+  )
+  expect(readFileSync(machine.disk('/var/lib/left'), 'utf8')).toBe(
+    `${runc}/other/state.json\n/run/netns/own\n`,
+  )
 })
 
 test.each([

@@ -21,7 +21,7 @@ afterAll(() => {
 })
 
 const KEPT = ['/etc/rancher', '/var/lib', '/var/log', '/usr/local', '/dev/shm']
-const HIDDEN = ['/etc/cni', '/opt/cni', '/run/cilium']
+const HIDDEN = ['/etc/cni', '/opt/cni', '/run/cilium', '/run/k3s', '/run/containerd', '/run/netns']
 
 // Scripts write to the real paths of RKE2. Separate mount and network namespaces protect this machine, and the files are kept in a
 // directory, so that a script can run a second time.

@@ -13,6 +13,19 @@ delete_directory() {
   rmdir "$1" 2>/dev/null || true
 }
 
+# What rke2-killall.sh leaves of containerd in memory. K3s uses the same directory, and Docker also keeps state in /run/containerd.
+delete_runtime_state() {
+  local state
+  if command -v k3s; then return; fi
+  for state in /run/containerd/runc/k8s.io/*/state.json; do
+    if grep -qsF '"bundle=/run/k3s/containerd/' "$state"; then rm -rf "${state%/*}"; fi
+  done
+  rmdir /run/containerd/runc/k8s.io 2>/dev/null || true
+  delete_directory /run/k3s
+  # If `ip netns` has ever run here, that script unmounts these twice, fails, and keeps the files. One that is mounted can't be deleted.
+  rm -f /run/netns/cni-* 2>/dev/null || true
+}
+
 uninstall_rke2() {
   local directory
   touch "$OWN_MARK" "$OWN_DATA/uninstalled"
@@ -20,6 +33,7 @@ uninstall_rke2() {
   systemctl disable rke2-server rke2-agent || true
   systemctl reset-failed rke2-server rke2-agent || true
   remove_cilium
+  delete_runtime_state
   for directory in "${SHARED_DIRECTORIES[@]}" /etc/rancher/rke2 "$RKE2_DATA"; do
     if grep -qxF "$directory" "$OWN_MARK"; then
       notes+=("$directory stays, because it was in use before the cluster")
