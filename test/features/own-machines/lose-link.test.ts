@@ -24,7 +24,11 @@ test.each([
   ],
   [{ 'await-node': { back: true, seconds: 4, changedAgo: -1 } }, 'warn: became-not-ready', /^pr-42-agent-2 /],
   [{ 'await-node': { back: false, seconds: 90, changedAgo: 40 } }, 'fail: not-recovered', / 90 s /],
-  [{ 'lose-link': { containers: 5, kept: 3 } }, 'fail: containers-exited', /^2 of 5 /],
+  [
+    { 'lose-link': { containers: 5, kept: 3, exited: ['a', 'b'] } },
+    'fail: containers-exited',
+    /^2 of 5 .*: a, b$/,
+  ],
   [
     { 'lose-link': new Error('tailscaled is not running') },
     'fail: not-measured',

@@ -70,7 +70,7 @@ testBuilt(`machines join a tailnet, reach one another, and leave nothing${why}`,
   expect(ping.stdout).toMatch(/via 192\.168\.10\.12:41641 in [\s\S]*mtu 1280/)
   // Without containers here. A program that stood still must end as any other.
   await site.run('site-1', "printf '#!/bin/sh\\n' >/usr/local/bin/crictl; chmod +x /usr/local/bin/crictl")
-  expect(await run(NODES[0], loseLinkScript(1))).toEqual({ containers: 0, kept: 0 })
+  expect(await run(NODES[0], loseLinkScript(1))).toEqual({ containers: 0, kept: 0, exited: [] })
   expect(await Promise.all(NODES.map((node) => run(node, restoreMachine())))).toEqual(
     Array(2).fill({ left: [], notes: [] }),
   )

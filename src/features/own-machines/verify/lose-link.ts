@@ -23,7 +23,7 @@ const AWAY_SECONDS = 60
 /** The kubelet gives up a dead connection after 45 s, and renews its lease every 10 s. */
 const RETURN_SECONDS = 90
 
-const cut = z.object({ containers: z.number(), kept: z.number() })
+const cut = z.object({ containers: z.number(), kept: z.number(), exited: z.array(z.string()).optional() })
 
 export const loseLinkScript = (seconds: number) =>
   defineScript({
@@ -102,7 +102,7 @@ async function measure(
 
 function judge(
   { name }: ClusterNode,
-  { containers, kept, back, seconds, changedAgo, took, writes }: Measured,
+  { containers, kept, exited = [], back, seconds, changedAgo, took, writes }: Measured,
   longestWriteGap: number,
 ): Verdict {
   const more = {
@@ -122,7 +122,7 @@ function judge(
   if (kept < containers)
     return fail(
       'containers-exited',
-      `${containers - kept} of ${containers} containers on ${name} exited while it was cut off`,
+      `${containers - kept} of ${containers} containers on ${name} exited while it was cut off: ${exited.join(', ')}`,
       'Read their logs with kubectl logs --previous. They may depend on a constant connection to another node.',
       more,
     )

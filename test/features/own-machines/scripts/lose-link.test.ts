@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals'
 import { awaitNode, loseLinkScript } from '../../../../src/features/own-machines/verify/lose-link.ts'
 import { createMachine } from '../../../platform/nodes/scripts/machine.ts'
 
-test('the link is suspended for a while, and comes back by itself', () => {
+test('the link is suspended for a while, and comes back by itself; a controller may exit meanwhile', () => {
   const { run, calls } = createMachine({
     // It logs when it continues.
     tailscaled: `trap 'echo continued >>"$FAKE/calls"; exit' CONT
@@ -11,10 +11,11 @@ test('the link is suspended for a while, and comes back by itself', () => {
     systemctl: 'tailscaled 2>/dev/null 3>&- &',
     // The time without a link ends as soon as it has begun.
     sleep: `while grep -q '^State:.[^T]' "/proc/$(<"$FAKE/pid")/status"; do /bin/sleep 0.02; done`,
-    crictl: `if mkdir "$FAKE/asked"; then printf 'c\\na\\nb\\n'; exit; fi
-      until [ -s "$FAKE/calls" ]; do /bin/sleep 0.02; done; printf 'b\\na\\n'`,
+    crictl: `list() { echo CONTAINER IMAGE CREATED STATE NAME; for name; do echo "id-$name 62f26b 2 minutes ago   Running   $name   0"; done; }
+      if mkdir "$FAKE/asked"; then list c a cilium-operator b; exit; fi
+      until [ -s "$FAKE/calls" ]; do /bin/sleep 0.02; done; list b a`,
   })
-  expect(run(loseLinkScript(0)).answer).toEqual({ containers: 3, kept: 2 })
+  expect(run(loseLinkScript(0)).answer).toEqual({ containers: 3, kept: 2, exited: ['c'] })
   expect(calls()).toBe('continued\n')
 })
 
