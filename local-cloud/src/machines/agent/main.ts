@@ -34,8 +34,10 @@ async function register(endpoint: string): Promise<void> {
 
 async function run(): Promise<void> {
   const config = await readAgentConfig(environment.SSM_AGENT_CONFIG)
+  // `-clear` is an option of `-register` (aws/amazon-ssm-agent, processRegistration).
+  if (values.register && values.clear && !values.code) return clearRegistration(directory, 'RegistrationKey')
   if (values.register) return register(config.endpoint)
-  if (values.clear) return clearRegistration(directory, 'RegistrationKey')
+  if (values.clear) throw new Error('-clear requires -register')
   const { speed } = z.object({ speed: z.number() }).parse(JSON.parse(readFileSync(settingsFile, 'utf8')))
   const metadataEndpoint = environment.AWS_EC2_METADATA_SERVICE_ENDPOINT
   const credentialsFile = environment.AWS_SHARED_CREDENTIALS_FILE

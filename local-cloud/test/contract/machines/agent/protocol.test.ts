@@ -223,7 +223,7 @@ describe('hybrid', () => {
     expect((await service.final(commandId)).runtimeStatus).toMatchObject({
       'aws:runShellScript': { standardOutput: `${nodeId}\n` },
     })
-    await inside('amazon-ssm-agent -clear; systemctl restart amazon-ssm-agent')
+    await inside('amazon-ssm-agent -register -clear; systemctl restart amazon-ssm-agent')
     await polledAs(INSTANCE)
   })
 })
