@@ -81,12 +81,16 @@ testBuilt(`machines join a tailnet, reach one another, and leave nothing${why}`,
   expect(after.stdout).toMatch(/inactive/)
 })
 
-/** As Cilium has it: an address of the pod network on each node, and VXLAN between the nodes' addresses. */
+/**
+ * As Cilium has it: an address of the pod network on each node, VXLAN between the nodes' addresses, and the host's identity as the mark.
+ * With Tailscale's own mark, the outer packet would have no route, and no loop could form.
+ */
 const podNetwork = (
   node,
   peer,
 ) => `ip link add cilium_host mtu 1230 type vxlan id 1 dstport 8472 remote ${peer}
-ip address add 10.42.${node}.1/16 dev cilium_host && ip link set cilium_host up`
+ip address add 10.42.${node}.1/16 dev cilium_host && ip link set cilium_host up
+nft 'table ip identity { chain out { type filter hook postrouting priority 0; oifname cilium_host meta mark set 0x10400; }; }'`
 
 const connect = (address, mark) => `python3 -c '
 import errno, socket
@@ -117,10 +121,12 @@ testBuilt.each([
 
     await onBoth((at) => `systemctl stop rke2-action-mesh; ${podNetwork(at, addresses[1 - at])}`)
     expect(await asIdentity()).toBe('EHOSTUNREACH')
-    await site.until(
-      one.instanceId,
-      `tailscale ping --c=1 --timeout=1s ${peer}; journalctl -u tailscaled | grep 'now using 10.42.'`,
-    )
+    // The loop wins over a relay or a public address. The routers' addresses are private here, so a direct path stays.
+    if (kind === 'relayed')
+      await site.until(
+        one.instanceId,
+        `tailscale ping --c=1 --timeout=1s ${peer}; journalctl -u tailscaled | grep 'now using 10.42.'`,
+      )
 
     await onBoth(
       (at) => `mkdir -p /etc/rancher/rke2; echo node-ip: ${addresses[at]} >/etc/rancher/rke2/config.yaml`,
