@@ -4,7 +4,9 @@ import { join } from 'node:path'
 import { linkRelease } from '../host/preinstall/release-disk.ts'
 import { prefixOf } from './address-prefix.ts'
 import { writeContainerSettings } from './container-settings.ts'
+import { RESOLVER_ADDRESS } from './firewall.ts'
 import type { MachineSpec } from './hypervisor.ts'
+import { hasResolverInVpc } from './resolver-in-vpc.ts'
 import { runCommand } from './run-command.ts'
 import { isOnSite } from './site.ts'
 import type { Store } from './store.ts'
@@ -137,15 +139,13 @@ export async function removeDisk(disk: string): Promise<void> {
 async function writeIdentity(
   etc: string,
   { hostname, privateIp }: MachineSpec,
-  { hasUplink }: Pick<Store, 'hasUplink'>,
+  store: Pick<Store, 'hasUplink' | 'hostResources'>,
 ): Promise<void> {
+  const resolver = hasResolverInVpc(store) ? `${prefixOf(privateIp)}.0.2` : RESOLVER_ADDRESS
   const files = {
     hostname: `${hostname}\n`,
     hosts: `127.0.0.1 localhost\n${privateIp} ${hostname}\n`,
-    // RKE2 gives pods 8.8.8.8 in place of a link-local resolver (k3s, isValidNameserver).
-    'resolv.conf': hasUplink
-      ? `nameserver ${prefixOf(privateIp)}.0.2\n`
-      : 'nameserver 169.254.169.253\noptions timeout:1 attempts:2\n',
+    'resolv.conf': `nameserver ${resolver}\n${store.hasUplink ? '' : 'options timeout:1 attempts:2\n'}`,
     'machine-id': `${randomBytes(16).toString('hex')}\n`,
   }
   for (const [name, text] of Object.entries(files)) await writeFile(join(etc, name), text)

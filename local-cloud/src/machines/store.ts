@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import type { ReleaseDisk } from '../host/preinstall/release-disk.ts'
 import { type AgentPrograms, installAgent } from './agent/install-agent.ts'
 import type { HostResources } from './cgroups.ts'
+import { hasResolverInVpc } from './resolver-in-vpc.ts'
 import { runCommand } from './run-command.ts'
 import bootScript from './scripts/boot.sh'
 import initScript from './scripts/init.sh'
@@ -96,6 +97,7 @@ export async function prepareStore(store: Store, programs: Programs, settings: o
       // The host's own would come before RKE2's on the PATH.
       HIDDEN: store.hostResources ? 'kubectl ctr crictl' : '',
       UPLINK: store.hasUplink ? 'yes' : '',
+      RESOLVER_IN_VPC: hasResolverInVpc(store) ? 'yes' : '',
     },
   })
 }

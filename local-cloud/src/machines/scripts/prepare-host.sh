@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs once, in the cloud's own mount and network namespaces: sets up the VPC's router and the file layers that all machines share.
 set -euo pipefail
-: "${STORE:?}" "${NODE:?}" "${KUBECTL?}" "${HELM?}" "${ETCD?}" "${ETCDCTL?}" "${KUBERNETES?}" "${DEVICES?}" "${SITE_PROGRAMS?}" "${HIDDEN?}" "${UPLINK?}"
+: "${STORE:?}" "${NODE:?}" "${KUBECTL?}" "${HELM?}" "${ETCD?}" "${ETCDCTL?}" "${KUBERNETES?}" "${DEVICES?}" "${SITE_PROGRAMS?}" "${HIDDEN?}" "${UPLINK?}" "${RESOLVER_IN_VPC?}"
 
 # Appears in every machine as /opt/local-cloud. The caller has already written scripts and settings there.
 programs=$STORE/programs
@@ -79,13 +79,19 @@ route add 172.16.0.0/12 dev sink
 route add 192.168.0.0/16 dev sink
 SINK
 
-# The host knows only the router's address. The resolver also answers where it does on AWS, at the third address of the VPC's /16.
-[ -z "$UPLINK" ] || nft -f - <<RULES
-table ip uplink {
+# The resolver also answers where it does on AWS, at the third address of the VPC's /16.
+[ -z "$RESOLVER_IN_VPC" ] || nft -f - <<RULES
+table ip resolver {
   chain resolver {
     type nat hook prerouting priority dstnat
     ip daddr { 10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16 } ip daddr & 0.0.255.255 == 0.0.0.2 meta l4proto { tcp, udp } th dport 53 dnat to 169.254.169.253
   }
+}
+RULES
+
+# The host knows only the router's address.
+[ -z "$UPLINK" ] || nft -f - <<RULES
+table ip uplink {
   chain source {
     type nat hook postrouting priority srcnat
     oifname "uplink" masquerade

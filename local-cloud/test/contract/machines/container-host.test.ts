@@ -49,6 +49,13 @@ describe('with containers', () => {
     expect(Number(sysctls()[3])).toBeGreaterThanOrEqual(1024)
   })
 
+  test('without internet access too, the resolver has an address that RKE2 passes on to pods', async () => {
+    await hypervisor.call('setNames', { 'api.example': ['172.31.9.9'] })
+    expect(await runScript('grep nameserver /etc/resolv.conf; getent hosts api.example')).toMatch(
+      /^nameserver 172\.31\.0\.2\n172\.31\.9\.9 /,
+    )
+  })
+
   test('a machine outside EC2 passes the check of own machines, and gets the same settings when RKE2 starts', async () => {
     await hypervisor.call('create', siteMachine(1))
     const { others, cgroupV1 } = await runOnSite(hypervisor, 'site-1', checkMachine('agent'))
