@@ -7,7 +7,7 @@ import { aContext, healthy } from '../../verify/checks/a-context.ts'
 function anEdge(change: Record<string, object | Error> = {}) {
   const { servers, agents } = aCluster(1, 2)
   const replies = {
-    'lose-link': { containers: 5, kept: 5 },
+    'lose-link': { containers: 5, kept: 5, exited: [] },
     'await-node': { back: true, seconds: 4, changedAgo: 3600 },
     ...change,
   }
@@ -43,6 +43,12 @@ test.each([
     detail: expect.stringMatching(detail),
   })
   expect(context.scripts.at(-1)).toBe('drill-writer-stop')
+})
+
+test('without a list of containers, the drill does not claim that they kept running', async () => {
+  const verdict = await loseLink.run(anEdge({ 'lose-link': { containers: 0, kept: 0, exited: [] } }), 20)
+  expect(verdict).toMatchObject({ status: 'pass', untested: [expect.stringContaining('crictl')] })
+  expect(verdict.detail).not.toContain('kept running')
 })
 
 test('machines outside a tailnet keep their links', async () => {

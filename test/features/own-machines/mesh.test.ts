@@ -31,6 +31,11 @@ test.each([
   })
 })
 
+test('if no pod answers, large packets count as not tested', async () => {
+  expect(await run({ whole: 0, bytes: 0 })).toMatchObject({ untested: [expect.stringContaining('no pod')] })
+  expect(await run({})).not.toHaveProperty('untested')
+})
+
 test('without a tailnet there is nothing to check', async () => {
   expect(await mesh.run(gatherFacts(aContext(healthy)))).toMatchObject({ status: 'skip' })
 })

@@ -23,7 +23,7 @@ const AWAY_SECONDS = 60
 /** The kubelet gives up a dead connection after 45 s, and renews its lease every 10 s. */
 const RETURN_SECONDS = 90
 
-const cut = z.object({ containers: z.number(), kept: z.number(), exited: z.array(z.string()).optional() })
+const cut = z.object({ containers: z.number(), kept: z.number(), exited: z.array(z.string()) })
 
 export const loseLinkScript = (seconds: number) =>
   defineScript({
@@ -102,7 +102,7 @@ async function measure(
 
 function judge(
   { name }: ClusterNode,
-  { containers, kept, exited = [], back, seconds, changedAgo, took, writes }: Measured,
+  { containers, kept, exited, back, seconds, changedAgo, took, writes }: Measured,
   longestWriteGap: number,
 ): Verdict {
   const more = {
@@ -111,6 +111,7 @@ function judge(
       `${writes.accepted} writes accepted meanwhile, ${writes.refused} refused or timed out`,
     ],
     figures: [{ name: 'back after its link', value: seconds, unit: 's' as const }],
+    ...(!containers && { untested: [`whether containers keep running: crictl listed none on ${name}`] }),
   }
   if (!back)
     return fail(
@@ -140,8 +141,9 @@ function judge(
       'Create the cluster with network: edge, so that nodes stay Ready during a short outage.',
       more,
     )
+  const running = containers ? `its ${containers} containers kept running, ` : ''
   return pass(
-    `${name} was cut off for ${AWAY_SECONDS} s: its ${containers} containers kept running, it stayed Ready, and it was back ${seconds} s after its link was restored`,
+    `${name} was cut off for ${AWAY_SECONDS} s: ${running}it stayed Ready, and it was back ${seconds} s after its link was restored`,
     more,
   )
 }

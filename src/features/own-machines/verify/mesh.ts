@@ -110,15 +110,15 @@ export function evaluateMesh(nodes: readonly NodeAnswer<MeshProbe>[]): Verdict {
       `Remove MTU from cilium-values, so that it fits Tailscale, and run ${step('install-cilium')}. Then restart the pods.`,
       { evidence },
     )
+  const noPod = 'no pod answered, so large packets are not tested'
+  const more = { evidence, ...(!bytes && { untested: [noPod] }) }
   if (relayed.length)
     return warn(
       'paths-relayed',
       `${relayed.length} of ${relayed.length + direct} paths go through a relay, which is slower: ${shorten(relayed)}`,
       'Run tailscale netcheck on both machines. If it says "UDP: false", allow outbound UDP from port 41641 to any port. Otherwise, the routers may not permit a direct connection.',
-      { evidence },
+      more,
     )
-  const arrival = bytes
-    ? `and packets of ${bytes} bytes arrive at pods`
-    : 'but no pod answered, so large packets are not tested'
-  return pass(`all ${direct} paths are direct, ${arrival}`, { evidence })
+  const arrival = bytes ? `and packets of ${bytes} bytes arrive at pods` : `but ${noPod}`
+  return pass(`all ${direct} paths are direct, ${arrival}`, more)
 }
