@@ -87,6 +87,12 @@ test('otherwise it is a warning, and the step goes on', async () => {
   expect(ran(/^await-system/)).toHaveLength(3)
 })
 
+test('the wait for a configured component is not called a wait for DNS alone', async () => {
+  const { context, lines } = await withCrashingIngress({ 'rke2-config': { 'ingress-controller': 'traefik' } })
+  await awaitSystemPods(context, 'dns').catch(() => undefined)
+  expect(lines.join('\n')).toContain('the cluster’s DNS or a configured component: rke2-traefik')
+})
+
 async function withFailingRelease(reason: string) {
   const cluster = await fakeCluster({ servers: 1, agents: 0 })
   await runPhases([provisionNodes, bootstrapFirstServer], cluster.context)

@@ -36,8 +36,13 @@ export async function awaitSystemPods(context: Context, scope: 'dns' | 'all'): P
   const seed = (await context.nodes()).servers.find(({ state }) => state === 'running')
   if (!seed) return []
   const needsIngress = spec.expose.some((port) => INGRESS_PORTS.includes(port))
-  const what =
-    scope === 'all' ? 'kube-system' : `the cluster’s DNS${needsIngress ? ' or ingress controller' : ''}`
+  const configured = configuredBy(spec)
+  const others = configured.length
+    ? ' or a configured component'
+    : needsIngress
+      ? ' or ingress controller'
+      : ''
+  const what = scope === 'all' ? 'kube-system' : `the cluster’s DNS${others}`
   const findCertain = watchCrashes()
   const reportCauses = causeReporter(log)
   let troubles: readonly (Crash | Trouble)[] = []
@@ -48,7 +53,7 @@ export async function awaitSystemPods(context: Context, scope: 'dns' | 'all'): P
     next: `Run ${thisStep()} again.`,
     probe: async (secondsLeft) => {
       const withinSeconds = secondsToProbe(secondsLeft, troubles)
-      const script = awaitSystem({ scope, withinSeconds, needsIngress, configured: configuredBy(spec) })
+      const script = awaitSystem({ scope, withinSeconds, needsIngress, configured })
       const [outcome] = await runner.run(script, [seed])
       const silent = { missing: [`a response from ${seed.name}`], crashes: [], components: UNKNOWN }
       const { missing, crashes, components = UNKNOWN } = outcome?.ok ? outcome.answer : silent
