@@ -176,7 +176,8 @@ def _owner_state(owner: kube.Object, scene: Scene) -> tuple[State, str]:
             and re.fullmatch(rf'{re.escape(name)}(-\w{{8,10}})?', event['involvedObject'].get('name', ''))
         ]
         return _repeated(refusals) or State('starting', 'a pod is missing', _created(owner), scene.now), ''
-    pod = max(unready, key=_created)
+    # A replica without a node may wait for the next one to join. That says nothing while another is starting.
+    pod = max(unready, key=lambda one: (bool(one['spec'].get('nodeName')), _created(one)))
     state = _pod_state(pod, scene)
     if state.state in ('unready', 'crashing') and scene.now - state.since >= UNREADY_SECONDS:
         denial = _find_denial(pod, scene, scene.now - state.since)

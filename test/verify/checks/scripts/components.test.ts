@@ -81,6 +81,13 @@ test('a Helm Job that has long waited for its node has only just begun, and says
   expect(trouble.age).toBeLessThan(180)
 })
 
+test('a replica that waits for a second node does not speak for one that is slow to start', () => {
+  const waiting = pod('dns', { conditions: [{ type: 'PodScheduled', status: 'False', message: 'ports' }] })
+  Object.assign(waiting, { spec: {} }).metadata.creationTimestamp = ago(599)
+  const pods = [pod('dns', inState({ running: {} })), waiting]
+  expect(troubleOf({}, { ...UNREADY, pods })).toMatchObject({ state: 'unready', node: 'server-1' })
+})
+
 test('a pod without a readiness probe makes no progress by restarting', () => {
   const restarted = readySince(1)
   Object.assign(restarted.status, inState({ running: {} }, { restartCount: 2 }))
