@@ -1,4 +1,4 @@
-// configure-balancer.sh writes two scripts to this directory. check-api exits with 0 while the API answers through this machine, and check-servers takes
+// configure-balancer.sh writes two scripts to this directory. check-api fails if this machine keeps the API from answering, and check-servers takes
 // servers whose API is not ready out of nginx.
 const DIRECTORY = '/var/lib/rke2-action/balancer'
 

@@ -4,6 +4,7 @@ import { defineScript } from '../nodes/define-script.ts'
 import { type Published, parameterSettings } from '../nodes/scripts.ts'
 import awaitBalancerBody from './scripts/await-balancer.sh'
 import checkAddressBody from './scripts/check-address.sh'
+import checkApi from './scripts/check-api.sh'
 import checkServers from './scripts/check-servers.sh'
 import checkSideBody from './scripts/check-side.sh'
 import checkTrafficBody from './scripts/check-traffic.sh'
@@ -61,6 +62,7 @@ export const configureBalancer = (options: {
       FLOATING: options.floating,
       OWN_ADDRESS: options.ownAddress,
       IDENTITY: options.identity,
+      CHECK_API: checkApi,
       CHECK_SERVERS: checkServers,
     },
     answer: z.object({ changed: z.boolean() }),

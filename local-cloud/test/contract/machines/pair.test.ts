@@ -70,6 +70,8 @@ class Api(http.server.BaseHTTPRequestHandler):
         # Without it, a new curl takes the end of the connection for an error.
         self.send_header("Content-Length", "0")
         self.end_headers()
+# As long a queue as Go has, so that connections are accepted while the program hangs.
+http.server.ThreadingHTTPServer.request_queue_size = 4096
 def serve(port, verify):
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain("serving.crt", "serving.key")
@@ -156,6 +158,20 @@ test('the pair passes connections, replaces its active side, and leaves nothing'
   const after = await onBoth(checkSide(FLOATING))
   expect(after.map((side) => side.active)).toEqual(before.map((side) => !side.active))
   expect(after.every((side) => side.nginx && side.keepalived)).toBe(true)
+
+  // The API hangs, as on overloaded servers. The other side would do no better, so the address stays.
+  await configure()
+  const holder = SIDES[1 - active].instanceId
+  const faults = async () => (await journal(SIDES[1 - active])).split('Entering FAULT').length
+  const faultsBefore = await faults()
+  await site.run(SERVER.instanceId, 'pkill -STOP -f "^python3 /srv/api.py"')
+  const checkApi = async () => (await site.run(holder, '/var/lib/rke2-action/balancer/check-api')).code
+  expect([await checkApi(), await checkApi(), await faults()]).toEqual([0, 0, faultsBefore])
+  // A side that reaches no server must still give way.
+  await site.run(holder, `ip route add blackhole ${SERVER.privateIp}`)
+  expect(await checkApi()).toBe(1)
+  await site.run(holder, `ip route del blackhole ${SERVER.privateIp}`)
+  await site.run(SERVER.instanceId, 'pkill -CONT -f "^python3 /srv/api.py"')
 
   for (const side of SIDES)
     expect(await journal(side)).not.toMatch(/\[(warn|alert|emerg)\]|ignoring|Unknown/i)

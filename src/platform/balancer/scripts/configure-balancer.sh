@@ -1,7 +1,7 @@
 # Configures this machine as one side of the load balancer. nginx tests the new configuration first, and loads it without closing a
 # connection. The services are our own, so an nginx or keepalived that the machine had before keeps its configuration.
 source lib/parameter-store.sh
-: "${NGINX_CONFIG:?}" "${KEEPALIVED_CONFIG:?}" "${FLOATING:?}" "${OWN_ADDRESS:?}" "${IDENTITY:?}" "${CHECK_SERVERS:?}"
+: "${NGINX_CONFIG:?}" "${KEEPALIVED_CONFIG:?}" "${FLOATING:?}" "${OWN_ADDRESS:?}" "${IDENTITY:?}" "${CHECK_API:?}" "${CHECK_SERVERS:?}"
 dir=$OWN_DATA/balancer
 units=/etc/systemd/system
 mkdir -p "$dir"
@@ -27,16 +27,7 @@ interface=$(ip -o -4 address show to "$OWN_ADDRESS" | awk '{ sub(/@.*/, "", $2);
 # shellcheck disable=SC2016 # keepalived expands it.
 printf '$INTERFACE=%s\n%s\n' "$interface" "$KEEPALIVED_CONFIG" >"$dir/keepalived.conf.new"
 
-# keepalived's health check. Every attempt may reach another server, and one of them is enough. It takes longer than nginx needs to leave
-# out a server without power.
-cat >"$dir/check-api.new" <<END
-#!/bin/sh
-for attempt in 1 2 3; do
-  curl -sf -m 1.5 -o /dev/null --cacert $dir/identity.pem --cert $dir/identity.pem --connect-to $FLOATING:6443:127.0.0.1:6443 \\
-    https://$FLOATING:6443/readyz && exit 0
-done
-exit 1
-END
+printf '#!/bin/bash\ndir=%q floating=%q\n%s' "$dir" "$FLOATING" "$CHECK_API" >"$dir/check-api.new"
 chmod 700 "$dir/check-api.new"
 replace "$dir/check-api" || true
 printf '%s' "$CHECK_SERVERS" >"$dir/check-servers.new"
