@@ -14,6 +14,7 @@ interface Options {
  * The configuration of keepalived, which keeps the floating address on one of two machines. The machine itself defines $INTERFACE.
  * The check `api` has no weight: with nopreempt, a lower priority alone would not move the address away from a machine that fails.
  * For the same reason `servers` does have a weight: keepalived only serves as its timer.
+ * The requests of `api` end after 6.5 s in all. Its `timeout` is far longer, because keepalived counts a check that is merely slow as failed.
  * Whichever machine has lost the address doesn't take it back, so a repaired one interrupts nothing.
  */
 export const keepalivedConfig = ({ address, own, peer }: Options): string => `global_defs {
@@ -24,7 +25,7 @@ export const keepalivedConfig = ({ address, own, peer }: Options): string => `gl
 vrrp_script api {
   script "${DIRECTORY}/check-api"
   interval 1
-  timeout 5
+  timeout 15
   fall 2
   rise 1
   init_fail

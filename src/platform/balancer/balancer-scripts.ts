@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { addressUse } from '../../decisions/balancer/floating-address.ts'
 import { defineScript } from '../nodes/define-script.ts'
+import { linkShell } from '../nodes/lib/link.ts'
 import { type Published, parameterSettings } from '../nodes/scripts.ts'
 import awaitBalancerBody from './scripts/await-balancer.sh'
 import checkAddressBody from './scripts/check-address.sh'
@@ -12,6 +13,7 @@ import configureBalancerBody from './scripts/configure-balancer.sh'
 import installBalancerBody from './scripts/install-balancer.sh'
 import loseSideBody from './scripts/lose-side.sh'
 import publishIdentityBody from './scripts/publish-identity.sh'
+import readyz from './scripts/readyz.sh'
 
 // Scripts for the two machines with nginx and keepalived, and for the servers behind them.
 
@@ -62,8 +64,8 @@ export const configureBalancer = (options: {
       FLOATING: options.floating,
       OWN_ADDRESS: options.ownAddress,
       IDENTITY: options.identity,
-      CHECK_API: checkApi,
-      CHECK_SERVERS: checkServers,
+      CHECK_API: linkShell(checkApi, { readyz }),
+      CHECK_SERVERS: linkShell(checkServers, { readyz }),
     },
     answer: z.object({ changed: z.boolean() }),
   })

@@ -117,6 +117,7 @@ const configure = (more: readonly string[] = []) =>
 const journal = async (side: MachineSpec) =>
   (await site.run(side.instanceId, 'journalctl -u rke2-action-nginx -u rke2-action-keepalived')).stdout
 
+const HAS_ADDRESS = `ip -o address show to ${FLOATING} | grep -q .`
 const AWAY_SECONDS = 77
 /** The lost side stays away until the other one has replaced it, however long that takes. */
 const HOLD_PAUSE = `cat >/usr/local/bin/sleep <<'END'
@@ -150,7 +151,7 @@ test('the pair passes connections, replaces its active side, and leaves nothing'
   expect(before[1 - active]).toMatchObject({ nginx: true, keepalived: true, active: false })
   await site.run(SIDES[active].instanceId, HOLD_PAUSE)
   const back = run(SIDES[active], loseSide(FLOATING, AWAY_SECONDS))
-  await site.until(SIDES[1 - active].instanceId, `ip -o address show to ${FLOATING} | grep -q .`)
+  await site.until(SIDES[1 - active].instanceId, HAS_ADDRESS)
   await site.until(SIDES[active].instanceId, '! systemctl -q is-active rke2-action-nginx')
   await site.run(SIDES[active].instanceId, 'touch /run/replaced')
   await back
@@ -165,13 +166,22 @@ test('the pair passes connections, replaces its active side, and leaves nothing'
   const faults = async () => (await journal(SIDES[1 - active])).split('Entering FAULT').length
   const faultsBefore = await faults()
   await site.run(SERVER.instanceId, 'pkill -STOP -f "^python3 /srv/api.py"')
-  const checkApi = async () => (await site.run(holder, '/var/lib/rke2-action/balancer/check-api')).code
+  // Without the lock, because it would only repeat the result of keepalived's last check.
+  const checkApi = async () =>
+    (await site.run(holder, 'flock() { :; }; export -f flock; /var/lib/rke2-action/balancer/check-api')).code
   expect([await checkApi(), await checkApi(), await faults()]).toEqual([0, 0, faultsBefore])
   // A side that reaches no server must still give way.
   await site.run(holder, `ip route add blackhole ${SERVER.privateIp}`)
   expect(await checkApi()).toBe(1)
+  await site.until(holder, `! ${HAS_ADDRESS}`)
   await site.run(holder, `ip route del blackhole ${SERVER.privateIp}`)
   await site.run(SERVER.instanceId, 'pkill -CONT -f "^python3 /srv/api.py"')
+
+  // nginx hangs. Each check then takes seconds, and those that keepalived starts meanwhile must not hide its failure.
+  await site.until(SIDES[active].instanceId, HAS_ADDRESS)
+  await site.run(SIDES[active].instanceId, 'pkill -STOP -x nginx')
+  await site.until(holder, HAS_ADDRESS)
+  await site.run(SIDES[active].instanceId, 'pkill -CONT -x nginx')
 
   for (const side of SIDES)
     expect(await journal(side)).not.toMatch(/\[(warn|alert|emerg)\]|ignoring|Unknown/i)

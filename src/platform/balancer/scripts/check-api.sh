@@ -1,30 +1,53 @@
-# keepalived's health check: fails if the other machine might serve the API better than this one. configure-balancer.sh puts `dir` and
-# `floating` before it.
-: "${dir:?}" "${floating:?}"
+# keepalived's health check: fails if the other machine might serve the API better than this one. It must not fail for a fault of the
+# servers: both machines would give up the address, and cut every connection.
+# configure-balancer.sh puts `dir` and `floating` before it, because the keepalived of an existing pair passes no arguments.
+# shellcheck source-path=SCRIPTDIR
+source ./readyz.sh
 
-# ask ADDRESS SECONDS
-ask() {
-  curl -sf -m "$2" -o /dev/null --cacert "$dir/identity.pem" --cert "$dir/identity.pem" \
-    --connect-to "$floating:6443:$1:6443" "https://$floating:6443/readyz"
+# Prints nothing for a server that this machine can't reach.
+state_of() {
+  readyz "$1" 1 &
+  # Long enough for a second SYN, and for bash to start on a busy machine.
+  timeout 2 bash -c ": </dev/tcp/$1/6443" 2>/dev/null || return
+  if wait $!; then
+    echo ready
+  elif grep -q "server $1:6443 .* down;" "$dir/nginx.conf"; then
+    echo unused
+  else
+    echo failing
+  fi
 }
 
-ask 127.0.0.1 1.5
-case $? in
-  0) exit 0 ;;
+# One failing server is enough: nginx sends it every request while it has the fewest connections, until check-servers takes it out.
+is_fault_of_servers() {
+  local servers server states
+  mapfile -t servers < <(list_servers)
+  states=$(for server in "${servers[@]}"; do state_of "$server" & done)
+  if [[ $states == *ready* ]]; then
+    [[ $states == *failing* ]]
+  else
+    # Otherwise this machine may be cut off together with a minority.
+    [ $((2 * $(wc -w <<<"$states"))) -gt "${#servers[@]}" ]
+  fi
+}
+
+can_serve() {
+  readyz 127.0.0.1 1.5 && return
   # nginx doesn't listen.
-  7) exit 1 ;;
-esac
+  [ $? != 7 ] || return
+  # Three attempts take longer than nginx needs to leave out a server without power. One comes last, as the servers may just have recovered.
+  readyz 127.0.0.1 1.5 || is_fault_of_servers || readyz 127.0.0.1 1.5
+}
 
-mapfile -t servers < <(sed -nE 's/^ *server (.+):6443 .*/\1/p' "$dir/nginx.conf")
-exec 3< <(
-  for server in "${servers[@]}"; do
-    ask "$server" 1 && echo ready &
-    timeout 1 bash -c ": </dev/tcp/$server/6443" 2>/dev/null && echo listens &
-  done
-)
-# Every attempt may reach another server. Three take longer than nginx needs to leave out a server without power.
-if ask 127.0.0.1 1.5 || ask 127.0.0.1 1.5; then exit 0; fi
-
-# If the servers themselves are slow or not ready, both machines would give up the address, and cut every connection.
-direct=$(cat <&3)
-[[ $direct != *ready* ]] && [ $((2 * $(grep -c listens <<<"$direct"))) -gt "${#servers[@]}" ]
+# keepalived starts a check every second, even when it logs "skipping run" (v2.2.7, vrrp_script_thread). On a busy machine they would
+# pile up until all time out, so those that overlap repeat the last result.
+failed=$dir/api-failed
+exec 4<"$dir"
+if ! flock -n 4; then
+  [ ! -e "$failed" ]
+elif can_serve; then
+  [ ! -e "$failed" ] || rm -f "$failed"
+else
+  : >"$failed"
+  exit 1
+fi

@@ -4,15 +4,16 @@
 # Usage: check-servers DIRECTORY FLOATING-ADDRESS
 dir=$1
 floating=$2
+# shellcheck source-path=SCRIPTDIR
+source ./readyz.sh
 config=$dir/nginx.conf
 failures=$dir/failures
 mkdir -p "$failures"
 
-mapfile -t servers < <(sed -nE 's/^ *server (.+):6443 .*/\1/p' "$config")
+mapfile -t servers < <(list_servers)
 for server in "${servers[@]}"; do
   # The file of a server has one byte for each failure in a row.
-  if curl -sf -m 3 -o /dev/null --cacert "$dir/identity.pem" --cert "$dir/identity.pem" \
-    --connect-to "$floating:6443:$server:6443" "https://$floating:6443/readyz"; then
+  if readyz "$server" 3; then
     rm -f "$failures/$server"
   elif [ "$(cat "$failures/$server" 2>/dev/null)" != xxx ]; then
     printf x >>"$failures/$server"

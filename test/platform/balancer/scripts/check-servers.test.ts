@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from '@jest/globals'
 import { nginxConfig } from '../../../../src/decisions/balancer/nginx-config.ts'
+import { CHECK_SERVERS, FLOATING } from './health-checks.ts'
 
 const SERVERS = ['192.0.2.1', '192.0.2.11', '192.0.2.12']
 const CONFIG = nginxConfig({ servers: SERVERS, idleTimeout: 60 })
@@ -31,10 +32,8 @@ function check(times: number, silent: readonly string[]): string[] {
   for (let round = 0; round < times; round++) {
     const { status, stderr } = spawnSync(
       'bash',
-      ['src/platform/balancer/scripts/check-servers.sh', dir, '192.0.2.5'],
-      {
-        env,
-      },
+      ['--norc', '-c', CHECK_SERVERS, 'check-servers', dir, FLOATING],
+      { env },
     )
     expect([status, String(stderr)]).toEqual([0, ''])
   }
