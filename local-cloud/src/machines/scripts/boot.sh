@@ -21,10 +21,11 @@ route add default via $GATEWAY dev eth0 onlink
 GUEST
 # The network of a site is a bridge, which its first machine creates. Machines find each other there by ARP, so an address can move from one
 # to another. No packet between them passes the router, and so no firewall.
+# Without an address of its own, a bridge takes the lowest of its ports: when a machine came or went, the others would lose their gateway.
 prepare_site() {
   local filter=/proc/sys/net/bridge/bridge-nf-call-iptables
   ip -force -batch - <<NETWORK || true
-link add site type bridge
+link add site address 02:00:c0:a8:0a:01 type bridge
 link set site up
 ntable change name arp_cache dev site proxy_delay 0
 route replace 192.168.10.0/24 dev site
