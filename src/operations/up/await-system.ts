@@ -37,11 +37,8 @@ export async function awaitSystemPods(context: Context, scope: 'dns' | 'all'): P
   if (!seed) return []
   const needsIngress = spec.expose.some((port) => INGRESS_PORTS.includes(port))
   const configured = configuredBy(spec)
-  const others = configured.length
-    ? ' or a configured component'
-    : needsIngress
-      ? ' or ingress controller'
-      : ''
+  const ingress = needsIngress ? ' or ingress controller' : ''
+  const others = configured.length ? ' or a configured component' : ingress
   const what = scope === 'all' ? 'kube-system' : `the cluster’s DNS${others}`
   const findCertain = watchCrashes()
   const reportCauses = causeReporter(log)
