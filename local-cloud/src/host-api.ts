@@ -9,7 +9,7 @@ import type { HostRoutes } from './host/access/routes.ts'
 import { ENDPOINTS_FILE } from './host/launcher/balancer-relays.ts'
 import { type Releases, releaseOf } from './host/releases/known-releases.ts'
 import type { Cloud } from './machines/create-hypervisor.ts'
-import { siteMachine } from './machines/site.ts'
+import { isOnSite, siteMachine } from './machines/site.ts'
 import { faultSchema } from './simulated-aws/fault-options.ts'
 import { listExistingResources } from './simulated-aws/world/existing-resources.ts'
 import type { World } from './simulated-aws/world/world.ts'
@@ -37,11 +37,12 @@ const siteRequest = z.strictObject({
     .optional(),
   script: z.string().optional(),
 })
+const powerRequest = z.strictObject({ node: z.string(), on: z.boolean() })
 const portRequest = z.strictObject({ host: z.string(), port: z.int(), hostPort: z.int().min(1).max(65_535) })
 const endpoints = z.array(z.object({ addresses: z.array(z.string()), port: z.int(), endpoint: z.string() }))
 /**
  * Everything that the host can reach besides AWS's APIs: RKE2's release channels, and under `/_local-cloud/` the local cloud's own routes: `balancers`,
- * `machines`, `ports`, `service-ranges`, `releases`, `site`, `resources`, `calls`, and `faults` (POST `{ "name": "throttle:RunInstances", "count": 2 }` injects, DELETE removes all).
+ * `machines`, `ports`, `service-ranges`, `releases`, `site`, `power`, `resources`, `calls`, and `faults` (POST `{ "name": "throttle:RunInstances", "count": 2 }` injects, DELETE removes all).
  */
 export function createHostApi({
   world,
@@ -95,6 +96,10 @@ export function createHostApi({
       await cloud.hypervisor.create(spec)
       return { hostname: spec.hostname, address: spec.privateIp }
     },
+    'POST /_local-cloud/power': async (request) => {
+      await setPower({ world, cloud }, powerRequest.parse(await json(request)))
+      return {}
+    },
     'POST /_local-cloud/releases': async (request) => {
       const { version } = z.strictObject({ version: z.string() }).parse(await json(request))
       if (!addRelease) throw new Error('this local cloud was started without --rke2')
@@ -123,6 +128,23 @@ export function createHostApi({
       answer(response, 400, { error: reasonOf(error) })
     }
   }
+}
+
+/** Switches a machine outside EC2, given by its ID in Systems Manager. Off is a power loss, without a shutdown. */
+async function setPower(
+  { world, cloud }: Pick<HostApi, 'world' | 'cloud'>,
+  { node: id, on }: z.output<typeof powerRequest>,
+): Promise<void> {
+  const node = world.nodes.get(id)
+  const [machine, twin] = cloud
+    .machines()
+    .filter((one) => isOnSite(one) && one.hostname === node?.computerName)
+  if (!node || !machine) throw new Error(`no machine outside EC2 is registered as ${id}`)
+  if (twin) throw new Error(`several machines have the host name ${machine.hostname}`)
+  if (on === machine.on) return
+  if (on) return cloud.hypervisor.start(machine.instanceId)
+  await cloud.hypervisor.stop(machine.instanceId, { force: true })
+  world.nodes.set(id, { ...node, isPoweredOff: true })
 }
 
 function reasonOf(error: unknown): string {

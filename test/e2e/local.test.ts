@@ -64,6 +64,24 @@ function nothingIsLeft(processes: string[]): void {
   expect(readdirSync(directory)).toEqual([])
 }
 
+test('the datacenter survives a server’s power loss behind the real nginx and keepalived', async () => {
+  const show = start(
+    '--topology',
+    'datacenter',
+    '--agents',
+    '0',
+    '--checks',
+    'balancer',
+    '--drills',
+    'lose-one-server',
+  )
+  expect([await show.ended, show.output()]).toEqual([
+    0,
+    expect.stringMatching(/✓ lose-one-server +demo-server-\d was powered off/),
+  ])
+  expect(show.output()).toContain('On your real machines, such drills are skipped.')
+})
+
 test('npm start: three servers and three agents are created, verified and deleted', async () => {
   const show = start()
   await show.says(/join-servers/)

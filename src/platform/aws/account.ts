@@ -12,6 +12,8 @@ export const account = z.object({
   /** The endpoint of all services. */
   endpoint: z.string().optional(),
   credentials: credentials.optional(),
+  /** The endpoint of a local cloud whose "own" machines are sandboxes of the command `local`, so that drills may cut their power. */
+  site: z.string().optional(),
   /** Set for a local cloud that is there to run workloads, not to stand in for AWS in a test. */
   local: z
     .object({

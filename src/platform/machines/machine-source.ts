@@ -13,7 +13,7 @@ export interface MachineSource {
   /** The CPU architectures of a cluster's machines, before they exist. */
   architectures?(aws: AwsClients, spec: ClusterSpec): Promise<string[]>
   /** Cuts and restores the power of a machine, for drills. */
-  readonly power?: Record<'cut' | 'restore', (aws: AwsClients, id: string) => Promise<void>>
+  readonly power?: Record<'cut' | 'restore', (aws: AwsClients, id: string) => Promise<void>> | undefined
   /** The console output of a machine that does not answer. */
   console?(aws: AwsClients, id: string): Promise<string>
   /** The AWS CLI command that opens a shell on a machine. */

@@ -12,6 +12,7 @@ export const loseZone: Drill = {
   run: (context, longestWriteGap) =>
     loseMachines(context, longestWriteGap, ({ servers, agents }, current) => {
       const spread = evaluateZones(servers)
+      if (spread.status === 'skip') return spread
       if ('remedy' in spread) return fail(spread.code, `not started: ${spread.detail}`, spread.remedy)
       const beside = ({ zone }: ClusterNode) =>
         [...servers, ...agents].filter((node) => node.zone === zone && node.state === 'running')

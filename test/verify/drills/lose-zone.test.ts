@@ -44,3 +44,9 @@ test('refused if any zone has the majority, even if the leader is in another one
     detail: expect.stringMatching(/^not started: .* eu-west-1b .* 2 of 3 .* 1$/),
   })
 })
+
+test('skipped if the machines have no zones, even where their power can be cut', async () => {
+  const servers = aCluster(3, 0).servers.map((server) => ({ ...server, zone: '' }))
+  const context = aContext(healthy, { nodes: async () => ({ servers, agents: [] }) })
+  expect(await loseZone.run(context, 20)).toMatchObject({ status: 'skip' })
+})

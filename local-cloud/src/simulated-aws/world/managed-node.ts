@@ -10,6 +10,8 @@ export interface ManagedNode {
   /** Milliseconds since the epoch. */
   registeredAt: number
   lastContactAt: number
+  /** From a drill's power cut until the agent's next full report. AWS would only notice the silence, minutes later. */
+  isPoweredOff?: boolean
 }
 
 /** A machine's registration, with the key that it signs with until it has the credentials of a role. */
@@ -31,10 +33,10 @@ const LOST_AFTER_SECONDS = 600
 const SHORTEST_LOST_SECONDS = 30
 
 export function pingStatus(
-  { lastContactAt }: ManagedNode,
+  { lastContactAt, isPoweredOff }: ManagedNode,
   now: number,
   speed: number,
 ): 'Online' | 'ConnectionLost' {
   const seconds = Math.max(LOST_AFTER_SECONDS / speed, SHORTEST_LOST_SECONDS)
-  return now - lastContactAt > seconds * 1000 ? 'ConnectionLost' : 'Online'
+  return isPoweredOff || now - lastContactAt > seconds * 1000 ? 'ConnectionLost' : 'Online'
 }

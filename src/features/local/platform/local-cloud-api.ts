@@ -4,6 +4,7 @@ import { httpRequest } from '../../../runtime/http-request.ts'
 
 // What the local cloud has besides AWS's APIs, see local-cloud/README.md.
 
+const result = z.object({ error: z.string().optional() })
 const listeners = z.array(z.object({ names: z.array(z.string()), port: z.int(), endpoint: z.string() }))
 
 /**
@@ -33,8 +34,7 @@ async function call(endpoint: string, path: string, request?: object, more = {})
 export const publishPort = async (
   endpoint: string,
   request: { host: string; port: number; hostPort: number },
-): Promise<string | undefined> =>
-  z.object({ error: z.string().optional() }).parse(await call(endpoint, 'ports', request)).error
+): Promise<string | undefined> => result.parse(await call(endpoint, 'ports', request)).error
 
 /**
  * A CIDR that this machine routes to one of the cluster's nodes; undefined if it has no route to them.
@@ -49,6 +49,19 @@ export const findServiceRange = async (
 /** The address of the node that gets the requests for that range; undefined if the cluster has none. */
 export async function findEntryAddress(endpoint: string, cluster: string): Promise<string | undefined> {
   return z.record(z.string(), z.string()).parse(await call(endpoint, 'service-ranges'))[cluster]
+}
+
+/**
+ * Cuts or restores the power of a sandbox outside EC2.
+ * @param node its ID in Systems Manager
+ * @throws UserError if the local cloud has no such machine, or can't start it
+ */
+export async function setPower(endpoint: string, node: string, on: boolean): Promise<void> {
+  const { error } = result.parse(await call(endpoint, 'power', { node, on }))
+  if (error)
+    throw new UserError(`the local cloud could not power ${on ? 'on' : 'off'} ${node}: ${error}`, {
+      code: 'power-not-switched',
+    })
 }
 
 export const countMachines = async (endpoint: string): Promise<number> =>

@@ -1,10 +1,12 @@
 import type { ClusterNode, MachineRole } from '../../../decisions/state/nodes.ts'
 import { nodeOfTags, tagKeys } from '../../../decisions/state/tags.ts'
+import { currentAccount } from '../../../platform/aws/account.ts'
 import type { AwsClients } from '../../../platform/aws/clients.ts'
 import { ignoreErrors } from '../../../platform/aws/errors.ts'
 import { type HybridNode, ownMachinesWithTags, tagHybridNode } from '../../../platform/aws/hybrid-nodes.ts'
 import type { MachineSource } from '../../../platform/machines/machine-source.ts'
 import { UserError } from '../../../runtime/errors.ts'
+import { setPower } from '../../local/platform/local-cloud-api.ts'
 
 /** The user's own machines: hybrid nodes of Systems Manager that provision-nodes has checked and tagged. */
 export const ownMachines: MachineSource = {
@@ -12,6 +14,12 @@ export const ownMachines: MachineSource = {
     (await findOwn(aws, cluster, ['server', 'agent'])).flatMap((machine) => toNode(machine) ?? []),
   async tag({ ssm }, ids, tags) {
     for (const id of ids) await tagHybridNode(ssm, id, tags)
+  },
+  // Nothing could power a real machine on again.
+  get power(): MachineSource['power'] {
+    const { site } = currentAccount()
+    if (!site) return undefined
+    return { cut: (_, id) => setPower(site, id, false), restore: (_, id) => setPower(site, id, true) }
   },
   // AWS charges for sessions on hybrid nodes (Systems Manager guide, "Managing nodes in hybrid and multicloud environments").
   hasSessions: false,

@@ -10,8 +10,10 @@ const ON_SITE = { 'small-machines': 'warn' }
 /** The settings of a cluster outside EC2. Starts the tailnet that `topology: edge` needs. */
 export async function settingsOnSite({ options, cloud, call }: Stage): Promise<Record<string, string>> {
   const { topology } = options
-  if (topology === 'datacenter')
+  if (topology === 'datacenter') {
+    print(call, 'Drills can power off these sandboxes. On your real machines, such drills are skipped.')
     return { ...ON_SITE, topology, 'balancer-address': FLOATING_ADDRESS, drills: 'lose-balancer' }
+  }
   const { endpoint, region } = cloud.ready
   const tailnet = await startTailnet({ endpoint, ssm: awsClients(region).ssm })
   print(

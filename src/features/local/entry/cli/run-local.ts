@@ -159,7 +159,11 @@ async function onCloud(stage: Stage): Promise<Result> {
   if (rke2 === 'simulated') print(call, `${realClusterHint()}\n`)
   useCloud(cloud)
   const sources = { 'channel-url': options['channel-url'], 'artifact-url': options['artifact-url'] }
-  useAccount(isForWorkloads(call) ? accountOf(cloud.ready, { sources, endsWithJob: false }) : {})
+  useAccount({
+    ...(isForWorkloads(call) && accountOf(cloud.ready, { sources, endsWithJob: false })),
+    // Not at the edge, where Kubernetes waits longer for a lost node than the drills do.
+    ...(options.topology === 'datacenter' && { site: cloud.ready.endpoint }),
+  })
   const up = await bringUp(stage)
   if (signal.aborted) return { exitCode: exitCodes.cancelled, outputs: {} }
   const exitCode = exitCodeOf(up.ending, up.session, signal)
