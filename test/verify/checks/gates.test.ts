@@ -123,6 +123,17 @@ test('if pods connect, neither the tunnel nor Cilium’s health port is blamed',
   expect([of('connectivity').status, gates]).toEqual(['warn', []])
 })
 
+test.each([
+  ['is not open yet is waited for', 'connection refused', 1, 'pass'],
+  ['keeps refusing connections warns', 'connection refused', Infinity, 'warn'],
+  ['a firewall hides warns without a retry', 'no answer', 1, 'warn'],
+])('a health port that %s', async (_, why, failures, status) => {
+  const closed = { reached: 4, failed: [{ path: 'host', why, count: 1, to: [['pr-42-server-1']] }] }
+  let rounds = 0
+  const scene = { 'check-node agent-1': () => (rounds++ < failures ? closed : {}) }
+  expect((await verify(scene, { 'settle-time': '60s' })).of('connectivity').status).toBe(status)
+})
+
 test('a Service without endpoints is not blamed on Cilium', async () => {
   const { failure } = await verify({
     ...fromAgent(broken('service')),

@@ -90,6 +90,8 @@ const WARNINGS: Diagnoses = {
       'health-port-closed',
       `pods connect, but Cilium’s health checks from ${from} don’t reach TCP 4240 on ${to}`,
       `Applications don’t need that port. For Cilium’s status, open it between all nodes in ${firewalls()}.`,
+      // A new agent is Ready some seconds before it listens there (cilium/cilium, runServer in pkg/health).
+      some.some(({ why }) => why === 'connection refused') ? { temporary: true } : {},
     )
   },
   'health-pod': (some) =>
