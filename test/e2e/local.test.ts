@@ -71,7 +71,7 @@ test('the datacenter survives a server’s power loss behind the real nginx and 
     '--agents',
     '0',
     '--checks',
-    'balancer',
+    'etcd,balancer',
     '--drills',
     'lose-one-server',
   )
