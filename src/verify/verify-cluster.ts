@@ -28,6 +28,7 @@ import { evaluateTraffic } from './drills/evaluate-traffic.ts'
 import { observeApplication } from './drills/find-application.ts'
 import { awaitOtherDrill, healKilledDrill } from './drills/other-drill.ts'
 import { failIfUnanswered } from './drills/run-safely.ts'
+import { waitForStartingServers } from './drills/wait-for-recovery.ts'
 import { withStandIns } from './mark-stand-ins.ts'
 import { withFaults } from './point-to-settings.ts'
 import { type Finding, type Report, verdictOf } from './report/report.ts'
@@ -169,6 +170,7 @@ async function runDrill(
     try {
       // A drill chooses its machines by the state of the cluster, which another run's drill would distort.
       await awaitOtherDrill(context)
+      await waitForStartingServers(context)
       const probing = { ...context, probe: traffic?.probe, longestProbeGap: traffic?.limits.probeGap }
       application = await observeApplication(probing)
       return await drill.run({ ...probing, application }, longestWriteGap)

@@ -180,7 +180,26 @@ interface Restart {
   readonly survivors: readonly ClusterNode[]
 }
 
-/** Waits until all checks that the drill affects pass in the same round. @returns how many seconds it took */
+/**
+ * After a power loss, etcd and the API server may answer from their old pods for a while. RKE2 then replaces both, and only afterwards
+ * tells systemd that it has started (seen with v1.35.0).
+ */
+const isStarting = ({ unit }: ServerProbe) => unit === 'activating'
+
+function describeStarting(results: readonly NodeAnswer<ServerProbe>[]): string | undefined {
+  const starting = answers(results).flatMap(({ node, answer }) => (isStarting(answer) ? node : []))
+  return starting.length ? `RKE2 is still starting on ${namesOf(starting)}` : undefined
+}
+
+/**
+ * Comes before a drill. A server that is starting can pass the checks, but losing another one meanwhile could cost the quorum.
+ * @throws UserError at the deadline
+ */
+export async function waitForStartingServers(context: CheckContext): Promise<void> {
+  if (describeStarting(await gatherFacts(context, { atOnce: true }).servers())) await waitForRecovery(context)
+}
+
+/** Waits until RKE2 has started, and all checks that the drill affects pass in the same round. @returns how many seconds it took */
 export async function waitForRecovery(context: CheckContext, restart?: Restart): Promise<number> {
   const since = context.clock.now()
   let failedRound: Facts | undefined
@@ -189,7 +208,7 @@ export async function waitForRecovery(context: CheckContext, restart?: Restart):
     firstPauseMs: 1_000,
     what: 'recovery of the cluster',
     withinSeconds: RESTORE_SECONDS,
-    next: 'Read journalctl -u rke2-server on the server that was stopped.',
+    next: 'Read journalctl -u rke2-server on the server that is not back.',
     probe: async (secondsLeft): Promise<Probe<true>> => {
       const missing = restart && secondsLeft > RESTORE_SECONDS / 2 && (await waitForReturn(context, restart))
       if (missing) return { notYet: missing }
@@ -199,7 +218,10 @@ export async function waitForRecovery(context: CheckContext, restart?: Restart):
       const target = secondsLeft ? await unhealthyTarget(facts) : undefined
       failedRound = target ? undefined : facts
       const notYet =
-        target ?? (await firstFailure([etcd, api], facts)) ?? (await firstFailure([nodes, balancer], facts))
+        target ??
+        (await firstFailure([etcd, api], facts)) ??
+        describeStarting(await facts.servers()) ??
+        (await firstFailure([nodes, balancer], facts))
       return notYet === undefined ? { done: true } : { notYet }
     },
   })
@@ -224,7 +246,7 @@ async function waitOnNodes(round: Facts): Promise<void> {
   const servers = answers(results)
   if (!servers.length || servers.length < results.length) return
   const starting = servers.flatMap(({ node, answer }) =>
-    answer.etcd.healthy && answer.api.ready ? [] : node,
+    answer.etcd.healthy && answer.api.ready && !isStarting(answer) ? [] : node,
   )
   if (starting.length) {
     await queryNodes(context, awaitServer({ withinSeconds: NODE_WAIT_SECONDS }), starting)

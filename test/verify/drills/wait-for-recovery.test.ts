@@ -2,9 +2,12 @@ import { expect, test } from '@jest/globals'
 import { runPhases } from '../../../src/context/phase.ts'
 import { clusterPhases } from '../../../src/phases/cluster.ts'
 import { waitForRecovery } from '../../../src/verify/drills/wait-for-recovery.ts'
+import { verifyWith } from '../../../src/verify/verify-cluster.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { failing } from '../../simulator/nodes/script.ts'
 import { aContext, healthy } from '../checks/a-context.ts'
+import { optionsOf } from '../checks/verify-changed.ts'
+import { poweredCluster } from './powered-cluster.ts'
 
 test('while a server is no healthy target, no script runs on it, until the deadline asks for the cause', async () => {
   const { context, scripts, ran, lines, world } = await fakeCluster({
@@ -57,4 +60,40 @@ test.each([
   await waitForRecovery(context, { machines: [lost], survivors })
   expect(count).toBeGreaterThanOrEqual(3)
   expect(context.scripts.indexOf('check-server')).toBe(count)
+})
+
+/** After a power loss, server 2 answers from its old pods until it has been waited for so many times. */
+function stillStarting(waits) {
+  const state = { left: waits }
+  const reply = (script, node) => {
+    const answer = healthy(script, node)
+    if (node.name !== 'pr-42-server-2' || !state.left) return answer
+    if (script.name === 'await-server') state.left--
+    return script.name === 'check-server' ? { ...answer, unit: 'activating' } : answer
+  }
+  return { state, reply }
+}
+
+test('a server whose etcd and API answer has not recovered while RKE2 is still starting', async () => {
+  const { state, reply } = stillStarting(3)
+  await waitForRecovery(aContext(reply))
+  expect(state.left).toBe(0)
+})
+
+test('a drill breaks nothing until RKE2 has started on every server', async () => {
+  const { context } = poweredCluster(stillStarting(3).reply)
+  const report = await verifyWith(context, optionsOf({ checks: 'etcd', drills: 'lose-one-server' }))
+  expect(report.findings.at(-1)).toMatchObject({ name: 'lose-one-server', status: 'pass' })
+  const before = context.scripts.slice(0, context.scripts.indexOf('save-snapshot'))
+  expect(before.filter((name) => name === 'await-server')).toHaveLength(3)
+})
+
+test('if RKE2 never finishes starting, the drill names the server and cuts no power', async () => {
+  const { context, power } = poweredCluster(stillStarting(Infinity).reply)
+  const report = await verifyWith(context, optionsOf({ checks: 'etcd', drills: 'lose-one-server' }))
+  expect(report.findings.at(-1)).toMatchObject({
+    status: 'fail',
+    detail: expect.stringContaining('RKE2 is still starting on pr-42-server-2'),
+  })
+  expect(power.cut).toBe(0)
 })
