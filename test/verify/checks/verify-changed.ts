@@ -23,8 +23,11 @@ export async function verify(changes = {}, inputs = {}, more = {}) {
   }
 }
 
-export const optionsOf = (inputs) =>
-  verifyOptions(z.object(verifyInputs).parse({ 'settle-time': '0s', ...inputs }), { tempDirectory: '' })
+/** Without `traffic`, with which a drill would write its log of requests into the repository. */
+export const optionsOf = (inputs) => ({
+  ...verifyOptions(z.object(verifyInputs).parse({ 'settle-time': '0s', ...inputs }), { tempDirectory: '' }),
+  traffic: undefined,
+})
 
 export const knowing = (pattern) => ({
   'known-failures': `- { check: connectivity, pattern: "${pattern}", reason: x, until: 2099-01-01 }`,

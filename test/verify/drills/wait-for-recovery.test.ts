@@ -80,12 +80,9 @@ test('a server whose etcd and API answer has not recovered while RKE2 is still s
   expect(state.left).toBe(0)
 })
 
-// With `traffic`, the drill would write its log of requests into the repository.
-const DRILL = { ...optionsOf({ checks: 'etcd', drills: 'lose-one-server' }), traffic: undefined }
-
 test('a drill breaks nothing until RKE2 has started on every server', async () => {
   const { context } = poweredCluster(stillStarting(3).reply)
-  const report = await verifyWith(context, DRILL)
+  const report = await verifyWith(context, optionsOf({ checks: 'etcd', drills: 'lose-one-server' }))
   expect(report.findings.at(-1)).toMatchObject({ name: 'lose-one-server', status: 'pass' })
   const before = context.scripts.slice(0, context.scripts.indexOf('save-snapshot'))
   expect(before.filter((name) => name === 'await-server')).toHaveLength(3)
@@ -93,7 +90,7 @@ test('a drill breaks nothing until RKE2 has started on every server', async () =
 
 test('if RKE2 never finishes starting, the drill names the server and cuts no power', async () => {
   const { context, power } = poweredCluster(stillStarting(Infinity).reply)
-  const report = await verifyWith(context, DRILL)
+  const report = await verifyWith(context, optionsOf({ checks: 'etcd', drills: 'lose-one-server' }))
   expect(report.findings.at(-1)).toMatchObject({
     status: 'fail',
     detail: expect.stringContaining('RKE2 is still starting on pr-42-server-2'),
