@@ -78,7 +78,8 @@ def serve(port, verify):
     context.load_verify_locations("client-ca.crt")
     context.verify_mode = verify
     server = http.server.ThreadingHTTPServer(("", port), Api)
-    server.socket = context.wrap_socket(server.socket, server_side=True)
+    # As in Go, each connection's own thread shakes hands. Otherwise one silent client would hang the server for all.
+    server.socket = context.wrap_socket(server.socket, server_side=True, do_handshake_on_connect=False)
     server.serve_forever()
 threading.Thread(target=serve, args=(9345, ssl.CERT_NONE)).start()
 serve(6443, ssl.CERT_REQUIRED)
@@ -126,6 +127,10 @@ const HOLD_PAUSE = `cat >/usr/local/bin/sleep <<'END'
 until [ -e /run/replaced ]; do /bin/sleep 0.1; done
 END
 chmod +x /usr/local/bin/sleep`
+/** nginx hangs with a connection to the server open, and its handshake unfinished. */
+const HANG_NGINX = `exec 3<>/dev/tcp/127.0.0.1/6443
+/bin/sleep 0.5
+pkill -STOP -x nginx`
 
 test('the pair passes connections, replaces its active side, and leaves nothing', async () => {
   expect(await run(SIDES[0], checkAddress(SERVER.privateIp, ADDRESSES))).toEqual({
@@ -179,7 +184,7 @@ test('the pair passes connections, replaces its active side, and leaves nothing'
 
   // nginx hangs. Each check then takes seconds, and those that keepalived starts meanwhile must not hide its failure.
   await site.until(SIDES[active].instanceId, HAS_ADDRESS)
-  await site.run(SIDES[active].instanceId, 'pkill -STOP -x nginx')
+  await site.run(SIDES[active].instanceId, HANG_NGINX)
   await site.until(holder, HAS_ADDRESS)
   await site.run(SIDES[active].instanceId, 'pkill -CONT -x nginx')
 
