@@ -20,6 +20,12 @@ interface KnownMessage {
 // before the errors that follow from it.
 export const KNOWN_MESSAGES: readonly KnownMessage[] = [
   {
+    pattern: /still running after SIGKILL: /,
+    cause: 'a process of RKE2 can’t be killed, so no data was changed',
+    change: () =>
+      `restart the machine, and run ${thisStep()} again. Such a process is frozen, waits for a disk or a network mount, or is protected by AppArmor or SELinux`,
+  },
+  {
     // curl only says that it could not write.
     pattern: /no space left on device|disk quota exceeded|curl: \(23\)/i,
     cause: 'the disk is full',

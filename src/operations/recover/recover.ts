@@ -13,6 +13,7 @@ import type { Parsed } from '../../runtime/inputs.ts'
 import { plain } from '../../runtime/markdown-table.ts'
 import { settingOf, thisStep } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
+import { withProgress } from '../../runtime/report-progress.ts'
 import type { VerifyInputs } from '../../verify/verify-inputs.ts'
 import { operate } from '../frame/operate.ts'
 import { numbered, type Operation, type Plan } from '../frame/operation.ts'
@@ -27,7 +28,10 @@ type Inputs = Parsed<VerifyInputs> & {
 }
 
 /** Brings back a cluster without a quorum. Without a confirmation it only shows how. */
-export async function runRecover(inputs: Inputs, kit: Kit): Promise<void> {
+export const runRecover = (inputs: Inputs, kit: Kit): Promise<void> =>
+  withProgress(kit, (log) => recoverCluster(inputs, { ...kit, log }))
+
+async function recoverCluster(inputs: Inputs, kit: Kit): Promise<void> {
   const { confirm, confirmedSteps, 'dry-run': dryRun } = inputs
   const recover: Operation<Inputs, Plan & { recovery: RecoveryPlan }> = {
     name: 'recover',

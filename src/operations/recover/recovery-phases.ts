@@ -1,5 +1,6 @@
 import type { permitRecovery } from '../../context/destroy.ts'
 import type { Phase } from '../../context/phase.ts'
+import { findCause } from '../../decisions/failures/causes.ts'
 import { copyOf, type RecoveryPlan, type Survivor } from '../../decisions/recovery/recovery-plan.ts'
 import { allNodes } from '../../decisions/state/nodes.ts'
 import { awaitJoined } from '../../phases/nodes/await-nodes.ts'
@@ -10,7 +11,9 @@ import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { copyData, forgetLost } from '../../platform/nodes/recovery-scripts.ts'
 import { startServer } from '../../platform/nodes/scripts.ts'
 import { allOf } from '../../runtime/all-of.ts'
-import { runWhenFree } from './survey-servers.ts'
+import { UserError } from '../../runtime/errors.ts'
+import { thisStep } from '../../runtime/next-step.ts'
+import { runWhenFree } from './run-when-free.ts'
 
 type RecoveryPermit = ReturnType<typeof permitRecovery>
 
@@ -29,7 +32,8 @@ const saveCopies = (survivors: readonly Survivor[]): Phase => ({
     await allOf(
       survivors.map(async (server) => {
         context.log.info(`stopping RKE2 on ${server.node.name}`)
-        answersOf([await runWhenFree(context, copyData(server), server.node)])
+        context.log.waiting(server.node.name, 'the end of its containers, and the copy of its data')
+        answersOf([await runWhenFree(context, () => copyData(server), server.node)])
         context.log.info(`${server.node.name} has a copy of its data in ${copyOf(server)}`)
       }),
     )
@@ -40,9 +44,23 @@ const resetEtcd = (source: Survivor, lost: readonly string[], permit: RecoveryPe
   name: 'reset-etcd',
   async run(context) {
     context.log.info(`${source.node.name} becomes the only member of etcd`)
-    answersOf([await runWhenFree(context, permit.resetMembers(source, lost), source.node)])
+    context.log.waiting(source.node.name, 'RKE2 to start etcd alone, and to remove the other members')
+    const script = (withinSeconds: number) => permit.resetMembers(source, lost, withinSeconds)
+    const [reset] = answersOf([await runWhenFree(context, script, source.node)])
+    if (reset?.fault) throw resetFailure(source, reset)
   },
 })
+
+function resetFailure(source: Survivor, { fault, tail }: { fault: string; tail: string[] }): UserError {
+  const known = findCause(fault)
+  const change = known ? `${known.cause}: ${known.change}` : 'remove the cause, or allow a longer timeout'
+  const brief = `etcd on ${source.node.name} was not reset: ${fault}`
+  return new UserError([`${brief}\nThe end of /var/lib/rke2-action/reset.log:`, ...tail].join('\n    '), {
+    code: 'reset-failed',
+    brief,
+    hint: `RKE2 is stopped there, and its data from before the reset is in ${copyOf(source)}. First ${change}. Then run ${thisStep()} again, which finishes the recovery.`,
+  })
+}
 
 const startSource = ({ reset, source: { node } }: RecoveryPlan): Phase => ({
   name: 'start-server',
@@ -65,12 +83,14 @@ const redirectClients = ({ source: { node } }: RecoveryPlan): Phase => ({
 const forgetMembers = ({ source, outdated, lost }: RecoveryPlan, permit: RecoveryPermit): Phase => ({
   name: 'forget-members',
   async run(context) {
-    for (const server of outdated)
-      answersOf([await runWhenFree(context, permit.dropData(server), server.node)])
+    for (const server of outdated) {
+      context.log.waiting(server.node.name, 'the removal of its outdated data')
+      answersOf([await runWhenFree(context, () => permit.dropData(server), server.node)])
+    }
     // A Node with the name of a replacement may belong to that replacement: join-servers finds that out.
     const nodes = allNodes(await context.nodes())
     const unreplaced = lost.filter((name) => !nodes.some((node) => node.name === name))
     await deleteNodesByName(context, unreplaced, source.node)
-    answersOf([await runWhenFree(context, forgetLost(), source.node)])
+    answersOf([await runWhenFree(context, forgetLost, source.node)])
   },
 })

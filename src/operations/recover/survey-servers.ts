@@ -1,12 +1,11 @@
 import type { Context } from '../../context/context.ts'
-import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
 import type { Inspected, Survey } from '../../decisions/recovery/recovery-plan.ts'
 import type { ClusterNode, ClusterNodes } from '../../decisions/state/nodes.ts'
 import { awsCode } from '../../platform/aws/errors.ts'
 import { instancesWithAddress } from '../../platform/aws/instances.ts'
 import { sourceOf } from '../../platform/machines/find-machines.ts'
-import type { NodeAddress, Outcome } from '../../platform/nodes/node-runner.ts'
-import { inspectData, type RecoveryScript } from '../../platform/nodes/recovery-scripts.ts'
+import { inspectData } from '../../platform/nodes/recovery-scripts.ts'
+import { runWhenFree } from './run-when-free.ts'
 
 /** Asks every server what it has of etcd, and EC2 for the machines of the other members. Changes nothing. */
 export async function surveyServers(context: Context): Promise<Survey> {
@@ -21,7 +20,7 @@ export async function surveyServers(context: Context): Promise<Survey> {
 async function inspect(context: Context, node: ClusterNode): Promise<Inspected | Survey['unseen'][number]> {
   if (node.state !== 'running') return { node, why: `is ${sourceOf(node).wording.down(node)}` }
   try {
-    const outcome = await runWhenFree(context, inspectData(), node)
+    const outcome = await runWhenFree(context, inspectData, node)
     return outcome.ok ? { node, ...outcome.answer } : { node, why: `did not answer (${outcome.reason})` }
   } catch (error) {
     if (awsCode(error) !== 'InvalidInstanceId') throw error
@@ -41,21 +40,3 @@ async function findUntagged(
   const found = await instancesWithAddress(aws.ec2, vpcId, [...addresses])
   return found.map(({ id, machine }) => ({ id, address: machine.privateIp }))
 }
-
-/** Runs a script of a recovery, after any that a killed run has left running on this server. */
-export const runWhenFree = <Answer extends object>(
-  context: Context,
-  script: RecoveryScript<Answer>,
-  node: NodeAddress,
-): Promise<Outcome<Answer>> =>
-  awaitWithinTimeout<Outcome<Answer>>(context, {
-    what: node.name,
-    next: 'Read /var/log/rke2-action.log there.',
-    probe: async () => {
-      const [outcome] = await context.runner.run(script, [node])
-      if (outcome && !outcome.ok) return { done: outcome }
-      if (!outcome || 'busy' in outcome.answer)
-        return { notYet: 'the script of an earlier recovery is still running' }
-      return { done: { ...outcome, answer: outcome.answer } }
-    },
-  })

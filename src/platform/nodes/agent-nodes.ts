@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { defineScript } from './define-script.ts'
+import { defineScript, STOP_SECONDS } from './define-script.ts'
 import labelNodesBody from './scripts/kubernetes/label-nodes.sh'
 import otherNodesBody from './scripts/kubernetes/other-nodes.sh'
 import registerAgainBody from './scripts/kubernetes/register-again.sh'
@@ -23,6 +23,7 @@ export const registerAgain = () =>
     name: 'register-again',
     body: registerAgainBody,
     answer: z.object({ restarted: z.literal(true) }),
+    timeoutSeconds: STOP_SECONDS + 120,
   })
 
 const others = z.object({

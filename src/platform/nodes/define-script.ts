@@ -6,6 +6,9 @@ import type { Script } from './node-runner.ts'
 // Scripts that only read, or only write files, take seconds. The rest is reserve for a node under load.
 const QUICK_SECONDS = 120
 
+/** The longest that `stop_rke2` takes: systemd's 90 s for the unit, and its own waits. */
+export const STOP_SECONDS = 180
+
 type Defaulted = 'settings' | 'timeoutSeconds'
 export type Definition<Answer> = Omit<Script<Answer>, Defaulted> &
   Partial<Pick<Script<Answer>, Defaulted>> & { siblings?: Siblings }

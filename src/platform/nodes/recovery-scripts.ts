@@ -6,7 +6,7 @@ import {
   type Survivor,
   serverData,
 } from '../../decisions/recovery/recovery-plan.ts'
-import { defineScript, pythonFunction } from './define-script.ts'
+import { defineScript, pythonFunction, STOP_SECONDS } from './define-script.ts'
 import type { Script } from './node-runner.ts'
 import askEtcd from './scripts/recovery/ask-etcd.py'
 import copyDataBody from './scripts/recovery/copy-data.sh'
@@ -49,9 +49,29 @@ type Copied = Pick<Survivor, 'data'>
 /** Stops RKE2 and copies its data. Fails, with RKE2 still running, if etcd has a quorum or the disk has no room. */
 export const copyData = (server: Copied) => script('copy-data', copyDataBody, { COPY: copyOf(server) })
 
-/** Makes a server the only member of etcd, and starts it. Fails without a copy. @param lost names of the nodes that are given up */
-export const resetMembers = (server: Copied, lost: readonly string[]) =>
-  script('reset-members', resetMembersBody, { COPY: copyOf(server), LOST: lost.join(' ') })
+/** `fault` says why the reset did not succeed, and `tail` is the end of its log. */
+const reset = z.object({ fault: z.string().default(''), tail: z.array(z.string()).default([]) })
+
+// The agent takes a longer timeout for an hour.
+const MAX_RESET_SECONDS = 172_800 - STOP_SECONDS
+
+/**
+ * Makes a server the only member of etcd, and starts it. Fails without a copy.
+ * @param lost names of the nodes that are given up
+ */
+export function resetMembers(
+  server: Copied,
+  lost: readonly string[],
+  withinSeconds: number,
+): RecoveryScript<z.output<typeof reset>> {
+  const within = Math.min(Math.ceil(withinSeconds), MAX_RESET_SECONDS)
+  const settings = { COPY: copyOf(server), LOST: lost.join(' '), WITHIN: String(within) }
+  return {
+    ...script('reset-members', resetMembersBody, settings),
+    answer: busy.or(reset),
+    timeoutSeconds: within + STOP_SECONDS,
+  }
+}
 
 /** Deletes the data of a former member. Fails without a copy. */
 export const dropData = (server: Copied) => script('drop-data', dropDataBody, { COPY: copyOf(server) })

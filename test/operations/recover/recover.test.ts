@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { failing } from '../../simulator/nodes/script.ts'
+import { AGENT_CRASH, failing } from '../../simulator/nodes/script.ts'
 import { observe } from '../../simulator/observe.ts'
 import { start } from '../running.ts'
 
@@ -82,3 +82,40 @@ test('of two survivors one keeps its data, the other joins again, and clients fo
   ])
   expect(machines().map(({ ca, isReady }) => isReady && ca)).toEqual(new Array(7).fill(trusted.shop))
 })
+
+test('a reset that can’t succeed fails with its cause first, and a second run finishes the recovery', async () => {
+  const { account, run, ok, names } = await afterLoss([2, 3])
+  const reset = account.scripts['reset-members']
+  const fault = 'port 6443 is in use by nginx (pid 7)'
+  account.scripts['reset-members'] = () => ({ fault, tail: ['Waiting for the API'] })
+  const failed = await run(`${CONFIRMED} --timeout 5m`)
+  expect(failed).toFailWith(
+    'reset-failed',
+    `etcd on shop-server-1 was not reset: ${fault}\n`,
+    'before-recover',
+  )
+  expect(failed.scripts.at(-1)).toMatchObject({ name: 'reset-members', settings: { WITHIN: '300' } })
+  account.scripts['reset-members'] = reset
+  await ok(CONFIRMED)
+  expect(names()).toHaveLength(3)
+})
+
+test.each([
+  ['inspect-data', 'recovery-refused', 'still running'],
+  ['copy-data', 'node-failed', 'the end of its containers'],
+  ['reset-members', 'node-failed', 'RKE2 to start etcd alone'],
+])(
+  'if %s gets no answer, the run says what it waits for, and ends at its timeout',
+  async (name, code, awaited) => {
+    const { account, run } = await afterLoss([2, 3])
+    account.scripts[name] = () => {
+      throw AGENT_CRASH
+    }
+    const failed = await run(`${CONFIRMED} --timeout 2m`)
+    expect(failed).toFailWith(code, `${name} did not end within the timeout of 120 s`)
+    expect(failed.text).toMatch(new RegExp(`${awaited}.* \\(for 100 s\\)`))
+    const times = [...failed.text.matchAll(/^ *(\d+\.\d)s /gm)].map(([, seconds]) => Number(seconds))
+    expect(Math.max(...times.map((time, at) => time - (times[at - 1] ?? 0)))).toBeLessThan(30)
+    expect(times.at(-1)).toBeLessThan(150)
+  },
+)

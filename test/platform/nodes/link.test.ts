@@ -15,3 +15,8 @@ test('docstrings and comments are not sent, and the other lines keep their numbe
   const source = '"""One.\n"""\nfrom lib import node\ndef f():\n    """Two."""\n    # Three.\nf()'
   expect(linkPython(source)).toContain(JSON.stringify("''\n\nfrom lib import node\ndef f():\n    ''\n\nf()"))
 })
+
+test('comments of shell libraries are not sent, unless a library writes files', () => {
+  expect(linkShell('source lib/unit.sh')).not.toMatch(/^ *# /m)
+  expect(linkShell('source ./a.sh', { a: 'cat <<END\n# kept\nEND' })).toContain('# kept')
+})

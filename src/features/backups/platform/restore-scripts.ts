@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib'
 import * as z from 'zod'
-import { defineScript, pythonFunction } from '../../../platform/nodes/define-script.ts'
+import { defineScript, pythonFunction, STOP_SECONDS } from '../../../platform/nodes/define-script.ts'
 import { type Configured, configuredSettings, type NodeIdentity } from '../../../platform/nodes/scripts.ts'
 import type { Snapshot } from '../decisions/restore-faults.ts'
 import { SNAPSHOT_SECONDS } from './backup-scripts.ts'
@@ -29,8 +29,12 @@ export const restoreSnapshot = (options: Configured & { node: NodeIdentity; sha2
     name: 'restore-snapshot',
     body: restoreBody,
     answer: z.object({}),
-    settings: { ...configuredSettings([options.node], options), SHA256: options.sha256 },
-    timeoutSeconds: SNAPSHOT_SECONDS,
+    settings: {
+      ...configuredSettings([options.node], options),
+      SHA256: options.sha256,
+      WITHIN: String(SNAPSHOT_SECONDS),
+    },
+    timeoutSeconds: SNAPSHOT_SECONDS + STOP_SECONDS,
   })
 
 /** Records what the restored etcd has, and removes the Nodes of the original. `startedAt` is in milliseconds since the epoch. */

@@ -71,6 +71,12 @@ const SOURCE = /^source (lib|\.)\/([\w-]+)\.sh$/gm
 // Commands and user data have little room, and nodes have no use for these lines.
 const LINTER_DIRECTIVE = /^ *# shellcheck .*\n/gm
 
+const COMMENT_LINE = /^ *# .*\n/gm
+
+/** Users' settings share the command. In a here-document, a comment may belong to a file that the script writes. */
+const withoutComments = (source: string): string =>
+  source.replace(/(?<!<)<<(?!<)/.test(source) ? LINTER_DIRECTIVE : COMMENT_LINE, '')
+
 /** What a script may name in `source ./NAME.sh`, by NAME. */
 export type Siblings = Readonly<Record<string, string>>
 
@@ -85,7 +91,7 @@ export function linkShell(script: string, siblings: Siblings = {}): string {
     source.replace(SOURCE, (line, folder: string, name: string) => {
       if (included.has(line)) return ''
       included.add(line)
-      return link(sourceOf(folder === 'lib' ? SHELL_LIBRARIES : siblings, name).replace(LINTER_DIRECTIVE, ''))
+      return link(withoutComments(sourceOf(folder === 'lib' ? SHELL_LIBRARIES : siblings, name)))
     })
   return link(script)
 }

@@ -9,7 +9,7 @@ CIS_SYSCTLS=/etc/sysctl.d/90-rke2-action-cis.conf
 hand_over_etcd() {
   local former data=$RKE2_DATA/server/db/etcd
   [ "$(stat -c %U "$data/member/snap/db" 2>/dev/null)" = root ] || return 0
-  former=$(static_pids etcd)
+  former=$(rke2_pids etcd)
   (await_end "$former" 600 && chown -R etcd:etcd "$data") </dev/null 3>&- 9>&- &
 }
 

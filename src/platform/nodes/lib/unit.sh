@@ -1,4 +1,5 @@
 # The one way to restart RKE2. A UNIT is rke2-server or rke2-agent.
+source lib/processes.sh
 
 unit_state() { systemctl is-active "$1" || true; }
 unit_property() { systemctl show -p "$2" --value "$1" || true; }
@@ -24,44 +25,11 @@ await_start() {
   done
 }
 
-# Whether one of these processes runs in the node's own network namespace, as RKE2 and its static pods do. A process that has ended is in none.
-any_runs() {
-  local pid
-  for pid in $1; do
-    if [ "/proc/$pid/ns/net" -ef /proc/self/ns/net ]; then return 0; fi
-  done
-  return 1
-}
-
-# The processes of a static pod, by the name of their program. A user's pod may run the same program, in a network namespace of its own.
-static_pids() {
-  local pid
-  for pid in $(pgrep -f "^([^ ]*/)?$1( |\$)" || true); do
-    if any_runs "$pid"; then printf '%s ' "$pid"; fi
-  done
-}
-
-# send_signal SIGNAL PIDS
-send_signal() {
-  local pid
-  for pid in $2; do
-    if any_runs "$pid"; then kill "-$1" "$pid" || true; fi
-  done
-}
-
-# await_end PIDS SECONDS: fails if one of them still runs after that time.
-await_end() {
-  local deadline=$((SECONDS + $2))
-  while any_runs "$1"; do
-    ((SECONDS < deadline)) || return 1
-    sleep 0.1
-  done
-}
-
 # After SIGTERM an API server takes no new request, and leaves the Service `kubernetes`. But it would wait a minute for open watches.
+# One that survives would pass for the new one.
 end_api_server() {
-  send_signal TERM "$1"
-  await_end "$1" 3 || send_signal KILL "$1"
+  terminate "$1" 3
+  await_end "$1" 20 || fail_unkillable "$(living "$1")"
 }
 
 # If etcd's manifest has changed, RKE2 removes the old etcd, but the old API server only once the new etcd runs (rke2, pkg/executor/staticpod/spw.go).
@@ -71,7 +39,7 @@ end_api_server_with_etcd() {
   until await_end "$2" 1; do
     [ "$(unit_state rke2-server)" != active ] && ((SECONDS < 900)) || return 0
   done
-  send_signal KILL "$1"
+  send_signal KILL "$(on_node "$1")"
 }
 
 # restart_rke2 UNIT [leave]: returns when the former RKE2 has ended, and systemd goes on with the start. Containers run on.
@@ -79,8 +47,8 @@ end_api_server_with_etcd() {
 restart_rke2() {
   local former api='' etcd=''
   await_start "$1"
-  former=$(unit_property "$1" MainPID)
-  if [ "$1" = rke2-server ]; then api=$(static_pids kube-apiserver) etcd=$(static_pids etcd); fi
+  former=$(on_node "$(unit_property "$1" MainPID)")
+  if [ "$1" = rke2-server ]; then api=$(rke2_pids kube-apiserver) etcd=$(rke2_pids etcd); fi
   # systemd does not reset the counter if a unit is stopped between two attempts, and old failures would count as new ones.
   systemctl reset-failed "$1" || true
   systemctl restart --no-block "$1"
@@ -89,7 +57,7 @@ restart_rke2() {
   if [ "${2:-}" = leave ] || [ -z "$etcd" ]; then
     end_api_server "$api"
   elif [ "$api" ]; then
-    setsid bash -c "$(declare -f unit_state any_runs send_signal await_end end_api_server_with_etcd)"'
+    setsid bash -c "$(declare -f unit_state living on_node send_signal await_end end_api_server_with_etcd)"'
       end_api_server_with_etcd "$@"' rke2-action "$api" "$etcd" </dev/null >/dev/null 2>&1 3>&- 9>&- &
   fi
 }

@@ -143,5 +143,6 @@ case "$1" in
       *) printf 'ActiveState=%s\\nNRestarts=%s\\n' "$(cat "$FAKE/state" 2>/dev/null || echo inactive)" "$restarts" ;;
     esac ;;
   reset-failed) echo 0 >"$FAKE/restarts" ;;
+  stop) if [ -e "$FAKE/state" ]; then echo inactive >"$FAKE/state"; fi ;;
   start | restart) echo activating >"$FAKE/state" ;;
 esac`

@@ -78,15 +78,16 @@ test('RKE2 is not stopped if port 2381 refuses connections, but etcd reads throu
 
 test('nothing is reset or dropped without a copy', () => {
   const server = createServer()
-  for (const script of [resetMembers(survivor, []), dropData(survivor)])
+  for (const script of [resetMembers(survivor, [], 60), dropData(survivor)])
     expect(server.run(script).code).toBe(1)
   expect(server.read(DATABASE)).toBe('data\n')
 })
 
 test('a reset that was stopped is repeated, one that succeeded is not, and the copy stays as it was', () => {
   const server = createServer()
-  const [copy, reset] = [copyData(survivor), resetMembers(survivor, ['s2'])]
-  expect([copy, reset, copy, reset, reset].map((script) => server.run(script).code)).toEqual([0, 1, 0, 0, 0])
+  const [copy, reset] = [copyData(survivor), resetMembers(survivor, ['s2'], 60)]
+  const answers = [copy, reset, copy, reset, reset].map((script) => server.run(script).answer)
+  expect(answers).toEqual([{}, { fault: 'RKE2 ended before it had reset etcd', tail: [] }, {}, {}, {}])
   expect([server.read(DATABASE), server.read(COPY)]).toEqual(['data\nreset\nreset\n', 'data\n'])
 })
 
@@ -95,9 +96,81 @@ test('RKE2 resets and restores with the umask of a unit, so that containers of o
   const rke2 = 'umask >"$FAKE/calls"; exit 1'
   const survivorOfLoss = createServer({ rke2, systemctl: 'echo inactive' })
   survivorOfLoss.run(copyData(survivor))
-  survivorOfLoss.run(resetMembers(survivor, []))
+  survivorOfLoss.run(resetMembers(survivor, [], 60))
   const empty = createMachine({ rke2, systemctl: 'echo inactive', python3: 'echo token' })
   mkdirSync(empty.disk('/var/lib/rke2-action/restore'), { recursive: true })
   empty.run(restoreSnapshot({ node, config: '', tokenParameter: '/token', sha256: 'c0ffee' }))
   expect([survivorOfLoss.calls(), empty.calls()]).toEqual(['0022\n', '0022\n'])
+})
+
+/** A reset that runs this and then retries for ever, as RKE2 does. */
+function hangingReset(rke2: string, withinSeconds = 200) {
+  const server = createServer({ rke2: `${rke2}\necho $$ >"$FAKE/pid"; exec -a 'rke2 server' sleep 250` })
+  server.run(copyData(survivor))
+  const { answer } = server.run(resetMembers(survivor, [], withinSeconds))
+  const isOver = server.enter(['sh', '-c', '! grep -qs . "/proc/$(cat "$FAKE/pid")/cmdline"']).status === 0
+  return { ...answer, isOver, isStarted: server.calls().includes('systemctl start') }
+}
+
+const ETCD_LOGS = '/var/log/pods/kube-system_etcd-s1_1/etcd'
+const logged = (level: string, message: string) => `echo 'time="now" level=${level} msg="${message}"'`
+const crash = (run: number) =>
+  `mkdir -p ${ETCD_LOGS}; echo '${run} stderr F {"level":"fatal","msg":"failed to read WAL","stacktrace":"x"}' >${ETCD_LOGS}/${run}.log`
+
+test.each([
+  [
+    'a port that is in use',
+    `python3 -c 'import socket, time; s = socket.create_server(("", 6443)); time.sleep(10)' & until ss -ltn | grep -q 6443; do :; done
+    ${logged('error', 'listen tcp 127.0.0.1:6443: bind: address already in use')}`,
+    /^port 6443 is in use by python3 \(pid \d+\): listen tcp/,
+  ],
+  [
+    'an etcd that keeps crashing',
+    `${crash(1)}; ${crash(2)}`,
+    /^etcd keeps crashing: "msg":"failed to read WAL"$/,
+  ],
+  [
+    'a kubelet that keeps exiting',
+    `mkdir -p /var/lib/rancher/rke2/agent/logs; echo 'Error: unknown flag' >/var/lib/rancher/rke2/agent/logs/kubelet.log
+    for _ in 1 2 3; do ${logged('error', 'Kubelet exited: exit status 1')}; done`,
+    /^the kubelet keeps exiting: Error: unknown flag$/,
+  ],
+  ['a fatal error', logged('fatal', 'Error: bad config'), /^Error: bad config$/],
+])('a reset ends with its cause, for %s', (_, rke2, fault) => {
+  expect(hangingReset(rke2)).toMatchObject({
+    fault: expect.stringMatching(fault),
+    isOver: true,
+    isStarted: false,
+  })
+})
+
+test('a reset that may still succeed goes on until its timeout', () => {
+  const retrying = `${crash(1)}; ${logged('error', 'Kubelet exited')}; ${logged('info', 'Failed to test etcd connection')}`
+  expect(hangingReset(retrying, 3)).toEqual({
+    fault: 'it did not end within the timeout',
+    tail: ['Kubelet exited', 'Failed to test etcd connection'],
+    isOver: true,
+    isStarted: false,
+  })
+})
+
+test('crashes of etcd before the reset, and a fatal line that announces success, are no fault', () => {
+  const server = createServer({
+    rke2: `sleep 2; ${logged('fatal', 'Managed etcd cluster membership has been reset')}; exit 1`,
+  })
+  server.enter(['sh', '-c', `${crash(1)}; ${crash(2)}`])
+  server.run(copyData(survivor))
+  expect(server.run(resetMembers(survivor, [], 200)).answer).toEqual({})
+})
+
+test('a restore whose RKE2 was stopped, and has exited with 0, has failed', () => {
+  const node = { instanceId: 'i-0aaaaaaaaaaaaaaaa', name: 'a-server-1', privateIp: '10.0.0.1' }
+  const empty = createMachine({ rke2: '', systemctl: 'echo inactive', python3: 'echo token' })
+  mkdirSync(empty.disk('/var/lib/rke2-action/restore'), { recursive: true })
+  expect(
+    empty.run(restoreSnapshot({ node, config: '', tokenParameter: '/token', sha256: 'c0ffee' })),
+  ).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining('the snapshot was not restored'),
+  })
 })

@@ -1,4 +1,5 @@
 # Records what the restored etcd has, and removes the machines of the original cluster from it.
+source lib/stop-rke2.sh
 source lib/unit.sh
 home=$OWN_DATA/restore
 exec 9>"$home/lock"
@@ -9,7 +10,7 @@ if [ ! -e "$home/done" ]; then
   # A kubelet registers only when it starts, and Cilium may have started with the pod range of the old Node.
   if grep -qxF "${NODE_NAME:?}" <<<"$removed"; then
     await_start rke2-server
-    rke2-killall.sh 3>&- 9>&-
+    stop_rke2
     systemctl reset-failed rke2-server || true
     systemctl start --no-block rke2-server
   fi

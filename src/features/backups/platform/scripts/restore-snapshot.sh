@@ -2,9 +2,10 @@
 # discarded: no other node has joined it.
 source lib/check-drop-ins.sh
 source lib/prepare-machine.sh
-source lib/unit.sh
+source lib/reset-etcd.sh
+source lib/stop-rke2.sh
 source lib/write-config.sh
-: "${SHA256:?}"
+: "${SHA256:?}" "${WITHIN:?}"
 home=$OWN_DATA/restore
 exec 9>"$home/lock"
 flock 9
@@ -12,7 +13,7 @@ flock 9
 if [ ! -e "$home/done" ]; then
   if [ -e "$home/begun" ]; then
     systemctl disable rke2-server || true
-    rke2-killall.sh 3>&- 9>&-
+    stop_rke2
     rm -rf "$RKE2_DATA"/server/{db,tls,cred} "$RKE2_DATA"/agent/*.{crt,key}
   elif [ -d "$RKE2_DATA/server/db/etcd/member" ]; then
     fail 'this server already has cluster data, which a restore would overwrite'
@@ -23,6 +24,11 @@ if [ ! -e "$home/done" ]; then
   write_config
   place_config
   # With etcd-s3, RKE2 would look for this path in the bucket.
-  as_unit rke2 server --cluster-reset --cluster-reset-restore-path="$home/$SHA256" --etcd-s3=false 3>&- 9>&-
+  reset_etcd "$WITHIN" --cluster-reset-restore-path="$home/$SHA256" --etcd-s3=false
+  if [ "$reset_fault" ]; then
+    tail -n 5 "$RESET_LOG" | reset_messages
+    stop_rke2
+    fail "the snapshot was not restored: $reset_fault"
+  fi
 fi
 answer '{}'

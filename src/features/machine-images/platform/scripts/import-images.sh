@@ -3,14 +3,13 @@
 source lib/containerd-alone.sh
 source lib/install.sh
 source lib/is-imported.sh
+source lib/stop-rke2.sh
 images=$RKE2_DATA/agent/images
 # install_rke2 deletes files with such a name before it installs another version.
 list=$images/rke2-images-imported.txt
 
 remove_node() {
-  systemctl stop rke2-server
-  # May fail: it also cleans up what this machine may lack, such as iptables.
-  rke2-killall.sh || true
+  stop_rke2
   find "$RKE2_DATA/agent" -mindepth 1 -maxdepth 1 ! -name containerd ! -name images -exec rm -rf {} +
   rm -rf "$RKE2_DATA/server" "$RKE2_DATA/agent/containerd/containerd.log" /etc/rancher/rke2 /etc/rancher/node
   rm -rf /etc/cni/* /opt/cni/* /var/lib/cni /var/lib/kubelet/* /var/log/pods /var/log/containers

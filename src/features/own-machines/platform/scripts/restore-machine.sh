@@ -9,12 +9,12 @@ if [ -e /etc/systemd/system/rke2-action-backup.service ]; then
   systemctl disable --now rke2-action-backup || true
   rm /etc/systemd/system/rke2-action-backup.service
 fi
-rm -rf "$OWN_DATA"/{backups,restore}
 if has_own_rke2; then
   uninstall_rke2
 elif has_other_rke2; then
   notes+=("RKE2 and its data stay, because nothing shows that rke2-action installed them")
 fi
+rm -rf "$OWN_DATA"/{backups,restore}
 
 # remove_packages DIR [PATTERN]: a package stays if it matches, or if something else needs it by now.
 remove_packages() {
@@ -109,8 +109,9 @@ rm -f /dev/shm/rke2-action-*.{gz,sock}
 rm -f /etc/sysctl.d/90-rke2-action-cis.conf
 if grep -q '^etcd:.*:etcd of RKE2:' /etc/passwd; then userdel etcd || true; fi
 
-for path in /etc/systemd/system/rke2-action-{nginx,keepalived,mesh}.service; do
-  if [ -e "$path" ]; then left+=("$path"); fi
+for unit in rke2-action-{nginx,keepalived,mesh,backup}.service; do
+  if [ -e "/etc/systemd/system/$unit" ]; then left+=("/etc/systemd/system/$unit"); fi
+  if [ "$(systemctl is-active "$unit" || true)" = active ]; then left+=("the running service $unit"); fi
 done
 if [ -e "$OWN_DATA/uninstalled" ] && ! has_other_rke2; then
   for link in cilium_host cilium_vxlan cilium_wg0; do

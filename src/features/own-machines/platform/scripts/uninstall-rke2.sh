@@ -1,6 +1,7 @@
 # Removes the RKE2 that our scripts have installed. rke2-uninstall.sh would take more: all units and packages called rke2-*, such as the owner's
 # rke2-selinux, and the files of other container systems.
 source lib/ownership.sh
+source lib/stop-rke2.sh
 source ./remove-cilium.sh
 
 # A pod's volume that is still mounted may be a directory of the owner's.
@@ -28,8 +29,8 @@ delete_runtime_state() {
 
 uninstall_rke2() {
   local directory
+  stop_rke2
   touch "$OWN_MARK" "$OWN_DATA/uninstalled"
-  if command -v rke2-killall.sh; then rke2-killall.sh 3>&-; fi
   systemctl disable rke2-server rke2-agent || true
   systemctl reset-failed rke2-server rke2-agent || true
   remove_cilium

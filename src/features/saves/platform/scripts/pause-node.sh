@@ -1,6 +1,7 @@
 # Stops RKE2 and removes its pods, for an image of the disk: with pods left, its next start waits for them in steps of 20 s. This machine
 # resumes by itself at its next boot. A copy does not, as it has to change its configuration and its expiry first.
 source lib/containerd-alone.sh
+source lib/stop-rke2.sh
 source lib/timer.sh
 : "${SAVE:?}" "${RESUME_SCRIPT:?}" "${EXPIRES_AT:?}" "${AWS_SSM_INSTANCE_ID:?}"
 exec 9>/run/rke2-action-pause.lock
@@ -42,7 +43,7 @@ remove_pods || true
 ctr --address /run/k3s/containerd/containerd.sock --namespace k8s.io images ls -q 'labels."io.cri-containerd.pinned"==pinned' |
   grep -v '@sha256:\|^sha256:\|/rke2-runtime:\|^$' >"$OWN_DATA/pinned-images" || rm -f "$OWN_DATA/pinned-images"
 stop_containerd
-rke2-killall.sh 9>&- || true
+stop_rke2
 printf '%s\n' "$SAVE $(date +%s)" >"$OWN_DATA/paused-at"
 sync
 answer '{"paused":true}'

@@ -10,7 +10,7 @@ if [ ! -d "$COPY" ]; then
   free=$(df -Pk "$RKE2_DATA" | awk 'NR == 2 { print int($4 / 1024) }')
   ((free >= needed)) || fail "no space left on device for a copy of etcd: $needed MiB are needed in $RKE2_DATA, $free are free"
 fi
-stop_rke2
+stop_member
 if [ ! -d "$COPY" ]; then
   mkdir -p "$COPY.part"
   cp -a "$ETCD_DATA" "$RKE2_DATA"/server/{token,tls,cred} "$CONFIG_FILE" "$COPY.part"

@@ -3,7 +3,7 @@ source ./recovery.sh
 : "${COPY:?}"
 [ -d "$COPY" ] || fail "there is no copy of the data in $COPY"
 if [ -d "$ETCD_DATA" ] && ! has_quorum; then
-  stop_rke2
+  stop_member
   # Rename first: RKE2 would mistake a half-deleted directory for a member.
   rm -rf "$ETCD_DATA.dropped"
   mv "$ETCD_DATA" "$ETCD_DATA.dropped"

@@ -1,0 +1,61 @@
+# Runs RKE2's reset of etcd, and ends it as soon as it can't succeed. RKE2 itself would retry for ever.
+source lib/stop-rke2.sh
+source lib/unit.sh
+RESET_LOG=$OWN_DATA/reset.log
+
+# RKE2's lines, without their time.
+reset_messages() { sed -E 's/^time="[^"]*" level=\w+ msg="(.*)"$/\1/' | cut -c 1-300; }
+
+# etcd's last words. A panic is in its log twice, unless it comes from its database.
+etcd_crashes() {
+  grep -ahsE '"level":"(fatal|panic)"' /var/log/pods/kube-system_etcd-*/etcd/*.log ||
+    grep -ahsE '(^| F )panic: ' /var/log/pods/kube-system_etcd-*/etcd/*.log || true
+}
+
+# describe_port LINE: who has the port that this error names.
+describe_port() {
+  local port pid
+  port=$(sed -nE 's/.*:([0-9]+): bind: address already in use.*/\1/p' <<<"$1")
+  [ "$port" ] || return 0
+  pid=$(ss -Htlnp "sport = :$port" | sed -nE '1s/.*pid=([0-9]+).*/\1/p') || true
+  printf 'port %s is in use%s: ' "$port" "${pid:+ by $(describe_process "$pid")}"
+}
+
+# find_reset_fault EARLIER_CRASHES: prints why the reset can't succeed, if that is certain.
+find_reset_fault() {
+  local line crashes
+  crashes=$(etcd_crashes | grep -vxF "$1") || true
+  if [[ $crashes = *$'\n'* ]]; then
+    line="etcd keeps crashing: $(sed -nE '$ { s/.*("msg":|panic: )/\1/; s/,"stacktrace".*//; p }' <<<"$crashes" | cut -c 1-300)"
+  elif (($(grep -c 'Kubelet exited' "$RESET_LOG") >= 3)); then
+    line="the kubelet keeps exiting: $(grep -aE '^(E[0-9]|Error:)| E ' "$RKE2_DATA/agent/logs/kubelet.log" | tail -n 1 | cut -c 1-300)"
+  else
+    line=$(grep -E 'level=fatal|bind: address already in use' "$RESET_LOG" | sed -n 1p | reset_messages) || true
+  fi
+  printf '%s' "$(describe_port "$line")$line"
+}
+
+# Its exit code is 0 also when it was stopped, so only its message tells (k3s, pkg/etcd/etcd.go, Reset).
+is_reset() { grep -q 'membership has been reset' "$RESET_LOG"; }
+
+# reset_etcd DEADLINE ARGUMENT...: DEADLINE is a value of SECONDS. Sets `reset_fault`, which is empty on success. After a fault, RKE2 may still run.
+reset_etcd() {
+  local pid earlier
+  earlier=$(etcd_crashes)
+  reset_fault=''
+  : >"$RESET_LOG"
+  as_unit rke2 server --cluster-reset "${@:2}" >>"$RESET_LOG" 2>&1 3>&- 9>&- &
+  pid=$!
+  until await_end "$pid" 1; do
+    reset_fault=$(find_reset_fault "$earlier")
+    if [ "$reset_fault" ] || ((SECONDS >= $1)); then
+      : "${reset_fault:=it did not end within the timeout}"
+      break
+    fi
+  done
+  if is_reset; then
+    reset_fault=''
+  else
+    : "${reset_fault:=$(find_reset_fault "$earlier")}" "${reset_fault:=RKE2 ended before it had reset etcd}"
+  fi
+}

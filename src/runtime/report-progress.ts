@@ -1,0 +1,54 @@
+import type { Clock } from './clock.ts'
+import { createLog, type Log, type LogEntry } from './log.ts'
+import { createBriefFilter } from './runner-log.ts'
+
+/** Longer than the pause after which the brief log shows a wait. */
+const SILENCE_MS = 25_000
+
+/**
+ * Runs work with a log that is never silent for more than 25 s. It then repeats what the latest phase waits for, and since when.
+ * Lines that the brief log of `cloud: local` leaves out don't end a silence.
+ */
+export async function withProgress<T>(
+  { log, clock }: { log: Log; clock: Clock },
+  work: (log: Log) => Promise<T>,
+): Promise<T> {
+  const started = clock.now()
+  const isShown = createBriefFilter()
+  /** The last line of each phase that has not ended, the latest phase last. */
+  const running = new Map<string, LogEntry>()
+  let shownAt = started
+  const print = (entry: LogEntry) => {
+    if (isShown(entry)) shownAt = clock.now()
+    log.scoped(entry.phase)[entry.level](entry.message, entry.event)
+  }
+  const write = (entry: LogEntry) => {
+    running.delete(entry.phase)
+    if (entry.event?.type !== 'phase') running.set(entry.phase, entry)
+    print(entry)
+  }
+  const ended = new AbortController()
+  const breakSilences = async () => {
+    while (!ended.signal.aborted) {
+      const left = shownAt + SILENCE_MS - clock.now()
+      if (left > 0) await clock.sleep(left, ended.signal).catch(() => undefined)
+      else print(reminderOf([...running.values()].at(-1), (clock.now() - started) / 1000))
+    }
+  }
+  const reminders = breakSilences()
+  try {
+    return await work(createLog({ write, mask: log.secret }, clock.now))
+  } finally {
+    ended.abort()
+    await reminders
+  }
+}
+
+function reminderOf(last: LogEntry | undefined, seconds: number): LogEntry {
+  const phase = last?.phase ?? ''
+  const wait =
+    last?.event?.type === 'waiting' ? last.event : { for: phase || 'the run', missing: 'still running' }
+  const missing = `${wait.missing} (for ${Math.round(seconds - (last?.seconds ?? 0))} s)`
+  const event = { type: 'waiting', for: wait.for, missing } as const
+  return { level: 'info', seconds, phase, message: `… ${wait.for}: ${missing}`, event }
+}
