@@ -34,13 +34,17 @@ export function serveRelease(guest: Guest) {
 /** The SSM agent's exit code for "reboot, and run this again". */
 const REBOOT = 194
 
-/** Runs a script as the SSM agent does, and parses its answer. */
-export async function runScript(guest: Guest, instanceId: string, script) {
+/** Runs a script as the SSM agent does, and parses its answer. @param launcher starts the agent's shell */
+export async function runScript(guest: Guest, instanceId: string, script, launcher = '') {
   const command = `export AWS_SSM_INSTANCE_ID=${instanceId}; ${commandLine(script)}`
-  const { code, output } = await guest.attempt('root', 'exec env -i PATH=/usr/sbin:/usr/bin sh', command)
+  const { code, output } = await guest.attempt(
+    'root',
+    `exec ${launcher} env -i PATH=/usr/sbin:/usr/bin sh`,
+    command,
+  )
   if (code === REBOOT) {
     await guest.reboot(() => guest.attempt('root', 'shutdown -r now'))
-    return runScript(guest, instanceId, script)
+    return runScript(guest, instanceId, script, launcher)
   }
   if (code !== 0) throw new Error(`${script.name} ended with ${code}:\n${output}`)
   return script.answer.parse(JSON.parse(output))

@@ -22,6 +22,12 @@ exec 3>&1 1>>"$LOG_FILE" 2>&1
 TZ=UTC printf -v LOG_START '%(%FT%TZ)T %s %d' -1 "$SCRIPT" "$$"
 printf '%s\n' "$LOG_START"
 
+# On Ubuntu the SSM agent is a snap. Its AppArmor profile allows everything, but containers refuse signals from it.
+if { read -r AGENT_PROFILE </proc/self/attr/apparmor/current || read -r AGENT_PROFILE </proc/self/attr/current; } 2>/dev/null &&
+  [[ $AGENT_PROFILE = snap.amazon-ssm-agent.* ]]; then
+  printf 'changeprofile unconfined' >/proc/self/attr/apparmor/current || printf 'changeprofile unconfined' >/proc/self/attr/current || true
+fi
+
 answer() { printf '%s\n' "$1" >&3; }
 
 fail() {
