@@ -25,6 +25,8 @@ cp -a --parents data/*/{charts,.extracted} "$rke2"
 find "$rke2/data" -regextype egrep -regex '.*-(crd|runtimeclasses|metrics-server|traefik|snapshot-controller)\.yaml' \
   -exec sed -i 's/^  bootstrap: false$/  bootstrap: true/' {} +
 for directory in data/*/bin; do link_into "$rke2/$directory" "$directory"/*; done
+# A shim runs under its resolved path, and rke2-killall.sh finds only those below RKE2's data (containerd, manager_linux.go, newCommand).
+for shim in data/*/bin/containerd-shim*; do cp --remove-destination --preserve=mode "$shim" "$rke2/$shim"; done
 
 cp -a --parents containerd/*/*.db "$rke2/agent"
 for directory in containerd/io.containerd.{snapshotter.v1.overlayfs/snapshots,content.v1.content/blobs/sha256}; do

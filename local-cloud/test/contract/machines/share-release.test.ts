@@ -23,6 +23,7 @@ exec ${CONTAINERD}/containerd "$@"`,
   [[ $word == --local && $(${CONTAINERD}/ctr images import --help) != *--local* ]] || set -- "$@" "$word"
 done
 exec ${CONTAINERD}/ctr "$@"`,
+  'containerd-shim-runc-v2': `exec ${CONTAINERD}/containerd-shim-runc-v2 "$@"`,
 }
 
 const home = mkdtempSync('/var/tmp/share-release-')
@@ -103,6 +104,11 @@ for image in ${IMAGE} ${OPTIONAL}; do ctr -n k8s.io run --rm --cgroup '' $image 
         ...['disks of 7 bytes, shared', IMAGE, OPTIONAL],
         ...['busybox', 'of-images', 'busybox', 'of-optional'],
       ])
+    })
+
+    test('the shim runs below RKE2’s data, where rke2-killall.sh looks for it', () => {
+      const next = 'cd disk/root; find var/lib/rancher/rke2/data/*/bin -type f -perm 755 -printf "%f\\n"'
+      expect(share(PROGRAMS, { next })).toBe('disks of 7 bytes, shared\ncontainerd-shim-runc-v2\n')
     })
 
     const BROKEN = { containerd: 'echo unknown version >&2; exit 1' }
