@@ -45,11 +45,16 @@ const projects = [
   ['contract', 'local-cloud/test/contract/**/*.test.ts', withTools],
   // Not offline, because these tests download other people's programs.
   ['peers', 'test/peers/**/*.test.ts', isolated],
-  // Its guests have a network of their own.
+  // The machines of these two have a network of their own.
   [
     'vm',
     'test/vm/*.test.ts',
     { ...isolated, globalSetup: '<rootDir>/test/vm/global-setup.mjs', testTimeout: 2_400_000 },
+  ],
+  [
+    'systemd',
+    'test/systemd/*.test.ts',
+    { ...isolated, globalSetup: '<rootDir>/test/systemd/global-setup.mjs' },
   ],
   ['scripts', 'test/**/scripts/*.test.ts', onLinux],
   ['security', 'test/security/*.test.ts', onlyNode(shared)],

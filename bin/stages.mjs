@@ -65,6 +65,7 @@ export const PARTS = {
   light: { ...AS_ROOT, projects: ['e2e'], without: allBut(`${COLUMNS}light`) },
   'every-workflow': { ...AS_ROOT, projects: ['workflows'], without: allBut(EVERY_WORKFLOW) },
   vm: { ...AS_ROOT, projects: ['vm'], workers: 2 },
+  systemd: { ...AS_ROOT, projects: ['systemd'] },
 }
 
 /** The longest parts start first, and those that compute run beside those that wait. */
@@ -93,7 +94,7 @@ export const NAMES = [...Object.keys(STAGES), ...Object.keys(PARTS)]
 /** The other parts use what these build or download. That includes the linters: knip reads dist/. */
 const FIRST = ['build', 'kubernetes']
 /** Beside other work on two cores, their clusters miss deadlines. */
-const ALONE = [...STAGES.clusters, ...STAGES.simulation, 'every-workflow', 'vm']
+const ALONE = [...STAGES.clusters, ...STAGES.simulation, 'every-workflow', 'vm', 'systemd']
 
 /** The parts of these stages and parts, each once. */
 export const partsOf = (names) => [

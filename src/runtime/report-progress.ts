@@ -6,7 +6,7 @@ import { createBriefFilter } from './runner-log.ts'
 const SILENCE_MS = 25_000
 
 /**
- * Runs work with a log that is never silent for more than 25 s. It then repeats what the latest phase waits for, and since when.
+ * Runs work with a log that is never silent for more than 25 s. It then repeats the latest wait, and says since when it lasts.
  * Lines that the brief log of `cloud: local` leaves out don't end a silence.
  */
 export async function withProgress<T>(
@@ -15,16 +15,18 @@ export async function withProgress<T>(
 ): Promise<T> {
   const started = clock.now()
   const isShown = createBriefFilter()
-  /** The last line of each phase that has not ended, the latest phase last. */
-  const running = new Map<string, LogEntry>()
+  /** The phases whose last line is a wait, the latest last. */
+  const waits = new Map<string, LogEntry>()
+  let last: LogEntry | undefined
   let shownAt = started
   const print = (entry: LogEntry) => {
     if (isShown(entry)) shownAt = clock.now()
     log.scoped(entry.phase)[entry.level](entry.message, entry.event)
   }
   const write = (entry: LogEntry) => {
-    running.delete(entry.phase)
-    if (entry.event?.type !== 'phase') running.set(entry.phase, entry)
+    last = entry
+    waits.delete(entry.phase)
+    if (entry.event?.type === 'waiting') waits.set(entry.phase, entry)
     print(entry)
   }
   const ended = new AbortController()
@@ -32,7 +34,7 @@ export async function withProgress<T>(
     while (!ended.signal.aborted) {
       const left = shownAt + SILENCE_MS - clock.now()
       if (left > 0) await clock.sleep(left, ended.signal).catch(() => undefined)
-      else print(reminderOf([...running.values()].at(-1), (clock.now() - started) / 1000))
+      else print(reminderOf([...waits.values()].at(-1) ?? last, (clock.now() - started) / 1000))
     }
   }
   const reminders = breakSilences()
@@ -45,7 +47,7 @@ export async function withProgress<T>(
 }
 
 function reminderOf(last: LogEntry | undefined, seconds: number): LogEntry {
-  const phase = last?.phase ?? ''
+  const phase = last && last.event?.type !== 'phase' ? last.phase : ''
   const wait =
     last?.event?.type === 'waiting' ? last.event : { for: phase || 'the run', missing: 'still running' }
   const missing = `${wait.missing} (for ${Math.round(seconds - (last?.seconds ?? 0))} s)`

@@ -19,10 +19,10 @@ test('npm test needs no rights and no downloads, and starts only Node', () => {
   }
 })
 
-test('the gate runs every project of Jest but peers and vm', () => {
+test('the gate runs every project of Jest but peers, vm and systemd', () => {
   const run = partsOf(['quick', 'slow']).flatMap((name) => PARTS[name].projects ?? [])
   const all = config.projects.map(({ displayName }) => displayName)
-  expect(all.filter((name) => !run.includes(name))).toEqual(['peers', 'vm'])
+  expect(all.filter((name) => !run.includes(name))).toEqual(['peers', 'vm', 'systemd'])
 })
 
 test('downloads come first, and large clusters run alone', () => {

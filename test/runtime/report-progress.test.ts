@@ -34,5 +34,5 @@ test('the wait of a phase that has ended is not repeated', async () => {
     log.scoped('agents').info('done', { type: 'phase', state: 'done', seconds: 0 })
     await sleep(30)
   })
-  expect(lines.at(-1)).toBe('25.0s servers … servers: still running (for 25 s)')
+  expect(lines.at(-1)).toBe('25.0s … the run: still running (for 25 s)')
 })

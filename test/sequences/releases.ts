@@ -21,7 +21,16 @@ export const RECORDED: Readonly<Record<string, string>> = Object.fromEntries(
 )
 
 /** The releases that have a command line, oldest first. */
-export const RELEASES = ['20440be9', '2e1b13ca', 'c687163b', '2db64cd4', 'ebf14cc4', '5a10d0e6', '6f61df20']
+export const RELEASES = [
+  '20440be9',
+  '2e1b13ca',
+  'c687163b',
+  '2db64cd4',
+  'ebf14cc4',
+  '5a10d0e6',
+  '6f61df20',
+  '0e3db500',
+]
 
 /** Whether Git has this release. A shallow clone and an unpacked archive don't. */
 export const isInHistory = (release: string): boolean =>

@@ -1,5 +1,5 @@
 import { setUpLocalCloud } from '../../bin/fetch-test-tools.mjs'
-import { ensureVmImage } from '../../bin/vm-image.mjs'
+import { ensureVmImage } from '../../bin/machine-images.mjs'
 
 /** The guest has no route out, so it gets kubectl and helm from this machine's cache. */
 export default function setUp() {

@@ -76,6 +76,7 @@ const redirectClients = ({ source: { node } }: RecoveryPlan): Phase => ({
   name: 'redirect-clients',
   async run(context) {
     if (!(await context.balancer())) await storeKubeconfig(context, node)
+    context.log.waiting('the agents', `their connection to ${node.name}`)
     await redirectAgents(context, node)
   },
 })
@@ -90,6 +91,7 @@ const forgetMembers = ({ source, outdated, lost }: RecoveryPlan, permit: Recover
     // A Node with the name of a replacement may belong to that replacement: join-servers finds that out.
     const nodes = allNodes(await context.nodes())
     const unreplaced = lost.filter((name) => !nodes.some((node) => node.name === name))
+    context.log.waiting(source.node.name, 'the deletion of the lost servers’ Nodes')
     await deleteNodesByName(context, unreplaced, source.node)
     answersOf([await runWhenFree(context, forgetLost, source.node)])
   },

@@ -4,7 +4,9 @@ source lib/unit.sh
 RESET_LOG=$OWN_DATA/reset.log
 
 # RKE2's lines, without their time.
-reset_messages() { sed -E 's/^time="[^"]*" level=\w+ msg="(.*)"$/\1/' | cut -c 1-300; }
+reset_messages() { sed -E 's/^time="[^"]*" level=\w+ msg="(.*)"$/\1/; s/\\"/"/g' | cut -c 1-300; }
+
+reset_tail() { tail -n 3 "$RESET_LOG" | reset_messages; }
 
 # etcd's last words. A panic is in its log twice, unless it comes from its database.
 etcd_crashes() {
@@ -30,7 +32,7 @@ find_reset_fault() {
   elif (($(grep -c 'Kubelet exited' "$RESET_LOG") >= 3)); then
     line="the kubelet keeps exiting: $(grep -aE '^(E[0-9]|Error:)| E ' "$RKE2_DATA/agent/logs/kubelet.log" | tail -n 1 | cut -c 1-300)"
   else
-    line=$(grep -E 'level=fatal|bind: address already in use' "$RESET_LOG" | sed -n 1p | reset_messages) || true
+    line=$(grep -E 'level=fatal|:(6443|6444|9345): bind: address already in use' "$RESET_LOG" | sed -n 1p | reset_messages) || true
   fi
   printf '%s' "$(describe_port "$line")$line"
 }

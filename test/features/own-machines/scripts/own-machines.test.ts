@@ -220,7 +220,7 @@ test('a package of Red Hat’s that something else needs by now stays, and no ot
 })
 
 test.each([
-  ['runs its service', 'echo active >"$FAKE/state"'],
+  ['runs its service', 'touch "$FAKE/nginx"'],
   [
     'has added a site',
     'touch -d 2001-01-01 /var/lib/rke2-action/joined /var/lib/rke2-action/balancer/packages',
@@ -230,7 +230,8 @@ test.each([
     'touch -d tomorrow /var/lib/rke2-action/joined /var/lib/rke2-action/balancer/packages',
   ],
 ])('the nginx that we installed stays if the owner %s', (_, use) => {
-  const machine = createMachine({ ...PACKAGES, systemctl: FAKE_SYSTEMCTL, 'systemd-run': 'true' })
+  const systemctl = `[ "$1" = is-active ] && [ -e "$FAKE/$2" ] && exec echo active\n${FAKE_SYSTEMCTL}`
+  const machine = createMachine({ ...PACKAGES, systemctl, 'systemd-run': 'true' })
   machine.run(installBalancer())
   machine.enter(['sh', '-c', use])
   const restore = restoreMachine()
@@ -241,4 +242,11 @@ test.each([
     notes: [expect.stringContaining('the packages of nginx stay')],
   })
   expect(machine.calls().match(/^dpkg .*/gm)).toEqual(['dpkg --purge libnl:amd64'])
+})
+
+test('a machine on which one of our services still runs is not clean', () => {
+  const systemctl = '[ "$*" != "is-active rke2-action-backup.service" ] || echo active'
+  expect(createMachine({ systemctl }).run(restoreMachine()).answer.left).toEqual([
+    'the running service rke2-action-backup.service',
+  ])
 })

@@ -120,3 +120,12 @@ ours kube-apiserver 'kube-apiserver --tls-cert-file=${DATA}/server/tls/a.crt'; U
     expect(calls()).not.toMatch(/killall|systemctl start/)
   },
 )
+
+test('a teardown stops the empty slices of pods, and none in which another container runs', () => {
+  const slices = ['kubepods-besteffort-pod1_a.slice', 'kubepods-burstable.slice', 'kubepods.slice']
+  const systemctl = `${FAKE_SYSTEMCTL}\n[ "$1" != list-units ] || printf '  %s loaded active active\\n' ${slices.join(' ')}`
+  const processes = `touch ${DATA}/installed-by-rke2-action
+start_container /var/lib/containerd /kubepods.slice/kubepods-burstable.slice/%s.scope theirs theirs`
+  const { calls } = runBeside(processes, restoreMachine(), { systemctl, 'systemd-run': '' })
+  expect(calls().match(/(?<=stop )kubepods.*/g)).toEqual([slices[0]])
+})

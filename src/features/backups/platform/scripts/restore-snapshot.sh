@@ -26,7 +26,7 @@ if [ ! -e "$home/done" ]; then
   # With etcd-s3, RKE2 would look for this path in the bucket.
   reset_etcd "$WITHIN" --cluster-reset-restore-path="$home/$SHA256" --etcd-s3=false
   if [ "$reset_fault" ]; then
-    tail -n 5 "$RESET_LOG" | reset_messages
+    reset_tail
     stop_rke2
     fail "the snapshot was not restored: $reset_fault"
   fi

@@ -27,6 +27,15 @@ delete_runtime_state() {
   rm -f /run/netns/cni-* 2>/dev/null || true
 }
 
+# Under systemd, the kubelet creates a slice for each pod, which stays until the next boot. Stopping one would kill what runs in it.
+stop_pod_slices() {
+  local slice
+  if grep -qxF /var/lib/kubelet "$OWN_MARK"; then return; fi
+  for slice in $(systemctl list-units --no-legend --state=active 'kubepods*.slice' | grep -Eo '^ *kubepods[a-z0-9_-]*\.slice'); do
+    grep -qsF "/$slice" /proc/[0-9]*/cgroup || systemctl stop "$slice" || true
+  done
+}
+
 uninstall_rke2() {
   local directory
   stop_rke2
@@ -35,6 +44,7 @@ uninstall_rke2() {
   systemctl reset-failed rke2-server rke2-agent || true
   remove_cilium
   delete_runtime_state
+  stop_pod_slices
   for directory in "${SHARED_DIRECTORIES[@]}" /etc/rancher/rke2 "$RKE2_DATA"; do
     if grep -qxF "$directory" "$OWN_MARK"; then
       notes+=("$directory stays, because it was in use before the cluster")

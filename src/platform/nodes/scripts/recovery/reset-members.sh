@@ -15,7 +15,7 @@ if is_stopped; then
   rm -f "$RKE2_DATA/server/db/reset-flag"
   sync -f "$OWN_DATA" "$CONFIG_FILE"
   reset_etcd "$WITHIN"
-  tail=$(tail -n 5 "$RESET_LOG" | reset_messages | json_lines)
+  tail=$(reset_tail | json_lines)
   stop_member
   if [ "$reset_fault" ]; then
     answer "{\"fault\":$(json_string "$reset_fault"),\"tail\":$tail}"
