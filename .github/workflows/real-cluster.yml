@@ -1,6 +1,6 @@
 # A real RKE2 on this runner: by cloud: local alone, as users start it. Then the chain as on AWS, on the local cloud, and then what a user does with a cluster.
 # A private repository's runner (2 cores, 7 GB, 13 GiB of free disk) fits three servers that share RKE2, so the jobs with four machines are skipped there. Not tried on GitHub.
-# With day-2, which upstream sets each week, a second cluster is upgraded, recovered and restored, and must keep its data. Another runs conformance: quick.
+# With day-2, which upstream sets each week, a second cluster goes through its whole life (bench/life), and must keep its data. Another runs conformance: quick.
 name: real-cluster
 
 on:
@@ -21,7 +21,7 @@ on:
         type: string
         default: stable
       day-2:
-        description: Also upgrade to this release from the minor before it, recover, restore, and run the parallel conformance tests.
+        description: Also play a cluster's whole life, with an upgrade from the minor before this release, and run the parallel conformance tests.
         type: boolean
         default: false
 
@@ -241,94 +241,18 @@ jobs:
     timeout-minutes: 150
     permissions:
       contents: read
-    env:
-      EXPECTED: written in run ${{ github.run_id }}
-      CHECKS: all, !conformance
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - name: Room for two releases and the disks of four machines
+      - name: Room for two releases and the disks of five machines
         run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet /usr/local/.ghcup /opt/hostedtoolcache/CodeQL
       - id: releases
-        run: test/real-cluster/download-releases.sh "$RKE2" "$RUNNER_TEMP/releases" >>"$GITHUB_OUTPUT"
+        run: test/real-cluster/resolve-releases.sh "$RKE2" >>"$GITHUB_OUTPUT"
         env:
           RKE2: ${{ inputs.rke2 || 'stable' }}
-      - id: cloud
-        uses: $/actions/local-cloud
-        with:
-          rke2: ${{ runner.temp }}/releases
-      - uses: $/actions/cluster
-        with:
-          cluster-name: real
-          agents: 1
-          rke2-version: ${{ steps.releases.outputs.from }}
-          channel-url: ${{ steps.cloud.outputs.channel-url }}
-          artifact-url: ${{ steps.cloud.outputs.artifact-url }}
-          checks: ${{ env.CHECKS }}
-          wireguard: false
-      - name: An application with a Secret and a volume
-        run: |
-          kubectl create secret generic shop --from-literal=value="$EXPECTED"
-          kubectl apply -f test/real-cluster/shop.yaml
-          kubectl rollout status deployment/shop --timeout=5m
-          kubectl exec deployment/shop -- cp /secret/value /data/value
-
-      - id: upgrade
-        uses: $/actions/upgrade
-        with:
-          cluster-name: real
-          rke2-version: ${{ steps.releases.outputs.to }}
-          checks: ${{ env.CHECKS }}
-      - name: The data has survived the upgrade
-        run: test/real-cluster/check-data.sh
-
-      - run: aws s3 mb s3://backups
-      - id: backup
-        uses: $/actions/backup
-        with:
-          cluster-name: real
-          backup-to: s3://backups
-
-      - run: test/real-cluster/lose-servers.sh 2
-      - uses: $/actions/recover
-        with:
-          cluster-name: real
-          confirm: real
-          checks: ${{ env.CHECKS }}
-      - uses: $/actions/kubeconfig
-        with:
-          cluster-name: real
-      - name: The data has survived the recovery
-        run: test/real-cluster/check-data.sh
-
-      # Only the backup has the Secret then. The volume is not in a backup: it stays on the agent, which joins the restored servers.
-      - run: test/real-cluster/lose-servers.sh 3
-      - uses: $/actions/cluster
-        with:
-          cluster-name: real
-          restore-from: ${{ steps.backup.outputs.backup }}
-          isolate: false
-          channel-url: ${{ steps.cloud.outputs.channel-url }}
-          artifact-url: ${{ steps.cloud.outputs.artifact-url }}
-          checks: ${{ env.CHECKS }}
-      - name: The data has survived the restore
-        run: test/real-cluster/check-data.sh
-
-      - if: failure() && steps.cloud.outcome == 'success'
-        continue-on-error: true # a diagnosis that fails must not hide what it was asked about
-        uses: $/actions/diagnose
-        with:
-          cluster-name: real
-      - if: always() && steps.upgrade.outputs.report-path != ''
-        uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
-        continue-on-error: true # a full quota says nothing about the cluster
-        with:
-          name: upgrade-report-real-${{ job.check_run_id }}
-          path: |
-            ${{ steps.upgrade.outputs.report-path }}
-            ${{ steps.upgrade.outputs.html-path }}
-      - if: always() && steps.cloud.outcome == 'success'
-        uses: $/actions/teardown
-        with:
-          cluster-name: real
+      - run: npm ci
+      - run: npm run bench -- life --rke2 "$TO" --upgrade-from "$FROM"
+        env:
+          FROM: ${{ steps.releases.outputs.from }}
+          TO: ${{ steps.releases.outputs.to }}

@@ -27,13 +27,10 @@ test.each(Object.entries(jobs))('%s uses only actions, inputs, outputs and files
   expect(faults).toEqual([])
 })
 
-test('each week the data is checked after an upgrade, a recovery and a restore', () => {
+test('each week a cluster goes through its whole life, with an upgrade', () => {
   const weekly = '.github/workflows/upstream.yml'
   expect(textOf(weekly)).toMatch(/cron: '\d+ \d+ \* \* \d'/)
   expect(workflowOf(weekly).jobs['stable']?.with).toMatchObject({ 'day-2': true })
   expect(callInputsOf(FILE)).toHaveProperty('day-2')
-  const order = jobs['day-2']?.steps.flatMap(({ uses = '', run = '', with: given }) =>
-    'restore-from' in given ? ['restore'] : (`${uses} ${run}`.match(/upgrade|recover|check-data/) ?? []),
-  )
-  expect(order).toEqual(['upgrade', 'check-data', 'recover', 'check-data', 'restore', 'check-data'])
+  expect(jobs['day-2']?.steps.at(-1)?.run).toMatch(/^npm run bench -- life --rke2 .* --upgrade-from /)
 })

@@ -1,4 +1,4 @@
-# An application with data in a Secret and on a volume of the default StorageClass. The workflow creates the Secret.
+# An application with data in a Secret and on a volume of the default StorageClass. bench/life creates the Secret.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: { name: shop }
@@ -15,9 +15,14 @@ spec:
   template:
     metadata: { labels: { app: shop } }
     spec:
+      # The volume is on an agent, so that it outlives the servers.
+      nodeSelector: { node-role.kubernetes.io/worker: 'true' }
+      terminationGracePeriodSeconds: 1
       containers:
         - name: shop
-          image: nginx:1.28-alpine
+          # The default storage needs this image too.
+          image: rancher/mirrored-library-busybox:1.37.0
+          command: [sleep, '86400']
           volumeMounts:
             - { name: data, mountPath: /data }
             - { name: secret, mountPath: /secret }

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Downloads a published release of RKE2, and the newest one of the minor before it, as the local cloud reads them. The local cloud verifies
-# the checksums. Prints `from=VERSION` and `to=VERSION`. Usage: download-releases.sh CHANNEL-OR-VERSION DIRECTORY
+# Prints `to=VERSION` for a published release of RKE2, and `from=VERSION` for the newest one of the minor before it.
+# Usage: resolve-releases.sh CHANNEL-OR-VERSION
 set -euo pipefail
 # shellcheck source=src/platform/nodes/lib/retry.sh
 source "$(dirname "$0")/../../src/platform/nodes/lib/retry.sh"
@@ -18,11 +18,4 @@ resolve() {
 to=$(resolve "$1")
 IFS=. read -r _ minor _ <<<"$to"
 from=$(resolve "v1.$((minor - 1))")
-for version in "$from" "$to"; do
-  mkdir -p "$2/$version"
-  for file in rke2.linux-amd64.tar.gz rke2-images-{core,cilium}.linux-amd64.tar.zst sha256sum-amd64.txt; do
-    url=https://github.com/rancher/rke2/releases/download/${version/+/%2B}/$file
-    cause=$(download "$url" "$2/$version/$file") || { echo "cannot download $url: $cause" >&2; exit 1; }
-  done
-done
 printf 'from=%s\nto=%s\n' "$from" "$to"
