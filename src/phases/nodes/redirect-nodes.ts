@@ -12,14 +12,25 @@ async function addressesOf(context: Context, servers: readonly ClusterNode[]): P
   return [...(joinAddress ? [joinAddress] : []), ...servers.map(({ privateIp }) => privateIp)]
 }
 
-/** Gives agents that have outlived their servers the address of this one. Does nothing on those that have not joined yet. */
-export async function redirectAgents(context: Context, server: ClusterNode): Promise<void> {
+/**
+ * Gives agents that have outlived their servers the address of this one. Does nothing on those that have not joined yet.
+ * @param isRestored whether its data is from a snapshot, in which case the agents' pods are restarted too
+ */
+export async function redirectAgents(
+  context: Context,
+  server: ClusterNode,
+  { isRestored = false } = {},
+): Promise<void> {
   const [addresses, { agents }] = await Promise.all([addressesOf(context, [server]), context.nodes()])
   const running = agents.filter(({ state }) => state === 'running')
-  const answers = answersOf(await context.runner.run(redirectAgent(addresses, { repair: true }), running))
+  const answers = answersOf(
+    await context.runner.run(redirectAgent(addresses, { repair: true, isRestored }), running),
+  )
   const restarted = running.filter((_, at) => answers[at]?.restarted).map(({ name }) => name)
-  if (restarted.length)
-    context.log.info(`${listNames(restarted, 4)} could not reach a server, so RKE2 was restarted`)
+  const what = isRestored
+    ? 'outlived the former servers, so RKE2 and all pods were restarted'
+    : 'could not reach a server, so RKE2 was restarted'
+  if (restarted.length) context.log.info(`${listNames(restarted, 4)} ${what}`)
 }
 
 /**

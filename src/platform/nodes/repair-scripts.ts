@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { defineScript, pythonProgram } from './define-script.ts'
+import { defineScript, pythonProgram, STOP_SECONDS } from './define-script.ts'
 import addServerNameBody from './scripts/rke2/add-server-name.sh'
 import findRecordsBody from './scripts/rke2/find-records.py'
 import readTokensBody from './scripts/rke2/read-tokens.sh'
@@ -44,14 +44,24 @@ export const addServerName = (name: string) =>
 
 // `addresses` are those of living servers, or of a load balancer through which nodes join. A node that needs a new one gets the first.
 
-/** Restarts an agent with a new address if it would find no server at its next start; with `repair` also if it reaches no API now. */
-export const redirectAgent = (addresses: readonly string[], { repair }: { repair: boolean }) =>
+/**
+ * Restarts an agent with a new address if it would find no server at its next start; with `repair` also if it reaches no API now.
+ * With `isRestored` it is always restarted, and so are its pods.
+ */
+export const redirectAgent = (
+  addresses: readonly string[],
+  { repair, isRestored = false }: { repair: boolean; isRestored?: boolean },
+) =>
   defineScript({
     name: 'redirect-agent',
     body: redirectAgentBody,
-    settings: { SERVERS: addresses.join(' '), REPAIR: repair ? 'true' : '' },
+    settings: {
+      SERVERS: addresses.join(' '),
+      REPAIR: repair ? 'true' : '',
+      RESTORED: isRestored ? 'yes' : '',
+    },
     answer: z.object({ restarted: z.boolean() }),
-    timeoutSeconds: 180,
+    timeoutSeconds: STOP_SECONDS + 120,
   })
 
 /** Replaces the address that a server asks at its start, if that is no longer one of these. */

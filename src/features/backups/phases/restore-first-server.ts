@@ -56,7 +56,7 @@ export const restoreFirstServer = ({ snapshot, token, startedAt }: Restore): Pha
     answersOf(await runner.run(adoptRestored(first.name, snapshot, startedAt), [first]))
     await awaitJoined(context, first)
     log.info(`${first.name}: API ready, with the data of the snapshot`, nodesAre('joined', [first]))
-    if (context.changes?.progress !== 'new') await redirectAgents(context, first)
+    if (context.changes?.progress !== 'new') await redirectAgents(context, first, { isRestored: true })
     await publishFirst(context, first)
   },
 })

@@ -68,3 +68,11 @@ test.each([
   expect(server.run(redirectServer(living.map(ip))).answer).toEqual({ changed: before !== after })
   expect([server.read(CONFIG), server.calls()]).toEqual([own + serverLine(after), ''])
 })
+
+test('after a restore, an agent’s pods end before it registers again, also if it reaches the API', () => {
+  const agent = agentWith(1, [1])
+  expect(agent.run(redirectAgent([ip(1)], { repair: true, isRestored: true })).answer).toEqual({
+    restarted: true,
+  })
+  expect(agent.calls()).toMatch(/systemctl stop rke2-agent\n.*systemctl restart --no-block rke2-agent/s)
+})

@@ -12,7 +12,7 @@ import { registerAgain } from '../../../../src/platform/nodes/agent-nodes.ts'
 import { defineScript } from '../../../../src/platform/nodes/define-script.ts'
 import { setAsideMember } from '../../../../src/platform/nodes/drain-scripts.ts'
 import { copyData, dropData, resetMembers } from '../../../../src/platform/nodes/recovery-scripts.ts'
-import { addServerName } from '../../../../src/platform/nodes/repair-scripts.ts'
+import { addServerName, redirectAgent } from '../../../../src/platform/nodes/repair-scripts.ts'
 import fakeContainers from './fake-containers.sh'
 import { createMachine, FAKE_SYSTEMCTL } from './machine.ts'
 
@@ -32,7 +32,7 @@ function runBeside(processes: string, script, fakes = {}) {
     'rke2-killall.sh': 'echo killall >>"$FAKE/calls"',
     ...fakes,
   })
-  const server = `mount -t tmpfs run /run; install -D <(echo data) ${DATABASE}`
+  const server = `mount -t tmpfs run /run; install -D <(echo data) ${DATABASE}; mkdir -p /etc/rancher/rke2`
   const result = machine.run({
     ...script,
     body: [fakeContainers, server, BYSTANDERS, processes, script.body].join('\n'),
@@ -96,6 +96,10 @@ const PLACES = {
     'install -D <(echo member has been permanently removed) /var/log/pods/kube-system_etcd-s1/etcd/0.log',
   ],
   'an agent that registers again': [registerAgain(), ''],
+  'an agent after a restore': [
+    redirectAgent(['10.0.0.1'], { repair: true, isRestored: true }),
+    'touch "$CONFIG_FILE"',
+  ],
   'a save': [
     pauseNode('shop/1', 0),
     `install -D <(echo 'exec sleep 60') ${DATA}/bin/containerd`,

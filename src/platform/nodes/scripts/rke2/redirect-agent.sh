@@ -2,8 +2,10 @@
 # An agent saves a list of servers, and drops that list when `server:` differs from the address it ran with (k3s, pkg/agent/loadbalancer/config.go).
 # So `server:` never changes without a restart.
 # With REPAIR, an agent that reaches no API now is restarted too: its list may have only lost servers (k3s-io/k3s#11349).
+# With RESTORED, it is restarted with all its pods, for the reason in register-again.sh: a restore deletes every Node.
+source lib/stop-rke2.sh
 source lib/unit.sh
-: "${SERVERS:?}" "${REPAIR?}"
+: "${SERVERS:?}" "${REPAIR?}" "${RESTORED?}"
 saved=$RKE2_DATA/agent/etc/rke2-agent-load-balancer.json
 # Any answer will do, so there is nothing to verify.
 reaches_api() { curl -sk -o /dev/null --max-time 5 https://127.0.0.1:6443/readyz; }
@@ -19,7 +21,8 @@ finds_server() {
 }
 
 restarted=false
-if [ -e "$CONFIG_FILE" ] && { ! finds_server || { [ "$REPAIR" ] && ! reaches_api; }; }; then
+if [ -e "$CONFIG_FILE" ] && { [ "$RESTORED" ] || ! finds_server || { [ "$REPAIR" ] && ! reaches_api; }; }; then
+  if [ "$RESTORED" ]; then stop_rke2; fi
   sed -i "s|^server:.*|server: https://${SERVERS%% *}:9345|" "$CONFIG_FILE"
   rm -f "$RKE2_DATA"/agent/etc/rke2-*agent-load-balancer.json
   restart_rke2 rke2-agent
