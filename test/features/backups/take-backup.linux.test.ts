@@ -95,6 +95,6 @@ test.each([
   ['prune', 0],
   ['save', 1],
 ])('the snapshot before an upgrade or a drill: if %s fails, the exit code is %d', (verb, code) => {
-  const { run } = createMachine({ rke2: `[ "$2" != ${verb} ]` })
+  const { run } = createMachine({ rke2: `[ "$2" != ${verb} ] && echo Snapshot before-1 saved.` })
   expect(run(saveSnapshotScript('before')).code).toBe(code)
 })
