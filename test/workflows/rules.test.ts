@@ -80,7 +80,7 @@ describe('every job', () => {
   test.each(jobs.filter(([, job]) => !job.uses))('%s has a timeout', (name, job) => {
     // Credentials last an hour, unless the action renews them. Our own long jobs have none.
     const mayTakeLong =
-      usesOneOf(job, /actions\/upgrade/) || /(ci.yml gate|real-cluster.yml conformance)$/.test(name)
+      usesOneOf(job, /actions\/upgrade/) || /(ci.yml gate|real-cluster.yml (conformance|day-2))$/.test(name)
     expect(job['timeout-minutes']).toBeLessThanOrEqual(mayTakeLong ? 360 : 60)
   })
 
